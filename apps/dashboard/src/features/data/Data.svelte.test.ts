@@ -174,20 +174,6 @@ test('search results show the full keys', async () => {
   expect(rows()).toEqual([expect.stringContaining('config/motd')]);
 });
 
-test('comparing a key on all nodes shows which copies differ', async () => {
-  await open('#/data?key=greeting');
-  await screen.findByText('hi');
-  const fetch = store.fetch;
-  vi.stubGlobal('fetch', (url: string, init: RequestInit) =>
-    url.startsWith('http://localhost:8002') ? Promise.reject(new Error('down')) : fetch(url, init),
-  );
-  const copies = screen.getByTestId<HTMLDetailsElement>('copies');
-  copies.open = true;
-  await fireEvent(copies, new Event('toggle'));
-  await screen.findByText(/2 nodes answered: all copies are the same\..*1 node does not answer\./);
-  expect(copies.querySelector('[data-copy=n2]')?.getAttribute('data-comparison')).toBe('same');
-});
-
 test('without a leader, writes are disabled with a reason, and a local read is offered', async () => {
   store.failure = { status: 503, code: 'no-leader' };
   const words = { words: status('n1', { leader: null }) };

@@ -135,7 +135,7 @@
         <p data-field="problem">The key changed in the meantime. Nothing was written.</p>
       {/await}
     {:else if writes.all[0]}
-      <WriteItem isCompact write={writes.all[0]} {address} />
+      <WriteItem write={writes.all[0]} {address} />
     {/if}
   </div>
 </form>

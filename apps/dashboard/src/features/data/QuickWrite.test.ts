@@ -41,6 +41,13 @@ test('writes and their undo keep the lease of the key, and replace what was show
   expect(store.lifetimeOf('k')).toEqual({ lease: '7' });
 });
 
+test('a write names the entry that has written it', async () => {
+  await form();
+  await read();
+  await write('new');
+  await screen.findByText('Written by entry 2.');
+});
+
 test('a write to a key that exists and was not read asks first, also if it is sent twice', async () => {
   const store = await form();
   for (const value of ['first', 'second']) {

@@ -1,16 +1,7 @@
-import type { Comparison } from './logic/copies.js';
 import { integer } from '../../text/notation.js';
 import { count } from '../../text/phrases.js';
 
 const keys = (number: number) => count(number, 'key');
-const comparisons: Readonly<Record<Comparison, string>> = {
-  same: 'the same',
-  older: 'an older value',
-  newer: 'a newer value',
-  missing: 'missing',
-  extra: 'only here',
-  'other-value': 'another value at the same index',
-};
 
 /** The Data page. */
 export const dataWords = {
@@ -127,24 +118,6 @@ export const dataWords = {
   typeCount: (number: number) => `Type ${number} to confirm`,
   removeAll: (number: number) => `Delete ${keys(number)}`,
   removed: (removed: number) => `${keys(removed)} deleted.`,
-
-  /** The same key at every node. */
-  copies: 'This key on every node',
-  copiesHint: 'Reads the local copy of each node, which may be stale.',
-  compare: 'Compare',
-  copyColumns: {
-    node: 'Node',
-    index: 'Index',
-    value: 'Value',
-    comparison: (node: string) => `Compared with ${node}`,
-  },
-  comparisons,
-  allSame: (number: number) =>
-    number === 1
-      ? 'One node answered.'
-      : `${count(number, 'node')} answered: all copies are the same.`,
-  notAsked: (number: number) => `${count(number, 'node does', 'nodes do')} not answer.`,
-  someDiffer: (number: number) => `${count(number, 'copy differs', 'copies differ')}.`,
 
   /** Writes and expiry. */
   writes: 'Your writes',

@@ -10,7 +10,6 @@
   import { LiveRead } from '../state/live-read.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
-  import Copies from './Copies.svelte';
   import KeyFacts from './KeyFacts.svelte';
   import PaneHead from './PaneHead.svelte';
   import ReadProblem from './ReadProblem.svelte';
@@ -111,7 +110,6 @@
         Deletes the key on every node. You can undo it until someone writes the key. Esc cancels.
       </p>{/if}
     {#if found && formats}<ValueView value={found.value} {formats} />{/if}
-    <Copies {key} />
   {:else if !problem}
     <p class="note">Reading…</p>
   {/if}

@@ -28,7 +28,7 @@
 
   // The user's own write is shown at once, also without a watch.
   $effect.pre(() => {
-    if (drafts.writes.all[0]?.answered) untrack(store.refresh);
+    if (drafts.writes.all[0]?.index) untrack(store.refresh);
   });
 
   /** Shows a key or a group beside the tree; without both, all keys. */
@@ -71,7 +71,7 @@
     {#if drafts.writes.all.length > 0}
       <section class="pane" aria-labelledby="writes-title" aria-live="polite">
         <h3 id="writes-title" class="eyebrow">Your writes</h3>
-        {#each drafts.writes.all as write (write.trace)}<WriteItem
+        {#each drafts.writes.all as write (write)}<WriteItem
             {write}
             address={store.source?.address ?? null}
           />{/each}

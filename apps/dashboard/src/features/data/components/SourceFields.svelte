@@ -2,7 +2,6 @@
   import { Consistency } from '@quorate/contract';
   import { useCluster } from '../../../state/context.js';
   import { clusterWords } from '../../../text/cluster.js';
-  import { writeWords } from '../write-words.js';
 
   interface Props {
     /** The label of the list of nodes. */
@@ -17,6 +16,12 @@
   const { label, node, consistency, isCompact = false, onnode, onconsistency }: Props = $props();
 
   const cluster = useCluster();
+  const levels: Readonly<Record<Consistency, string>> = {
+    linearizable: 'linearizable: always current',
+    lease: 'lease: current, faster',
+    bounded: 'bounded: at most 1 s old',
+    local: 'local: may be stale',
+  };
 </script>
 
 <label class="field">
@@ -38,11 +43,11 @@
     <span class:hidden-text={isCompact}>Consistency</span>
     <select
       value={consistency}
-      title={writeWords.levels[consistency]}
+      title={levels[consistency]}
       onchange={({ currentTarget }) => onconsistency(Consistency.parse(currentTarget.value))}
     >
       {#each Consistency.options as level (level)}<option value={level}>
-          {isCompact ? level : writeWords.levels[level]}
+          {isCompact ? level : levels[level]}
         </option>{/each}
     </select>
   </label>

@@ -1,58 +1,56 @@
 <script lang="ts">
   import type { Address } from '../../../api/node-stream.js';
+  import { failureWords } from '../../../text/failure.js';
+  import { integer } from '../../../text/notation.js';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import { useDrafts } from '../state/drafts.js';
   import { useWhyNot } from '../state/why-not.js';
   import { isConflict, type Write } from '../state/writes.svelte.js';
-  import WriteProgress from './WriteProgress.svelte';
-  import { failureWords } from '../../../text/failure.js';
-  import { writeWords } from '../write-words.js';
 
-  interface Props {
-    readonly write: Write;
-    /** Where an undo is sent. */
-    readonly address: Address | null;
-    readonly isCompact?: boolean;
-  }
-  const { write, address, isCompact = false }: Props = $props();
+  /** An undo is sent to `address`. */
+  const { write, address }: { write: Write; address: Address | null } = $props();
 
   const { writes } = useDrafts();
   const whyNot = useWhyNot();
-  const { operation, problem, answered } = $derived(write);
-  const name = $derived(writeWords[operation.verb](operation.key));
+  const { operation, problem, index } = $derived(write);
+  const isSet = $derived(operation.verb === 'set');
 </script>
 
-<div data-testid="write" data-state={problem ? 'failed' : answered ? 'done' : 'requested'}>
-  <p class="head">
-    <b>{write.isUndo ? `Undo: ${name}` : name}</b>
-    {#if write.canUndo && address}
-      <button
-        type="button"
-        class="button"
-        aria-label="Undo the change of {operation.key}"
-        disabled={whyNot() !== null}
-        title={whyNot()}
-        onclick={() => writes.undo(write, address)}
-      >
-        Undo
-      </button>
+<div data-testid="write" data-state={problem ? 'failed' : index === null ? 'requested' : 'done'}>
+  <p>
+    <b>{write.isUndo ? 'Undo: ' : ''}{isSet ? 'Write' : 'Delete'} {operation.key}</b>
+    {#if problem}
+      <span data-field="problem">
+        {isConflict(problem)
+          ? 'The key changed in the meantime. Nothing was written.'
+          : failureWords.explain(problem)}
+      </span>
+    {:else if index === null}
+      Sent, no answer yet…
+    {:else}
+      {isSet ? 'Written' : 'Deleted'} by entry {integer(index)}.
     {/if}
-    <CopyButton text={write.curl} name="Copy as curl" label="curl" />
   </p>
-  {#if problem}<p data-field="problem">
-      {isConflict(problem)
-        ? 'The key changed in the meantime. Nothing was written.'
-        : failureWords.explain(problem)}
-    </p>{/if}
-  {#if problem?.outcome !== 'not-applied'}<WriteProgress
-      {write}
-      {isCompact}
-      failed={problem !== null}
-    />{/if}
+  {#if write.canUndo && address}
+    <button
+      type="button"
+      class="button"
+      aria-label="Undo the change of {operation.key}"
+      disabled={whyNot() !== null}
+      title={whyNot()}
+      onclick={() => writes.undo(write, address)}
+    >
+      Undo
+    </button>
+  {/if}
+  <CopyButton text={write.curl} name="Copy as curl" label="curl" />
 </div>
 
 <style>
   div {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
     padding-left: var(--space-3);
     border-left: 2px solid var(--control-line);
   }
@@ -65,16 +63,15 @@
     border-color: var(--warn);
   }
 
-  .head {
-    display: flex;
-    align-items: center;
-    gap: var(--space-1);
+  p {
+    flex: 1;
+    color: var(--ink-soft);
+    overflow-wrap: anywhere;
   }
 
   b {
-    flex: 1;
+    display: block;
     color: var(--ink);
     font-weight: 600;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -22,22 +22,19 @@ export interface Source {
   readonly consistency: Consistency;
 }
 
-/** @param trace the name of the write in the traces of the nodes */
 export async function writeKey(
   address: Address,
   operation: WriteOperation,
   replaced: Replaced,
-  trace: string,
 ): Promise<Written> {
-  const headers = { ...conditionOf(replaced), 'quorate-trace': trace };
   try {
-    return await send(address, operation, Written, headers);
+    return await send(address, operation, Written, conditionOf(replaced));
   } catch (error) {
     if (operation.verb !== 'set' || operation.keepTtl !== true || !lacksKeepTtl(error)) throw error;
     // The key gets the time that the node reports now, so it expires a little later, and never earlier.
     const found = await readKey({ address, consistency: 'linearizable' }, operation.key);
     const again = { ...operation, keepTtl: false, ttlMs: found?.ttlMs, lease: found?.lease };
-    return writeKey(address, again, replaced, trace);
+    return writeKey(address, again, replaced);
   }
 }
 
@@ -85,7 +82,7 @@ export function readJson<T>(
   return request(address, { path, query: Object.fromEntries(given) }, schema);
 }
 
-/** The client's own methods neither name a write in the traces, nor report the progress of a removal. */
+/** Sends the request that "Copy as curl" shows. The client's own methods would not report the progress of a removal. */
 function send<T>(
   node: Address,
   operation: WriteOperation | PrefixOperation,

@@ -1,6 +1,5 @@
 import { type Problem, problemOf } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-stream.js';
-import { pageTime } from '../../../state/page-clock.js';
 import {
   curlOf,
   type Replaced,
@@ -8,7 +7,6 @@ import {
   type Shown,
   type WriteOperation,
 } from '../logic/kv-request.js';
-import type { FollowedWrite } from '../logic/write-progress.js';
 import { writeKey } from './kv-api.js';
 
 /** Writes that are kept, with the data to undo them. */
@@ -17,14 +15,25 @@ const kept = 8;
 const remembered = 50;
 
 /** One write from this page. */
-export interface Write extends FollowedWrite {
-  readonly operation: WriteOperation;
-  readonly curl: string;
-  /** Whether it undoes an earlier write. */
-  readonly isUndo: boolean;
-  readonly problem: Problem | null;
-  readonly before: Replaced;
-  readonly canUndo: boolean;
+export class Write {
+  /** The entry that has made the change; null until the node has answered. */
+  index = $state<number | null>(null);
+  problem = $state.raw<Problem | null>(null);
+  canUndo = $state(false);
+
+  /** @param isUndo whether it undoes an earlier write */
+  constructor(
+    readonly operation: WriteOperation,
+    readonly before: Replaced,
+    readonly curl: string,
+    readonly isUndo: boolean,
+  ) {}
+
+  /** What it has left in its key, once it is done. */
+  get result(): Shown | null {
+    const { operation, index } = this;
+    return operation.verb === 'set' && index !== null ? { ...operation, index } : null;
+  }
 }
 
 /** Writes from this page. A write counts as done only after the node has answered. */
@@ -58,47 +67,32 @@ export class Writes {
     before: Replaced,
     isUndo = false,
   ): Promise<Problem | null> {
-    // `randomUUID` exists only on pages from localhost or over TLS.
-    const trace = `page-${crypto.getRandomValues(new Uint32Array(3)).join('-')}`;
-    const curl = curlOf(requestOf(address.url, operation));
-    const pending = { sentAt: pageTime(), answered: null, problem: null, canUndo: false };
-    const write = { trace, operation, before, curl, isUndo, ...pending };
+    const write = new Write(operation, before, curlOf(requestOf(address.url, operation)), isUndo);
     this.#all = [write, ...this.#all].slice(0, kept);
     try {
-      const written = await writeKey(address, operation, before, trace);
-      const answered = { ...written, at: pageTime() };
-      this.#update(trace, { answered, canUndo: before !== 'any' });
-      this.show(operation.key, resultOf({ ...write, answered }));
-      return null;
+      write.index = (await writeKey(address, operation, before)).index;
+      write.canUndo = before !== 'any';
+      this.show(operation.key, write.result);
     } catch (error) {
-      const problem = problemOf(error, 'change');
-      this.#update(trace, { problem });
-      return problem;
+      write.problem = problemOf(error, 'change');
     }
+    return write.problem;
   }
 
   /** Undoes a write, unless the key has changed since. After any other failure, it can be tried again. */
   async undo(write: Write, address: Address): Promise<void> {
-    const { trace, operation, before } = write;
+    const { operation, before } = write;
     if (before === 'any') return;
     const { key } = operation;
     const keepTtl = operation.verb === 'set' && operation.keepTtl;
     const inverse: WriteOperation = before
       ? { ...before, verb: 'set', key, keepTtl }
       : { verb: 'remove', key };
-    this.#update(trace, { canUndo: false });
-    const problem = await this.perform(address, inverse, resultOf(write), true);
-    if (problem !== null && !isConflict(problem)) this.#update(trace, { canUndo: true });
-  }
-
-  #update(trace: string, changes: Partial<Write>): void {
-    this.#all = this.#all.map((one) => (one.trace === trace ? { ...one, ...changes } : one));
+    write.canUndo = false;
+    const problem = await this.perform(address, inverse, write.result, true);
+    write.canUndo = problem !== null && !isConflict(problem);
   }
 }
 
 /** Whether nothing was written because another client had changed the key. */
 export const isConflict = (problem: Problem | null) => problem?.code === 'condition-failed';
-
-/** What a write that is done has left in its key. */
-const resultOf = ({ operation, answered }: Write): Shown | null =>
-  operation.verb === 'set' && answered ? { ...operation, index: answered.index } : null;

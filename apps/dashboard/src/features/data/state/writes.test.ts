@@ -18,10 +18,10 @@ const latest = () => writes.all[0]!;
 
 test('a write is pending until the node has answered', async () => {
   const done = writes.perform(address, { verb: 'set', key: 'k', value: 'v' }, null);
-  expect(latest().answered).toBeNull();
+  expect(latest().index).toBeNull();
   expect(latest().canUndo).toBe(false);
   await done;
-  expect(latest().answered).toMatchObject({ index: 1, term: 1 });
+  expect(latest().index).toBe(1);
 });
 
 test('undoing a removal restores the value, unless the key was written again', async () => {
@@ -64,7 +64,7 @@ test('a new key is undone by removing it, once', async () => {
   const [write] = writes.all;
   await writes.undo(write!, address);
   expect(store.get('k')).toBeNull();
-  expect(writes.all.find(({ trace }) => trace === write!.trace)?.canUndo).toBe(false);
+  expect(write!.canUndo).toBe(false);
 });
 
 test('a failed write shows the error and cannot be undone', async () => {

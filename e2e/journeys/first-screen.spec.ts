@@ -19,8 +19,9 @@ test('a visitor watches the nodes, adds one, writes keys, kills the leader and s
   }
 
   async function clickInSight(name: string): Promise<void> {
-    await expectInSight(first.button(name));
-    await first.button(name).click();
+    const button = page.getByRole('region', { name: 'Change the cluster' }).getByLabel(name);
+    await expectInSight(button);
+    await button.click();
   }
 
   /** Waits until the ring shows this role for the node, with the term and the commit index of the leader. */

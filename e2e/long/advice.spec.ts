@@ -32,3 +32,17 @@ test('the feed does not tell the user to add a node that the page is adding', as
   await expect(dashboard.main).toContainText('n4 follows');
   expect(await dashboard.main.textContent()).not.toMatch(/add n4|initial members/i);
 });
+
+test('the top bar leads to the cause of a lost quorum, with a button that starts a voter', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  await dashboard.expectHealthy();
+  await dashboard.goTo('nodes?why=no-leader');
+  for (const id of ['n1', 'n2']) await cluster.act(id, 'kill');
+  await dashboard.banner.getByRole('link', { name: 'Quorum lost' }).click();
+  await expect(page.getByText('1 of 3 voters available, 2 needed')).toHaveCount(1);
+  await page.getByTestId('verdict').getByRole('button', { name: 'Start n2' }).click();
+  await expect(page.getByTestId('verdict')).toContainText('At risk: n1 is down');
+});

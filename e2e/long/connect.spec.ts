@@ -98,7 +98,7 @@ test('with a mistyped token the verdict is unknown, also after a reload', async 
   await expect(headline).toHaveText('Unknown: the token was refused.');
 });
 
-test('the verdict and Why warn of a store that is almost full, and say when it is full', async ({
+test('the verdict warns of a store that is almost full, and says when it is full', async ({
   page,
 }) => {
   const db = connectNode(`${url}/nodes/n1`, { token: operator });
@@ -108,8 +108,7 @@ test('the verdict and Why warn of a store that is almost full, and say when it i
   await expect(page.getByTestId('verdict')).toContainText('At risk: the store is 85 % full.');
   await db.set('large', 'x'.repeat(1_045_000));
   await dashboard.expectHealth('full');
-  await dashboard.banner.getByRole('link', { name: 'The store is full' }).click();
-  await expect(page.getByTestId('answers')).toContainText(/are refused.*Remove keys/s);
+  await expect(page.getByTestId('verdict')).toContainText(/are refused.*Remove keys/s);
   await db.remove('large');
   await dashboard.expectHealthy();
 });

@@ -92,15 +92,14 @@ test('a limited token sees the cluster and its own data, and no request of the p
   expect(refused).toEqual([]);
 });
 
-test('the verdict and Why name a member whose tokens differ, until it has the same file', async ({
+test('the verdict names a member whose tokens differ, until it has the same file', async ({
   page,
 }) => {
   const dashboard = new Dashboard(page, url);
   await dashboard.open();
   await writeFile(tokensOf('n2'), `${tokens}reader ${'c04d'.repeat(12)} former\n`);
   await expect(page.getByTestId('verdict')).toContainText('At risk: the tokens of n2 differ');
-  await dashboard.banner.getByRole('link', { name: 'the tokens of n2 differ' }).click();
-  await expect(page.getByTestId('answers')).toContainText('Copy the right tokens file');
+  await expect(page.getByTestId('verdict')).toContainText('Copy the right tokens file');
   expect(await accessibilityViolations(dashboard, ['cluster'], ['light'])).toEqual([]);
   await writeFile(tokensOf('n2'), tokens);
   await dashboard.expectHealthy();

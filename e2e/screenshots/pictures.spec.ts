@@ -31,17 +31,13 @@ test('takes the screenshots of the documentation on a cluster with several failu
     await picture(page, 'dashboard');
   });
 
-  await test.step('A partition and its explanation', async () => {
+  await test.step('A partition', async () => {
     const leader = await dashboard.leader();
     await first.split();
     await cluster.set(await dashboard.leaderAfter(leader), 'colour', 'green');
     await expect(first.logs.getByTitle(/and applied/).filter({ hasText: 'green' })).toHaveCount(3);
     await expect(first.node(leader)).toHaveAccessibleName(/Pre-candidate/);
     await picture(page, 'partition');
-    await dashboard.goTo('cluster?why=change');
-    await expect(dashboard.inspector('Why').getByText('Evidence')).toBeVisible();
-    await picture(page, 'why');
-    await dashboard.goTo('cluster');
     await first.healAll();
     await dashboard.expectHealthy();
   });

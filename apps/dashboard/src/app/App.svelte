@@ -18,7 +18,7 @@
   import { useEmbedding } from '../embedding.js';
   import { browserStorage } from '../state/preferences.svelte.js';
   import { shellWords } from './words.js';
-  import { verdictWords } from '../text/verdict.js';
+  import { healthNames } from '../text/verdict.js';
 
   const services = createServices(window, browserStorage());
   provideServices(services);
@@ -37,7 +37,7 @@
     const name = router.missing === null ? shellWords.pages[router.page] : 'Page not found';
     const place = router.item === null ? name : `${router.item} · ${name}`;
     const shown = backend().isSimulated ? 'Simulation' : clusterName(cluster);
-    const health = verdictWords.health[embedding.alarm ? 'damaged' : verdict.health];
+    const health = healthNames[embedding.alarm ? 'damaged' : verdict.health];
     return [place, shown, health, 'Quorate'].filter(Boolean).join(' · ');
   });
   // Do not load the page again when only the parameters of its address change.

@@ -7,7 +7,7 @@
 
   /**
    * The panel on the right that shows one thing in detail, on every page. It covers a part of the page,
-   * so nothing moves when it opens. The address says what it shows: `router.set({ why: 'no-leader' })`
+   * so nothing moves when it opens. The address says what it shows: `router.set({ entry: 'n1:7' })`
    * opens it. To add a kind of thing, add a line in inspections.ts. Esc closes the panel.
    */
   const confirmation = useConfirmation();

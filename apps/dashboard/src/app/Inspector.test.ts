@@ -10,8 +10,8 @@ test('a parameter of the address opens the inspector; Esc removes only this para
   const services = servicesSeeing(observed());
   renderWith(services, Inspector, {});
   expect(screen.queryByRole('complementary')).toBeNull();
-  services.router.set({ why: 'at-risk', node: 'n1' });
-  await screen.findByRole('complementary', { name: 'Why' });
+  services.router.set({ entry: 'n1:7', node: 'n1' });
+  await screen.findByRole('complementary', { name: 'Entry' });
   await fireEvent.keyDown(document, { key: 'Escape' });
   expect(screen.queryByRole('complementary')).toBeNull();
   expect(services.router.params).toEqual({ node: 'n1' });
@@ -19,7 +19,7 @@ test('a parameter of the address opens the inspector; Esc removes only this para
 
 test('the arrow keys resize the inspector', async () => {
   const services = servicesSeeing(observed());
-  services.router.set({ why: 'at-risk' });
+  services.router.set({ entry: 'n1:7' });
   renderWith(services, Inspector, {});
   const edge = screen.getByRole('separator');
   const before = services.preferences.inspectorWidth;

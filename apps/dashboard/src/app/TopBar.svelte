@@ -11,7 +11,7 @@
   import { wayBackKey } from './shown-name.js';
   import TokenMenu from './TokenMenu.svelte';
   import VerdictPill from './VerdictPill.svelte';
-  import { verdictWords } from '../text/verdict.js';
+  import { toleranceText } from '../text/verdict.js';
 
   /** The bar above every page: navigation, state of the cluster, search, settings. */
   const { isPlain = false }: { isPlain?: boolean } = $props();
@@ -35,7 +35,7 @@
       <b class="mono" data-field="leader">{leadership.leader ?? 'none'}</b>
     </span>
     {#if verdict.tolerance !== null}<span class={{ hidden: verdict.health !== 'healthy' }}>
-        tolerates <b>{verdictWords.voters(verdict.tolerance)}</b>
+        tolerates <b>{toleranceText(verdict.tolerance)}</b>
       </span>{/if}
   </p>
   {#if !isSimulated}<Connection />{/if}

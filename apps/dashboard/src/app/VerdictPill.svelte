@@ -1,23 +1,16 @@
 <script lang="ts">
   import { useEmbedding } from '../embedding.js';
   import { href } from '../state/route.js';
-  import { questionAbout, questionText } from '../features/why/question.js';
   import type { Health } from '../history/cluster/verdict.js';
-  import { say } from '../text/phrases.js';
-  import { useCluster, useRouter } from '../state/context.js';
-  import { verdictWords } from '../text/verdict.js';
+  import { useCluster } from '../state/context.js';
+  import { headlineText, healthNames } from '../text/verdict.js';
 
-  /** The verdict as a word or, where there is room, a sentence. It links to the reasons if there are any. */
+  /** The verdict as a word. It leads to the Cluster page, which has the cause and the next step. */
   const cluster = useCluster();
   const embedding = useEmbedding();
-  const router = useRouter();
 
   const { verdict } = $derived(cluster.view);
   const health = $derived(embedding.alarm ? 'damaged' : verdict.health);
-  const sentence = $derived(
-    embedding.alarm ?? say(verdictWords.headlines, verdict.headline).replace(/\.$/, ''),
-  );
-  const question = $derived(embedding.alarm ? null : questionAbout(verdict.health));
   const questionMark = 'M5.5 5.5A2.5 2.5 0 1 1 8 8V9.5M8 12.5V12.7';
   const symbols: Record<Health | 'damaged', { tone: string; path: string }> = {
     healthy: { tone: 'ok', path: 'M3.5 8.5 6.5 11.5 12.5 4.5' },
@@ -35,11 +28,9 @@
   const symbol = $derived(symbols[health]);
 </script>
 
-<svelte:element
-  this={question ? 'a' : 'p'}
-  href={question &&
-    href(router.page, router.item, { ...router.params, why: questionText(question) })}
-  aria-label={question && `${sentence}: why?`}
+<a
+  href={href('cluster')}
+  title={embedding.alarm ?? headlineText(verdict.headline)}
   class={['pill', symbol.tone]}
   data-field="health"
   data-health={health}
@@ -47,9 +38,8 @@
   <svg width="14" height="14" viewBox="0 0 16 16" aria-hidden="true">
     <path d={symbol.path} />
   </svg>
-  <span class="word">{verdictWords.health[health]}</span>
-  <span class="headline">{sentence}</span>
-</svelte:element>
+  <span>{healthNames[health]}</span>
+</a>
 
 <style>
   .pill {
@@ -68,7 +58,7 @@
     white-space: nowrap;
   }
 
-  a:hover {
+  .pill:hover {
     filter: brightness(0.93);
   }
 
@@ -98,23 +88,8 @@
     color: var(--crit);
   }
 
-  .word {
-    display: none;
-  }
-
-  .word,
-  .headline {
+  span {
     overflow: hidden;
     text-overflow: ellipsis;
-  }
-
-  @media (max-width: 80rem) {
-    .word {
-      display: inline;
-    }
-
-    .headline {
-      display: none;
-    }
   }
 </style>

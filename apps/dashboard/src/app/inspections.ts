@@ -5,11 +5,10 @@ export type Inspection = Component<{ subject: string }>;
 
 /**
  * What the inspector can show, by the parameter of the address that opens it, for example
- * `#/cluster?why=no-leader`. It works on every page, and is loaded when first opened. The titles are in
+ * `#/cluster?entry=n1:7`. It works on every page, and is loaded when first opened. The titles are in
  * `t.shell.inspector.titles`. If the address has several of these parameters, the first in this list wins.
  */
 const loaders = {
-  why: () => import('../features/why/WhyPanel.svelte'),
   message: () => import('../features/cluster/inspections/MessageInspection.svelte'),
   entry: () => import('../features/cluster/inspections/EntryInspection.svelte'),
   between: () => import('../features/cluster/inspections/LinkInspection.svelte'),

@@ -9,7 +9,6 @@ import { memberActions } from '../features/members/member-actions.js';
 import { nodeActions } from '../features/nodes/node-actions.js';
 import { processActions } from '../features/nodes/process-actions.js';
 import { timeActions } from '../features/playback/time-actions.js';
-import { say } from '../text/phrases.js';
 import { Access } from '../state/access.svelte.js';
 import { Actions } from '../actions/actions.svelte.js';
 import { Appearance } from '../state/appearance.svelte.js';
@@ -26,7 +25,7 @@ import { Announcer } from '../state/announcer.svelte.js';
 import * as context from '../state/context.js';
 import { TimeInAddress } from '../state/time-in-address.js';
 import { pageActions } from './page-actions.js';
-import { clusterWords } from '../text/cluster.js';
+import { announcementText } from '../text/cluster.js';
 
 /** Shortcuts, the palette and the menus of nodes contain the actions that these functions list. */
 const actionProviders = [
@@ -56,7 +55,7 @@ export function createServices(
   const nodeCommands = new NodeCommands((id) => cluster.addressOf(id));
   const cluster: Cluster = new Cluster(window.location, playhead, {
     announce: (news) => {
-      announcer.say(news.map((one) => say(clusterWords.announcements, one)));
+      announcer.say(news.map(announcementText));
       for (const one of news) {
         if (one.kind === 'liveness' && one.liveness === 'live') nodeCommands.returned(one.node);
       }

@@ -59,7 +59,6 @@ export const shellWords = {
   close: 'Close',
   inspector: {
     titles: {
-      why: 'Why',
       message: 'Message',
       entry: 'Entry',
       between: 'Link',
@@ -71,7 +70,6 @@ export const shellWords = {
     cluster: (id: string) => `Cluster ${id}`,
     simulation: 'Simulation',
     back: 'To your cluster',
-    why: (health: string) => `${health}: why?`,
     term: 'term',
     leader: 'leader',
     none: 'none',

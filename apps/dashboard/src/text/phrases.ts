@@ -6,11 +6,9 @@ export function list(words: readonly string[], and = 'and'): string {
   return `${words.slice(0, -1).join(', ')} ${and} ${words.at(-1) ?? ''}`;
 }
 
-/** `n3 and n1, n2`. Smaller groups come first, because `n1, n2 and n3` reads as three groups. */
-export function groupList(groups: readonly (readonly string[])[], and = 'and'): string {
-  const sorted = groups.toSorted((one, other) => one.length - other.length);
-  return sorted.map((group) => group.join(', ')).join(` ${and} `);
-}
+/** `n1, n2 | n3, n4`: the sides of a split. */
+export const groupList = (groups: readonly (readonly string[])[]): string =>
+  groups.map((group) => group.join(', ')).join(' | ');
 
 /** The form of a verb that fits these subjects. */
 export const verb = (subjects: readonly string[], one: string, many: string): string =>

@@ -17,7 +17,7 @@ const liveness: Record<Liveness, string> = {
   unreachable: 'cannot be reached',
 };
 
-const health: Record<Health | 'damaged', string> = {
+export const healthNames: Record<Health | 'damaged', string> = {
   healthy: 'Healthy',
   damaged: 'Damaged',
   'at-risk': 'At risk',
@@ -152,10 +152,10 @@ const headlines: Sentences<Headline> = {
 const some = ({ working, voters }: Majority, noun = 'voter') =>
   `${working.length} of ${count(voters.length, noun)}`;
 
-/** What the cluster can do, and why. */
-export const verdictWords = {
-  health,
-  headlines,
-  reasons,
-  voters: (tolerance: number) => (tolerance > 0 ? count(tolerance, 'failure') : 'no failures'),
-};
+export const headlineText = (headline: Headline): string => say(headlines, headline);
+
+export const reasonText = (reason: Reason): string => say(reasons, reason);
+
+/** `2 failures`, `no failures` */
+export const toleranceText = (tolerance: number): string =>
+  tolerance > 0 ? count(tolerance, 'failure') : 'no failures';

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { useCluster } from '../../state/context.js';
   import Icon from '../../ui/Icon.svelte';
-  import WhyLink from '../why/WhyLink.svelte';
   import { progressOf } from './logic/request.js';
   import { useMembership } from './membership.svelte.js';
   import { memberWords } from './words.js';
@@ -21,9 +20,6 @@
           <p>
             {memberWords.requests.of(sent.request)}:
             <span class={progress.at} role="status">{memberWords.requests.progress(progress)}</span>
-            {#if progress.at === 'failed'}
-              <WhyLink question={{ kind: 'refused', code: progress.problem.code, node: null }} />
-            {/if}
           </p>
           {#if sent.answered}
             <button

@@ -2,11 +2,12 @@ import type { StateName } from './logic/figure.js';
 import type { RowId, SectionId } from './logic/sections.js';
 import { integer } from '../../text/notation.js';
 import { count } from '../../text/phrases.js';
-import { clusterWords } from '../../text/cluster.js';
+import { livenessNames } from '../../text/cluster.js';
 
 const states: Record<StateName, string> = {
-  ...clusterWords.liveness,
-  ...clusterWords.membership,
+  ...livenessNames,
+  voter: 'voter',
+  learner: 'learner',
   leader: 'leader',
   candidate: 'candidate',
   'pre-candidate': 'pre-candidate',

@@ -55,9 +55,9 @@ test('the selected kind of events is stored in the address', async () => {
   expect(list()).toHaveLength(before);
 });
 
-test('a change of leader shows its cause and the duration of each phase', () => {
+test('a change of leader shows the duration of each phase', () => {
   const figures = within(region('Changes of leader'));
-  expect(figures.getByText(/because the process of n\d was killed/)).toBeTruthy();
+  expect(figures.getByText(/n\d won term \d+ after n\d/)).toBeTruthy();
   for (const part of ['Detection', 'Election', 'First commit', 'Total']) {
     const figure = figures.getByText(part).nextElementSibling;
     expect(figure?.textContent).toMatch(/^[\d.]+ (ms|s)$/);

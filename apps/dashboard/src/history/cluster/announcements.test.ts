@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
 import { fault, killed, leading, process, status } from '../../../test/fixtures.js';
 import { observed } from '../../../test/observed.js';
-import { say } from '../../text/phrases.js';
 import { type ClusterView, emptyView } from './cluster-view.js';
 import { announcements, ChangeTracker } from './announcements.js';
-import { clusterWords } from '../../text/cluster.js';
+import { announcementText } from '../../text/cluster.js';
 
 const said = (before: ClusterView, after: ClusterView) =>
-  announcements(before, after).map((one) => say(clusterWords.announcements, one));
+  announcements(before, after).map(announcementText);
 
 test('without a change, nothing is announced', () => {
   expect(said(observed(), observed())).toEqual([]);

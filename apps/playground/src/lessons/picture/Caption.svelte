@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type NodeView, nodeStateOf, Votes } from '@quorate/dashboard/cluster-parts';
-  import { clusterWords, integer, useCluster, usePlayhead } from '@quorate/dashboard/parts';
+  import { stateNames, integer, useCluster, usePlayhead } from '@quorate/dashboard/parts';
   import { usePlayground } from '../../page/context.js';
   import type { Detail } from '../lesson.js';
   import { colourOfValue } from './colours.js';
@@ -22,7 +22,7 @@
 </script>
 
 <div>
-  {#if shows.includes('roles')}<b>{clusterWords.states[nodeStateOf(node).word]}</b>{/if}
+  {#if shows.includes('roles')}<b>{stateNames[nodeStateOf(node).word]}</b>{/if}
   {#if shows.includes('terms') && status}<span>term {status.term}</span>{/if}
 </div>
 <div>

@@ -8,7 +8,7 @@
   import NodeActions from '../../../ui/NodeActions.svelte';
   import QuickWrite from '../../data/QuickWrite.svelte';
   import FaultButtons from '../../faults/FaultButtons.svelte';
-  import { clusterWords } from '../../../text/cluster.js';
+  import { stateNames } from '../../../text/cluster.js';
 
   /** Everything that changes the cluster. `node` is selected on the ring. */
   const { node }: { node: NodeView | undefined } = $props();
@@ -36,7 +36,7 @@
       <header>
         <Glyph shape={shown.shape} />
         <h2><a href={href('nodes', node.id)} title="Show all details">{node.id}</a></h2>
-        {clusterWords.states[shown.word]}
+        {stateNames[shown.word]}
       </header>
       <NodeActions node={node.id} />
     </div>

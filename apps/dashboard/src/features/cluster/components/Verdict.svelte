@@ -1,33 +1,55 @@
 <script lang="ts">
   import { useEmbedding } from '../../../embedding.js';
-  import { say } from '../../../text/phrases.js';
-  import { useCluster } from '../../../state/context.js';
-  import { questionAbout } from '../../why/question.js';
-  import WhyLink from '../../why/WhyLink.svelte';
-  import { verdictWords } from '../../../text/verdict.js';
+  import type { Reason } from '../../../history/cluster/reasons.js';
+  import { useActions, useCluster } from '../../../state/context.js';
+  import { headlineText, reasonText, toleranceText } from '../../../text/verdict.js';
+  import ActionButton from '../../../ui/ActionButton.svelte';
 
+  /** What the cluster can do. If something is wrong, also the cause and the actions that help. */
+  const actions = useActions();
   const cluster = useCluster();
   const embedding = useEmbedding();
 
   const { health, headline, reasons, tolerance } = $derived(cluster.view.verdict);
-  const question = $derived(questionAbout(health));
-  const sentences = $derived(reasons.map((reason) => say(verdictWords.reasons, reason)).join(' '));
+  const risk = $derived(
+    (headline.kind === 'at-risk' || headline.kind === 'no-leader') && headline.because,
+  );
+  const remedies = $derived(
+    (risk ? [risk, ...reasons] : reasons)
+      .flatMap(remedyIds)
+      .flatMap((id) => actions.find(id) ?? []),
+  );
+
+  /** Injected faults need none: the strip above the page offers to heal them. */
+  function remedyIds(reason: Reason): string[] {
+    switch (reason.kind) {
+      case 'away':
+        return [`start:${reason.node}`, `resume:${reason.node}`];
+      case 'emptied':
+        return [`join:${reason.node}`];
+      case 'make-room':
+        return ['page:data'];
+      default:
+        return [];
+    }
+  }
 </script>
 
 <section aria-labelledby="verdict" data-testid="verdict" data-health={health}>
   <div>
-    <h1 id="verdict" data-field="headline">
-      {embedding.alarm ?? say(verdictWords.headlines, headline)}
-    </h1>
-    {#if !embedding.alarm}
-      {#if tolerance !== null && health !== 'quorum-lost'}<b data-field="tolerance">
-          Tolerates
-          {verdictWords.voters(tolerance)}.
-        </b>{/if}
-      {#if question}<WhyLink {question} />{/if}
+    <h1 id="verdict" data-field="headline">{embedding.alarm ?? headlineText(headline)}</h1>
+    {#if !embedding.alarm && tolerance !== null && health !== 'quorum-lost'}
+      <b data-field="tolerance">Tolerates {toleranceText(tolerance)}.</b>
     {/if}
   </div>
-  <p data-field="reasons">{embedding.alarm ? '' : sentences}</p>
+  <div class="reasons">
+    {#if !embedding.alarm}
+      <p data-field="reasons">{reasons.map(reasonText).join(' ')}</p>
+      {#each remedies as action (action.id)}
+        <ActionButton action={{ ...action, label: action.name }} />
+      {/each}
+    {/if}
+  </div>
 </section>
 
 <style>
@@ -36,6 +58,13 @@
     flex-wrap: wrap;
     align-items: baseline;
     gap: 0 var(--space-3);
+  }
+
+  /* The ring must not move when a button appears. */
+  .reasons {
+    align-items: center;
+    gap: var(--space-1) var(--space-2);
+    min-height: var(--control);
   }
 
   h1 {
@@ -62,7 +91,6 @@
   }
 
   p {
-    min-height: 1lh;
     color: var(--ink-soft);
   }
 </style>

@@ -10,7 +10,7 @@
   import Votes from './Votes.svelte';
   import { clusterPageWords } from '../words.js';
   import { integer } from '../../../text/notation.js';
-  import { clusterWords } from '../../../text/cluster.js';
+  import { stateNames } from '../../../text/cluster.js';
 
   interface Props {
     node: NodeView;
@@ -29,7 +29,7 @@
 
   const { id, status, liveness } = $derived(node);
   const shown = $derived(nodeStateOf(node));
-  const role = $derived(clusterWords.states[shown.word]);
+  const role = $derived(stateNames[shown.word]);
   const votedFor = $derived(
     liveness === 'live' && status?.role === 'follower' && !status.leader ? status.votedFor : null,
   );

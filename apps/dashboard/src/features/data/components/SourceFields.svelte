@@ -1,7 +1,7 @@
 <script lang="ts">
   import { Consistency } from '@quorate/contract';
   import { useCluster } from '../../../state/context.js';
-  import { clusterWords } from '../../../text/cluster.js';
+  import { livenessNames } from '../../../text/cluster.js';
 
   interface Props {
     /** The label of the list of nodes. */
@@ -33,7 +33,7 @@
   >
     {#if node === undefined}<option value="" disabled>none answers</option>{/if}
     {#each cluster.present.nodes.filter(({ url }) => url !== null) as { id, leads, liveness } (id)}
-      {@const remark = liveness === 'live' ? leads && 'leader' : clusterWords.liveness[liveness]}
+      {@const remark = liveness === 'live' ? leads && 'leader' : livenessNames[liveness]}
       <option value={id}>{remark ? `${id} (${remark})` : id}</option>
     {/each}
   </select>

@@ -60,7 +60,7 @@ test('the cause of a long outage stays, and its repeated elections are one line 
     expect(causeOf(lines, cluster.view)?.content.kind).toBe('fault');
     expect(Math.max(...lines.map(({ counts }) => counts.get('n3') ?? 0))).toBeGreaterThan(15);
   });
-  expect(said[0]).toBe('The network is cut between n1, n2 and n3, n4.');
+  expect(said[0]).toBe('The network is cut between n1, n2 | n3, n4.');
   expect(said).toContain('n1 steps down: no majority answers it.');
   expect(said.length).toBeLessThan(7);
 });
@@ -188,7 +188,7 @@ test('closed connections are a lasting failure, unless a process event explains 
       .happens(5_000, node, 'peer-disconnected', { peer: 'n3' });
   }
   const lasting = () => sentences(story.history, now - 1_000, now);
-  expect(lasting()).toEqual(['The connections between n3 and n1, n2 are lost.']);
+  expect(lasting()).toEqual(['The connections between n1, n2 | n3 are lost.']);
   story.process(4_900, process('n3', killed));
   expect(lasting()).toEqual(['n3 was killed.']);
 });

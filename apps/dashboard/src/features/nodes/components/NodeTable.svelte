@@ -2,15 +2,14 @@
   import { catchUpOf } from '../../../history/cluster/catch-up.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import type { NodeView } from '../../../history/cluster/node-view.js';
-  import { integer } from '../../../text/notation.js';
+  import { duration, integer } from '../../../text/notation.js';
   import { useCluster } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import NodeActions from '../../../ui/NodeActions.svelte';
   import ScrollArea from '../../../ui/ScrollArea.svelte';
-  import WhyLink from '../../why/WhyLink.svelte';
   import CatchUpBar from './CatchUpBar.svelte';
-  import { clusterWords } from '../../../text/cluster.js';
+  import { stateNames } from '../../../text/cluster.js';
   import { nodeWords } from '../words.js';
 
   /** A row for each node, with its actions. */
@@ -41,7 +40,7 @@
     <th scope="row">
       <a class="mono" href={href('nodes', id)}><Glyph shape={shown.shape} size={16} />{id}</a>
     </th>
-    <td data-field="role">{clusterWords.states[shown.word]}</td>
+    <td data-field="role">{stateNames[shown.word]}</td>
     <td>
       {#if isLeaving}leaving{:else if membership !== shown.word}{nodeWords.states[membership]}{/if}
       {#if availability.critical.includes(id)}<small class="warn">needed for the quorum</small>{/if}
@@ -59,10 +58,13 @@
           name={id}
         />
       {/if}
-      {#if differs.lagging}<WhyLink question={{ kind: 'behind', node: id }} short />{/if}
     </td>
     <td class={{ detail: liveness === 'live' }} data-field="age">
-      {lastContactMs === null ? 'never' : clusterWords.ago(lastContactMs)}
+      {lastContactMs === null
+        ? 'never'
+        : lastContactMs < 1_000
+          ? 'now'
+          : `${duration(lastContactMs)} ago`}
     </td>
     <td class="actions"><NodeActions node={id} /></td>
   </tr>

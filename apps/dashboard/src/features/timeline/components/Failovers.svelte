@@ -5,7 +5,6 @@
   import { integer, latency } from '../../../text/notation.js';
   import { useCluster } from '../../../state/context.js';
   import TimeLink from '../../events/TimeLink.svelte';
-  import LeaderChange from '../../why/LeaderChange.svelte';
   import { failoversOf } from '../logic/failovers.js';
   import { timelineWords } from '../words.js';
 
@@ -37,8 +36,8 @@
   <ol>
     {#each failovers.slice(-most).reverse() as failover (failover.key)}
       <li>
-        <p><LeaderChange electedAt={failover.electedAt} /></p>
-        <TimeLink t={failover.electedAt} params={{ why: 'change' }} />
+        <p>{failover.to} won term {failover.term} after {failover.from}.</p>
+        <TimeLink t={failover.electedAt} />
         <dl class="eyebrow">
           {#each phases as phase (phase)}
             {@const ms = failover[`${phase}Ms`]}

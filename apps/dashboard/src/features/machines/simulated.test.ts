@@ -35,6 +35,6 @@ test('a simulated node has no process log and no charts of its process', async (
   expect(screen.queryByText('Output of its process (times in UTC)')).toBeNull();
   renderWith(await servicesWithRecording(), Metrics, {});
   const charts = screen.getAllByRole('img').map((chart) => chart.getAttribute('aria-label'));
-  expect(charts.some((name) => name?.startsWith('Entries committed'))).toBe(true);
+  expect(charts.some((name) => name?.startsWith('Fsync'))).toBe(true);
   expect(charts.filter((name) => /^(Memory|CPU|Event loop)/i.test(name ?? ''))).toEqual([]);
 });

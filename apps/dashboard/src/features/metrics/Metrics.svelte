@@ -1,16 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import Filter from '../../ui/Filter.svelte';
-  import { csvOf, curvesOf, timesOf } from './logic/curves.js';
-  import { measures, measuresOfProcess } from './logic/measures.js';
+  import { curvesOf, timesOf } from './logic/curves.js';
+  import { measures, memory } from './logic/measures.js';
   import { backend } from '../../api/backend.js';
   import { useCluster, useRouter, useTimeRange } from '../../state/context.js';
-  import { download } from '../../ui/download.js';
-  import FigureTable from './components/FigureTable.svelte';
   import { leaderPeriodsOf } from '../../history/timeline/leader-periods.js';
   import { timelineOf } from '../../history/timeline/timeline.js';
   import MetricChart from './components/MetricChart.svelte';
-  import { metricWords } from './words.js';
 
   /** A chart for each metric, with a line for the cluster and for each chosen node. */
   const cluster = useCluster();
@@ -18,13 +14,8 @@
   const router = useRouter();
   /** Points of a line at most. */
   const most = 300;
-  const shown = backend().isSimulated
-    ? measures.filter((measure) => !measuresOfProcess.includes(measure))
-    : measures;
+  const shown = backend().isSimulated ? measures : [...measures, memory];
 
-  const asTable = $derived(router.params.as === 'table');
-  const quantile = $derived(router.params.q === 'p50' ? 'p50' : 'p99');
-  const message = $derived(router.params.message ?? null);
   // Samples arrive once a second, so do not redraw more often.
   const visible = $derived(range.at(cluster.present.at));
   const step = $derived(visible.to - visible.from < 10_000 ? 250 : 1_000);
@@ -40,21 +31,15 @@
       .join(' '),
   );
   const order = $derived(ids === '' ? [] : ids.split(' '));
-  const chosen = $derived.by(() => {
-    const names = router.params.of?.split(',') ?? [];
-    const found = order.filter((node) => names.includes(node));
-    return found.length === 0 ? null : found;
-  });
+  const chosen = $derived(order.filter((node) => router.params.of?.split(',').includes(node)));
   const times = $derived(timesOf(span, most));
   const leaders = $derived.by(() => {
     const periods = leaderPeriodsOf(timelineOf(untrack(() => cluster.history)), span);
     return times.map((t) => periods.findLast((period) => period.from <= t)?.leader ?? null);
   });
-  const all = $derived(allCurves(chosen ?? []));
-  const messages = $derived.by(() => {
-    const samples = [...cluster.history.nodes.values()].map(({ metrics }) => metrics.at(to));
-    const types = samples.flatMap((one) => (one ? Object.keys(one.sample.sent) : []));
-    return [...new Set([...types, ...(message === null ? [] : [message])])].sort();
+  const charts = $derived.by(() => {
+    const history = untrack(() => cluster.history);
+    return shown.map((measure) => ({ measure, curves: curvesOf(history, measure, times) }));
   });
   const empty = $derived(
     [...cluster.history.nodes.values()].every(
@@ -62,91 +47,47 @@
     ),
   );
 
-  function allCurves(nodes: readonly string[]) {
-    const history = untrack(() => cluster.history);
-    const [period, selection] = [{ times, leaders }, { quantile, message } as const];
-    return new Map(shown.map((one) => [one, curvesOf(history, one, nodes, period, selection)]));
-  }
-
-  function save(): void {
-    const name = `quorate-metrics-${new Date(to).toISOString().slice(0, 19)}.csv`;
-    download(new Blob([csvOf(allCurves(chosen ?? order))], { type: 'text/csv' }), name);
+  function toggle(node: string): void {
+    const next = order.filter((one) => chosen.includes(one) !== (one === node));
+    router.set({ of: next.length === 0 ? null : next.join(',') });
   }
 </script>
 
 <header>
   <h1>Metrics</h1>
-  <div class="tools">
-    <label class="field">
-      Latencies
-      <select
-        value={quantile}
-        onchange={({ currentTarget: { value } }) =>
-          router.set({ q: value === 'p99' ? null : value })}
+  <div class="tools" role="group" aria-labelledby="own-lines">
+    <span id="own-lines">Add a line for</span>
+    {#each order as node (node)}
+      <button
+        type="button"
+        class="button"
+        aria-pressed={chosen.includes(node)}
+        onclick={() => toggle(node)}
       >
-        {#each ['p99', 'p50'] as const as one (one)}
-          <option value={one}>{metricWords.quantiles[one]}</option>
-        {/each}
-      </select>
-    </label>
-    <label class="field">
-      Messages
-      <select
-        value={message ?? ''}
-        onchange={({ currentTarget: { value } }) =>
-          router.set({ message: value === '' ? null : value })}
-      >
-        <option value="">all types</option>
-        {#each messages as type (type)}
-          <option value={type}>{type}</option>
-        {/each}
-      </select>
-    </label>
-    <button
-      type="button"
-      class="button"
-      aria-pressed={asTable}
-      onclick={() => router.set({ as: asTable ? null : 'table' })}
-    >
-      Table
-    </button>
-    <button type="button" class="button" onclick={save}>Save as CSV</button>
+        {node}
+      </button>
+    {/each}
   </div>
 </header>
-
-<div class="filter">
-  <Filter
-    label="Nodes"
-    noneLabel="Cluster"
-    options={order}
-    {chosen}
-    choose={(names: string | null) => router.set({ of: names })}
-  />
-  {#if !asTable}<p class="eyebrow">
-      Select nodes to add their lines; gold means leader. Click to go to a moment, drag to zoom in.
-    </p>{/if}
-</div>
+<p class="eyebrow">
+  A node’s line is gold while it leads. Click a chart to go to a moment, or drag to zoom in.
+</p>
 
 {#if empty}
   <p class="card note">
     No data in this period. Nodes keep their last minutes, unless they have an older version.
   </p>
-{:else if asTable}
-  <FigureTable {all} />
 {:else}
   <div class="charts">
-    {#each [...all] as [measure, curves] (measure)}
-      {#if measure === 'size' || measure === 'committed'}<h2>
-          {metricWords.sections[measure]}
-        </h2>{/if}
-      <MetricChart {measure} {curves} {span} {leaders} nodes={order} />
+    {#each charts as { measure, curves } (measure)}
+      <MetricChart {measure} {curves} {span} {times} {leaders} {chosen} />
     {/each}
   </div>
 {/if}
 
 {#if !backend().isSimulated && !cluster.recording}
   <p class="tools eyebrow prometheus">
-    Prometheus:
+    All metrics, for Prometheus:
     {#each order.flatMap((node) => cluster.addressOf(node) ?? []) as { id, url } (id)}
       <a
         class="button"
@@ -163,23 +104,15 @@
 
 <style>
   header,
-  .tools,
-  .filter {
+  .tools {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
     gap: var(--space-2) var(--space-3);
   }
 
-  header,
-  .filter {
+  header {
     justify-content: space-between;
-    margin-bottom: var(--space-3);
-  }
-
-  label {
-    grid-auto-flow: column;
-    align-items: center;
   }
 
   .button[aria-pressed='true'] {
@@ -192,17 +125,13 @@
     margin-top: var(--space-3);
   }
 
-  h2 {
-    grid-column: 1 / -1;
-  }
-
   .note {
     padding: var(--space-4);
   }
 
   .charts {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(clamp(30%, 19rem, 100%), 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(clamp(23%, 19rem, 100%), 1fr));
     gap: var(--space-3);
     margin-top: var(--space-2);
   }

@@ -1,54 +1,62 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import 'uplot/dist/uPlot.min.css';
-  import { clusterLine, type Curves, summariesOf } from '../logic/curves.js';
-  import { definitions, type Measure } from '../logic/measures.js';
+  import type { Curves, Figures } from '../logic/curves.js';
+  import type { Measure } from '../logic/measures.js';
   import type { Span } from '../../../history/recording/kept-record.js';
   import { useAppearance, usePlayhead, useTimeRange } from '../../../state/context.js';
   import { Chart } from './draw-chart.js';
-  import { figureText, scaled } from './figures.js';
-  import { dashesOf } from './dashes.js';
-  import Legend from './Legend.svelte';
-  import { metricWords } from '../words.js';
+  import { integer } from '../../../text/notation.js';
 
   /** One measure over time, with a text for screen readers. */
   interface Props {
     measure: Measure;
     curves: Curves;
     span: Span;
-    /** All nodes, also those that are not chosen. */
-    nodes: readonly string[];
-    /** The leader at each time of the curves. */
+    times: readonly number[];
+    /** The nodes that get a line of their own. */
+    chosen: readonly string[];
+    /** The leader at each of the times. */
     leaders: readonly (string | null)[];
   }
-  const { measure, curves, span, nodes, leaders }: Props = $props();
+  const { measure, curves, span, times, chosen, leaders }: Props = $props();
+
+  /** Nodes differ by the dashes of their lines, because the colours of the page show roles and terms. */
+  const dashes = [
+    [6, 3],
+    [2, 2],
+    [8, 3, 2, 3],
+    [13, 4],
+    [2, 6],
+    [6, 2, 2, 2, 2, 2],
+  ];
 
   const appearance = useAppearance();
   const playhead = usePlayhead();
   const range = useTimeRange();
-  const unit = $derived(curves.unit);
-  const nameOf = (line: string) =>
-    line === clusterLine ? metricWords.combinations[definitions[measure].combination] : line;
-  const figures = $derived(
-    summariesOf(curves).map(
-      ({ node, last, highest }) =>
-        `${nameOf(node)} ${figureText(last, unit)}, at most ${figureText(highest, unit)}`,
-    ),
-  );
-  const lines = $derived(
-    [...curves.byNode].map(([name, of]) => ({
-      name: nameOf(name),
-      figures: of.map((figure) => (figure === null ? null : scaled(figure, unit))),
-      dash: dashesOf(name, nodes),
-      leads: leaders.map((leader) => leader === name),
-    })),
-  );
+  const lines = $derived([
+    {
+      name: measure.combination === 'sum' ? 'All nodes together' : 'Highest of all nodes',
+      figures: curves.cluster,
+      dash: [],
+      leads: times.map(() => false),
+    },
+    ...[...curves.byNode]
+      .map(([name, figures], at) => ({
+        name,
+        figures,
+        dash: dashes[at % dashes.length] ?? [],
+        leads: leaders.map((leader) => leader === name),
+      }))
+      .filter(({ name }) => chosen.includes(name)),
+  ]);
   const at = $derived(playhead.isLive ? Infinity : playhead.time);
 
   let parent: HTMLElement;
   let width = $state(0);
   let pointed = $state<number | null>(null);
   let chart: Chart | null = null;
+  const index = $derived(pointed ?? times.findLastIndex((t) => t <= at));
 
   onMount(() => () => chart?.destroy());
 
@@ -60,7 +68,7 @@
       look: (span) => range.look(span),
     });
     const { colours } = appearance;
-    const drawing = { span, times: curves.times, lines, at };
+    const drawing = { span, times, lines, at };
     const over = width;
     // The theme is applied in the next frame.
     const frame = requestAnimationFrame(() => chart?.draw(drawing, over, colours));
@@ -71,21 +79,45 @@
     if (playhead.isLive) range.fix(span);
     playhead.seek(t);
   }
+
+  function summaryOf(figures: Figures): string {
+    const known = figures.filter((figure) => figure !== null);
+    if (known.length === 0) return 'unknown';
+    return `${figureText(known.at(-1))}, at most ${figureText(Math.max(...known))}`;
+  }
+
+  /** `1 240`, `12.4`, `0.00352`: at most three significant digits, except for large numbers. */
+  function figureText(figure: number | null = null): string {
+    if (figure === null) return '–';
+    return figure >= 100 ? integer(Math.round(figure)) : String(Number(figure.toPrecision(3)));
+  }
 </script>
 
 <figure class="card">
   <figcaption>
-    <b>{metricWords.names[measure]}</b>
-    <span class="eyebrow">{metricWords.units[unit]}</span>
+    <b>{measure.name}</b>
+    <span class="eyebrow">{measure.unit}</span>
   </figcaption>
   <div
     class="plot"
     role="img"
-    aria-label="{metricWords.names[measure]}: {figures.join('; ')}"
+    aria-label="{measure.name}: {lines
+      .map(({ name, figures }) => `${name} ${summaryOf(figures)}`)
+      .join('; ')}"
     bind:this={parent}
     bind:clientWidth={width}
   ></div>
-  <Legend {lines} index={pointed ?? curves.times.findLastIndex((t) => t <= at)} />
+  <ul>
+    {#each lines as { name, dash, figures, leads } (name)}
+      <li>
+        <svg width="22" height="4" aria-hidden="true" class={{ leader: leads[index] }}>
+          <path d="M0 2H22" stroke-dasharray={dash.join(' ')} />
+        </svg>
+        {name}
+        <b>{figureText(figures[index])}</b>
+      </li>
+    {/each}
+  </ul>
 </figure>
 
 <style>
@@ -98,10 +130,6 @@
     align-items: baseline;
     gap: var(--space-2);
     padding-left: var(--space-1);
-  }
-
-  b {
-    font-weight: 600;
   }
 
   .plot {
@@ -119,5 +147,29 @@
 
   .plot :global(.u-cursor-x) {
     border-color: var(--ink-faint);
+  }
+
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: var(--space-3);
+    padding: var(--space-1);
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+
+  svg {
+    stroke: var(--ink-soft);
+    stroke-width: 2;
+    vertical-align: middle;
+  }
+
+  .leader {
+    stroke: var(--leader);
+  }
+
+  b {
+    color: var(--ink);
+    font-weight: 600;
   }
 </style>

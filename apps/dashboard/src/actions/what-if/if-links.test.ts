@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { leading, member, status } from '../../../test/fixtures.js';
 import { observed, type Seen } from '../../../test/observed.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
+import { between, cut } from '../../features/faults/logic/plan.js';
 import { presets, rulesOf, type Preset } from '../../features/faults/logic/presets.js';
 import { ifLinks } from './what-if.js';
 
@@ -16,6 +17,8 @@ function five(seen: Record<string, Seen> = {}): ClusterView {
 }
 
 const after = (preset: Preset, view: ClusterView) => ifLinks(rulesOf(preset, view)!, view).after;
+const separating = (one: string[], other: string[]) =>
+  ifLinks(between(one, other, cut), five()).after;
 
 test('without further faults, nothing changes', () => {
   const { before, after } = ifLinks([], observed());
@@ -24,7 +27,7 @@ test('without further faults, nothing changes', () => {
 
 test('an isolated leader loses its quorum, and the others can elect a new one', () => {
   const others = ['n2', 'n3', 'n4', 'n5'];
-  expect(after('isolate-leader', five())).toMatchObject({
+  expect(separating(['n1'], others)).toMatchObject({
     groups: [others, ['n1']],
     electable: others,
     leader: null,
@@ -34,7 +37,7 @@ test('an isolated leader loses its quorum, and the others can elect a new one', 
 });
 
 test('a split leaves the leader with the smaller side', () => {
-  expect(after('split', five())).toMatchObject({
+  expect(separating(['n1', 'n2'], ['n3', 'n4', 'n5'])).toMatchObject({
     groups: [
       ['n3', 'n4', 'n5'],
       ['n1', 'n2'],
@@ -58,5 +61,5 @@ test('a flapping link counts as cut', () => {
 
 test('presets need a leader', () => {
   const view = observed({ n1: { words: status('n1', { leader: null }) } });
-  expect(presets.map((preset) => rulesOf(preset, view))).toEqual(presets.map(() => null));
+  for (const preset of Object.keys(presets) as Preset[]) expect(rulesOf(preset, view)).toBeNull();
 });

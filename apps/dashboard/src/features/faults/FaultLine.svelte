@@ -2,7 +2,8 @@
   import type { ActiveFault } from '../../history/faults/active-faults.js';
   import { useActions } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
-  import { faultWords } from './words.js';
+  import { effectInWords, waysInWords } from '../../text/faults-in-words.js';
+  import { roughDuration } from '../../text/notation.js';
 
   /** One fault in force: effect, owner, remaining time, and a button that heals it. */
   const { fault }: { fault: ActiveFault } = $props();
@@ -12,10 +13,10 @@
 </script>
 
 <div data-fault={fault.key}>
-  <span class="mono">{faultWords.ways(fault.ways)}</span>
-  <span>{faultWords.effect(fault.effect)}</span>
-  <span class="soft">{faultWords.list.by(fault.owner, fault.at)}</span>
-  <span class="left">{faultWords.list.left(Math.ceil(fault.leftMs / 1_000))}</span>
+  <span class="mono">{waysInWords(fault.ways)}</span>
+  <span>{effectInWords(fault.effect)}</span>
+  <span class="soft">{fault.owner === null ? '' : `by ${fault.owner}, `}at {fault.at}</span>
+  <span class="left">{roughDuration(fault.leftMs)}</span>
   {#if heal}
     <ActionButton action={heal} />
   {/if}

@@ -5,10 +5,13 @@
   import ActionButton from '../../ui/ActionButton.svelte';
   import LinkEditor from './components/LinkEditor.svelte';
   import { type Draft, noDraft } from './draft.js';
-  import { applyId, draftName } from './fault-actions.js';
+  import { applyId } from './fault-actions.js';
   import { place } from './logic/plan.js';
   import { ttls, useFaultInjector } from './state/injector.svelte.js';
-  import { faultWords } from './words.js';
+  import { presets } from './logic/presets.js';
+  import { consequenceOf, draftName, whyUnplaced } from './plan-texts.js';
+  import { roughDuration } from '../../text/notation.js';
+  import ActionList from '../../ui/ActionList.svelte';
 
   /** A fault before it is applied, and what it would do to the cluster. */
   const { draft }: { draft: Draft } = $props();
@@ -37,18 +40,18 @@
   {:else}
     <p class="eyebrow">
       {draft.kind === 'preset'
-        ? faultWords.presetEffects[draft.preset]
+        ? presets[draft.preset].effect
         : 'Click a node to move it to the other side.'}
     </p>
   {/if}
   <p data-field="consequence" aria-live="polite" class={{ problem: effect.after.tolerance < 0 }}>
-    {faultWords.plan.leader(effect)}
-    {faultWords.plan.able(effect)}
+    {consequenceOf(effect)}
   </p>
   {#if apply}
     {#each new Set(unplaced.map(({ why }) => why)) as reason (reason)}
       <p class="problem">
-        {faultWords.plan.unplaced[reason](
+        {whyUnplaced(
+          reason,
           unplaced.filter(({ why }) => why === reason).map(({ rule }) => rule),
         )}
       </p>
@@ -58,7 +61,7 @@
         Heals automatically after
         <select bind:value={injector.ttl}>
           {#each ttls as ttl (ttl)}<option value={ttl}>
-              {faultWords.settings.ttls(ttl)}
+              {roughDuration(ttl * 1_000)}
             </option>{/each}
         </select>
       </label>
@@ -68,8 +71,12 @@
   {/if}
   <div>
     {#if apply}<ActionButton action={apply} />{/if}
-    <button type="button" class="button" onclick={() => router.set(noDraft)}> Cancel </button>
+    <button type="button" class="button" onclick={() => router.set(noDraft)}>Cancel</button>
   </div>
+  {#if apply && draft.kind !== 'partition'}
+    <p class="eyebrow">Or disturb several links:</p>
+    <ActionList actions={actions.all.filter(({ id }) => id.startsWith('preset:'))} />
+  {/if}
 </section>
 
 <style>

@@ -8,8 +8,9 @@
   import { healAllId } from './fault-actions.js';
   import FaultLine from './FaultLine.svelte';
   import { useFaultInjector } from './state/injector.svelte.js';
-  import { list } from '../../text/phrases.js';
-  import { faultWords } from './words.js';
+  import { list, verb } from '../../text/phrases.js';
+  import { effectInWords, waysInWords } from '../../text/faults-in-words.js';
+  import { roughDuration } from '../../text/notation.js';
   import { failureWords } from '../../text/failure.js';
 
   /** Above every page while an injected fault is in force, so that its effects are not mistaken for a bug. */
@@ -20,8 +21,7 @@
   const router = useRouter();
 
   const faults = $derived(activeFaults(cluster.present));
-  const secondsLeft = $derived(faults.map(({ leftMs }) => Math.ceil(leftMs / 1_000)));
-  const soonest = $derived(Math.min(...secondsLeft));
+  const soonest = $derived(Math.min(...faults.map(({ leftMs }) => leftMs)));
   const owners = $derived([...new Set(faults.flatMap(({ owner }) => owner ?? []))]);
   const healAll = $derived(actions.find(healAllId));
 
@@ -32,16 +32,15 @@
       ({ at, peer, effect }) =>
         effect.type !== 'cut' || other.includes(at) === other.includes(peer),
     );
-    const effects = [...new Set(rest.map(({ effect }) => faultWords.effect(effect)))].map(
-      (effect) => {
-        const alike = rest.filter((fault) => faultWords.effect(fault.effect) === effect);
-        return `${faultWords.ways(alike.flatMap(({ ways }) => ways))} ${effect}.`;
-      },
-    );
+    const effects = [...new Set(rest.map(({ effect }) => effectInWords(effect)))].map((effect) => {
+      const alike = rest.filter((fault) => effectInWords(fault.effect) === effect);
+      return `${waysInWords(alike.flatMap(({ ways }) => ways))} ${effect}.`;
+    });
     if (rest.length === faults.length) return effects;
     // On the Cluster page, the verdict and the ring already name the groups.
     const isShown = router.page === 'cluster' && playhead.isLive;
-    return [isShown ? 'Injected partition.' : faultWords.strip.split(one, other), ...effects];
+    const split = `${list(other)} ${verb(other, 'is', 'are')} cut off from ${list(one)}.`;
+    return [isShown ? 'Injected partition.' : split, ...effects];
   });
 </script>
 
@@ -53,15 +52,13 @@
       {#if !backend().isSimulated}
         <span>
           {#if owners.length > 0}by {list(owners)} ·{/if}
-          {faultWords.strip.next(
-            faultWords.list.left(soonest),
-            secondsLeft.some((left) => left > soonest + 2),
-          )}
+          {#if faults.some(({ leftMs }) => leftMs > soonest + 2_000)}the first{/if}
+          heals in {roughDuration(soonest)}
         </span>
       {/if}
     </p>
     {#if healAll}<ActionButton action={healAll} />{/if}
-    <Menu name="Show each fault">
+    <Menu label="Each fault" name="Each fault">
       {#each faults as fault (fault.key)}<FaultLine {fault} />{/each}
     </Menu>
   </section>

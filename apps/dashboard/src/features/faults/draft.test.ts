@@ -42,7 +42,7 @@ test.each([
 });
 
 test('a preset means what it means for this leader', () => {
-  expect(draftOf({ preset: 'isolate-leader' }, view)).toMatchObject({ preset: 'isolate-leader' });
+  expect(draftOf({ preset: 'slow-leader' }, view)).toMatchObject({ preset: 'slow-leader' });
 });
 
 test.each(Object.values(defaultEffects))(

@@ -9,8 +9,8 @@ import type { FaultInjector } from './state/injector.svelte.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { Router } from '../../state/router.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
-import { faultWords } from './words.js';
-import { list } from '../../text/phrases.js';
+import { consequenceOf, draftName, whyUnplaced } from './plan-texts.js';
+import { effectInWords, waysInWords } from '../../text/faults-in-words.js';
 
 interface Dependencies {
   readonly injector: FaultInjector;
@@ -20,6 +20,7 @@ interface Dependencies {
 
 export const healAllId = 'heal-all';
 export const splitId = 'split';
+export const linkFaultId = 'link-fault';
 export const applyId = 'apply-plan';
 
 /** Actions that heal and inject faults between nodes. */
@@ -58,7 +59,7 @@ function heal(fault: ActiveFault, deps: Dependencies): Action {
     id,
     group: 'fault',
     label: 'Heal',
-    name: faultWords.heal.name(fault.ways, fault.effect),
+    name: `Heal ${waysInWords(fault.ways)} (${effectInWords(fault.effect)})`,
     busy: injector.isPending(id) ? 'Healing…' : null,
     inPast: true,
     run: () => void injector.heal(id, [fault]),
@@ -81,10 +82,10 @@ function previews({ cluster: { present }, router }: Dependencies): Action[] {
     preview(splitId, 'Split the network', {
       side: minorityOf(ends, present.leadership.leader).join(','),
     }),
-    ...presets.map((preset) =>
-      preview(`preview:${preset}`, faultWords.presets[preset], { preset }),
+    ...Object.entries(presets).map(([preset, { name }]) =>
+      preview(`preset:${preset}`, name, { preset }),
     ),
-    preview('preview:link', 'Cut, delay or disturb one link', {
+    preview(linkFaultId, 'Disturb a link', {
       link: ends.slice(0, 2).join('>'),
       effect: 'cut',
     }),
@@ -142,24 +143,13 @@ function apply(draft: Draft, deps: Dependencies): Action {
   });
 }
 
-export function draftName(draft: Draft): string {
-  switch (draft.kind) {
-    case 'preset':
-      return faultWords.presets[draft.preset];
-    case 'partition':
-      return `Separate ${list(draft.one)} from ${list(draft.other)}`;
-    case 'link':
-      return faultWords.plan.asLink(draft.way, draft.effect, draft.both);
-  }
-}
-
 function confirmation(name: string, rules: readonly LinkRule[], deps: Dependencies): Confirm {
   const links = ifLinks(rules, deps.cluster.present);
   const lost = links.after.electable.length === 0;
   return {
     grade: lost ? 'dialog' : 'click',
     name,
-    impact: [faultWords.plan.able(links), faultWords.plan.leader(links)].join(' '),
+    impact: consequenceOf(links),
     whatIf: links,
     word: '',
   };
@@ -174,6 +164,9 @@ function whyUnavailable(rules: readonly LinkRule[], { cluster }: Dependencies): 
   if (placements.length > 0) return null;
   const [first] = unplaced;
   return first
-    ? faultWords.plan.unplaced[first.why](unplaced.map(({ rule }) => rule))
+    ? whyUnplaced(
+        first.why,
+        unplaced.map(({ rule }) => rule),
+      )
     : 'Click a node to move it to the other side.';
 }

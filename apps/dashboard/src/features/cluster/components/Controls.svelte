@@ -3,12 +3,12 @@
   import type { NodeView } from '../../../history/cluster/node-view.js';
   import { useActions, useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
-  import ActionButton from '../../../ui/ActionButton.svelte';
+  import ActionList from '../../../ui/ActionList.svelte';
   import Glyph from '../../../ui/Glyph.svelte';
   import NodeActions from '../../../ui/NodeActions.svelte';
   import QuickWrite from '../../data/QuickWrite.svelte';
-  import FaultButtons from '../../faults/FaultButtons.svelte';
   import { stateNames } from '../../../text/cluster.js';
+  import { linkFaultId, splitId } from '../../faults/fault-actions.js';
 
   /** Everything that changes the cluster. `node` is selected on the ring. */
   const { node }: { node: NodeView | undefined } = $props();
@@ -16,7 +16,9 @@
   const actions = useActions();
   const router = useRouter();
 
-  const addNode = $derived(actions.find('add-node'));
+  const buttons = $derived(
+    ['add-node', splitId, linkFaultId].flatMap((id) => actions.find(id) ?? []),
+  );
 
   /** The selection follows the leader until it is used: after Kill, the same node must offer Start. */
   const keepSelection = () => router.set({ who: node?.id ?? null });
@@ -41,10 +43,7 @@
       <NodeActions node={node.id} />
     </div>
   {/if}
-  <div class="buttons">
-    {#if addNode}<ActionButton action={addNode} />{/if}
-    <FaultButtons />
-  </div>
+  {#if buttons.length > 0}<div><ActionList actions={buttons} /></div>{/if}
   <div><QuickWrite /></div>
 </section>
 
@@ -61,16 +60,11 @@
     border-top: 1px solid var(--line);
   }
 
-  header,
-  .buttons {
+  header {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
     gap: var(--space-2);
-  }
-
-  .buttons:not(:has(:global(*))) {
-    display: none;
   }
 
   a {

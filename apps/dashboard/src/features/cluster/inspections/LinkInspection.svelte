@@ -7,7 +7,6 @@
   import { linkOf, trafficAt } from '../ring/traffic.js';
   import MessageList from './MessageList.svelte';
   import { count } from '../../../text/phrases.js';
-  import { faultWords } from '../../faults/words.js';
 
   /** The link between two nodes. `subject` names them, as `n1~n2`. */
   const { subject }: { subject: string } = $props();
@@ -30,7 +29,7 @@
       <a class="button" href={href('cluster', null, { link, effect: 'cut' })}>Inject a fault…</a>
     {/if}
   </p>
-  {#if error !== null}<p>{faultWords.link.connection(error)}</p>{/if}
+  {#if error !== null}<p>No connection{error && `: ${error}`}.</p>{/if}
   {#each faults as fault (fault.key)}<FaultLine {fault} />{/each}
 {/each}
 <h3>Latest messages</h3>

@@ -4,7 +4,6 @@
   import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import type { Layout } from './layout.js';
-  import { faultWords } from '../../faults/words.js';
 
   interface Props {
     layout: Layout;
@@ -40,7 +39,7 @@
 {#each pairs as { key, from, to, state, isPlanned, path } (key)}
   <!-- Not in the Tab order, because seven nodes have 21 links. The list of messages leads to them too. -->
   <a href={href('cluster', null, { ...router.params, between: key })} tabindex="-1">
-    <title>Link between {from} and {to}: {faultWords.linkStates[state]}</title>
+    <title>Link between {from} and {to}: {state}</title>
     <path class="target" d={path} />
     <path class={['line', state, { planned: isPlanned }]} d={path} />
   </a>

@@ -5,7 +5,6 @@
   import { useCluster, useRouter } from '../../../state/context.js';
   import { effectText, defaultEffects } from '../logic/effect-text.js';
   import Amounts from './Amounts.svelte';
-  import { faultWords } from '../words.js';
 
   /** Edits the planned fault of one link, which the address contains. */
   const { way, effect, both }: { way: Way; effect: FaultEffect; both: boolean } = $props();
@@ -25,7 +24,7 @@
 <div>
   {#each ['from', 'to'] as const as end (end)}
     <label class="field">
-      {faultWords.link[end]}
+      {end === 'from' ? 'From' : 'To'}
       <select value={way[end]} onchange={(event) => choose(end, event.currentTarget.value)}>
         {#each linkedNodes(cluster.present) as id (id)}<option value={id}>{id}</option>{/each}
       </select>
@@ -37,9 +36,10 @@
       value={effect.type}
       onchange={(event) => change(defaultEffects[event.currentTarget.value as FaultEffect['type']])}
     >
-      {#each Object.entries(faultWords.link.kinds) as [type, name] (type)}<option value={type}>
-          {name}
-        </option>{/each}
+      <option value="cut">Cut</option>
+      <option value="delay">Delay</option>
+      <option value="loss">Loss</option>
+      <option value="flap">Flap</option>
     </select>
   </label>
 </div>

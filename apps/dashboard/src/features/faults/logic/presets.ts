@@ -2,26 +2,30 @@ import type { LinkRule } from '../../../history/faults/ways.js';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import { between, cut } from './plan.js';
 
-/**
- * - `isolate-leader`: no messages between the leader and the others
- * - `split`: the leader is left with a minority
- * - `bridge`: two halves without a link between them, and one node connected to both
- * - `deaf-ear`: one follower receives nothing, but its own messages arrive
- * - `flapping-link`: the link between the leader and one follower is cut and restored repeatedly
- * - `slow-leader`: the leader's messages arrive late
- */
-export const presets = [
-  'isolate-leader',
-  'split',
-  'bridge',
-  'deaf-ear',
-  'flapping-link',
-  'slow-leader',
-] as const;
-export type Preset = (typeof presets)[number];
+/** Faults of several links that are hard to set up one by one. */
+export const presets = {
+  bridge: {
+    name: 'Bridge',
+    effect: 'Two halves that cannot reach each other, and one node that reaches both.',
+  },
+  'deaf-ear': {
+    name: 'One-way link',
+    effect:
+      'One follower receives nothing, but the others receive its messages. Pre-votes keep it from disturbing the leader.',
+  },
+  'flapping-link': {
+    name: 'Flapping link',
+    effect: 'The link between the leader and one follower is cut and restored again and again.',
+  },
+  'slow-leader': {
+    name: 'Slow leader',
+    effect: 'Each message of the leader arrives 300 ms late: writes take longer, and none is lost.',
+  },
+};
+export type Preset = keyof typeof presets;
 
 export const isPreset = (name: string | undefined): name is Preset =>
-  presets.some((preset) => preset === name);
+  name !== undefined && Object.hasOwn(presets, name);
 
 /** The faults of a preset in this cluster; null if it is not possible now. */
 export function rulesOf(preset: Preset, view: ClusterView): LinkRule[] | null {
@@ -32,16 +36,6 @@ export function rulesOf(preset: Preset, view: ClusterView): LinkRule[] | null {
   const [first] = followers;
   if (first === undefined) return null;
   switch (preset) {
-    case 'isolate-leader':
-      return between([leader], followers, cut);
-    case 'split': {
-      const minority = minorityOf(voters, leader);
-      return between(
-        minority,
-        voters.filter((id) => !minority.includes(id)),
-        cut,
-      );
-    }
     case 'bridge':
       return bridge(leader, followers);
     case 'deaf-ear':

@@ -1,0 +1,44 @@
+import type { WhatIf } from '../../actions/what-if/what-if.js';
+import { effectInWords, waysInWords } from '../../text/faults-in-words.js';
+import { list, verb } from '../../text/phrases.js';
+import type { Way } from '../../history/faults/ways.js';
+import type { Draft } from './draft.js';
+import type { Unplaceable } from './logic/plan.js';
+import { presets } from './logic/presets.js';
+
+export function draftName(draft: Draft): string {
+  switch (draft.kind) {
+    case 'preset':
+      return presets[draft.preset].name;
+    case 'partition':
+      return `Separate ${list(draft.one)} from ${list(draft.other)}`;
+    case 'link':
+      return `${waysInWords(draft.rules)} ${effectInWords(draft.effect)}`;
+  }
+}
+
+/** What a fault would do to the leader, and to writes. */
+export function consequenceOf(whatIf: WhatIf): string {
+  return `${fateOfLeader(whatIf)} ${fateOfWrites(whatIf)}`;
+}
+
+function fateOfLeader({ before: { leader }, after }: WhatIf): string {
+  if (leader === null) return 'There is no leader now.';
+  return after.leader === null
+    ? `${leader} leads now and will be cut off: it can no longer commit, and steps down.`
+    : `${leader} leads now and keeps its quorum.`;
+}
+
+function fateOfWrites({ after: { electable, quorum } }: WhatIf): string {
+  if (electable.length === 0)
+    return `No node reaches a quorum of ${quorum}: nothing can be written.`;
+  const reach = verb(electable, 'reaches', 'reach');
+  return `${list(electable)} ${reach} a quorum of ${quorum}: one of them will lead, and writes continue.`;
+}
+
+/** Why the fault cannot be applied to these links. */
+export function whyUnplaced(why: Unplaceable, ways: readonly Way[]): string {
+  return why === 'chaos-off'
+    ? `${waysInWords(ways)}: neither node takes faults. Start them with QUORATE_CHAOS=on.`
+    : `${waysInWords(ways)}: neither node answers this page.`;
+}

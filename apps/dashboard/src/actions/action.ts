@@ -1,9 +1,17 @@
 import type { Grade } from './what-if/grade.js';
 import type { WhatIf } from './what-if/what-if.js';
 
-/** Groups of actions, in the order of the palette and the help. */
-export const groups = ['go', 'node', 'member', 'fault', 'data', 'time', 'view'] as const;
-export type Group = (typeof groups)[number];
+/** The names of the groups of actions, in the order of the palette and the help. */
+export const groupNames = {
+  go: 'Go to',
+  node: 'Nodes and their processes',
+  member: 'Membership',
+  fault: 'Faults',
+  data: 'Keys',
+  time: 'Time',
+  view: 'This page',
+};
+export type Group = keyof typeof groupNames;
 
 /** An action as data. Buttons, menus, shortcuts, palette and help use the same list. */
 export interface Action {
@@ -66,7 +74,7 @@ export function action(simple: Simple): Action {
 
 /** Groups the actions. Empty groups are left out. */
 export function byGroup(actions: readonly Action[]): { group: Group; actions: Action[] }[] {
-  return groups
+  return (Object.keys(groupNames) as Group[])
     .map((group) => ({ group, actions: actions.filter((one) => one.group === group) }))
     .filter((section) => section.actions.length > 0);
 }

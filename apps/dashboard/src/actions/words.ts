@@ -1,5 +1,4 @@
 import type { ProcessAction } from '@quorate/contract';
-import type { Group } from './action.js';
 
 interface ProcessWords {
   readonly label: string;
@@ -29,19 +28,8 @@ const processes: Record<ProcessAction, ProcessWords> = {
   wipe: process('Wipe', 'Wiping'),
 };
 
-const groups: Record<Group, string> = {
-  go: 'Go to',
-  node: 'Nodes and their processes',
-  member: 'Membership',
-  fault: 'Faults',
-  data: 'Keys',
-  time: 'Time',
-  view: 'This page',
-};
-
 /** Actions and confirmations. */
 export const actionWords = {
-  groups,
   processes,
   members: {
     promote: process('Promote', 'Promoting'),

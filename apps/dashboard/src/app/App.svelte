@@ -14,10 +14,9 @@
   import { href, lessonsUrl } from '../state/route.js';
   import { loadPage } from './pages.js';
   import { createServices, provideServices } from './services.js';
-  import { clusterName } from './shown-name.js';
+  import { clusterName, pageName } from './shown-name.js';
   import { useEmbedding } from '../embedding.js';
   import { browserStorage } from '../state/preferences.svelte.js';
-  import { shellWords } from './words.js';
   import { healthNames } from '../text/verdict.js';
 
   const services = createServices(window, browserStorage());
@@ -34,15 +33,15 @@
   /** The page comes first, so that browser tabs can be distinguished. */
   const title = $derived.by(() => {
     if (OwnPage) return `Lessons · Simulation · Quorate`;
-    const name = router.missing === null ? shellWords.pages[router.page] : 'Page not found';
+    const name = router.missing === null ? pageName(router.page) : 'Page not found';
     const place = router.item === null ? name : `${router.item} · ${name}`;
     const shown = backend().isSimulated ? 'Simulation' : clusterName(cluster);
     const health = healthNames[embedding.alarm ? 'damaged' : verdict.health];
     return [place, shown, health, 'Quorate'].filter(Boolean).join(' · ');
   });
   // Do not load the page again when only the parameters of its address change.
-  const pageName = $derived(router.page);
-  const page = $derived(loadPage(pageName));
+  const shownPage = $derived(router.page);
+  const page = $derived(loadPage(shownPage));
 
   onMount(() => cluster.start());
   onMount(() => () => timeInAddress.stop());

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { list, say } from '../text/phrases.js';
+  import { duration } from '../text/notation.js';
+  import { list, verb } from '../text/phrases.js';
   import { useAccess, useCluster } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
-  import { shellWords } from './words.js';
 
   /** Warns when the page below is old or incomplete. */
   const access = useAccess();
@@ -12,12 +12,23 @@
   const skewed = $derived(
     view.nodes.filter(({ link, problem }) => link === 'open' && problem !== null),
   );
-  const skews = $derived([
-    ...(cluster.supervisorSkew
-      ? [say(shellWords.banner.supervisorSkew, cluster.supervisorSkew)]
-      : []),
-    ...(skewed.length > 0 ? [shellWords.banner.skew(skewed.map(({ id }) => id))] : []),
-  ]);
+  const skews = $derived.by(() => {
+    const skew = cluster.supervisorSkew;
+    const unreadable = skewed.map(({ id }) => id);
+    if (skew?.kind === 'unreadable') unreadable.unshift('The supervisor');
+    const sentences =
+      skew?.kind === 'version'
+        ? [
+            `The supervisor has version ${skew.supervisor}, this page ${skew.page}. Some features may be missing.`,
+          ]
+        : [];
+    if (unreadable.length === 0) return sentences;
+    const use = verb(unreadable, 'uses', 'use');
+    return [
+      ...sentences,
+      `${list(unreadable)} ${use} a protocol version that this page cannot read.`,
+    ];
+  });
   /** The warnings about access do not apply to a recording. */
   const nodesWith = (risk: 'isUnprotected' | 'isPeerPortOpen') =>
     cluster.recording === null
@@ -34,7 +45,13 @@
 <section aria-label="Warnings">
   {#if view.verdict.health === 'disconnected'}
     <div class="crit">
-      <p><b>{shellWords.banner.old(age)}</b> Retrying once a second.</p>
+      <p>
+        <b>
+          {age === null
+            ? 'No contact yet.'
+            : `The page shows the last known state, from ${duration(age)} ago.`}
+        </b> Retrying once a second.
+      </p>
       <button type="button" class="button" onclick={cluster.retry}>
         <Icon name="retry" size={15} />Retry now
       </button>
@@ -42,7 +59,11 @@
   {/if}
   {#if access.isRefused}
     <div class="warn">
-      <p>{shellWords.token[access.hasOwnToken ? 'wrong' : 'missing']}</p>
+      <p>
+        {access.hasOwnToken
+          ? 'The nodes do not know this token. It may have been replaced.'
+          : 'The nodes of this cluster need a token.'}
+      </p>
       <button type="button" class="button" onclick={access.ask}>Enter a token</button>
     </div>
   {/if}

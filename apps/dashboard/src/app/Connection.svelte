@@ -2,7 +2,6 @@
   import { clock } from '../text/notation.js';
   import { useCluster, usePlayhead } from '../state/context.js';
   import { count } from '../text/phrases.js';
-  import { shellWords } from './words.js';
 
   /** Shows whether the page is live, and how many nodes are connected. */
   const cluster = useCluster();
@@ -23,9 +22,11 @@
       <span class="hidden-text">Supervisor connected. </span>Live
     </span>
   {:else if cluster.view.verdict.health !== 'disconnected'}
-    <span title={shellWords.connection.supervisor[supervisor]}>
-      {shellWords.connection.supervisor[supervisor]}
-    </span>
+    {@const problem =
+      supervisor === 'connecting'
+        ? 'Connecting to the supervisor'
+        : 'Supervisor unreachable, trying again'}
+    <span title={problem}>{problem}</span>
   {/if}
 </p>
 

@@ -3,7 +3,6 @@
   import Icon from '../ui/Icon.svelte';
   import { inspectionKinds, loadInspection } from './inspections.js';
   import WidthHandle from './WidthHandle.svelte';
-  import { shellWords } from './words.js';
 
   /**
    * The panel on the right that shows one thing in detail, on every page. It covers a part of the page,
@@ -15,6 +14,12 @@
   const preferences = usePreferences();
   const router = useRouter();
 
+  const titles = {
+    message: 'Message',
+    entry: 'Entry',
+    between: 'Link',
+    messages: 'Messages',
+  };
   const kind = $derived(inspectionKinds.find((name) => router.params[name] !== undefined));
 
   function close(): void {
@@ -43,13 +48,13 @@
 {#if kind}
   <aside
     tabindex="-1"
-    aria-label={shellWords.inspector.titles[kind]}
+    aria-label={titles[kind]}
     style:--width="{preferences.inspectorWidth}px"
     {@attach focused}
   >
     <WidthHandle />
     <header>
-      <h2>{shellWords.inspector.titles[kind]}</h2>
+      <h2>{titles[kind]}</h2>
       <button type="button" class="button icon" aria-label="Close" onclick={close}>
         <Icon name="close" />
       </button>

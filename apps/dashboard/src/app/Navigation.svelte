@@ -1,7 +1,7 @@
 <script lang="ts">
   import { useRouter } from '../state/context.js';
   import { href, pages } from '../state/route.js';
-  import { shellWords } from './words.js';
+  import { pageName } from './shown-name.js';
 
   /** A tab for each page. */
   const router = useRouter();
@@ -11,7 +11,7 @@
   {#each pages as page (page)}
     {@const isCurrent = router.missing === null && router.page === page}
     <a href={href(page)} aria-current={isCurrent ? 'page' : undefined}>
-      {shellWords.pages[page]}
+      {pageName(page)}
     </a>
   {/each}
 </nav>

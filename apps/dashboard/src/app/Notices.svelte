@@ -1,17 +1,27 @@
 <script lang="ts">
-  import { say } from '../text/phrases.js';
+  import type { Notice } from '../state/notices.svelte.js';
+  import { failureWords } from '../text/failure.js';
+  import { count, say, type Sentences } from '../text/phrases.js';
   import { useNotices } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
-  import { shellWords } from './words.js';
 
   /** Short-lived notices of the page itself. They do not cover the time bar. */
   const notices = useNotices();
+
+  const sentences: Sentences<Notice> = {
+    failed: ({ problem }) => failureWords.explain(problem),
+    replaced: () => 'This is a new cluster. The history of the old one was cleared.',
+    returned: ({ node, events, missing }) =>
+      missing > 0
+        ? `Reconnected to ${node}: ${count(events, 'event')} received, ${count(missing, 'event')} missing. The feed shows where.`
+        : `Reconnected to ${node}: ${count(events, 'event')} received, none missing.`,
+  };
 </script>
 
 <div role="log" aria-label="Notices">
   {#each notices.all as { id, notice } (id)}
     <p>
-      <span>{say(shellWords.notices, notice)}</span>
+      <span>{say(sentences, notice)}</span>
       <button
         type="button"
         class="button icon"

@@ -4,7 +4,6 @@
   import type { OverlayName } from '../state/overlay.svelte.js';
   import ConfirmDialog from '../ui/ConfirmDialog.svelte';
   import Dialog from '../ui/Dialog.svelte';
-  import { shellWords } from './words.js';
 
   /** The dialog that is open: at most one. A confirmation never waits for the network. */
   const access = useAccess();
@@ -30,7 +29,7 @@
   {#await dialogs[overlay.open]() then { default: Content }}
     <Content />
   {:catch problem}
-    <Dialog title={shellWords[overlay.open].title} onclose={overlay.close}>
+    <Dialog title="Not loaded" onclose={overlay.close}>
       <p role="alert">This page could not be loaded: {String(problem)}</p>
     </Dialog>
   {/await}

@@ -1,11 +1,10 @@
 <script lang="ts">
-  import type { Action } from '../actions/action.js';
+  import { type Action, groupNames } from '../actions/action.js';
   import { invoke } from '../actions/perform.js';
   import { fuzzyFilter } from './fuzzy.js';
   import { useActions, useConfirmation, useOverlay } from '../state/context.js';
   import Dialog from '../ui/Dialog.svelte';
   import Keys from '../ui/Keys.svelte';
-  import { actionWords } from '../actions/words.js';
 
   /** Finds every action by its name. The arrow keys select one, Enter runs it. */
   const actions = useActions();
@@ -22,7 +21,7 @@
   const current = $derived(found[Math.min(chosen, found.length - 1)]);
 
   function nameIn({ name, group }: Action): string {
-    return `${name} ${actionWords.groups[group]}`;
+    return `${name} ${groupNames[group]}`;
   }
 
   function take(action: Action | undefined): void {
@@ -75,7 +74,7 @@
         {@attach action === current && intoView}
       >
         <span>{action.name}</span>
-        <small>{action.unavailable ?? actionWords.groups[action.group]}</small>
+        <small>{action.unavailable ?? groupNames[action.group]}</small>
         {#if action.key && action.node === null}<Keys keys={action.key} />{/if}
       </li>
     {/each}

@@ -1,22 +1,19 @@
 <script lang="ts">
   import { useOverlay, usePreferences } from '../state/context.js';
-  import { choices, type Choices } from '../state/preferences.svelte.js';
+  import { choicesOf, settingNames, settings } from '../state/preferences.svelte.js';
   import Dialog from '../ui/Dialog.svelte';
-  import { shellWords } from './words.js';
 
   /** Settings of the page, stored in this browser. */
   const overlay = useOverlay();
   const preferences = usePreferences();
-  const names = Object.keys(choices) as (keyof Choices)[];
 </script>
 
 <Dialog title="Settings" onclose={overlay.close}>
-  {#each names as name (name)}
-    {@const labels: Readonly<Record<string, string>> = shellWords.settings.choices[name]}
+  {#each settingNames as name (name)}
     <fieldset>
-      <legend>{shellWords.settings.choiceTitles[name]}</legend>
+      <legend>{settings[name].title}</legend>
       <div>
-        {#each choices[name] as choice (choice)}
+        {#each choicesOf(name) as [choice, label] (choice)}
           <label>
             <input
               type="radio"
@@ -25,7 +22,7 @@
               checked={preferences.chosen[name] === choice}
               onchange={() => preferences.choose(name, choice)}
             />
-            {labels[choice]}
+            {label}
           </label>
         {/each}
       </div>

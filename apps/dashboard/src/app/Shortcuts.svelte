@@ -1,9 +1,8 @@
 <script lang="ts">
-  import { byGroup } from '../actions/action.js';
+  import { byGroup, groupNames } from '../actions/action.js';
   import { useActions, useOverlay, usePreferences } from '../state/context.js';
   import Dialog from '../ui/Dialog.svelte';
   import Keys from '../ui/Keys.svelte';
-  import { actionWords } from '../actions/words.js';
 
   /** All shortcuts, read from the actions themselves. */
   const actions = useActions();
@@ -27,7 +26,7 @@
     <p>Single-key shortcuts are off. Turn them on in the settings.</p>
   {/if}
   {#each sections as { group, actions: rows } (group)}
-    <h3>{actionWords.groups[group]}</h3>
+    <h3>{groupNames[group]}</h3>
     <dl>
       {#each rows as { id, key, name: what } (id)}
         <div>

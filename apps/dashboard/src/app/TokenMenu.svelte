@@ -1,7 +1,6 @@
 <script lang="ts">
   import { useAccess, useCluster } from '../state/context.js';
   import Menu from '../ui/Menu.svelte';
-  import { shellWords } from './words.js';
 
   /** The role of the token in use. Not shown for a cluster without tokens. */
   const access = useAccess();
@@ -12,6 +11,11 @@
   );
   const role = $derived(isWithdrawn ? null : access.role);
   const starred = (prefixes: readonly string[]) => prefixes.map((one) => `${one}*`).join(' ');
+  const allows = {
+    reader: 'only read',
+    writer: 'read and write keys, but not change the cluster',
+    operator: 'change keys and the cluster',
+  };
 </script>
 
 {#if role !== null || access.hasOwnToken}
@@ -20,7 +24,7 @@
       {@const { read, write } = access.limits}
       <p class="eyebrow">This token reads only <code>{starred(read)}</code></p>
       {#if write.length > 0}<p class="eyebrow">It writes only <code>{starred(write)}</code></p>{/if}
-    {:else if role}<p class="eyebrow">{shellWords.token.allows[role]}</p>{/if}
+    {:else if role}<p class="eyebrow">This token can {allows[role]}.</p>{/if}
     <div class="menu-items">
       <button type="button" class="button" onclick={access.ask}>Use another token</button>
       {#if access.hasOwnToken}

@@ -5,8 +5,8 @@ export type Inspection = Component<{ subject: string }>;
 
 /**
  * What the inspector can show, by the parameter of the address that opens it, for example
- * `#/cluster?entry=n1:7`. It works on every page, and is loaded when first opened. The titles are in
- * `t.shell.inspector.titles`. If the address has several of these parameters, the first in this list wins.
+ * `#/cluster?entry=n1:7`. It works on every page, and is loaded when first opened.
+ * If the address has several of these parameters, the first in this list wins.
  */
 const loaders = {
   message: () => import('../features/cluster/inspections/MessageInspection.svelte'),

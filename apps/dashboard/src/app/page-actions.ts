@@ -1,11 +1,16 @@
 import { type Page, pages } from '../state/route.js';
 import type { Cluster } from '../state/cluster.svelte.js';
 import type { Overlay, OverlayName } from '../state/overlay.svelte.js';
-import { type Choices, choices, type Preferences } from '../state/preferences.svelte.js';
+import {
+  choicesOf,
+  type Preferences,
+  settingNames,
+  settings,
+} from '../state/preferences.svelte.js';
 import type { Router } from '../state/router.svelte.js';
 import { action, type Action } from '../actions/action.js';
 import { elementIds } from '../actions/element-ids.js';
-import { shellWords } from './words.js';
+import { pageName } from './shown-name.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
@@ -27,9 +32,7 @@ function navigation({ cluster, router }: Dependencies): Action[] {
     action({ id, group: 'go', name, key, run });
   return [
     ...pages.map((page) =>
-      go(`page:${page}`, `Go to ${shellWords.pages[page]}`, `g ${chords[page]}`, () =>
-        router.go(page),
-      ),
+      go(`page:${page}`, `Go to ${pageName(page)}`, `g ${chords[page]}`, () => router.go(page)),
     ),
     go('write', 'Write a key', 'w', () => goTo('cluster', elementIds.key, router)),
     go('search', 'Search the keys', '/', () => goTo('data', elementIds.prefix, router)),
@@ -54,26 +57,17 @@ function overlays({ overlay }: Dependencies): Action[] {
 function settingChoices({ preferences }: Dependencies): Action[] {
   const view = (id: string, name: string, key: string | null, run: () => void) =>
     action({ id, group: 'view', name, key, run });
-  const next = () => {
-    const { theme } = preferences.chosen;
-    const after = choices.theme[(choices.theme.indexOf(theme) + 1) % choices.theme.length];
-    preferences.choose('theme', after ?? 'system');
-  };
-  const each = (name: keyof Choices) => {
-    const labels: Readonly<Record<string, string>> = shellWords.settings.choices[name];
-    return choices[name].map((choice) => {
-      const label = labels[choice] ?? choice;
-      return view(
-        `${name}:${choice}`,
-        `${shellWords.settings.choiceTitles[name]}: ${label}`,
-        null,
-        () => preferences.choose(name, choice),
-      );
-    });
-  };
+  const themes = choicesOf('theme').map(([theme]) => theme);
+  const nextTheme = themes[themes.indexOf(preferences.chosen.theme) + 1] ?? 'system';
   return [
-    view('theme', 'Change theme', 't', next),
-    ...(Object.keys(choices) as (keyof Choices)[]).flatMap(each),
+    view('theme', 'Change theme', 't', () => preferences.choose('theme', nextTheme)),
+    ...settingNames.flatMap((name) =>
+      choicesOf(name).map(([choice, label]) =>
+        view(`${name}:${choice}`, `${settings[name].title}: ${label}`, null, () =>
+          preferences.choose(name, choice),
+        ),
+      ),
+    ),
   ];
 }
 

@@ -1,23 +1,22 @@
-const themes = ['system', 'light', 'dark', 'contrast'] as const;
-const motions = ['system', 'reduced'] as const;
-const densities = ['comfortable', 'compact'] as const;
-
-export interface Choices {
-  readonly theme: (typeof themes)[number];
-  /** `system` follows the system's setting for reduced motion. */
-  readonly motion: (typeof motions)[number];
-  readonly density: (typeof densities)[number];
-  /** Single-key shortcuts can be turned off (WCAG 2.1.4). */
-  readonly shortcuts: 'on' | 'off';
-}
-
-/** The values of each setting. The first one is the default. */
-export const choices: { readonly [Name in keyof Choices]: readonly Choices[Name][] } = {
-  theme: themes,
-  motion: motions,
-  density: densities,
-  shortcuts: ['on', 'off'],
+/** The settings, and the label of each choice. */
+export const settings = {
+  theme: {
+    title: 'Colours',
+    choices: { system: 'As the system', light: 'Light', dark: 'Dark', contrast: 'High contrast' },
+  },
+  motion: { title: 'Motion', choices: { system: 'As the system', reduced: 'Reduced' } },
+  density: { title: 'Density', choices: { comfortable: 'Comfortable', compact: 'Compact' } },
+  /** They can be turned off for WCAG 2.1.4. */
+  shortcuts: { title: 'Single-key shortcuts', choices: { on: 'On', off: 'Off' } },
 };
+
+type Setting = keyof typeof settings;
+export type Choices = { readonly [Name in Setting]: keyof (typeof settings)[Name]['choices'] };
+export const settingNames = Object.keys(settings) as Setting[];
+
+/** The choices of a setting, each with its label. */
+export const choicesOf = <Name extends Setting>(name: Name) =>
+  Object.entries(settings[name].choices) as [Choices[Name], string][];
 
 /** Storage for settings; null in a browser that forbids it. */
 export type SettingsStorage = Pick<Storage, 'getItem' | 'setItem'>;
@@ -36,9 +35,10 @@ export class Preferences {
   #inspectorWidth = $state<number>(inspectorWidths.usual);
 
   constructor(private readonly storage: SettingsStorage | null) {
-    for (const name of Object.keys(choices) as (keyof Choices)[]) {
-      const kept = choices[name].find((choice) => choice === storage?.getItem(`quorate.${name}`));
-      if (kept !== undefined) this.#chosen = { ...this.#chosen, [name]: kept };
+    for (const name of settingNames) {
+      const kept = storage?.getItem(`quorate.${name}`) ?? '';
+      if (Object.hasOwn(settings[name].choices, kept))
+        this.#chosen = { ...this.#chosen, [name]: kept };
     }
     const width = Number(storage?.getItem('quorate.inspector') ?? NaN);
     if (Number.isFinite(width)) this.#inspectorWidth = bounded(width);
@@ -50,7 +50,7 @@ export class Preferences {
 
   choose<Name extends keyof Choices>(name: Name, choice: Choices[Name]): void {
     this.#chosen = { ...this.#chosen, [name]: choice };
-    this.storage?.setItem(`quorate.${name}`, choice);
+    this.storage?.setItem(`quorate.${name}`, String(choice));
   }
 
   get inspectorWidth(): number {

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { button, panel, stop, takeFirstChoice } from '../support/pages/lessons.js';
+import { button, choose, panel, stop } from '../support/pages/lessons.js';
 import { StaticServer } from '../support/static-server.js';
 
 let server: StaticServer;
@@ -10,15 +10,17 @@ test.beforeAll(async () => {
 
 test.afterAll(() => server.stop());
 
-test('the lesson on elections stops at the deciding vote, corrects a wrong prediction, and is then marked as finished', async ({
+test('the lesson on elections stops at the deciding vote, corrects a wrong prediction beside its question, and gives no tick for it', async ({
   page,
 }) => {
   await page.goto(`${server.url}?lesson=elect-a-leader`);
-  for (const step of [0, 1, 2, 3]) await takeFirstChoice(page, step);
-  await expect(stop(page, 4)).toContainText('Not quite. The answer: Three.');
+  for (const step of [0, 1, 2, 3]) await choose(page, step);
+  await expect(stop(page, 4)).toContainText('with its own? Three. You said: Two.');
   await expect(page.getByTestId('pointer')).toHaveText('3 votes were enough');
-  await takeFirstChoice(page, 4);
+  await choose(page, 4);
   await expect(stop(page, 5)).toContainText('a term never has two leaders');
   await button(page, 'Lessons').click();
-  await expect(panel(page).getByRole('link', { name: '2 Elect a leader finished' })).toBeVisible();
+  await expect(
+    panel(page).getByRole('link', { name: '2 Elect a leader', exact: true }),
+  ).toBeVisible();
 });

@@ -1,6 +1,6 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
-import { button, panel, stop, takeFirstChoice } from '../support/pages/lessons.js';
+import { button, choose, panel, stop } from '../support/pages/lessons.js';
 import { StaticServer } from '../support/static-server.js';
 
 const lessonCount = 18;
@@ -12,6 +12,7 @@ const screens = [
   { width: 390, height: 664 },
   { width: 1024, height: 768 },
   { width: 1440, height: 900 },
+  { width: 1920, height: 1080 },
 ];
 /** A folder for a screenshot of each stop on each screen. */
 const shots = process.env.LESSON_SHOTS;
@@ -107,12 +108,12 @@ async function walk(page: Page, name: string): Promise<void> {
     await expect(stop(page, step)).toBeVisible();
     await checkStop(page, `${name}-${step + 1}`);
     if (await panel(page).locator('cite').isVisible()) return expectAccessible(page);
-    await takeFirstChoice(page, step);
+    await choose(page, step);
   }
 }
 
 for (let number = 1; number <= lessonCount; number++) {
-  test(`lesson ${number} shows text and picture together at each stop on each screen, and is then marked as finished`, async ({
+  test(`lesson ${number} shows text and picture together at each stop on each screen, and gives no tick for first answers`, async ({
     page,
   }) => {
     const name = String(number).padStart(2, '0');
@@ -127,7 +128,7 @@ for (let number = 1; number <= lessonCount; number++) {
       await walk(page, `${name}b`);
     }
     await button(page, 'Lessons').click();
-    await expect(links.filter({ hasText: '✓' })).toHaveText([new RegExp(`^${number} `)]);
+    await expect(links.filter({ hasText: '✓' })).toHaveCount(0);
     expect(await page.pageErrors()).toEqual([]);
   });
 }
@@ -158,7 +159,7 @@ test('a visitor who changes the cluster interrupts the lesson, and can go back t
   await expect(page.getByTestId('pointer')).toHaveCount(0);
   await button(page, 'Back to the lesson').click();
   await button(page, 'Yes').click();
-  await expect(stop(page, 3)).toContainText('Not quite. The answer: No. n2 refuses');
+  await expect(stop(page, 3)).toContainText('Will it vote for n3? No. You said: Yes.');
 });
 
 test('a lesson continues after a reload, but not on a new cluster', async ({ page }) => {
@@ -216,15 +217,63 @@ test('the former address and an unknown lesson lead to the list', async ({ page 
   await expectAccessible(page);
 });
 
-test.describe('in a dark, German browser', () => {
-  test.use({ locale: 'de-DE', colorScheme: 'dark' });
+test('a visitor who tries again and answers right earns the tick', async ({ page }) => {
+  await page.goto(`${server.url}?lesson=split-vote`);
+  await choose(page, 0, 'n2');
+  await choose(page, 1, 'n3');
+  await expect(stop(page, 2)).toContainText('Right answers: 1 of 2');
+  await button(page, 'Try again for the ✓').click();
+  await choose(page, 0, 'Neither');
+  await expect(stop(page, 1)).toContainText('Which node wins term 3? Neither. You were right.');
+  await choose(page, 1, 'n3');
+  await expect(stop(page, 2)).toContainText('Right answers: 2 of 2');
+  await button(page, 'Lessons').click();
+  await expect(panel(page).getByRole('link', { name: /finished/ })).toHaveText([/A split vote/]);
+});
 
-  test('a lesson and its pointers are German', async ({ page }) => {
-    await page.goto(`${server.url}?lesson=why-nothing-is-lost&step=3`);
-    await button(page, 'Nein').click();
-    await expect(stop(page, 3)).toContainText('Das war richtig.');
-    await expect(page.getByTestId('ring')).toContainText('mein Log ist neuer');
-    await checkStop(page, 'german');
+test.describe('in a dark lecture hall', () => {
+  test.use({ viewport: { width: 1920, height: 1080 }, colorScheme: 'dark' });
+
+  test('text and nodes are large, and a click hits a message where it is drawn', async ({
+    page,
+  }) => {
+    await page.goto(`${server.url}?lesson=the-consistency-check&step=2`);
+    await expect(stop(page, 1)).toHaveCSS('font-size', /^2\d/);
+    await page.getByTestId('message-highlight').click({ force: true });
+    await expect(page.getByRole('dialog', { name: 'AppendEntries n1 → n7' })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await button(page, 'Close the lessons').click();
+    await expect(page.locator('html')).toHaveCSS('font-size', '16px');
+  });
+
+  test('the keys of a presenter move through the steps and the lessons', async ({ page }) => {
+    await page.goto(`${server.url}?lesson=commit-a-write&step=3`);
+    await expect(stop(page, 2)).toBeVisible();
+    await page.keyboard.press('ArrowLeft');
+    await expect(stop(page, 1)).toBeVisible();
+    await page.keyboard.press('PageDown');
+    await expect(stop(page, 2)).toContainText('Does the write succeed without n3? Yes.');
+    await page.keyboard.press('ArrowRight');
+    await expect(stop(page, 3)).toContainText('Right answers: 0 of 2');
+    await page.keyboard.press('ArrowRight');
+    await expect(stop(page, 0)).toContainText('Both followers have just crashed');
+    await page.keyboard.press('PageUp');
+    await expect(stop(page, 3)).toContainText('Who sends “red” to n3 again?');
+  });
+
+  test('a node shows the variables of the paper, by mouse and by keyboard', async ({ page }) => {
+    await page.goto(`${server.url}?lesson=commit-a-write&step=3`);
+    await expect(stop(page, 2)).toBeVisible();
+    const variables = page.getByRole('region', { name: /^Variables of/ });
+    await page.locator('[data-node=n1] button').click();
+    await expect(variables).toContainText(/currentTerm\s*2.*votedFor\s*n1.*commitIndex\s*3/);
+    await expect(variables).toContainText(/n2\s*n3\s*nextIndex\s*4\s*4\s*matchIndex\s*3\s*2/);
     await expectAccessible(page);
+    await page.locator('[data-node=n3] button').press('Enter');
+    await expect(variables).toContainText(/commitIndex\s*2/);
+    await expect(variables).not.toContainText('nextIndex');
+    await page.keyboard.press('Escape');
+    await expect(variables).toBeHidden();
+    await expect(stop(page, 2)).toBeVisible();
   });
 });

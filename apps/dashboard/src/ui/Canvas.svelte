@@ -13,6 +13,8 @@
   let canvas = $state<HTMLCanvasElement>();
   let width = $state(0);
   let height = $state(0);
+  /** Above 1 where a style enlarges the canvas. */
+  let scale = $state(1);
   let palette = $state.raw<Palette | null>(null);
   let seen = $state(false);
 
@@ -31,6 +33,7 @@
     const size = new ResizeObserver(([entry]) => {
       width = entry?.contentRect.width ?? 0;
       height = entry?.contentRect.height ?? 0;
+      scale = entry && width ? entry.target.getBoundingClientRect().width / width : 1;
     });
     const sight = new IntersectionObserver((entries) => {
       seen = entries.at(-1)?.isIntersecting ?? false;
@@ -45,7 +48,7 @@
 
   function paint(pen: Pen): void {
     const { context } = pen;
-    const pixelRatio = window.devicePixelRatio || 1;
+    const pixelRatio = (window.devicePixelRatio || 1) * scale;
     const [across, down] = [Math.round(width * pixelRatio), Math.round(height * pixelRatio)];
     if (context.canvas.width !== across) context.canvas.width = across;
     if (context.canvas.height !== down) context.canvas.height = down;

@@ -1,10 +1,11 @@
 <script lang="ts">
-  import { logsOf, Majorities, MessageMenu, Ring } from '@quorate/dashboard/cluster-parts';
-  import { useCluster, usePlayhead } from '@quorate/dashboard/parts';
+  import { clamp, logsOf, Majorities, MessageMenu, Ring } from '@quorate/dashboard/cluster-parts';
+  import { useCluster, usePlayhead, useRouter } from '@quorate/dashboard/parts';
   import { usePlayground } from '../page/context.js';
   import SidePanel from '../page/SidePanel.svelte';
   import { findLesson } from './catalogue.js';
   import type { Detail } from './lesson.js';
+  import NodeCard from './NodeCard.svelte';
   import Caption from './picture/Caption.svelte';
   import LogTable from './picture/LogTable.svelte';
   import Notes from './picture/Notes.svelte';
@@ -13,6 +14,7 @@
   const playground = usePlayground();
   const cluster = useCluster();
   const playhead = usePlayhead();
+  const router = useRouter();
 
   const withoutLesson: readonly Detail[] = ['roles', 'terms', 'timers', 'votes', 'logs'];
 
@@ -30,7 +32,20 @@
   const lines = $derived(
     shows.includes('terms') ? 2 : Number(shows.includes('roles') || shows.includes('values')),
   );
+
+  let innerWidth = $state(0);
+  let innerHeight = $state(0);
+  /** In a larger window than that of a laptop, everything grows, so that a lecture hall can read it. */
+  const scale = $derived(clamp(Math.min(innerWidth / 1280, innerHeight / 760), 1, 3));
+
+  $effect(() => {
+    const { style } = document.documentElement;
+    style.fontSize = `${100 * scale}%`;
+    return () => style.removeProperty('font-size');
+  });
 </script>
+
+<svelte:window bind:innerWidth bind:innerHeight />
 
 <div
   class={[
@@ -40,15 +55,18 @@
 >
   <h1 class="hidden-text">Lessons</h1>
   <div class="picture">
-    <div class="card ring" style:--ring-height="{lines === 1 ? 10.5 : 11.75}rem">
-      <div class="nodes">
-        <Ring
-          hasTimers={shows.includes('timers')}
-          captionSize={{ width: lines && 72, height: lines * 17 }}
-        >
-          {#snippet caption(node)}<Caption {node} {shows} />{/snippet}
-          {#snippet children(layout)}<Notes {layout} {pointers} {clients} {isAtStop} />{/snippet}
-        </Ring>
+    <div class="card ring">
+      <div class="nodes" style:min-height="{lines === 1 ? 10.5 : 11.75}rem">
+        <div class="scaled" style:--scale={scale}>
+          <Ring
+            selected={router.params.who ?? null}
+            hasTimers={shows.includes('timers')}
+            captionSize={{ width: lines && 72, height: lines * 17 }}
+          >
+            {#snippet caption(node)}<Caption {node} {shows} />{/snippet}
+            {#snippet children(layout)}<Notes {layout} {pointers} {clients} {isAtStop} />{/snippet}
+          </Ring>
+        </div>
       </div>
       <Majorities {logs} />
       <div class="menu"><MessageMenu /></div>
@@ -57,9 +75,12 @@
       <LogTable {logs} {pointers} hasContents={!lesson?.logs} />
     {/if}
   </div>
-  <div class={['card', 'panel', { asks: !isLastStop }]}>
-    {#if playground.alarm}<p class="alarm" role="alert">{playground.alarm}</p>{/if}
-    <SidePanel />
+  <div class={['side', { asks: !isLastStop }]}>
+    <div class="card panel">
+      {#if playground.alarm}<p class="alarm" role="alert">{playground.alarm}</p>{/if}
+      <SidePanel />
+    </div>
+    <NodeCard />
   </div>
 </div>
 
@@ -77,8 +98,7 @@
 
   .lesson-page,
   .picture,
-  .ring,
-  .nodes {
+  .ring {
     display: flex;
     flex: 1;
     flex-direction: column;
@@ -92,7 +112,22 @@
   }
 
   .nodes {
+    position: relative;
+    flex: 1;
     max-height: 34rem;
+  }
+
+  /* The ring is drawn in px, so it does not grow with the font. */
+  .scaled {
+    --ring-height: 0;
+    --link: var(--control-line);
+
+    position: absolute;
+    display: flex;
+    width: calc(100% / var(--scale));
+    height: calc(100% / var(--scale));
+    scale: var(--scale);
+    transform-origin: 0 0;
   }
 
   .menu {
@@ -160,7 +195,7 @@
   @media (width > 47rem) {
     .lesson-page {
       display: grid;
-      grid-template-columns: minmax(0, 1fr) clamp(19.5rem, 29cqi, 26rem);
+      grid-template-columns: minmax(0, 1fr) clamp(19.5rem, 32cqi, 28rem);
       gap: var(--space-3);
     }
 
@@ -173,7 +208,6 @@
     }
 
     .panel {
-      align-self: start;
       padding: var(--space-4);
     }
   }

@@ -50,6 +50,12 @@
     gap: var(--space-2);
   }
 
+  @media (width >= 60rem) {
+    h2 {
+      font-size: 1.125rem;
+    }
+  }
+
   button {
     margin: calc(-1 * var(--space-1));
   }

@@ -1,8 +1,15 @@
+<script lang="ts" module>
+  import type { Question } from './lesson.js';
+
+  /** The visitor's latest answers. They outlive the page, which each step back opens anew. */
+  const predictions = new WeakMap<Question, string>();
+</script>
+
 <script lang="ts">
   import { usePlayhead } from '@quorate/dashboard/parts';
   import { usePlayground } from '../page/context.js';
   import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
-  import { lessonAfter } from './catalogue.js';
+  import { lessonAfter, lessonBefore } from './catalogue.js';
   import { markFinished } from './finished.js';
   import type { Lesson } from './lesson.js';
   import Prose from './Prose.svelte';
@@ -21,13 +28,19 @@
   const step = $derived(steps[progress.step - 1]);
   const next = $derived(steps[progress.step]);
   const stop = $derived(step ?? start);
+  const isWaiting = $derived(progress.state === 'left' || !playhead.isLive);
   const isAtStop = $derived(progress.state === 'stopped' && playhead.isLive);
-  const rightAnswer = $derived(step && 'right' in step ? step.right : null);
+  const asked = $derived(step && 'question' in step ? step : undefined);
+  const prediction = $derived(asked && predictions.get(asked));
+  const questions = $derived(steps.filter((one) => 'question' in one));
+  /** null before the last stop. */
+  const rightCount = $derived(
+    isAtStop && next === undefined
+      ? questions.filter((one) => predictions.get(one) === one.right).length
+      : null,
+  );
   const following = $derived(lessonAfter(lesson));
 
-  /** The visitor's prediction for each step. The time bar plays a step without a prediction. */
-  const predictions = $state<Record<number, string | undefined>>({});
-  const prediction = $derived(predictions[progress.step]);
   let view = $state<HTMLElement>();
 
   function resetView(): void {
@@ -40,11 +53,15 @@
   $effect(resetView);
 
   $effect(() => {
-    if (isAtStop && next === undefined) markFinished(lesson.id);
+    if (rightCount === questions.length) markFinished(lesson.id);
   });
 
-  function play(answer?: string): void {
-    predictions[progress.step + 1] = answer;
+  function predict(question: Question, answer: string): void {
+    predictions.set(question, answer);
+    play();
+  }
+
+  function play(): void {
     playground.setSpeed(scriptSpeeds.slow);
     resetView();
   }
@@ -53,7 +70,35 @@
     playground.skip();
     resetView();
   }
+
+  function openFollowing(): void {
+    void playground.openLesson(following?.id ?? (lesson.isBreakRaft ? 'break-raft' : ''));
+  }
+
+  function forward(): void {
+    if (!isAtStop) skip();
+    else if (next) play();
+    else openFollowing();
+  }
+
+  function back(): void {
+    const previous = lessonBefore(lesson);
+    if (progress.step > 0) void playground.openLesson(lesson.id, progress.step - 1);
+    else if (previous) void playground.openLesson(previous.id, previous.steps.length - 1);
+  }
+
+  /** The keys of a presenter's remote control. */
+  function onkeydown(event: KeyboardEvent): void {
+    const { key, target, altKey, ctrlKey, metaKey, shiftKey, defaultPrevented } = event;
+    const move = { ArrowRight: forward, PageDown: forward, ArrowLeft: back, PageUp: back }[key];
+    if (!move || isWaiting || defaultPrevented || altKey || ctrlKey || metaKey || shiftKey) return;
+    if (target instanceof Element && target.closest('input, select, dialog, [role=dialog]')) return;
+    event.preventDefault();
+    move();
+  }
 </script>
+
+<svelte:window {onkeydown} />
 
 {#snippet primary(label: string, onclick: () => unknown)}
   <button type="button" class="button primary" {onclick}>{label}</button>
@@ -66,7 +111,7 @@
   data-stop={isAtStop ? progress.step : null}
   bind:this={view}
 >
-  {#if progress.state === 'left' || !playhead.isLive}
+  {#if isWaiting}
     <p>
       {playhead.isLive
         ? 'The cluster is yours now: try what you like. The lesson waits.'
@@ -82,10 +127,13 @@
     <button type="button" class="button" onclick={skip}>Skip to the result</button>
   {:else}
     <p>
-      {#if prediction === rightAnswer}
-        <strong class="right">You were right.</strong>
-      {:else if prediction && rightAnswer}
-        <strong class="wrong">Not quite. The answer: {rightAnswer}.</strong>
+      {#if asked}
+        <span class="asked">
+          {asked.question}
+          <strong>{asked.right}.</strong>
+          {#if prediction === asked.right}<span class="right">You were right.</span>
+          {:else if prediction}<span class="wrong">You said: {prediction}.</span>{/if}
+        </span>
       {/if}
       <Prose text={stop.seen} />
     </p>
@@ -102,25 +150,32 @@
         </cite>
       </p>
       {#if lesson.isBreakRaft}
-        {@render primary(following ? 'Replay with the rule in place' : 'Break another rule', () =>
-          playground.openLesson(following?.id ?? 'break-raft'),
+        {@render primary(
+          following ? 'Replay with the rule in place' : 'Break another rule',
+          openFollowing,
         )}
       {:else}
-        {@render primary(following ? `Next: ${following.title}` : 'All lessons', () =>
-          playground.openLesson(following?.id ?? ''),
-        )}
+        <p class="score">
+          Right answers: {rightCount} of {questions.length}
+          {#if rightCount === questions.length}<strong class="right">✓</strong>{:else}
+            <button type="button" class="button" onclick={() => playground.openLesson(lesson.id)}>
+              Try again for the ✓
+            </button>
+          {/if}
+        </p>
+        {@render primary(following ? `Next: ${following.title}` : 'All lessons', openFollowing)}
       {/if}
     {:else if 'question' in next}
       <p class="prompt" id="lesson-question">{next.question}</p>
       <div class="answers" role="group" aria-labelledby="lesson-question">
         {#each next.answers as answer (answer)}
-          <button type="button" class="button" onclick={() => play(answer)}>
+          <button type="button" class="button" onclick={() => predict(next, answer)}>
             {answer}
           </button>
         {/each}
       </div>
     {:else}
-      {@render primary(next.button, () => play())}
+      {@render primary(next.button, play)}
     {/if}
   {/if}
 </div>
@@ -135,8 +190,25 @@
   @media (min-width: 60rem) {
     .view {
       gap: var(--space-3);
-      font-size: 0.875rem;
+      font-size: 1rem;
     }
+
+    .asked {
+      margin-bottom: var(--space-2);
+    }
+  }
+
+  .asked {
+    display: block;
+    padding-left: var(--space-2);
+    border-left: 3px solid var(--control-line);
+    color: var(--ink-soft);
+  }
+
+  .score {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
   }
 
   .prompt {
@@ -154,7 +226,7 @@
   .button {
     min-height: 2.25rem;
     padding-block: var(--space-1);
-    font-size: var(--text-m);
+    font-size: inherit;
   }
 
   .answers {

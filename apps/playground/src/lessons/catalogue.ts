@@ -62,6 +62,10 @@ export function numberOf(lesson: Lesson): number | null {
   return position === -1 ? null : position + 1;
 }
 
+export function lessonBefore(lesson: Lesson): Lesson | undefined {
+  return catalogue.find((other) => lessonAfter(other) === lesson);
+}
+
 export function lessonAfter(lesson: Lesson): Lesson | undefined {
   const number = numberOf(lesson);
   return lesson.sequel ?? (number === null ? undefined : course[number]);

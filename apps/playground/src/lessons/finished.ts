@@ -1,4 +1,4 @@
-// Which lessons this browser has seen to their end. A browser that forbids storage marks none.
+// The lessons whose questions were all answered right in this browser. A browser that forbids storage marks none.
 
 const keyOf = (id: string) => `quorate.lesson.${id}`;
 

@@ -18,7 +18,7 @@
     border: 1.5px solid var(--control-line);
     border-radius: var(--radius-s);
     background: var(--surface);
-    font-size: clamp(11px, 1.2cqi, 15px);
+    font-size: var(--text-s);
     line-height: 1.25;
     text-align: center;
   }

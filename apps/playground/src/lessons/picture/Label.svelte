@@ -13,7 +13,7 @@
 <style>
   mark {
     position: relative;
-    padding: 0.1875rem 0.4375rem;
+    padding: 0.25em 0.6em;
     border-radius: var(--radius-s);
     color: var(--surface);
     font-size: var(--text-s);

@@ -76,11 +76,14 @@
   function boxesOnRing(): Box[] {
     const { divider, height } = layout;
     const origin = layer.getBoundingClientRect();
+    const scale = origin.width / layout.width;
     const captions = [...(layer.parentElement?.querySelectorAll('[data-caption]') ?? [])];
     return [
       ...captions.map((caption) => {
-        const { x, y, width, height } = caption.getBoundingClientRect();
-        return { x: x + width / 2 - origin.x, y: y + height / 2 - origin.y, width, height };
+        const { x, y } = caption.getBoundingClientRect();
+        const { width, height } = sizeOf(caption);
+        const [left, top] = [(x - origin.x) / scale, (y - origin.y) / scale];
+        return { x: left + width / 2, y: top + height / 2, width, height };
       }),
       ...[...layout.nodes.values()].map((at) => ({
         ...at,
@@ -91,6 +94,11 @@
       ...(divider === null ? [] : [{ x: divider, y: height / 2, width: 2, height }]),
       { x: layout.width - 20, y: 15, width: 30, height: 24 },
     ];
+  }
+
+  /** In px of the layout, however the page scales the ring. */
+  function sizeOf(element: Element | undefined): Pick<Box, 'width' | 'height'> {
+    return { width: element?.clientWidth ?? 0, height: element?.clientHeight ?? 0 };
   }
 
   function pointsOnLinks(): Point[] {
@@ -108,8 +116,7 @@
     const around = { ...layout, boxes: boxesOnRing(), points: pointsOnLinks() };
     const elements = layer.querySelectorAll('.note');
     places = notes.map(({ at, gap }, position) => {
-      const size = elements[position]?.getBoundingClientRect() ?? { width: 0, height: 0 };
-      const place = placeNote(size, at, gap, around);
+      const place = placeNote(sizeOf(elements[position]), at, gap, around);
       around.boxes.push(place, ...boxesAlong(at, nearestIn(place, at), 8));
       return place;
     });
@@ -177,10 +184,12 @@
   }
 
   .note {
+    --text-s: clamp(11.5px, 1.1cqi, 14px);
+
     position: absolute;
     display: flex;
     width: max-content;
-    max-width: clamp(7.25rem, 14cqi, 12rem);
+    max-width: clamp(116px, 14cqi, 192px);
     translate: -50% -50%;
   }
 </style>

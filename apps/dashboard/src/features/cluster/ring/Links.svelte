@@ -59,7 +59,7 @@
   }
 
   .line {
-    stroke: var(--line);
+    stroke: var(--link, var(--line));
   }
 
   .down {

@@ -56,8 +56,10 @@
     [...layout.nodes].flatMap(([id, { x, y }]) => (voters.includes(id) ? [x, y] : [])).join(' ');
 
   function clickAt({ clientX, clientY }: MouseEvent): (() => void) | null {
-    const { left, top } = element.getBoundingClientRect();
-    return motion.clickAt({ x: clientX - left, y: clientY - top });
+    const box = element.getBoundingClientRect();
+    // A lesson enlarges the ring.
+    const scale = box.width / width;
+    return motion.clickAt({ x: (clientX - box.left) / scale, y: (clientY - box.top) / scale });
   }
 
   /** Messages and timers are drawn above the links, so they get a click first. */

@@ -153,8 +153,7 @@ test('a visitor who changes the cluster interrupts the lesson, and can go back t
 }) => {
   await page.goto(`${server.url}?lesson=why-nothing-is-lost&step=3`);
   await expect(stop(page, 2)).toBeVisible();
-  await page.getByRole('button', { name: /^Messages/ }).click();
-  await button(page, 'Let the timer of n2 run out').click();
+  await button(page, 'Let the timer of n2 run out').press('Enter');
   await expect(panel(page)).toContainText('The cluster is yours now');
   await expect(page.getByTestId('pointer')).toHaveCount(0);
   await button(page, 'Back to the lesson').click();
@@ -201,6 +200,13 @@ test('the first lesson draws the client, and the value of each node', async ({ p
   await expect(page.getByTestId('logs')).toHaveCount(0);
   await page.goto(`${server.url}?lesson=repeated-write`);
   await expect(page.getByTestId('logs').getByText('add 1')).toHaveCount(3);
+});
+
+test('the legend does not deny that an entry is committed, where only the leader knows it', async ({
+  page,
+}) => {
+  await page.goto(`${server.url}?lesson=commit-a-write`);
+  await expect(page.getByTestId('logs')).toContainText('not known to be committed');
 });
 
 test('a node that crashes before the first stop is shown with its last entry', async ({ page }) => {

@@ -1,27 +1,18 @@
 import { ClusterPage } from '../support/pages/cluster.js';
 import { expect, test } from '../support/test.js';
 
-test('a message opens from the list of messages with all its fields', async ({ dashboard }) => {
+test('the keyboard opens a message of the paused ring', async ({ dashboard }) => {
   const { page } = dashboard;
   await dashboard.expectHealthy();
   const leader = await dashboard.leader();
-  const messages = await new ClusterPage(page).messages();
-  const heartbeat = messages.getByRole('link', { name: 'Heartbeat', exact: true });
-  await heartbeat.first().waitFor();
-  await page
-    .getByRole('region', { name: 'Time' })
-    .getByRole('button', { name: 'Pause playback' })
-    .click();
-  await heartbeat.first().click();
-  const inspector = dashboard.inspector('Message');
-  await expect(inspector.getByRole('heading', { name: 'Fields' })).toBeVisible();
-  await expect(inspector).toContainText(`${leader} →`);
-  await expect(inspector).toContainText('heartbeat');
-
-  await inspector.getByRole('button', { name: 'Go to this moment' }).click();
-  await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('0.001');
+  const heartbeat = new ClusterPage(page).message(/^Heartbeat/).first();
+  await page.getByRole('button', { name: 'Pause playback' }).click();
+  await heartbeat.press('Enter');
+  const card = page.getByRole('dialog', { name: new RegExp(`^Heartbeat.* ${leader} →`) });
+  await expect(card).toContainText('leaderCommit');
   await page.keyboard.press('Escape');
-  await expect(inspector).toHaveCount(0);
+  await expect(card).toHaveCount(0);
+  await expect(heartbeat).toBeFocused();
 });
 
 test('the ring can be paused, stepped back and played slowly', async ({ dashboard }) => {

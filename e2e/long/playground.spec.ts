@@ -100,10 +100,10 @@ test('a link replays a kill, an expired timer and a dropped message, and the run
   await expect(leader(page)).toBeVisible();
   await stopTime(page);
   await button(page, 'Kill n1').click();
-  await button(page, 'Messages').click();
-  await button(page, 'Let the timer of n3 run out').click();
-  await button(page, /^Drop: .* n3 → n2/).click();
-  await expect(button(page, /^Drop: .* n3 → n2/)).toHaveCount(0);
+  await button(page, 'Let the timer of n3 run out').press('Enter');
+  await button(page, /^RequestVote.* n3 → n2$/).press('Enter');
+  await button(page, 'Drop').click();
+  await expect(button(page, /^RequestVote.* n3 → n2$/)).toHaveCount(0);
   await button(page, 'Link and new cluster').click();
   await button(page, 'Copy link').click();
   await expect(bar(page)).toContainText('The link is copied');
@@ -200,11 +200,9 @@ test('clicks on the ring let a timer run out and drop a message', async ({ page 
       return { x: x + width / 2, y: y + width / 2, radius: width / 2 };
     });
   const [from, to] = [await discOf('n3'), await discOf('n2')];
-  const request = button(page, /^Drop: .* n3 → n2/);
+  const request = button(page, /^RequestVote.* n3 → n2$/);
   await page.mouse.click(from.x, from.y + from.radius + 4);
-  await button(page, 'Messages').click();
   await expect(request).toBeVisible();
-  await page.keyboard.press('Escape');
   await shot(page, 'timer');
   // A new message is drawn just outside the timer of its sender.
   const share = (from.radius + 20) / Math.hypot(to.x - from.x, to.y - from.y);
@@ -213,7 +211,6 @@ test('clicks on the ring let a timer run out and drop a message', async ({ page 
     .getByRole('dialog', { name: /^RequestVote/ })
     .getByRole('button', { name: 'Drop' })
     .click();
-  await button(page, 'Messages').click();
   await expect(button(page, 'Let the timer of n2 run out')).toBeVisible();
   await expect(request).toHaveCount(0);
   await shot(page, 'dropped');

@@ -28,7 +28,7 @@ test('Cluster page of a recording: health, roles and messages before and after a
   );
   await expect(ring.node(first.leader)).toHaveAccessibleName(/Down/);
   await expect(ring.node(second.leader)).toHaveAccessibleName(/Leader/);
-  await expect((await ring.messages()).getByRole('listitem')).toHaveCount(50);
+  await expect(ring.message(/heartbeat/i).first()).toBeAttached();
 });
 
 test('Nodes page of a recording: comparison of a node with the leader, and the leader that each node knew', async ({

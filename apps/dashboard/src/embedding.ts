@@ -25,7 +25,6 @@ export interface Simulation {
   entry(index: number, term: number, node: string): LogEntry | null;
   /** Shows the fields of a message. */
   openMessage(id: number): void;
-  dropMessage(id: number): void;
   expireTimer(node: string): void;
 }
 

@@ -5,6 +5,5 @@ export { nextMoment } from './features/playback/logic/moments.js';
 export * from './state/context.js';
 export { default as Icon } from './ui/Icon.svelte';
 export { default as Menu } from './ui/Menu.svelte';
-export { clusterPageWords } from './features/cluster/words.js';
 export { stateNames } from './text/cluster.js';
 export { integer } from './text/notation.js';

@@ -40,11 +40,9 @@ export class ClusterPage {
     return this.page.getByRole('button', { name, exact: true });
   }
 
-  /** Opens the list of the latest messages. */
-  async messages(): Promise<Locator> {
-    await this.button('Messages').click();
-    await this.button('Latest messages').click();
-    return this.page.getByRole('list', { name: 'Latest messages' });
+  /** A message on the stopped ring. Only the keyboard reaches this button. */
+  message(name: RegExp): Locator {
+    return this.ring.getByRole('button', { name });
   }
 
   async addNode(id: string): Promise<void> {

@@ -15,10 +15,7 @@
   const router = useRouter();
 
   const titles = {
-    message: 'Message',
     entry: 'Entry',
-    between: 'Link',
-    messages: 'Messages',
   };
   const kind = $derived(inspectionKinds.find((name) => router.params[name] !== undefined));
 
@@ -45,6 +42,11 @@
 
 <svelte:document {onkeydown} />
 
+{#if router.params.message !== undefined}
+  {#await import('../features/cluster/messages/TracedMessage.svelte') then { default: TracedMessage }}
+    <TracedMessage key={router.params.message} />
+  {/await}
+{/if}
 {#if kind}
   <aside
     tabindex="-1"

@@ -9,10 +9,7 @@ export type Inspection = Component<{ subject: string }>;
  * If the address has several of these parameters, the first in this list wins.
  */
 const loaders = {
-  message: () => import('../features/cluster/inspections/MessageInspection.svelte'),
-  entry: () => import('../features/cluster/inspections/EntryInspection.svelte'),
-  between: () => import('../features/cluster/inspections/LinkInspection.svelte'),
-  messages: () => import('../features/cluster/inspections/MessageList.svelte'),
+  entry: () => import('../features/cluster/logs/EntryInspection.svelte'),
 } as const satisfies Readonly<Record<string, () => Promise<{ readonly default: Inspection }>>>;
 
 export type InspectionKind = keyof typeof loaders;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { clamp, logsOf, Majorities, MessageMenu, Ring } from '@quorate/dashboard/cluster-parts';
+  import { clamp, logsOf, Majorities, Ring } from '@quorate/dashboard/cluster-parts';
   import { useCluster, usePlayhead, useRouter } from '@quorate/dashboard/parts';
   import { usePlayground } from '../page/context.js';
   import SidePanel from '../page/SidePanel.svelte';
@@ -7,7 +7,7 @@
   import type { Detail } from './lesson.js';
   import NodeCard from './NodeCard.svelte';
   import Caption from './picture/Caption.svelte';
-  import LogTable from './picture/LogTable.svelte';
+  import LessonLogs from './picture/LessonLogs.svelte';
   import Notes from './picture/Notes.svelte';
 
   /** The page of the lessons: the picture, with only what the step needs, and the text. */
@@ -69,10 +69,9 @@
         </div>
       </div>
       <Majorities {logs} />
-      <div class="menu"><MessageMenu /></div>
     </div>
     {#if shows.includes('logs')}
-      <LogTable {logs} {pointers} hasContents={!lesson?.logs} />
+      <LessonLogs {logs} {pointers} hasContents={!lesson?.logs} />
     {/if}
   </div>
   <div class={['side', { asks: !isLastStop }]}>
@@ -128,12 +127,6 @@
     height: calc(100% / var(--scale));
     scale: var(--scale);
     transform-origin: 0 0;
-  }
-
-  .menu {
-    position: absolute;
-    top: 0;
-    right: var(--space-1);
   }
 
   .panel {

@@ -72,8 +72,8 @@
 </script>
 
 {#if playground.simulation?.opened}
-  {#await import('../messages/MessageCard.svelte') then { default: MessageCard }}
-    <MessageCard flight={playground.simulation.opened} />
+  {#await import('../messages/OpenMessage.svelte') then { default: OpenMessage }}
+    <OpenMessage flight={playground.simulation.opened} />
   {/await}
 {/if}
 <section aria-label="Playground">

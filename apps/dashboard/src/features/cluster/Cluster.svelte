@@ -9,7 +9,6 @@
   import { alignedLogs } from './logs/aligned-logs.js';
   import Logs from './logs/Logs.svelte';
   import Majorities from './ring/Majorities.svelte';
-  import MessageMenu from './ring/MessageMenu.svelte';
   import Ring from './ring/Ring.svelte';
   import { useWhyNoTrace } from './why-no-trace.js';
 
@@ -42,7 +41,6 @@
     <div class="card ring" style:--nodes={nodes.length}>
       <Ring selected={selected?.id ?? null} {draft} />
       <Majorities {logs} />
-      <div class="menu"><MessageMenu /></div>
       {#if hasControls && !draft && !whyNoTrace() && nodes.length <= 5}<p class="eyebrow">
           {simulation
             ? 'Click a message to read or drop it, or the timer around a node to let it run out.'
@@ -89,12 +87,6 @@
     display: flex;
     flex-direction: column;
     min-height: calc(10rem + var(--nodes) * 2.125rem);
-  }
-
-  .menu {
-    position: absolute;
-    top: 0;
-    right: var(--space-1);
   }
 
   p {

@@ -3,9 +3,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { renderWith, servicesAt } from '../../../test/services.js';
 import { leading, status } from '../../../test/fixtures.js';
 import { append, heartbeat, Recorded, voteAnswer, voteRequest } from '../../../test/recorded.js';
+import Inspector from '../../app/Inspector.svelte';
 import type { Embedding } from '../../embedding.js';
 import Cluster from './Cluster.svelte';
-import MessageList from './inspections/MessageList.svelte';
 
 afterEach(() => window.history.replaceState(null, '', '#/'));
 
@@ -64,24 +64,22 @@ test('the actions are those of the leader until another node is clicked', async 
   expect(selected().getByRole('button', { name: 'Kill n3' })).toBeTruthy();
 });
 
-test('the list of messages has the result of each, without the kinds that are hidden', async () => {
+test('a paused ring has a button for each message, which opens its fields and its result', async () => {
   const services = show();
-  const { container } = renderWith(services, MessageList, { subject: 'all' });
-  await fireEvent.click(screen.getByRole('checkbox', { name: 'Heartbeat' }));
-  expect(services.router.params).toEqual({ without: 'heartbeat' });
-  const lines = within(container).getAllByRole('listitem');
-  expect(lines.map((line) => line.textContent.split(/\s+/).slice(1).join(' '))).toEqual([
-    'n3 → n2 RequestVote refused arrived',
-    'n2 → n3 RequestVote arrived',
-    'n1 → n2 AppendEntries lost on the sender’s side: cut by ann',
-  ]);
+  renderWith(services, Inspector, {});
+  services.playhead.pause();
+  await fireEvent.click(await screen.findByRole('button', { name: 'AppendEntries n1 → n2, lost' }));
+  const card = await screen.findByRole('dialog', { name: 'AppendEntries n1 → n2' });
+  expect(card.textContent).toMatch(/prevLogIndex\s*10.*It was lost: cut by ann/s);
+  await fireEvent.keyDown(card, { key: 'Escape' });
+  expect(screen.queryByRole('dialog')).toBeNull();
 });
 
 test('the arrow keys move through the logs, and Enter opens an entry', async () => {
   const { router } = show();
   const press = (key: string) => fireEvent.keyDown(screen.getByRole('application'), { key });
   await press('End');
-  expect(screen.getByText('n1, entry 11, term 3: not committed')).toBeTruthy();
+  expect(screen.getByText('n1, entry 11, term 3: not known to be committed')).toBeTruthy();
   await press('ArrowDown');
   expect(screen.getByText('n2, entry 11: missing')).toBeTruthy();
   await press('ArrowLeft');
@@ -89,9 +87,9 @@ test('the arrow keys move through the logs, and Enter opens an entry', async () 
   expect(router.params).toEqual({ entry: 'n2:10' });
 });
 
-test('a stopped simulation shows values and exact timers, and its messages and timers can be ended', async () => {
+test('a stopped simulation shows values and exact timers, and has buttons for its messages and timers', async () => {
   const now = recorded().t(0);
-  const [dropMessage, expireTimer] = [vi.fn(), vi.fn()];
+  const [openMessage, expireTimer] = [vi.fn(), vi.fn()];
   const command = { operation: 'set', key: 'colour', preview: 'red' } as const;
   show({
     simulation: {
@@ -109,14 +107,13 @@ test('a stopped simulation shows values and exact timers, and its messages and t
       ],
       electionAt: (node) => (node === 'n3' ? now + 412 : null),
       entry: (index, term) => ({ index, term, type: 'command', bytes: 9, command, text: null }),
-      openMessage: vi.fn(),
-      dropMessage,
+      openMessage,
       expireTimer,
     },
   });
   expect(screen.getByTitle(/^n1, entry 11,/).textContent).toContain('colour=red');
   expect(screen.getByText('412 ms left')).toBeTruthy();
-  await fireEvent.click(button('Drop: RequestVote n2 → n1'));
+  await fireEvent.click(button('RequestVote n2 → n1'));
   await fireEvent.click(button('Let the timer of n3 run out'));
-  expect([dropMessage.mock.calls, expireTimer.mock.calls]).toEqual([[[7]], [['n3']]]);
+  expect([openMessage.mock.calls, expireTimer.mock.calls]).toEqual([[[7]], [['n3']]]);
 });

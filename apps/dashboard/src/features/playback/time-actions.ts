@@ -1,5 +1,4 @@
 import { backend } from '../../api/backend.js';
-import { hiddenKinds } from '../cluster/hidden-kinds.js';
 import { nextMoment, previousMoment } from './logic/moments.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { Playhead } from '../../state/playhead.svelte.js';
@@ -46,11 +45,10 @@ export function timeActions(deps: Dependencies): Action[] {
   ];
 }
 
-/** On the Cluster page, a step also stops at each visible message. */
+/** On the Cluster page, a step also stops at each message. */
 function step(find: typeof nextMoment, { cluster, playhead, router }: Dependencies): void {
   playhead.pause();
-  const hidden = router.page === 'cluster' ? hiddenKinds(router.params) : null;
-  const t = find(cluster.history, playhead.time, hidden);
+  const t = find(cluster.history, playhead.time, router.page === 'cluster');
   if (t !== null) playhead.seek(t);
 }
 

@@ -1,7 +1,7 @@
 import type { TracedMessage } from '@quorate/contract';
 
 /** Kinds of messages. A request and its answer have the same kind. */
-export const messageKinds = [
+const messageKinds = [
   'pre-vote',
   'vote',
   'append',

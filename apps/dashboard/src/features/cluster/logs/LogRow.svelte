@@ -3,10 +3,9 @@
   import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
   import { integer } from '../../../text/notation.js';
   import { termStyle } from '../../../ui/palette.js';
-  import { cellOf, type EntryMark, markOf, markSigns, summaryOf } from './log-cells.js';
+  import { cellOf, describeCell, type EntryMark, type LookOf, markOf, marks, summaryOf } from './log-cells.js';
   import { type Column, contains } from './log-columns.js';
   import Square from './Square.svelte';
-  import { clusterPageWords } from '../words.js';
 
   interface Props {
     log: NodeLog;
@@ -20,24 +19,26 @@
     cursor: number | null;
     /** Whether a square has room for words beside its term and sign. */
     hasWords: boolean;
+    hasOnlyTerms: boolean;
+    lookOf: LookOf | undefined;
     contentOf: (index: number, term: number, node: string) => LogEntry | null;
     open: (index: number) => void;
   }
 
   /** The squares of one log, as items of the parent's grid. */
-  const { log, leader, progress, columns, end, cursor, hasWords, contentOf, open }: Props =
+  const { log, leader, progress, columns, end, cursor, hasWords, hasOnlyTerms, lookOf, contentOf, open }: Props =
     $props();
 
   const compacted = $derived(columns.filter(({ to }) => to < log.first).length);
   const missing = $derived(columns.filter(({ from }) => from > log.last && from <= end));
-  const isBehind = $derived(missing.length > 1);
+  const isBehind = $derived(leader !== null && missing.length > 1);
   const shown = $derived(
     columns.slice(compacted).filter(({ from }) => !isBehind || from <= log.last),
   );
 
   function labelOf(entries: number, mark: EntryMark, content: LogEntry | null): string {
-    if (entries > 1) return `${markSigns.session} ×${integer(entries)}`;
-    if (mark) return (hasWords ? clusterPageWords.log.shortMarks : markSigns)[mark];
+    if (entries > 1) return `${marks.session.sign} ×${integer(entries)}`;
+    if (mark) return hasWords ? marks[mark].label : marks[mark].sign;
     return content ? summaryOf(content) : '';
   }
 </script>
@@ -54,32 +55,37 @@
   {@const term = termAt(log, index)}
   {@const content = term === null ? null : contentOf(index, term, log.id)}
   {@const mark = markOf(log, index, content)}
+  {@const look = lookOf?.(log.id, index, content)}
+  {@const outline = contains(column, cursor) ? 'var(--ink)' : look?.outline}
+  {@const colour = term === null ? undefined : termStyle(term)}
+  {@const match = contains(column, progress?.match)}
+  {@const next = progress?.next === index && progress.match !== index - 1}
   {@const title = [
-    clusterPageWords.log.cell(log.id, index, term, state),
+    index > column.from ? marks.session.text : describeCell(log, index, state),
     content?.command?.key,
     content?.text,
+    match && '● The leader knows that this log matches up to here.',
+    next && '○ The leader sends this entry next.',
   ]}
   <div
     role="presentation"
-    class={{
-      match: contains(column, progress?.match),
-      next: progress?.next === index && progress.match !== index - 1,
-      saved: index <= log.snapshot,
-    }}
-    title={index > column.from
-      ? clusterPageWords.log.marks.session
-      : title.filter(Boolean).join('\n')}
+    class={{ match, next, saved: index <= log.snapshot && !hasOnlyTerms }}
+    title={title.filter(Boolean).join('\n')}
     data-entry="{log.id}:{index}"
     onclick={() => open(index)}
   >
-    <Square
-      {state}
-      quiet={mark !== null || index > column.from}
-      term={hasWords && term !== null ? `term ${term}` : term}
-      colour={term === null ? undefined : termStyle(term)}
-      value={labelOf(index - column.from + 1, mark, content)}
-      outline={contains(column, cursor) ? 'var(--ink)' : undefined}
-    />
+    {#if hasOnlyTerms && term !== null}
+      <Square state="committed" value={String(term)} {colour} {outline} />
+    {:else}
+      <Square
+        {state}
+        quiet={mark !== null || index > column.from}
+        note={hasWords && term !== null ? `term ${term}` : term}
+        colour={look?.colour ?? colour}
+        value={look?.value ?? labelOf(index - column.from + 1, mark, content)}
+        {outline}
+      />
+    {/if}
   </div>
 {/each}
 {#if isBehind}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { type Snippet, untrack } from 'svelte';
   import { readLog } from '../../../api/node-api.js';
   import { useEmbedding } from '../../../embedding.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
@@ -9,22 +9,33 @@
   import Glyph from '../../../ui/Glyph.svelte';
   import { clamp } from '../ring/layout.js';
   import { assumedEntries, EntryContents } from './entry-contents.svelte.js';
-  import { cellOf, keepsTime } from './log-cells.js';
-  import { columnsOf, contains } from './log-columns.js';
+  import { cellOf, describeCell, keepsTime, type LookOf } from './log-cells.js';
+  import { type Column, columnsOf, contains } from './log-columns.js';
   import LogHeader from './LogHeader.svelte';
   import LogRow from './LogRow.svelte';
   import { progressAt } from './progress-at.js';
-  import { clusterPageWords } from '../words.js';
 
-  const { logs }: { logs: readonly NodeLog[] } = $props();
+  interface Props {
+    logs: readonly NodeLog[];
+    /**
+     * `entries` is for teaching: no folds, and nothing that gives away what the leader will do.
+     * `terms` also shows only the term of each entry, as the paper's figure 7 does.
+     */
+    detail?: 'all' | 'entries' | 'terms';
+    lookOf?: LookOf;
+    /** Further items of the grid, whose first column has the names of the nodes. */
+    belowRow?: Snippet<[node: string, columns: readonly Column[]]>;
+  }
+
+  const { logs, detail = 'all', lookOf, belowRow }: Props = $props();
 
   const cluster = useCluster();
   const embedding = useEmbedding();
   const router = useRouter();
   const contents = new EntryContents();
 
-  /** Widths in px: of the nodes' names, and of a square. */
-  const widths = { name: 40, square: 92 };
+  /** Widths in px: of the nodes' names, and of a square with and without its key. */
+  const widths = { name: 40, square: 92, narrowSquare: 52 };
   /** The entries before a fold are read in pages of this size, because they are likely to extend it. */
   const foldPage = 200;
   /** Contents are read once the visible entries have stayed this long, so a busy cluster gets no requests, ms. */
@@ -36,19 +47,25 @@
   let cursor = $state.raw<{ row: number; index: number } | null>(null);
 
   const { nodes, leadership, at } = $derived(cluster.view);
-  const leader = $derived(logs.find(({ id }) => id === leadership.leader) ?? null);
+  const leader = $derived(logs.find(({ id }) => detail === 'all' && id === leadership.leader) ?? null);
   const progress = $derived(leader ? progressAt(cluster.history.of(leader.id), at) : []);
   const end = $derived(Math.max(0, ...logs.map(({ last }) => last)));
-  const isLarge = $derived(logs.length <= 5);
-  const count = $derived(Math.max(4, Math.floor((width - widths.name) / widths.square)));
+  const hasOnlyTerms = $derived(detail === 'terms');
+  const isLarge = $derived(detail === 'entries' || (detail === 'all' && logs.length <= 5));
+  const count = $derived.by(() => {
+    const fitting = (square: number) => Math.floor((width - widths.name) / square);
+    if (detail === 'all') return Math.max(4, fitting(widths.square));
+    return hasOnlyTerms ? 12 : clamp(fitting(widths.narrowSquare), 5, Math.max(end, 8));
+  });
   const last = $derived(Math.min(scrolledTo ?? end, end));
   const columns = $derived(columnsOf(logs, last, count, foldStart));
+  const first = $derived(columns[0]?.from ?? 1);
   const announcement = $derived.by(() => {
     const log = cursor && logs[cursor.row];
     if (!cursor || !log) return '';
     const { index } = cursor;
     const term = termAt(log, index);
-    const cell = clusterPageWords.log.cell(log.id, index, term, cellOf(log, leader, end, index));
+    const cell = describeCell(log, index, cellOf(log, leader, end, index));
     const text = term === null ? null : contentOf(index, term, log.id)?.text;
     return text ? `${cell}. ${text}` : cell;
   });
@@ -58,7 +75,7 @@
 
   function foldStart(log: NodeLog, index: number): number {
     const term = termAt(log, index);
-    if (term === null || cluster.recording) return index + 1;
+    if (term === null || cluster.recording || detail !== 'all') return index + 1;
     if (!embedding.simulation) return contents.foldStart(index, term);
     let from = index + 1;
     for (; from > log.first; from--) {
@@ -144,14 +161,18 @@
 </script>
 
 <section class="card" aria-label="Logs" data-testid="logs">
-  <LogHeader {last} {end} {scrollTo} />
+  <LogHeader
+    {hasOnlyTerms}
+    showEarlier={first > 1 ? () => scrollTo(Math.max(first - 1, Math.min(count, last - 1))) : null}
+    showLatest={last < end ? () => scrollTo(end) : null}
+  />
   <!-- A single stop in the Tab order. The arrow keys move from entry to entry. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
   <div
     role="application"
     tabindex="0"
     aria-label="The logs of all nodes. Arrow keys move, Enter opens the entry."
-    class={{ large: isLarge }}
+    class={{ large: isLarge, terms: hasOnlyTerms }}
     style:--rows={logs.length}
     style:--columns={count}
     bind:clientWidth={width}
@@ -174,11 +195,14 @@
         {columns}
         {end}
         hasWords={isLarge}
+        {hasOnlyTerms}
+        {lookOf}
         {contentOf}
         progress={progress.find(({ id }) => id === log.id)}
         cursor={cursor?.row === row ? cursor.index : null}
         open={(index: number) => open(log, index)}
       />
+      {@render belowRow?.(log.id, columns)}
     {/each}
   </div>
   <p class="hidden-text" aria-live="polite">{announcement}</p>
@@ -187,7 +211,7 @@
 <style>
   section {
     position: relative;
-    padding: var(--space-1) var(--space-3) var(--space-3);
+    padding: var(--space-2) var(--space-3) var(--space-3);
   }
 
   div {
@@ -199,8 +223,12 @@
   }
 
   .large {
-    --square: clamp(1.625rem, (36dvh - 7.5rem) / var(--rows), min(2.75rem, 7vw));
+    --square: clamp(1.5rem, (36dvh - 7.5rem) / var(--rows), min(2.75rem, 7vw));
     --flow: column;
+  }
+
+  .terms {
+    --square: clamp(1rem, (50dvh - 14rem) / var(--rows), 2rem);
   }
 
   small {
@@ -218,6 +246,17 @@
     gap: var(--space-1);
     padding-right: var(--space-1);
     overflow: hidden;
+    line-height: 1;
     white-space: nowrap;
+  }
+
+  @media (width <= 47rem) {
+    section {
+      padding: 0 var(--space-2) var(--space-1);
+    }
+
+    div {
+      row-gap: 2px;
+    }
   }
 </style>

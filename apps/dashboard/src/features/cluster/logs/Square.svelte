@@ -3,7 +3,8 @@
 
   interface Props {
     state: LogCell;
-    term?: number | string | null;
+    /** The small text, such as the term. */
+    note?: number | string | null;
     value?: string;
     /** Raft's own entries are less prominent than those of clients. */
     quiet?: boolean;
@@ -14,7 +15,7 @@
   /** A log entry: filled once it is committed. */
   const {
     state,
-    term = null,
+    note = null,
     value = '',
     quiet = false,
     colour = 'var(--gone)',
@@ -23,7 +24,7 @@
 </script>
 
 <span class={state} style:--colour={colour} style:outline={outline && `2.5px solid ${outline}`}>
-  <small>{term}</small><b class={{ quiet }}>{value}</b>
+  <small>{note}</small><b class={{ quiet }}>{value}</b>
 </span>
 
 <style>
@@ -79,7 +80,7 @@
     overflow: hidden;
     font-size: clamp(0.6875rem, var(--square, 0px) * 0.34, 0.875rem);
     font-weight: 600;
-    line-height: 1.2;
+    line-height: 1.15;
     text-overflow: ellipsis;
     white-space: nowrap;
   }

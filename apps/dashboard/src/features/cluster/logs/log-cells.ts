@@ -1,5 +1,6 @@
 import type { LogEntry } from '@quorate/contract';
 import { beginsTerm, type NodeLog, termAt } from '../../../history/logs/node-log.js';
+import { integer } from '../../../text/notation.js';
 
 /** A `conflicting` entry differs from the leader's, and will be removed. No node has an `unwritten` one. */
 export type LogCell =
@@ -28,10 +29,31 @@ export function cellOf(log: NodeLog, leader: NodeLog | null, end: number, index:
   return own !== null && leaders !== null && own !== leaders ? 'conflicting' : 'uncommitted';
 }
 
-export const markSigns = { configuration: '⚙', joint: '⚙⚙', 'no-op': '∅', session: '◷' };
+export const cellTexts: Record<LogCell, string> = {
+  applied: 'committed and applied',
+  committed: 'committed, not applied yet',
+  // Another node may know more, and a node forgets its commit index when it restarts.
+  uncommitted: 'not known to be committed',
+  conflicting: 'conflicts with the leader’s, will be removed',
+  missing: 'missing',
+  compacted: 'in the snapshot',
+  unwritten: 'not written yet',
+};
 
-/** The kind of an entry that is no command. */
-export type EntryMark = keyof typeof markSigns | null;
+export function describeCell(log: NodeLog, index: number, cell: LogCell): string {
+  const term = termAt(log, index);
+  return `${log.id}, entry ${integer(index)}${term === null ? '' : `, term ${term}`}: ${cellTexts[cell]}`;
+}
+
+/** The kinds of entries that are no commands. A small square shows the sign, and a large one the label. */
+export const marks = {
+  configuration: { sign: '⚙', label: '⚙ config', text: 'a membership configuration' },
+  joint: { sign: '⚙⚙', label: '⚙ joint', text: 'a joint configuration of old and new members' },
+  'no-op': { sign: '∅', label: 'no-op', text: 'the empty entry that begins a leader’s term' },
+  session: { sign: '◷', label: '◷', text: 'the leader’s clock, sessions and renewed leases' },
+};
+
+export type EntryMark = keyof typeof marks | null;
 
 /** @param content null if the entry has not been read */
 export function markOf(log: NodeLog, index: number, content: LogEntry | null = null): EntryMark {
@@ -46,6 +68,13 @@ export function markOf(log: NodeLog, index: number, content: LogEntry | null = n
 export function keepsTime({ type, command, text, subject }: LogEntry): boolean {
   return subject?.kind === 'renew-lease' || (type === 'session' && !command && !text);
 }
+
+/** Replaces parts of the square of an entry. */
+export type LookOf = (
+  node: string,
+  index: number,
+  entry: LogEntry | null,
+) => Partial<Record<'value' | 'colour' | 'outline', string | undefined>>;
 
 /** Characters of a key that fit into a square. Keys of one folder differ at their end. */
 const keyLength = 11;

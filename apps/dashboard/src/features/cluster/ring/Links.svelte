@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { LinkView } from '../../../history/faults/reachability.js';
   import { paired, type Way } from '../../../history/faults/ways.js';
-  import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import type { Layout } from './layout.js';
 
@@ -10,12 +9,12 @@
     links: readonly LinkView[];
     /** The links of a fault that is not applied yet. */
     planned: readonly Way[];
+    /** Whether a click on a link opens the link editor. */
+    areEditable: boolean;
   }
 
   /** One line for each pair of members. The divider of a partition replaces the lines that would cross it. */
-  const { layout, links, planned }: Props = $props();
-
-  const router = useRouter();
+  const { layout, links, planned, areEditable }: Props = $props();
 
   const { divider, nodes, height } = $derived(layout);
   const pairs = $derived(
@@ -37,8 +36,9 @@
 </script>
 
 {#each pairs as { key, from, to, state, isPlanned, path } (key)}
-  <!-- Not in the Tab order, because seven nodes have 21 links. The list of messages leads to them too. -->
-  <a href={href('cluster', null, { ...router.params, between: key })} tabindex="-1">
+  {@const editor = href('cluster', null, { link: `${from}>${to}`, effect: 'cut' })}
+  <!-- Not in the Tab order, because seven nodes have 21 links. The editor itself can choose each of them. -->
+  <a href={areEditable ? editor : undefined} tabindex={areEditable ? -1 : undefined}>
     <title>Link between {from} and {to}: {state}</title>
     <path class="target" d={path} />
     <path class={['line', state, { planned: isPlanned }]} d={path} />
@@ -93,7 +93,7 @@
     stroke-dasharray: 6 7;
   }
 
-  a:hover .line {
+  a[href]:hover .line {
     stroke: var(--ink);
   }
 </style>

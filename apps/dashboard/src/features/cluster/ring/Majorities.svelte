@@ -1,7 +1,6 @@
 <script lang="ts">
   import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
   import { useCluster } from '../../../state/context.js';
-  import { clusterPageWords } from '../words.js';
 
   /** In a joint configuration: the old and the new voters, and which of them have stored its entry (paper §6). */
   const { logs }: { logs: readonly NodeLog[] } = $props();
@@ -33,7 +32,7 @@
               {id}{hasEntry(id) ? '✓' : ''}
             </span>{/each}
         </p>
-        <p>{clusterPageWords.joint.stored(index, stored, voters.length, stored >= quorum)}</p>
+        <p>#{index} on {stored} of {voters.length}: {stored >= quorum ? 'a' : 'no'} majority</p>
       </li>
     {/each}
   </ul>

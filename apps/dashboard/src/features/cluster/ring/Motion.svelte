@@ -1,18 +1,17 @@
 <script lang="ts">
   import { backend } from '../../../api/backend.js';
   import { useEmbedding } from '../../../embedding.js';
-  import { isPositive, kindOf } from '../../../history/flights/message-kind.js';
+  import { kindOf } from '../../../history/flights/message-kind.js';
   import type { LinkView } from '../../../history/faults/reachability.js';
   import { useAppearance, useCluster, usePlayhead, useRouter } from '../../../state/context.js';
   import Canvas from '../../../ui/Canvas.svelte';
   import type { Pen } from '../../../ui/pen.js';
-  import { hiddenKinds } from '../hidden-kinds.js';
+  import { inPaperWords } from '../messages/message-fields.js';
   import { tracedElectionAt } from './election-timer.js';
   import { clamp, distance, laneOf, type Layout, type Point } from './layout.js';
   import { paintMessage, paintStream, paintTimer } from './painter.js';
   import { positionOf, simulatedSprites, type Sprite, tracedSprites } from './sprites.js';
   import { linkOf, trafficAt } from './traffic.js';
-  import { clusterPageWords } from '../words.js';
 
   interface Props {
     layout: Layout;
@@ -34,13 +33,13 @@
   /** Messages of other kinds are rare, so they are drawn on a stream too. */
   const frequentKinds = new Set(['append', 'heartbeat', 'propose', 'read']);
   const maxSprites = 600;
+  const maxButtons = 50;
   /** How far from a message or timer a click still hits it, px. */
   const reach = 16;
 
   const simulation = $derived(playhead.isLive ? embedding.simulation : undefined);
   const isStopped = $derived(simulation?.isStopped ?? !playhead.playing);
   const moving = $derived(!isStopped && !appearance.reducedMotion);
-  const hidden = $derived(hiddenKinds(router.params));
   const traffic = $derived(trafficAt(cluster.history, cluster.view.at));
   const cut = $derived(
     new Set(links.filter(({ state }) => state === 'cut').map(({ from, to }) => linkOf(from, to))),
@@ -60,9 +59,7 @@
     return all.flatMap((sprite) => {
       const { from, to, message } = sprite;
       const kind = kindOf(message);
-      if (kind && (hidden.has(kind) || (frequentKinds.has(kind) && loadOf(from, to) > 1))) {
-        return [];
-      }
+      if (kind && frequentKinds.has(kind) && loadOf(from, to) > 1) return [];
       const at = positionOf(sprite, layout, cut.has(linkOf(from, to)));
       return at ? { ...sprite, ...at } : [];
     });
@@ -83,18 +80,6 @@
     });
   }
 
-  function labelOf({ message }: Sprite): string | null {
-    if (isPositive(message) === false) return 'no';
-    if (message.type === 'vote-response') return '✓ yes';
-    if (message.type === 'vote-request') {
-      return message.preVote === true ? 'pre-vote?' : 'vote?';
-    }
-    if (message.type === 'snapshot-request') return clusterPageWords.kinds.snapshot;
-    if (!message.entries) return null;
-    const { from, to } = message.entries;
-    return from === to ? `#${from}` : `#${from}–${to}`;
-  }
-
   function draw(pen: Pen): void {
     for (const timer of timers()) paintTimer(pen, timer, layout.radius + 4, timer.share);
     const offset = moving ? performance.now() / 25 : 0;
@@ -103,33 +88,65 @@
       const lane = load > 1 && laneOf(layout, from, to);
       if (lane) paintStream(pen, lane, Math.min(6, 1 + Math.log2(load)), offset);
     }
-    const isReadable = speed() < 0.5 || simulation?.isStopped;
+    const isReadable = isStopped || speed() < 0.5;
     for (const sprite of sprites().slice(-maxSprites)) {
-      paintMessage(pen, sprite, isReadable ? labelOf(sprite) : null);
+      const lane = laneOf(layout, sprite.from, sprite.to);
+      if (lane) paintMessage(pen, sprite, lane, isReadable);
     }
+  }
+
+  function open(id: Sprite['id']): void {
+    if (typeof id === 'string') router.set({ message: id });
+    else simulation?.openMessage(id);
   }
 
   /** What a click at this point does; null if it hits no message or timer. */
   export function clickAt(point: Point): (() => void) | null {
     const distanceTo = (other: Point) => distance(point, other);
     if ([...layout.nodes.values()].some((node) => distanceTo(node) <= layout.radius)) return null;
-    const id = sprites()
+    const [nearest] = sprites()
       .filter((sprite) => distanceTo(sprite) < reach)
-      .sort((a, b) => distanceTo(a) - distanceTo(b))[0]?.id;
-    if (typeof id === 'string') return () => router.set({ message: id });
-    if (!simulation) return null;
-    if (id !== undefined) return () => simulation.openMessage(id);
+      .sort((a, b) => distanceTo(a) - distanceTo(b));
+    if (nearest) return () => open(nearest.id);
     const timer = timers().find((one) => distanceTo(one) < layout.radius + reach);
-    return timer ? () => simulation.expireTimer(timer.id) : null;
+    return simulation && timer ? () => simulation.expireTimer(timer.id) : null;
   }
 </script>
 
-<div><Canvas {draw} {moving} /></div>
+<!-- For keyboards and screen readers: what a click on the canvas does. A button is visible while it has the focus. -->
+{#snippet button({ x, y }: Point, name: string, onclick: () => void)}
+  <button type="button" class="button" style:--x="{x}px" style:top="{y + 14}px" {onclick}>
+    {name}
+  </button>
+{/snippet}
+
+<div>
+  <Canvas {draw} {moving} />
+  {#if isStopped}
+    {#each sprites().slice(-maxButtons) as { id, from, to, message, isLost, ...at } (id)}
+      {@const name = `${inPaperWords(message).name} ${from} → ${to}${isLost ? ', lost' : ''}`}
+      {@render button(at, name, () => open(id))}
+    {/each}
+    {#each simulation ? timers() : [] as { id, ...at } (id)}
+      {@render button(at, `Let the timer of ${id} run out`, () => simulation?.expireTimer(id))}
+    {/each}
+  {/if}
+</div>
 
 <style>
   div {
     position: absolute;
     inset: 0;
     pointer-events: none;
+  }
+
+  button {
+    position: absolute;
+    left: clamp(8rem, var(--x), 100% - 8rem);
+    translate: -50%;
+  }
+
+  button:not(:focus) {
+    clip-path: inset(50%);
   }
 </style>

@@ -5,8 +5,9 @@
   import type { NodeView } from '../../../history/cluster/node-view.js';
   import { partitionOf } from '../../../history/faults/partition.js';
   import { reachability } from '../../../history/faults/reachability.js';
-  import { useAppearance, useCluster, useRouter } from '../../../state/context.js';
+  import { useActions, useAppearance, useCluster, useRouter } from '../../../state/context.js';
   import { type Draft, withNodeMoved } from '../../faults/draft.js';
+  import { linkFaultId } from '../../faults/fault-actions.js';
   import { type Layout, layoutBetween, type Point, ringLayout, type Size } from './layout.js';
   import Links from './Links.svelte';
   import Motion from './Motion.svelte';
@@ -14,6 +15,7 @@
 
   interface Props {
     selected?: string | null;
+    /** Without it, the page has no editor for faults. */
     draft?: Draft | null;
     hasTimers?: boolean;
     /** Replaces the text beside each node. */
@@ -26,6 +28,7 @@
   /** A click on a node selects it, or moves it to the other side of a planned partition. */
   const { selected, draft, hasTimers = true, caption, captionSize, children }: Props = $props();
 
+  const actions = useActions();
   const appearance = useAppearance();
   const cluster = useCluster();
   const router = useRouter();
@@ -38,6 +41,7 @@
 
   const { nodes, configuration } = $derived(cluster.view);
   const links = $derived(reachability(cluster.view));
+  const areEditable = $derived(draft !== undefined && Boolean(actions.find(linkFaultId)));
   const split = $derived(draft?.kind === 'partition' ? draft : null);
   // Strings, so that the nodes move only when these lists change, and not with each status.
   const ids = $derived(nodes.map(({ id }) => id).join(' '));
@@ -64,7 +68,8 @@
 
   /** Messages and timers are drawn above the links, so they get a click first. */
   function onclickcapture(event: MouseEvent): void {
-    const click = clickAt(event);
+    const isFromKeyboard = event.detail === 0;
+    const click = isFromKeyboard ? null : clickAt(event);
     if (!click) return;
     event.preventDefault();
     click();
@@ -92,7 +97,7 @@
         />
       {/each}
     {/if}
-    <Links {layout} {links} planned={draft?.rules ?? []} />
+    <Links {layout} {links} {areEditable} planned={draft?.rules ?? []} />
   </svg>
   {@render children?.(layout)}
   {#each nodes as node (node.id)}

@@ -8,7 +8,6 @@
   import { termStyle } from '../../../ui/palette.js';
   import type { Layout, NodePosition } from './layout.js';
   import Votes from './Votes.svelte';
-  import { clusterPageWords } from '../words.js';
   import { integer } from '../../../text/notation.js';
   import { stateNames } from '../../../text/cluster.js';
 
@@ -59,7 +58,7 @@
   <button
     type="button"
     class={['disc', shown.shape]}
-    aria-label={clusterPageWords.node(id, role, status?.term ?? null)}
+    aria-label="{id}, {role}{status ? `, term ${status.term}` : ''}"
     aria-pressed={selected}
     title={id}
     {onclick}

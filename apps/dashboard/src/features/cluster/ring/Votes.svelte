@@ -3,7 +3,6 @@
   import type { NodeView } from '../../../history/cluster/node-view.js';
   import { ballotAt, isCurrent } from '../../../history/timeline/ballot.js';
   import { useCluster } from '../../../state/context.js';
-  import { clusterPageWords } from '../words.js';
 
   /** The votes for a node, during its election and shortly afterwards. */
   const { node }: { node: NodeView } = $props();
@@ -12,11 +11,11 @@
 
   /** An election is too short to see, so its result stays this long, ms. */
   const resultMs = 1_500;
-  const signs = {
-    granted: 'M3 6.2 5.2 8.4 9 3.8',
-    refused: 'M3.8 3.8 8.2 8.2M8.2 3.8 3.8 8.2',
-    coming: '',
-    open: '',
+  const votes = {
+    granted: { text: 'granted', sign: 'M3 6.2 5.2 8.4 9 3.8' },
+    refused: { text: 'refused', sign: 'M3.8 3.8 8.2 8.2M8.2 3.8 3.8 8.2' },
+    coming: { text: 'cast, in flight', sign: '' },
+    open: { text: 'not cast yet', sign: '' },
   };
 
   const ballot = $derived.by(() => {
@@ -37,16 +36,16 @@
 
 {#if ballot}
   {@const granted = ballot.votes.filter(({ state }) => state === 'granted').length}
-  <span role="img" aria-label={clusterPageWords.ballot(ballot.preVote, granted, ballot.needed)}>
+  <span role="img" aria-label="{ballot.preVote ? 'Pre-votes' : 'Votes'}: {granted} of {ballot.needed} needed">
     {#each ballot.votes as { voter, state } (voter)}
       <svg
         class={state}
         viewBox="-0.5 -0.5 13 13"
         width="{Math.min(1.3, 7 / ballot.votes.length)}em"
       >
-        <title>{voter}: {clusterPageWords.votes[state]}</title>
+        <title>{voter}: {votes[state].text}</title>
         <circle cx="6" cy="6" r="5.4" />
-        <path d={signs[state]} />
+        <path d={votes[state].sign} />
       </svg>
     {/each}
   </span>

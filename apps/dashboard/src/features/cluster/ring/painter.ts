@@ -3,20 +3,23 @@ import { isPositive, isReply, kindOf } from '../../../history/flights/message-ki
 import { termColour } from '../../../ui/palette.js';
 import type { Pen } from '../../../ui/pen.js';
 import type { Point } from './layout.js';
-import { messageShapes } from './message-shapes.js';
 import type { Sprite } from './sprites.js';
 
-/** @param label drawn instead of the shape of the message */
-export function paintMessage(pen: Pen, sprite: Sprite & Point, label: string | null): void {
+/** @param isReadable whether time is slow enough for a label and an arrow, instead of a dot */
+export function paintMessage(
+  pen: Pen,
+  { x, y, message, isLost }: Sprite & Point,
+  [from, to]: [Point, Point],
+  isReadable: boolean,
+): void {
   const { context, palette } = pen;
-  const { x, y, message, isLost } = sprite;
   context.save();
   context.translate(x, y);
   context.fillStyle = context.strokeStyle = isLost ? palette.crit : colourOf(pen, message);
-  context.lineWidth = 2.5;
-  if (isLost) context.stroke(pathOf('M-5-5 5 5M5-5-5 5'));
-  else if (label !== null) paintLabel(pen, label, isPositive(message) === false);
-  else paintShape(pen, message);
+  context.lineWidth = isLost ? 2.5 : 1.5;
+  if (isLost) context.stroke(new Path2D('M-5-5 5 5M5-5-5 5'));
+  else if (isReadable) paintArrow(pen, message, Math.atan2(to.y - from.y, to.x - from.x));
+  else paintDot(pen, message);
   context.restore();
 }
 
@@ -25,37 +28,46 @@ function colourOf({ palette }: Pen, message: TracedMessage): string {
   return message.type === 'vote-response' ? palette.ok : termColour(palette, message.term);
 }
 
-function paintShape({ context, palette, width }: Pen, message: TracedMessage): void {
-  const path = pathOf(messageShapes[kindOf(message) ?? 'unknown']);
-  if (width > 500) context.scale(1.25, 1.25);
-  context.lineWidth = 1.3;
+function paintDot({ context, palette }: Pen, message: TracedMessage): void {
   if (isReply(message)) context.fillStyle = palette.surface;
-  context.fill(path, 'evenodd');
-  if (isReply(message)) context.stroke(path);
+  context.beginPath();
+  context.arc(0, 0, kindOf(message) === 'heartbeat' ? 3 : 5.5, 0, 2 * Math.PI);
+  context.fill();
+  context.stroke();
 }
 
-/** A refusal is hollow, so that it differs in more than its colour. */
-function paintLabel({ context, palette }: Pen, label: string, isRefusal: boolean): void {
+/** An upright label with a tip that points to the receiver. An answer is hollow. */
+function paintArrow({ context, palette }: Pen, message: TracedMessage, angle: number): void {
+  const label = labelOf(message);
   context.font = '600 11px system-ui, sans-serif';
   context.textAlign = 'center';
-  context.lineWidth = 1.5;
-  const width = context.measureText(label).width + 10;
-  if (isRefusal) context.fillStyle = palette.surface;
+  const [halfWidth, halfHeight] = [context.measureText(label).width / 2 + 5, 8];
+  const toEdge = Math.min(
+    halfWidth / Math.abs(Math.cos(angle)),
+    halfHeight / Math.abs(Math.sin(angle)),
+  );
+  context.rotate(angle);
+  context.fill(new Path2D(`M${toEdge + 11} 0l-9-6v4H0v4H${toEdge + 2}v4Z`));
+  context.rotate(-angle);
+  if (isReply(message)) context.fillStyle = palette.surface;
   else context.strokeStyle = palette.surface;
   context.beginPath();
-  context.roundRect(-width / 2, -9, width, 18, 9);
+  context.roundRect(-halfWidth, -halfHeight, 2 * halfWidth, 2 * halfHeight, halfHeight);
   context.fill();
   context.stroke();
   context.fillStyle = context.strokeStyle;
   context.fillText(label, 0, 4);
 }
 
-const paths = new Map<string, Path2D>();
-
-function pathOf(outline: string): Path2D {
-  const path = paths.get(outline) ?? new Path2D(outline);
-  paths.set(outline, path);
-  return path;
+function labelOf(message: TracedMessage): string {
+  const { type, entries } = message;
+  const kind = kindOf(message);
+  if (isPositive(message) === false) return 'no';
+  if (isReply(message)) return kind === 'heartbeat' ? 'ok' : 'yes';
+  if (kind === 'vote' || kind === 'pre-vote') return `${kind}?`;
+  if (!entries) return kind ?? type;
+  const { from, to } = entries;
+  return from === to ? `entry ${from}` : `entries ${from}–${to}`;
 }
 
 /** Dashes along a lane with too many messages to draw each one. */

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { heartbeat, Recorded, voteRequest } from '../../../../test/recorded.js';
-import type { MessageKind } from '../../../history/flights/message-kind.js';
 import { nextMoment, previousMoment } from './moments.js';
 
 function recorded(): Recorded {
@@ -13,28 +12,23 @@ function recorded(): Recorded {
 }
 
 /** All moments from one end to the other. */
-function walk(find: typeof nextMoment, from: number, hidden: ReadonlySet<MessageKind> | null) {
+function walk(find: typeof nextMoment, from: number, withMessages: boolean) {
   const told = recorded();
   const moments: number[] = [];
-  let t = find(told.history, told.t(from), hidden);
+  let t = find(told.history, told.t(from), withMessages);
   while (t !== null) {
     moments.push(t - told.start);
-    t = find(told.history, t, hidden);
+    t = find(told.history, t, withMessages);
   }
   return moments;
 }
 
 test('a step stops at each event', () => {
-  expect(walk(nextMoment, -1, null)).toEqual([0, 6]);
-  expect(walk(previousMoment, 9, null)).toEqual([6, 0]);
+  expect(walk(nextMoment, -1, false)).toEqual([0, 6]);
+  expect(walk(previousMoment, 9, false)).toEqual([6, 0]);
 });
 
 test('a step can also stop where a message is sent and received', () => {
-  expect(walk(nextMoment, -1, new Set())).toEqual([0, 2, 3, 4, 5, 6]);
-  expect(walk(previousMoment, 9, new Set())).toEqual([6, 5, 4, 3, 2, 0]);
-});
-
-test('a step skips hidden messages', () => {
-  expect(walk(nextMoment, -1, new Set(['heartbeat']))).toEqual([0, 4, 5, 6]);
-  expect(walk(previousMoment, 9, new Set(['heartbeat']))).toEqual([6, 5, 4, 0]);
+  expect(walk(nextMoment, -1, true)).toEqual([0, 2, 3, 4, 5, 6]);
+  expect(walk(previousMoment, 9, true)).toEqual([6, 5, 4, 3, 2, 0]);
 });

@@ -1,48 +1,34 @@
 <script lang="ts">
-  import type { MessageInFlight } from '@quorate/dashboard/embedding';
-  import { Icon } from '@quorate/dashboard/parts';
-  import { untrack } from 'svelte';
-  import { usePlayground } from '../page/context.js';
+  import type { Snippet } from 'svelte';
+  import type { Flight } from '../../../history/flights/flight.js';
+  import Icon from '../../../ui/Icon.svelte';
   import { inPaperWords } from './message-fields.js';
 
-  /** The fields of a message that was clicked. Time is paused meanwhile. */
-  const { flight }: { flight: MessageInFlight } = $props();
+  interface Props {
+    flight: Pick<Flight, 'from' | 'to' | 'message'>;
+    onclose: () => void;
+    /** The last row: what has become of the message, or buttons that act on it. */
+    children: Snippet;
+  }
 
-  const playground = usePlayground();
-
-  const words = {
-    drop: 'Drop',
-    lost: 'This message is lost.',
-    interrupts: 'That interrupts the lesson.',
-  };
+  const { flight, onclose, children }: Props = $props();
 
   const { name, fields } = $derived(inPaperWords(flight.message));
 
-  let wasRunning = false;
-
-  function stopTime(card: HTMLElement): void {
-    wasRunning = untrack(() => !playground.isPaused);
-    playground.setSpeed(0);
+  /** Takes the focus, and returns it to the button that opened the card. */
+  function focused(card: HTMLElement): () => void {
+    const before = document.activeElement;
     card.focus({ preventScroll: true });
-  }
-
-  function close(): void {
-    if (wasRunning) playground.setSpeed(playground.speed);
-    playground.simulation?.openMessage(null);
-  }
-
-  function drop(): void {
-    playground.simulation?.dropMessage(flight.id);
-    close();
+    return () => before instanceof HTMLElement && before.focus({ preventScroll: true });
   }
 </script>
 
-<svelte:document onkeydown={({ key }) => key === 'Escape' && close()} />
+<svelte:document onkeydown={({ key }) => key === 'Escape' && onclose()} />
 
-<div class="card" role="dialog" tabindex="-1" aria-labelledby="message-name" {@attach stopTime}>
+<div class="card" role="dialog" tabindex="-1" aria-labelledby="message-name" {@attach focused}>
   <div class="row">
     <h2 id="message-name">{name} <span>{flight.from} → {flight.to}</span></h2>
-    <button type="button" class="button icon" aria-label="Close" onclick={close}>
+    <button type="button" class="button icon" aria-label="Close" onclick={onclose}>
       <Icon name="close" />
     </button>
   </div>
@@ -57,14 +43,7 @@
       {/each}
     </tbody>
   </table>
-  <p class="row">
-    {#if flight.lostAt === null}
-      <button type="button" class="button" onclick={drop}>{words.drop}</button>
-      {#if playground.page}{words.interrupts}{/if}
-    {:else}
-      {words.lost}
-    {/if}
-  </p>
+  <p class="row">{@render children()}</p>
 </div>
 
 <style>
@@ -72,6 +51,7 @@
     position: fixed;
     right: var(--space-1);
     bottom: calc(var(--foot) + var(--space-1));
+    z-index: 2;
     display: grid;
     gap: var(--space-2);
     width: min(26rem, 100vw - 2 * var(--space-1));

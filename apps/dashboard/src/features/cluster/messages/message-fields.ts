@@ -1,13 +1,13 @@
 import type { TracedMessage } from '@quorate/contract';
 
-export interface Field {
+interface Field {
   readonly name: string;
   readonly value: string;
   readonly meaning?: string;
 }
 
 /** A message with the names of the paper's figures 2 and 13, where it has them. */
-export interface PaperMessage {
+interface PaperMessage {
   readonly name: string;
   readonly fields: readonly Field[];
 }

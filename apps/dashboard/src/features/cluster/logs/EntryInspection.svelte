@@ -1,0 +1,84 @@
+<script lang="ts">
+  import { problemOf } from '../../../api/failure.js';
+  import { readEntry } from '../../../api/node-api.js';
+  import { logsOf, termAt } from '../../../history/logs/node-log.js';
+  import { useCluster, usePlayhead } from '../../../state/context.js';
+  import { failureWords } from '../../../text/failure.js';
+  import { integer } from '../../../text/notation.js';
+  import { useWhyNoTrace } from '../why-no-trace.js';
+  import { cellOf, cellTexts, markOf, marks } from './log-cells.js';
+
+  /** One entry of one node's log. `subject` is the node and the index, as `n1:42`. */
+  const { subject }: { subject: string } = $props();
+
+  const cluster = useCluster();
+  const playhead = usePlayhead();
+  const whyNoTrace = useWhyNoTrace();
+
+  const node = $derived(subject.slice(0, subject.lastIndexOf(':')));
+  const index = $derived(Number(subject.slice(subject.lastIndexOf(':') + 1)));
+  const logs = $derived(logsOf(cluster.history, cluster.view));
+  const log = $derived(logs.find(({ id }) => id === node));
+  const leader = $derived(logs.find(({ id }) => id === cluster.view.leadership.leader) ?? null);
+  const cell = $derived(log && index >= 1 ? cellOf(log, leader, Infinity, index) : 'missing');
+  const term = $derived(log ? termAt(log, index) : null);
+  const url = $derived(playhead.isLive ? cluster.addressOf(node)?.url : undefined);
+</script>
+
+{#snippet fact(name: string, value: string | null | undefined)}
+  {#if typeof value === 'string'}
+    <dt>{name}</dt>
+    <dd>{value}</dd>
+  {/if}
+{/snippet}
+
+{#if whyNoTrace()}
+  <p>{whyNoTrace()}</p>
+{:else if log && cell !== 'missing'}
+  <h3>Entry {integer(index)} of {node}</h3>
+  <dl>
+    {@render fact('Term', String(term ?? '?'))}
+    {@render fact('State', cellTexts[cell])}
+    {#if url === undefined}
+      {@render fact('Content', 'Go back to live to read its content.')}
+    {:else if cell !== 'compacted'}
+      {#key `${term} ${cell}`}
+        {#await readEntry({ id: node, url }, index) then entry}
+          {#if entry}
+            {@const { command, text, bytes } = entry}
+            {@const mark = markOf(log, index, entry)}
+            {@render fact('Kind', mark && marks[mark].text)}
+            {@render fact('Command', command && `${command.operation} '${command.key}'`)}
+            {#if command?.operation === 'set'}
+              {@render fact('Value', command.preview ?? 'not text')}
+            {/if}
+            {@render fact(mark ? 'Members' : command ? 'Options' : 'Command', text)}
+            {@render fact('Bytes', integer(bytes))}
+          {/if}
+        {:catch problem}
+          {@render fact('Content', failureWords.explain(problemOf(problem, 'read')))}
+        {/await}
+      {/key}
+    {/if}
+  </dl>
+{:else}
+  <p>{node} has no entry {integer(index)} in its log.</p>
+{/if}
+
+<style>
+  dl {
+    display: grid;
+    grid-template-columns: max-content minmax(0, 1fr);
+    gap: var(--space-1) var(--space-3);
+    margin-top: var(--space-2);
+  }
+
+  dt {
+    color: var(--ink-faint);
+  }
+
+  dd {
+    overflow-wrap: anywhere;
+    white-space: pre-line;
+  }
+</style>

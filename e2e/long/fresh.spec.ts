@@ -16,8 +16,7 @@ ownClusterTest(
     await dashboard.goTo('cluster');
     await dashboard.set('colour', 'blue');
     expect(await cluster.get('n2', 'colour')).toBe('blue');
-    await dashboard.goTo('timeline');
-    await expect(dashboard.main).toContainText('elected');
-    await expect(dashboard.main).not.toContainText('handed over');
+    await expect(dashboard.main).toContainText('leads term');
+    await expect(dashboard.main).not.toContainText('leadership over');
   },
 );

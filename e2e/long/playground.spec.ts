@@ -227,7 +227,7 @@ test('the cluster grows to seven nodes, and every page shows it', async ({ page 
   await page.getByRole('navigation').getByRole('link', { name: 'Metrics' }).click();
   await expect(page.locator('main[data-page=metrics]')).toContainText('n7');
   await stopTime(page);
-  for (const name of ['Nodes', 'Data', 'Timeline', 'Metrics', 'Cluster']) {
+  for (const name of ['Nodes', 'Data', 'Metrics', 'Cluster']) {
     await page.getByRole('navigation').getByRole('link', { name }).click();
     const main = page.locator(`main[data-page=${name.toLowerCase()}]`);
     await expect(main).toContainText(name === 'Data' ? 'colour' : 'n7');

@@ -16,7 +16,7 @@ test('a link with a time and a node opens the dashboard at that time with that n
   const link = page.url();
   await page.getByRole('button', { name: 'LIVE', exact: true }).click();
   await expect(page).not.toHaveURL(/[?&]t=\d+/);
-  await dashboard.goTo('timeline');
+  await dashboard.goTo('nodes');
 
   await page.evaluate((url) => (location.href = url), link);
   await expect(scrubber).toHaveAttribute('aria-valuetext', moment ?? '');
@@ -24,19 +24,23 @@ test('a link with a time and a node opens the dashboard at that time with that n
 });
 
 ownClusterTest(
-  'a saved recording shows the same elections as the live cluster, including a failover',
+  'a saved recording shows the same lanes as the live cluster, including a failover',
   async ({ cluster, dashboard }, testInfo) => {
-    const { main, page } = dashboard;
+    const { page } = dashboard;
     await dashboard.expectHealthy();
     const first = await dashboard.leader();
     await cluster.act(first, 'kill');
     const second = await dashboard.leaderAfter(first);
     await cluster.act(first, 'start');
     await dashboard.expectHealthy(second);
-    await dashboard.goTo('timeline');
-    const elections = main.getByRole('region', { name: 'Elections' }).getByRole('row');
-    await expect(elections.filter({ hasText: second }).first()).toContainText('elected');
-    const liveTexts = await elections.allInnerTexts();
+    await page.getByRole('button', { name: 'Lanes' }).click();
+    const lanes = page.getByRole('region', { name: 'Lanes' });
+    async function expectFailover(): Promise<void> {
+      for (const name of [`${first} killed`, `${first} is down`, `${second} leads term`]) {
+        await expect(lanes.getByRole('img', { name })).toBeVisible();
+      }
+    }
+    await expectFailover();
 
     await page.getByRole('button', { name: 'Save a recording' }).click();
     const download = page.waitForEvent('download');
@@ -47,7 +51,7 @@ ownClusterTest(
     await dashboard.openRecording(file);
     const banner = page.getByText('This is a recording of cluster');
     await expect(page).toHaveURL(/[?&]t=\d+/);
-    await expect(elections).toHaveText(liveTexts, { useInnerText: true });
+    await expectFailover();
     await page.getByRole('button', { name: 'Back to the live cluster' }).click();
     await expect(banner).toHaveCount(0);
     await expect(page).not.toHaveURL(/[?&]t=\d+/);
@@ -68,12 +72,7 @@ test('the dashboard opens a recording from a static server, without cluster and 
       .click();
     await (await chooser).setFiles(electionFile);
     await expect(page.getByText('This is a recording of cluster')).toBeVisible();
-    await expect(
-      page
-        .getByRole('table')
-        .getByRole('row', { name: /elected/ })
-        .first(),
-    ).toBeVisible();
+    await expect(page.getByRole('img', { name: 'n1 is down' })).toBeVisible();
 
     const scrubber = page.getByRole('slider', { name: 'Time shown' });
     await scrubber.focus();

@@ -59,26 +59,17 @@ test('Data page of a recording: a note says that recordings have no values', asy
   await expect(dashboard.main.getByRole('button', { name: 'New key', exact: true })).toHaveCount(0);
 });
 
-test('Timeline of a recording: the election with its votes, and the leaders over time', async ({
+test('the former address of the Timeline opens the lanes of a recording, which are accessible', async ({
   dashboard,
 }) => {
-  const { main } = dashboard;
-  await dashboard.goTo(at('timeline', second));
-  const elections = main.getByRole('region', { name: 'Elections' }).first();
-  const row = elections
-    .getByRole('row')
-    .filter({ hasText: `${first.leader} closed its connection` });
-  await expect(row).toContainText(`${second.term}${second.leader}`);
-  await expect(row).toContainText('2 votes, 2 needed');
-  await expect(row).toContainText('elected');
-  await row.getByRole('button', { name: /^Votes for/ }).click();
-  await expect(elections.getByRole('listitem').filter({ hasText: third }).first()).toContainText(
-    'granted',
-  );
-  await expect(
-    main.getByRole('img', { name: `${first.leader} leads term ${first.term}` }),
-  ).toBeVisible();
-  await expect(main.getByRole('img', { name: `${first.leader} is down` })).toBeVisible();
+  await dashboard.page.evaluate((hash) => (location.hash = hash), `#/${at('timeline', second)}`);
+  const lanes = dashboard.page.getByRole('region', { name: 'Lanes' });
+  for (const name of [`leads term ${first.term}`, 'is down', 'started']) {
+    await expect(lanes.getByRole('img', { name: `${first.leader} ${name}` }).last()).toBeVisible();
+  }
+  expect(await dashboard.overflow()).toBe(0);
+  const place = `${at('cluster', second)}&lanes=open`;
+  expect(await accessibilityViolations(dashboard, [place])).toEqual([]);
 });
 
 test('Nodes page of a recording: three voters, one of them down', async ({ dashboard }) => {

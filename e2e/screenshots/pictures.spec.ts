@@ -50,7 +50,7 @@ test('takes the screenshots of the documentation on a cluster with several failu
     await picture(page, 'data');
     await dashboard.goTo('nodes');
     await picture(page, 'nodes');
-    await dashboard.goTo('timeline');
+    await dashboard.goTo('cluster?lanes=open');
     await picture(page, 'timeline');
     await dashboard.goTo('metrics');
     const writer = new Writer(cluster, ['n1', 'n2', 'n3'], { pauseMs: 20 });

@@ -2,7 +2,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import type { Dashboard } from './dashboard.js';
 
 /** The addresses of all pages. */
-export const pages = ['cluster', 'nodes', 'data', 'timeline', 'metrics'] as const;
+export const pages = ['cluster', 'nodes', 'data', 'metrics'] as const;
 
 /** The rules whose result can differ between the light and the dark theme. */
 const colourRules = ['color-contrast', 'link-in-text-block'];

@@ -28,12 +28,25 @@ export interface Simulation {
   expireTimer(node: string): void;
 }
 
+/** The time of a simulated cluster, which the time bar runs, stops and steps. */
+export interface SimulatedClock {
+  readonly isPaused: boolean;
+  /** While the past of a run is being replayed, the user can only watch. */
+  readonly replaying: boolean;
+  /** The speed while time runs; 1 is real time. */
+  speed: number;
+  /** 0 stops time. */
+  setSpeed(speed: number): void;
+  step(): void;
+}
+
 /** What a program that embeds the dashboard adds to it. Each member may be a reactive getter. */
 export interface Embedding {
   /** Shown on the Cluster page beside the ring and the logs, and below them on a phone. */
   readonly panel?: Component | null;
-  /** Replaces the time bar and its shortcuts on all pages. */
+  /** Shown in place of `TimeBar` on all pages, to add controls to it. */
   readonly timeBar?: Component;
+  readonly clock?: SimulatedClock;
   /** Replaces the Cluster page, and hides the navigation and the verdict. */
   readonly page?: Component | null;
   /** Damage that no node can know of. It replaces the verdict. */

@@ -10,7 +10,7 @@
   import Notices from './Notices.svelte';
   import Overlays from './Overlays.svelte';
   import TopBar from './TopBar.svelte';
-  import TransportBar from '../features/playback/TransportBar.svelte';
+  import TimeBar from '../features/playback/TimeBar.svelte';
   import { href, lessonsUrl } from '../state/route.js';
   import { loadPage } from './pages.js';
   import { createServices, provideServices } from './services.js';
@@ -19,11 +19,11 @@
   import { browserStorage } from '../state/preferences.svelte.js';
   import { healthNames } from '../text/verdict.js';
 
-  const services = createServices(window, browserStorage());
+  const embedding = useEmbedding();
+  const services = createServices(window, browserStorage(), embedding.clock);
   provideServices(services);
   const { actions, announcer, appearance, cluster, confirmation, drafts } = services;
   const { overlay, playhead, preferences, router, timeInAddress } = services;
-  const embedding = useEmbedding();
   const keyboard = new Keyboard();
   /** Height of the time bar, px: the inspector ends above it. */
   let footHeight = $state(0);
@@ -152,7 +152,7 @@
     </main>
     <footer bind:offsetHeight={footHeight}>
       <Notices />
-      <TransportBar />
+      {#if embedding.timeBar && !cluster.recording}<embedding.timeBar />{:else}<TimeBar />{/if}
     </footer>
   </div>
   <Inspector />

@@ -20,7 +20,7 @@ interface Dependencies {
 }
 
 /** The second key after `g`. */
-const chords = { cluster: 'c', nodes: 'n', data: 'd', timeline: 't', metrics: 'm' } as const;
+const chords = { cluster: 'c', nodes: 'n', data: 'd', metrics: 'm' } as const;
 
 /** Actions that are available on every page. */
 export function pageActions(deps: Dependencies): Action[] {

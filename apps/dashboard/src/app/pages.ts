@@ -7,7 +7,6 @@ const loaders: Readonly<
 > = {
   nodes: () => import('../features/nodes/Nodes.svelte'),
   data: () => import('../features/data/Data.svelte'),
-  timeline: () => import('../features/timeline/Timeline.svelte'),
   metrics: () => import('../features/metrics/Metrics.svelte'),
 };
 

@@ -24,6 +24,7 @@ import { Router } from '../state/router.svelte.js';
 import { Announcer } from '../state/announcer.svelte.js';
 import * as context from '../state/context.js';
 import { TimeInAddress } from '../state/time-in-address.js';
+import type { SimulatedClock } from '../embedding.js';
 import { pageActions } from './page-actions.js';
 import { announcementText } from '../text/cluster.js';
 
@@ -41,10 +42,12 @@ const actionProviders = [
 /**
  * Creates and connects the state that lives as long as the page. Only `App` and tests see all of it.
  * @param storage keeps the settings between visits; null if the browser forbids it
+ * @param clock the time of a simulated cluster
  */
 export function createServices(
   window: Pick<Window, 'location' | 'history'>,
   storage: SettingsStorage | null,
+  clock?: SimulatedClock,
 ) {
   const announcer = new Announcer();
   const notices = new Notices();
@@ -71,6 +74,7 @@ export function createServices(
     announcer,
     appearance: new Appearance(preferences),
     injector: new FaultInjector(cluster, storage),
+    clock,
     cluster,
     confirmation: new Confirmation(),
     drafts: new Drafts(),

@@ -1,7 +1,8 @@
+import { backend } from '../api/backend.js';
 import { pageTime } from './page-clock.js';
 
 /** Playback speeds, slowest first; 1 is real time. */
-export const speeds = [1 / 1_000, 1 / 100, 1 / 10, 1 / 2, 1, 5, 20] as const;
+export const speeds = [1 / 1_000, 1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 5, 1, 10, 100];
 
 /** The range of the playhead, page time. */
 export interface Bounds {
@@ -73,8 +74,8 @@ export class Playhead {
     const { to, live } = this.bounds();
     this.#t = Math.min(next, to);
     if (next < to) return;
-    // At the present, playback becomes live unless it is slower than real time. At the end of a recording, it stops.
+    // At the present, playback becomes live unless it is slower than the cluster's time. At the end of a recording, it stops.
     if (!live) this.#playing = false;
-    else if (this.#speed >= 1) this.live();
+    else if (this.#speed >= backend().speed) this.live();
   }
 }

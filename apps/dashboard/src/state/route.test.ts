@@ -32,3 +32,11 @@ test.each([
 test('an item that cannot be decoded is kept as it is', () => {
   expect(routeOf('#/nodes/%E0%A4%A').item).toBe('%E0%A4%A');
 });
+
+test('the address of the former Timeline page opens the lanes, at the same time', () => {
+  expect(routeOf('#/timeline?t=5&from=1&to=9')).toEqual({
+    page: 'cluster',
+    item: null,
+    params: { t: '5', from: '1', to: '9', lanes: 'open' },
+  });
+});

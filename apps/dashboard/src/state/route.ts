@@ -1,4 +1,4 @@
-export const pages = ['cluster', 'nodes', 'data', 'timeline', 'metrics'] as const;
+export const pages = ['cluster', 'nodes', 'data', 'metrics'] as const;
 export type Page = (typeof pages)[number];
 
 export interface Route {
@@ -16,6 +16,7 @@ const formerPages = new Map<string, Page>([
   ['overview', 'cluster'],
   ['stage', 'cluster'],
   ['chaos', 'cluster'],
+  ['timeline', 'cluster'],
   ['members', 'nodes'],
   ['membership', 'nodes'],
 ]);
@@ -31,11 +32,12 @@ export function routeOf(hash: string): Route {
   const [path = '', query = ''] = hash.replace(/^#\/?/, '').split('?');
   const [name = '', item] = path.split('/');
   const page = pages.find((candidate) => candidate === name) ?? formerPages.get(name);
+  const params = Object.fromEntries(new URLSearchParams(query));
   return {
     page: page ?? 'cluster',
     ...(page === undefined && name !== '' ? { missing: decoded(name) } : {}),
     item: item ? decoded(item) : null,
-    params: Object.fromEntries(new URLSearchParams(query)),
+    params: name === 'timeline' ? { ...params, lanes: 'open' } : params,
   };
 }
 

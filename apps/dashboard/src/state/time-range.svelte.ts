@@ -1,17 +1,15 @@
 import type { Span } from '../history/recording/kept-record.js';
 import type { Playhead } from './playhead.svelte.js';
 
-/** Selectable lengths, ms. `whole` is everything known. */
-export const lengths = [60_000, 300_000, 900_000, 3_600_000] as const;
+/** While it follows the present, the range widens with the history between these lengths, ms. */
+const narrowestMs = 10_000;
+const widestMs = 3_600_000;
+/** A message takes less than a millisecond, so the user may zoom in this far, ms. */
+const closestMs = 2;
 
-const shortestMs = 2;
-const longestMs = 7 * 24 * 3_600_000;
-
-/** The range of time that time bar, timeline and charts show: the last minutes, or a fixed range. */
+/** The range of time that the band, the lanes and the charts show: all that is known, or a fixed range. */
 export class TimeRange {
   #fixed = $state.raw<Span | null>(null);
-  /** Null until the user chooses a length. */
-  #lengthMs = $state<number | null>(null);
 
   constructor(readonly playhead: Playhead) {}
 
@@ -20,14 +18,9 @@ export class TimeRange {
     return this.playhead.isLive ? null : this.#fixed;
   }
 
-  get lengthMs(): number {
-    if (this.fixed) return this.fixed.to - this.fixed.from;
-    return this.#lengthMs ?? this.#fitting();
-  }
-
   /** The visible range. It always contains the playhead. @param present the latest moment that is known */
   at(present: number): Span {
-    const span = this.fixed ?? { from: present - this.lengthMs, to: present };
+    const span = this.fixed ?? this.#knownUntil(present);
     if (this.playhead.isLive) return span;
     const t = this.playhead.time;
     return t < span.from || t > span.to ? around(t, span.to - span.from) : span;
@@ -41,39 +34,26 @@ export class TimeRange {
 
   /** Fixes the range while the page shows the past. */
   fix({ from, to }: Span): void {
-    const length = Math.min(longestMs, Math.max(shortestMs, to - from));
-    const middle = (from + to) / 2;
-    this.#fixed = { from: middle - length / 2, to: middle + length / 2 };
+    this.#fixed = around((from + to) / 2, Math.max(closestMs, to - from));
   }
 
-  /** Follows the present with this length; shows all of a recording. */
-  follow(lengthMs = this.#lengthMs): void {
+  /** Moves the playhead. The range stops, so that the chosen time does not move away under the pointer. */
+  seek(t: number): void {
+    if (this.playhead.isLive) this.fix(this.at(this.playhead.time));
+    this.playhead.seek(t);
+  }
+
+  /** Goes to the present, or to the end of a recording. */
+  showPresent(): void {
     const { from, to, live } = this.playhead.bounds();
-    this.#lengthMs = lengthMs;
     this.#fixed = live ? null : { from, to };
+    this.playhead.live();
   }
 
-  /** Shows a range of this length, up to the present or around the playhead. */
-  show(lengthMs: number): void {
-    if (this.playhead.isLive) this.follow(lengthMs);
-    else this.fix(around(this.playhead.time, lengthMs));
-  }
-
-  /** Multiplies the length of the range. The playhead keeps its place on the screen. */
-  zoom(factor: number): void {
-    const t = this.playhead.time;
-    const { from, to } = this.at(this.playhead.bounds().to);
-    if (this.playhead.isLive) {
-      this.follow(Math.min(longestMs, Math.max(1_000, (to - from) * factor)));
-      return;
-    }
-    this.fix({ from: t - (t - from) * factor, to: t + (to - t) * factor });
-  }
-
-  /** In its first minute, a cluster would take only a small part of a longer range. */
-  #fitting(): number {
-    const { from, to, metricsFrom = from } = this.playhead.bounds();
-    return to - Math.min(from, metricsFrom) < lengths[0] ? lengths[0] : lengths[1];
+  #knownUntil(to: number): Span {
+    const { from, metricsFrom = from } = this.playhead.bounds();
+    const knownMs = to - Math.min(from, metricsFrom);
+    return { from: to - Math.min(widestMs, Math.max(narrowestMs, knownMs)), to };
   }
 }
 

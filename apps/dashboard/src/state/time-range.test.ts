@@ -4,20 +4,17 @@ import { TimeRange } from './time-range.svelte.js';
 
 const minute = 60_000;
 
-test('shows one minute of a young cluster, and five of an older one', () => {
-  let now = 30_000;
-  const range = new TimeRange(new Playhead(() => ({ from: 0, to: now, live: true })));
-  expect(range.at(now)).toEqual({ from: -30_000, to: 30_000 });
-  now = 10 * minute;
-  expect(range.at(now)).toEqual({ from: 5 * minute, to: now });
+test('the range widens with the history, from ten seconds to one hour', () => {
+  const range = new TimeRange(new Playhead(() => ({ from: 0, to: 0, live: true })));
+  expect(range.at(1_000)).toEqual({ from: -9_000, to: 1_000 });
+  expect(range.at(10 * minute)).toEqual({ from: 0, to: 10 * minute });
+  expect(range.at(90 * minute)).toEqual({ from: 30 * minute, to: 90 * minute });
 });
 
-test('keeps the length that the user has chosen, however old the cluster is', () => {
-  let now = 30_000;
-  const range = new TimeRange(new Playhead(() => ({ from: 0, to: now, live: true })));
-  range.show(15 * minute);
-  expect(range.lengthMs).toBe(15 * minute);
-  now = 20 * minute;
-  range.follow();
-  expect(range.at(now)).toEqual({ from: 5 * minute, to: now });
+test('the range stops when the user chooses a time, and follows the present again afterwards', () => {
+  const range = new TimeRange(new Playhead(() => ({ from: 0, to: minute, live: true })));
+  range.seek(5_000);
+  expect(range.at(2 * minute)).toEqual({ from: 0, to: minute });
+  range.showPresent();
+  expect(range.at(2 * minute)).toEqual({ from: 0, to: 2 * minute });
 });

@@ -31,7 +31,7 @@
     flex-wrap: wrap;
     align-items: center;
     gap: var(--space-2);
-    margin-bottom: var(--space-2);
+    margin: var(--space-2);
     padding: var(--space-2) var(--space-3);
     border: 1px solid var(--warn);
     border-radius: var(--radius);

@@ -1,43 +1,29 @@
 <script lang="ts">
-  import {
-    Menu,
-    RangeChoice,
-    TermTape,
-    useAppearance,
-    usePlayhead,
-    useRouter,
-    useTimeRange,
-  } from '@quorate/dashboard/parts';
-  import { untrack } from 'svelte';
+  import { Menu, TimeBar, usePlayhead } from '@quorate/dashboard/parts';
   import { startTime } from '../protocol.js';
   import { usePlayground } from './context.js';
   import ProblemLine from './ProblemLine.svelte';
   import { stepSentence } from './step-sentence.js';
-  import TimeControl from './TimeControl.svelte';
-  import { barWords } from './words.js';
 
-  /** The playground's only bar. */
+  /** The dashboard's time bar, with what only the playground can do. */
   const playground = usePlayground();
-  const appearance = useAppearance();
   const playhead = usePlayhead();
-  const range = useTimeRange();
-  const router = useRouter();
   /** Many web servers refuse longer addresses. */
   const longestLink = 8_000;
 
-  let copied = $state<'copied' | 'inAddress' | null>(null);
-  const hasRange = $derived(router.page === 'timeline' || router.page === 'metrics');
+  let copied = $state<string | null>(null);
   const shownMs = $derived(
     playhead.isLive ? playground.elapsedMs : Math.max(0, playhead.time - startTime),
   );
+  const shownTime = $derived(`${(shownMs / 1_000).toFixed(3)} s`);
   const sentence = $derived(playground.lastStep && stepSentence(playground.lastStep));
-  const message = $derived(copied ? barWords[copied] : sentence);
+  const message = $derived(copied ?? sentence);
 
-  // In slow motion, a whole visit takes only seconds of the cluster's time.
-  const rangeMs = $derived([5_000, 15_000].find((ms) => playground.elapsedMs < ms) ?? 60_000);
+  // The cluster waits while the visitor looks at its past.
   $effect(() => {
-    const lengthMs = rangeMs;
-    untrack(() => range.follow(lengthMs));
+    if (playhead.isLive) return;
+    playground.setSpeed(0);
+    playhead.speed = playground.speed;
   });
 
   // The sentence of a new step replaces the note about the link.
@@ -51,18 +37,13 @@
     if (link.length > longestLink) playground.problem = { type: 'long-link' };
     try {
       await navigator.clipboard.writeText(link);
-      copied = 'copied';
+      copied = 'The link is copied. It replays this run up to this moment.';
     } catch {
       // Without HTTPS, a browser has no clipboard.
       history.replaceState(null, '', link);
-      copied = 'inAddress';
+      copied = 'The link is in the address bar. Copy it from there.';
     }
     setTimeout(() => (copied = null), 4_000);
-  }
-
-  function showPresent(): void {
-    range.follow();
-    playhead.live();
   }
 
   function startAgain(): void {
@@ -81,26 +62,14 @@
   <div role="status">
     {#if message}<p>{message}</p>{/if}
   </div>
-  {#if !playhead.isLive}
-    <p class="row">
+  <TimeBar>
+    {#if playhead.isLive}
+      <span class="mono" role="timer" aria-label="Time since the start">{shownTime}</span>
+    {:else}
       <button type="button" class="button primary" onclick={() => playground.continueFrom(shownMs)}>
-        {barWords.continueFrom(shownMs)}
+        Continue from {shownTime}
       </button>
-      <button type="button" class="button" onclick={showPresent}>Back to the present</button>
-    </p>
-  {/if}
-  <div class="row">
-    <TimeControl />
-    <div class={['time', { needed: hasRange || !playhead.isLive }]}>
-      <span class="mono" role="timer" aria-label="Time since the start">
-        {barWords.seconds(shownMs)}
-      </span>
-      <!-- A canvas does not follow the theme by itself. -->
-      <div class="tape">
-        {#key appearance.colours}<TermTape />{/key}
-      </div>
-      {#if hasRange}<RangeChoice />{/if}
-    </div>
+    {/if}
     <button type="button" class="button lessons" onclick={() => (playground.lesson = '')}>
       Lessons
     </button>
@@ -115,39 +84,23 @@
         <button type="button" class="button" onclick={startAgain}>New cluster</button>
       </div>
     </Menu>
-  </div>
+  </TimeBar>
 </section>
 
 <style>
   section {
-    padding: var(--space-2) var(--space-4);
-    border-top: 1px solid var(--line);
     background: var(--surface);
   }
 
   p {
-    margin-bottom: var(--space-2);
-  }
-
-  .row,
-  .time {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-    white-space: nowrap;
-  }
-
-  .time,
-  .tape {
-    flex: 1;
-    min-width: 6rem;
+    padding: var(--space-2) var(--space-5);
+    border-top: 1px solid var(--line);
   }
 
   [role='timer'] {
     min-width: 4.5rem;
     font-size: var(--text-s);
-    text-align: right;
+    text-align: center;
   }
 
   .lessons {
@@ -155,20 +108,7 @@
   }
 
   @media (width <= 44rem) {
-    section {
-      padding-inline: var(--space-2);
-    }
-
-    .row {
-      gap: var(--space-1);
-    }
-
-    .time {
-      flex-basis: 100%;
-      order: -1;
-    }
-
-    .time:not(.needed) {
+    [role='timer'] {
       display: none;
     }
   }

@@ -37,6 +37,7 @@ export class Playground implements Embedding {
   violations = $state.raw<readonly SafetyViolation[]>([]);
   problem = $state.raw<Problem | null>(null);
   offersLesson = $state(true);
+  readonly clock = this;
   #lesson = $state<string | null>(null);
   #opened = $state.raw(newCluster(null));
   #actions: RecordedAction[] = [];

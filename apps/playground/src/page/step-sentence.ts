@@ -1,37 +1,66 @@
 import type { NodeChange } from '../protocol.js';
-import { barWords } from './words.js';
 
-const words = barWords.changes;
+const roles = {
+  follower: 'a follower',
+  'pre-candidate': 'a pre-candidate',
+  candidate: 'a candidate',
+  leader: 'the leader',
+};
+
+const messages = {
+  'vote-request': 'RequestVote',
+  'vote-response': 'an answer to RequestVote',
+  'append-request': 'AppendEntries',
+  'append-response': 'an answer to AppendEntries',
+  heartbeat: 'a heartbeat',
+  'heartbeat-response': 'a heartbeat response',
+  'snapshot-request': 'a part of a snapshot',
+  'snapshot-response': 'a snapshot response',
+  'timeout-now': 'a handover request',
+  'propose-request': 'a forwarded write',
+  'propose-response': 'a write response',
+  'read-request': 'a read request',
+  'read-response': 'a read response',
+  'membership-request': 'a change of members',
+  'membership-response': 'a membership response',
+};
+
+const list = (parts: Iterable<string>) => new Intl.ListFormat('en-GB').format(parts);
 
 /** What a step has done, in one sentence for each node. */
 export function stepSentence(changes: readonly NodeChange[]): string {
-  if (changes.length === 0) return words.nothing;
+  if (changes.length === 0) return 'Only time passes.';
   const nodes = new Set(changes.map(({ node }) => node));
   return Array.from(nodes, (node) => {
     const own = changes.filter((change) => change.node === node);
     const phrases = new Set(own.map((change) => phrase(change, own)));
-    return `${node} ${words.list(phrases)}.`;
+    return `${node} ${list(phrases)}.`;
   }).join(' ');
 }
 
 function phrase(change: NodeChange, all: readonly NodeChange[]): string {
   switch (change.type) {
     case 'started':
+      return 'starts';
     case 'stopped':
-      return words[change.type];
+      return 'stops';
     case 'role':
-      return words.role(words.roles[change.role], change.term);
+      return `becomes ${roles[change.role]} in term ${change.term}`;
     case 'appended':
+      return `appends up to entry ${change.index}`;
     case 'stored':
+      return `has its log on disk up to entry ${change.index}`;
     case 'committed':
-      return words[change.type](change.index);
+      return `commits up to entry ${change.index}`;
     case 'received':
     case 'sent': {
       const { type, message } = change;
       const peers = all.flatMap((one) =>
         one.type === type && one.message === message ? [one.peer] : [],
       );
-      return words[type](words.messages[message], words.list(peers));
+      return type === 'sent'
+        ? `sends ${messages[message]} to ${list(peers)}`
+        : `receives ${messages[message]} from ${list(peers)}`;
     }
   }
 }

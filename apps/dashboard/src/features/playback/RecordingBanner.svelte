@@ -4,7 +4,7 @@
   import { useActions, useCluster } from '../../state/context.js';
   import DropZone from './components/DropZone.svelte';
   import RecordingTrouble from './components/RecordingTrouble.svelte';
-  import { timeWords } from './words.js';
+  import { count } from '../../text/phrases.js';
 
   /** Which recording is shown, why one could not be opened, and where to open one without a cluster. */
   const actions = useActions();
@@ -49,18 +49,13 @@
   <RecordingTrouble trouble={recordings.trouble} />
 {/if}
 {#if open}
-  <section
-    class="note recorded"
-    aria-label="This is a recording of {timeWords.recording.cluster(open.clusterId)}, made {''}."
-  >
+  {@const name = open.clusterId === null ? 'no cluster' : `cluster ${open.clusterId.slice(0, 8)}`}
+  <section class="note recorded" aria-label="Recording">
     <p>
-      <b>
-        This is a recording of {timeWords.recording.cluster(open.clusterId)}, made {day(
-          open.madeAt,
-        )}.
-      </b>
+      <b>This is a recording of {name}, made {day(open.madeAt)}.</b>
       {#if open.redacted}The output of the processes was left out.{/if}
-      {#if recordings.skipped > 0}{timeWords.recording.skipped(recordings.skipped)}{/if}
+      {#if recordings.skipped > 0}Left out: {count(recordings.skipped, 'record')} of a kind that this
+        version does not know.{/if}
     </p>
     <button type="button" class="button" onclick={() => recordings.close()}>
       Back to the live cluster

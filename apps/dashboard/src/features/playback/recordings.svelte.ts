@@ -67,7 +67,7 @@ export class Recordings {
 
   close(): void {
     this.cluster.close();
-    this.range.follow();
+    this.range.showPresent();
   }
 
   readonly dismiss = (): void => {

@@ -1,13 +1,10 @@
 import { expect, test } from 'vitest';
 import { frame, killed, leading, process } from '../../../test/fixtures.js';
-import { now } from '../../../test/observed.js';
 import { wholeEvent } from '../../../test/whole-event.js';
 import { History } from '../history.js';
 import { electionsOf } from './elections.js';
-import { axisTimes } from '../../features/timeline/axis.js';
+import { axisTimes } from '../../features/playback/axis.js';
 import { memberChanges } from './memberships.js';
-import { momentNear, nextMoment, previousMoment } from '../../features/playback/logic/moments.js';
-import { quantile } from '../quantile.js';
 import { timelineOf } from './timeline.js';
 import type { ReportedEvent } from './reported-event.js';
 
@@ -161,30 +158,9 @@ test('a fault lasts until it is healed, and no longer than its node', () => {
   ]);
 });
 
-test('a step goes to the next event of any node', () => {
-  const history = happened([10, 'n1', timeout], [20, 'n2', timeout], [30, 'n1', timeout]);
-  expect([nextMoment(history, 10), previousMoment(history, 20)]).toEqual([20, 10]);
-  expect([nextMoment(history, 30), previousMoment(history, 10)]).toEqual([null, null]);
-});
-
-test('a time of day refers to the day that is shown', () => {
-  const at = new Date(now).setHours(14, 3, 9, 120);
-  expect(momentNear('14:03:09.12', at - 3_600_000)).toBe(at);
-  expect(momentNear('14:03', at)).toBe(new Date(at).setHours(14, 3, 0, 0));
-  expect(momentNear('half past two', at)).toBeNull();
-});
-
 test('the ticks of the axis are at round times within the span', () => {
   expect(axisTimes({ from: 900, to: 4_100 }, 4)).toEqual([1_000, 2_000, 3_000, 4_000]);
   expect(axisTimes({ from: 0, to: 0.5 }, 5)).toHaveLength(6);
-});
-
-test('a quantile is one of the values', () => {
-  expect([quantile([3, 1, 2], 0.5), quantile([3, 1, 2], 0.99), quantile([], 0.5)]).toEqual([
-    2,
-    3,
-    null,
-  ]);
 });
 
 test('the timeline is computed again only after records that can change it', () => {

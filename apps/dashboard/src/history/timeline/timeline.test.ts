@@ -2,7 +2,6 @@ import { beforeAll, expect, test } from 'vitest';
 import { Recorded } from '../../../test/recorded.js';
 import { recordedElection } from '../../../test/recorded-election.js';
 import type { History } from '../history.js';
-import { failoversOf } from '../../features/timeline/logic/failovers.js';
 import { downSpans, type ProcessEvent } from './process-events.js';
 import { leaderPeriodsOf } from './leader-periods.js';
 import { tapeOf } from '../../features/playback/logic/tape.js';
@@ -49,14 +48,6 @@ test('the last answer of a voter counts: a refusal from an earlier election can 
   }
   const [election] = timelineOf(recorded.history).elections;
   expect(election!.rounds[0]!.votes).toMatchObject([{ voter: 'n2', refusal: null }]);
-});
-
-test('a real failover is measured: detection, election and first commit follow each other', () => {
-  const failover = failoversOf(history, timelineOf(history)).at(-1);
-  expect(failover).toMatchObject({ from: first, to: second, planned: false });
-  const { detectionMs, electionMs, commitMs, totalMs } = failover!;
-  for (const part of [detectionMs, electionMs, commitMs]) expect(part).toBeGreaterThanOrEqual(0);
-  expect(detectionMs! + electionMs! + commitMs!).toBeCloseTo(totalMs!);
 });
 
 test('a node that was killed is down until it starts', () => {

@@ -1,7 +1,7 @@
 import uPlot from 'uplot';
 import type { Span } from '../../../history/recording/kept-record.js';
 import { clock } from '../../../text/notation.js';
-import { tickSteps } from '../../timeline/axis.js';
+import { tickSteps } from '../../playback/axis.js';
 import { readPalette } from '../../../ui/palette.js';
 
 export interface Line {

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { useRecordings } from '../recordings.svelte.js';
   import type { RecordingTrouble } from '../recordings.svelte.js';
-  import { timeWords } from '../words.js';
 
   /** Why a file could not be opened or written. */
   const { trouble }: { trouble: RecordingTrouble } = $props();
@@ -16,7 +15,7 @@
       case 'damaged':
         return `The recording is damaged in line ${trouble.line}, at byte ${trouble.byte} of its text. Nothing of it was opened.`;
       case 'too-large':
-        return timeWords.recording.trouble['too-large'](trouble.limitBytes / 1024 / 1024);
+        return `The recording holds more than ${trouble.limitBytes / 1024 / 1024} MiB, which is more than this page opens.`;
       case 'failed':
         return `The browser could not do that: ${trouble.message}`;
     }

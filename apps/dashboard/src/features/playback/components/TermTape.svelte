@@ -1,14 +1,14 @@
 <script lang="ts">
   import { nextMoment, previousMoment } from '../logic/moments.js';
   import { tapeOf } from '../logic/tape.js';
-  import { useCluster, usePlayhead, useTimeRange } from '../../../state/context.js';
+  import { useAppearance, useCluster, usePlayhead, useTimeRange } from '../../../state/context.js';
   import Canvas from '../../../ui/Canvas.svelte';
   import type { Pen } from '../../../ui/pen.js';
   import { paintTape, tapeHeight } from './paint-tape.js';
-  import { describeMoment } from './describe-moment.js';
-  import { timeWords } from '../words.js';
+  import { describeMoment, momentInWords } from './describe-moment.js';
 
-  /** The time bar: a slider with the events of the visible range. */
+  /** The band: a slider with the events of the visible range. */
+  const appearance = useAppearance();
   const cluster = useCluster();
   const playhead = usePlayhead();
   const range = useTimeRange();
@@ -35,11 +35,8 @@
     return from + share * (to - from);
   }
 
-  /** Fixes the range, so that the selected time does not move away under the pointer. */
   function seek(t: number | null): void {
-    if (t === null) return;
-    if (playhead.isLive) range.fix(span);
-    playhead.seek(t);
+    if (t !== null) range.seek(t);
   }
 
   function onpointerdown(event: PointerEvent): void {
@@ -69,7 +66,7 @@
     PageUp: () => seek(at + tenth()),
     PageDown: () => seek(at - tenth()),
     Home: () => seek(playhead.bounds().from),
-    End: () => playhead.live(),
+    End: () => range.showPresent(),
   };
 </script>
 
@@ -82,7 +79,7 @@
   aria-valuemin={0}
   aria-valuemax={Math.round((to - from) / 1_000)}
   aria-valuenow={Math.round((at - from) / 1_000)}
-  aria-valuetext={playhead.isLive ? 'LIVE' : timeWords.moment(at, term, leader)}
+  aria-valuetext={playhead.isLive ? 'LIVE' : momentInWords(at, term, leader)}
   style:height="{tapeHeight}px"
   bind:this={slider}
   bind:clientWidth={width}
@@ -91,7 +88,10 @@
   {onpointermove}
   onpointerleave={() => (hovered = null)}
 >
-  <div class="picture"><Canvas {draw} /></div>
+  <!-- A canvas does not follow the theme by itself. -->
+  <div class="picture">
+    {#key appearance.colours}<Canvas {draw} />{/key}
+  </div>
   <i class={['thumb', { live: playhead.isLive }]} style:left={place(at)}></i>
   {#if hovered !== null}
     <p class="tooltip" style:left={place(hovered)}>

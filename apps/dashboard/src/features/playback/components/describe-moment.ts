@@ -1,6 +1,7 @@
-import type { Mark, Tape } from '../logic/tape.js';
+import type { FaultSpan } from '../../../history/timeline/faults.js';
+import { markInWords } from '../logic/marks.js';
+import type { Tape } from '../logic/tape.js';
 import { clock } from '../../../text/notation.js';
-import { timeWords } from '../words.js';
 
 /** Lines of the tooltip at most. */
 const most = 6;
@@ -10,26 +11,23 @@ export function describeMoment(tape: Tape, t: number, reachMs: number): string[]
   const period = tape.periods.find(({ from, to }) => from <= t && t <= to);
   const noData = tape.noData.some(({ from, to }) => from <= t && t <= to);
   const lines = [
-    period ? timeWords.moment(t, period.term, period.leader) : clock(t),
+    period ? momentInWords(t, period.term, period.leader) : clock(t),
     ...(noData ? ['no data'] : []),
     ...tape.marks
       .filter((mark) => Math.abs(mark.t - t) <= reachMs)
       .map((mark) => markInWords(mark)),
     ...tape.faults
       .filter(({ from, to }) => from - reachMs <= t && t <= (to ?? Infinity) + reachMs)
-      .map(({ node, peer, owner }) => timeWords.fault(node, peer, owner)),
+      .map((fault) => faultInWords(fault)),
   ];
   return [...new Set(lines)].slice(0, most);
 }
 
-function markInWords({ kind, node, term }: Mark): string {
-  switch (kind) {
-    case 'won':
-    case 'election':
-      return timeWords.marks[kind](node, term ?? 0);
-    case 'membership':
-      return 'membership changed';
-    default:
-      return timeWords.marks[kind](node);
-  }
+export function momentInWords(t: number, term: number | null, leader: string | null): string {
+  if (term === null) return `${clock(t)}, no data`;
+  return `${clock(t)}, term ${term}, ${leader ? `${leader} leads` : 'no leader'}`;
+}
+
+export function faultInWords({ node, peer, owner }: FaultSpan): string {
+  return `fault ${node}–${peer}${owner === null ? '' : ` by ${owner}`}`;
 }

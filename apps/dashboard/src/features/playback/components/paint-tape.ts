@@ -1,4 +1,5 @@
-import type { Mark, Tape } from '../logic/tape.js';
+import { type Mark, signs, withoutOverlaps } from '../logic/marks.js';
+import type { Tape } from '../logic/tape.js';
 import { hatch } from '../../../ui/hatch.js';
 import { termColour } from '../../../ui/palette.js';
 import type { Pen } from '../../../ui/pen.js';
@@ -11,45 +12,6 @@ const faults = { top: 39, height: 6 };
 
 /** Minimum width of a band with a number, px. */
 const numberedFrom = 14;
-
-/** If two symbols are closer than this, only the more important one is drawn, px. */
-const apart = 16;
-
-/** The most important ones first. Zooming in shows the others. */
-const ranks: Readonly<Record<Mark['kind'], number>> = {
-  killed: 0,
-  crashed: 0,
-  won: 1,
-  paused: 2,
-  stopped: 2,
-  gap: 3,
-  membership: 4,
-  resumed: 5,
-  started: 5,
-  election: 6,
-};
-
-/** The symbols that do not overlap. */
-export function withoutOverlaps(marks: readonly Mark[], x: (t: number) => number): Mark[] {
-  const drawn: Mark[] = [];
-  for (const mark of marks.toSorted((one, other) => ranks[one.kind] - ranks[other.kind])) {
-    if (drawn.every((one) => Math.abs(x(one.t) - x(mark.t)) >= apart)) drawn.push(mark);
-  }
-  return drawn;
-}
-
-const signs: Readonly<Record<Mark['kind'], string>> = {
-  won: '★',
-  election: '▲',
-  membership: '⚙',
-  gap: '…',
-  started: '↻',
-  stopped: '■',
-  killed: '✕',
-  crashed: '✕',
-  paused: '‖',
-  resumed: '▸',
-};
 
 /** Paints a tape over the whole canvas. */
 export function paintTape(pen: Pen, tape: Tape): void {

@@ -3,18 +3,9 @@ import type { History } from '../../../history/history.js';
 import type { NodeHistory } from '../../../history/node-history.js';
 import type { Span } from '../../../history/recording/kept-record.js';
 import type { FaultSpan } from '../../../history/timeline/faults.js';
-import type { ProcessEvent } from '../../../history/timeline/process-events.js';
 import { type LeaderPeriod, leaderPeriodsOf } from '../../../history/timeline/leader-periods.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
-
-/** An event, drawn as a symbol on the time bar. */
-export interface Mark {
-  readonly t: number;
-  readonly kind: 'won' | 'election' | 'membership' | 'gap' | ProcessEvent['what'];
-  readonly node: string;
-  /** The term, if this is an election. */
-  readonly term: number | null;
-}
+import { type Mark, marksIn } from './marks.js';
 
 /** What the time bar shows for a range of time. */
 export interface Tape {
@@ -42,7 +33,7 @@ export function tapeOf(history: History, span: Span, parts: number): Tape {
   return {
     span,
     periods: leaderPeriodsOf(timeline, span),
-    marks: marksOf(history).filter(({ t }) => t >= span.from && t <= span.to),
+    marks: marksIn(history, span),
     faults: timeline.faults.filter(
       ({ from, to }) => from <= span.to && (to ?? Infinity) >= span.from,
     ),
@@ -54,26 +45,6 @@ export function tapeOf(history: History, span: Span, parts: number): Tape {
       }),
     ),
   };
-}
-
-function marksOf(history: History): Mark[] {
-  const { elections, memberships, processEvents } = timelineOf(history);
-  return [
-    ...elections.map(({ t, until, outcome, candidate, term }): Mark => {
-      return outcome === 'won'
-        ? { t: until ?? t, kind: 'won', node: candidate, term }
-        : { t, kind: 'election', node: candidate, term };
-    }),
-    ...memberships.map(({ t, node }): Mark => ({ t, kind: 'membership', node, term: null })),
-    ...processEvents.map(({ t, node, what }): Mark => ({ t, kind: what, node, term: null })),
-    ...history.events.nodes.flatMap((node) =>
-      history.events
-        .of(node)
-        .entries.all()
-        .filter(({ kind }) => kind === 'gap')
-        .map(({ t }): Mark => ({ t, kind: 'gap', node, term: null })),
-    ),
-  ];
 }
 
 function isHeard(nodes: readonly NodeHistory[], from: number, to: number): boolean {

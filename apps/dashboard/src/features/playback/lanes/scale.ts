@@ -16,8 +16,8 @@ export class Scale {
     return (100 * (t - from)) / (to - from);
   }
 
-  shows({ from, to }: Lasting): boolean {
-    return from <= this.span.to && (to ?? this.span.to) >= this.span.from;
+  visible<T extends Lasting>(all: readonly T[]): T[] {
+    return all.filter(({ from, to }) => from <= this.span.to && (to ?? Infinity) >= this.span.from);
   }
 
   /** Position and width of a bar as a style, with a minimum width. */

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Mark } from '../logic/tape.js';
-import { withoutOverlaps } from './paint-tape.js';
+import { type Mark, withoutOverlaps } from './marks.js';
 
 const mark = (t: number, kind: Mark['kind']): Mark => ({ t, kind, node: 'n1', term: 3 });
 

@@ -1,42 +1,55 @@
 <script lang="ts">
   import type { Span } from '../../../history/recording/kept-record.js';
   import { axisTimes } from '../axis.js';
-  import type { Timeline } from '../../../history/timeline/timeline.js';
+  import { timelineOf } from '../../../history/timeline/timeline.js';
   import { clock } from '../../../text/notation.js';
-  import { useCluster, usePlayhead, useTimeRange } from '../../../state/context.js';
+  import { useActions, useCluster, usePlayhead, useTimeRange } from '../../../state/context.js';
+  import SaveRecording from '../components/SaveRecording.svelte';
+  import TermTape from '../components/TermTape.svelte';
+  import { marksIn, withoutOverlaps } from '../logic/marks.js';
   import Lane from './Lane.svelte';
+  import { nodesIn } from './nodes-in.js';
   import { Scale } from './scale.js';
 
   interface Brush {
     readonly start: number;
     readonly now: number;
   }
-  /** A lane for each node over time: terms as leader, campaigns, and times when it was down. */
-  const { timeline, span, nodes }: { timeline: Timeline; span: Span; nodes: readonly string[] } =
-    $props();
 
+  /** The band, opened into a lane for each node. */
+  const actions = useActions();
   const cluster = useCluster();
   const playhead = usePlayhead();
   const range = useTimeRange();
 
+  let isSaving = $state(false);
   let width = $state(600);
   let lanes: HTMLElement;
   /** Start and current position of a drag, page time. */
   let brush = $state.raw<Brush | null>(null);
   const leastPx = 4;
 
+  const span = $derived(range.at(cluster.present.at));
   const scale = $derived(new Scale(span));
+  const timeline = $derived(timelineOf(cluster.history));
+  const nodes = $derived(nodesIn(cluster.history, span));
+  // A tenure shows its own election, and a change of members belongs to no node.
+  const marks = $derived(
+    marksIn(cluster.history, span).filter(({ kind }) => kind !== 'won' && kind !== 'membership'),
+  );
   const at = $derived(playhead.isLive ? span.to : playhead.time);
   /** Characters of a time on the axis. */
   const digits = $derived(span.to - span.from < 5_000 ? 12 : 8);
   /** Only times whose label fits. */
   const ticks = $derived(
-    axisTimes(span, Math.max(2, Math.floor(width / 110))).filter((t) => {
-      const x = (scale.at(t) * width) / 100;
-      const half = digits * 3.5;
-      return x >= half && x <= width - half;
-    }),
+    axisTimes(span, Math.max(2, Math.floor(width / 110))).filter(
+      (t) => Math.min(xOf(t), width - xOf(t)) >= digits * 3.5,
+    ),
   );
+
+  function xOf(t: number): number {
+    return (scale.at(t) * width) / 100;
+  }
 
   function momentOf(event: PointerEvent): number {
     const { left, width } = lanes.getBoundingClientRect();
@@ -64,26 +77,26 @@
     const { from, to } = brushed(brush);
     brush = null;
     // A click moves the playhead; a drag selects a range.
-    if ((scale.at(to) - scale.at(from)) * width < leastPx * 100) {
-      if (playhead.isLive) range.fix(span);
-      playhead.seek(from);
-      return;
-    }
-    range.look({ from, to });
+    if (xOf(to) - xOf(from) < leastPx) range.seek(from);
+    else range.look({ from, to });
   }
 </script>
 
-<section class="card" aria-labelledby="lanes-title">
+<section aria-label="Lanes">
   <header>
-    <h2 id="lanes-title">Leaders by node</h2>
     <p class="eyebrow">
-      Drag to zoom in. Bars: terms as leader. ▲ election, ✕ down, amber: a network fault.
+      Bars: terms as leader. ↻ started, ✕ killed, ▲ not elected, amber: a network fault. Drag to
+      zoom in.
     </p>
     {#if range.fixed}
       <button type="button" class="button" onclick={() => range.look(cluster.bounds)}>
         Show all
       </button>
     {/if}
+    <button type="button" class="button" onclick={() => actions.find('time:open')?.run()}>
+      Open a recording
+    </button>
+    <button type="button" class="button" onclick={() => (isSaving = true)}>Save a recording</button>
   </header>
   <div class="grid">
     <ol class="names">
@@ -100,7 +113,8 @@
       onpointercancel={() => (brush = null)}
     >
       {#each nodes as node (node)}
-        <Lane {node} {timeline} {scale} />
+        {@const own = marks.filter((mark) => mark.node === node)}
+        <Lane {node} {timeline} {scale} marks={withoutOverlaps(own, xOf)} />
       {/each}
       <i class="playhead" style:left="{scale.at(at)}%"></i>
       {#if brush}
@@ -114,24 +128,28 @@
         </span>
       {/each}
     </div>
+    <div class="band"><TermTape /></div>
   </div>
 </section>
+{#if isSaving}<SaveRecording onclose={() => (isSaving = false)} />{/if}
 
 <style>
   section {
-    padding: var(--space-3) var(--space-4);
+    --lane: 1.5rem;
+
+    margin-bottom: var(--space-2);
   }
 
   header {
     display: flex;
     flex-wrap: wrap;
-    align-items: baseline;
-    gap: var(--space-1) var(--space-4);
-    margin-bottom: var(--space-3);
+    align-items: center;
+    gap: var(--space-1);
+    margin-bottom: var(--space-2);
   }
 
-  header button {
-    margin-left: auto;
+  p {
+    margin-right: auto;
   }
 
   .grid {
@@ -140,10 +158,11 @@
     gap: 0 var(--space-3);
   }
 
-  .names li {
-    height: 1.75rem;
-    margin-bottom: 3px;
-    line-height: 1.75rem;
+  .names,
+  .lanes {
+    display: grid;
+    gap: 2px;
+    line-height: var(--lane);
   }
 
   .lanes {
@@ -168,12 +187,15 @@
   .brush {
     border: 1px solid var(--ink);
     background: color-mix(in srgb, var(--ink) 12%, transparent);
-    pointer-events: none;
+  }
+
+  .axis,
+  .band {
+    grid-column: 2;
   }
 
   .axis {
     position: relative;
-    grid-column: 2;
     height: 1.125rem;
     overflow: hidden;
   }

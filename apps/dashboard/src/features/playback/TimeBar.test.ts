@@ -1,4 +1,4 @@
-import { fireEvent, screen } from '@testing-library/svelte';
+import { fireEvent, screen, within } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, expect, test } from 'vitest';
 import { renderWith, servicesAt } from '../../../test/services.js';
@@ -7,7 +7,7 @@ import { now } from '../../../test/observed.js';
 import { Recorded } from '../../../test/recorded.js';
 import { servicesWithRecording } from '../../../test/recording-services.js';
 import type { Services } from '../../app/services.js';
-import TransportBar from './TransportBar.svelte';
+import TimeBar from './TimeBar.svelte';
 
 afterEach(() => window.history.replaceState(null, '', '#/'));
 
@@ -20,7 +20,7 @@ function told(): Recorded {
 }
 
 function show(services: Services): Services {
-  renderWith(services, TransportBar, {});
+  renderWith(services, TimeBar, {});
   return services;
 }
 
@@ -65,21 +65,6 @@ test('the slider announces time, term and leader', () => {
   );
 });
 
-test('a time of day can be typed, and an invalid one is refused', async () => {
-  const services = show(servicesAt(told().history, now - 300));
-  const field = screen.getByRole('textbox', { name: 'Time of day' });
-  const wanted = new Date(now - 500);
-  const part = (value: number) => String(value).padStart(2, '0');
-  const text = `${part(wanted.getHours())}:${part(wanted.getMinutes())}:${part(wanted.getSeconds())}.${String(wanted.getMilliseconds()).padStart(3, '0')}`;
-  await fireEvent.input(field, { target: { value: 'noon' } });
-  await fireEvent.change(field);
-  expect(screen.getByRole('alert').textContent).toContain('Enter a time like');
-  await fireEvent.input(field, { target: { value: text } });
-  await fireEvent.change(field);
-  expect(screen.queryByRole('alert')).toBeNull();
-  expect(services.playhead.time).toBe(now - 500);
-});
-
 test('play, pause and speed control the playhead', async () => {
   const services = show(servicesAt(told().history, now - 300));
   await fireEvent.click(screen.getByRole('button', { name: 'Play' }));
@@ -102,4 +87,14 @@ test('a recording ends, and is never live', async () => {
   services.playhead.play();
   services.playhead.advance(1_000);
   expect([services.playhead.time, services.playhead.playing]).toEqual([to, false]);
+});
+
+test('the band opens into lanes, which name leaders, kills and down times', async () => {
+  const services = show(await servicesWithRecording());
+  await fireEvent.click(screen.getByRole('button', { name: 'Lanes' }));
+  const lanes = within(await screen.findByRole('region', { name: 'Lanes' }, { timeout: 20_000 }));
+  const names = lanes.getAllByRole('img').map((one) => one.getAttribute('aria-label'));
+  expect(names).toEqual(expect.arrayContaining(['n1 killed', 'n1 is down']));
+  expect(names.join()).toMatch(/n[23] leads term/);
+  expect(services.router.params.lanes).toBe('open');
 });

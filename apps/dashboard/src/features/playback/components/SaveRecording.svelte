@@ -1,0 +1,57 @@
+<script lang="ts">
+  import { useRecordings } from '../recordings.svelte.js';
+  import { useCluster } from '../../../state/context.js';
+  import { download } from '../../../ui/download.js';
+  import Dialog from '../../../ui/Dialog.svelte';
+
+  /** Writes all that is known into a file. */
+  const { onclose }: { onclose: () => void } = $props();
+
+  const cluster = useCluster();
+  const recordings = useRecordings();
+  let redacted = $state(false);
+
+  async function save(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    const { from, to } = cluster.bounds;
+    const file = await recordings.write({ from, to }, redacted);
+    if (file) download(file, `quorate-${new Date(to).toISOString().slice(0, 19)}.raftrec`);
+    onclose();
+  }
+</script>
+
+<Dialog title="Save a recording" {onclose}>
+  <form onsubmit={save}>
+    <label>
+      <input type="checkbox" bind:checked={redacted} />Leave out the output of the processes
+    </label>
+    <p class="eyebrow">
+      A recording holds states, events, messages and metrics. It never holds keys or values.
+    </p>
+    <div>
+      <button type="button" class="button" onclick={onclose}>Cancel</button>
+      <button class="button primary" disabled={recordings.busy !== null}>Save</button>
+    </div>
+  </form>
+</Dialog>
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-3);
+    margin-top: var(--space-3);
+  }
+
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: 1.5rem;
+  }
+
+  div {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--space-2);
+  }
+</style>

@@ -46,3 +46,18 @@ test('the top bar leads to the cause of a lost quorum, with a button that starts
   await page.getByTestId('verdict').getByRole('button', { name: 'Start n2' }).click();
   await expect(page.getByTestId('verdict')).toContainText('At risk: n1 is down');
 });
+
+test('a node of the local cluster gives no advice about a variable that the user has not set', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  await dashboard.expectHealthy();
+  await new ClusterPage(page).addNode('n4');
+  await cluster.act('n1', 'restart');
+  await expect.poll(async () => (await cluster.status('n1'))?.members).toHaveLength(4);
+  expect((await cluster.status('n1'))?.memberAdvice).toEqual([]);
+  await dashboard.openNode('n1');
+  const output = page.getByRole('group', { name: 'Output of its process' });
+  expect(await output.textContent()).not.toContain('RAFT_INITIAL_MEMBERS');
+});

@@ -38,6 +38,8 @@ export interface Config {
   readonly bootstrap: boolean;
   /** The members that create the cluster together. Empty if there is no such list. */
   readonly initialMembers: readonly InitialMember[];
+  /** Whether the node is one of the local cluster, whose supervisor sets the list of initial members. */
+  readonly isSupervised: boolean;
   readonly timing: { readonly heartbeatMs: number; readonly electionMs: readonly [number, number] };
   /** 0 to 10. The lower it is, the later this node campaigns. 0: only on request. */
   readonly priority: number;
@@ -113,6 +115,7 @@ export function readConfig(
     ],
     bootstrap: values.RAFT_BOOTSTRAP && values.RAFT_INITIAL_MEMBERS.length === 0,
     initialMembers: values.RAFT_INITIAL_MEMBERS,
+    isSupervised: env.QUORATE_SUPERVISED === 'on',
     timing: { heartbeatMs: values.RAFT_HEARTBEAT_MS, electionMs: values.RAFT_ELECTION_MS },
     priority: values.RAFT_PRIORITY,
     leaseReads: values.RAFT_LEASE_READS,

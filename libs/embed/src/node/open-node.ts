@@ -44,6 +44,8 @@ export async function openNode(
   // The services propose only commands of the store.
   const node = (await opening) as RaftNode<KvResult>;
   machine.attach(node, { clock: placement.clock, timeoutMs });
+  // Only a list that the user has set needs advice.
+  const listed = config.isSupervised ? [] : config.initialMembers;
   const services = startServices(node, machine.store, config, {
     faults,
     findPeer: (address) =>
@@ -52,12 +54,12 @@ export async function openNode(
       faults: faults === null ? null : [...faults.list()],
       isUnprotected: config.isUnprotected,
       isPeerPortOpen: config.isPeerPortOpen,
-      memberAdvice: memberAdvice(config.initialMembers, node.status),
+      memberAdvice: memberAdvice(listed, node.status),
       awaited: node.status.awaited,
     }),
   });
   void logEvents(node, log);
-  logMemberAdvice(node, config.initialMembers, log, ended);
+  logMemberAdvice(node, listed, log, ended);
   const quota = new HeapQuota(config.memory);
   const announce = (reading: Reading) => {
     node.internals.announce(quotaAttributes(quota.bytes));

@@ -45,26 +45,26 @@ test("a reader sees why actions are disabled, enters an operator's token, and fo
 }) => {
   const button = (name: string) => page.getByRole('button', { name });
   await page.goto(`${url}/#/members`);
-  await expect(button('Demote n2')).toHaveAttribute('title', /the role operator/);
-  await expect(button('Demote n2')).toBeDisabled();
+  await expect(button('Take a snapshot on n2')).toHaveAttribute('title', /the role operator/);
+  await expect(button('Take a snapshot on n2')).toBeDisabled();
 
   await button('Role: reader').click();
   await button('Use another token').click();
   await page.getByLabel('Token', { exact: true }).fill(operator);
   await button('Use this token').click();
   await button('Role: operator').click();
-  await expect(button('Demote n2')).toBeEnabled();
+  await expect(button('Take a snapshot on n2')).toBeEnabled();
 
   await button('Forget token').click();
   await expect(button('Role: reader')).toBeVisible();
-  await expect(button('Demote n2')).toBeDisabled();
+  await expect(button('Take a snapshot on n2')).toBeDisabled();
 });
 
 test('a cluster that runs elsewhere offers neither lessons nor a new process', async ({ page }) => {
   await page.goto(`${url}/#/nodes?add=node`);
   await new Dashboard(page, url).expectHealthy();
   await expect(page.getByRole('textbox', { name: 'Peer address' })).toBeVisible();
-  await expect(page.getByText(/^(Start a new node|Lessons)$/)).toHaveCount(0);
+  await expect(page.getByText(/^(Add a node|Lessons)$/)).toHaveCount(0);
 });
 
 test("a node that is killed elsewhere causes no errors in the browser's console", async ({

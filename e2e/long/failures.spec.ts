@@ -63,7 +63,7 @@ test('the dashboard shows a paused follower, which catches up after it is resume
   const follower = await dashboard.follower();
 
   await dashboard.actAndConfirm(follower, 'Pause');
-  await expect(dashboard.fact(follower, 'process')).toHaveAttribute('data-value', 'paused');
+  await expect(dashboard.panel(follower)).toHaveAttribute('data-liveness', 'paused');
   await dashboard.expectHealth('at-risk');
   expect((await cluster.set(leader, 'meanwhile', 'yes')).status).toBe(200);
 

@@ -18,6 +18,5 @@ test('the dashboard shows the three nodes, the leader, the failure tolerance and
     await expect(panel.locator('[data-field="role"]')).toHaveText(
       id === leader ? 'Leader' : 'Follower',
     );
-    await expect(dashboard.fact(id, 'leader')).toHaveAttribute('data-value', leader);
   }
 });

@@ -31,26 +31,6 @@ test('Cluster page of a recording: health, roles and messages before and after a
   await expect(ring.message(/heartbeat/i).first()).toBeAttached();
 });
 
-test('Nodes page of a recording: comparison of a node with the leader, and the leader that each node knew', async ({
-  dashboard,
-}) => {
-  const { main } = dashboard;
-  await dashboard.goTo(at(`nodes/${third}`, second));
-  const comparison = main.getByRole('group', { name: 'Role and term' });
-  await expect(comparison.getByRole('columnheader')).toHaveText([
-    'Role and term',
-    third,
-    `${second.leader} (leader)`,
-  ]);
-  await expect(comparison.getByRole('row', { name: /^Role (?!and)/ })).toContainText('leader');
-
-  await dashboard.goTo(at(`nodes/${third}`, first));
-  await expect(dashboard.fact(third, 'leader')).toHaveAttribute('data-value', first.leader);
-  await dashboard.goTo(at(`nodes/${third}`, second));
-  await expect(dashboard.fact(third, 'leader')).toHaveAttribute('data-value', second.leader);
-  await expect(dashboard.fact(third, 'vote')).toHaveAttribute('data-value', second.leader);
-});
-
 test('Data page of a recording: a note says that recordings have no values', async ({
   dashboard,
 }) => {
@@ -75,7 +55,6 @@ test('the former address of the Timeline opens the lanes of a recording, which a
 test('Nodes page of a recording: three voters, one of them down', async ({ dashboard }) => {
   const { main } = dashboard;
   await dashboard.goTo(at('nodes', second));
-  await expect(main.getByText('2 of 3 voters working, 2 needed.')).toBeVisible();
   const row = (id: string) => main.locator(`tr[data-node="${id}"]`);
   await expect(row(second.leader)).toContainText('Leader');
   await expect(row(first.leader)).toContainText('Down');
@@ -83,7 +62,7 @@ test('Nodes page of a recording: three voters, one of them down', async ({ dashb
 
 test('no page of a recording offers an action that changes a cluster', async ({ dashboard }) => {
   const actions =
-    /^(Kill|Stop|Pause(?! feed)|Resume|Start|Restart|Wipe|Elect|Transfer|Promote|Demote|Remove|Join|Apply|Heal|Set|New key|Delete)\b/;
+    /^(Kill|Stop|Pause(?! feed)|Resume|Start|Restart|Wipe|Elect|Make|Promote|Demote|Remove|Join|Apply|Heal|Set|New key|Delete)\b/;
   for (const place of [...pages, `nodes/${second.leader}`]) {
     await dashboard.goTo(at(place, second));
     await expect(dashboard.main.getByRole('heading', { level: 1 })).toBeVisible();

@@ -73,11 +73,6 @@ export class Dashboard {
     return this.page.getByRole('article', { name: `Node ${id}`, exact: true });
   }
 
-  /** One value on the page of a node. */
-  fact(id: string, name: string): Locator {
-    return this.panel(id).locator(`[data-fact="${name}"]`).first();
-  }
-
   async openNode(id: string): Promise<void> {
     await this.goTo(`nodes/${id}`);
     await this.panel(id).waitFor();

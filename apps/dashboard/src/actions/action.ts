@@ -84,14 +84,14 @@ export const isLoss = ({ loses, confirm }: Action): boolean => loses || confirm?
 
 /** Kinds of actions on a node, the most useful first. */
 const addingKinds = ['start', 'resume', 'bootstrap', 'join', 'promote'];
-const processKinds = ['kill', 'restart', 'pause'];
+const processKinds = ['kill', 'restart', 'pause', 'transfer'];
 /** For a node whose process this page does not control. */
-const remoteKinds = ['snapshot', 'transfer', 'demote'];
+const remoteKinds = ['snapshot', 'transfer'];
 
-/** Chooses, from the actions on one node, the three that get a button. */
+/** Chooses, from the actions on one node, those that get a button. */
 export function mainActionsOf(actions: readonly Action[]): Action[] {
   const ofKinds = (kinds: readonly string[]) =>
     kinds.flatMap((kind) => actions.filter(({ id }) => id.startsWith(`${kind}:`)));
   const hasProcess = ofKinds(['start', 'kill']).length > 0;
-  return ofKinds([...addingKinds, ...(hasProcess ? processKinds : remoteKinds)]).slice(0, 3);
+  return ofKinds([...addingKinds, ...(hasProcess ? processKinds : remoteKinds)]).slice(0, 4);
 }

@@ -2,7 +2,6 @@ import { FaultInjector, provideFaultInjector } from '../features/faults/state/in
 import { Recordings, provideRecordings } from '../features/playback/recordings.svelte.js';
 import { Drafts, provideDrafts } from '../features/data/state/drafts.js';
 import { Membership, provideMembership } from '../features/members/membership.svelte.js';
-import { JoinWizard, provideJoinWizard } from '../features/members/state/join-wizard.svelte.js';
 import { faultActions } from '../features/faults/fault-actions.js';
 import { machineActions } from '../features/machines/machine-actions.js';
 import { memberActions } from '../features/members/member-actions.js';
@@ -65,10 +64,6 @@ export function createServices(
     },
     notice: notices.add,
   });
-  const membership = new Membership(cluster, (problem) => {
-    // The Nodes page lists its changes with their errors.
-    if (router.page !== 'nodes') notices.add({ kind: 'failed', problem });
-  });
   const services = {
     access: new Access(cluster.retry),
     announcer,
@@ -78,8 +73,7 @@ export function createServices(
     cluster,
     confirmation: new Confirmation(),
     drafts: new Drafts(),
-    joinWizard: new JoinWizard(cluster, membership),
-    membership,
+    membership: new Membership(cluster, (problem) => notices.add({ kind: 'failed', problem })),
     nodeCommands,
     notices,
     overlay: new Overlay(),
@@ -114,5 +108,4 @@ export function provideServices(services: Services): void {
   provideRecordings(services.recordings);
   provideDrafts(services.drafts);
   provideMembership(services.membership);
-  provideJoinWizard(services.joinWizard);
 }

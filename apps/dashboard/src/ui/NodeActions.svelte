@@ -4,7 +4,7 @@
   import ActionList from './ActionList.svelte';
   import Menu from './Menu.svelte';
 
-  /** Up to three actions on a node as buttons, and the others in a menu. */
+  /** Up to four actions on a node as buttons, and the others in a menu. */
   const { node }: { node: string } = $props();
 
   const actions = useActions();

@@ -48,9 +48,9 @@ const labels = (selector: string) =>
   [...document.querySelectorAll(selector)].map((button) => button.textContent.trim());
 
 test.each([
-  ['running', {}, ['Kill', 'Restart', 'Pause']],
+  ['running', {}, ['Kill', 'Restart', 'Pause', 'Make leader']],
   ['killed', { process: process('n3', killed) }, ['Start']],
-  ['blank', { words: blank('n3') }, ['Join', 'Kill', 'Restart']],
+  ['blank', { words: blank('n3') }, ['Join', 'Kill', 'Restart', 'Pause']],
 ])(
   'a %s node has its most useful actions as buttons, and all others in the menu',
   (_, n3, main) => {

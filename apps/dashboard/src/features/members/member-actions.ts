@@ -1,22 +1,22 @@
-import type { MemberChange } from '@quorate/contract';
 import { candidatesOf, configurationIndex, memberStatus } from './logic/candidates.js';
 import { gradeOf } from '../../actions/what-if/grade.js';
 import { ifTransferred, ifMembers, type WhatIf } from '../../actions/what-if/what-if.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
-import type { Notices } from '../../state/notices.svelte.js';
 import type { Membership } from './membership.svelte.js';
-import type { JoinWizard } from './state/join-wizard.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
-import { actionWords } from '../../actions/words.js';
 import { impactWords } from '../../actions/impact-words.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
-  readonly joinWizard: JoinWizard;
   readonly membership: Membership;
-  readonly notices: Notices;
 }
+
+const changeNames = {
+  promote: { label: 'Promote', doing: 'Promoting' },
+  demote: { label: 'Demote', doing: 'Demoting' },
+  remove: { label: 'Remove', doing: 'Removing' },
+};
 
 /** Actions that change the membership, and leadership transfers. */
 export function memberActions(deps: Dependencies): Action[] {
@@ -34,16 +34,16 @@ export function memberActions(deps: Dependencies): Action[] {
   ];
 }
 
-function addNode({ cluster, joinWizard, notices }: Dependencies): Action {
+function addNode({ cluster, membership }: Dependencies): Action {
   const { present } = cluster;
   return action({
     id: 'add-node',
     group: 'member',
     name: 'Add a node',
-    busy: joinWizard.isAdding ? 'Adding a node…' : null,
+    busy: membership.isStartingNode ? 'Adding a node…' : null,
     unavailable:
       present.supervisor === 'open' ? whyNoChange(present) : 'The supervisor does not answer.',
-    run: () => void joinWizard.startAndJoin((problem) => notices.add({ kind: 'failed', problem })),
+    run: () => void membership.startNode(),
   });
 }
 
@@ -76,14 +76,13 @@ function joining(id: string, address: string, deps: Dependencies): Action {
     name: `Join ${id}`,
     busy: deps.membership.isPending('add', id) ? `Joining ${id}…` : null,
     unavailable: whyNoChange(deps.cluster.present),
-    run: () => void deps.membership.change([{ type: 'add', id, address }]),
+    run: () => void deps.membership.change({ type: 'add', id, address }),
   });
 }
 
-function changing(type: 'promote' | 'demote' | 'remove', id: string, deps: Dependencies): Action {
+function changing(type: keyof typeof changeNames, id: string, deps: Dependencies): Action {
   const { present } = deps.cluster;
-  const words = actionWords.members[type];
-  const changes: readonly MemberChange[] = [{ type, id }];
+  const { label, doing } = changeNames[type];
   const isOnlyVoter = present.configuration.members.every(
     (one) => one.id === id || one.role !== 'voter',
   );
@@ -91,42 +90,39 @@ function changing(type: 'promote' | 'demote' | 'remove', id: string, deps: Depen
     id: `${type}:${id}`,
     group: 'member',
     node: id,
-    label: words.label,
-    name: words.name(id),
+    label,
+    name: `${label} ${id}`,
     loses: type === 'remove',
-    confirm: memberConfirm(ifMembers(present, changes), words.confirm(id), id),
-    busy: deps.membership.isPending(type, id) ? words.busy(id) : null,
+    confirm: memberConfirm(ifMembers(present, [{ type, id }]), `Confirm ${type} ${id}`, id),
+    busy: deps.membership.isPending(type, id) ? `${doing} ${id}…` : null,
     unavailable: isOnlyVoter ? 'A cluster needs one voter.' : whyNoChange(present),
-    run: () => void deps.membership.change(changes, configurationIndex(present)),
+    run: () => void deps.membership.change({ type, id }, configurationIndex(present)),
   });
 }
 
-/** Transfers leadership to another voter. Needs a leader. */
+/** Offered for each working voter while another one leads. */
 function handover(id: string, deps: Dependencies): Action[] {
   const { present } = deps.cluster;
   const { leader } = present.leadership;
-  if (leader === null || leader === id) return [];
-  const live = present.nodes.some(
-    (node) => node.id === id && (node.liveness === 'live' || node.isHeardByPeers),
-  );
+  if (leader === null || leader === id || !present.availability.working.includes(id)) return [];
   return [
     action({
       id: `transfer:${id}`,
       group: 'member',
       node: id,
       key: 'l',
-      label: 'Hand leadership over',
-      name: `Hand leadership over to ${id}`,
+      label: 'Make leader',
+      name: `Make leader: ${id}`,
       confirm: memberConfirm(ifTransferred(present, id), `Hand over to ${id}`, id),
       busy: deps.membership.isPending('transfer', id) ? `Handing over to ${id}…` : null,
-      unavailable: live ? whyNoChange(deps.cluster.present) : `${id} is not up.`,
+      unavailable: whyNoChange(present),
       run: () => void deps.membership.transfer(id),
     }),
   ];
 }
 
 /** The confirmation of a membership change. */
-export function memberConfirm(whatIf: WhatIf, name: string, word: string): Confirm {
+function memberConfirm(whatIf: WhatIf, name: string, word: string): Confirm {
   const { before, after } = whatIf;
   const leaderGoes = before.leader !== null && after.leader === null;
   const impact = [

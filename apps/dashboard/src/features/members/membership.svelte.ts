@@ -1,95 +1,105 @@
 import { createContext } from 'svelte';
-import type { MemberChange, Written } from '@quorate/contract';
-import { bootstrap, changeMembers, transferLeadership } from '../../api/node-api.js';
+import { SvelteSet } from 'svelte/reactivity';
+import { QuorateError } from '@quorate/client';
+import type { MemberChange } from '@quorate/contract';
+import { noAddress, noMemberUp, type Problem, problemOf } from '../../api/failure.js';
+import { bootstrap, changeMembers, probe, transferLeadership } from '../../api/node-api.js';
 import type { Address } from '../../api/node-stream.js';
-import type { ClusterView } from '../../history/cluster/cluster-view.js';
-import { noMemberUp, type Problem, problemOf } from '../../api/failure.js';
-import { configurationIndex, memberToAsk } from './logic/candidates.js';
-import {
-  type SentRequest,
-  type MembershipRequest,
-  type Operation,
-  operationsOn,
-} from './logic/request.js';
+import { addNode } from '../../api/supervisor-api.js';
+import type { Cluster } from '../../state/cluster.svelte.js';
+import { pageTime } from '../../state/page-clock.js';
+import { memberToAsk, peerAddress, whyTaken } from './logic/candidates.js';
 
-/** Changes shown at most. */
-const maxRequests = 6;
+/** The page waits this long for a new process to answer, ms. */
+const reachableWithinMs = 20_000;
+const pollMs = 100;
 
-interface ClusterAccess {
-  /** The cluster now. */
-  readonly present: ClusterView;
-  readonly addressOf: (id: string) => Address | null;
-}
+type Operation = MemberChange['type'] | 'transfer' | 'bootstrap';
+/** An operation on a node, or the start of a new node. */
+type Request = `${Operation}:${string}` | 'start';
 
-/** Membership changes and leadership transfers requested from this page. */
+/** Asks the cluster to change its members or its leader. The nodes' reports show the result. */
 export class Membership {
-  #requests = $state.raw<readonly SentRequest[]>([]);
-  #keys = 0;
+  readonly #pending = new SvelteSet<Request>();
 
   constructor(
-    readonly cluster: ClusterAccess,
-    readonly onFailure: (problem: Problem) => void = () => undefined,
+    private readonly cluster: Pick<Cluster, 'present' | 'addressOf' | 'isLive'>,
+    private readonly onFailure: (problem: Problem) => void,
   ) {}
 
-  /** The newest first. */
-  get requests(): readonly SentRequest[] {
-    return this.#requests;
+  /** Whether such a change of this node is waiting for its answer. */
+  isPending(operation: Operation, id: string): boolean {
+    return this.#pending.has(`${operation}:${id}`);
   }
 
-  /** Whether such a change of this node is waiting for its answer. */
-  isPending(part: Operation, id: string): boolean {
-    return this.#requests.some(
-      ({ request, answered }) => !answered && operationsOn(id, request).includes(part),
-    );
+  get isStartingNode(): boolean {
+    return this.#pending.has('start');
   }
 
   /** @param expectedIndex of the configuration that the user saw */
-  change(changes: readonly MemberChange[], expectedIndex?: number): Promise<void> {
-    return this.#send({ kind: 'change', changes }, (member) =>
-      changeMembers(member, changes, expectedIndex),
+  change(change: MemberChange, expectedIndex?: number): Promise<void> {
+    return this.#perform(`${change.type}:${change.id}`, () =>
+      changeMembers(this.#member(), [change], expectedIndex),
     );
   }
 
   transfer(to: string): Promise<void> {
-    return this.#send({ kind: 'transfer', to }, (member) =>
-      transferLeadership(member, to).then(() => null),
-    );
+    return this.#perform(`transfer:${to}`, () => transferLeadership(this.#member(), to));
   }
 
   /** Makes a blank node the first member of a new cluster. */
   bootstrap(id: string): Promise<void> {
-    return this.#send({ kind: 'bootstrap', id }, (node) => bootstrap(node).then(() => null), id);
+    return this.#perform(`bootstrap:${id}`, () => {
+      const node = this.cluster.addressOf(id);
+      if (!node) throw noAddress(id);
+      return bootstrap(node);
+    });
   }
 
-  /** Removes an answered change from the list. */
-  dismiss(key: number): void {
-    this.#requests = this.#requests.filter((request) => request.key !== key || !request.answered);
+  /** Starts one more process of the local cluster, and adds it. */
+  startNode(): Promise<void> {
+    return this.#perform('start', async () => {
+      const { id, raftPort } = await addNode();
+      await this.#untilLive(id);
+      await this.change({ type: 'add', id, address: peerAddress(raftPort, this.cluster.present) });
+    });
   }
 
-  async #send(
-    request: MembershipRequest,
-    ask: (member: Address) => Promise<Written | null>,
-    receiver = memberToAsk(this.cluster.present),
-  ): Promise<void> {
-    const key = ++this.#keys;
-    const since = configurationIndex(this.cluster.present) ?? 0;
-    const open = { key, request, since, answered: false, written: null, problem: null };
-    this.#requests = [open, ...this.#requests].slice(0, maxRequests);
+  /** Adds the node that answers at a peer address, and returns its id. The caller shows a failure. */
+  async addAt(address: string): Promise<string> {
+    const probed = await probe(this.#member(), address);
+    const reason = whyTaken(probed, address, this.cluster.present);
+    if (reason !== null) throw new QuorateError('peer-mismatch', reason);
+    await changeMembers(this.#member(), [{ type: 'add', id: probed.id, address }]);
+    return probed.id;
+  }
+
+  async #perform(key: Request, work: () => Promise<unknown>): Promise<void> {
+    this.#pending.add(key);
     try {
-      const member = receiver === null ? null : this.cluster.addressOf(receiver);
-      if (!member) throw noMemberUp();
-      this.#answer(key, { written: await ask(member) });
+      await work();
     } catch (error) {
-      const problem = problemOf(error, 'change');
-      this.#answer(key, { problem });
-      this.onFailure(problem);
+      this.onFailure(problemOf(error, 'change'));
+    } finally {
+      this.#pending.delete(key);
     }
   }
 
-  #answer(key: number, answer: Partial<SentRequest>): void {
-    this.#requests = this.#requests.map((request) =>
-      request.key === key ? { ...request, ...answer, answered: true } : request,
-    );
+  #member(): Address {
+    const id = memberToAsk(this.cluster.present);
+    const member = id === null ? null : this.cluster.addressOf(id);
+    if (!member) throw noMemberUp();
+    return member;
+  }
+
+  async #untilLive(id: string): Promise<void> {
+    const deadline = pageTime() + reachableWithinMs;
+    while (!this.cluster.isLive(id)) {
+      if (pageTime() > deadline) {
+        throw new Error(`${id} was started but does not answer. Its page shows its last lines.`);
+      }
+      await new Promise((resolve) => setTimeout(resolve, pollMs));
+    }
   }
 }
 

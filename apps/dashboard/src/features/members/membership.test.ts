@@ -1,63 +1,66 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { killed, process } from '../../../test/fixtures.js';
 import { observed } from '../../../test/observed.js';
-import type { ClusterView } from '../../history/cluster/cluster-view.js';
+import type { Problem } from '../../api/failure.js';
 import { Membership } from './membership.svelte.js';
 
-const asked: string[] = [];
+const written = () => Response.json({ index: 12, term: 3 });
+const startedOrWritten = (url: string) =>
+  url.endsWith('/api/nodes') ? Response.json(process('n4')) : written();
 
-afterEach(() => {
-  asked.length = 0;
-  vi.unstubAllGlobals();
-});
-
-function answering(response: () => Response, present: ClusterView = observed()): Membership {
+function answering(answer: (url: string) => Response, present = observed()) {
+  const asked: string[] = [];
+  const failures: Problem[] = [];
+  const live = new Set<string>();
+  vi.useFakeTimers();
   vi.stubGlobal('fetch', (url: string, { body }: RequestInit) => {
     asked.push(`${url} ${typeof body === 'string' ? body : ''}`.trim());
-    return Promise.resolve(response());
+    return Promise.resolve(answer(url));
   });
-  return new Membership({ present, addressOf: (id) => ({ id, url: `http://${id}` }) });
+  onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
+  const membership = new Membership(
+    { present, isLive: (id) => live.has(id), addressOf: (id) => ({ id, url: `http://${id}` }) },
+    (problem) => failures.push(problem),
+  );
+  return { membership, asked, failures, live };
 }
 
-test('a change goes to the leader, and is kept with its answer', async () => {
-  const membership = answering(() => Response.json({ index: 12, term: 3 }));
-  const asking = membership.change([{ type: 'remove', id: 'n3' }], 5);
+test('a change goes to the leader, and is pending until its answer', async () => {
+  const { membership, asked } = answering(written);
+  const asking = membership.change({ type: 'remove', id: 'n3' }, 5);
   expect(membership.isPending('remove', 'n3')).toBe(true);
-  expect(membership.requests[0]).toMatchObject({ answered: false, written: null });
   await asking;
   expect(asked).toEqual([
     'http://n1/members/changes {"changes":[{"type":"remove","id":"n3"}],"expectedIndex":5}',
   ]);
   expect(membership.isPending('remove', 'n3')).toBe(false);
-  expect(membership.requests[0]).toMatchObject({ answered: true, written: { index: 12, term: 3 } });
-});
-
-test('a refusal is kept with its change', async () => {
-  const refusal = {
-    code: 'change-in-progress',
-    message: 'an earlier change is not committed yet.',
-    outcome: 'not-applied',
-    retryable: true,
-    leader: null,
-  };
-  const membership = answering(() => Response.json(refusal, { status: 409 }));
-  await membership.change([{ type: 'promote', id: 'n4' }]);
-  expect(membership.requests[0]?.problem).toMatchObject({ code: 'change-in-progress' });
 });
 
 test('a change fails without a request while no member is up', async () => {
   const down = (id: string) => ({ process: process(id, killed) });
   const dead = observed({ n1: down('n1'), n2: down('n2'), n3: down('n3') });
-  const membership = answering(() => Response.json({}), dead);
+  const { membership, asked, failures } = answering(written, dead);
   await membership.transfer('n2');
   expect(asked).toEqual([]);
-  expect(membership.requests[0]?.problem?.code).toBe('no-member-up');
+  expect(failures).toMatchObject([{ code: 'no-member-up' }]);
 });
 
-test('the list keeps only the latest changes, and answered ones can be dismissed', async () => {
-  const membership = answering(() => Response.json({ index: 12, term: 3 }));
-  for (let at = 0; at < 9; at += 1) await membership.change([{ type: 'promote', id: `n${at}` }]);
-  expect(membership.requests).toHaveLength(6);
-  membership.dismiss(membership.requests[0]!.key);
-  expect(membership.requests).toHaveLength(5);
+test('a new process is added only after it has answered', async () => {
+  const { membership, asked, live } = answering(startedOrWritten);
+  const starting = membership.startNode();
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(asked).toEqual([`${location.origin}/api/nodes {}`]);
+  live.add('n4');
+  await vi.advanceTimersByTimeAsync(200);
+  await starting;
+  expect(asked[1]).toContain('{"type":"add","id":"n4","address":"127.0.0.1:9003"}');
+});
+
+test('a new process that never answers is reported, and is not added', async () => {
+  const { membership, asked, failures } = answering(startedOrWritten);
+  const starting = membership.startNode();
+  await vi.advanceTimersByTimeAsync(25_000);
+  await starting;
+  expect(failures[0]?.message).toContain('n4 was started but does not answer');
+  expect([asked.length, membership.isStartingNode]).toEqual([1, false]);
 });

@@ -1,67 +1,39 @@
 <script lang="ts">
+  import { backend } from '../../api/backend.js';
   import { useActions, useCluster, useRouter } from '../../state/context.js';
-  import AddNodeDialog from '../members/AddNodeDialog.svelte';
-  import ChangeMembers from '../members/ChangeMembers.svelte';
-  import QuorumSummary from '../members/QuorumSummary.svelte';
-  import RequestList from '../members/RequestList.svelte';
+  import ActionButton from '../../ui/ActionButton.svelte';
+  import AddByAddress from '../members/AddByAddress.svelte';
   import NodePage from './components/NodePage.svelte';
   import NodeTable from './components/NodeTable.svelte';
 
-  /** All nodes and the changes of members, or the page of one node. */
+  /** All nodes, or the page of one node. */
   const actions = useActions();
   const cluster = useCluster();
   const router = useRouter();
-  const { nodes, configuration } = $derived(cluster.view);
-  const whyNot = $derived(actions.whyNot('operator'));
-  let isChanging = $state(false);
+  const { nodes } = $derived(cluster.view);
+  const addNode = $derived(actions.find('add-node'));
+  const hasMembers = $derived(cluster.present.configuration.members.length > 0);
 </script>
 
 {#if router.item !== null}
   <NodePage id={router.item} />
 {:else}
-  <div class="page">
+  <div>
     <header>
-      <div>
-        <h1>Nodes</h1>
-        <QuorumSummary />
-      </div>
-      {#if configuration.members.length > 0}
-        <button
-          type="button"
-          class="button"
-          aria-expanded={isChanging}
-          disabled={whyNot !== null}
-          title={whyNot}
-          onclick={() => (isChanging = !isChanging)}
-        >
-          Change members…
-        </button>
-        <button
-          type="button"
-          class="button primary"
-          disabled={whyNot !== null}
-          title={whyNot}
-          onclick={() => router.set({ add: 'node' })}
-        >
-          Add a node…
-        </button>
-      {/if}
+      <h1>Nodes</h1>
+      {#if addNode}<ActionButton action={addNode} />{/if}
     </header>
-    {#if isChanging}<ChangeMembers onclose={() => (isChanging = false)} />{/if}
     {#if nodes.length === 0}
       <p>There are no nodes yet.</p>
     {:else}
       <NodeTable {nodes} />
-      <RequestList />
     {/if}
+    {#if hasMembers && !backend().isSimulated}<AddByAddress />{/if}
   </div>
-  {#if router.params.add !== undefined}
-    <AddNodeDialog onclose={() => router.set({ add: null })} />
-  {/if}
 {/if}
 
 <style>
-  .page {
+  div {
     display: flex;
     flex-direction: column;
     gap: var(--space-4);
@@ -69,14 +41,7 @@
 
   header {
     display: flex;
-    flex-wrap: wrap;
-    align-items: end;
-    gap: var(--space-2);
-  }
-
-  header div {
-    display: grid;
-    flex: 1 1 20rem;
-    gap: var(--space-1);
+    align-items: center;
+    justify-content: space-between;
   }
 </style>

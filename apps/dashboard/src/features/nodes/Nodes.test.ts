@@ -1,10 +1,11 @@
-import { fireEvent, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { renderWith, servicesSeeing } from '../../../test/services.js';
+import { renderWith, servicesAt, servicesSeeing } from '../../../test/services.js';
 import { blank, killed, leading, member, process, status, three } from '../../../test/fixtures.js';
 import { now, observed, type Seen } from '../../../test/observed.js';
+import { sample } from '../../../test/heard.js';
+import { Story } from '../../../test/story.js';
 import type { Services } from '../../app/services.js';
-import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
 import Nodes from './Nodes.svelte';
 
 const asked: string[] = [];
@@ -31,9 +32,9 @@ function show(seen: Record<string, Seen> = {}): Services {
 }
 
 const words = (element: Element | null) => element?.textContent.trim().replaceAll(/\s+/g, ' ');
-const region = (name: string) => within(screen.getByRole('region', { name }));
 const row = (id: string) => document.querySelector(`tr[data-node="${id}"]`);
-const quorum = () => words(document.querySelector('[data-field="quorum"]'));
+const cell = (id: string, label: string) =>
+  words(row(id)?.querySelector(`[data-label="${label}"]`) ?? null);
 const button = (name: string) => screen.getByRole('button', { name });
 const down = (id: string) => ({ process: process(id, killed) });
 
@@ -58,18 +59,42 @@ const learner = {
   n4: {},
 };
 
-test('the page shows the quorum and how many failures are tolerated', () => {
-  show();
-  expect(quorum()).toBe('3 of 3 voters working, 2 needed. Tolerates 1 failure.');
+test('a row has address, version, uptime and memory, and the last two only while the node runs', () => {
+  const figures = { version: '1.2.3', uptimeMs: 65_000, rssBytes: 80 * 2 ** 20 };
+  const story = new Story().process(50, process('n3', killed));
+  for (const id of ['n2', 'n3']) {
+    const { run } = story.history.of(id).frames.last!.frame;
+    story.measures(500, id, { ...sample(), run, process: { ...sample().process, ...figures } });
+  }
+  renderWith(servicesAt(story.history, now), Nodes, {});
+  const cells = (id: string) => ['Version', 'Uptime', 'Memory'].map((label) => cell(id, label));
+  expect(cells('n2')).toEqual(['1.2.3', '1 min 5 s', '80 MiB']);
+  expect(cells('n3')).toEqual(['1.2.3', '–', '–']);
+  expect(cell('n2', 'Address')).toBe('http://127.0.0.1:8001 for peers: 127.0.0.1:9001');
 });
 
-test('two configurations in force are two quorums, and both must agree', () => {
+test('a node that reports to the page shows when the leader heard it, and a term that differs', () => {
+  const peers = leading().peers.map((peer) => ({
+    ...peer,
+    lastContactMs: peer.id === 'n2' ? 20_000 : null,
+  }));
+  show({ n1: { words: leading('n1', { peers }) }, n2: { words: status('n2', { term: 2 }) } });
+  expect(cell('n2', 'Heard by the leader')).toBe('20 s ago');
+  expect(cell('n3', 'Heard by the leader')).toBe('not in its term');
+  expect([cell('n2', 'Term'), cell('n3', 'Term')]).toEqual(['2 (leader: 3)', '3']);
+});
+
+test('only a working follower can be made leader, and Demote is in the menu', () => {
+  show({ n3: down('n3') });
+  expect(screen.getByRole('button', { name: /^Make leader/ }).closest('tr')).toBe(row('n2'));
+  expect(button('Make leader: n2').closest('[popover]')).toBeNull();
+  expect(button('Demote n1').closest('[popover]')).not.toBeNull();
+});
+
+test('a voter that only the old configuration has is marked as leaving', () => {
   const members = [member('n1'), member('n4')];
   const joint = { members, outgoing: three, configurationIndex: 11, configurationCommitted: false };
   show({ n1: { words: leading('n1', joint) }, n2: down('n2'), n4: {} });
-  expect(quorum()).toBe(
-    'New configuration (n1, n4): 2 of 2 voters working, 2 needed. Old configuration (n1, n2, n3): 2 of 3 voters working, 2 needed. No failures tolerated.',
-  );
   expect(words(row('n3'))).toContain('leaving');
 });
 
@@ -118,18 +143,7 @@ test('without a leader the membership cannot change', () => {
   expect(button('Remove n2').title).toMatch(/^There is no leader/);
 });
 
-test('a change shows the progress that the nodes report', async () => {
-  const members = [...three, member('n4')];
-  const services = show({
-    n1: { words: leading('n1', { members, configurationIndex: 11 }) },
-    n4: {},
-  });
-  await services.membership.change([{ type: 'promote', id: 'n4' }]);
-  const request = await region('Your changes').findByText(/^Promote n4/);
-  expect(words(request.closest('li'))).toContain('at index 11, known to 1 of 4 nodes');
-});
-
-test('a refused change shows the reason', async () => {
+test('a refused change becomes a notice with the reason', async () => {
   answers['/changes'] = () =>
     Response.json(
       {
@@ -142,66 +156,34 @@ test('a refused change shows the reason', async () => {
       { status: 409 },
     );
   const services = show();
-  await services.membership.change([{ type: 'remove', id: 'n1' }]);
-  const refusal = await region('Your changes').findByRole('status');
-  expect(words(refusal)).toBe('the cluster would be left without a voter. Nothing was changed.');
+  await services.membership.change({ type: 'remove', id: 'n1' });
+  expect(services.notices.all).toMatchObject([{ notice: { problem: { code: 'last-voter' } } }]);
 });
 
-async function check(address: string): Promise<void> {
-  await fireEvent.click(button('Add a node…'));
-  await fireEvent.input(screen.getByLabelText('Peer address of a node that runs elsewhere'), {
-    target: { value: address },
-  });
-  await fireEvent.click(button('Check'));
+async function add(address: string, id: string, clusterId: string | null): Promise<void> {
+  answers['/probe'] = () => Response.json({ id, clusterId, incarnation: 'i7', url: null });
+  show();
+  await fireEvent.input(screen.getByLabelText(/^Peer address/), { target: { value: address } });
+  await fireEvent.click(button('Add'));
 }
 
-test('the dialog shows which node answers at an address before it joins', async () => {
-  answers['/probe'] = () =>
-    Response.json({ id: 'n7', clusterId: null, incarnation: 'i7', url: null });
-  show();
-  await check('10.0.0.7:9000');
-  expect(await screen.findByText(/^n7 answers\. It belongs to no cluster/)).toBeTruthy();
-  await fireEvent.click(screen.getByLabelText(/^Keep as learner/));
-  await fireEvent.click(button('Join n7'));
-  expect(asked[1]).toContain('"changes":[{"type":"add","id":"n7","address":"10.0.0.7:9000"');
-  expect(asked[1]).toContain('"learner":true');
+test.each([
+  ['a new node', '10.0.0.7:9000', 'n7', null],
+  ['a node that was removed', '10.0.0.7:9000', 'n7', 'c1'],
+  ['a member with an emptied volume', '127.0.0.1:9001', 'n2', null],
+])('%s is added by its address alone', async (_, address, id, clusterId) => {
+  await add(address, id, clusterId);
+  await screen.findByText(`${id} was added.`);
+  expect(asked[1]).toContain(`{"changes":[{"type":"add","id":"${id}","address":"${address}"}]}`);
 });
 
-test('a node of another cluster cannot join, and the dialog says what to do', async () => {
-  answers['/probe'] = () =>
-    Response.json({ id: 'n7', clusterId: 'another', incarnation: 'i7', url: null });
-  show();
-  await check('10.0.0.7:9000');
-  expect(await screen.findByText(/Empty its volume/)).toBeTruthy();
-  expect(screen.queryByRole('button', { name: 'Join n7' })).toBeNull();
-});
-
-test('an invalid address is not sent', async () => {
-  show();
-  await check('somewhere');
-  expect(screen.getByText('Enter host:port, for example 10.0.0.4:9000.')).toBeTruthy();
-  expect(asked).toEqual([]);
-});
-
-test('several changes are sent as one, after a dialog that names who joins and who leaves', async () => {
-  const services = show({ n4: { words: blank('n4') } });
-  const choose = (id: string, value: string) =>
-    fireEvent.change(screen.getByLabelText(`New role of ${id}`), { target: { value } });
-  await fireEvent.click(button('Change members…'));
-  await choose('n2', 'out');
-  await choose('n4', 'voter-now');
-  expect(words(document.querySelector('[data-field="draft"]'))).toBe(
-    'Add n4, promote n4 and remove n2. More than one voter changes: until the change is committed, each decision needs a majority of the old and of the new voters.',
-  );
-  await fireEvent.click(button('Change the membership'));
-  renderWith(services, ConfirmDialog, { asked: services.confirmation.asked! });
-  const dialog = within(screen.getByRole('dialog'));
-  expect(dialog.getByText(/^Add n4, promote n4 and remove n2/)).toBeTruthy();
-  expect(dialog.getByRole('row', { name: 'Voters n1, n2, n3 n1, n3, n4' })).toBeTruthy();
-  await fireEvent.click(button('Change it'));
-  expect(asked).toEqual([
-    'http://localhost:8000/members/changes {"changes":[{"type":"add","id":"n4","address":"127.0.0.1:9003"},{"type":"promote","id":"n4"},{"type":"remove","id":"n2"}],"expectedIndex":5}',
-  ]);
+test.each([
+  ['a member', 'c1', 'n2 is already a member. Nothing was changed.'],
+  ['a new node with the id of a member', null, /Start it with an unused RAFT_NODE_ID/],
+])('%s is not added, and the page says why', async (_, clusterId, reason) => {
+  await add('10.0.0.7:9000', 'n2', clusterId);
+  await screen.findByText(reason);
+  expect(asked).toHaveLength(1);
 });
 
 test('without a cluster one node can be made the first member', () => {
@@ -210,7 +192,6 @@ test('without a cluster one node can be made the first member', () => {
     n2: { words: blank('n2') },
     n3: { words: blank('n3') },
   });
-  expect(screen.getAllByText(/^No cluster yet/).length).toBeGreaterThan(0);
   expect(button('Make n2 the first member')).toBeTruthy();
 });
 
@@ -219,5 +200,5 @@ test('while the page shows the past nothing can be changed', () => {
   services.playhead.seek(now - 5_000);
   renderWith(services, Nodes, {});
   expect(button('Remove n2')).toHaveProperty('disabled', true);
-  expect(button('Add a node…')).toHaveProperty('disabled', true);
+  expect(button('Add')).toHaveProperty('disabled', true);
 });

@@ -4,7 +4,6 @@ import type { NodeView } from '../../history/cluster/node-view.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { NodeCommands } from '../../state/node-commands.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
-import { actionWords } from '../../actions/words.js';
 import { impactWords } from '../../actions/impact-words.js';
 
 interface Dependencies {
@@ -12,14 +11,14 @@ interface Dependencies {
   readonly nodeCommands: NodeCommands;
 }
 
-const keys: Record<ProcessAction, string | null> = {
-  pause: 'p',
-  resume: 'p',
-  restart: 'r',
-  start: 'r',
-  stop: 's',
-  kill: 'k',
-  wipe: null,
+const commands: Record<ProcessAction, { label: string; doing: string; key: string | null }> = {
+  pause: { label: 'Pause', doing: 'Pausing', key: 'p' },
+  resume: { label: 'Resume', doing: 'Resuming', key: 'p' },
+  restart: { label: 'Restart', doing: 'Restarting', key: 'r' },
+  start: { label: 'Start', doing: 'Starting', key: 'r' },
+  stop: { label: 'Stop', doing: 'Stopping', key: 's' },
+  kill: { label: 'Kill', doing: 'Killing', key: 'k' },
+  wipe: { label: 'Wipe', doing: 'Wiping', key: null },
 };
 
 const disruptions: readonly ProcessAction[] = ['kill', 'stop', 'pause', 'restart', 'wipe'];
@@ -50,18 +49,18 @@ function possible({ process }: NodeView): readonly ProcessAction[] {
 }
 
 function processAction(command: ProcessAction, node: NodeView, deps: Dependencies): Action {
-  const words = actionWords.processes[command];
+  const { label, doing, key } = commands[command];
   const { supervisor } = deps.cluster.present;
   return action({
     id: `${command}:${node.id}`,
     group: 'node',
     node: node.id,
-    label: words.label,
-    name: words.name(node.id),
-    key: keys[command],
+    label,
+    name: `${label} ${node.id}`,
+    key,
     loses: command === 'wipe',
     confirm: isDisruption(command) ? confirmation(command, node, deps) : null,
-    busy: deps.nodeCommands.pending(node.id) === command ? words.busy(node.id) : null,
+    busy: deps.nodeCommands.pending(node.id) === command ? `${doing} ${node.id}…` : null,
     unavailable: supervisor === 'open' ? null : 'The supervisor does not answer.',
     run: () => void deps.nodeCommands.perform(node.id, command),
   });
@@ -99,7 +98,7 @@ function confirmation(command: Disruption, node: NodeView, deps: Dependencies): 
   const impact = impactOf(command, node, deps.cluster.present);
   return {
     grade: impact.grade,
-    name: actionWords.processes[command].confirm(node.id),
+    name: `Confirm ${command} ${node.id}`,
     impact: impactWords.ofNode(impact),
     whatIf: impact.votes ? impact.whatIf : null,
     word: node.id,

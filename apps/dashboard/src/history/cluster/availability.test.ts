@@ -147,14 +147,3 @@ test('late reports are no outage, whichever nodes they are from', () =>
     await cluster.advance(2_500, []);
     expect(cluster.view.verdict).toMatchObject({ headline: { kind: 'late' }, tolerance: null });
   }));
-
-test('the last contact is the time since the page or a peer heard from a node', () =>
-  SimulatedCluster.run({ voters: 3 }, async (cluster) => {
-    const [dead = '', unheard] = followersOf(cluster);
-    const { id: leader } = cluster.leader.status;
-    cluster.kill(dead);
-    await cluster.advance(3_000, [leader]);
-    const seconds = (id?: string) =>
-      Math.round(cluster.view.nodes.find((node) => node.id === id)!.lastContactMs! / 1_000);
-    expect([leader, unheard, dead].map(seconds)).toEqual([0, 0, 3]);
-  }));

@@ -35,7 +35,7 @@ export interface Availability extends Majority {
 /** Limits the search in a partly connected network. The result is exact for up to eight voters, and never too high. */
 const mostFailuresTried = 3;
 
-/** Decides quorum, tolerance and the cause of an outage: for the verdict, all pages, previews and explanations. */
+/** Decides quorum, tolerance and the cause of an outage: for the verdict, all pages and previews. */
 export function availabilityOf(topology: Topology): Availability {
   const electable = topology.servers.filter((server) => canLead(server, topology));
   const leader = electable.find(({ id }) => id === topology.leader);

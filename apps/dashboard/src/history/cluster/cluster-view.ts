@@ -2,7 +2,7 @@ import type { NodeStatus } from '@quorate/contract';
 import { byId } from '../node-order.js';
 import { availabilityOf } from './availability.js';
 import { type Configuration, configurationOf, withNewestConfiguration } from './configuration.js';
-import { contactMs, leaderReport, leadershipOf } from './leadership.js';
+import { leaderReport, leadershipOf } from './leadership.js';
 import type { MemberState, Differences, NodeView } from './node-view.js';
 import {
   type Link,
@@ -57,7 +57,6 @@ export function viewOf(observed: Observed): ClusterView {
         liveness,
         membership: membershipOf(id, status, configuration),
         ageMs: heardAt === null ? null : at - heardAt,
-        lastContactMs: lastContactMs(observation, observed),
         isHeardByPeers: leadership.heardByPeers.includes(id),
         leads: id === leadership.leader,
         differs: { ...differs, lagging: lags(status, differs.behind, observed, leadership.leader) },
@@ -101,18 +100,6 @@ function membershipOf(
     return member.role;
   }
   return status === null ? 'unknown' : 'outsider';
-}
-
-function lastContactMs(
-  { id, lastHeardAt }: Observation,
-  { observations, at }: Observed,
-): number | null {
-  const times = observations.flatMap(({ status, heardAt }) => {
-    const ms = status && contactMs(status, id);
-    return ms === null || heardAt === null ? [] : [heardAt - ms];
-  });
-  if (lastHeardAt !== null) times.push(lastHeardAt);
-  return times.length === 0 ? null : at - Math.max(...times);
 }
 
 function differences(

@@ -16,7 +16,7 @@ export type Shape =
 
 export interface NodeState {
   readonly shape: Shape;
-  /** The word beside the symbol: a key of `t.cluster.states`. */
+  /** The word beside the symbol. */
   readonly word: Shape | 'stopping' | 'unreachable' | 'unknown';
 }
 

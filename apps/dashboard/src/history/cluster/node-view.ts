@@ -22,8 +22,6 @@ export interface NodeView extends Observation {
   readonly membership: MemberState;
   /** Age of its latest status, ms; null without one. */
   readonly ageMs: number | null;
-  /** Time since this page or another node last heard from it, ms; null if none has. */
-  readonly lastContactMs: number | null;
   /** Whether it works as other nodes report, although it does not report to this page. */
   readonly isHeardByPeers: boolean;
   /** Whether it leads the highest term. */

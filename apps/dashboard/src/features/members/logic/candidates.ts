@@ -1,6 +1,5 @@
-import type { NodeStatus } from '@quorate/contract';
+import type { NodeStatus, Probed } from '@quorate/contract';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
-import type { Candidate } from './draft.js';
 
 /** The node that receives membership changes: the leader, else any live member. */
 export function memberToAsk(view: ClusterView): string | null {
@@ -21,7 +20,7 @@ export function memberStatus(view: ClusterView): NodeStatus | null {
  * Nodes of this supervisor that are up and can join, at the host where members reach each
  * other. A member that lost its volume is one of them.
  */
-export function candidatesOf(view: ClusterView): Candidate[] {
+export function candidatesOf(view: ClusterView): { id: string; address: string }[] {
   return view.nodes.flatMap(({ id, liveness, membership, status, process }) => {
     const outside = membership === 'blank' || status?.removed === true;
     if (!process || liveness !== 'live' || !outside) return [];
@@ -41,4 +40,21 @@ export function peerAddress(raftPort: number, { configuration, nodes }: ClusterV
 /** Index of the present configuration. A change is refused if another one was made since. */
 export function configurationIndex(view: ClusterView): number | undefined {
   return memberStatus(view)?.configurationIndex;
+}
+
+/**
+ * Why the node that answers at an address must not be added under its id; null if it may. The cluster would take a new
+ * node with a member's id for that member after a loss of its data, and the real member would lose its vote.
+ */
+export function whyTaken(
+  { id, clusterId }: Probed,
+  address: string,
+  { configuration }: ClusterView,
+): string | null {
+  const member = configuration.members.find((one) => one.id === id);
+  if (!member) return null;
+  if (clusterId === configuration.clusterId) return `${id} is already a member.`;
+  return clusterId === null && member.address !== address
+    ? `The new node has the id of the member ${id} at ${member.address}. Start it with an unused RAFT_NODE_ID, or remove ${id} first.`
+    : null;
 }

@@ -44,50 +44,21 @@ function show(
 const words = (element: Element | null) => element?.textContent.trim().replaceAll(/\s+/g, ' ');
 const field = (page: HTMLElement, name: string) =>
   words(page.querySelector(`[data-field="${name}"]`));
-const fact = (page: HTMLElement, name: string) =>
-  words(page.querySelector(`[data-fact="${name}"]`));
-const besideLeader = (page: HTMLElement, about: string) =>
-  [...page.querySelectorAll(`[data-fact="${about}"]`)].map(words);
 const button = (name: string) => screen.getByRole('button', { name });
 const buttons = () => screen.getAllByRole('button').map((one) => one.textContent.trim());
 
-test('a leader shows its role and its log', () => {
-  const page = show('n1');
-  expect(field(page, 'role')).toBe('Leader');
-  expect(fact(page, 'term')).toBe('3');
-  expect(fact(page, 'lastIndex')).toBe('10');
+test('"Copy as JSON" copies the whole status of the node', async () => {
+  const writeText = vi.fn<(text: string) => void>();
+  vi.stubGlobal('navigator', { clipboard: { writeText } });
+  show('n2');
+  await fireEvent.click(button('Copy as JSON'));
+  expect(JSON.parse(writeText.mock.lastCall![0])).toMatchObject({ node: { status: status('n2') } });
 });
 
-test('a follower shows its leader and its election timer', () => {
-  const page = show('n2');
-  expect(field(page, 'role')).toBe('Follower');
-  expect(besideLeader(page, 'leader')).toEqual(['n1', 'n1']);
-  expect(fact(page, 'electionIn')).toBe('600 ms');
-});
-
-test('a value that differs from that of the leader is marked, in words too', () => {
-  const page = show('n2', observed({ n2: { words: status('n2', { term: 2 }) } }));
-  expect(besideLeader(page, 'term')).toEqual(['2 ≠ (differs from the leader)', '3']);
-});
-
-test('a killed node is down, with its last contact, and can be started or wiped', () => {
-  const page = show(
-    'n2',
-    observed({
-      n1: { words: leading('n1', { peers: [] }) },
-      n2: { process: process('n2', killed), ageMs: 12_000 },
-    }),
-  );
+test('a killed node is down, and can be started or wiped', () => {
+  const page = show('n2', observed({ n2: { process: process('n2', killed) } }));
   expect(field(page, 'role')).toBe('Down');
-  expect(field(page, 'age')).toBe('12 s ago');
-  expect(fact(page, 'exit')).toBe('SIGKILL');
-  expect(buttons()[0]).toBe('Start');
-  expect(buttons()).toContain('Wipe');
-});
-
-test('a follower that is behind says by how much', () => {
-  const page = show('n2', observed({ n2: { words: status('n2', { commitIndex: 7 }) } }));
-  expect(fact(page, 'commitIndex')).toContain('7 −3');
+  expect(buttons()).toEqual(expect.arrayContaining(['Start', 'Wipe']));
 });
 
 test('a connection that is broken says why', () => {

@@ -1,92 +1,126 @@
 <script lang="ts">
+  import { type Progress, sizeText } from '@quorate/contract';
+  import { backend } from '../../../api/backend.js';
   import { catchUpOf } from '../../../history/cluster/catch-up.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import type { NodeView } from '../../../history/cluster/node-view.js';
-  import { duration, integer } from '../../../text/notation.js';
   import { useCluster } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
+  import { stateNames } from '../../../text/cluster.js';
+  import { duration, integer } from '../../../text/notation.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import NodeActions from '../../../ui/NodeActions.svelte';
   import ScrollArea from '../../../ui/ScrollArea.svelte';
   import CatchUpBar from './CatchUpBar.svelte';
-  import { stateNames } from '../../../text/cluster.js';
-  import { nodeWords } from '../words.js';
 
   /** A row for each node, with its actions. */
   const { nodes }: { nodes: readonly NodeView[] } = $props();
 
   const cluster = useCluster();
-  const { availability, configuration } = $derived(cluster.view);
-  const leader = $derived(cluster.view.nodes.find(({ leads }) => leads)?.status);
-  /** From the same report as the match indexes. With a later one, all followers could seem to lack a committed entry. */
-  const reportedCommit = $derived(
-    leader &&
-      cluster.history.nodes.get(leader.id)?.frames.at(cluster.view.at)?.frame.status.commitIndex,
+  const { isSimulated } = backend();
+  const { at, availability, configuration } = $derived(cluster.view);
+  const leader = $derived(
+    cluster.view.nodes.find(({ leads, liveness }) => leads && liveness === 'live')?.status,
   );
+  /** From the same report as the match indexes. With a later one, all followers could seem to lack a committed entry. */
+  const reportedCommit = $derived(leader && frameOf(leader.id)?.status.commitIndex);
+
+  function frameOf(id: string) {
+    return cluster.history.nodes.get(id)?.frames.at(at)?.frame;
+  }
+
+  function contactText({ lastContactMs }: Progress): string {
+    if (lastContactMs === null) return 'not in its term';
+    return lastContactMs < 1_000 ? 'now' : `${duration(lastContactMs)} ago`;
+  }
 </script>
 
-{#snippet row(node: NodeView)}
-  {@const { id, liveness, membership, differs, lastContactMs } = node}
-  {@const shown = nodeStateOf(node)}
-  {@const status = membership === 'blank' ? null : node.status}
+{#snippet role(node: NodeView)}
+  {@const { id, membership } = node}
+  {@const { word } = nodeStateOf(node)}
+  <span data-field="role">{stateNames[word]}</span>
+  {#if configuration.leaving.some((member) => member.id === id)}
+    <small>leaving</small>
+  {:else if membership !== 'voter' && membership !== 'unknown' && membership !== word}
+    <small>{stateNames[membership].toLowerCase()}</small>
+  {/if}
+  {#if availability.critical.includes(id)}<small class="warning">needed for the quorum</small>{/if}
+{/snippet}
+
+{#snippet replication({ id, membership, differs, status: reported }: NodeView)}
+  {@const status = membership === 'blank' ? null : reported}
   {@const progress = leader?.peers.find((peer) => peer.id === id)}
-  {@const isLeaving = configuration.leaving.some((member) => member.id === id)}
-  <tr
-    class={{ outdated: liveness !== 'live' }}
-    data-node={id}
-    data-membership={membership}
-    tabindex="-1"
-  >
-    <th scope="row">
-      <a class="mono" href={href('nodes', id)}><Glyph shape={shown.shape} size={16} />{id}</a>
-    </th>
-    <td data-field="role">{stateNames[shown.word]}</td>
-    <td>
-      {#if isLeaving}leaving{:else if membership !== shown.word}{nodeWords.states[membership]}{/if}
-      {#if availability.critical.includes(id)}<small class="warn">needed for the quorum</small>{/if}
-    </td>
-    <td class={['number', { warn: differs.term }]} data-label={nodeWords.rows.term}>
-      {differs.term ? '≠ ' : ''}{status?.term ?? '–'}
-    </td>
-    <td class="number" data-label={nodeWords.rows.commitIndex}>
-      {status ? integer(status.commitIndex) : '–'}
-    </td>
-    <td>
-      {#if leader && progress}
-        <CatchUpBar
-          catchUp={catchUpOf(progress, reportedCommit ?? leader.commitIndex, status?.commitIndex)}
-          name={id}
-        />
-      {/if}
-    </td>
-    <td class={{ detail: liveness === 'live' }} data-field="age">
-      {lastContactMs === null
-        ? 'never'
-        : lastContactMs < 1_000
-          ? 'now'
-          : `${duration(lastContactMs)} ago`}
-    </td>
-    <td class="actions"><NodeActions node={id} /></td>
-  </tr>
+  <td data-label="Term" class={['reported', { warning: differs.term }]}>
+    {status?.term ?? '–'}{differs.term && leader ? ` (leader: ${leader.term})` : ''}
+  </td>
+  <td data-label="Commit index" class="reported">{status ? integer(status.commitIndex) : '–'}</td>
+  <td data-label="Replicated" class={{ empty: !progress }}>
+    {#if leader && progress}
+      <CatchUpBar
+        catchUp={catchUpOf(progress, reportedCommit ?? leader.commitIndex, status?.commitIndex)}
+        name={id}
+      />
+    {/if}
+  </td>
+  <td data-label="Heard by the leader" class={{ empty: !progress }}>
+    {progress && contactText(progress)}
+  </td>
+{/snippet}
+
+{#snippet process({ id, url, liveness }: NodeView)}
+  {@const member = configuration.members.find((one) => one.id === id)}
+  {@const sample = cluster.history.metricsAt(id, at)}
+  <!-- Just after a restart, the latest sample is still that of the former process. -->
+  {@const running =
+    liveness === 'live' && sample?.run === frameOf(id)?.run ? sample?.process : null}
+  <td data-label="Version" class="reported">{sample?.process.version ?? '–'}</td>
+  <td data-label="Uptime">{running ? duration(running.uptimeMs) : '–'}</td>
+  <td data-label="Memory">{running?.rssBytes ? sizeText(running.rssBytes) : '–'}</td>
+  <td data-label="Address" class="address">
+    {url ?? '–'}
+    {#if member}<small>for peers: {member.address}</small>{/if}
+  </td>
 {/snippet}
 
 <div class="card">
   <ScrollArea name="Table of nodes">
-    <table>
+    <table class="rows">
       <thead>
         <tr>
           <th scope="col">Node</th>
-          <th scope="col">{nodeWords.rows.role}</th>
-          <th scope="col">{nodeWords.rows.membership}</th>
-          <th scope="col" class="number">{nodeWords.rows.term}</th>
-          <th scope="col" class="number">{nodeWords.rows.commitIndex}</th>
+          <th scope="col">Role</th>
+          <th scope="col">Term</th>
+          <th scope="col">Commit index</th>
           <th scope="col">Replicated</th>
-          <th scope="col">Last contact</th>
+          <th scope="col">Heard by the leader</th>
+          {#if !isSimulated}
+            <th scope="col">Version</th>
+            <th scope="col">Uptime</th>
+            <th scope="col">Memory</th>
+            <th scope="col">Address</th>
+          {/if}
           <th scope="col">Actions</th>
         </tr>
       </thead>
       <tbody>
-        {#each nodes as node (node.id)}{@render row(node)}{/each}
+        {#each nodes as node (node.id)}
+          <tr
+            class={{ outdated: node.liveness !== 'live' }}
+            data-node={node.id}
+            data-membership={node.membership}
+            tabindex="-1"
+          >
+            <th scope="row">
+              <a class="mono" href={href('nodes', node.id)}>
+                <Glyph shape={nodeStateOf(node).shape} size={16} />{node.id}
+              </a>
+            </th>
+            <td class="role">{@render role(node)}</td>
+            {@render replication(node)}
+            {#if !isSimulated}{@render process(node)}{/if}
+            <td class="actions"><NodeActions node={node.id} /></td>
+          </tr>
+        {/each}
       </tbody>
     </table>
   </ScrollArea>
@@ -96,18 +130,11 @@
   th,
   td {
     padding: var(--space-2) 0 var(--space-2) var(--space-4);
-    text-align: left;
+    vertical-align: middle;
     white-space: nowrap;
   }
 
-  thead th {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
-    font-weight: 400;
-  }
-
-  tbody tr {
-    border-top: 1px solid var(--line);
+  tr {
     outline-offset: -2px;
   }
 
@@ -124,37 +151,31 @@
     font-size: var(--text-s);
   }
 
-  .number {
-    padding-right: var(--space-4);
-    text-align: right;
+  small:not(.warning) {
+    color: var(--ink-faint);
   }
 
-  .warn {
-    color: var(--warn);
-  }
-
-  .outdated .number {
+  .outdated .reported {
     color: var(--ink-faint);
     font-style: italic;
   }
 
   .actions {
-    width: 33%;
+    width: 22rem;
   }
 
-  /* Each row wraps, so that its actions stay in sight. */
-  @container page (max-width: 52rem) {
+  /* Each row becomes a block of labelled values, so that its actions stay in sight. */
+  @container page (max-width: 80rem) {
     thead,
-    .detail {
+    .empty {
       display: none;
     }
 
     tbody tr {
-      display: flex;
-      flex-wrap: wrap;
-      align-items: center;
-      gap: var(--space-1) var(--space-3);
-      padding: var(--space-2) var(--space-3);
+      display: grid;
+      grid-template-columns: repeat(auto-fill, minmax(6.5rem, 1fr));
+      gap: var(--space-2);
+      padding: var(--space-2) var(--space-3) var(--space-3);
     }
 
     tbody tr:first-child {
@@ -162,31 +183,32 @@
     }
 
     th,
-    td,
-    .number {
+    td {
       padding: 0;
+      white-space: normal;
+      overflow-wrap: anywhere;
     }
 
-    .number::before {
-      content: attr(data-label) ' ';
+    [data-label]::before {
+      content: attr(data-label);
+      display: block;
       color: var(--ink-faint);
+      font-size: var(--text-s);
+      font-style: normal;
     }
 
-    td:nth-child(2) {
-      flex: 1;
+    .role {
+      grid-column: 2 / -1;
+      align-self: center;
     }
 
-    td:nth-child(n + 3):not(.number) {
-      order: 1;
-    }
-
-    td:nth-child(3) {
-      flex: 1 0 30%;
-      color: var(--ink-soft);
+    .address {
+      grid-column: span 2;
     }
 
     .actions {
-      width: 100%;
+      grid-column: 1 / -1;
+      width: auto;
     }
   }
 </style>

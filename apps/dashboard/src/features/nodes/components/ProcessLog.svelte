@@ -3,7 +3,8 @@
   import { logOf } from '../../../api/supervisor-api.js';
   import { type Problem, problemOf } from '../../../api/failure.js';
   import { usePlayhead } from '../../../state/context.js';
-  import { nodeWords } from '../words.js';
+  import { integer } from '../../../text/notation.js';
+  import { count } from '../../../text/phrases.js';
   import { failureWords } from '../../../text/failure.js';
 
   /** The latest output of a node's process; on request, everything that the supervisor keeps. */
@@ -38,7 +39,11 @@
   <header>
     <h2 id="log-title">Output of its process (times in UTC)</h2>
     {#if all}
-      <p class="eyebrow">{nodeWords.log.kept(all.lines.length, all.earlier)}</p>
+      <p class="eyebrow">
+        {count(all.lines.length, 'line')}{all.earlier > 0
+          ? `, ${integer(all.earlier)} before them`
+          : ''}
+      </p>
       <button type="button" class="button" onclick={() => (fetched = null)}>Follow latest</button>
     {:else if playhead.isLive}
       <button type="button" class="button" onclick={() => void fetchAll()}>Show all lines</button>
@@ -62,6 +67,7 @@
   section {
     display: flex;
     flex-direction: column;
+    max-height: max(18rem, 100dvh - 22rem);
     padding: var(--space-3) var(--space-4);
   }
 

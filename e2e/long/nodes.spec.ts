@@ -1,0 +1,81 @@
+import { freePorts } from '../../tools/test-kit/index.mjs';
+import { expect, test } from '../support/test.js';
+
+test('a node that is cut off shows when the leader last heard it, and both terms', async ({
+  cluster,
+  dashboard,
+}) => {
+  await dashboard.expectHealthy();
+  const [leader, cutOff] = [await dashboard.leader(), await dashboard.follower()];
+  const others = ['n1', 'n2', 'n3'].filter((id) => id !== cutOff);
+  await dashboard.goTo('nodes');
+  for (const other of others) {
+    await cluster.fault(cutOff, other, { type: 'cut' });
+    await cluster.fault(other, cutOff, { type: 'cut' });
+  }
+  const row = dashboard.main.locator(`tr[data-node="${cutOff}"]`);
+  await expect(row).toContainText(/\d s ago/);
+
+  const { term } = (await cluster.status(cutOff))!;
+  const next = others.find((id) => id !== leader);
+  await cluster.request(leader, 'POST', '/leadership/transfer', { to: next });
+  await expect(row).toContainText(`${term} (leader: ${term + 1})`);
+});
+
+test('a node is added by its address, and a wrong address gets its cause and the next step', async ({
+  cluster,
+  dashboard,
+}) => {
+  const { main, page } = dashboard;
+  await dashboard.expectHealthy();
+  await dashboard.goTo('nodes?add=node');
+  const add = async (address: string) => {
+    await main.getByRole('textbox', { name: 'Peer address' }).fill(address);
+    await main.getByRole('button', { name: 'Add', exact: true }).click();
+  };
+  const result = main.getByRole('status');
+  await add('somewhere');
+  await expect(result).toContainText('host:port');
+  await add(`127.0.0.1:${await freePorts(1)}`);
+  await expect(result).toContainText('Is the node started?');
+  await add(`127.0.0.1:${(await cluster.node('n1')).httpPort}`);
+  await expect(result).toContainText('Did you enter its HTTP port');
+
+  await page.request.post(`${cluster.url}/api/nodes`, { data: {} });
+  await add(`127.0.0.1:${(await cluster.node('n4')).raftPort}`);
+  await expect(result).toHaveText('n4 was added.');
+  await expect(main.locator('tr[data-node="n4"]')).toHaveAttribute('data-membership', 'voter');
+});
+
+test('"Make leader" shows its effect, and then transfers leadership', async ({ dashboard }) => {
+  const { page } = dashboard;
+  await dashboard.expectHealthy();
+  const [leader, next] = [await dashboard.leader(), await dashboard.follower()];
+  await dashboard.goTo('nodes');
+  await page.getByRole('button', { name: `Make leader: ${next}` }).click();
+  const dialog = page.getByRole('dialog', { name: `Make leader: ${next}` });
+  await expect(dialog.getByRole('row', { name: 'Leader' })).toContainText(leader);
+  await expect(dialog.getByRole('row', { name: 'Leader' })).toContainText(next);
+  await dialog.getByRole('button', { name: `Hand over to ${next}` }).click();
+  await dashboard.expectHealthy(next);
+});
+
+test('a node added on Nodes receives all keys, and can be demoted and promoted', async ({
+  cluster,
+  dashboard,
+}) => {
+  const { main } = dashboard;
+  await dashboard.expectHealthy();
+  expect((await cluster.set('n1', 'before', 'n4 was here')).status).toBe(200);
+  await dashboard.goTo('nodes');
+  await main.getByRole('button', { name: 'Add a node' }).click();
+  const row = main.locator('tr[data-node="n4"]');
+  await expect(row).toHaveAttribute('data-membership', 'voter');
+  await expect(row.locator('[data-label="Memory"]')).toContainText('MiB');
+  expect(await cluster.get('n4', 'before')).toBe('n4 was here');
+
+  await dashboard.actAndConfirm('n4', 'Demote');
+  await expect(row).toHaveAttribute('data-membership', 'learner');
+  await dashboard.actAndConfirm('n4', 'Promote');
+  await expect(row).toHaveAttribute('data-membership', 'voter');
+});

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { usePlayground } from '../page/context.js';
   import { course, partsOf } from './catalogue.js';
+  import { rulesId, rulesTitle } from './figure-2.js';
   import { isFinished } from './finished.js';
 
   const playground = usePlayground();
@@ -15,7 +16,7 @@
 
 {#if playground.lesson}<p role="alert">There is no lesson “{playground.lesson}”.</p>{/if}
 <p class="intro">
-  Each takes about two minutes. Time stops where Raft decides, and you predict the result.
+  Each takes about two minutes. Time stops where Raft decides, and you predict the result. Right answers earn a ✓. The keys → and ← move through the steps.
 </p>
 <ol>
   {#each course as lesson, position (lesson.id)}
@@ -30,6 +31,7 @@
     </li>
   {/each}
 </ol>
+<a href="?lesson={rulesId}" onclick={(event) => open(event, rulesId)}><span></span>{rulesTitle}</a>
 
 <style>
   p {

@@ -185,8 +185,12 @@
     }
   }
 
+  .lesson-page:has(:global(.rules)) .picture {
+    display: none;
+  }
+
   @media (width > 47rem) {
-    .lesson-page {
+    .lesson-page:not(:has(:global(.rules))) {
       display: grid;
       grid-template-columns: minmax(0, 1fr) clamp(19.5rem, 32cqi, 28rem);
       gap: var(--space-3);

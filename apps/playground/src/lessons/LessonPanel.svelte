@@ -2,19 +2,22 @@
   import { Icon } from '@quorate/dashboard/parts';
   import { usePlayground } from '../page/context.js';
   import { findLesson, numberOf } from './catalogue.js';
+  import { rulesId, rulesTitle } from './figure-2.js';
   import LessonList from './LessonList.svelte';
   import LessonView from './LessonView.svelte';
+  import Rules from './Rules.svelte';
   import StepMarks from './StepMarks.svelte';
 
   const playground = usePlayground();
   const lesson = $derived(findLesson(playground.lesson));
   const number = $derived(lesson && numberOf(lesson));
+  const showsRules = $derived(playground.lesson === rulesId);
   const { progress, script } = $derived(playground);
 </script>
 
 <section aria-label="Lessons">
   <header>
-    <h2>{number ? `${number}. ` : ''}{lesson?.title ?? 'Lessons'}</h2>
+    <h2>{number ? `${number}. ` : ''}{lesson?.title ?? (showsRules ? rulesTitle : 'Lessons')}</h2>
     <button
       type="button"
       class="button icon"
@@ -25,7 +28,9 @@
       <Icon name="close" />
     </button>
   </header>
-  {#if lesson === undefined}
+  {#if showsRules}
+    <Rules />
+  {:else if lesson === undefined}
     <LessonList />
   {:else if progress !== null && script === lesson.id}
     <LessonView {lesson} {progress} />

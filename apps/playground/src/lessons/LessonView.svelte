@@ -10,8 +10,10 @@
   import { usePlayground } from '../page/context.js';
   import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
   import { lessonAfter, lessonBefore } from './catalogue.js';
+  import { rulesId, rulesTitle } from './figure-2.js';
   import { markFinished } from './finished.js';
   import type { Lesson } from './lesson.js';
+  import { presenterKeys } from './presenter-keys.js';
   import Prose from './Prose.svelte';
 
   interface Props {
@@ -72,7 +74,7 @@
   }
 
   function openFollowing(): void {
-    void playground.openLesson(following?.id ?? (lesson.isBreakRaft ? 'break-raft' : ''));
+    void playground.openLesson(following?.id ?? (lesson.isBreakRaft ? 'break-raft' : rulesId));
   }
 
   function forward(): void {
@@ -84,21 +86,11 @@
   function back(): void {
     const previous = lessonBefore(lesson);
     if (progress.step > 0) void playground.openLesson(lesson.id, progress.step - 1);
-    else if (previous) void playground.openLesson(previous.id, previous.steps.length - 1);
-  }
-
-  /** The keys of a presenter's remote control. */
-  function onkeydown(event: KeyboardEvent): void {
-    const { key, target, altKey, ctrlKey, metaKey, shiftKey, defaultPrevented } = event;
-    const move = { ArrowRight: forward, PageDown: forward, ArrowLeft: back, PageUp: back }[key];
-    if (!move || isWaiting || defaultPrevented || altKey || ctrlKey || metaKey || shiftKey) return;
-    if (target instanceof Element && target.closest('input, select, dialog, [role=dialog]')) return;
-    event.preventDefault();
-    move();
+    else if (previous) void playground.openLesson(previous.id, Infinity);
   }
 </script>
 
-<svelte:window {onkeydown} />
+<svelte:window onkeydown={isWaiting ? null : presenterKeys({ forward, back })} />
 
 {#snippet primary(label: string, onclick: () => unknown)}
   <button type="button" class="button primary" {onclick}>{label}</button>
@@ -163,7 +155,7 @@
             </button>
           {/if}
         </p>
-        {@render primary(following ? `Next: ${following.title}` : 'All lessons', openFollowing)}
+        {@render primary(`Next: ${following?.title ?? rulesTitle}`, openFollowing)}
       {/if}
     {:else if 'question' in next}
       <p class="prompt" id="lesson-question">{next.question}</p>

@@ -18,6 +18,7 @@ import {
   type ScriptStep,
 } from '../scripts/scripted-simulation.js';
 import { catalogue, course, partsOf } from './catalogue.js';
+import { rules } from './figure-2.js';
 
 /** More than any step after the first one needs. */
 const stepMs = 2_500;
@@ -268,5 +269,28 @@ test('each lesson has an address of its own, and each question one right answer'
     for (const { answers, right } of steps.filter((step) => 'answers' in step)) {
       expect(answers.filter((answer) => answer === right)).toHaveLength(1);
     }
+  }
+});
+
+test('neither the first answer each time nor the last earns the tick of a lesson', () => {
+  for (const { id, steps } of course.flatMap(partsOf)) {
+    const [, ...later] = steps;
+    const questions = later.filter((step) => 'answers' in step);
+    for (const position of [0, -1]) {
+      const wrong = questions.filter(({ answers, right }) => answers.at(position) !== right);
+      expect.soft(wrong, `${id}, answer ${position}`).not.toEqual([]);
+    }
+  }
+});
+
+test('each rule of figure 2 links to a lesson of the course', () => {
+  const linked = Object.values(rules).flatMap((byLesson) => Object.keys(byLesson));
+  expect(course.map(({ id }) => id)).toEqual(expect.arrayContaining(linked));
+});
+
+test('the course introduces the words of the dashboard', () => {
+  const texts = course.flatMap(({ steps, remember }) => [...steps.map(({ seen }) => seen), remember]);
+  for (const word of ['*quorum*', '*commit index*', '*state machine*']) {
+    expect(texts.join()).toContain(word);
   }
 });

@@ -55,7 +55,7 @@ export const anEntryIsRemoved: Lesson = {
     },
     {
       question: 'The network is repaired. What happens to “red”?',
-      answers: ['It follows “blue”', 'It is removed'],
+      answers: ['It follows “blue”', 'It is removed', 'It wins'],
       right: 'It is removed',
       moves: [heal, fastUntil(follows('n1', 'n2'))],
       goal: all(

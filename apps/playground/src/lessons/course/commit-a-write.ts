@@ -28,14 +28,14 @@ export const commitAWrite: Lesson = {
     {
       moves: [founded],
       goal: all(logsAgree, is('n1', { lastIndex: 2 })),
-      seen: 'Each node has a *log*: a numbered list of changes, called *entries*. Entry 1 names the members. Entry 2 is a *no-op*, the empty entry with which each leader begins.',
+      seen: 'Each node has a *log*: a list of changes, called *entries*. The number of an entry is its *index*. Entry 1 names the members. Entry 2 is a *no-op*, the empty entry with which each leader begins.',
       pointers: atEntry(['n1', 'n2', 'n3'], 2, 'three equal logs'),
     },
     {
       button: 'Write “red”',
       moves: [write('n1', 'red'), halfway],
       goal: all(storedOn('red', 'n1'), isWaiting('red')),
-      seen: 'The leader appends “red” to its log, with the present term, and sends it to the followers in a message called *AppendEntries*. No node has changed its value yet.',
+      seen: 'The leader appends “red” to its log, with the present term, and sends it in a message called *AppendEntries*. The box is dashed, and no node has changed its value yet.',
       pointers: [
         ...atEntry(['n1'], 3, 'on 1 of 3'),
         atMessage('n1', 'n2', 'AppendEntries'),
@@ -54,7 +54,7 @@ export const commitAWrite: Lesson = {
         hasValue('red', 'n1'),
         succeeded('red'),
       ),
-      seen: 'n2 has confirmed the entry, so a majority stores it. It is *committed*: it will never be lost. So far only n1 knows that. It *applies* the entry to its value, and answers the client.',
+      seen: 'A majority stores the entry, so it is *committed*: it will never be lost. n1 raises its *commit index* to 3, *applies* the entry to its value, and answers. n2 does not know this yet, so its box is still dashed.',
       pointers: atEntry(['n2', 'n1'], 3, 'on 2 of 3: committed', 'good'),
       clients: [writer('n1', 'red', 'done')],
     },
@@ -63,12 +63,12 @@ export const commitAWrite: Lesson = {
       answers: ['The client', 'n2', 'The leader'],
       right: 'The leader',
       moves: [loseNothing],
-      goal: all(leads('n1', 2), committedOn('red', 'n1', 'n2', 'n3'), logsAgree),
-      seen: 'The leader repeats an entry until every follower has it. Its messages also say which entries are committed.',
+      goal: all(leads('n1', 2), hasValue('red', 'n1', 'n2', 'n3'), logsAgree),
+      seen: 'The leader repeats an entry until every follower has it. Its messages also carry its commit index, so the followers apply the entry too.',
       pointers: atEntry(['n3'], 3, 'sent again', 'good'),
     },
   ],
   remember:
-    'An entry is committed when the leader that created it has stored it on a majority. Only then is it applied to the data.',
+    'An entry is committed when the leader that created it has stored it on a majority. Each node applies the committed entries in order to its data, the *state machine*. So all nodes reach the same state.',
   source: { paper: '§5.3' },
 };

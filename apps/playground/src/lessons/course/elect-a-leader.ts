@@ -82,7 +82,7 @@ export const electALeader: Lesson = {
       right: 'n4',
       moves: [fastUntil(happened({ type: 'election-started' })), halfway],
       goal: is('n4', { role: 'candidate', term: 3, votedFor: 'n4' }),
-      seen: 'The timer of n4 ran out first. n4 is now a *candidate*: it votes for itself, and sends *RequestVote* to the others. Each election begins a new, numbered *term*. This is term 3.',
+      seen: 'Its timer ran out first. As a *candidate*, n4 votes for itself and sends *RequestVote*. The circles beside it count its votes. Each election begins a new *term*: the cluster was founded in term 1, n1 won term 2, and this is term 3.',
       pointers: [atNode('n4'), atMessage('n4', 'n2', 'RequestVote')],
     },
     {
@@ -91,7 +91,7 @@ export const electALeader: Lesson = {
       right: 'Three',
       moves: [until(leads('n4', 3)), halfway],
       goal: happened({ type: 'election-won', node: 'n4', term: 3, tally: 3 }),
-      seen: 'Three of five are a *majority*: more than half of all nodes, running or not. n4 leads as soon as it has three votes, and does not wait for the fourth.',
+      seen: 'Three of five are a *majority*, also called a *quorum*: more than half of all nodes, running or not. n4 does not wait for the fourth vote. Its first messages as the leader are on their way.',
       pointers: [atNode('n4', '3 votes were enough', 'good')],
     },
     {
@@ -100,11 +100,11 @@ export const electALeader: Lesson = {
       right: 'A follower',
       moves: [restart('n1'), fastUntil(follows('n1', 'n4'))],
       goal: all(leads('n4', 3), is('n1', { role: 'follower', term: 3 }), logsAgree, isQuiet),
-      seen: 'Every node starts as a follower. n1 hears from n4, and takes over its higher term.',
+      seen: 'Every node starts as a follower. n1 hears from n4, and takes its higher term. Click a node to see its term and its vote.',
       pointers: [atNode('n1', 'follows n4 in term 3')],
     },
   ],
   remember:
-    'A node votes at most once in a term, and a leader needs a majority. So a term never has two leaders.',
+    'A node votes at most once in a term. It keeps its term and vote on its disk, so this holds after a restart too. A leader needs a majority, so a term never has two leaders.',
   source: { paper: '§5.1, §5.2' },
 };

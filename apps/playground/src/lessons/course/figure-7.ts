@@ -7,6 +7,7 @@ import {
   leads,
   logsAgree,
   noLeader,
+  refused,
 } from '../../scripts/conditions.js';
 import { fastUntil, halfway, paperCluster, timers, until } from '../../scripts/moves.js';
 import { atEntry, atMessage, type Lesson, no, yes } from '../lesson.js';
@@ -46,17 +47,17 @@ export const figure7: Lesson = {
     {
       button: 'Let n1 win term 8',
       moves: [fastUntil(campaigns('n1', 8)), until(leads('n1', 8)), halfway],
-      goal: all(is('n1', { lastIndex: 11 }), asksAfter(10, 6)),
-      seen: 'n1 sends its new entry 11. Each AppendEntries also names the *previous entry*: here index 10, term 6. Click a message to see that.',
+      goal: all(asksAfter(10, 6), ...['n4', 'n5'].map((id) => refused(id, 'n1', 'log-behind'))),
+      seen: 'n4 and n5 have newer logs and refused, but the other five are a majority. Now n1 sends its entry 11. Each AppendEntries names the *previous entry*: here index 10, term 6.',
       pointers: [atMessage('n1', 'n7', 'previous: 10, term 6'), ...atEntry(['n1'], 10)],
     },
     {
-      question: 'n7 has an entry 10 too. Does it accept entry 11?',
+      question: 'Does n7 accept entry 11?',
       answers: [yes, no],
       right: no,
       moves: [until(refusals), halfway],
       goal: all(refusals, is('n4', { lastTerm: 8 }), is('n5', { lastIndex: 11, lastTerm: 8 })),
-      seen: 'n7 refuses: its entry 10 is of term 3, not 6. This is the *consistency check*. n2, n3 and n6 refuse too, because they have no entry 10. Only n4 and n5 accept.',
+      seen: 'Its entry 10 is of term 3, not 6: the *consistency check* fails. n2, n3 and n6 have no entry 10. n4 and n5 accept: n4 loses one uncommitted entry, and n5 two.',
       pointers: [
         atMessage('n7', 'n1', '“my 10 is of term 3”', 'bad'),
         ...atEntry(['n1'], 10),
@@ -64,12 +65,12 @@ export const figure7: Lesson = {
       ],
     },
     {
-      question: 'n1 goes back in its log. At which entry will n7 agree?',
+      question: 'n1 goes back. At which entry will n7 agree?',
       answers: ['3', '6', '9'],
       right: '3',
       moves: [until(asksAfter(3, 1)), halfway],
       goal: all(asksAfter(3, 1), happened({ type: 'append-rejected', peer: 'n7', next: 4 })),
-      seen: 'n1 now names entry 3, and sends all that follow it. Going back one entry for each refusal would work too. But n7 has named its term, so n1 skips its entries of later terms.',
+      seen: 'n1 names entry 3, and sends all that follow. Going back one entry at a time would work too. But n7 has named term 3, so n1 skips its own entries of later terms.',
       pointers: [
         atMessage('n1', 'n7', 'previous: 3, term 1', 'good'),
         ...atEntry(['n1', 'n7'], 3, undefined, 'good'),

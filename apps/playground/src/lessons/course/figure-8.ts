@@ -107,11 +107,11 @@ const otherEnding: Lesson = {
       pointers: atEntry(['n3', 'n2', 'n1'], 4, 'commits “red” too', 'good'),
     },
     {
-      question: 'Again n1 crashes and n5 returns. Can n5 win?',
-      answers: [yes, no],
-      right: no,
+      question: 'Again n1 crashes and n5 returns. Who votes for n5?',
+      answers: ['n2, n3 and n4', 'n4', 'No other node'],
+      right: 'n4',
       moves: [crash('n1'), returnAsCandidate('n5', 5), until(refusals), halfway],
-      goal: all(refusals, noLeader, storedOn('red', 'n2', 'n3')),
+      goal: all(refusals, is('n4', { term: 5, votedFor: 'n5' }), noLeader, storedOn('red', 'n2', 'n3')),
       seen: 'n2 and n3 refuse: their logs end in term 4, that of n5 in term 3. Only a node with “red” can win now.',
       pointers: [
         atMessage('n2', 'n5', undefined, 'bad'),
@@ -136,9 +136,9 @@ export const figure8: Lesson = {
     b,
     c,
     {
-      question: 'n1 crashes and n5 returns. Can “red” still be lost?',
+      question: 'n1 crashes and n5 returns. Is “red” safe?',
       answers: [yes, no],
-      right: yes,
+      right: no,
       moves: [
         crash('n1'),
         loseNothing,

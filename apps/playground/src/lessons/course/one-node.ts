@@ -19,13 +19,13 @@ import {
   timers,
   until,
 } from '../../scripts/moves.js';
-import { atNode, type Lesson, no, reader, writer, yes } from '../lesson.js';
+import { atNode, type Lesson, reader, writer } from '../lesson.js';
 
 const read = (node: string) => call('read', node, 'GET /kv/colour');
 
 const threeNodes: Lesson = {
   id: 'three-nodes',
-  title: 'Three nodes keep one value',
+  title: 'Three nodes keep the value',
   setup: paperCluster(3),
   shows: ['values'],
   steps: [
@@ -44,9 +44,9 @@ const threeNodes: Lesson = {
       clients: [writer('n1', 'red', 'done')],
     },
     {
-      question: 'n1 crashes again. Can the client still read “red”?',
-      answers: [yes, no],
-      right: yes,
+      question: 'n1 crashes again. What does a read get now?',
+      answers: ['No answer', '“red”', 'An empty value'],
+      right: '“red”',
       moves: [
         crash('n1'),
         timers({ n2: 520, n3: 880 }),
@@ -67,7 +67,7 @@ const threeNodes: Lesson = {
 
 export const oneNode: Lesson = {
   id: 'one-node',
-  title: 'One node is not enough',
+  title: 'One node keeps a value',
   setup: paperCluster(1),
   shows: ['values'],
   steps: [
@@ -79,9 +79,9 @@ export const oneNode: Lesson = {
       clients: [writer('n1', 'red', 'done')],
     },
     {
-      question: 'n1 crashes. Can the client still read the colour?',
-      answers: [yes, no],
-      right: no,
+      question: 'n1 crashes. What does a read get?',
+      answers: ['“red”', 'No answer', 'An empty value'],
+      right: 'No answer',
       moves: [crash('n1'), read('n1'), halfway],
       goal: all(isDown('n1'), failed('read')),
       seen: 'The only copy is on n1. The client must wait until n1 is repaired. If its disk is broken, “red” is lost.',

@@ -12,14 +12,14 @@ import { atNode, atTimer, type Lesson, no, yes } from '../lesson.js';
 
 export const preVote: Lesson = {
   id: 'pre-vote',
-  title: 'Ask before an election',
+  title: 'A follower that is cut off',
   setup: paperCluster(3, { elections: { preVote: true } }),
   shows: ['roles', 'terms', 'timers', 'votes'],
   steps: [
     {
       moves: [founded, split('n3'), timers({ n3: 520 }), wait(300)],
       goal: all(leads('n1', 2), is('n3', { role: 'follower' })),
-      seen: 'n3 is cut off. Each election would raise its term, which would later make n1 step down. But here a node first asks whether it could win: a *pre-vote*.',
+      seen: 'n3 is cut off, so its timer will run out again and again. This lesson adds a rule: before an election, a node asks the others whether they would vote for it. That is a *pre-vote*.',
       pointers: [atTimer('n3', 'hears no heartbeat')],
     },
     {
@@ -43,7 +43,7 @@ export const preVote: Lesson = {
       right: no,
       moves: [heal],
       goal: all(leads('n1', 2), follows('n3', 'n1')),
-      seen: 'n3 hears a heartbeat of its own term, and follows n1 again.',
+      seen: 'n3 hears a heartbeat of its own term, and follows n1 again. Without pre-votes, n3 would have returned with a higher term, and made n1 step down.',
       pointers: [atNode('n1', 'still leads term 2', 'good')],
     },
   ],

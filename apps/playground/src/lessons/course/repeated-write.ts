@@ -45,7 +45,7 @@ export const repeatedWrite: Lesson = {
     },
     {
       question: 'What is the counter after that?',
-      answers: ['1', '2'],
+      answers: ['0', '1', '2'],
       right: '1',
       moves: [
         increment('n2'),

@@ -30,7 +30,7 @@ const isOnItsWay: Condition = ({ links }) =>
 
 export const snapshot: Lesson = {
   id: 'snapshot',
-  title: 'Catch up by snapshot',
+  title: 'A log that grows too long',
   setup: paperCluster(3, { limits: { trailingEntries: 0 } }),
   shows: ['roles', 'values', 'logs'],
   steps: [
@@ -43,13 +43,13 @@ export const snapshot: Lesson = {
         commit('n1', 'blue'),
       ],
       goal: all(isDown('n3'), committedOn('blue', 'n1', 'n2'), isQuiet),
-      seen: 'n3 is down and has missed three writes of the same key. A log cannot grow for ever, so a node can save its present data as a *snapshot* and discard the entries.',
+      seen: 'n3 is down and has missed three writes of the same key. A log cannot grow for ever, so n1 will now discard the entries that it has applied.',
       pointers: atEntry(['n3'], 2, '3 entries behind'),
     },
     {
-      question: 'n1 does that, and then n3 restarts. What does n3 get?',
-      answers: ['The entries of n2', 'The snapshot'],
-      right: 'The snapshot',
+      question: 'Then n3 restarts. How does it catch up?',
+      answers: ['n2 sends entries', 'n1 sends its data', 'It cannot'],
+      right: 'n1 sends its data',
       moves: [
         call('snapshot', 'n1', 'POST /snapshot'),
         wait(80),
@@ -62,7 +62,7 @@ export const snapshot: Lesson = {
         isOnItsWay,
         is('n3', { lastIndex: 2 }),
       ),
-      seen: 'Only the leader sends entries, and it no longer has these. So it sends its snapshot.',
+      seen: 'Before it discarded the entries, n1 saved its state machine as a *snapshot*. Only the leader sends entries, and it no longer has these. So it sends the snapshot.',
       pointers: [
         { kind: 'message', from: 'n1', to: 'n3', type: 'snapshot-request' },
         ...atEntry(['n1'], 5, 'keeps only “blue”'),

@@ -15,7 +15,7 @@ const votedForItself = '“no, I voted for myself”';
 
 export const splitVote: Lesson = {
   id: 'split-vote',
-  title: 'A split vote',
+  title: 'Two candidates at once',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'timers', 'votes'],
   steps: [
@@ -36,7 +36,7 @@ export const splitVote: Lesson = {
         wait(8),
       ],
       goal: all(is('n2', { term: 3, votedFor: 'n2' }), is('n3', { term: 3, votedFor: 'n3' })),
-      seen: 'Each voted for itself before the request of the other arrived. This is a *split vote*: term 3 has no leader. Both have started a new random timer.',
+      seen: 'Each voted for itself before the request of the other arrived. So both answers, the hollow messages, say no. This is a *split vote*: term 3 has no leader. Both have started a new random timer.',
       pointers: [atNode('n2', votedForItself, 'bad'), atNode('n3', votedForItself, 'bad')],
     },
     {

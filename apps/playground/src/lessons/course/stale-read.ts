@@ -21,7 +21,7 @@ import { atEntry, atNode, type Lesson, reader, results } from '../lesson.js';
 
 export const staleRead: Lesson = {
   id: 'stale-read',
-  title: 'A stale read',
+  title: 'A read during a partition',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'values', 'logs'],
   steps: [
@@ -47,14 +47,7 @@ export const staleRead: Lesson = {
       goal: all(leads('n1', 2), succeeded('blue'), succeeded('local', 'red')),
       seen: 'This is a *stale read*. For a *linearizable* read, a leader first sends heartbeats, and waits until a majority confirms that it still leads.',
       pointers: [...atEntry(['n1'], 3, 'stale', 'bad'), ...atEntry(['n2'], 5, 'current', 'good')],
-      clients: [
-        {
-          node: 'n1',
-          request: 'local read',
-          result: '“red”',
-          tone: 'bad',
-        },
-      ],
+      clients: [{ node: 'n1', request: 'local read', result: '“red”', tone: 'bad' }],
     },
     {
       question: 'Both leaders get a linearizable read. Which one answers?',

@@ -48,7 +48,7 @@ export const theLeaderFails: Lesson = {
         isDown('n1'),
         storedOn('red', 'n2', 'n3'),
         isUncommitted('red'),
-        is('n2', { lastIndex: 4 }),
+        is('n2', { lastIndex: 4, commitIndex: 2 }),
       ),
       seen: 'A leader never removes entries from its own log. n2 cannot tell whether “red” is committed, and appends a no-op of its own term.',
       pointers: atEntry(['n2'], 3, 'kept by the new leader'),
@@ -59,7 +59,7 @@ export const theLeaderFails: Lesson = {
       right: 'Both entries',
       moves: [],
       goal: all(committedOn('red', 'n2'), is('n2', { commitIndex: 4 })),
-      seen: 'Committing an entry commits all entries before it. Now n2 knows that “red” is safe.',
+      seen: 'Committing an entry commits all entries before it: the commit index of n2 goes from 2 to 4. Now n2 knows that “red” is safe.',
       pointers: [
         ...atEntry(['n2'], 3, undefined, 'good'),
         ...atEntry(['n2'], 4, 'both committed', 'good'),

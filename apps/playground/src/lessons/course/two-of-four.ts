@@ -18,7 +18,7 @@ const twoVotes = '2 votes, needs 3';
 
 export const twoOfFour: Lesson = {
   id: 'two-of-four',
-  title: 'Why two of four are not enough',
+  title: 'A cluster of four',
   setup: paperCluster(4),
   shows: ['roles', 'terms', 'votes'],
   steps: [
@@ -29,12 +29,12 @@ export const twoOfFour: Lesson = {
       pointers: [atNode('n1', 'reaches only n2')],
     },
     {
-      question: 'Which side will have a leader?',
-      answers: ['That of n1', 'Both', 'Neither'],
+      question: 'Which side will have a leader if this lasts?',
+      answers: ['Both', 'Neither', 'That of n1'],
       right: 'Neither',
       moves: [fastUntil(campaigns('n2', 3))],
       goal: all(noLeader, hasTwoVotes('n2'), hasTwoVotes('n3')),
-      seen: 'n1 has stepped down, and each candidate gets two votes. A majority of four is three. If half were enough, both sides could commit different entries.',
+      seen: 'n1 has stepped down, and each candidate gets two votes. The quorum of four is three. If half were enough, both sides could commit different entries.',
       pointers: [atNode('n2', twoVotes, 'bad'), atNode('n3', twoVotes, 'bad')],
     },
     {

@@ -26,7 +26,7 @@ const refusal = refused('n2', 'n3', 'log-behind');
 
 export const whyNothingIsLost: Lesson = {
   id: 'why-nothing-is-lost',
-  title: 'Why a committed entry cannot be lost',
+  title: 'A candidate that missed a write',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'votes', 'values', 'logs'],
   steps: [
@@ -40,7 +40,7 @@ export const whyNothingIsLost: Lesson = {
       button: 'Write “red”',
       moves: [commit('n1', 'red')],
       goal: all(committedOn('red', 'n1', 'n2'), isDown('n3')),
-      seen: '“red” is committed on n1 and n2. If n3 became the leader without it, it would be lost.',
+      seen: '“red” is committed on n1 and n2. n3 does not have it.',
       pointers: atEntry(['n1', 'n2'], 3, 'committed without n3', 'good'),
       clients: [writer('n1', 'red', 'done')],
     },
@@ -58,7 +58,7 @@ export const whyNothingIsLost: Lesson = {
         is('n3', { lastIndex: 2, commitIndex: 0 }),
         storedOn('red', 'n2'),
       ),
-      seen: 'n3 has kept its log, but not which entries are committed. Its timer ran out first. Its RequestVote names the last entry of its log.',
+      seen: 'n3 has kept its log. Its boxes are dashed only because its commit index starts again at 0. Its timer ran out first, and its RequestVote names its last entry.',
       pointers: [atMessage('n3', 'n2', '“my log ends at 2”'), ...atEntry(['n3'], 2)],
     },
     {
@@ -67,7 +67,7 @@ export const whyNothingIsLost: Lesson = {
       right: no,
       moves: [until(refusal), halfway],
       goal: all(refusal, noLeader, storedOn('red', 'n2')),
-      seen: 'n2 refuses, because its own log is *newer*. Of two logs, the one whose last entry has the higher term is newer. With equal terms, as here, the longer one is.',
+      seen: 'As the leader, n3 would overwrite “red”. n2 refuses, because its own log is *newer*. The log whose last entry has the higher term is newer. With equal terms, as here, the longer log is.',
       pointers: [
         atMessage('n2', 'n3', '“no, my log is newer”', 'bad'),
         ...atEntry(['n2'], 3, 'newer', 'good'),

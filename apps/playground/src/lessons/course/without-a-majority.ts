@@ -25,7 +25,7 @@ import { atEntry, atNode, type Lesson, no, writer, yes } from '../lesson.js';
 
 export const withoutAMajority: Lesson = {
   id: 'without-a-majority',
-  title: 'Without a majority',
+  title: 'One node is left',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'values', 'logs'],
   steps: [
@@ -59,7 +59,7 @@ export const withoutAMajority: Lesson = {
       right: yes,
       moves: [timers({ n1: 560 }), restart('n2'), fastUntil(campaigns('n1', 3))],
       goal: all(leads('n1', 3), isDown('n3'), committedOn('red', 'n1', 'n2')),
-      seen: 'Two of three elect a leader, and “red” is committed after all. So a write without an answer may still take effect.',
+      seen: 'Two of three are a quorum. They elect a leader, and “red” is committed after all. So a write without an answer may still take effect.',
       pointers: atEntry(['n1', 'n2'], 3, 'committed after all', 'good'),
     },
   ],

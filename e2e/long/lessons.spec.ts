@@ -5,8 +5,8 @@ import { StaticServer } from '../support/static-server.js';
 
 const lessonCount = 18;
 const sequels: Record<number, string> = {
-  1: 'Three nodes keep one value',
-  10: 'Figure 8: the other ending',
+  1: 'Three nodes keep the value',
+  12: 'Figure 8: the other ending',
 };
 const screens = [
   { width: 390, height: 664 },
@@ -172,7 +172,7 @@ test('a lesson continues after a reload, but not on a new cluster', async ({ pag
   await button(page, 'New cluster').click();
   await expect(panel(page)).toBeHidden();
   await button(page, 'Lessons').click();
-  await panel(page).getByRole('link', { name: '3 Commit a write', exact: true }).click();
+  await panel(page).getByRole('link', { name: '4 Commit a write', exact: true }).click();
   await expect(stop(page, 0)).toBeVisible();
 });
 
@@ -217,7 +217,7 @@ test('a node that crashes before the first stop is shown with its last entry', a
 
 test('the former address and an unknown lesson lead to the list', async ({ page }) => {
   await page.goto(`${server.url}#/overview?lessons=open`);
-  await expect(panel(page).getByRole('link')).toHaveCount(lessonCount);
+  await expect(panel(page).getByRole('listitem')).toHaveCount(lessonCount);
   await page.goto(`${server.url}?lesson=nope&step=x`);
   await expect(panel(page).getByRole('alert')).toHaveText('There is no lesson “nope”.');
   await expectAccessible(page);
@@ -234,7 +234,21 @@ test('a visitor who tries again and answers right earns the tick', async ({ page
   await choose(page, 1, 'n3');
   await expect(stop(page, 2)).toContainText('Right answers: 2 of 2');
   await button(page, 'Lessons').click();
-  await expect(panel(page).getByRole('link', { name: /finished/ })).toHaveText([/A split vote/]);
+  await expect(panel(page).getByRole('link', { name: /finished/ })).toHaveText([
+    /Two candidates at once/,
+  ]);
+});
+
+test('the course ends with the rules of figure 2, and a rule leads to its lesson', async ({
+  page,
+}) => {
+  await page.goto(`${server.url}?lesson=fencing-token&step=4`);
+  await button(page, 'Next: Figure 2: all the rules').click();
+  const rule = panel(page).getByText('only to one of its own term');
+  await expect(rule).toBeVisible();
+  await expectAccessible(page);
+  await rule.getByRole('link', { name: 'Lesson 12' }).click();
+  await expect(stop(page, 0)).toContainText('This is figure 8');
 });
 
 test.describe('in a dark lecture hall', () => {

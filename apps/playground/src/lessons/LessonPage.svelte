@@ -61,6 +61,7 @@
           <Ring
             selected={router.params.who ?? null}
             hasTimers={shows.includes('timers')}
+            hasIndexes={shows.includes('logs')}
             captionSize={{ width: lines && 72, height: lines * 17 }}
           >
             {#snippet caption(node)}<Caption {node} {shows} />{/snippet}

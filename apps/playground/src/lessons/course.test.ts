@@ -289,7 +289,10 @@ test('each rule of figure 2 links to a lesson of the course', () => {
 });
 
 test('the course introduces the words of the dashboard', () => {
-  const texts = course.flatMap(({ steps, remember }) => [...steps.map(({ seen }) => seen), remember]);
+  const texts = course.flatMap(({ steps, remember }) => [
+    ...steps.map(({ seen }) => seen),
+    remember,
+  ]);
   for (const word of ['*quorum*', '*commit index*', '*state machine*']) {
     expect(texts.join()).toContain(word);
   }

@@ -31,7 +31,8 @@ export const rules: Record<string, Record<string, string>> = {
   },
   'The leader': {
     'elect-a-leader': 'It sends heartbeats, so that no follower starts an election.',
-    'commit-a-write': 'It appends each write to its log, and answers after it has applied the entry.',
+    'commit-a-write':
+      'It appends each write to its log, and answers after it has applied the entry.',
     'the-consistency-check':
       'It sends each follower the entries from *nextIndex* on. After a yes, it raises nextIndex and *matchIndex*. After a failed consistency check, it lowers nextIndex and tries again.',
     'an-entry-of-an-old-term':

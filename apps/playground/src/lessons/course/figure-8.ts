@@ -111,7 +111,12 @@ const otherEnding: Lesson = {
       answers: ['n2, n3 and n4', 'n4', 'No other node'],
       right: 'n4',
       moves: [crash('n1'), returnAsCandidate('n5', 5), until(refusals), halfway],
-      goal: all(refusals, is('n4', { term: 5, votedFor: 'n5' }), noLeader, storedOn('red', 'n2', 'n3')),
+      goal: all(
+        refusals,
+        is('n4', { term: 5, votedFor: 'n5' }),
+        noLeader,
+        storedOn('red', 'n2', 'n3'),
+      ),
       seen: 'n2 and n3 refuse: their logs end in term 4, that of n5 in term 3. Only a node with “red” can win now.',
       pointers: [
         atMessage('n2', 'n5', undefined, 'bad'),

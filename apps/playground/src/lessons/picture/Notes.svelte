@@ -72,7 +72,7 @@
     );
   }
 
-  /** The nodes, their captions, the messages, the line of a partition and the ring's menu. */
+  /** The nodes, their captions, the messages and the line of a partition. */
   function boxesOnRing(): Box[] {
     const { divider, height } = layout;
     const origin = layer.getBoundingClientRect();
@@ -90,9 +90,8 @@
         width: 2 * nodeRadius,
         height: 2 * nodeRadius,
       })),
-      ...messages.map(({ x, y }) => ({ x, y, width: 44, height: 20 })),
+      ...messages.map(({ x, y }) => ({ x, y, width: 60, height: 26 })),
       ...(divider === null ? [] : [{ x: divider, y: height / 2, width: 2, height }]),
-      { x: layout.width - 20, y: 15, width: 30, height: 24 },
     ];
   }
 

@@ -23,11 +23,12 @@
 
 {#if availability.majorities.length > 1}
   <ul aria-label="Joint configuration: both majorities are needed">
-    {#each availability.majorities.toReversed() as { voters, quorum }, at (at)}
+    <!-- The new voters come first: the ring goes clockwise, so nodes that were added last are on its left. -->
+    {#each availability.majorities as { voters, quorum }, at (at)}
       {@const stored = voters.filter(hasEntry).length}
       <li>
         <p>
-          <b>{at === 0 ? 'Old' : 'New'}</b>
+          <b>{at === 0 ? 'New' : 'Old'}</b>
           {#each voters as id (id)}<span class={{ stored: hasEntry(id) }}>
               {id}{hasEntry(id) ? '✓' : ''}
             </span>{/each}
@@ -53,7 +54,7 @@
     background: color-mix(in srgb, var(--follower) 16%, var(--surface));
   }
 
-  li:first-child {
+  li:last-child {
     background: color-mix(in srgb, var(--warn) 16%, var(--surface));
   }
 

@@ -9,7 +9,7 @@
   import { inPaperWords } from '../messages/message-fields.js';
   import { tracedElectionAt } from './election-timer.js';
   import { clamp, distance, laneOf, type Layout, type Point } from './layout.js';
-  import { paintMessage, paintStream, paintTimer } from './painter.js';
+  import { labelOf, paintMessage, paintStream, paintTimer } from './painter.js';
   import { positionOf, simulatedSprites, type Sprite, tracedSprites } from './sprites.js';
   import { linkOf, trafficAt } from './traffic.js';
 
@@ -17,10 +17,11 @@
     layout: Layout;
     links: readonly LinkView[];
     hasTimers: boolean;
+    hasIndexes: boolean;
   }
 
   /** What moves on the ring: messages and election timers. */
-  const { layout, links, hasTimers }: Props = $props();
+  const { layout, links, hasTimers, hasIndexes }: Props = $props();
 
   const appearance = useAppearance();
   const cluster = useCluster();
@@ -91,7 +92,8 @@
     const isReadable = isStopped || speed() < 0.5;
     for (const sprite of sprites().slice(-maxSprites)) {
       const lane = laneOf(layout, sprite.from, sprite.to);
-      if (lane) paintMessage(pen, sprite, lane, isReadable);
+      const label = isReadable ? labelOf(sprite.message, hasIndexes) : null;
+      if (lane) paintMessage(pen, sprite, lane, label);
     }
   }
 

@@ -18,6 +18,8 @@
     /** Without it, the page has no editor for faults. */
     draft?: Draft | null;
     hasTimers?: boolean;
+    /** Whether a message names the indexes of its entries. */
+    hasIndexes?: boolean;
     /** Replaces the text beside each node. */
     caption?: Snippet<[NodeView]>;
     captionSize?: Size;
@@ -26,7 +28,15 @@
   }
 
   /** A click on a node selects it, or moves it to the other side of a planned partition. */
-  const { selected, draft, hasTimers = true, caption, captionSize, children }: Props = $props();
+  const {
+    selected,
+    draft,
+    hasTimers = true,
+    hasIndexes = true,
+    caption,
+    captionSize,
+    children,
+  }: Props = $props();
 
   const actions = useActions();
   const appearance = useAppearance();
@@ -113,7 +123,7 @@
       />
     {/if}
   {/each}
-  <Motion bind:this={motion} {layout} {links} {hasTimers} />
+  <Motion bind:this={motion} {layout} {links} {hasTimers} {hasIndexes} />
 </div>
 
 <style>

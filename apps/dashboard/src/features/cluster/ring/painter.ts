@@ -5,12 +5,12 @@ import type { Pen } from '../../../ui/pen.js';
 import type { Point } from './layout.js';
 import type { Sprite } from './sprites.js';
 
-/** @param isReadable whether time is slow enough for a label and an arrow, instead of a dot */
+/** @param label null for a dot instead of an arrow, when time is too fast to read */
 export function paintMessage(
   pen: Pen,
   { x, y, message, isLost }: Sprite & Point,
   [from, to]: [Point, Point],
-  isReadable: boolean,
+  label: string | null,
 ): void {
   const { context, palette } = pen;
   context.save();
@@ -18,8 +18,8 @@ export function paintMessage(
   context.fillStyle = context.strokeStyle = isLost ? palette.crit : colourOf(pen, message);
   context.lineWidth = isLost ? 2.5 : 1.5;
   if (isLost) context.stroke(new Path2D('M-5-5 5 5M5-5-5 5'));
-  else if (isReadable) paintArrow(pen, message, Math.atan2(to.y - from.y, to.x - from.x));
-  else paintDot(pen, message);
+  else if (label === null) paintDot(pen, message);
+  else paintArrow(pen, message, label, Math.atan2(to.y - from.y, to.x - from.x));
   context.restore();
 }
 
@@ -37,8 +37,8 @@ function paintDot({ context, palette }: Pen, message: TracedMessage): void {
 }
 
 /** An upright label with a tip that points to the receiver. An answer is hollow. */
-function paintArrow({ context, palette }: Pen, message: TracedMessage, angle: number): void {
-  const label = labelOf(message);
+function paintArrow(pen: Pen, message: TracedMessage, label: string, angle: number): void {
+  const { context, palette } = pen;
   context.font = '600 11px system-ui, sans-serif';
   context.textAlign = 'center';
   const [halfWidth, halfHeight] = [context.measureText(label).width / 2 + 5, 8];
@@ -59,13 +59,13 @@ function paintArrow({ context, palette }: Pen, message: TracedMessage, angle: nu
   context.fillText(label, 0, 4);
 }
 
-function labelOf(message: TracedMessage): string {
+export function labelOf(message: TracedMessage, hasIndexes: boolean): string {
   const { type, entries } = message;
   const kind = kindOf(message);
   if (isPositive(message) === false) return 'no';
   if (isReply(message)) return kind === 'heartbeat' ? 'ok' : 'yes';
   if (kind === 'vote' || kind === 'pre-vote') return `${kind}?`;
-  if (!entries) return kind ?? type;
+  if (!entries || !hasIndexes) return kind ?? type;
   const { from, to } = entries;
   return from === to ? `entry ${from}` : `entries ${from}–${to}`;
 }

@@ -81,6 +81,7 @@ const neededRoles: Readonly<Record<string, Methods>> = {
   '/lock-holders/*': { DELETE: 'operator' },
   '/states': { GET: 'reader' },
   '/states/*': { GET: 'reader' },
+  '/states/*/history': { GET: 'reader' },
   '/sessions': { POST: 'writer' },
   '/sessions/:id': { DELETE: 'writer' },
 

@@ -45,7 +45,7 @@ export function requestTo(operation: Operation, parameters: readonly string[], i
   const values: Record<string, () => string | number | boolean> = {
     ...constants(plain),
     ...constants({ all: true, count: true, keysOnly: true, keepTtl: true, contents: true }),
-    ...constants({ delimiter: '/', contains: 'E', after: 1, path: '', start: 0 }),
+    ...constants({ delimiter: '/', contains: 'E', after: 1, path: '', start: 0, from: 1 }),
     ...constants({ ttlMs: 3_600_000, waitMs: 0, request: 0, value: 'changed' }),
     ...constants({ id: inputs.lease, lease: inputs.lease, token: inputs.fencingToken }),
     key: () => inputs.name(use, 'name'),

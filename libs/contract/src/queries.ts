@@ -254,17 +254,27 @@ export const LocksQuery = parameters({
 });
 export type LocksQuery = z.infer<typeof LocksQuery>;
 
+const pathInState = text("is not a path of at most 100 steps, such as '/items/apple'")
+  .regex(/^(\/[^/]*){0,100}$/)
+  .exactOptional()
+  .describe('The `path` of a child, or a JSON Pointer. Default: the whole state.');
+
 /** `GET /states/{name}` */
 export const StateQuery = parameters({
-  path: text("is not a path of at most 100 steps, such as '/items/apple'")
-    .regex(/^(\/[^/]*){0,100}$/)
-    .exactOptional()
-    .describe('The `path` of a child, or a JSON Pointer. Default: the whole state.'),
+  path: pathInState,
   start: wholeNumber(0).exactOptional().describe('`next` of the previous page.'),
   limit: listing.limit,
   ...reading,
 });
 export type StateQuery = z.infer<typeof StateQuery>;
+
+/** `GET /states/{name}/history` */
+export const StateHistoryQuery = parameters({
+  path: pathInState,
+  from: wholeNumber(1).exactOptional().describe('`next` of the previous page.'),
+  ...reading,
+});
+export type StateHistoryQuery = z.infer<typeof StateHistoryQuery>;
 
 /** `/join` */
 export const JoinQuery = parameters({

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Index } from './numbers.js';
+import { Index, Term } from './numbers.js';
 import { text } from './parameters.js';
 
 const Count = z.number().int().nonnegative();
@@ -67,6 +67,44 @@ export const StateLevel = z.object({
   next: Count.nullable(),
 });
 export type StateLevel = z.infer<typeof StateLevel>;
+
+/** One log entry that has changed a state. Its texts are for people, and end with `…` if they were cut. */
+export const StateHistoryEntry = z.object({
+  index: Index,
+  term: Term,
+  /** The node on which the actions ran. */
+  replica: z.string(),
+  /** `fields` adds the new fields of a release. A `large` change has more than 1 MiB, and comes without details. */
+  kind: z.enum(['actions', 'initial', 'migration', 'fields', 'large']),
+  /** The first of `callCount` calls. They ran as one batch, so the log does not say which of them made which change. */
+  calls: z.array(
+    z.object({ action: z.string(), arguments: z.string(), result: z.string().nullable() }),
+  ),
+  callCount: Count,
+  /** What calls with an idempotency key threw. The log has neither their names nor other calls that threw. */
+  errors: z.array(z.string()),
+  /** The first of `changeCount` changes. */
+  changes: z.array(
+    z.object({
+      path: z.string(),
+      /** `added` is for a Set. A `shifted` array has lost `value` items at its front. `unknown` is a change of any kind. */
+      type: z.enum(['set', 'added', 'removed', 'shifted', 'unknown']),
+      value: z.string().nullable(),
+    }),
+  ),
+  changeCount: Count,
+});
+export type StateHistoryEntry = z.infer<typeof StateHistoryEntry>;
+
+/** `GET /states/{name}/history`, newest first. */
+export const StateHistory = z.object({
+  items: z.array(StateHistoryEntry),
+  /** `from` of the next page; null on the last one. A page can be empty and still have a next one. */
+  next: Index.nullable(),
+  /** Whether older changes are only in a snapshot. */
+  isCompacted: z.boolean(),
+});
+export type StateHistory = z.infer<typeof StateHistory>;
 
 export const StatePath = z.object({ name: text() });
 export type StatePath = z.infer<typeof StatePath>;

@@ -77,6 +77,12 @@ export { type TypedResult, typedResultBytes } from './typed/commands.js';
 export { checkStates } from './typed/named/named-snapshot.js';
 export { describeStateCommand } from './typed/named/named-commands.js';
 export { type AttachOptions, NamedStates, type StateSummary } from './typed/named/named-states.js';
+export {
+  EarlierObject,
+  type PathEdit,
+  type RecordedChange,
+  recordedChange,
+} from './typed/named/recorded-change.js';
 export { machineOf, mapFailures, nameOf, refusalOf, releaseOnFailure } from './typed/replicated.js';
 export type { TypedMachine } from './typed/typed-machine.js';
 export type { TypedReplica } from './typed/typed-replica.js';

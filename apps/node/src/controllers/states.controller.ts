@@ -1,13 +1,24 @@
-import { Controller, Get, Param, Query, Req } from '@nestjs/common';
+import { Controller, Get, Inject, Param, Query, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
-import type { ReadQuery, StateLevel, StateList, StatePath, StateQuery } from '@quorate/contract';
+import type {
+  ReadQuery,
+  StateHistory,
+  StateHistoryQuery,
+  StateLevel,
+  StateList,
+  StatePath,
+  StateQuery,
+} from '@quorate/contract';
 import { NodeMachine } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
+import { RaftService } from '@quorate/nest';
+import type { StateSummary } from '@quorate/raft/internals';
 import { checkRead, KvService, mayRead } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
 import type { FastifyRequest } from 'fastify';
 import { clusterErrors, Endpoint } from '../http/endpoint.js';
 import { withMemory } from '../http/request-memory.js';
+import { historyOf } from '../states/state-history.js';
 import { levelOf } from '../states/state-level.js';
 
 @ApiTags('states')
@@ -16,6 +27,7 @@ export class StatesController {
   constructor(
     private readonly kv: KvService,
     private readonly machine: NodeMachine,
+    @Inject(RaftService) private readonly raft: RaftService,
   ) {}
 
   @Get()
@@ -44,16 +56,33 @@ export class StatesController {
     checkRead(request.token, name);
     return this.kv.read(
       () => {
-        const state = this.machine.states.find((one) => one.name === name);
-        if (state === undefined) {
-          throw notFound(`There is no state '${name}'. A state begins with its first action.`);
-        }
+        const state = this.#state(name);
         const level = levelOf(state.root, query);
         if (level === null) throw notFound(`The state '${name}' has nothing at '${query.path}'.`);
         return { index: state.index, ...level };
       },
       withMemory(request, query),
     );
+  }
+
+  @Get(':name/history')
+  @Endpoint(routes.getStateHistory, 'Read the latest actions of a state, with their changes', {
+    errors: [404, ...clusterErrors],
+  })
+  getStateHistory(
+    @Param({ schema: routes.getStateHistory.params }) { name }: StatePath,
+    @Query({ schema: routes.getStateHistory.query }) query: StateHistoryQuery,
+    @Req() request: FastifyRequest,
+  ): Promise<StateHistory> {
+    checkRead(request.token, name);
+    const history = () => historyOf(this.raft.node.log, this.#state(name), query);
+    return this.kv.read(history, withMemory(request, query));
+  }
+
+  #state(name: string): StateSummary {
+    const state = this.machine.states.find((one) => one.name === name);
+    if (state !== undefined) return state;
+    throw notFound(`There is no state '${name}'. A state begins with its first action.`);
   }
 }
 

@@ -1,4 +1,6 @@
-import type { StateChild, StateLevel, StateQuery, StateValueKind } from '@quorate/contract';
+import type { StateChild, StateLevel, StateQuery } from '@quorate/contract';
+import { previewOf } from './state-text.js';
+import { type Child, isCollection, kindOf, StateValues } from './state-values.js';
 
 const previewLength = { own: 4096, child: 120 };
 
@@ -65,7 +67,7 @@ function follow(parent: unknown, step: string, values: StateValues): { value: un
     const child = childAt(Number(number));
     return child && { value: mark === '@' ? child.value : child.key };
   }
-  const name = step.replaceAll('~1', '/').replaceAll('~0', '~');
+  const name = nameIn(step);
   if (parent instanceof Map) {
     const key = mark === '=' ? Number(number) : name;
     return parent.has(key) ? { value: parent.get(key) } : null;
@@ -73,130 +75,12 @@ function follow(parent: unknown, step: string, values: StateValues): { value: un
   return Object.hasOwn(parent, name) ? { value: Reflect.get(parent, name) } : null;
 }
 
-/** The greatest length of a value inside the preview of a collection. */
-const innerLength = 24;
-const innerItems = 5;
-
-const brackets = {
-  object: ['{', '}'],
-  array: ['[', ']'],
-  map: ['Map {', '}'],
-  set: ['Set {', '}'],
-};
-
-/** Looks only at the beginning of a value, and never below its children. */
-function previewOf(value: unknown, maxLength: number, values: StateValues): string {
-  const kind = kindOf(value);
-  if (kind !== 'object' && kind !== 'array' && kind !== 'map' && kind !== 'set') {
-    return cut(leafText(value, maxLength), maxLength);
-  }
-  const itemText = ({ key, value: item }: Child) => {
-    if (kind === 'object') return `${cut(String(key), innerLength)}: ${innerText(item)}`;
-    return kind === 'map' ? `${innerText(key)} => ${innerText(item)}` : innerText(item);
-  };
-  const items = values
-    .childrenOf(value, 0, innerItems + 1)
-    .map((child) => (child.position < innerItems ? itemText(child) : '…'));
-  const [open, close] = brackets[kind];
-  return cut(`${open}${items.join(', ')}${close}`, maxLength);
+/** The names, indexes and keys of a path, up to its first position: the log does not know the positions in a Map or Set. */
+export function namesIn(path: string): string[] {
+  const steps = path.replace(/\/~[@k].*/s, '').split('/');
+  return steps.slice(1).map((step) => nameIn(step.replace(/^~=/, '')));
 }
 
-function cut(text: string, maxLength: number): string {
-  if (text.length <= maxLength) return text;
-  // Not between the halves of a character.
-  return `${text.slice(0, maxLength - 1).replace(/\p{Cs}$/u, '')}…`;
-}
-
-function innerText(value: unknown): string {
-  const kind = kindOf(value);
-  if (kind === 'object' || kind === 'array' || kind === 'map' || kind === 'set') {
-    return brackets[kind].join('…');
-  }
-  const text = cut(leafText(value, innerLength), innerLength);
-  return kind === 'string' ? JSON.stringify(text) : text;
-}
-
-/** It may be longer than `maxLength`. */
-function leafText(value: unknown, maxLength: number): string {
-  if (value instanceof Date) {
-    return Number.isNaN(value.getTime()) ? 'Invalid Date' : value.toISOString();
-  }
-  if (ArrayBuffer.isView(value)) {
-    const length = Math.min(value.byteLength, maxLength);
-    return Buffer.from(value.buffer, value.byteOffset, length).toString('hex');
-  }
-  if (typeof value === 'bigint') return `${value}n`;
-  return Object.is(value, -0) ? '-0' : String(value);
-}
-
-/** A field of an object, an entry of a Map, or an item of an array or a Set, whose key is its position. */
-interface Child {
-  readonly position: number;
-  readonly key: unknown;
-  readonly value: unknown;
-}
-
-function kindOf(value: unknown): StateValueKind {
-  if (value === null) return 'null';
-  if (typeof value !== 'object') return typeof value as StateValueKind;
-  if (Array.isArray(value)) return 'array';
-  if (value instanceof Map) return 'map';
-  if (value instanceof Set) return 'set';
-  if (ArrayBuffer.isView(value)) return 'bytes';
-  return value instanceof Date ? 'date' : 'object';
-}
-
-function isCollection(value: unknown): value is object {
-  return ['object', 'array', 'map', 'set'].includes(kindOf(value));
-}
-
-/** Listing the fields of a large object is slow. So a request lists the fields of each object only once. */
-class StateValues {
-  readonly #fields = new Map<object, string[]>();
-
-  sizeOf(value: unknown): number | null {
-    if (typeof value === 'string' || Array.isArray(value)) return value.length;
-    if (value instanceof Map || value instanceof Set) return value.size;
-    if (ArrayBuffer.isView(value)) return value.byteLength;
-    return isCollection(value) ? this.#fieldsOf(value).length : null;
-  }
-
-  childrenOf(parent: unknown, start: number, limit: number): Child[] {
-    if (!isCollection(parent)) return [];
-    if (parent instanceof Map || parent instanceof Set) return entriesOf(parent, start, limit);
-    if (Array.isArray(parent)) {
-      const items: unknown[] = parent.slice(start, start + limit);
-      return items.map((value, at) => ({ position: start + at, key: start + at, value }));
-    }
-    const names = this.#fieldsOf(parent).slice(start, start + limit);
-    return names.map((key, at): Child => ({
-      position: start + at,
-      key,
-      value: Reflect.get(parent, key),
-    }));
-  }
-
-  #fieldsOf(object: object): string[] {
-    const fields = this.#fields.get(object) ?? Object.keys(object);
-    this.#fields.set(object, fields);
-    return fields;
-  }
-}
-
-function entriesOf(parent: Map<unknown, unknown> | Set<unknown>, start: number, limit: number) {
-  const children: Child[] = [];
-  let position = 0;
-  for (const key of parent.keys()) {
-    if (position >= start + limit) break;
-    if (position >= start) {
-      const isMap = parent instanceof Map;
-      children.push({
-        position,
-        key: isMap ? key : position,
-        value: isMap ? parent.get(key) : key,
-      });
-    }
-    position++;
-  }
-  return children;
+function nameIn(step: string): string {
+  return step.replaceAll('~1', '/').replaceAll('~0', '~');
 }

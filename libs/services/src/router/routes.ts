@@ -203,6 +203,13 @@ export const routes = {
     query: api.StateQuery,
     answer: api.StateLevel,
   },
+  getStateHistory: {
+    at: 'GET /states/:name/history',
+    users: readers,
+    params: api.StatePath,
+    query: api.StateHistoryQuery,
+    answer: api.StateHistory,
+  },
 
   // This node
   getAccess: { at: 'GET /access', users: allReaders, answer: api.Access },

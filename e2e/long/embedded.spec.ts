@@ -71,3 +71,27 @@ test('the dashboard of the installed Nest example shows how an action changes a 
   await expect(apple).toHaveText('apple: 3');
   expect(await dashboard.overflow()).toBe(0);
 });
+
+test('a user finds the action that changed a value, with its arguments, result and time', async ({
+  page,
+}) => {
+  const call = (method: string, sku: string) =>
+    fetch(`http://127.0.0.1:${port}/stock/${encodeURIComponent(sku)}`, { method });
+  await call('POST', 'pear');
+  const dashboard = new Dashboard(page, `http://127.0.0.1:${port + 2}/#/data/states`);
+  await dashboard.open();
+  const actions = page.getByRole('list', { name: 'Actions' }).getByRole('listitem');
+  await expect(actions.first()).toContainText('add("pear", 1) returned 1');
+
+  await call('DELETE', 'pear');
+  await call('POST', '<b>');
+  await expect(actions.first()).toContainText('stock/<b> = 1');
+
+  await page.getByRole('treeitem', { name: /^pear/ }).click();
+  await expect(actions).toHaveText([
+    /^\d\d:\d\d:\d\d · from \S+ · entry \d+\s+take\("pear", 1\) returned 0\s+stock\/pear = 0/,
+    /^\s*from .*add\("pear", 1\)/s,
+    /The initial state/,
+  ]);
+  expect(await accessibilityViolations(dashboard, ['data/states'])).toEqual([]);
+});

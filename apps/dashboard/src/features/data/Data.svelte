@@ -8,7 +8,6 @@
   import { rootOf } from './logic/root.js';
   import { useDrafts } from './state/drafts.js';
   import { LiveStore, provideLiveStore } from './state/live-store.svelte.js';
-  import { useHasStates } from './state/has-states.js';
   import KeysTab from './components/KeysTab.svelte';
   import LeasesTab from './components/LeasesTab.svelte';
   import LocksTab from './components/LocksTab.svelte';
@@ -16,9 +15,9 @@
   import SourceFields from './components/SourceFields.svelte';
   import StatesTab from './components/StatesTab.svelte';
   import Transfers from './components/Transfers.svelte';
-  import { dataWords } from './words.js';
 
   const tabs = ['keys', 'leases', 'locks', 'states'] as const;
+  const titles = { keys: 'Keys', leases: 'Leases', locks: 'Locks', states: 'States' };
 
   const access = useAccess();
   const cluster = useCluster();
@@ -52,8 +51,8 @@
       shouldWatch: () => shouldWatch,
     }),
   );
-  const hasStates = useHasStates();
-  const shownTabs = $derived(tab === 'states' || hasStates() ? tabs : tabs.slice(0, -1));
+  // The playground runs no applications.
+  const shownTabs = isSimulated ? tabs.filter((one) => one !== 'states') : tabs;
 
   // With a new leader, failed reads can succeed, and the times to expiry may differ.
   const leader = $derived(cluster.present.leadership.leader);
@@ -77,7 +76,7 @@
           href={href('data', one === 'keys' ? null : one, router.params)}
           aria-current={one === tab ? 'page' : undefined}
         >
-          {dataWords.tabs[one]}
+          {titles[one]}
         </a>
       {/each}
     </nav>
@@ -106,7 +105,8 @@
       Keys are shown as they are now: the history holds no values.
     </p>{/if}
   {#if access.limits && tab !== 'keys' && tab !== 'locks'}<p class="note">
-      {dataWords.onlyOwn[tab]}
+      Your token is limited, and sees only the
+      {tab === 'leases' ? 'leases of its name' : 'states within its prefixes'}.
     </p>{/if}
   {#if source === null}
     <p class="card pane note">
@@ -152,16 +152,22 @@
     text-decoration: none;
   }
 
-  label {
-    grid-auto-flow: column;
-    align-items: center;
-    gap: var(--space-2);
+  @media (min-width: 40rem) {
+    .bar :global(.field) {
+      grid-auto-flow: column;
+      align-items: center;
+      gap: var(--space-2);
+      white-space: nowrap;
+    }
   }
 
-  @media (max-width: 40rem) {
-    nav,
-    label {
+  @media (width < 40rem) {
+    nav {
       width: 100%;
+    }
+
+    .bar :global(.field) {
+      flex: auto;
     }
   }
 

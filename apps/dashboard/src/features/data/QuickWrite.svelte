@@ -61,7 +61,7 @@
     void latest.save(address);
   }
 
-  /** The comparison and its words are no part of the first page. */
+  /** The first page loads the comparison only when it is needed. */
   async function loadConflictView() {
     return (await import('./components/ConflictView.svelte')).default;
   }
@@ -99,7 +99,6 @@
       Write
     </button>
     <SourceFields
-      isCompact
       label="Send to"
       {node}
       {consistency}
@@ -144,6 +143,7 @@
   .row {
     display: grid;
     grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) auto;
+    align-items: end;
     gap: var(--space-2);
   }
 

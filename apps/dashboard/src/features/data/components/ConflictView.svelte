@@ -1,7 +1,7 @@
 <script lang="ts">
   import { duration, integer } from '../../../text/notation.js';
   import type { Found } from '../logic/kv-request.js';
-  import { withLineFeeds } from '../logic/line-ends.js';
+  import { draftOf } from '../logic/draft.js';
   import { diffValues } from '../logic/value-diff.js';
   import { textOf } from '../logic/value-text.js';
   import type { KeyWrite } from '../state/key-write.svelte.js';
@@ -19,7 +19,7 @@
   const { write, theirs, isBusy, overwrite, takeTheirs, editAgain }: Props = $props();
 
   const text = $derived(theirs && textOf(theirs.value));
-  const lines = $derived(text === null ? null : diffValues(withLineFeeds(text), write.draft));
+  const lines = $derived(text === null ? null : diffValues(draftOf(text), draftOf(write.draft)));
   const { ttlMs, lease } = $derived(write.lifetime);
   const mayForce = $derived(theirs !== null && write.conflict?.isRepeated === true);
   const signs = { same: ' ', theirs: '−', yours: '+' };

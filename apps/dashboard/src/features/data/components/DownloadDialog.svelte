@@ -1,11 +1,11 @@
 <script lang="ts">
   import { sizeText } from '@quorate/contract';
+  import { count } from '../../../text/phrases.js';
   import { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { exportKeys, saveBackup } from '../state/transfers.js';
   import JobDialog from './JobDialog.svelte';
-  import { dataWords } from '../words.js';
 
   interface Props {
     readonly kind: 'export' | 'backup';
@@ -27,13 +27,22 @@
 
   function describe(progress: number): string {
     if (job.state === 'stopped' || job.state === 'failed') return 'No file was saved.';
-    return `${kind === 'export' ? dataWords.keyCount(progress) : sizeText(progress)} received.`;
+    return `${kind === 'export' ? count(progress, 'key') : sizeText(progress)} received.`;
   }
 </script>
 
-<JobDialog title={dataWords[`${kind}Title`]} {job} {describe} {start} {onclose}>
-  <p class="note">{dataWords[`${kind}Hint`]}</p>
+<JobDialog
+  title={kind === 'export' ? 'Export keys' : 'Download a backup'}
+  {job}
+  {describe}
+  {start}
+  {onclose}
+>
   {#if kind === 'export'}
+    <p class="note">
+      Keys, values and times to expiry as JSON Lines, for an import. Writes during the export may be
+      included in part.
+    </p>
     <label class="field">
       Keys that begin with<input
         bind:value={prefix}
@@ -42,6 +51,11 @@
         spellcheck="false"
       />
     </label>
+  {:else}
+    <p class="note">
+      The whole store at one log index. Check the file with quorate verify; quorate restore makes a
+      cluster from it.
+    </p>
   {/if}
   {#if store.source?.consistency === 'local'}<p class="warning">
       This is the local copy of {store.source.address.id}. It may lack the latest writes.

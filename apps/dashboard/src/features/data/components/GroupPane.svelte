@@ -1,5 +1,6 @@
 <script lang="ts">
   import { QuotaParts, sizeText } from '@quorate/contract';
+  import { count } from '../../../text/phrases.js';
   import { groupsAround } from '../logic/branch.js';
   import { readUsage, restMsAfterVisiting } from '../state/listings.js';
   import { LiveRead } from '../state/live-read.svelte.js';
@@ -8,7 +9,6 @@
   import PaneHead from './PaneHead.svelte';
   import RemovalDialog from './RemovalDialog.svelte';
   import SizeTable from './SizeTable.svelte';
-  import { dataWords } from '../words.js';
 
   interface Props {
     /** Empty for all keys. */
@@ -19,9 +19,17 @@
   const { prefix, go }: Props = $props();
 
   const partNames = QuotaParts.keyof().options;
+  const partLabels = {
+    keys: 'Keys',
+    leases: 'Leases',
+    locks: 'Locks',
+    states: 'States',
+    results: 'Kept results',
+  };
   const minRestMs = 500;
   const store = useLiveStore();
   const whyNot = useWhyNot();
+  const removal = $derived(prefix === '' ? 'Delete all keys' : `Delete all keys in ${prefix}`);
   let isRemoving = $state(false);
 
   const read = new LiveRead(
@@ -36,7 +44,7 @@
 <article class="pane" aria-labelledby="key-title" data-testid="group">
   <PaneHead name={prefix} {go} />
   <p class="total">
-    <span data-field="count">{usage ? dataWords.keyCount(usage.keys) : '…'}</span>
+    <span data-field="count">{usage ? count(usage.keys, 'key') : '…'}</span>
     {#if usage?.usedBytes}· {sizeText(usage.usedBytes)}{/if}
   </p>
   <p class="note">
@@ -49,7 +57,7 @@
     {@const others = { label: 'Other keys', usedBytes: rest < usedBytes ? rest : 0 }}
     {#if prefix === '' && quota.usedBytes > quota.parts.keys}
       {@const parts = partNames.map((name) => ({
-        label: dataWords.quotaParts[name],
+        label: partLabels[name],
         usedBytes: quota.parts[name],
       }))}
       <SizeTable
@@ -68,12 +76,12 @@
       disabled={whyNot(prefix) !== null}
       onclick={() => (isRemoving = true)}
     >
-      {dataWords.removeTitle(prefix)}…
+      {removal}…
     </button>
   </p>
 </article>
 
-{#if isRemoving}<RemovalDialog {prefix} onclose={() => (isRemoving = false)} />{/if}
+{#if isRemoving}<RemovalDialog title={removal} {prefix} onclose={() => (isRemoving = false)} />{/if}
 
 <style>
   .total {

@@ -2,12 +2,13 @@
   import { sizeText } from '@quorate/contract';
   import { type CheckedImport, checkImport, itemsIn } from '@quorate/client/transfer';
   import { problemOf } from '../../../api/failure.js';
+  import { integer } from '../../../text/notation.js';
+  import { count } from '../../../text/phrases.js';
   import { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
   import { importKeys } from '../state/transfers.js';
   import JobDialog from './JobDialog.svelte';
   import KeySample from './KeySample.svelte';
-  import { dataWords } from '../words.js';
   import { failureWords } from '../../../text/failure.js';
 
   const { onclose }: { onclose: () => void } = $props();
@@ -20,7 +21,7 @@
   let refusal = $state<string | null>(null);
   const total = $derived(input?.total ?? 0);
   const start = $derived({
-    label: input ? dataWords.importCount(total) : 'Import keys',
+    label: input ? `Import ${count(total, 'key')}` : 'Import keys',
     isPossible: total > 0,
     loses: true,
     async run(source: Source) {
@@ -53,7 +54,7 @@
   title="Import keys"
   {job}
   {total}
-  describe={(keys: number) => dataWords.imported(keys, total)}
+  describe={(keys: number) => `${integer(keys)} of ${count(total, 'key')} imported.`}
   {start}
   {onclose}
 >

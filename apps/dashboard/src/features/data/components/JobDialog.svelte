@@ -4,7 +4,6 @@
   import type { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
-  import { dataWords } from '../words.js';
   import { failureWords } from '../../../text/failure.js';
 
   interface Props {
@@ -25,6 +24,7 @@
   /** Says what a job will do, and then shows its progress and its end. */
   const { title, job, total, describe, start, onclose, children }: Props = $props();
 
+  const states = { running: 'Working…', done: 'Done.', stopped: 'Stopped.', failed: 'Failed.' };
   const store = useLiveStore();
   const leave = $derived(job.isRunning ? job.stop : onclose);
   onDestroy(() => job.stop());
@@ -44,7 +44,7 @@
       {:else}
         {#if job.isRunning && total}<progress max={total} value={job.progress} aria-label={title}
           ></progress>{/if}
-        <p role="status"><b>{dataWords.job[job.state]}</b> {describe(job.progress)}</p>
+        <p role="status"><b>{states[job.state]}</b> {describe(job.progress)}</p>
         {#if job.problem}<p class="problem" role="alert">
             The request that failed:
             {failureWords.explain(job.problem)}

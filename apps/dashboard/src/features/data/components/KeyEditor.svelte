@@ -6,7 +6,6 @@
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
   import ConflictView from './ConflictView.svelte';
-  import { dataWords } from '../words.js';
   import { integer } from '../../../text/notation.js';
   import { failureWords } from '../../../text/failure.js';
 
@@ -98,6 +97,8 @@
     </label>
     {#if jsonProblem !== null}
       <p class="warning" role="status">The value was JSON, and this text is not: {jsonProblem}</p>
+    {:else if edit.isIndented}
+      <p class="eyebrow">Indented for editing. It is saved on one line, as before.</p>
     {/if}
     {#if change}<p class="warning" role="status" data-field="changed-meanwhile">{change}</p>{/if}
     <div class="buttons">
@@ -123,7 +124,7 @@
         <label class="field">
           <select aria-label="Unit" bind:value={edit.ttl.unitMs}>
             {#each Object.entries(units) as [unit, ms] (unit)}<option value={ms}>
-                {dataWords.units[unit as keyof typeof units]}
+                {unit}
               </option>{/each}
           </select>
         </label>

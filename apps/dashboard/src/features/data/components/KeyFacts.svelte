@@ -6,7 +6,6 @@
   import type { Found } from '../logic/kv-request.js';
   import type { Reading } from '../state/live-read.svelte.js';
   import TimeLeft from './TimeLeft.svelte';
-  import { dataWords } from '../words.js';
   import { count } from '../../../text/phrases.js';
 
   /** Where a value comes from: entry, version, node and consistency. */
@@ -27,7 +26,9 @@
   </div>
   <div>
     <dt>Version</dt>
-    <dd data-field="version">{dataWords.versionOf(found.version)}</dd>
+    <dd data-field="version">
+      {found.version === 1 ? '1, never changed' : integer(found.version)}
+    </dd>
   </div>
   <div>
     <dt>Size</dt>

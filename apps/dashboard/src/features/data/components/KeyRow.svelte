@@ -5,7 +5,6 @@
   import type { KeyBrowser } from '../state/key-browser.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import TimeLeft from './TimeLeft.svelte';
-  import { dataWords } from '../words.js';
   import { count } from '../../../text/phrases.js';
   import { integer } from '../../../text/notation.js';
   import { failureWords } from '../../../text/failure.js';
@@ -17,18 +16,18 @@
 
   $effect(() => browser?.keepPosition(row.under, row.position - 1));
 
-  const restWords = $derived({
+  const restTexts = {
     reading: 'Reading…',
     full: `The first ${integer(maxItems)} keys are shown. Search to find others.`,
     empty: 'No keys here any more.',
     failed: 'Try again',
-  });
+  };
 </script>
 
 {#if row.kind === 'group'}
   <span class="label group">{row.label}</span>
   {#if row.keys !== undefined && row.usedBytes !== undefined}
-    <span class="facts">{dataWords.keyCount(row.keys)} · {sizeText(row.usedBytes)}</span>
+    <span class="facts">{count(row.keys, 'key')} · {sizeText(row.usedBytes)}</span>
   {/if}
 {:else if row.kind === 'key'}
   <span class="label">{row.label}</span>
@@ -47,7 +46,7 @@
 {:else}
   <span class="label rest">
     {#if row.problem}<span class="problem">{failureWords.explain(row.problem)}</span>{/if}
-    {restWords[row.state]}
+    {restTexts[row.state]}
   </span>
 {/if}
 

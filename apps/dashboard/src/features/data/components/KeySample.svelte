@@ -1,16 +1,16 @@
 <script lang="ts">
-  import { integer } from '../../../text/notation.js';
+  import AndMore from './AndMore.svelte';
 
   const { keys, total }: { keys: readonly string[]; total: number } = $props();
 </script>
 
-<ul class="mono" hidden={total === 0}>
-  {#each keys as key, at (at)}<li>{key}</li>{/each}
-  {#if total > keys.length}<li class="note">and {integer(total - keys.length)} more</li>{/if}
-</ul>
+<div class="mono" hidden={total === 0}>
+  {#each keys as key, at (at)}<p>{key}</p>{/each}
+  <AndMore all={total} shown={keys} />
+</div>
 
 <style>
-  ul {
+  div {
     padding: var(--space-2) var(--space-3);
     border-radius: var(--radius-s);
     background: var(--inset);

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { elementIds } from '../../../actions/element-ids.js';
   import { useRouter } from '../../../state/context.js';
+  import { count } from '../../../text/phrases.js';
   import { groupId, keyId, type Row } from '../logic/tree-rows.js';
   import { KeyBrowser } from '../state/key-browser.svelte.js';
   import { KeySearch } from '../state/key-search.svelte.js';
@@ -10,7 +11,6 @@
   import KeyRow from './KeyRow.svelte';
   import ReadProblem from './ReadProblem.svelte';
   import Tree from './Tree.svelte';
-  import { dataWords } from '../words.js';
 
   interface Props {
     /** What is shown beside the tree: a key, or else the group with the prefix. */
@@ -33,11 +33,10 @@
   const selected = $derived(key === null ? groupId(prefix) : keyId(key));
   const first = $derived(rows.at(0));
   const searchStatus = $derived.by(() => {
-    if (search.state === 'searching') return dataWords.searching(search.reached);
-    if (rows.length === 0 && search.state === 'done') return `No key has “${text}” in its name.`;
-    return search.state === 'done'
-      ? dataWords.found(rows.length)
-      : dataWords.searchPaused(rows.length);
+    const { state, reached } = search;
+    if (state === 'searching') return reached === null ? 'Searching…' : `Searching, at ${reached}…`;
+    if (state !== 'done') return `${count(rows.length, 'key')} found so far`;
+    return first ? `${count(rows.length, 'key')} found` : `No key has “${text}” in its name.`;
   });
 
   $effect(() => {

@@ -5,6 +5,7 @@
   import { revokeLease } from '../../../api/node-api.js';
   import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
+  import { count } from '../../../text/phrases.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import { readJson } from '../state/kv-api.js';
   import { LiveRead } from '../state/live-read.svelte.js';
@@ -13,7 +14,6 @@
   import ReadProblem from './ReadProblem.svelte';
   import TimeLeft from './TimeLeft.svelte';
   import { failureWords } from '../../../text/failure.js';
-  import { dataWords } from '../words.js';
 
   const { id }: { id: number } = $props();
 
@@ -27,7 +27,7 @@
   let failure = $state.raw<Problem | null>(null);
 
   function revocation({ id: revoked, keys, locks }: LeaseDetails) {
-    const impact = dataWords.revokeImpact(keys.length, locks.length);
+    const impact = `Deletes ${count(keys.length, 'key')} and gives up ${count(locks.length, 'lock')}. This cannot be undone.`;
     return action({
       id: `revoke:${revoked}`,
       group: 'data',

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { LeaseList } from '@quorate/contract';
-  import { duration, integer } from '../../../text/notation.js';
+  import { duration } from '../../../text/notation.js';
   import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import { readLeases } from '../state/listings.js';
+  import AndMore from './AndMore.svelte';
   import LeasePane from './LeasePane.svelte';
   import PagedTable from './PagedTable.svelte';
   import TimeLeft from './TimeLeft.svelte';
-  import { dataWords } from '../words.js';
 
   type Lease = LeaseList['items'][number];
 
@@ -15,15 +15,11 @@
   const selected = $derived(Number(router.params.lease) || null);
 </script>
 
-{#snippet more(count = 0, named: readonly unknown[] = [])}
-  {#if count > named.length}<p class="note">and {integer(count - named.length)} more</p>{/if}
-{/snippet}
-
 <div class="split">
   <div class="card pane">
     <PagedTable
       name="Leases"
-      columns={dataWords.leaseColumns}
+      columns={['Lease', 'Keys and locks', 'Expires']}
       read={readLeases}
       idOf={({ id }: Lease) => id}
       empty="No client has a lease."
@@ -39,14 +35,16 @@
           <td>
             {#if !contents}<p class="note">unknown: the node is older</p>{/if}
             {#each contents?.keys ?? [] as key (key)}<p class="mono">{key}</p>{/each}
-            {@render more(contents?.keyCount, contents?.keys)}
+            <AndMore all={contents?.keyCount} shown={contents?.keys} />
             {#each contents?.locks ?? [] as { name, isHeld, holder }, position (position)}
               <p>
                 <span class="mono">{name}</span>
-                <span class="note">{dataWords.lockUse(isHeld, holder)}</span>
+                <span class="note">
+                  lock, {isHeld ? 'held' : 'awaited'}{holder && ` by ${holder}`}
+                </span>
               </p>
             {/each}
-            {@render more(contents?.lockCount, contents?.locks)}
+            <AndMore all={contents?.lockCount} shown={contents?.locks} />
           </td>
           <td>
             <TimeLeft until={at + remainingMs} />

@@ -10,8 +10,8 @@
   import { readJson, type Source } from '../state/kv-api.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
+  import AndMore from './AndMore.svelte';
   import PagedTable from './PagedTable.svelte';
-  import { dataWords } from '../words.js';
   import { failureWords } from '../../../text/failure.js';
 
   /** Characters of a request's value that are shown. */
@@ -36,7 +36,9 @@
   }
 
   function release(lock: Lock) {
-    const impact = dataWords.releaseImpact(lock.lease, lock.token, lock.waiters);
+    const impact =
+      `Takes the lock from lease ${lock.lease}${lock.waiters > 0 ? ' and gives it to the first waiter' : ''}. ` +
+      `The holder may still be working: only writes that are fenced with its token ${lock.token} are refused.`;
     return action({
       id: `release:${lock.token}:${lock.name}`,
       group: 'data',
@@ -76,7 +78,7 @@
   {#key listed}
     <PagedTable
       name="Locks"
-      columns={dataWords.lockColumns}
+      columns={['Lock', 'Holder', 'Fencing token', 'Waiters', 'Action']}
       read={(source: Source, after: string) =>
         readJson(source, '/locks', LockList, { prefix: listed, after })}
       idOf={({ name }: Lock) => name}
@@ -98,9 +100,7 @@
                   <li>{@render requester(waiter)}</li>
                 {/each}
               </ol>
-              {#if lock.waiters > lock.queue.length}
-                <p class="note">and {integer(lock.waiters - lock.queue.length)} more</p>
-              {/if}
+              <AndMore all={lock.waiters} shown={lock.queue} />
             {:else}
               {integer(lock.waiters)}
             {/if}

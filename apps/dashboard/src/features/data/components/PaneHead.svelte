@@ -74,6 +74,5 @@
     flex: 1;
     min-width: 0;
     font-size: 1.125rem;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -2,15 +2,16 @@
   import { KeyCount, KeySearch } from '@quorate/contract';
   import { backend } from '../../../api/backend.js';
   import { problemOf } from '../../../api/failure.js';
+  import { count } from '../../../text/phrases.js';
   import { Job } from '../state/job.svelte.js';
   import { readJson, removePrefix, type Source } from '../state/kv-api.js';
   import { LiveRead } from '../state/live-read.svelte.js';
   import JobDialog from './JobDialog.svelte';
   import KeySample from './KeySample.svelte';
-  import { dataWords } from '../words.js';
   import { failureWords } from '../../../text/failure.js';
 
-  const { prefix, onclose }: { prefix: string; onclose: () => void } = $props();
+  const { title, prefix, onclose }: { title: string; prefix: string; onclose: () => void } =
+    $props();
 
   /** To delete more keys than this, the user must type their number. */
   const typedAbove = 100;
@@ -26,7 +27,7 @@
   const mustType = $derived(total > typedAbove && !isSimulated);
   let typed = $state('');
   const start = $derived({
-    label: dataWords.removeAll(total),
+    label: `Delete ${count(total, 'key')}`,
     isPossible: !isChecking && total > 0 && (!mustType || typed.trim() === String(total)),
     loses: true,
     async run(source: Source) {
@@ -43,8 +44,8 @@
       keysOnly: 'true',
       limit: '8',
     });
-    const count = await readJson(source, '/kv', KeyCount, { prefix, count: 'true' });
-    return { keys: items.map(({ key }) => key), total: count.keys };
+    const all = await readJson(source, '/kv', KeyCount, { prefix, count: 'true' });
+    return { keys: items.map(({ key }) => key), total: all.keys };
   }
 
   async function isAsShown(source: Source): Promise<boolean> {
@@ -61,10 +62,10 @@
 </script>
 
 <JobDialog
-  title={dataWords.removeTitle(prefix)}
+  {title}
   {job}
   {total}
-  describe={dataWords.removed}
+  describe={(removed: number) => `${count(removed, 'key')} deleted.`}
   {start}
   {onclose}
 >
@@ -73,7 +74,11 @@
       until then are deleted, too.
     </p>{/if}
   {#if extent}
-    <p>{dataWords.removeCount(total)}</p>
+    <p>
+      {total === 0
+        ? 'There are no such keys.'
+        : `${count(total, 'key')} will be deleted on every node. This cannot be undone:`}
+    </p>
     <KeySample {...extent} />
   {/if}
   {#if !extent || first.problem}

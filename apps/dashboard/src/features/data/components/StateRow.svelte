@@ -4,7 +4,6 @@
   import { pageSize, type StateRow } from '../logic/state-rows.js';
   import type { StateBrowser } from '../state/state-browser.svelte.js';
   import { failureWords } from '../../../text/failure.js';
-  import { dataWords } from '../words.js';
 
   const { row, browser }: { row: StateRow; browser: StateBrowser } = $props();
 
@@ -31,10 +30,9 @@
     {row.problem ? 'Try again' : 'Reading…'}
   </span>
 {:else}
+  {@const end = Math.min(row.start + pageSize, row.all)}
   <span class="label rest">
-    <u>{dataWords[row.kind]}</u>
-    {#if row.all > 0}{integer(row.start + 1)}–{integer(Math.min(row.start + pageSize, row.all))} of {integer(
-        row.all,
-      )}{/if}
+    <u>{row.kind === 'next' ? 'Next' : 'Previous'}</u>
+    {#if row.all > 0}{integer(row.start + 1)}–{integer(end)} of {integer(row.all)}{/if}
   </span>
 {/if}

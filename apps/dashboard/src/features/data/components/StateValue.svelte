@@ -15,12 +15,13 @@
   const value = $derived(read.answer?.value);
 </script>
 
-<h2 class="mono">{place.state}{place.path}</h2>
 {#if read.problem}
   <ReadProblem problem={read.problem} />
 {:else if value}
-  <p class="eyebrow">{value.kind}</p>
-  <p class="mono" data-field="value">{value.preview}</p>
+  <div>
+    <p class="eyebrow">{value.kind}</p>
+    <p class="mono" data-field="value">{value.preview}</p>
+  </div>
 {:else}
   <p class="note">{value === null ? 'This value no longer exists.' : 'Reading…'}</p>
 {/if}

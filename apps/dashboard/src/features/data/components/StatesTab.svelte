@@ -3,6 +3,7 @@
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { StateBrowser } from '../state/state-browser.svelte.js';
   import ReadProblem from './ReadProblem.svelte';
+  import StateActions from './StateActions.svelte';
   import StateRow from './StateRow.svelte';
   import StateValue from './StateValue.svelte';
   import Tree from './Tree.svelte';
@@ -19,7 +20,8 @@
     };
   });
   let tree = $state<{ readonly focus: (id: string) => void }>();
-  let shown = $state.raw<Place | null>(null);
+  let chosen = $state.raw<Place | null>(null);
+  const shown = $derived(chosen ?? rows.at(0)?.place);
   const selected = $derived(shown ? idOf(shown) : '');
 
   function choose(row: Row): void {
@@ -27,14 +29,18 @@
     else if (row.kind === 'previous' || row.kind === 'next') {
       browser.showPage(row.place, row.start);
       tree?.focus(idOf(row.place));
-    } else if (row.isOpen === undefined) shown = row.place;
-    else browser.toggle(row.place);
+    } else {
+      // The first click on an open branch only selects it.
+      const closes = row.isOpen === true && row.id === selected;
+      if (closes || row.isOpen === false) browser.toggle(row.place);
+      chosen = row.place;
+    }
   }
 </script>
 
 {#if problem && problem.code !== 'not-found'}
   <div class="card pane"><ReadProblem {problem} /></div>
-{:else if problem || rows.length === 0}
+{:else if problem || !shown}
   <p class="card pane note">
     {problem || answer
       ? 'No states. The state of an application appears here with its first action.'
@@ -56,16 +62,22 @@
         {#snippet content(row: Row)}<StateRow {row} {browser} />{/snippet}
       </Tree>
     </div>
-    <div class="card pane">
+    <!-- Only an element that takes the focus can be scrolled by keyboard. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <section class="card tall" tabindex="0" aria-labelledby="state-title">
       {#key selected}
-        {#if shown}
-          <StateValue place={shown} {browser} />
-        {:else}
-          <p class="note">
-            Only the actions of the application change a state. Select a value to see more of it.
-          </p>
-        {/if}
+        <div class="pane">
+          <h2 id="state-title" class="mono">{shown.state}{shown.path}</h2>
+          {#if shown.path !== ''}<StateValue place={shown} {browser} />{/if}
+          <StateActions place={shown} {browser} />
+        </div>
       {/key}
-    </div>
+    </section>
   </div>
 {/if}
+
+<style>
+  .split {
+    --first: 1.33fr;
+  }
+</style>

@@ -1,4 +1,4 @@
-import type { StateChild } from '@quorate/contract';
+import type { StateChild, StateHistory, StateHistoryEntry } from '@quorate/contract';
 import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { eventually } from '../../../../../../tools/test-kit/index.mjs';
@@ -12,6 +12,8 @@ type Value = string | number | Value[] | { [key: string]: Value };
 /** null for a node without the route. */
 let states: Record<string, { index: number; root: Value }> | null;
 let asked: string[];
+/** By the `path` and `from` of the request. A node without any is older. */
+let histories: Record<string, StateHistory>;
 
 function described(value: Value, path: string): Omit<StateChild, 'key' | 'keyPath'> {
   return typeof value === 'object'
@@ -21,8 +23,11 @@ function described(value: Value, path: string): Omit<StateChild, 'key' | 'keyPat
 
 function answer({ pathname, searchParams }: URL): Response {
   const [name, path] = [pathname.split('/')[2], searchParams.get('path') ?? ''];
-  asked.push(name === undefined ? 'list' : name + path);
-  if (states === null) {
+  const isHistory = pathname.endsWith('/history');
+  const history = histories[path + (searchParams.get('from') ?? '')];
+  if (isHistory && history) return Response.json(history);
+  if (!isHistory) asked.push(name === undefined ? 'list' : name + path);
+  if (states === null || isHistory) {
     const error = { message: '', outcome: 'not-applied', retryable: false, leader: null };
     return Response.json({ code: 'not-found', ...error }, { status: 404 });
   }
@@ -45,6 +50,7 @@ function answer({ pathname, searchParams }: URL): Response {
 
 beforeEach(() => {
   asked = [];
+  histories = {};
   const store = new FakeStore();
   vi.stubGlobal('fetch', (url: string, init: RequestInit) =>
     url.includes('/states') ? Promise.resolve(answer(new URL(url))) : store.fetch(url, init),
@@ -63,21 +69,13 @@ function visit(hash: string, view = observed()): void {
 const row = (name: RegExp) => screen.findByRole('treeitem', { name });
 const press = (key: string) => fireEvent.keyDown(screen.getByRole('tree'), { key });
 
-test('the tab of states appears when the node has one', async () => {
-  states = { stock: { index: 5, root: {} } };
-  visit('#/data');
-  await screen.findByRole('link', { name: 'States' });
-});
-
 test.each([
   ['without states', {}],
   ['without their route', null],
-])('a node %s gives no tab of states and no error', async (_, given) => {
+])('a node %s gives a note and no error', async (_, given) => {
   states = given;
-  visit('#/data');
-  await screen.findByText('No keys yet.');
-  await eventually(() => expect(asked).toEqual(['list']));
-  expect(screen.queryByRole('link', { name: 'States' })).toBeNull();
+  visit('#/data/states');
+  await screen.findByText(/^No states/);
   expect(screen.queryByRole('alert')).toBeNull();
 });
 
@@ -109,10 +107,49 @@ test('the keyboard leads through the pages of a branch', async () => {
   await row(/^0 ?: 0/);
 });
 
-test('markup in a state stays text', async () => {
+const entry = (index: number, text: string): StateHistoryEntry => ({
+  index,
+  term: 1,
+  replica: 'n2',
+  kind: 'actions',
+  calls: [{ action: 'put', arguments: text, result: text }],
+  callCount: 1,
+  errors: [],
+  changes: [{ path: '/a', type: 'set', value: text }],
+  changeCount: 1,
+});
+const page = (items: StateHistoryEntry[], end: Partial<StateHistory> = {}): StateHistory => ({
+  items,
+  next: null,
+  isCompacted: false,
+  ...end,
+});
+
+test('older actions lead back to the snapshot', async () => {
+  states = { stock: { index: 5, root: {} } };
+  histories = {
+    '': page([entry(5, '2')], { next: 4 }),
+    4: page([entry(4, '1')], { isCompacted: true }),
+  };
+  visit('#/data/states');
+  await screen.findByText('from n2 · entry 5');
+  await fireEvent.click(screen.getByText('Older'));
+  await screen.findByText('from n2 · entry 4');
+  screen.getByText(/only in a snapshot/);
+});
+
+test('an older node shows a state without its actions', async () => {
+  states = { stock: { index: 5, root: { a: 1 } } };
+  visit('#/data/states');
+  await row(/^a ?: 1/);
+  await screen.findByText(/cannot list actions/);
+});
+
+test('markup in a state and its actions stays text', async () => {
   states = { stock: { index: 5, root: { '<i>': '<img src=x>' } } };
+  histories['/<i>'] = page([entry(5, '<img src=x>')]);
   visit('#/data/states');
   await fireEvent.click(await row(/^<i> ?: <img src=x>/));
-  await eventually(() => expect(screen.getAllByText('<img src=x>')).toHaveLength(2));
+  await eventually(() => expect(screen.getAllByText('<img src=x>')).toHaveLength(5));
   expect(document.querySelector('img, i')).toBeNull();
 });

@@ -5,19 +5,18 @@
   import { useWhyNot } from '../state/why-not.js';
   import DownloadDialog from './DownloadDialog.svelte';
   import ImportDialog from './ImportDialog.svelte';
-  import { dataWords } from '../words.js';
 
   const { prefix }: { prefix: string } = $props();
 
   const access = useAccess();
   const store = useLiveStore();
   const whyNot = useWhyNot();
-  const kinds = [
-    'import',
-    'export',
-    ...(backend().isSimulated ? [] : (['backup'] as const)),
-  ] as const;
-  let open = $state<(typeof kinds)[number] | null>(null);
+  const labels = { import: 'Import…', export: 'Export…', backup: 'Backup…' };
+  type Kind = keyof typeof labels;
+  const kinds: Kind[] = backend().isSimulated
+    ? ['import', 'export']
+    : ['import', 'export', 'backup'];
+  let open = $state<Kind | null>(null);
   const onclose = () => (open = null);
   const reasons = $derived({
     import: whyNot(),
@@ -38,7 +37,7 @@
       title={reason}
       onclick={() => (open = kind)}
     >
-      {dataWords.transfers[kind]}
+      {labels[kind]}
     </button>
   {/each}
 </div>

@@ -8,7 +8,6 @@
     valueViews,
   } from '../logic/value-view.js';
   import { useRouter } from '../../../state/context.js';
-  import { dataWords } from '../words.js';
   import { integer } from '../../../text/notation.js';
   import { count } from '../../../text/phrases.js';
 
@@ -21,6 +20,7 @@
   /** Longer texts are shown in part until the user asks for the rest, because their layout takes long. */
   const maxCharacters = 50_000;
 
+  const labels = { text: 'Text', json: 'JSON', hex: 'Hex' };
   const router = useRouter();
   const id = $props.id();
   const view = $derived(valueViews.find((one) => one === router.params.view) ?? formats.best);
@@ -69,7 +69,7 @@
         tabindex={one === view ? 0 : -1}
         onclick={() => show(one)}
       >
-        {dataWords.views[one]}
+        {labels[one]}
       </button>
     {/each}
   </div>
@@ -168,6 +168,5 @@
 
   .note {
     padding: var(--space-3) 0;
-    color: var(--ink-soft);
   }
 </style>

@@ -18,8 +18,14 @@ export function prettyJson(text: string): Json {
     return { problem: error instanceof Error ? error.message : String(error) };
   }
   const tokens = text.match(token) ?? [];
-  const isStructure = tokens[0] === '{' || tokens[0] === '[';
+  const isStructure = isOpening(tokens[0]);
   return { pretty: spread(tokens), isStructure };
+}
+
+/** Valid JSON on one line. @param space follows each comma and colon */
+export function oneLineJson(json: string, space: string): string {
+  const tokens = json.match(token) ?? [];
+  return tokens.map((one) => (one === ',' || one === ':' ? one + space : one)).join('');
 }
 
 function spread(tokens: readonly string[]): string {
@@ -27,9 +33,8 @@ function spread(tokens: readonly string[]): string {
   const parts: string[] = [];
   const newLine = () => parts.push('\n', indent.repeat(depth));
   tokens.forEach((token, at) => {
-    const opens = token === '{' || token === '[';
-    const closes = token === '}' || token === ']';
-    if (closes) {
+    const opens = isOpening(token);
+    if (isClosing(token)) {
       depth--;
       if (!isOpening(tokens[at - 1])) newLine();
     }

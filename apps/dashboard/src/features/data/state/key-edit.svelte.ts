@@ -1,5 +1,5 @@
+import { draftOf, isIndentedInDraft, valueOf } from '../logic/draft.js';
 import type { Found } from '../logic/kv-request.js';
-import { withLineEndsOf, withLineFeeds } from '../logic/line-ends.js';
 import { prettyJson } from '../logic/pretty-json.js';
 import { textOf } from '../logic/value-text.js';
 import { formatsOf } from '../logic/value-view.js';
@@ -10,7 +10,9 @@ import type { Writes } from './writes.svelte.js';
 export class KeyEdit extends KeyWrite {
   /** The name can be edited only for a new key. */
   readonly isNew: boolean;
+  readonly isIndented: boolean;
   readonly #original: string;
+  readonly #firstDraft: string;
   readonly #wasJson: boolean;
 
   constructor(key: string, base: Found | null, writes: Writes) {
@@ -19,11 +21,12 @@ export class KeyEdit extends KeyWrite {
     if (this.isNew) this.expiry = 'never';
     this.#original = base === null ? '' : (textOf(base.value) ?? '');
     this.#wasJson = base !== null && formatsOf(base.value).best === 'json';
-    this.draft = withLineFeeds(this.#original);
+    this.isIndented = isIndentedInDraft(this.#original);
+    this.draft = this.#firstDraft = draftOf(this.#original);
   }
 
   get isUnsaved(): boolean {
-    return this.draft !== withLineFeeds(this.#original);
+    return this.draft !== this.#firstDraft;
   }
 
   /** The syntax error of a draft whose value was a JSON object or array; null otherwise. */
@@ -34,6 +37,6 @@ export class KeyEdit extends KeyWrite {
   }
 
   protected override value(): string {
-    return withLineEndsOf(this.#original, this.draft);
+    return valueOf(this.draft, this.#original);
   }
 }

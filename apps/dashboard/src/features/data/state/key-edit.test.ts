@@ -30,6 +30,15 @@ test('a draft is written if the key has not changed', async () => {
   expect(store.get('k')).toBe('new');
 });
 
+test('JSON is edited indented, and saved on one line again', async () => {
+  store.set('k', '{"a":1}');
+  const edit = await editOf('k');
+  expect(edit).toMatchObject({ draft: '{\n  "a": 1\n}', isUnsaved: false });
+  edit.draft = edit.draft.replace('1', '2');
+  await edit.save(source.address);
+  expect(store.get('k')).toBe('{"a":2}');
+});
+
 test('a newer value is not overwritten before the user has seen it', async () => {
   store.set('k', 'one\ntwo');
   const edit = await editOf('k');

@@ -9,44 +9,32 @@ const hitsAtOnce = 500;
 /** Searches keys that contain a text. Each request covers a part of the keys. */
 export class KeySearch {
   #items = $state.raw<Found['items']>([]);
-  #next = $state.raw<string | null>(null);
-  #state = $state<'searching' | 'paused' | 'done' | 'failed'>('done');
-  #problem = $state.raw<Problem | null>(null);
+  /** The last key that was searched. */
+  reached = $state.raw<string | null>(null);
+  state = $state<'searching' | 'paused' | 'done' | 'failed'>('done');
+  problem = $state.raw<Problem | null>(null);
   readonly rows = $derived(TreeRows.found(this.#items));
   #turn = 0;
   #asked: { readonly source: Source; readonly text: string } | null = null;
 
   constructor(private readonly prefix = '') {}
 
-  get state() {
-    return this.#state;
-  }
-
-  get problem(): Problem | null {
-    return this.#problem;
-  }
-
-  /** The last key that was searched. */
-  get reached(): string | null {
-    return this.#next;
-  }
-
   find(source: Source, text: string): void {
     this.#asked = { source, text };
     this.#items = [];
-    this.#next = null;
+    this.reached = null;
     void this.#search(hitsAtOnce);
   }
 
   /** Continues after a pause or a failure. */
   more(): void {
-    if (this.#state === 'searching') return;
+    if (this.state === 'searching') return;
     void this.#search(this.#items.length + hitsAtOnce);
   }
 
   stop(): void {
     this.#turn += 1;
-    if (this.#state === 'searching') this.#state = 'paused';
+    if (this.state === 'searching') this.state = 'paused';
   }
 
   async #search(enough: number): Promise<void> {
@@ -54,27 +42,27 @@ export class KeySearch {
     const { source, text } = this.#asked;
     this.#turn += 1;
     const turn = this.#turn;
-    this.#state = 'searching';
-    this.#problem = null;
+    this.state = 'searching';
+    this.problem = null;
     try {
       do {
         const limit = Math.min(hitsAtOnce, enough - this.#items.length);
         const query = {
           prefix: this.prefix,
           contains: text,
-          after: this.#next ?? '',
+          after: this.reached ?? '',
           limit: String(limit),
         };
         const { items, next } = await readJson(source, '/kv', Found, query);
         if (turn !== this.#turn) return;
         this.#items = [...this.#items, ...items];
-        this.#next = next;
-      } while (this.#next !== null && this.#items.length < enough);
-      this.#state = this.#next === null ? 'done' : 'paused';
+        this.reached = next;
+      } while (this.reached !== null && this.#items.length < enough);
+      this.state = this.reached === null ? 'done' : 'paused';
     } catch (error) {
       if (turn !== this.#turn) return;
-      this.#state = 'failed';
-      this.#problem = problemOf(error, 'read');
+      this.state = 'failed';
+      this.problem = problemOf(error, 'read');
     }
   }
 }

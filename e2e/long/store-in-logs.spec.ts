@@ -33,3 +33,20 @@ test('the bar names the cluster or the simulation, and leads back', async ({
   await banner.getByRole('link', { name: 'To your cluster' }).click();
   await expect(page).toHaveTitle(new RegExp(`^Nodes · ${name}`));
 });
+
+test('a write whose condition fails is shown without an effect, and with the reason', async ({
+  cluster,
+  dashboard,
+}) => {
+  const leader = await dashboard.leader();
+  await cluster.set(leader, 'other', 'theirs');
+  const operations = [{ type: 'set', key: 'other', value: 'mine', ifNoneMatch: '*' }];
+  await cluster.request(leader, 'POST', '/batch', { operations });
+  const squares = dashboard.page.getByTestId('logs').locator('[data-entry]');
+  const refused = squares.filter({ hasText: 'other=mine' });
+  await expect(refused).toHaveText(Array.from({ length: 3 }, () => /no effect/));
+  await expect(squares.filter({ hasText: 'no effect' }).getByText('other=theirs')).toHaveCount(0);
+  await refused.first().click();
+  await expect(dashboard.inspector('Entry')).toContainText('No effect: its condition failed');
+  await expect(dashboard.inspector('Entry')).toContainText("'other' does not exist");
+});

@@ -1,6 +1,19 @@
 import { z } from 'zod';
 import { Index, Term } from './numbers.js';
 
+/** What a command did when the node applied it. */
+export const CommandEffect = z.object({
+  /** Whether it changed a key, a lease, a lock or a named state. */
+  changed: z.boolean(),
+  /** Why it did not, such as `condition-failed`, `lock-lost`, `quota-exceeded` or `repeat`. Later versions can add reasons. */
+  reason: z.string().optional(),
+  /** The branch that a transaction took. */
+  branch: z.enum(['success', 'failure']).optional(),
+  /** In a batch, the first ten writes without an effect name their key. */
+  key: z.string().optional(),
+});
+export type CommandEffect = z.infer<typeof CommandEffect>;
+
 /** One entry of a node's log. */
 export const LogEntry = z.object({
   index: Index,
@@ -27,8 +40,14 @@ export const LogEntry = z.object({
       names: z.array(z.string()),
       /** Whether it has further keys. */
       more: z.boolean(),
+      /** The name of the state, for the kind `state`. */
+      state: z.string().optional(),
     })
     .optional(),
+  /** Describes the condition of a write or a transaction. */
+  condition: z.string().optional(),
+  /** One for each command of the entry. Missing before the node has applied the entry, and when it no longer knows. */
+  effects: z.array(CommandEffect).optional(),
 });
 export type LogEntry = z.infer<typeof LogEntry>;
 

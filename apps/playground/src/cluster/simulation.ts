@@ -200,11 +200,12 @@ class DetailCollector {
 
   /** Call this after each event: the only node with an entry may crash at the next one. */
   readLog(id: string, node: RunningNode): void {
-    const { last, lastTerm } = node.raft.marks;
-    const end = `${last}@${lastTerm}`;
+    const { last, lastTerm, applied } = node.raft.marks;
+    // An entry that is applied has its effect.
+    const end = `${last}@${lastTerm} ${applied}`;
     if (this.#logEnds.get(node) === end) return;
     this.#logEnds.set(node, end);
-    for (const entry of logPage(node.raft, { limit: latestEntries }).entries) {
+    for (const entry of logPage(node.raft, node.store, { limit: latestEntries }).entries) {
       this.#entries.set(entryKey(id, entry.index, entry.term), entry);
     }
   }

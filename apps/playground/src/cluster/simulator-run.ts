@@ -66,11 +66,13 @@ export class SimulatorRun implements Run, Spectator {
   answer(request: ClusterRequest): Promise<ClusterAnswer | null> {
     const { node, method, path } = request;
     const { pathname } = new URL(path, 'http://node');
-    const raft = this.machines.find(({ id }) => id === node)?.node?.raft;
-    if (node !== null && raft === undefined) return Promise.resolve(null);
+    const watched = this.machines.find(({ id }) => id === node)?.node;
+    if (node !== null && !watched) return Promise.resolve(null);
     if (method === 'HEAD') return Promise.resolve(json(null));
-    if (method === 'GET' && pathname === '/log' && raft !== undefined) {
-      return Promise.resolve(json(logPage(raft, queryIn(request, LogQuery))));
+    if (method === 'GET' && pathname === '/log' && watched) {
+      return Promise.resolve(
+        json(logPage(watched.raft, watched.store, queryIn(request, LogQuery))),
+      );
     }
     const message =
       'This is a run of the simulator. You can watch it, but not change it. Start a new cluster for that.';

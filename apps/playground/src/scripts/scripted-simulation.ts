@@ -80,8 +80,8 @@ export class ScriptedSimulation extends Simulation {
 
   /** Empty while the node is down. */
   log(id: string): readonly LogEntry[] {
-    const raft = this.machine(id)?.node?.raft;
-    return raft === undefined ? [] : logPage(raft, {}).entries;
+    const node = this.machine(id)?.node;
+    return node ? logPage(node.raft, node.store, {}).entries : [];
   }
 
   /** The value of the only key that a script writes. undefined before the node has applied one, and while it is down. */

@@ -66,6 +66,7 @@ describe('states beside the store', () => {
       configurationApplied: true,
       useKeys: true,
       listApplied: true,
+      commandSkipped: true,
       otherEncoding: true,
       opening: true,
       unreadiness: true,
@@ -182,7 +183,7 @@ describe('the tools', () => {
     await stock.put('large', 1.5 * MIB);
     await stock.put('x'.repeat(40_000), 1);
     await set(member, 'key');
-    const { entries } = logPage(member.node, {}, describeStateCommand);
+    const { entries } = logPage(member.node, member.machine.store, {}, describeStateCommand);
     expect(entries.map(({ text }) => text).filter((text) => text?.startsWith('stock'))).toEqual([
       'stock: initial state',
       'stock: add (2 times), put',
@@ -191,6 +192,9 @@ describe('the tools', () => {
       'stock: put (part 2 of 2 of a large change)',
       'stock: put, and maybe more',
     ]);
+    const ofStock = entries.filter(({ subject }) => subject?.state === 'stock');
+    const changed = ofStock.map(({ effects }) => effects?.[0]?.changed);
+    expect(changed).toEqual([true, true, undefined, undefined, true, true]);
     expect(entries.at(-1)?.command?.key).toBe('key');
   });
 

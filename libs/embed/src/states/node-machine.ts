@@ -1,4 +1,4 @@
-import { sizeText } from '@quorate/contract';
+import { type CommandEffect, sizeText } from '@quorate/contract';
 import { type KvResult, KvStateMachine } from '@quorate/kv';
 import {
   type Command,
@@ -76,8 +76,11 @@ export class NodeMachine implements StateMachine<NodeResult> {
 
   apply(command: Command): NodeResult {
     const result = this.#states.apply(command);
+    if (result === null) return this.store.apply(command);
     if (result === 'full') this.store.counts.quotaRefusals++;
-    return result ?? this.store.apply(command);
+    const effect = this.#effectOf(command.index, result);
+    if (effect !== null) this.store.recentEffects.add(command.index, effect);
+    return result;
   }
 
   snapshot(): Iterable<Uint8Array> {
@@ -95,6 +98,13 @@ export class NodeMachine implements StateMachine<NodeResult> {
 
   resultBytes(result: NodeResult): number {
     return isOfState(result) ? typedResultBytes(result) : this.store.resultBytes(result);
+  }
+
+  /** null for an accepted command that is no whole change, such as a request for a turn. */
+  #effectOf(index: number, result: TypedResult): CommandEffect | null {
+    if (result === 'full') return { changed: false, reason: 'quota-exceeded' };
+    if (result === false) return { changed: false, reason: 'outdated' };
+    return this.#states.changedAt === index ? { changed: true } : null;
   }
 
   #refusalOfGrowth(state: string, addedBytes: number): RaftError | null {

@@ -28,6 +28,7 @@ import { evictionsFeature, leasesFirstFeature } from './leases.js';
 import { LockWaits } from './lock-waits.js';
 import { listKeys } from './queries/list-keys.js';
 import { limitOf, Quota, quotaFeature, reserveFeature } from './quota.js';
+import { effectOf, noEffect, RecentEffects } from './recent-effects.js';
 import { Store } from './store.js';
 import type { KeysView, StoredKeys } from './stored-keys.js';
 import { runAlone, transact } from './transaction.js';
@@ -58,6 +59,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
   /** A copy would encode every value that a transaction has read, on every node. */
   readonly hasImmutableResults = true;
   readonly lockWaits = new LockWaits();
+  readonly recentEffects = new RecentEffects();
   /** Since this process started, for metrics. */
   readonly counts = {
     transactions: 0,
@@ -115,8 +117,13 @@ export class KvStateMachine implements StateMachine<KvResult> {
     if (command.type === 'txn') this.counts.transactions++;
     const result = applyCommand(this.#store, command, index);
     if ('quota' in result) this.counts.quotaRefusals++;
+    this.recentEffects.add(index, effectOf(command, result));
     if (isInList !== true) this.#report(index);
     return result;
+  }
+
+  commandSkipped(index: number, reason: string): void {
+    this.recentEffects.add(index, noEffect(reason));
   }
 
   /** Watchers get all changes of an entry together, because they resume after an index. */

@@ -15,6 +15,7 @@ const names = Object.keys({
   configurationApplied: true,
   useKeys: true,
   listApplied: true,
+  commandSkipped: true,
   otherEncoding: true,
   opening: true,
   unreadiness: true,

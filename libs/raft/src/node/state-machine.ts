@@ -143,6 +143,13 @@ export interface RaftExtensions<Result = unknown> {
   listApplied?(index: LogIndex): void;
 
   /**
+   * Called in place of `apply` for a command that its session or idempotency key keeps from the state machine. The reason is
+   * `repeat` or the code of the refusal. It must not change the replicated state.
+   * @internal
+   */
+  commandSkipped?(index: LogIndex, reason: string): void;
+
+  /**
    * The same command in its other encoding, or null. Sessions and idempotency keys then recognize a command that is sent
    * again after an upgrade has changed its bytes. The answer may depend only on the bytes, in all later versions too. It
    * must not throw.

@@ -175,7 +175,7 @@ const handlers: { readonly [Name in keyof Routes]?: Handler<Routes[Name]> } = {
   evictNamedHolder: ({ locks }, { query }) => locks.evict(query.name, query),
 
   getStatus: ({ status }) => status(),
-  getLog: ({ node }, { query, sender }) => kept(sender.memory, logPage(node, query)),
+  getLog: ({ node, store }, { query, sender }) => kept(sender.memory, logPage(node, store, query)),
   listMembers: ({ status }) => MemberList.parse(status()),
   probe: ({ membership }, { body }) => membership.probe(body),
   changeMembers: ({ membership }, { body, query }) => membership.change(body, query),

@@ -27,7 +27,7 @@ export interface SessionTablePorts<Result> {
   detach(answer: Proposed<Result>): Proposed<Result>;
   readonly extensions: Pick<
     RaftExtensions,
-    'listApplied' | 'maxKeptResultBytes' | 'otherEncoding' | 'sessionEnded'
+    'commandSkipped' | 'listApplied' | 'maxKeptResultBytes' | 'otherEncoding' | 'sessionEnded'
   >;
   tell(event: SessionEvent): void;
   timePassed(at: LogPlace): void;
@@ -169,7 +169,7 @@ export class SessionTable<Result> {
 
   private command(place: Place, entry: EntryOf<'command'>): Applied<Result> {
     const session = this.sessions.get(entry.session);
-    if (session === undefined) return 'session-expired';
+    if (session === undefined) return this.skip(place, 'session-expired');
     renew(session, this.large, entry.acknowledgedBelow);
     return this.once(session, entry.sequence, this.commandAt(place, entry.data, session.id));
   }
@@ -177,7 +177,7 @@ export class SessionTable<Result> {
   private list(place: Place, entry: EntryOf<'list'>): Applied<Result> {
     const session = this.sessions.get(entry.session);
     if (session !== undefined) renew(session, this.large, entry.acknowledgedBelow);
-    else if (entry.session !== 0) return 'session-expired';
+    else if (entry.session !== 0) return this.skip(place, 'session-expired', entry.commands.length);
     const outcomes = entry.commands.map(({ sequence, data }) => {
       const command = this.commandAt(place, data, session?.id);
       command.isInList = true;
@@ -189,10 +189,11 @@ export class SessionTable<Result> {
 
   private once(session: SessionState<Result>, sequence: number, command: Command): Applied<Result> {
     const { kept } = session;
-    if (sequence < session.acknowledgedBelow) return 'session-sequence';
+    if (sequence < session.acknowledgedBelow) return this.skip(command, 'session-sequence');
     const earlier = kept.find((result) => result.sequence === sequence);
-    if (earlier !== undefined) return this.repeated(earlier, command.data) ?? 'session-sequence';
-    if (kept.length >= this.rules.maxKeptResults) return 'overloaded';
+    if (earlier !== undefined)
+      return this.skip(command, this.repeated(earlier, command.data) ?? 'session-sequence');
+    if (kept.length >= this.rules.maxKeptResults) return this.skip(command, 'overloaded');
     const answer = this.perform(command);
     kept.push({ sequence, fingerprint: fingerprintOf(command.data), answer });
     if (this.countBytes(session.id, answer)) this.dropOldest();
@@ -201,9 +202,17 @@ export class SessionTable<Result> {
 
   private keyed(place: Place, { key, owner, data }: EntryOf<'keyed'>): Applied<Result> {
     const earlier = this.keys.find(key);
-    if (earlier !== undefined) return this.repeated(earlier, data) ?? 'key-reused';
+    if (earlier !== undefined)
+      return this.skip(place, this.repeated(earlier, data) ?? 'key-reused');
     const answer = this.perform(this.commandAt(place, data));
     this.keepKey(key, fingerprintOf(data), answer, owner);
+    return answer;
+  }
+
+  /** Answers without the state machine: with a refusal, or with the answer to the first attempt. */
+  private skip({ index }: Place, answer: Applied<Result>, commands = 1): Applied<Result> {
+    const reason = typeof answer === 'string' ? answer : 'repeat';
+    for (let one = 0; one < commands; one++) this.ports.extensions.commandSkipped?.(index, reason);
     return answer;
   }
 

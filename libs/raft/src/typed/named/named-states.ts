@@ -61,6 +61,8 @@ export interface StateSummary {
 
 /** The typed states in a log that they share with a store: see README.md. Its methods are those of a state machine. */
 export class NamedStates {
+  /** The last entry that has changed a state in this process. */
+  changedAt = 0;
   readonly features = [
     onceFeature,
     oncePerPeriodFeature,
@@ -197,7 +199,9 @@ export class NamedStates {
     if (ofFormerState !== null) return ofFormerState;
     const addressee = addresseeOf(command.data);
     if (addressee === null) return null;
-    const result = this.machineFor(addressee.name).apply({ ...command, data: addressee.data });
+    const machine = this.machineFor(addressee.name);
+    const result = machine.apply({ ...command, data: addressee.data });
+    if (machine.history.version === command.index) this.changedAt = command.index;
     this.reportSize();
     return result;
   }

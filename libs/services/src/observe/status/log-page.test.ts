@@ -24,6 +24,12 @@ it('a command has its operation, its key and the beginning of its value', () => 
   expect(logEntry(commandEntry(remove)).command).toEqual(removed);
 });
 
+it('a batch has no effects when the node has forgotten some of them', () => {
+  const remove = encodeCommand({ type: 'remove', key: 'a' });
+  const batch = { ...none, type: 'session', commands: [remove, remove] } as const;
+  expect(logEntry(batch, undefined, [{ changed: true }])).not.toHaveProperty('effects');
+});
+
 it.each([
   ['text that is cut within a character', Buffer.from(`a${'€'.repeat(100)}`), `a${'€'.repeat(79)}`],
   ['not text', Buffer.of(0xff, 0xfe), null],
@@ -90,5 +96,10 @@ it('an entry without a single write has its kind and its first names as fields',
     { kind: 'renew-lease', names: [], more: false },
   ]);
   const ofState = logEntry(commandEntry(Buffer.of(9)), () => 'stock: add, take');
-  expect(ofState.subject).toEqual({ kind: 'state', names: ['add, take'], more: false });
+  expect(ofState.subject).toEqual({
+    kind: 'state',
+    names: ['add, take'],
+    more: false,
+    state: 'stock',
+  });
 });

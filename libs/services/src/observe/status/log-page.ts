@@ -1,12 +1,15 @@
-import type { LogEntry, LogPage } from '@quorate/contract';
-import { decodeCommand, KvCommandError, type KvCommand } from '@quorate/kv';
+import type { CommandEffect, LogEntry, LogPage } from '@quorate/contract';
+import { decodeCommand, KvCommandError, type KvCommand, type KvStateMachine } from '@quorate/kv';
 import type { LoggedEntry, RaftNode } from '@quorate/raft';
 import { describeMembers } from '../events/describe-members.js';
+import { describeCondition } from './describe-condition.js';
 import { preview } from './preview.js';
 
 const DEFAULT_LIMIT = 100;
 /** Commands of a list that are decoded. */
 const NAMED_WRITES = 3;
+/** Writes of a list without an effect that are decoded, too. */
+const NAMED_REFUSALS = 10;
 
 /** Describes a command of a named state as `name: actions`. The playground has none, and does not load their code. */
 type DescribeState = (command: Uint8Array) => string | null;
@@ -14,26 +17,54 @@ type DescribeState = (command: Uint8Array) => string | null;
 /** The entries of a node's log, committed or not. Without `from`, the latest ones. */
 export function logPage(
   { log, status }: Pick<RaftNode<unknown>, 'log' | 'status'>,
+  { recentEffects }: Pick<KvStateMachine, 'recentEffects'>,
   { from, limit = DEFAULT_LIMIT }: { readonly from?: number; readonly limit?: number },
   describeState?: DescribeState,
 ): LogPage {
   const { firstIndex, lastIndex, commitIndex } = status;
   const latest = Math.max(0, lastIndex - limit + 1);
-  const entries = log.entries(from ?? latest, limit).map((entry) => logEntry(entry, describeState));
+  const logged = log.entries(from ?? latest, limit);
+  const effects = recentEffects.between(logged[0]?.index ?? 0, logged.at(-1)?.index ?? 0);
+  const entries = logged.map((entry) => logEntry(entry, describeState, effects.get(entry.index)));
   return { firstIndex, lastIndex, commitIndex, entries };
 }
 
 /** Converts a log entry for REST, and decodes its command. */
-export function logEntry(entry: LoggedEntry, describeState?: DescribeState): LogEntry {
-  const { index, term, type, bytes } = entry;
-  const blank = { command: null, text: null };
-  const content = contentOf(entry, describeState);
-  return { index, term, type: type === 'noop' ? 'no-op' : type, bytes, ...blank, ...content };
+export function logEntry(
+  entry: LoggedEntry,
+  describeState?: DescribeState,
+  effects: readonly CommandEffect[] = [],
+): LogEntry {
+  const { index, term, type, bytes, commands } = entry;
+  const isKnown = effects.length === (commands?.length ?? 1);
+  return {
+    index,
+    term,
+    type: type === 'noop' ? 'no-op' : type,
+    bytes,
+    command: null,
+    text: null,
+    ...contentOf(entry, describeState, effects[0]?.branch),
+    ...(isKnown && { effects: withKeys(effects, commands) }),
+  };
+}
+
+function withKeys(
+  effects: readonly CommandEffect[],
+  commands: LoggedEntry['commands'],
+): CommandEffect[] {
+  let named = 0;
+  return effects.map((effect, position) => {
+    const data = commands?.[position];
+    if (effect.changed || data === undefined || named++ >= NAMED_REFUSALS) return effect;
+    return { ...effect, key: namesOf(decoded(data))[0] };
+  });
 }
 
 function contentOf(
   { configuration, commands, command: data }: LoggedEntry,
-  describeState?: DescribeState,
+  describeState: DescribeState | undefined,
+  branch: CommandEffect['branch'],
 ): Partial<LogEntry> {
   if (configuration) return { text: describeMembers(configuration) };
   if (commands) {
@@ -43,16 +74,24 @@ function contentOf(
   }
   const ofState = data && describeState?.(data);
   if (ofState) {
-    const actions = ofState.slice(ofState.indexOf(': ') + 2);
-    return { text: ofState, subject: { kind: 'state', names: [actions], more: false } };
+    const state = ofState.slice(0, ofState.indexOf(': '));
+    const actions = ofState.slice(state.length + 2);
+    return { text: ofState, subject: { kind: 'state', names: [actions], more: false, state } };
   }
   const command = data && decoded(data);
   if (command === null) return {};
   const operation = keyOperation(command);
   const text = describeCommand(command);
-  return operation
-    ? { command: operation, text }
-    : { text, subject: subjectOf(command.type, [command]) };
+  const condition = describeCondition(command);
+  if (operation) return { command: operation, text, condition };
+  return { text, condition, subject: subjectOf(command.type, [withBranch(command, branch)]) };
+}
+
+/** A transaction that has run is about the keys of the branch that it took, if that has any. */
+function withBranch(command: KvCommand, branch: CommandEffect['branch']): KvCommand {
+  if (command.type !== 'txn' || branch === undefined || command[branch].length === 0)
+    return command;
+  return { ...command, success: command[branch], failure: [] };
 }
 
 /** Returns null for a command that a later version of this program has written. */

@@ -6,6 +6,7 @@
   import { failureWords } from '../../../text/failure.js';
   import { integer } from '../../../text/notation.js';
   import { useWhyNoTrace } from '../why-no-trace.js';
+  import { describeEffects } from './effects.js';
   import { cellOf, cellTexts, markOf, marks } from './log-cells.js';
 
   /** One entry of one node's log. `subject` is the node and the index, as `n1:42`. */
@@ -42,17 +43,20 @@
     {#if url === undefined}
       {@render fact('Content', 'Go back to live to read its content.')}
     {:else if cell !== 'compacted'}
+      <!-- An entry is read again when it is applied, because it then has an effect. -->
       {#key `${term} ${cell}`}
         {#await readEntry({ id: node, url }, index) then entry}
           {#if entry}
-            {@const { command, text, bytes } = entry}
+            {@const { command, text, condition, effects, bytes } = entry}
             {@const mark = markOf(log, index, entry)}
+            {@render fact('Effect', effects && describeEffects(effects))}
             {@render fact('Kind', mark && marks[mark].text)}
             {@render fact('Command', command && `${command.operation} '${command.key}'`)}
             {#if command?.operation === 'set'}
               {@render fact('Value', command.preview ?? 'not text')}
             {/if}
             {@render fact(mark ? 'Members' : command ? 'Options' : 'Command', text)}
+            {@render fact('Condition', condition)}
             {@render fact('Bytes', integer(bytes))}
           {/if}
         {:catch problem}

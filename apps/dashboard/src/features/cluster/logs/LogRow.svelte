@@ -3,7 +3,16 @@
   import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
   import { integer } from '../../../text/notation.js';
   import { termStyle } from '../../../ui/palette.js';
-  import { cellOf, describeCell, type EntryMark, type LookOf, markOf, marks, summaryOf } from './log-cells.js';
+  import { withoutEffect } from './effects.js';
+  import {
+    cellOf,
+    describeCell,
+    type EntryMark,
+    type LookOf,
+    markOf,
+    marks,
+    summaryOf,
+  } from './log-cells.js';
   import { type Column, contains } from './log-columns.js';
   import Square from './Square.svelte';
 
@@ -26,8 +35,21 @@
   }
 
   /** The squares of one log, as items of the parent's grid. */
-  const { log, leader, progress, columns, end, cursor, hasWords, hasOnlyTerms, lookOf, contentOf, open }: Props =
-    $props();
+  const {
+    log,
+    leader,
+    progress,
+    columns,
+    end,
+    cursor,
+    hasWords,
+    hasOnlyTerms,
+    lookOf,
+    contentOf,
+    open,
+  }: Props = $props();
+
+  const notes = { none: null, some: 'partial effect', all: 'no effect' };
 
   const compacted = $derived(columns.filter(({ to }) => to < log.first).length);
   const missing = $derived(columns.filter(({ from }) => from > log.last && from <= end));
@@ -55,6 +77,7 @@
   {@const term = termAt(log, index)}
   {@const content = term === null ? null : contentOf(index, term, log.id)}
   {@const mark = markOf(log, index, content)}
+  {@const refused = withoutEffect(index <= log.commit && index === column.from ? content : null)}
   {@const look = lookOf?.(log.id, index, content)}
   {@const outline = contains(column, cursor) ? 'var(--ink)' : look?.outline}
   {@const colour = term === null ? undefined : termStyle(term)}
@@ -80,7 +103,8 @@
       <Square
         {state}
         quiet={mark !== null || index > column.from}
-        note={hasWords && term !== null ? `term ${term}` : term}
+        note={notes[refused] ?? (hasWords && term !== null ? `term ${term}` : term)}
+        isVoid={refused === 'all'}
         colour={look?.colour ?? colour}
         value={look?.value ?? labelOf(index - column.from + 1, mark, content)}
         {outline}

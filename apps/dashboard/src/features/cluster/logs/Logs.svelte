@@ -8,6 +8,7 @@
   import { useCluster, useRouter } from '../../../state/context.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import { clamp } from '../ring/layout.js';
+  import { describeEffects } from './effects.js';
   import { assumedEntries, EntryContents } from './entry-contents.svelte.js';
   import { cellOf, describeCell, keepsTime, type LookOf } from './log-cells.js';
   import { type Column, columnsOf, contains } from './log-columns.js';
@@ -47,7 +48,9 @@
   let cursor = $state.raw<{ row: number; index: number } | null>(null);
 
   const { nodes, leadership, at } = $derived(cluster.view);
-  const leader = $derived(logs.find(({ id }) => detail === 'all' && id === leadership.leader) ?? null);
+  const leader = $derived(
+    logs.find(({ id }) => detail === 'all' && id === leadership.leader) ?? null,
+  );
   const progress = $derived(leader ? progressAt(cluster.history.of(leader.id), at) : []);
   const end = $derived(Math.max(0, ...logs.map(({ last }) => last)));
   const hasOnlyTerms = $derived(detail === 'terms');
@@ -66,8 +69,9 @@
     const { index } = cursor;
     const term = termAt(log, index);
     const cell = describeCell(log, index, cellOf(log, leader, end, index));
-    const text = term === null ? null : contentOf(index, term, log.id)?.text;
-    return text ? `${cell}. ${text}` : cell;
+    const { text, effects } = (term === null ? null : contentOf(index, term, log.id)) ?? {};
+    const effect = effects && index <= log.commit && describeEffects(effects);
+    return [cell, text, effect].filter(Boolean).join('. ');
   });
 
   const contentOf = (index: number, term: number, node: string) =>
@@ -85,12 +89,12 @@
     return from;
   }
 
-  /** The first visible entry without content that a running node can be asked for. */
+  /** The first visible entry that a running node should be asked for. */
   const { unreadNode, unreadIndex } = $derived.by(() => {
     for (const log of embedding.simulation ? [] : logs.filter(({ id }) => cluster.isLive(id))) {
       for (const { to } of columns) {
         const term = termAt(log, to);
-        if (term === null || contents.entry(to, term)) continue;
+        if (term === null || !contents.needsRead(to, term, log.applied)) continue;
         return { unreadNode: log.id, unreadIndex: to };
       }
     }
@@ -112,8 +116,9 @@
     const before = fold && index < fold.from ? foldPage : assumedEntries;
     const read = async () => {
       const from = Math.max(1, index - before);
+      const applied = logs.find((log) => log.id === id)?.applied ?? 0;
       const page = node && (await readLog(node, from, before + 2 * count).catch(() => null));
-      if (page) contents.add(page.entries);
+      if (page) contents.add(page.entries, applied);
     };
     const timer = setTimeout(() => void read(), fold || end <= count ? 0 : readAfterMs);
     return () => clearTimeout(timer);

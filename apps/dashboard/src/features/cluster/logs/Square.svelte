@@ -8,6 +8,8 @@
     value?: string;
     /** Raft's own entries are less prominent than those of clients. */
     quiet?: boolean;
+    /** The entry had no effect. */
+    isVoid?: boolean;
     colour?: string | undefined;
     outline?: string | undefined;
   }
@@ -18,12 +20,17 @@
     note = null,
     value = '',
     quiet = false,
+    isVoid = false,
     colour = 'var(--gone)',
     outline,
   }: Props = $props();
 </script>
 
-<span class={state} style:--colour={colour} style:outline={outline && `2.5px solid ${outline}`}>
+<span
+  class={[state, { void: isVoid }]}
+  style:--colour={colour}
+  style:outline={outline && `2.5px solid ${outline}`}
+>
   <small>{note}</small><b class={{ quiet }}>{value}</b>
 </span>
 
@@ -55,6 +62,15 @@
     text-decoration: line-through;
   }
 
+  .void {
+    background: none;
+  }
+
+  .void b {
+    color: var(--ink-soft);
+    text-decoration: line-through;
+  }
+
   .missing,
   .unwritten {
     border: 0;
@@ -73,6 +89,7 @@
 
   small {
     font-size: 0.625rem;
+    white-space: nowrap;
   }
 
   b {

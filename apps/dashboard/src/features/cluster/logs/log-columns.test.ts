@@ -20,7 +20,7 @@ const write = (index: number, term = 1) => [{ ...clock(index, index, term)[0]!, 
 /** The last four columns, after these pages have been read. */
 function shown(logs: NodeLog[], ...pages: LogEntry[][]): string {
   const contents = new EntryContents();
-  for (const page of pages) contents.add(page);
+  for (const page of pages) contents.add(page, 0);
   const end = Math.max(...logs.map(({ last }) => last));
   return columnsOf(logs, end, 4, (one, index) => contents.foldStart(index, termAt(one, index)!))
     .map(({ from, to }) => (from === to ? from : `${from}-${to}`))

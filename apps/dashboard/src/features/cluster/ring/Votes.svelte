@@ -36,7 +36,10 @@
 
 {#if ballot}
   {@const granted = ballot.votes.filter(({ state }) => state === 'granted').length}
-  <span role="img" aria-label="{ballot.preVote ? 'Pre-votes' : 'Votes'}: {granted} of {ballot.needed} needed">
+  <span
+    role="img"
+    aria-label="{ballot.preVote ? 'Pre-votes' : 'Votes'}: {granted} of {ballot.needed} needed"
+  >
     {#each ballot.votes as { voter, state } (voter)}
       <svg
         class={state}

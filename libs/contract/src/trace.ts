@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { Index, Term } from './numbers.js';
-import { StoreEffect } from './store-effects.js';
+import { NameSample, StoreEffect } from './store-effects.js';
 
 /**
  * A message between nodes, without the data of its entries. Further fields depend on the type; their values
@@ -82,6 +82,8 @@ export const TraceRecord = z.discriminatedUnion('kind', [
     applied: Index,
     /** The effects of the entries that were applied since the previous mark. Missing if there are none. */
     effects: z.array(StoreEffect).optional(),
+    /** The first action of each of these entries that has changed a named state, as `state.action`. */
+    actions: NameSample.optional(),
   }),
   /** Index and term of a write that had the header `Quorate-Trace`. */
   z.object({ kind: z.literal('placed'), at, trace: z.string(), index: Index, term: Term }),

@@ -75,7 +75,7 @@ export { keyOwnersFeature } from './replica/sessions/keyed-results.js';
 export { argumentsOf, type Call, callsText, encodeCall } from './typed/calls.js';
 export { type TypedResult, typedResultBytes } from './typed/commands.js';
 export { checkStates } from './typed/named/named-snapshot.js';
-export { describeStateCommand } from './typed/named/named-commands.js';
+export { describeStateCommand, firstActionOf } from './typed/named/named-commands.js';
 export { type AttachOptions, NamedStates, type StateSummary } from './typed/named/named-states.js';
 export {
   EarlierObject,

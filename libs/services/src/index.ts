@@ -30,7 +30,7 @@ export { describe } from './observe/events/describe.js';
 export { eventBatch } from './observe/events/event-batch.js';
 export { logPage } from './observe/status/log-page.js';
 export { nodeStatus } from './observe/status/node-status.js';
-export { TraceService } from './observe/trace/trace-service.js';
+export { type ActionSource, TraceService } from './observe/trace/trace-service.js';
 export { tracedMessage } from './observe/trace/traced-message.js';
 export { KeySubscription } from './observe/viewers/key-subscription.js';
 export { MetricsHistory } from './observe/viewers/metrics-history.js';

@@ -48,6 +48,7 @@ export async function openNode(
   const listed = config.isSupervised ? [] : config.initialMembers;
   const services = startServices(node, machine.store, config, {
     faults,
+    states: machine,
     findPeer: (address) =>
       config.placement === 'cluster' ? findPeer(node, address, log) : Promise.reject(noPeerPort()),
     status: () => ({

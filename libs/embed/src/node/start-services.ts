@@ -3,6 +3,7 @@ import type { NodeStatus } from '@quorate/contract';
 import type { KvResult, KvStateMachine } from '@quorate/kv';
 import type { Faults, LocalIdentity, RaftNode } from '@quorate/raft';
 import {
+  type ActionSource,
   createServices,
   FaultsService,
   NodeBudget,
@@ -37,6 +38,8 @@ interface ServicesHost {
   readonly findPeer?: (address: string) => Promise<LocalIdentity>;
   /** Injected faults on the connections to the peers; null without `QUORATE_CHAOS=on`. */
   readonly faults?: Faults | null;
+  /** The named states, whose actions the trace names. */
+  readonly states?: ActionSource;
 }
 
 /** Call this as soon as the node is open: a watch cannot resume from before. */
@@ -44,12 +47,12 @@ export function startServices(
   node: RaftNode<KvResult>,
   store: KvStateMachine,
   { timing, memory }: Pick<Config, 'timing' | 'memory'>,
-  { status, findPeer, faults = null }: ServicesHost = {},
+  { status, findPeer, faults = null, states }: ServicesHost = {},
 ): RunningServices {
   const run = randomUUID();
   const budget = new NodeBudget(memory.budgetBytes);
   const services = createServices(node, store, {
-    trace: new TraceService(node, run, store),
+    trace: new TraceService(node, run, store, states),
     faults: new FaultsService(node.status.id, faults),
     status: () => ({ ...statusOf(node, store), ...status?.() }),
     timing,

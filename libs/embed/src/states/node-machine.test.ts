@@ -1,7 +1,7 @@
 import { encodeCommand, KvStateMachine, quotaAttributes } from '@quorate/kv';
 import { type RaftExtensions, RaftNode, readBackup, Replicated } from '@quorate/raft';
 import { checkStates, describeStateCommand, nameOf } from '@quorate/raft/internals';
-import { logPage } from '@quorate/services';
+import { logPage, TraceService } from '@quorate/services';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { NodeMachine } from './node-machine.js';
@@ -196,6 +196,19 @@ describe('the tools', () => {
     const changed = ofStock.map(({ effects }) => effects?.[0]?.changed);
     expect(changed).toEqual([true, true, undefined, undefined, true, true]);
     expect(entries.at(-1)?.command?.key).toBe('key');
+  });
+
+  test('the trace names the actions that have changed a state', async () => {
+    const stock = new Stock();
+    const { node, machine } = await new Cluster('a').start('a', { stock });
+    const reader = new TraceService(node, 'run', machine.store, machine).open();
+    await stock.add(1);
+    await stock.drop('missing');
+    await stock.put('a', 1);
+    const names = reader
+      .next(Infinity)
+      ?.records.flatMap((record) => (record.kind === 'mark' ? (record.actions?.first ?? []) : []));
+    expect(names).toEqual(['stock.add', 'stock.put']);
   });
 
   test('a backup holds the states and the store, can be checked, and founds a new cluster', async () => {

@@ -11,6 +11,7 @@ import {
 } from '@quorate/raft';
 import {
   type AttachOptions,
+  firstActionOf,
   joinExtensions,
   NamedStates,
   type StateSummary,
@@ -34,6 +35,7 @@ export class NodeMachine implements StateMachine<NodeResult> {
   readonly store = new KvStateMachine();
   readonly features: readonly string[];
   readonly #states: NamedStates;
+  #actionWatcher: ((action: string) => void) | null = null;
 
   /**
    * @param states instances of classes that extend `Replicated()`, by their names. The node holds all others, too.
@@ -74,12 +76,21 @@ export class NodeMachine implements StateMachine<NodeResult> {
     return this.#states.unreadinessOfStates;
   }
 
+  /** Names the first action of each change that a state accepts from now on. null ends that. */
+  watchActions(watcher: ((action: string) => void) | null): void {
+    this.#actionWatcher = watcher;
+  }
+
   apply(command: Command): NodeResult {
     const result = this.#states.apply(command);
     if (result === null) return this.store.apply(command);
     if (result === 'full') this.store.counts.quotaRefusals++;
     const effect = this.#effectOf(command.index, result);
     if (effect !== null) this.store.recentEffects.add(command.index, effect);
+    if (this.#actionWatcher && result && result !== 'full') {
+      const action = firstActionOf(command.data);
+      if (action !== null) this.#actionWatcher(action);
+    }
     return result;
   }
 

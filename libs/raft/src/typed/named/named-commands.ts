@@ -40,6 +40,14 @@ export function describeStateCommand(data: Uint8Array): string | null {
   return command && `${addressee.name}: ${describe(command)}`;
 }
 
+/** `stock.add`: the first action in a command of a named state, read without parsing the change. null if it has none. */
+export function firstActionOf(data: Uint8Array): string | null {
+  const addressee = addresseeOf(data);
+  const command = addressee && decodeCommand(addressee.data);
+  const action = command?.header.type === 'change' && firstAction(splitLine(command.body)[1]);
+  return addressee && action ? `${addressee.name}.${action}` : null;
+}
+
 function describe({ header, body }: NonNullable<ReturnType<typeof decodeCommand>>): string {
   switch (header.type) {
     case 'ask':

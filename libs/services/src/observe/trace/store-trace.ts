@@ -9,6 +9,18 @@ export class StoreTrace implements StoreWatcher {
   readonly #effects = new Map<StoreEffect['type'], StoreEffect>();
   /** Keys that the present entry removes with their lease, whose effect names them. */
   readonly #leaseKeys = new Set<string>();
+  #actions: NameSample | undefined;
+
+  /** The actions of named states since the previous call. */
+  takeActions(): NameSample | undefined {
+    const actions = this.#actions;
+    this.#actions = undefined;
+    return actions;
+  }
+
+  actionRan(name: string): void {
+    this.#actions = nameSample([...(this.#actions?.first ?? []), cut(name)], this.#actions?.more);
+  }
 
   /** The effects since the previous call. */
   take(): StoreEffect[] {

@@ -9,6 +9,11 @@ import { TraceReader } from './trace-reader.js';
 
 const maxRecords = 8192;
 
+/** The named states of a node. */
+export interface ActionSource {
+  watchActions(watcher: ((action: string) => void) | null): void;
+}
+
 /** Records the messages, the log and the store of this node for dashboards. Does no work while there are no readers. */
 export class TraceService implements Tap {
   readonly #ring = new Ring<TraceRecord>(maxRecords);
@@ -24,6 +29,7 @@ export class TraceService implements Tap {
     private readonly node: Pick<RaftNode<unknown>, 'marks' | 'log' | 'traffic' | 'tap'>,
     private readonly run: string,
     private readonly machine?: Pick<KvStateMachine, 'watch'>,
+    private readonly states?: ActionSource,
   ) {
     this.#log = new LogTrace(node, (record) => this.#ring.push(this.#withEffects(record)));
     // Changes of the log that happened before a message come before it in the trace.
@@ -43,6 +49,7 @@ export class TraceService implements Tap {
     else this.#log.recordChanges(performance.now());
     this.#endTap ??= this.node.tap(this);
     this.#endWatch ??= this.machine?.watch(this.#store);
+    this.states?.watchActions((action) => this.#store.actionRan(action));
     const reader = new TraceReader({
       run: this.run,
       start: this.#log.current(),
@@ -96,7 +103,8 @@ export class TraceService implements Tap {
   #withEffects(record: TraceRecord): TraceRecord {
     if (record.kind !== 'mark') return record;
     const effects = this.#store.take();
-    return effects.length === 0 ? record : { ...record, effects };
+    const actions = this.#store.takeActions();
+    return { ...record, ...(effects.length > 0 && { effects }), ...(actions && { actions }) };
   }
 
   #closed(reader: TraceReader): void {
@@ -106,7 +114,9 @@ export class TraceService implements Tap {
     this.#endTap = null;
     this.#endWatch?.();
     this.#endWatch = undefined;
+    this.states?.watchActions(null);
     this.#store.take();
+    this.#store.takeActions();
     this.#ring.clear();
   }
 }

@@ -29,7 +29,7 @@ test('the feed does not tell the user to add a node that the page is adding', as
     await route.continue();
   });
   await new ClusterPage(page).addNode('n4');
-  await expect(dashboard.main).toContainText('n4 follows');
+  await expect(dashboard.main).toContainText('n4 joined as a voter');
   expect(await dashboard.main.textContent()).not.toMatch(/add n4|initial members/i);
 });
 

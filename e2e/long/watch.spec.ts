@@ -7,7 +7,7 @@ test('the dashboard shows the three nodes, the leader, the failure tolerance and
   const leader = (await cluster.leader()) ?? '';
   await dashboard.expectHealthy(leader);
   const events = dashboard.page.getByRole('list', { name: 'What happens' });
-  await expect(events.getByText(`${leader} wins with`).first()).toBeVisible();
+  await expect(events.getByText(`${leader} leads`).first()).toBeVisible();
   await expect(dashboard.main.locator('[data-field="tolerance"]')).toHaveText(
     'Tolerates 1 failure.',
   );

@@ -62,7 +62,7 @@ test('Nodes page of a recording: three voters, one of them down', async ({ dashb
 
 test('no page of a recording offers an action that changes a cluster', async ({ dashboard }) => {
   const actions =
-    /^(Kill|Stop|Pause(?! feed)|Resume|Start|Restart|Wipe|Elect|Make|Promote|Demote|Remove|Join|Apply|Heal|Set|New key|Delete)\b/;
+    /^(Kill|Stop|Pause|Resume|Start|Restart|Wipe|Elect|Make|Promote|Demote|Remove|Join|Apply|Heal|Set|New key|Delete)\b/;
   for (const place of [...pages, `nodes/${second.leader}`]) {
     await dashboard.goTo(at(place, second));
     await expect(dashboard.main.getByRole('heading', { level: 1 })).toBeVisible();

@@ -14,7 +14,7 @@ export function committedBetween(
 }
 
 /** The highest reported commit index; null if there is none. */
-export function committedBy(nodes: readonly NodeHistory[], t: number): number | null {
+function committedBy(nodes: readonly NodeHistory[], t: number): number | null {
   return nodes.reduce<number | null>((highest, { frames }) => {
     const commit = frames.at(t)?.frame.status.commitIndex;
     return commit === undefined ? highest : Math.max(highest ?? 0, commit);

@@ -1,55 +1,46 @@
 <script lang="ts">
-  import { useEmbedding } from '../../embedding.js';
-  import { useCluster } from '../../state/context.js';
-  import FeedRow from './components/FeedRow.svelte';
-  import { causeOf, type FeedFilter, feedOf, maxLines } from './logic/feed.js';
+  import { useAccess, useCluster, usePlayhead, useRouter } from '../../state/context.js';
+  import { href } from '../../state/route.js';
+  import { clock } from '../../text/notation.js';
+  import { feedOf, maxLines } from './logic/feed.js';
 
-  interface Props {
-    /** Shows only the events of this node. */
-    of?: string;
-    /** Without one, shows everything up to the playhead. */
-    filter?: FeedFilter;
-  }
-  /** What happens in the cluster, sentence by sentence, newest first. */
-  const { of, filter }: Props = $props();
-
+  /** What has happened up to the playhead: one line for each event, newest first. */
+  const access = useAccess();
   const cluster = useCluster();
-  const embedding = useEmbedding();
+  const playhead = usePlayhead();
+  const router = useRouter();
 
-  let withDetails = $state(false);
-  let pausedAt = $state<number | null>(null);
-
-  const span = $derived(filter?.span ?? { from: -Infinity, to: pausedAt ?? cluster.view.at });
-  const nodes = $derived(of === undefined ? null : [of]);
-  const lines = $derived(feedOf(cluster.history, { nodes, ...filter, span, withDetails }));
-  const cause = $derived(causeOf(lines, cluster.view));
+  const until = $derived(playhead.isLive ? Infinity : cluster.view.at);
+  // A limited token gets no trace, but the history still has what an earlier token has received.
+  const lines = $derived(feedOf(cluster.history, until, { withStore: access.limits === null }));
+  const second = (t: number) => clock(t).slice(0, 8);
 </script>
 
 <section class="card" aria-labelledby="events-title">
-  <header>
-    <h2 id="events-title">What happens</h2>
-    <label><input type="checkbox" bind:checked={withDetails} /> Details</label>
-    {#if !filter && !embedding.simulation}
-      <label>
-        <input
-          type="checkbox"
-          onchange={({ currentTarget }) => (pausedAt = currentTarget.checked ? span.to : null)}
-        />
-        Pause feed
-      </label>
-    {/if}
-  </header>
+  <h2 id="events-title">What happens</h2>
   <!-- Only an element that takes the focus can be scrolled by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ol tabindex="0" aria-labelledby="events-title">
-    {#each lines as line (line.key)}
-      <FeedRow {line} isCause={line === cause} short={!filter} />
+    {#each lines as { key, kind, text, since, t } (key)}
+      <li data-event={kind}>
+        <p>
+          {text}
+          {#if t - since >= 1_000}<span class="eyebrow">(first at {second(since)})</span>{/if}
+        </p>
+        <a
+          class="eyebrow"
+          href={href('cluster', null, { ...router.params, t: String(t) })}
+          title="Show the cluster at {clock(t)}"
+        >
+          {second(t)}
+        </a>
+      </li>
     {:else}
       <li class="eyebrow">Nothing has happened yet.</li>
     {/each}
-    {#if lines.length >= maxLines}<li class="eyebrow">
-        Older events are left out. Choose their period on the Timeline.
-      </li>{/if}
+    {#if lines.length === maxLines}
+      <li class="eyebrow">For older events, click an earlier time.</li>
+    {/if}
   </ol>
 </section>
 
@@ -61,25 +52,9 @@
     overflow: hidden;
   }
 
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0 var(--space-2);
+  h2 {
     padding: var(--space-2) var(--space-4);
     border-bottom: 1px solid var(--line);
-  }
-
-  h2 {
-    margin-right: auto;
-  }
-
-  label {
-    display: inline-flex;
-    align-items: center;
-    min-height: 1.5rem;
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 
   ol {
@@ -91,6 +66,26 @@
   }
 
   li {
-    padding: var(--space-1) var(--space-4);
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) max-content;
+    gap: var(--space-3);
+    align-items: baseline;
+    padding: 0.1875rem var(--space-4);
+    overflow-wrap: anywhere;
+  }
+
+  [data-event='store'],
+  [data-event='snapshot'] {
+    color: var(--ink-soft);
+  }
+
+  span {
+    white-space: nowrap;
+  }
+
+  a {
+    line-height: 1.5rem;
+    text-decoration-color: var(--line);
+    text-underline-offset: 0.2em;
   }
 </style>

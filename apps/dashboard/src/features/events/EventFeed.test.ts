@@ -1,36 +1,35 @@
-import { fireEvent, screen } from '@testing-library/svelte';
+import { screen } from '@testing-library/svelte';
+import { flushSync } from 'svelte';
 import { expect, test } from 'vitest';
-import { killed, process } from '../../../test/fixtures.js';
 import { now } from '../../../test/observed.js';
+import { Recorded } from '../../../test/recorded.js';
 import { renderWith, servicesAt } from '../../../test/services.js';
-import { Story } from '../../../test/story.js';
+import { nodeToken } from '../../api/node-token.js';
+import { clock } from '../../text/notation.js';
 import EventFeed from './EventFeed.svelte';
 
-const show = ({ history }: Story, props = {}) =>
-  renderWith(servicesAt(history, now), EventFeed, props);
-const texts = () => [...document.querySelectorAll('li p')].map((row) => row.textContent.trim());
-
-test('a failure that lasts stays in the feed, however many events follow', () => {
-  const story = new Story().process(9_000, process('n3', killed));
-  for (let at = 0; at < 150; at += 1) {
-    story.happens(8_000 - at, 'n1', 'bad-message', { text: `event ${at}` });
+/** The page has seen the key `secret` written at these times. */
+function show(...times: number[]): void {
+  const recorded = new Recorded(undefined, 10_000);
+  const effects = [{ type: 'set' as const, names: { first: ['secret'], more: 0 } }];
+  for (const ms of times) {
+    recorded.trace('n1', ms, { kind: 'mark', last: 9, durable: 9, commit: 9, applied: 9, effects });
   }
-  show(story);
-  expect([texts().length, texts()[0], texts().at(-1)]).toEqual([
-    101,
-    'n1: event 149',
-    'n3 was killed.',
-  ]);
+  renderWith(servicesAt(recorded.history, now), EventFeed, {});
+}
+
+test('a line about several events has the times of the first and the last', () => {
+  show(-5_000, -4_000, -3_000);
+  const [first, last] = [-5_000, -3_000].map((ms) => clock(now + ms).slice(0, 8));
+  expect(screen.getByRole('listitem').textContent.replaceAll(/\s+/g, ' ').trim()).toBe(
+    `Key “secret” was written (first at ${first}) ${last}`,
+  );
 });
 
-test("a node's feed has its own events, gaps and repeats, and details on request", async () => {
-  const story = new Story()
-    .happens(900, 'n2', 'peer-connected')
-    .happens(800, 'n1', 'write-failed')
-    .happens(700, 'n2', 'snapshot-taken')
-    .happens(600, 'n2', 'snapshot-taken');
-  show(story, { of: 'n2' });
-  expect(texts()).toEqual(['n2 takes a snapshot. ×2', 'Missing here: 1 event of n2.']);
-  await fireEvent.click(screen.getByRole('checkbox', { name: 'Details' }));
-  expect(texts()).toContain('n2: peer-connected');
+test('after a change to a limited token, the feed names no key from before', () => {
+  show(-5_000);
+  expect(screen.queryByText(/secret/)).not.toBeNull();
+  nodeToken.accepted(null, { role: 'writer', limits: { read: ['own/'], write: ['own/'] } });
+  flushSync();
+  expect(screen.queryByText(/secret/)).toBeNull();
 });

@@ -97,7 +97,8 @@ function sourcesOf(history: History, span: Span): Source[] {
       ),
       source(within(node.trace, span), ({ t, run, record }) => {
         // A recording holds no keys or values.
-        const kept = record.kind === 'mark' ? { ...record, effects: undefined } : record;
+        const kept =
+          record.kind === 'mark' ? { ...record, effects: undefined, actions: undefined } : record;
         return { kind: 'trace', node: node.id, t, run, record: kept };
       }),
       source(within(node.traceGaps, span), (item) => {

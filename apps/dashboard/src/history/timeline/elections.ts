@@ -12,8 +12,6 @@ export interface Vote {
   readonly counted: boolean;
 }
 
-export const isGranted = ({ refusal, counted }: Vote): boolean => refusal === null && counted;
-
 export interface Round {
   readonly preVote: boolean;
   readonly term: number;

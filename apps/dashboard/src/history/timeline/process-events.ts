@@ -41,7 +41,7 @@ function seenBySupervisor(history: Received, events: readonly ReportedEvent[]): 
       if (!what) continue;
       const how = process.exitSignal ?? process.exitCode?.toString() ?? null;
       const { id: node } = process;
-      const died = process.state === 'exited';
+      const died = isExit(what);
       const since = Math.max(changedAt.get(node) ?? -Infinity, t - learnsWithinMs);
       const effect = died
         ? firstMissed(
@@ -88,6 +88,8 @@ function firstReport(history: Received, node: string, since: number): number {
 }
 
 function changeBetween(before: NodeProcess, after: NodeProcess): ProcessEvent['what'] | null {
+  // In a restart, the supervisor starts the next process before it reports the end of the old one.
+  if (before.state !== 'exited' && after.restarts > before.restarts) return 'stopped';
   if (before.state === after.state) return null;
   if (after.state === 'paused') return 'paused';
   if (before.state === 'paused' && after.state === 'running') return 'resumed';

@@ -1,32 +1,59 @@
-import { mergedEffect, type StoreEffect } from '@quorate/contract';
+import { mergedEffect, type NameSample, nameSample, type StoreEffect } from '@quorate/contract';
+import type { NodeHistory } from '../../../history/node-history.js';
 import { Series } from '../../../history/series.js';
 
+/** An effect on the store, or actions of typed states. */
+export type Effect = StoreEffect | { readonly type: 'action'; readonly names: NameSample };
+
+/** The effects of one type from `since` to `t`. */
 interface TimedEffect {
-  readonly t: number;
-  /** Its place among all effects, because several have the same time. */
-  readonly seq: number;
-  effect: StoreEffect;
+  readonly key: string;
+  readonly since: number;
+  t: number;
+  effect: Effect;
 }
 
-/** Further effects of a type within a second extend the previous one. */
-const mostPerSecond = 5;
+/** Effects within this time are kept as one, so that a busy cluster does not push out older ones at once, ms. */
+const keptAsOneMs = 500;
 
-/** The latest effects on a node's store. Each type has its own limit, so that writes push out no lock or lease. */
-export class StoreEffects {
-  readonly #byType = new Map<StoreEffect['type'], Series<TimedEffect>>();
-  #seq = 0;
+export function merged(one: Effect, other: Effect): Effect {
+  if (one.type !== 'action' && other.type !== 'action') return mergedEffect(one, other);
+  const first = [...one.names.first, ...other.names.first];
+  return { type: 'action', names: nameSample(first, one.names.more + other.names.more) };
+}
 
-  add(t: number, effect: StoreEffect): void {
-    const series = this.#byType.get(effect.type) ?? new Series<TimedEffect>(200);
-    this.#byType.set(effect.type, series);
-    const recent = series.between(t - 1_000, t);
-    const previous = recent.length >= mostPerSecond ? recent.at(-1) : undefined;
-    if (previous) previous.effect = mergedEffect(previous.effect, effect);
-    else series.push({ t, seq: this.#seq++, effect });
+/** Reads each record of a node's trace once. Each type has its own limit, so that writes push out no lock or lease. */
+class EffectReader {
+  readonly byType = new Map<Effect['type'], Series<TimedEffect>>();
+  /** Records read, including those that the trace has removed since. */
+  #read = 0;
+
+  readNew({ id, trace }: NodeHistory): void {
+    for (const { t, record } of trace.all().slice(Math.max(0, this.#read - trace.dropped))) {
+      if (record.kind !== 'mark') continue;
+      for (const effect of record.effects ?? []) this.#add(id, t, effect);
+      if (record.actions) this.#add(id, t, { type: 'action', names: record.actions });
+    }
+    this.#read = trace.dropped + trace.length;
   }
 
-  all(): TimedEffect[] {
-    const all = [...this.#byType.values()].flatMap((series) => series.all());
-    return all.sort((one, other) => one.seq - other.seq);
+  #add(node: string, t: number, effect: Effect): void {
+    const series = this.byType.get(effect.type) ?? new Series<TimedEffect>(500);
+    this.byType.set(effect.type, series);
+    const { last } = series;
+    if (last && t - last.since < keptAsOneMs) {
+      last.t = t;
+      last.effect = merged(last.effect, effect);
+    } else series.push({ key: `${node}/${effect.type}/${t}`, since: t, t, effect });
   }
+}
+
+const readers = new WeakMap<NodeHistory, EffectReader>();
+
+/** The latest effects that a node has applied in a period. Those of one type are in the order of time. */
+export function effectsOf(node: NodeHistory, after: number, until: number): TimedEffect[] {
+  const reader = readers.get(node) ?? new EffectReader();
+  readers.set(node, reader);
+  reader.readNew(node);
+  return [...reader.byType.values()].flatMap((series) => series.between(after, until));
 }

@@ -85,7 +85,7 @@
 <section aria-label="Lanes">
   <header>
     <p class="eyebrow">
-      Bars: terms as leader. ↻ started, ✕ killed, ▲ not elected, amber: a network fault. Drag to
+      Bars: terms as leader. ✕ killed, ■ stopped, ↻ started, ▲ not elected, amber: a network fault. Drag to
       zoom in.
     </p>
     {#if range.fixed}

@@ -3,9 +3,7 @@ import { expect, test } from 'vitest';
 import { Recorded } from '../../../../test/recorded.js';
 import { readRecording } from '../../../history/recording/read-recording.js';
 import { writeRecording } from '../../../history/recording/write-recording.js';
-import { say } from '../../../text/phrases.js';
-import { eventWords } from '../words.js';
-import { feedOf, statementOf } from './feed.js';
+import { storeLines } from './store-lines.js';
 
 const names = (...first: string[]) => ({ first, more: 0 });
 const set = (key: string): StoreEffect => ({ type: 'set', names: names(key) });
@@ -29,28 +27,37 @@ function recorded(effects: StoreEffect[], stepMs: number) {
 }
 
 const sentences = (effects: StoreEffect[], stepMs = 3_000) =>
-  feedOf(recorded(effects, stepMs), { span })
-    .filter(({ content }) => content.kind === 'effect')
-    .map((line) => say(eventWords.sentences, statementOf(line)))
-    .reverse();
+  storeLines(recorded(effects, stepMs), Infinity)
+    .sort((one, other) => one.t - other.t)
+    .map(({ text }) => text);
 
 test('the feed names keys, each new holder of a lock, and what has ended with a lease', () => {
   const ended = { names: names('4'), keys: names('a', 'b'), locks: names('jobs') };
   const handovers = [lock('ann', 4), lock('bob', 5), lock('ann', 4)];
   expect(sentences([set('a'), ...handovers, { type: 'lease-expired', ...ended }])).toEqual([
-    'Key “a” is written.',
-    'Lock “jobs” passes to “ann” with lease 4.',
-    'Lock “jobs” passes to “bob” with lease 5.',
-    'Lock “jobs” passes to “ann” with lease 4.',
-    'Lease 4 expires, and with it keys “a” and “b” and lock “jobs”.',
+    'Key “a” was written',
+    'Lock “jobs” passed to “ann” with lease 4',
+    'Lock “jobs” passed to “bob” with lease 5',
+    'Lock “jobs” passed to “ann” with lease 4',
+    'Lease 4 expired, and with it keys “a” and “b” and lock “jobs”',
   ]);
 });
 
 test('a burst of writes takes one line, and pushes out no lock', () => {
   const writes = Array.from({ length: 900 }, (_, at) => set(`k${at}`));
   expect(sentences([lock('', 4), ...writes], 20)).toEqual([
-    'Lock “jobs” passes to lease 4.',
-    'Keys “k0”, “k1”, “k2” and 897 more are written.',
+    'Lock “jobs” passed to lease 4',
+    'Keys “k0”, “k1”, “k2” and 897 more were written',
+  ]);
+});
+
+test('the feed names the actions of typed states', () => {
+  const indexes = { last: 9, durable: 9, commit: 9, applied: 9 };
+  const { history } = new Recorded()
+    .trace('n1', 0, { kind: 'mark', ...indexes, actions: names('stock.take') })
+    .trace('n1', 10, { kind: 'mark', ...indexes, actions: names('stock.add') });
+  expect(storeLines(history, Infinity)).toMatchObject([
+    { text: 'Actions “stock.take” and “stock.add” ran' },
   ]);
 });
 

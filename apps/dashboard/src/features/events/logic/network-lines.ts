@@ -1,0 +1,100 @@
+import type { FaultEffect } from '@quorate/contract';
+import type { EventLogEntry } from '../../../history/event-log.js';
+import { waysOf } from '../../../history/faults/active-faults.js';
+import type { Way } from '../../../history/faults/ways.js';
+import { byId } from '../../../history/node-order.js';
+import { eventsOfType } from '../../../history/timeline/reported-event.js';
+import type { Timeline } from '../../../history/timeline/timeline.js';
+import { effectInWords, waysInWords } from '../../../text/faults-in-words.js';
+import { burstsOf, type FeedLine, lineOf } from './line.js';
+
+interface LinkChange {
+  readonly key: string;
+  readonly t: number;
+  readonly links: readonly Way[];
+  readonly what: string;
+  readonly isFailure: boolean;
+  readonly owner?: string | null;
+}
+
+/** One action injects its faults at several nodes, and these notice a partition one after another, ms. */
+const burstMs = 2_000;
+
+/** Injected faults, and connections that were lost without one. */
+export function networkLines(
+  timeline: Timeline,
+  entries: readonly EventLogEntry[],
+  until: number,
+): FeedLine[] {
+  const changes = [...faultChanges(timeline), ...connectionChanges(timeline, entries)]
+    .filter(({ t }) => t <= until)
+    .sort((one, other) => one.t - other.t);
+  return burstsOf(changes, burstMs, ({ what, owner }) => `${what} ${owner}`).map((burst) => {
+    const [{ what, isFailure, owner }] = burst;
+    const links = burst.flatMap((change) => change.links);
+    const text = `${what}: ${inWords(links)}${owner ? ` (by ${owner})` : ''}`;
+    return lineOf(burst, 'network', text, isFailure ? endsOf(links) : []);
+  });
+}
+
+const faultName = (effect: FaultEffect): string =>
+  effect.type === 'cut'
+    ? 'The network was cut'
+    : `The network got a fault (${effectInWords(effect)})`;
+
+function faultChanges({ faults }: Timeline): LinkChange[] {
+  return faults.flatMap((fault) => {
+    const { key, effect, owner, from, to } = fault;
+    const links = waysOf(fault.node, fault);
+    const begin = { key, t: from, links, what: faultName(effect), isFailure: true, owner };
+    const end = { key: `${key}/end`, links, what: 'The network was healed', isFailure: false };
+    return to === null ? [begin] : [begin, { ...end, t: to }];
+  });
+}
+
+/** Connections that closed although no process is known to have stopped: a real partition, or a node that runs elsewhere. */
+function connectionChanges(
+  { processEvents }: Timeline,
+  entries: readonly EventLogEntry[],
+): LinkChange[] {
+  const isExplained = (id: string, t: number) => {
+    const own = processEvents.filter(({ node }) => node === id);
+    // A process that is stopped closes its connections before it ends.
+    if (own.some((one) => one.what === 'stopped' && Math.abs(one.t - t) < burstMs)) return true;
+    const last = own.findLast((one) => one.t <= t);
+    if (!last || last.what === 'started') return false;
+    // A node notices just after a pause that its peers have given up on it.
+    return last.what !== 'resumed' || t - last.t < burstMs;
+  };
+  const changes: LinkChange[] = [];
+  const states = new Map<string, 'connected' | 'lost' | 'explained'>();
+  const events = eventsOfType(entries, ['peer-connected', 'peer-disconnected']);
+  for (const { key, t, node, event } of events) {
+    const link = [node, event.peer].sort().join();
+    const change = { key, t, links: waysOf(node, { peer: event.peer, direction: 'both' }) };
+    if (event.type === 'peer-connected') {
+      if (states.get(link) === 'lost') {
+        changes.push({ ...change, what: 'Connections are back', isFailure: false });
+      }
+      states.set(link, 'connected');
+    } else if (states.get(link) === 'connected') {
+      const isLost = !isExplained(node, t) && !isExplained(event.peer, t);
+      if (isLost) changes.push({ ...change, what: 'Connections were lost', isFailure: true });
+      states.set(link, isLost ? 'lost' : 'explained');
+    }
+  }
+  return changes;
+}
+
+const endsOf = (links: readonly Way[]): string[] =>
+  [...new Set(links.flatMap(({ from, to }) => [from, to]))].sort(byId);
+
+/** `n1, n2 | n3, n4` if exactly these links run between groups of nodes; otherwise each link. */
+function inWords(links: readonly Way[]): string {
+  const nodes = endsOf(links);
+  const sideOf = (node: string) =>
+    nodes.filter((peer) => !links.some(({ from, to }) => from === node && to === peer));
+  const sides = [...new Map(nodes.map(sideOf).map((side) => [side.join(), side])).values()];
+  if (nodes.length === 2 || sides.flat().length !== nodes.length) return waysInWords(links);
+  return sides.map((side) => side.join(', ')).join(' | ');
+}

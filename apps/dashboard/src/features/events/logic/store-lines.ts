@@ -1,0 +1,66 @@
+import type { NameSample, StoreEffect } from '@quorate/contract';
+import type { History } from '../../../history/history.js';
+import { timelineOf } from '../../../history/timeline/timeline.js';
+import { integer } from '../../../text/notation.js';
+import { list, verb } from '../../../text/phrases.js';
+import { burstsOf, type FeedLine, lineOf } from './line.js';
+import { type Effect, effectsOf, merged } from './store-effects.js';
+
+/** Effects of one type that follow each other within this time have one line, ms. */
+const burstMs = 1_500;
+
+/** What the entries have done to keys, locks, leases and states, as the leader of that time has reported it. */
+export function storeLines(history: History, until: number): FeedLine[] {
+  const effects = timelineOf(history).tenures.flatMap(({ node, from, to }) =>
+    effectsOf(history.of(node), from, Math.min(until, to ?? until)),
+  );
+  const types = new Set(effects.map(({ effect }) => effect.type));
+  return [...types].flatMap((type) => {
+    const ofType = effects.filter(({ effect }) => effect.type === type);
+    return burstsOf(ofType, burstMs, () => type).map((burst) => {
+      const text = inWords(burst.map(({ effect }) => effect).reduce(merged));
+      return { ...lineOf(burst, 'store', text), since: burst[0].since };
+    });
+  });
+}
+
+/** `key “a”`, `keys “a”, “b”, “c” and 2 more` */
+function named(noun: string, { first, more }: NameSample): string {
+  const names = first.map((name) => (noun === 'Lease' ? name : `“${name}”`));
+  const all = more === 0 ? names : [...names, `${integer(more)} more`];
+  return `${verb(first, noun, `${noun}s`)} ${list(all)}`;
+}
+
+function inWords(effect: Effect): string {
+  const { names } = effect;
+  const was = verb(names.first, 'was', 'were');
+  switch (effect.type) {
+    case 'action':
+      return `${named('Action', { ...names, more: 0 })} ran${names.more > 0 ? ', among others' : ''}`;
+    case 'set':
+      return `${named('Key', names)} ${was} written`;
+    case 'remove':
+      return `${named('Key', names)} ${was} deleted`;
+    case 'expire':
+      return `${named('Key', names)} expired`;
+    case 'unlock':
+      return `${named('Lock', names)} ${was} released`;
+    case 'lock': {
+      const { holder } = effect;
+      if (!holder) return `${named('Lock', names)} changed hands`;
+      return `${named('Lock', names)} passed to ${holder.value ? `“${holder.value}” with ` : ''}lease ${holder.lease}`;
+    }
+    case 'lease-expired':
+      return `${named('Lease', names)} expired${endedWith(effect)}`;
+    case 'lease-revoked':
+      return `${named('Lease', names)} ${was} revoked${endedWith(effect)}`;
+  }
+}
+
+function endedWith({ names, keys, locks }: StoreEffect): string {
+  const lost = [
+    ...(keys?.first.length ? [named('key', keys)] : []),
+    ...(locks?.first.length ? [named('lock', locks)] : []),
+  ];
+  return lost.length === 0 ? '' : `, and with ${verb(names.first, 'it', 'them')} ${list(lost)}`;
+}

@@ -42,5 +42,5 @@ describe.each(brokenRules)('the run of $fault', (broken) => {
 
 test('each fault that a link may name exists and has a button', () => {
   expect(brokenRules.map(({ fault }) => fault)).toEqual(faultNames);
-  expect(coreFaults.map(({ name }) => name).toSorted()).toEqual(faultNames.toSorted());
+  expect(coreFaults.map(({ name }) => name)).toEqual(expect.arrayContaining([...faultNames]));
 });

@@ -1,5 +1,6 @@
 import type { CoreOptions, RaftCore } from '@quorate/raft/internals';
 import { commitFaults } from './committing.js';
+import { readFaults } from './reading.js';
 import { votingFaults } from './voting.js';
 
 /** Faults whose effect the playground shows with a few partitions and writes. */
@@ -10,6 +11,7 @@ const names = [
   'takes-refusals-for-votes',
   'leads-on-in-a-later-term',
   'spreads-its-whole-commit',
+  'reads-without-proof',
 ];
 
 export interface CoreFault {
@@ -19,7 +21,10 @@ export interface CoreFault {
   readonly createCore: (options: CoreOptions) => RaftCore;
 }
 
-export const coreFaults: readonly CoreFault[] = [...votingFaults, ...commitFaults].flatMap(
-  ({ name, what, product }) =>
-    names.includes(name) && product?.core ? [{ name, what, createCore: product.core }] : [],
+export const coreFaults: readonly CoreFault[] = [
+  ...votingFaults,
+  ...commitFaults,
+  ...readFaults,
+].flatMap(({ name, what, product }) =>
+  names.includes(name) && product?.core ? [{ name, what, createCore: product.core }] : [],
 );

@@ -4,6 +4,7 @@ import type { LogEntry } from '@quorate/contract';
 import type { MessageInFlight } from '@quorate/dashboard/embedding';
 import type { MessageType, Role } from '@quorate/raft';
 import type { Job } from '@quorate/raft-sim/job';
+import type { Attempt, Board, Move } from './puzzles/board.js';
 import type { ScriptProgress } from './scripts/progress.js';
 
 /** The wall clock at the start of every run, ms. A fixed time, so that a link to a moment works for everybody. */
@@ -60,6 +61,8 @@ export interface Moment {
   readonly script?: string;
   /** The run continues after `until`, up to the stop of this step of its script. */
   readonly step?: number | undefined;
+  /** The puzzle that the run plays. It replaces all other fields. */
+  readonly puzzle?: Attempt;
   readonly actions: readonly RecordedAction[];
   /** Milliseconds since the start. */
   readonly until: number;
@@ -83,6 +86,8 @@ export type ToWorker =
   | { readonly type: 'speed'; readonly speed: number }
   /** Runs a script to its next stop at once. */
   | { readonly type: 'skip' }
+  /** Makes a move in a puzzle. */
+  | { readonly type: 'move'; readonly move: Move }
   /** Runs a paused cluster until something visible happens. */
   | { readonly type: 'step' };
 
@@ -136,6 +141,8 @@ export interface Report {
   readonly replaying: boolean;
   /** null without a script. */
   readonly progress: ScriptProgress | null;
+  /** null unless the run is a puzzle. */
+  readonly board: Board | null;
   /** What the latest step has done; null once something else has happened. */
   readonly lastStep: readonly NodeChange[] | null;
   /** null in a run of the simulator. */

@@ -5,11 +5,6 @@
 
   /** One button for each rule that can be broken. */
   const playground = usePlayground();
-
-  function tryAlone(fault: string): void {
-    playground.lesson = null;
-    playground.start(fault);
-  }
 </script>
 
 <section aria-label="Break Raft">
@@ -31,16 +26,7 @@
       <span>Violates {violates}</span>
     </button>
   {/each}
-  <details>
-    <summary>Or cause the damage yourself</summary>
-    <div class="menu-items">
-      {#each brokenRules as { fault, title } (fault)}
-        <button type="button" class="button" onclick={() => tryAlone(fault)}>
-          {title}
-        </button>
-      {/each}
-    </div>
-  </details>
+  <p>To cause the damage by your own moves, try the <a href="?lesson">puzzles</a>.</p>
 </section>
 
 <style>
@@ -60,15 +46,13 @@
   }
 
   p,
-  span,
-  summary {
+  span {
     color: var(--ink-soft);
     font-weight: 400;
   }
 
-  summary {
-    padding-block: var(--space-1);
-    cursor: pointer;
+  a {
+    color: inherit;
   }
 
   .rule {

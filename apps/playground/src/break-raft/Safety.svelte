@@ -1,31 +1,46 @@
 <script lang="ts">
   import { usePlayground } from '../page/context.js';
-  import { barWords } from '../page/words.js';
   import { brokenRules } from './broken-rules.js';
 
   /** The safety properties of Raft, the broken ones first. */
   const playground = usePlayground();
   const { violations, job } = $derived(playground);
   const broken = $derived(brokenRules.find(({ fault }) => fault === playground.fault));
-  const meanings: Readonly<Record<string, string>> = $derived(barWords.rules);
+  /** Figure 3 of the paper. */
+  const meanings: Readonly<Record<string, string>> = {
+    'Election Safety': 'At most one leader is elected in a term.',
+    'Leader Append-Only': 'A leader only appends to its log. It never changes or deletes entries.',
+    'Log Matching': 'Logs with an entry of the same index and term are equal up to that entry.',
+    'Leader Completeness': 'A committed entry is in the log of every later leader.',
+    'State Machine Safety': 'No two nodes apply different entries at the same index.',
+  };
   const kept = $derived(
     Object.keys(meanings).filter((name) => !violations.some(({ rule }) => rule === name)),
   );
 </script>
 
-<h2>{job ? barWords.simulator(job) : barWords.safety}</h2>
-{#if job}<p>{barWords.watchOnly}</p>{/if}
-{#if broken}<p>{barWords.faulty(broken.title)}</p>{/if}
-<ul aria-label={barWords.safety}>
+{#if job}
+  <h2>
+    Simulator: seed {job.type === 'seed' ? job.run.seed : `${job.seed}, planted bug ${job.name}`}
+  </h2>
+  <p>
+    This is a run of the simulator. You can watch it, but not change it. To continue, choose Run or
+    Step.
+  </p>
+{:else}
+  <h2>Safety rules of Raft</h2>
+{/if}
+{#if broken}<p>All nodes have the fault “{broken.title}”. Time stops when a rule breaks.</p>{/if}
+<ul aria-label="Safety rules of Raft">
   {#each violations as { rule, at, detail } (rule)}
     <li class="broken">
       <b>✕ {rule}</b>
       {meanings[rule]}
-      {barWords.broken(at, detail)}
+      Broken at {(at / 1_000).toFixed(3)} s: {detail}.
     </li>
   {/each}
   {#each kept as rule (rule)}
-    <li><b>✓ {rule}</b> {meanings[rule]} <span class="hidden-text">{barWords.holds}</span></li>
+    <li><b>✓ {rule}</b> {meanings[rule]} <span class="hidden-text">Holds.</span></li>
   {/each}
 </ul>
 

@@ -32,6 +32,8 @@ const lostListedMs = 30;
 
 /** The links between the nodes, on which each message can be seen and dropped. */
 export class Links extends LinkConditions {
+  /** If set, it gets each message in place of the link, and decides whether and when the message arrives. */
+  holds: ((sent: SentMessage, arrive: () => void) => void) | null = null;
   readonly #flights = new Map<number, Flight>();
   #arriving: Flight | null = null;
   #lastId = 0;
@@ -70,6 +72,7 @@ export class Links extends LinkConditions {
   }
 
   override carry(from: string, to: string, lane: Lane, arrive: () => void, message: Message): void {
+    if (this.holds) return this.holds({ from, to, message }, arrive);
     const flight = this.#list({ from, to, message }, this.arrival(lane));
     this.timeline.at(flight.arrivesAt, () => this.#deliver(flight, arrive));
   }

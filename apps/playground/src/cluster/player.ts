@@ -119,6 +119,8 @@ export class Player {
         return;
       case 'skip':
         return this.#replayTo({ actions: [], until: 0, step: this.#current.progress?.step });
+      case 'move':
+        return this.#replayTo({ actions: [], until: 0, puzzle: { moves: [message.move] } });
       case 'step':
         this.#setSpeed(0);
         this.#lastStep = await step(this.#current);
@@ -236,6 +238,7 @@ export class Player {
       replaying,
       lastStep,
       progress: current.progress ?? null,
+      board: current.board ?? null,
       violations: current.violations,
       details: current.takeDetails(),
       messages: this.#outbox.splice(0),

@@ -1,12 +1,19 @@
 import type { Moment } from '../protocol.js';
+import type { Attempt } from '../puzzles/board.js';
 import type { Run } from './run.js';
 import { Simulation } from './simulation.js';
 
 /** @param settled see `Timeline` */
 export async function createRun(
-  { seed, fault, job, script }: Moment,
+  { seed, fault, job, script, puzzle: attempt }: Moment,
   settled?: () => Promise<void>,
 ): Promise<Run> {
+  if (attempt !== undefined) {
+    const { findPuzzle } = await import('../puzzles/catalogue.js');
+    const { PuzzleSimulation } = await import('../puzzles/puzzle-simulation.js');
+    const puzzle = findPuzzle(attempt.id);
+    if (puzzle !== undefined) return new PuzzleSimulation(puzzle, attempt.hasRule, settled);
+  }
   if (script !== undefined) {
     const { findLesson } = await import('../lessons/catalogue.js');
     const { ScriptedSimulation } = await import('../scripts/scripted-simulation.js');
@@ -19,10 +26,14 @@ export async function createRun(
   return new SimulatorRun(job, settled);
 }
 
+type Destination = Pick<Moment, 'actions' | 'until' | 'step'> & {
+  readonly puzzle?: Pick<Attempt, 'moves'>;
+};
+
 /** Brings a run that has begun to a moment. Yields the time before each action, and at least every `sliceMs`. */
 export async function* replay(
   run: Run,
-  { actions, until, step }: Pick<Moment, 'actions' | 'until' | 'step'>,
+  { actions, until, step, puzzle }: Destination,
   sliceMs: number,
 ): AsyncGenerator<number> {
   const { timeline } = run;
@@ -32,6 +43,7 @@ export async function* replay(
       yield timeline.now;
     }
   }
+  if (puzzle && run.play) yield* run.play(puzzle.moves);
   for (const action of actions) {
     yield* runTo(action.at);
     if (action.type === 'request') {

@@ -11,6 +11,7 @@ import {
   type SafetyViolation,
   startTime,
 } from '../protocol.js';
+import type { Board, Move } from '../puzzles/board.js';
 import type { ScriptProgress } from '../scripts/progress.js';
 
 /** How a simulated cluster begins. */
@@ -89,6 +90,10 @@ export interface Run {
   readonly progress?: ScriptProgress;
   /** The speed at which its script wants to be watched now. Missing unless it follows one. */
   readonly speed?: number | undefined;
+  /** Missing unless it is a puzzle. */
+  readonly board?: Board;
+  /** Makes moves in a puzzle, and yields the time after each. */
+  play?(moves: readonly Move[]): AsyncGenerator<number>;
   /** Starts the nodes. Resolves when the page can connect to them. */
   begin(): Promise<void>;
   /** Runs all events up to a time, or until `isOver` holds. */

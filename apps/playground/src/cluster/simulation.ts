@@ -37,7 +37,7 @@ export type NodeEvent = RaftEvent & { readonly node: string };
 
 /** A cluster with its own time, network and disks. Everything in it follows from the setup and the calls from outside. */
 export class Simulation implements Run, Surroundings, Fleet {
-  readonly isOver = false;
+  isOver = false;
   readonly timeline: Timeline;
   readonly random: Random;
   readonly links: Links;

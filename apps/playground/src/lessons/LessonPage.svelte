@@ -3,6 +3,7 @@
   import { useCluster, usePlayhead, useRouter } from '@quorate/dashboard/parts';
   import { usePlayground } from '../page/context.js';
   import SidePanel from '../page/SidePanel.svelte';
+  import PuzzleLinks from '../puzzles/PuzzleLinks.svelte';
   import { findLesson } from './catalogue.js';
   import type { Detail } from './lesson.js';
   import NodeCard from './NodeCard.svelte';
@@ -17,11 +18,12 @@
   const router = useRouter();
 
   const withoutLesson: readonly Detail[] = ['roles', 'terms', 'timers', 'votes', 'logs'];
+  const inPuzzle: readonly Detail[] = ['roles', 'terms', 'votes', 'logs'];
 
-  const { progress } = $derived(playground);
+  const { progress, attempt } = $derived(playground);
   const lesson = $derived(findLesson(playground.lesson));
   const step = $derived(lesson?.steps[progress?.step ?? 0]);
-  const shows = $derived(step?.shows ?? lesson?.shows ?? withoutLesson);
+  const shows = $derived(step?.shows ?? lesson?.shows ?? (attempt ? inPuzzle : withoutLesson));
   const isPresent = $derived(progress !== null && playhead.isLive);
   const isAtStop = $derived(isPresent && progress?.state === 'stopped');
   const pointers = $derived((isAtStop && step?.pointers) || []);
@@ -50,7 +52,12 @@
 <div
   class={[
     'lesson-page',
-    { open: lesson, values: shows.includes('values'), logs: shows.includes('logs') },
+    {
+      open: lesson ?? attempt,
+      puzzle: attempt,
+      values: shows.includes('values'),
+      logs: shows.includes('logs'),
+    },
   ]}
 >
   <h1 class="hidden-text">Lessons</h1>
@@ -75,11 +82,18 @@
       <LessonLogs {logs} {pointers} hasContents={!lesson?.logs} />
     {/if}
   </div>
-  <div class={['side', { asks: !isLastStop }]}>
+  <div class={['side', { asks: !isLastStop && !attempt }]}>
     <div class="card panel">
       {#if playground.alarm}<p class="alarm" role="alert">{playground.alarm}</p>{/if}
       <SidePanel />
     </div>
+    {#if playground.lesson === ''}
+      <section class="card panel" aria-label="Puzzles">
+        <h2>Puzzles</h2>
+        <p>You are the network: reach a goal by your own moves.</p>
+        <PuzzleLinks />
+      </section>
+    {/if}
     <NodeCard />
   </div>
 </div>
@@ -132,6 +146,11 @@
 
   .panel {
     padding: var(--space-3);
+  }
+
+  section p {
+    margin-block: var(--space-2);
+    color: var(--ink-soft);
   }
 
   .alarm {
@@ -193,12 +212,27 @@
   @media (width > 47rem) {
     .lesson-page:not(:has(:global(.rules))) {
       display: grid;
-      grid-template-columns: minmax(0, 1fr) clamp(19.5rem, 32cqi, 28rem);
+      grid-template-columns: minmax(0, 1fr) minmax(clamp(19.5rem, 32cqi, 28rem), min-content);
       gap: var(--space-3);
     }
 
     .picture {
       gap: var(--space-3);
+    }
+
+    /* The list of puzzles stands beside the list of lessons. */
+    .side:has(> section) {
+      display: grid;
+      grid-template-columns: 1fr 1fr;
+      align-content: start;
+      gap: var(--space-3);
+      width: min(44rem, 60cqi);
+    }
+
+    /* The moves of a puzzle may need more than the window. They scroll beside the picture. */
+    .puzzle .side {
+      contain: size;
+      overflow-y: auto;
     }
 
     .ring {

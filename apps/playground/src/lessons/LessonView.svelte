@@ -8,6 +8,7 @@
 <script lang="ts">
   import { usePlayhead } from '@quorate/dashboard/parts';
   import { usePlayground } from '../page/context.js';
+  import PuzzleLinks from '../puzzles/PuzzleLinks.svelte';
   import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
   import { lessonAfter, lessonBefore } from './catalogue.js';
   import { rulesId, rulesTitle } from './figure-2.js';
@@ -156,6 +157,7 @@
           {/if}
         </p>
         {@render primary(`Next: ${following?.title ?? rulesTitle}`, openFollowing)}
+        <PuzzleLinks lesson={lesson.id} />
       {/if}
     {:else if 'question' in next}
       <p class="prompt" id="lesson-question">{next.question}</p>

@@ -1,9 +1,11 @@
 <script lang="ts">
   import { Icon, useCluster, useRouter } from '@quorate/dashboard/parts';
+  import { usePlayground } from '../page/context.js';
   import NodeVariables from './NodeVariables.svelte';
 
   /** The variables of the node that was clicked on the ring. */
   const cluster = useCluster();
+  const playground = usePlayground();
   const router = useRouter();
 
   const node = $derived(cluster.view.nodes.find(({ id }) => id === router.params.who));
@@ -21,6 +23,11 @@
         <Icon name="close" />
       </button>
       <NodeVariables {node} />
+      {#if playground.board?.isWon === false}
+        {#await import('../puzzles/NodeMoves.svelte') then { default: NodeMoves }}
+          <NodeMoves {node} />
+        {/await}
+      {/if}
     </section>
   {/if}
 </div>

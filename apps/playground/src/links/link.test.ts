@@ -60,6 +60,28 @@ test('a link with arbitrary text or fields is refused, or has only values of the
   await fc.assert(property);
 });
 
+test('a link to a puzzle is refused unless it has a known puzzle and at most 200 short moves', async () => {
+  const puzzle = { id: 'make-n3-leader', hasRule: false, moves: ['timer n3', 'all'] };
+  const linkWith = async (changes: object) =>
+    read(await linkQuery({ ...moment, puzzle: { ...puzzle, ...changes } }));
+  expect(await linkWith({})).toEqual({ type: 'exact', moment: { ...moment, puzzle } });
+  expect(await linkWith({ id: 'nope' })).toEqual(damaged);
+  expect(await linkWith({ moves: Array<string>(201).fill('all') })).toEqual(damaged);
+  expect(await linkWith({ moves: ['x'.repeat(41)] })).toEqual(damaged);
+
+  const field = fc.constantFrom('id', 'hasRule', 'moves');
+  const junk = fc.oneof(fc.jsonValue(), fc.array(fc.string()));
+  const property = fc.asyncProperty(field, junk, async (name, value) => {
+    const link = await linkWith({ [name]: value });
+    expect(['exact', 'damaged']).toContain(link.type);
+    if (link.type !== 'exact') return;
+    const { id, hasRule, moves = [] } = link.moment.puzzle ?? {};
+    expect([id, typeof hasRule]).toEqual([puzzle.id, 'boolean']);
+    expect(moves.filter((move) => typeof move !== 'string')).toEqual([]);
+  });
+  await fc.assert(property);
+});
+
 test('a link that unpacks to many megabytes is refused', async () => {
   expect(await read(await linkQuery({ ...moment, script: 'x'.repeat(9_000_000) }))).toEqual(
     damaged,

@@ -1,5 +1,7 @@
 import { jobIn, queryOf } from '@quorate/raft-sim/job-address';
 import { faultNames, type Moment } from '../protocol.js';
+import { maxMoves } from '../puzzles/board.js';
+import { findPuzzle } from '../puzzles/catalogue.js';
 import recordedSeeds from '@quorate/raft-sim/recorded-seeds.json' with { type: 'json' };
 import replays from '@quorate/raft-sim/replay-version.json' with { type: 'json' };
 import * as z from 'zod/mini';
@@ -31,7 +33,18 @@ const Action = z.union([
   z.object({ at: Time, type: z.literal('expire-timer'), node: z.string() }),
 ]);
 const common = { version: z.string(), seed: z.int(), fault: z.nullable(z.string()), until: Time };
-const Link = z.object({ ...common, script: z.exactOptional(z.string()), actions: z.array(Action) });
+const Name = z.string().check(z.maxLength(40));
+const Attempt = z.object({
+  id: Name.check(z.refine(findPuzzle)),
+  hasRule: z.boolean(),
+  moves: z.array(Name).check(z.maxLength(maxMoves)),
+});
+const Link = z.object({
+  ...common,
+  script: z.exactOptional(z.string()),
+  puzzle: z.exactOptional(Attempt),
+  actions: z.array(Action),
+});
 /** Version 0.1.0 recorded only requests, and had no checksum. */
 const FirstLink = z.object({ ...common, acts: z.array(z.object({ at: Time, request: Request })) });
 

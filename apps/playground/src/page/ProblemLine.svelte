@@ -1,17 +1,23 @@
 <script lang="ts">
   import { usePlayground } from './context.js';
   import type { Problem } from './playground.svelte.js';
-  import { barWords } from './words.js';
 
   const { problem }: { problem: Problem } = $props();
 
   const playground = usePlayground();
   const text = $derived.by(() => {
-    if (problem.type === 'unknown-fault') {
-      return `This link names the fault “${problem.name}”, which this version does not know. A new cluster was started instead.`;
+    switch (problem.type) {
+      case 'damaged':
+        return 'This link is incomplete or damaged. A new cluster was started instead.';
+      case 'unknown-fault':
+        return `This link names the fault “${problem.name}”, which this version does not know. A new cluster was started instead.`;
+      case 'other-version':
+        return 'This link is from another version of the playground. Its actions can be repeated, but the run may differ.';
+      case 'long-link':
+        return 'This run has so much data that a web server may refuse its link.';
+      case 'failed':
+        return `The simulation has stopped: ${problem.reason ?? 'its code could not be loaded'}. Open the playground again.`;
     }
-    if (problem.type === 'failed') return barWords.problems.failed(problem.reason);
-    return barWords.problems[problem.type];
   });
 </script>
 
@@ -22,7 +28,7 @@
       Repeat its actions
     </button>
   {/if}
-  <button type="button" class="button" onclick={() => (playground.problem = null)}> Close </button>
+  <button type="button" class="button" onclick={() => (playground.problem = null)}>Close</button>
 </div>
 
 <style>

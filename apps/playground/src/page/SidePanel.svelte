@@ -1,13 +1,16 @@
 <script lang="ts">
   import { usePlayground } from './context.js';
-  import { barWords } from './words.js';
 
   /** What the playground shows beside the ring and the logs. */
   const playground = usePlayground();
   const { job, fault, alarm } = $derived(playground);
 </script>
 
-{#if playground.lesson === 'break-raft'}
+{#if playground.attempt}
+  {#await import('../puzzles/PuzzlePanel.svelte') then { default: PuzzlePanel }}
+    <PuzzlePanel />
+  {/await}
+{:else if playground.lesson === 'break-raft'}
   {#await import('../break-raft/BreakRaft.svelte') then { default: BreakRaft }}
     <BreakRaft />
   {/await}
@@ -21,14 +24,17 @@
   {/await}
 {:else}
   <section>
-    <h2>{barWords.welcome.title}</h2>
-    <p>{barWords.welcome.text}</p>
+    <h2>See Raft decide</h2>
+    <p>
+      Real nodes run in this tab. Stop time, then click a message to read or drop it, or a timer to
+      let it run out.
+    </p>
     <div>
       <button type="button" class="button primary" onclick={() => (playground.lesson = 'one-node')}>
-        {barWords.welcome.start}
+        Start lesson 1
       </button>
       <button type="button" class="button" onclick={() => (playground.offersLesson = false)}>
-        {barWords.welcome.skip}
+        Not now
       </button>
     </div>
   </section>

@@ -2,6 +2,7 @@
   import { Menu, TimeBar, usePlayhead } from '@quorate/dashboard/parts';
   import { startTime } from '../protocol.js';
   import { usePlayground } from './context.js';
+  import { copyLink } from './copy-link.js';
   import ProblemLine from './ProblemLine.svelte';
   import { stepSentence } from './step-sentence.js';
 
@@ -35,14 +36,7 @@
     currentTarget.closest<HTMLElement>('[popover]')?.hidePopover();
     const link = await playground.link(shownMs);
     if (link.length > longestLink) playground.problem = { type: 'long-link' };
-    try {
-      await navigator.clipboard.writeText(link);
-      copied = 'The link is copied. It replays this run up to this moment.';
-    } catch {
-      // Without HTTPS, a browser has no clipboard.
-      history.replaceState(null, '', link);
-      copied = 'The link is in the address bar. Copy it from there.';
-    }
+    copied = await copyLink(link);
     setTimeout(() => (copied = null), 4_000);
   }
 

@@ -1,9 +1,9 @@
 import './cluster-worker.js';
+import Bar from './Bar.svelte';
 import LessonPageLoader from './LessonPageLoader.svelte';
 import { Playground } from './playground.svelte.js';
 import SidePanel from './SidePanel.svelte';
-import TimeBar from './TimeBar.svelte';
 
 const target = document.getElementById('app');
 if (!target) throw new Error('index.html has no element #app');
-void new Playground(target, TimeBar, SidePanel, LessonPageLoader).openAddress();
+void new Playground(target, Bar, SidePanel, LessonPageLoader).openAddress();

@@ -4,6 +4,7 @@ import type { Job } from '@quorate/raft-sim/job';
 import type { Component } from 'svelte';
 import type { LinkProblem } from '../links/link.js';
 import type { NodeChange, Moment, RecordedAction, Report, SafetyViolation } from '../protocol.js';
+import type { Attempt, Board, Move } from '../puzzles/board.js';
 import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
 import { tellWorker, worker } from './cluster-worker.js';
 import { SimulationView } from './simulation-view.svelte.js';
@@ -17,7 +18,7 @@ const foundedAt = 1_000;
 export type Problem =
   | LinkProblem
   | { readonly type: 'long-link' }
-  | { readonly type: 'failed'; readonly reason: string };
+  | { readonly type: 'failed'; readonly reason: string | undefined };
 
 /** The cluster in this tab, its time, and the dashboard on it. */
 export class Playground implements Embedding {
@@ -25,6 +26,8 @@ export class Playground implements Embedding {
   simulation = $state.raw<SimulationView>();
   /** null without a script. */
   progress = $state.raw<ScriptProgress | null>(null);
+  /** null without a puzzle, and while its moves are being replayed. */
+  board = $state.raw<Board | null>(null);
   /** Milliseconds since the start of the run. */
   elapsedMs = $state(0);
   isPaused = $state(true);
@@ -39,7 +42,7 @@ export class Playground implements Embedding {
   offersLesson = $state(true);
   readonly clock = this;
   #lesson = $state<string | null>(null);
-  #opened = $state.raw(newCluster(null));
+  #opened = $state.raw(newCluster());
   #actions: RecordedAction[] = [];
   #run = 0;
   #closePage: (() => Promise<void>) | null = null;
@@ -69,7 +72,13 @@ export class Playground implements Embedding {
     return this.#opened.script;
   }
 
+  /** The puzzle as it was opened. `board` has the moves up to now. */
+  get attempt(): Attempt | undefined {
+    return this.#opened.puzzle;
+  }
+
   get page(): Component | null {
+    if (this.attempt) return this.lessonPage;
     return this.lesson !== null && this.progress?.state !== 'left' ? this.lessonPage : null;
   }
 
@@ -103,28 +112,44 @@ export class Playground implements Embedding {
     if (lesson !== undefined) {
       const last = lesson.steps.length - 1;
       this.open({
-        ...newCluster(null),
+        ...newCluster(),
         script: lesson.id,
         step: Math.min(step ?? 0, last),
         until: 0,
       });
       if (lesson.isBreakRaft && step === undefined) this.setSpeed(scriptSpeeds.fast);
-    } else if (this.script !== undefined || this.#run === 0) this.start();
+    } else if (this.script !== undefined || this.attempt || this.#run === 0) this.start();
   }
 
-  /** Opens what the address names: a run, a lesson, or else a new cluster. */
+  /** @param id of a puzzle that exists */
+  openPuzzle(id: string, moves: readonly Move[] = [], hasRule = false): void {
+    this.#lesson = null;
+    this.offersLesson = false;
+    history.replaceState(null, '', `?puzzle=${id}`);
+    this.open({ ...newCluster(), seed: 0, until: 0, puzzle: { id, moves, hasRule } });
+  }
+
+  move(move: Move): void {
+    tellWorker({ type: 'move', move });
+  }
+
+  /** Opens what the address names: a run, a lesson, a puzzle, or else a new cluster. */
   async openAddress(): Promise<void> {
     const query = new URLSearchParams(location.search);
     const isOldLessonLink = /[?&]lessons=/.test(location.hash);
     if (['replay', 'run', 'seed'].some((name) => query.has(name))) await this.#openLink(query);
     else if (query.has('lesson') || isOldLessonLink) {
       await this.openLesson(query.get('lesson') ?? '', Number(query.get('step')) - 1);
+    } else if (query.has('puzzle')) {
+      const id = query.get('puzzle') ?? '';
+      if ((await import('../puzzles/catalogue.js')).findPuzzle(id)) this.openPuzzle(id);
+      else await this.openLesson(id);
     } else this.start();
   }
 
-  /** Starts a new cluster, whose nodes may all have a fault. */
-  start(fault: string | null = null): void {
-    this.open(newCluster(fault));
+  /** Starts a new cluster. */
+  start(): void {
+    this.open(newCluster());
     this.setSpeed(initialSpeed);
   }
 
@@ -137,6 +162,7 @@ export class Playground implements Embedding {
     this.#opened = { ...moment, step: undefined };
     this.#lesson = moment.script ?? this.#lesson;
     this.progress = null;
+    this.board = null;
     this.#actions = [...moment.actions];
     this.replaying = true;
     this.violations = [];
@@ -181,6 +207,13 @@ export class Playground implements Embedding {
   }
 
   #momentAt(until: number): Moment {
+    const { attempt, board } = this;
+    if (attempt && board) {
+      return {
+        ...this.#opened,
+        puzzle: { ...attempt, moves: board.turns.map(({ move }) => move) },
+      };
+    }
     return { ...this.#opened, actions: this.#actions.filter(({ at }) => at <= until), until };
   }
 
@@ -204,7 +237,7 @@ export class Playground implements Embedding {
     }
   }
 
-  #receive({ elapsedMs, speed, replaying, lastStep, progress, violations }: Report): void {
+  #receive({ elapsedMs, speed, replaying, lastStep, progress, board, violations }: Report): void {
     Object.assign(this, { elapsedMs, replaying, lastStep, isPaused: speed === 0 });
     if (!replaying && JSON.stringify(progress) !== JSON.stringify(this.progress)) {
       this.progress = progress;
@@ -212,6 +245,7 @@ export class Playground implements Embedding {
         this.#writeAddress(progress.step);
       }
     }
+    if (!replaying) this.board = board;
     if (speed > 0) this.speed = speed;
     if (violations.length !== this.violations.length) this.violations = violations;
   }
@@ -222,8 +256,8 @@ function hashWithoutTime(): string {
   return /[?&]t=/.test(location.hash) ? location.hash.replace(/\?.*/, '') : location.hash;
 }
 
-function newCluster(fault: string | null): Moment {
+function newCluster(): Moment {
   // Small, so that a link is short.
   const seed = Math.floor(Math.random() * 1_000_000);
-  return { seed, fault, job: null, actions: [], until: foundedAt };
+  return { seed, fault: null, job: null, actions: [], until: foundedAt };
 }

@@ -1,0 +1,11 @@
+/** Copies a link, or else puts it into the address bar. @returns a sentence that says which */
+export async function copyLink(link: string): Promise<string> {
+  try {
+    await navigator.clipboard.writeText(link);
+    return 'The link is copied. It replays this run up to this moment.';
+  } catch {
+    // Without HTTPS, a browser has no clipboard.
+    history.replaceState(null, '', link);
+    return 'The link is in the address bar. Copy it from there.';
+  }
+}

@@ -1,0 +1,95 @@
+<script lang="ts">
+  import { useCluster } from '@quorate/dashboard/parts';
+  import type { Board, Move } from './board.js';
+  import NodeMoves from './NodeMoves.svelte';
+  import { useSession } from './session.svelte.js';
+
+  /** A button for each move that is possible now. */
+  const { board }: { board: Board } = $props();
+  const cluster = useCluster();
+  const session = useSession();
+
+  let heading = $state<HTMLElement>();
+  const count = $derived(board.count);
+
+  // A button may disappear with its move. From the heading, Tab leads to the next message.
+  $effect(() => {
+    if (count > 0 && session.isOwnMove && document.activeElement === document.body) {
+      heading?.focus({ preventScroll: true });
+    }
+  });
+</script>
+
+{#snippet button(move: Move, label: string, name: string)}
+  <button type="button" class="button" aria-label={name} onclick={() => session.move(move)}>
+    {label}
+  </button>
+{/snippet}
+
+<ul aria-label="Nodes">
+  {#each cluster.view.nodes as node (node.id)}<li><NodeMoves {node} /></li>{/each}
+</ul>
+<header>
+  <h3 tabindex="-1" bind:this={heading}>Messages that wait for you</h3>
+  {#if board.messages.length > 1}{@render button('all', 'Deliver all', 'Deliver all')}{/if}
+</header>
+<ul aria-label="Messages">
+  {#each board.messages as { id, from, to, label, move } (id)}
+    {@const name = `${from} to ${to}: ${label}`}
+    <li>
+      <b class="mono">{from}→{to}</b>
+      <p>{label}</p>
+      {@render button(move, 'Deliver', `Deliver ${name}`)}
+      {@render button(`drop ${move}`, 'Drop', `Drop ${name}`)}
+    </li>
+  {:else}
+    <li>
+      <span>
+        None.
+        {#if count > 0}A leader repeats a lost entry after a heartbeat, and a candidate asks again
+          after a timeout.{/if}
+      </span>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    gap: var(--space-1);
+  }
+
+  li,
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: var(--control);
+  }
+
+  header {
+    justify-content: space-between;
+  }
+
+  h3 {
+    font-size: inherit;
+    outline: none;
+  }
+
+  b {
+    margin-right: var(--space-1);
+  }
+
+  p {
+    flex: 1;
+    line-height: 1.2;
+  }
+
+  span {
+    color: var(--ink-soft);
+  }
+
+  .button {
+    border-color: var(--control-line);
+  }
+</style>

@@ -1,0 +1,188 @@
+<script lang="ts">
+  import { markFinished } from '../lessons/finished.js';
+  import { usePlayground } from '../page/context.js';
+  import { type Call, maxMoves } from './board.js';
+  import { puzzles } from './catalogue.js';
+  import Moves from './Moves.svelte';
+  import { useSession } from './session.svelte.js';
+
+  const playground = usePlayground();
+
+  const session = useSession();
+  const { puzzle } = session;
+  const { board, attempt } = $derived(playground);
+  const { decision, plannedMove, shownHints } = $derived(session);
+  const position = puzzles.indexOf(puzzle);
+  const next = puzzles[position + 1];
+  const best = puzzle.solution.length;
+
+  $effect(() => {
+    if (board?.isWon && session.isOwnMove) markFinished(`puzzle.${puzzle.id}`);
+  });
+
+  function callText({ type, node, value, state }: Call): string {
+    if (type === 'write') return `Write “${value}” at ${node}: ${state}`;
+    return `Read at ${node}: ${state === 'confirmed' ? (value ?? 'no value') : state}`;
+  }
+
+  function focusTitle(title: HTMLElement): void {
+    if (!session.hasUndone) title.focus({ preventScroll: true });
+  }
+
+  const focus = (result: HTMLElement) => result.focus();
+</script>
+
+{#snippet button(label: string, onclick: () => unknown, primary = false)}
+  <button type="button" class={['button', { primary }]} {onclick}>{label}</button>
+{/snippet}
+
+<section aria-label="Puzzle" aria-busy={playground.replaying}>
+  <h2 tabindex="-1" {@attach focusTitle}>Puzzle {position + 1}: {puzzle.title}</h2>
+  <p>
+    {attempt?.hasRule ? `The rule is on again. ${puzzle.without?.rule ?? ''}` : puzzle.situation}
+  </p>
+  <p class="goal">Goal: {puzzle.goal}</p>
+  {#if board}
+    <p class="row soft">
+      <span data-testid="count">Moves: {board.count}. Best known: {best}.</span>
+      {#if !board.isWon}
+        {#if plannedMove !== undefined}
+          {@render button('Stop playing', () => session.stop())}
+        {:else if shownHints < puzzle.hints.length}
+          {@render button(`Hint ${shownHints + 1} of 2`, () => session.shownHints++)}
+        {:else}
+          {@render button('Play the solution', () => session.playSolution())}
+        {/if}
+      {/if}
+    </p>
+    {#if board.turns.length < (attempt?.moves.length ?? 0)}
+      <p role="alert">
+        Move {board.turns.length + 1} of this link is not possible, so it stops here.
+      </p>
+    {/if}
+    <div class="hints" aria-live="polite">
+      {#each board.isWon ? [] : puzzle.hints.slice(0, shownHints) as hint (hint)}
+        <p class="box">{hint}</p>
+      {/each}
+    </div>
+    {#if board.isWon}
+      <div class="box result" tabindex="-1" {@attach focus}>
+        <p>
+          <strong>
+            Solved in {board.count} moves{board.count < best ? ': a new record' : ''}.
+          </strong>
+          {puzzle.remember}
+        </p>
+        <p class="row">
+          {#if puzzle.without}
+            {@render button('Replay with the rule on', () => session.replayWithRule(), true)}
+          {/if}
+          {#if next}
+            {@render button(
+              `Next: ${next.title}`,
+              () => playground.openPuzzle(next.id),
+              !puzzle.without,
+            )}
+          {/if}
+        </p>
+      </div>
+    {:else if board.count >= maxMoves}
+      <p role="alert">That was the last of {maxMoves} moves. Undo some, or start again.</p>
+    {:else}
+      {#if decision}
+        <div class="box result" tabindex="-1" {@attach focus}>
+          <p><strong>Here the rule decides.</strong></p>
+          <p>Without it: {decision.withoutRule.story}</p>
+          <p>With it: {decision.withRule.story}</p>
+          <p class="row">
+            You can go on, but no moves reach the goal now.
+            {#if next}{@render button(
+                `Next: ${next.title}`,
+                () => playground.openPuzzle(next.id),
+                true,
+              )}{/if}
+          </p>
+        </div>
+      {/if}
+      <Moves {board} />
+    {/if}
+    {#if board.calls.length > 0}
+      <ul class="soft" aria-label="Clients">
+        {#each board.calls as call, at (at)}<li>{callText(call)}</li>{/each}
+      </ul>
+    {/if}
+    {#if board.turns.length > 0}
+      <details class="soft">
+        <summary>What has happened so far</summary>
+        <ol>
+          {#each board.turns as { story }, at (at)}<li>{story}</li>{/each}
+        </ol>
+      </details>
+    {/if}
+    <a class="soft" href="?lesson={puzzle.lesson}">The lesson for this puzzle</a>
+  {/if}
+</section>
+
+<style>
+  section,
+  .hints,
+  .box {
+    display: grid;
+    gap: var(--space-2);
+  }
+
+  section {
+    padding-bottom: var(--space-2);
+    font-size: 0.875rem;
+  }
+
+  .hints:not(:has(p)) {
+    margin-top: calc(-1 * var(--space-2));
+  }
+
+  [tabindex='-1'] {
+    outline: none;
+  }
+
+  .goal {
+    font-size: var(--text-l);
+    font-weight: 600;
+  }
+
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-2);
+  }
+
+  a {
+    justify-self: start;
+  }
+
+  .soft {
+    color: var(--ink-soft);
+  }
+
+  .box {
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-s);
+    background: var(--inset);
+  }
+
+  .result {
+    scroll-margin-bottom: var(--foot);
+    border: 1px solid var(--ok);
+  }
+
+  summary {
+    padding-block: var(--space-1);
+    cursor: pointer;
+  }
+
+  ol {
+    padding-left: var(--space-5);
+    list-style: decimal;
+  }
+</style>

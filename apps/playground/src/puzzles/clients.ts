@@ -1,0 +1,105 @@
+import { encodeCommand } from '@quorate/kv';
+import type { ScriptedSimulation } from '../scripts/scripted-simulation.js';
+import type { Call } from './board.js';
+
+/** Each write has its own value, so that a value names an entry. */
+const values = ['red', 'blue', 'green', 'pink'];
+
+/** A client waits for as long as a puzzle takes, and only for the node that it has asked. */
+const callOptions = { timeoutMs: 3_600_000, forward: false };
+
+/** The nodes that store the entry of a write. */
+interface Copies {
+  /** A node that is down keeps its copy. */
+  readonly nodes: Set<string>;
+  wasOnMajority: boolean;
+}
+
+/** The writes and reads of a puzzle, and what has become of them. */
+export class Clients {
+  readonly calls: Call[] = [];
+  /** Whether a read has missed a write that was confirmed before the read began. */
+  hasReadOldValue = false;
+  readonly #copies = new Map<string, Copies>();
+  #confirmedIndex = 0;
+
+  constructor(private readonly cluster: ScriptedSimulation) {}
+
+  get canWrite(): boolean {
+    return this.#copies.size < values.length;
+  }
+
+  get writes(): Call[] {
+    return this.calls.filter(({ type }) => type === 'write');
+  }
+
+  /** The values whose clients were told of a success. */
+  get confirmed(): string[] {
+    return this.writes.flatMap(({ state, value }) => (state === 'confirmed' && value) || []);
+  }
+
+  /** The values that a majority has stored, and stores no longer. */
+  get overwritten(): string[] {
+    return [...this.#copies].flatMap(([value, { nodes, wasOnMajority }]) =>
+      wasOnMajority && !this.#isMajority(nodes) ? value : [],
+    );
+  }
+
+  isStoredOn(node: string, value: string): boolean {
+    return this.cluster.log(node).some(({ command }) => command?.preview === value);
+  }
+
+  write(node: string): void {
+    const value = values[this.#copies.size] ?? '';
+    const command = encodeCommand({ type: 'set', key: 'colour', value: Buffer.from(value) });
+    const call: Call = { type: 'write', node, value, state: 'waiting' };
+    this.#copies.set(value, { nodes: new Set(), wasOnMajority: false });
+    this.calls.push(call);
+    this.#raftOf(node)
+      ?.propose(command, callOptions)
+      .then(({ index }) => {
+        call.state = 'confirmed';
+        this.#confirmedIndex = Math.max(this.#confirmedIndex, index);
+      })
+      .catch(() => (call.state = 'failed'));
+  }
+
+  read(node: string): void {
+    const { cluster } = this;
+    const neededIndex = this.#confirmedIndex;
+    const call: Call = { type: 'read', node, value: undefined, state: 'waiting' };
+    const raft = this.#raftOf(node);
+    this.calls.push(call);
+    raft
+      ?.read(() => ({ value: cluster.value(node), index: raft.marks.applied }), callOptions)
+      .then(({ value, index }) => {
+        call.state = 'confirmed';
+        call.value = value;
+        this.hasReadOldValue ||= index < neededIndex;
+      })
+      .catch(() => (call.state = 'failed'));
+  }
+
+  /** Call this whenever a log may have changed, or a node may have crashed. */
+  update(): void {
+    const running = this.cluster.machines.filter(({ isUp }) => isUp).map(({ id }) => id);
+    for (const call of this.calls) {
+      if (call.state === 'waiting' && !running.includes(call.node)) call.state = 'failed';
+    }
+    for (const [value, copies] of this.#copies) {
+      for (const node of running) {
+        if (this.isStoredOn(node, value)) copies.nodes.add(node);
+        else copies.nodes.delete(node);
+      }
+      copies.wasOnMajority ||= this.#isMajority(copies.nodes);
+    }
+  }
+
+  #isMajority(nodes: ReadonlySet<string>): boolean {
+    return nodes.size > this.cluster.machines.length / 2;
+  }
+
+  #raftOf(node: string) {
+    return this.cluster.machine(node)?.node?.raft;
+  }
+}

@@ -1,0 +1,225 @@
+import { onlyObserves } from '../cluster/cluster-requests.js';
+import type { SentMessage } from '../cluster/links.js';
+import type { Machine } from '../cluster/machine.js';
+import { type ClusterAnswer, type ClusterRequest, type Details, startTime } from '../protocol.js';
+import { ScriptedSimulation, type Script } from '../scripts/scripted-simulation.js';
+import { type Board, maxMoves, type Move, type NodeAction, type Turn } from './board.js';
+import { Clients } from './clients.js';
+import { type HeldMessage, Mailbox } from './mailbox.js';
+import type { Puzzle } from './puzzle.js';
+import { type Cause, labelOf, type Snapshot, snapshotOf, storyOf } from './story.js';
+
+/**
+ * The time that passes in each move. Disks finish in it, a node that has restarted connects, and a leader sends
+ * heartbeats. It is longer than the shortest election timeout, so no follower refuses a vote for its leader's sake.
+ */
+const moveMs = 400;
+/** The length of each election timer. So no timer runs out by itself, and no leader gives up for lack of answers. */
+const neverMs = 3_600_000;
+
+function scriptOf({ nodes, without, sendsSingleEntries }: Puzzle, hasRule: boolean): Script {
+  return {
+    setup: {
+      seed: 1,
+      founders: nodes,
+      fault: hasRule ? null : (without?.fault ?? null),
+      silentCrashes: true,
+      nodeOptions: {
+        elections: { preVote: false },
+        timing: { heartbeatMs: 300, electionMs: [350, neverMs] },
+        limits: sendsSingleEntries ? { maxAppendEntries: 1 } : {},
+      },
+    },
+    logs: Object.fromEntries(Array.from({ length: nodes }, (_, at) => [`n${at + 1}`, [1]])),
+    steps: [],
+  };
+}
+
+/** Makes a move, and returns its sentences. */
+type Play = () => Promise<string[]>;
+
+/** A cluster in which nothing happens but the moves of a visitor. Its state follows from them alone. */
+export class PuzzleSimulation extends ScriptedSimulation {
+  readonly clients = new Clients(this);
+  readonly #mailbox = new Mailbox();
+  readonly #turns: Turn[] = [];
+  /** The messages of the present move. */
+  #sent: (SentMessage & { readonly arrive: () => void })[] = [];
+  #hasOpened = false;
+  #count = 0;
+  #isWon = false;
+
+  /** @param settled see `Timeline` */
+  constructor(
+    private readonly puzzle: Puzzle,
+    hasRule: boolean,
+    settled?: () => Promise<void>,
+  ) {
+    super(scriptOf(puzzle, hasRule), settled);
+    this.links.holds = (sent, arrive) => this.#sent.push({ ...sent, arrive });
+  }
+
+  get board(): Board {
+    const messages = this.#mailbox.messages.map((held) => {
+      const { id, from, to, label } = held;
+      return { id, from, to, label, move: this.#mailbox.moveOf(held) };
+    });
+    return {
+      turns: [...this.#turns],
+      count: this.#count,
+      isWon: this.#isWon,
+      possible: [...this.#plays().keys()],
+      messages,
+      calls: structuredClone(this.clients.calls),
+    };
+  }
+
+  override async begin(): Promise<void> {
+    await super.begin();
+    for (const machine of this.machines) {
+      machine.electionTimeoutMs = neverMs;
+      machine.setElectionTimer(neverMs);
+    }
+    await super.runUntil(this.timeline.now + moveMs);
+    this.isOver = true;
+  }
+
+  /**
+   * Makes these moves, up to the first that is not possible. The first call plays the opening before them, so that a
+   * page can watch it. Yields the time after each move.
+   */
+  async *play(moves: readonly Move[]): AsyncGenerator<number> {
+    for (const move of this.#hasOpened ? [] : this.puzzle.opening) {
+      const play = this.#plays().get(move);
+      if (play === undefined) throw new Error(`“${move}” is not possible in the opening`);
+      await play();
+      yield this.timeline.now;
+    }
+    this.#hasOpened = true;
+    for (const move of moves) {
+      const sentences = await this.#plays().get(move)?.();
+      if (sentences === undefined) return;
+      const outcome = JSON.stringify([snapshotOf(this), this.board.messages]);
+      this.#turns.push({ move, story: sentences.join(' '), outcome });
+      yield this.timeline.now;
+    }
+  }
+
+  // What a page can do to other clusters has no effect here.
+
+  override async runUntil(time: number, isOver?: () => boolean): Promise<void> {
+    if (!this.isOver) await super.runUntil(time, isOver);
+  }
+
+  override async answer(request: ClusterRequest): Promise<ClusterAnswer | null> {
+    return onlyObserves(request) ? super.answer(request) : null;
+  }
+
+  override intervene(): void {}
+
+  override takeDetails(): Details {
+    const messages = this.#mailbox.inFlightAt(startTime + this.timeline.now);
+    return { ...super.takeDetails(), messages, electionAt: new Map() };
+  }
+
+  get #hasEnded(): boolean {
+    return this.#isWon || this.#count >= maxMoves;
+  }
+
+  /** Each move that is possible now. */
+  #plays(): Map<Move, Play> {
+    const plays = new Map<Move, Play>();
+    if (this.#hasEnded) return plays;
+    for (const machine of this.machines) {
+      for (const action of this.#actionsOf(machine)) {
+        plays.set(`${action} ${machine.id}`, () => this.#act(action, machine));
+      }
+    }
+    for (const held of this.#mailbox.messages) {
+      const move = this.#mailbox.moveOf(held);
+      plays.set(move, () => this.#deliver(held));
+      plays.set(`drop ${move}`, () => this.#drop(held));
+      plays.set('all', () => this.#deliverAll());
+    }
+    return plays;
+  }
+
+  #actionsOf({ id, isUp }: Machine): NodeAction[] {
+    const leads = this.status(id)?.role === 'leader';
+    const actions: NodeAction[] = isUp ? ['crash', leads ? 'heartbeat' : 'timer'] : ['restart'];
+    if (leads) actions.push('read');
+    if (leads && this.clients.canWrite) actions.push('write');
+    return actions.filter((action) => !this.#hasOpened || this.puzzle.actions.includes(action));
+  }
+
+  #act(action: NodeAction, machine: Machine): Promise<string[]> {
+    const { id } = machine;
+    const sendsHeartbeats = action === 'heartbeat' || action === 'read';
+    return this.#step({ action, node: id }, sendsHeartbeats ? id : null, () => {
+      if (action === 'timer') machine.setElectionTimer(0);
+      else if (action === 'write') this.clients.write(id);
+      else if (action === 'read') this.clients.read(id);
+      else if (action === 'restart') void machine.start();
+      else if (action === 'crash') {
+        machine.kill();
+        this.#mailbox.remove(({ from, to }) => from === id || to === id);
+      }
+    });
+  }
+
+  #deliver(held: HeldMessage): Promise<string[]> {
+    this.#mailbox.remove((other) => other === held);
+    return this.#step({ action: 'deliver', ...held }, null, held.arrive);
+  }
+
+  #drop(held: HeldMessage): Promise<string[]> {
+    return this.#step({ action: 'drop', ...held }, null, () => {
+      this.#mailbox.remove((other) => other === held);
+    });
+  }
+
+  async #deliverAll(): Promise<string[]> {
+    const sentences = [];
+    for (const held of this.#mailbox.messages) {
+      if (!this.#hasEnded) sentences.push(...(await this.#deliver(held)));
+    }
+    return sentences;
+  }
+
+  /**
+   * Does one thing, lets the nodes react, and judges the result.
+   * @param beating the leader whose heartbeats the visitor has asked for
+   */
+  async #step(cause: Cause, beating: string | null, act: () => void): Promise<string[]> {
+    const before = snapshotOf(this);
+    this.events.length = 0;
+    this.#sent = [];
+    act();
+    await super.runUntil(this.timeline.now + moveMs);
+    this.clients.update();
+    const after = snapshotOf(this);
+    const sent = this.#sent.filter((one) => !this.#isRoutine(one, before, beating));
+    for (const one of sent) this.#mailbox.add({ ...one, label: labelOf(one, after) });
+    if (this.#hasOpened) {
+      this.#count++;
+      this.#isWon = this.puzzle.isWon(this);
+    }
+    return storyOf({ cause, before, after, events: this.events, sent });
+  }
+
+  /** The network loses what would bury the other messages: heartbeats that nobody asked for, and notices of a commit. */
+  #isRoutine(sent: SentMessage, before: Snapshot, beating: string | null): boolean {
+    const { from, to, message } = sent;
+    if (message.type === 'append-request') {
+      return (
+        message.entries.length === 0 && message.commit > (before.nodes[from]?.commitIndex ?? 0)
+      );
+    }
+    if (message.type !== 'heartbeat') return false;
+    // A leader may send more than one round in a move.
+    const round = this.#sent.filter(
+      (one) => one.from === beating && one.message.type === 'heartbeat',
+    );
+    return sent !== round.find((one) => one.to === to);
+  }
+}

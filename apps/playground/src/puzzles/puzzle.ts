@@ -1,0 +1,34 @@
+import type { Move, NodeAction } from './board.js';
+import type { PuzzleSimulation } from './puzzle-simulation.js';
+
+export interface Puzzle {
+  /** Its address is `?puzzle=ID`. */
+  readonly id: string;
+  readonly title: string;
+  /** The id of the lesson that teaches what it needs. */
+  readonly lesson: string;
+  /** All start as followers in term 1, with one entry. */
+  readonly nodes: number;
+  /** The planted fault that all nodes have, and the rule that it takes out. */
+  readonly without?: { readonly fault: string; readonly rule: string };
+  /** Whether each AppendEntries carries at most one entry. */
+  readonly sendsSingleEntries?: boolean;
+  /** The moves that lead to the start. */
+  readonly opening: readonly Move[];
+  /** What the visitor can do to a node. */
+  readonly actions: readonly NodeAction[];
+  /** What the visitor finds at the start. */
+  readonly situation: string;
+  /** One sentence. */
+  readonly goal: string;
+  /** Asked after each move, and after each message that `all` delivers. */
+  readonly isWon: (cluster: PuzzleSimulation) => boolean;
+  readonly hints: readonly [string, string];
+  /** The shortest one that is known. It does not use `all`, so its length is its count. */
+  readonly solution: readonly Move[];
+  /** Shown when the puzzle is won. */
+  readonly remember: string;
+}
+
+/** Lets a puzzle list its moves in one line, with commas between them. */
+export const moves = (...lines: string[]): Move[] => lines.flatMap((line) => line.split(', '));

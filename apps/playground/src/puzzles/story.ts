@@ -1,0 +1,191 @@
+// The sentences that say what a move of a puzzle has caused.
+
+import type { Message } from '@quorate/raft';
+import type { SentMessage } from '../cluster/links.js';
+import type { NodeEvent } from '../cluster/simulation.js';
+import type { Call, NodeAction } from './board.js';
+import type { PuzzleSimulation } from './puzzle-simulation.js';
+
+export type Cause =
+  | { readonly action: NodeAction; readonly node: string }
+  | ({ readonly action: 'deliver' | 'drop' } & SentMessage);
+
+interface NodeState {
+  readonly role: string;
+  readonly term: number;
+  readonly commitIndex: number;
+  /** The term and the value of each entry. */
+  readonly log: readonly { readonly term: number; readonly value: string | null }[];
+}
+
+export interface Snapshot {
+  /** A node that is down is missing. */
+  readonly nodes: Readonly<Record<string, NodeState>>;
+  readonly calls: readonly Call[];
+}
+
+export function snapshotOf(cluster: PuzzleSimulation): Snapshot {
+  const nodes: Record<string, NodeState> = {};
+  for (const { id } of cluster.machines) {
+    const status = cluster.status(id);
+    if (status === undefined) continue;
+    const log = cluster
+      .log(id)
+      .map(({ term, command }) => ({ term, value: command?.preview ?? null }));
+    nodes[id] = { role: status.role, term: status.term, commitIndex: status.commitIndex, log };
+  }
+  return { nodes, calls: structuredClone(cluster.clients.calls) };
+}
+
+interface Step {
+  readonly cause: Cause;
+  readonly before: Snapshot;
+  readonly after: Snapshot;
+  readonly events: readonly NodeEvent[];
+  readonly sent: readonly SentMessage[];
+}
+
+export function storyOf({ cause, before, after, events, sent }: Step): string[] {
+  const effects = [
+    ...events.flatMap((event) => eventSentence(event) ?? []),
+    ...sent.flatMap((answer) => refusalSentence(answer, cause) ?? []),
+    ...Object.entries(after.nodes).flatMap(([id, node]) =>
+      logSentences(id, before.nodes[id], node),
+    ),
+    ...after.calls.flatMap((call, at) => callSentence(call, before.calls[at]) ?? []),
+  ];
+  if (cause.action === 'deliver' && effects.length > 0) return effects;
+  if (cause.action === 'write' && sent.length === 0) {
+    effects.push('It sends the entry when a follower has answered its earlier message.');
+  }
+  if (cause.action === 'read' && effects.length === 0) {
+    effects.push(`${cause.node} waits until a majority confirms that it still leads.`);
+  }
+  return [causeSentence(cause), ...effects];
+}
+
+function causeSentence(cause: Cause): string {
+  switch (cause.action) {
+    case 'timer':
+      return `The timer of ${cause.node} runs out.`;
+    case 'heartbeat':
+      return `${cause.node} sends heartbeats.`;
+    case 'write':
+      return `A client sends a write to ${cause.node}.`;
+    case 'read':
+      return `A client asks ${cause.node} for the value.`;
+    case 'crash':
+      return `${cause.node} crashes. The messages from and to it are lost.`;
+    case 'restart':
+      return `${cause.node} restarts from its disk, as a follower.`;
+    case 'drop':
+      return `The message from ${cause.from} to ${cause.to} is lost.`;
+    case 'deliver':
+      return arrivalSentence(cause);
+  }
+}
+
+/** For a message that has changed no vote, role or log. */
+function arrivalSentence({ from, to, message }: SentMessage): string {
+  if (message.type === 'heartbeat' || message.type === 'append-request') {
+    return `${to} hears from ${from}, and answers.`;
+  }
+  if (message.type === 'append-response' && message.match !== null) {
+    return `${to} hears that ${from} has the entries up to ${message.match}. That commits nothing new.`;
+  }
+  return `${to} gets the answer of ${from}. It decides nothing.`;
+}
+
+const voteRefusals: Readonly<Record<string, string>> = {
+  'stale-term': 'that term is over',
+  'already-voted': 'it has already voted in this term',
+  'log-behind': 'its own log is newer',
+  'leader-alive': 'it believes that it still leads',
+};
+
+function eventSentence(event: NodeEvent): string | null {
+  const { node } = event;
+  switch (event.type) {
+    case 'election-started':
+      return `${node} becomes a candidate in term ${event.term}, votes for itself, and needs ${event.votesNeeded} votes.`;
+    case 'vote-cast':
+      return event.refusal === null
+        ? `${node} votes for ${event.candidate} in term ${event.term}.`
+        : `${node} refuses to vote for ${event.candidate}: ${voteRefusals[event.refusal] ?? event.refusal}.`;
+    case 'vote-received':
+      if (event.from === node) return null;
+      return `${node} gets a ${event.refusal === null ? 'yes' : 'no'} from ${event.from}, and has ${event.tally} of the ${event.votesNeeded} votes that it needs.`;
+    case 'election-won':
+      return `${node} is the leader of term ${event.term}.`;
+    case 'stepped-down':
+      return `${node} sees a higher term, and stops leading.`;
+    case 'log-truncated':
+      return `${node} deletes its log from entry ${event.from} on, because the leader’s log differs there.`;
+    case 'append-rejected':
+      return `${node} goes back, and sends ${event.peer} its log from entry ${event.next} on.`;
+    default:
+      return null;
+  }
+}
+
+function refusalSentence({ from, to, message }: SentMessage, cause: Cause): string | null {
+  if (cause.action !== 'deliver') return null;
+  if (message.type !== 'append-response' && message.type !== 'heartbeat-response') return null;
+  if (message.term > cause.message.term) {
+    return `${from} refuses ${to}, because it is already in term ${message.term}.`;
+  }
+  if (message.type === 'heartbeat-response' || message.match !== null) return null;
+  return `${from} refuses the message: it lacks entry ${message.rejectedIndex} of ${to}, which comes before.`;
+}
+
+function logSentences(id: string, before: NodeState | undefined, after: NodeState): string[] {
+  if (before === undefined) return [];
+  const added = after.log.flatMap(({ term }, at) =>
+    term === before.log[at]?.term ? [] : entryName(after.log, at + 1),
+  );
+  const sentences = added.length > 0 ? [`${id} stores ${added.join(' and ')}.`] : [];
+  if (after.commitIndex > before.commitIndex) {
+    sentences.push(`${id} commits up to entry ${after.commitIndex}.`);
+  }
+  return sentences;
+}
+
+function entryName(log: NodeState['log'], index: number): string {
+  const value = log[index - 1]?.value;
+  return `entry ${index} (${value ? `“${value}”` : 'no-op'})`;
+}
+
+function callSentence({ type, node, value, state }: Call, before: Call | undefined): string | null {
+  if (state === (before?.state ?? 'waiting')) return null;
+  if (state === 'failed') return `The ${type} at ${node} ends without a confirmation.`;
+  if (type === 'write') return `${node} confirms “${value}” to its client.`;
+  return `${node} answers the read with ${value ? `“${value}”` : 'no value'}.`;
+}
+
+/** What a message says, in a few words. @param state of the nodes when it was sent */
+export function labelOf({ from, message }: SentMessage, state: Snapshot): string {
+  return `Term ${message.term}: ${contentOf(message, state.nodes[from]?.log ?? [])}`;
+}
+
+function contentOf(message: Message, log: NodeState['log']): string {
+  switch (message.type) {
+    case 'vote-request':
+      return 'vote for me?';
+    case 'vote-response':
+      return message.refusal === null ? 'yes, I vote for you' : 'no, I refuse my vote';
+    case 'append-request': {
+      const { prevIndex, entries } = message;
+      if (entries.length === 0) return `do you have entry ${prevIndex}?`;
+      if (entries.length === 1) return `store ${entryName(log, prevIndex + 1)}`;
+      return `store entries ${prevIndex + 1} to ${prevIndex + entries.length}`;
+    }
+    case 'append-response':
+      return message.match === null ? 'no, not stored' : `stored up to entry ${message.match}`;
+    case 'heartbeat':
+      return 'heartbeat';
+    case 'heartbeat-response':
+      return 'answer to a heartbeat';
+    default:
+      return message.type;
+  }
+}

@@ -1,0 +1,71 @@
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect, type Page, test } from '@playwright/test';
+import { StaticServer } from '../support/static-server.js';
+
+let server: StaticServer;
+
+test.beforeAll(async () => {
+  server = await StaticServer.start('playground');
+});
+
+test.afterAll(() => server.stop());
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+const panel = (page: Page) => page.getByRole('region', { name: 'Puzzle' });
+
+async function expectAccessible(page: Page): Promise<void> {
+  const { violations } = await new AxeBuilder({ page }).setLegacyMode(true).analyze();
+  expect.soft(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+}
+
+/** Tabs forward to a button, and presses it. */
+async function press(page: Page, name: string): Promise<void> {
+  const target = button(page, name);
+  await expect(target).toBeVisible();
+  for (let tabs = 0; tabs < 15; tabs++) {
+    if (await target.evaluate((one) => one === document.activeElement)) break;
+    await page.keyboard.press('Tab');
+  }
+  await expect(target).toBeFocused();
+  await page.keyboard.press('Enter');
+}
+
+test('a puzzle is solved by keyboard, and its link replays the moves', async ({ page }) => {
+  await page.goto(`${server.url}?lesson`);
+  await page.getByRole('link', { name: 'Puzzle 1: ' }).press('Enter');
+  await press(page, 'n3: Let its timer run out');
+  await press(page, 'Drop n3 to n1');
+  await expect(panel(page)).toContainText('Moves: 2.');
+  await expectAccessible(page);
+  await press(page, 'Undo');
+  await expect(panel(page)).toContainText('Moves: 1.');
+  await expect(button(page, 'Undo')).toBeFocused();
+  await button(page, 'Deliver n3 to n1').press('Enter');
+  await expect(page.getByText('n1 votes for n3 in term 2.').last()).toBeVisible();
+  const unsolved = page.url();
+  await press(page, 'Deliver n1 to n3');
+  await expect(panel(page)).toContainText('Solved in 3 moves');
+  await expect(page).not.toHaveURL(unsolved);
+
+  const link = page.url();
+  await page.goto(link);
+  await expect(panel(page)).toContainText('Solved in 3 moves');
+  await button(page, 'All puzzles').click();
+  await expect(page.getByRole('img', { name: 'solved' })).toHaveCount(1);
+  await page.goto(link.slice(0, link.indexOf('replay=') + 60));
+  await expect(page.getByRole('alert')).toContainText('incomplete or damaged');
+});
+
+test('on a phone, a solution plays, and its replay stops where the rule decides', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`${server.url}?puzzle=lose-a-write`);
+  for (const name of ['Hint 1', 'Hint 2', 'Play the solution']) await button(page, name).click();
+  await button(page, 'Replay with the rule on').click();
+  await expect(panel(page)).toContainText('With it: n2 refuses to vote for n3');
+  await expect(panel(page)).toContainText('Moves: 5.');
+  await expect(page.getByText('Here the rule decides')).toBeInViewport();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  await expectAccessible(page);
+});

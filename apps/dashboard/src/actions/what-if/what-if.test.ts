@@ -5,7 +5,7 @@ import { killed, leading, member, process, three } from '../../../test/fixtures.
 import { observed } from '../../../test/observed.js';
 import { gradeOf } from './grade.js';
 import { type Electorate, spareVoters } from '../../history/cluster/quorum.js';
-import { ifDown, ifMembers } from './what-if.js';
+import { ifDown, ifVotes } from './what-if.js';
 
 const ids = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 const some = fc.subarray(ids);
@@ -72,7 +72,7 @@ test('removing a voter that is down lets the others lose one again', () => {
     n1: { words: leading('n1', { members }) },
     n4: { process: process('n4', killed) },
   });
-  const { before, after } = ifMembers(view, [{ type: 'remove', id: 'n4' }]);
+  const { before, after } = ifVotes(view, 'n4', false);
   expect([before.tolerance, before.quorum]).toEqual([0, 3]);
   expect([after.tolerance, after.quorum]).toEqual([1, 2]);
 });

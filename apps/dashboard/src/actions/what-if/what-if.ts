@@ -1,4 +1,3 @@
-import type { MemberChange } from '@quorate/contract';
 import { type Availability, availabilityOf } from '../../history/cluster/availability.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import {
@@ -33,32 +32,17 @@ export function ifTransferred(view: ClusterView, leader: string): WhatIf {
   return whatIf(view, (topology) => ({ ...topology, leader }));
 }
 
-/** The effect of a committed membership change. Added nodes count as connected, and as voters unless they stay learners. */
-export function ifMembers(view: ClusterView, changes: readonly MemberChange[]): WhatIf {
+/** The effect of a committed change that gives a member a vote, or takes it away. */
+export function ifVotes(view: ClusterView, id: string, hasVote: boolean): WhatIf {
   const voters = new Set(view.configuration.voters);
-  for (const change of changes) {
-    const { type, id } = change;
-    if (type === 'promote' || (type === 'add' && change.learner !== true)) voters.add(id);
-    if (type === 'demote' || type === 'remove') voters.delete(id);
-  }
+  if (hasVote) voters.add(id);
+  else voters.delete(id);
   const electorate = [[...voters]];
-  return whatIf(view, ({ servers, leader }) => {
-    const ids = servers.map(({ id }) => id);
-    const added = changes
-      .filter(({ type, id }) => type === 'add' && !ids.includes(id))
-      .map(({ id }) => id);
-    // The others may be behind a partition.
-    const [near = []] = view.availability.groups;
-    const all = [...servers, ...added.map((id) => ({ id, reaches: near, logRank: 0 }))];
-    return {
-      electorate,
-      leader: leader !== null && voters.has(leader) ? leader : null,
-      servers: all.map((server) => {
-        const isNear = [...near, ...added].includes(server.id);
-        return { ...server, electorate, reaches: [...server.reaches, ...(isNear ? added : [])] };
-      }),
-    };
-  });
+  return whatIf(view, ({ servers, leader }) => ({
+    electorate,
+    leader: leader !== null && voters.has(leader) ? leader : null,
+    servers: servers.map((server) => ({ ...server, electorate })),
+  }));
 }
 
 function whatIf(

@@ -113,7 +113,7 @@
   @container page (min-width: 44rem) {
     .cluster {
       flex: 1;
-      grid-template: auto 1fr / minmax(0, 1fr) clamp(19.5rem, 29cqi, 26rem);
+      grid-template: auto 1fr / minmax(0, 1fr) clamp(20rem, 29cqi, 26rem);
       gap: var(--space-3);
     }
 

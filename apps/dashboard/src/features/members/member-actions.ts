@@ -1,6 +1,6 @@
 import { candidatesOf, configurationIndex, memberStatus } from './logic/candidates.js';
 import { gradeOf } from '../../actions/what-if/grade.js';
-import { ifTransferred, ifMembers, type WhatIf } from '../../actions/what-if/what-if.js';
+import { ifTransferred, ifVotes, type WhatIf } from '../../actions/what-if/what-if.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { Membership } from './membership.svelte.js';
@@ -93,7 +93,7 @@ function changing(type: keyof typeof changeNames, id: string, deps: Dependencies
     label,
     name: `${label} ${id}`,
     loses: type === 'remove',
-    confirm: memberConfirm(ifMembers(present, [{ type, id }]), `Confirm ${type} ${id}`, id),
+    confirm: memberConfirm(ifVotes(present, id, type === 'promote'), `Confirm ${type} ${id}`, id),
     busy: deps.membership.isPending(type, id) ? `${doing} ${id}…` : null,
     unavailable: isOnlyVoter ? 'A cluster needs one voter.' : whyNoChange(present),
     run: () => void deps.membership.change({ type, id }, configurationIndex(present)),

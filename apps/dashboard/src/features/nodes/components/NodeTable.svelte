@@ -54,16 +54,18 @@
     {status?.term ?? '–'}{differs.term && leader ? ` (leader: ${leader.term})` : ''}
   </td>
   <td data-label="Commit index" class="reported">{status ? integer(status.commitIndex) : '–'}</td>
-  <td data-label="Replicated" class={{ empty: !progress }}>
+  <td data-label="Replicated">
     {#if leader && progress}
       <CatchUpBar
         catchUp={catchUpOf(progress, reportedCommit ?? leader.commitIndex, status?.commitIndex)}
         name={id}
       />
+    {:else}
+      –
     {/if}
   </td>
-  <td data-label="Heard by the leader" class={{ empty: !progress }}>
-    {progress && contactText(progress)}
+  <td data-label="Heard by the leader">
+    {progress ? contactText(progress) : '–'}
   </td>
 {/snippet}
 
@@ -166,8 +168,7 @@
 
   /* Each row becomes a block of labelled values, so that its actions stay in sight. */
   @container page (max-width: 80rem) {
-    thead,
-    .empty {
+    thead {
       display: none;
     }
 
@@ -209,6 +210,20 @@
     .actions {
       grid-column: 1 / -1;
       width: auto;
+    }
+  }
+
+  @container page (44rem <= width <= 80rem) {
+    tbody tr {
+      grid-template-columns: repeat(9, minmax(0, 1fr));
+    }
+
+    .role {
+      grid-column: 2 / 5;
+    }
+
+    .actions {
+      grid-area: 1 / 5 / 2 / -1;
     }
   }
 </style>

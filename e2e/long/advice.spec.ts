@@ -42,9 +42,11 @@ test('the top bar leads to the cause of a lost quorum, with a button that starts
   await dashboard.goTo('nodes?why=no-leader');
   for (const id of ['n1', 'n2']) await cluster.act(id, 'kill');
   await dashboard.banner.getByRole('link', { name: 'Quorum lost' }).click();
-  await expect(page.getByText('1 of 3 voters available, 2 needed')).toHaveCount(1);
-  await page.getByTestId('verdict').getByRole('button', { name: 'Start n2' }).click();
-  await expect(page.getByTestId('verdict')).toContainText('At risk: n1 is down');
+  const verdict = page.getByTestId('verdict');
+  await expect(verdict).toContainText('1 of 3 voters available, 2 needed');
+  await expect(dashboard.banner).not.toContainText('voters available');
+  await verdict.getByRole('button', { name: 'Start n2' }).click();
+  await expect(verdict).toContainText('At risk: n1 is down');
 });
 
 test('a node of the local cluster gives no advice about a variable that the user has not set', async ({

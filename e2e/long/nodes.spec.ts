@@ -1,4 +1,3 @@
-import { freePorts } from '../../tools/test-kit/index.mjs';
 import { expect, test } from '../support/test.js';
 
 test('a node that is cut off shows when the leader last heard it, and both terms', async ({
@@ -26,7 +25,7 @@ test('a node is added by its address, and a wrong address gets its cause and the
   cluster,
   dashboard,
 }) => {
-  const { main, page } = dashboard;
+  const { main } = dashboard;
   await dashboard.expectHealthy();
   await dashboard.goTo('nodes?add=node');
   const add = async (address: string) => {
@@ -36,12 +35,10 @@ test('a node is added by its address, and a wrong address gets its cause and the
   const result = main.getByRole('status');
   await add('somewhere');
   await expect(result).toContainText('host:port');
-  await add(`127.0.0.1:${await freePorts(1)}`);
-  await expect(result).toContainText('Is the node started?');
   await add(`127.0.0.1:${(await cluster.node('n1')).httpPort}`);
-  await expect(result).toContainText('Did you enter its HTTP port');
+  await expect(result).toContainText(/No node answers.*not its HTTP port/);
 
-  await page.request.post(`${cluster.url}/api/nodes`, { data: {} });
+  await cluster.startNode();
   await add(`127.0.0.1:${(await cluster.node('n4')).raftPort}`);
   await expect(result).toHaveText('n4 was added.');
   await expect(main.locator('tr[data-node="n4"]')).toHaveAttribute('data-membership', 'voter');

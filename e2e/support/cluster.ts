@@ -103,6 +103,12 @@ export class Cluster {
     if (!response.ok) throw new Error(`${action} ${id}: ${await response.text()}`);
   }
 
+  /** Starts one more node, without adding it to the cluster. */
+  async startNode(): Promise<void> {
+    const response = await fetch(`${this.url}/api/nodes`, { method: 'POST' });
+    if (!response.ok) throw new Error(`could not start a node: ${await response.text()}`);
+  }
+
   /** Removes a stopped node and its data from the supervisor. */
   async forget(id: string): Promise<void> {
     const response = await fetch(`${this.url}/api/nodes/${id}`, { method: 'DELETE' });

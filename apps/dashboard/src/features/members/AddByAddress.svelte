@@ -51,10 +51,6 @@
   <p role="status" class={problem ? 'problem' : 'eyebrow'}>
     {#if problem}
       {failureWords.explain(problem)}
-      {#if problem.code === 'peer-unreachable'}
-        Is the node started? Did you enter its HTTP port instead of its peer port? Does a firewall
-        block the port?
-      {/if}
     {:else if added !== null}
       {added} was added.
     {:else}

@@ -79,8 +79,8 @@ test('a node that reports to the page shows when the leader heard it, and a term
     lastContactMs: peer.id === 'n2' ? 20_000 : null,
   }));
   show({ n1: { words: leading('n1', { peers }) }, n2: { words: status('n2', { term: 2 }) } });
-  expect(cell('n2', 'Heard by the leader')).toBe('20 s ago');
-  expect(cell('n3', 'Heard by the leader')).toBe('not in its term');
+  expect(cell('n2', 'Heard by leader')).toBe('20 s ago');
+  expect(cell('n3', 'Heard by leader')).toBe('not in this term');
   expect([cell('n2', 'Term'), cell('n3', 'Term')]).toEqual(['2 (leader: 3)', '3']);
 });
 

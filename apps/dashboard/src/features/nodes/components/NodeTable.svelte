@@ -30,7 +30,7 @@
   }
 
   function contactText({ lastContactMs }: Progress): string {
-    if (lastContactMs === null) return 'not in its term';
+    if (lastContactMs === null) return 'not in this term';
     return lastContactMs < 1_000 ? 'now' : `${duration(lastContactMs)} ago`;
   }
 </script>
@@ -64,7 +64,7 @@
       –
     {/if}
   </td>
-  <td data-label="Heard by the leader">
+  <td data-label="Heard by leader">
     {progress ? contactText(progress) : '–'}
   </td>
 {/snippet}
@@ -94,7 +94,7 @@
           <th scope="col">Term</th>
           <th scope="col">Commit index</th>
           <th scope="col">Replicated</th>
-          <th scope="col">Heard by the leader</th>
+          <th scope="col">Heard by leader</th>
           {#if !isSimulated}
             <th scope="col">Version</th>
             <th scope="col">Uptime</th>

@@ -65,6 +65,7 @@ test('the dashboard of the installed Nest example shows how an action changes a 
   await dashboard.goTo('cluster');
   await page.getByTestId('logs').getByText('add', { exact: true }).last().click();
   await expect(page.getByRole('complementary').getByText('stock: add')).toBeVisible();
+  await expect(page.getByRole('complementary')).toContainText('add("apple", 1) returned 3');
 
   await page.setViewportSize({ width: 390, height: 844 });
   await dashboard.goTo('data/states');

@@ -1,13 +1,15 @@
 <script lang="ts">
+  import type { LogEntry } from '@quorate/contract';
   import { problemOf } from '../../../api/failure.js';
   import { readEntry } from '../../../api/node-api.js';
   import { logsOf, termAt } from '../../../history/logs/node-log.js';
   import { useCluster, usePlayhead } from '../../../state/context.js';
   import { failureWords } from '../../../text/failure.js';
   import { integer } from '../../../text/notation.js';
+  import ActionsOfEntry from '../../data/ActionsOfEntry.svelte';
   import { useWhyNoTrace } from '../why-no-trace.js';
   import { describeEffects } from './effects.js';
-  import { cellOf, cellTexts, markOf, marks } from './log-cells.js';
+  import { cellOf, cellTexts, type EntryMark, markOf, marks } from './log-cells.js';
 
   /** One entry of one node's log. `subject` is the node and the index, as `n1:42`. */
   const { subject }: { subject: string } = $props();
@@ -33,6 +35,22 @@
   {/if}
 {/snippet}
 
+{#snippet content(entry: LogEntry, mark: EntryMark, url: string)}
+  {@const { command, text, subject, condition, effects, bytes } = entry}
+  <dl>
+    {@render fact('Effect', effects && describeEffects(effects))}
+    {@render fact('Kind', mark && marks[mark].text)}
+    {@render fact('Command', command && `${command.operation} '${command.key}'`)}
+    {#if command?.operation === 'set'}{@render fact('Value', command.preview ?? 'not text')}{/if}
+    {@render fact(mark ? 'Members' : command ? 'Options' : 'Command', text)}
+    {@render fact('Condition', condition)}
+    {@render fact('Bytes', integer(bytes))}
+  </dl>
+  {#if subject?.state !== undefined && effects?.[0]?.changed}
+    <ActionsOfEntry node={{ id: node, url }} state={subject.state} {index} />
+  {/if}
+{/snippet}
+
 {#if whyNoTrace()}
   <p>{whyNoTrace()}</p>
 {:else if log && cell !== 'missing'}
@@ -40,31 +58,19 @@
   <dl>
     {@render fact('Term', String(term ?? '?'))}
     {@render fact('State', cellTexts[cell])}
-    {#if url === undefined}
-      {@render fact('Content', 'Go back to live to read its content.')}
-    {:else if cell !== 'compacted'}
-      <!-- An entry is read again when it is applied, because it then has an effect. -->
-      {#key `${term} ${cell}`}
-        {#await readEntry({ id: node, url }, index) then entry}
-          {#if entry}
-            {@const { command, text, condition, effects, bytes } = entry}
-            {@const mark = markOf(log, index, entry)}
-            {@render fact('Effect', effects && describeEffects(effects))}
-            {@render fact('Kind', mark && marks[mark].text)}
-            {@render fact('Command', command && `${command.operation} '${command.key}'`)}
-            {#if command?.operation === 'set'}
-              {@render fact('Value', command.preview ?? 'not text')}
-            {/if}
-            {@render fact(mark ? 'Members' : command ? 'Options' : 'Command', text)}
-            {@render fact('Condition', condition)}
-            {@render fact('Bytes', integer(bytes))}
-          {/if}
-        {:catch problem}
-          {@render fact('Content', failureWords.explain(problemOf(problem, 'read')))}
-        {/await}
-      {/key}
-    {/if}
   </dl>
+  {#if url === undefined}
+    <p class="eyebrow">Go back to live to read its content.</p>
+  {:else if cell !== 'compacted'}
+    <!-- An entry is read again when it is applied, because it then has an effect. -->
+    {#key `${term} ${cell}`}
+      {#await readEntry({ id: node, url }, index) then entry}
+        {#if entry}{@render content(entry, markOf(log, index, entry), url)}{/if}
+      {:catch problem}
+        <p role="status">{failureWords.explain(problemOf(problem, 'read'))}</p>
+      {/await}
+    {/key}
+  {/if}
 {:else}
   <p>{node} has no entry {integer(index)} in its log.</p>
 {/if}
@@ -72,9 +78,9 @@
 <style>
   dl {
     display: grid;
-    grid-template-columns: max-content minmax(0, 1fr);
+    grid-template-columns: 5rem minmax(0, 1fr);
     gap: var(--space-1) var(--space-3);
-    margin-top: var(--space-2);
+    margin-block: var(--space-1);
   }
 
   dt {

@@ -53,6 +53,28 @@ test('the live page reads the content of an entry from its node', async () => {
   expect(asked).toEqual(['http://localhost:8000/log?from=11&limit=1']);
 });
 
+test('the entry of a typed action shows its arguments, result and changes', async () => {
+  const subject = { kind: 'state', names: ['take'], more: false, state: 'stock' };
+  const place = { index: 11, term: 3 };
+  const entry = { ...place, type: 'session', bytes: 9, command: null, text: 'stock: take', subject };
+  const entries = [{ ...entry, effects: [{ changed: true }] }];
+  const calls = [{ action: 'take', arguments: '"pear", 3', result: '4' }];
+  const changes = [{ path: '/pear', type: 'set', value: '4' }];
+  const item = { ...place, replica: 'n1', kind: 'actions', calls, errors: [], changes };
+  vi.stubGlobal('fetch', async (url: string) =>
+    Response.json(
+      url.includes('/states/stock/history?from=11')
+        ? { items: [{ ...item, callCount: 1, changeCount: 1 }], next: null, isCompacted: false }
+        : { firstIndex: 1, lastIndex: 11, commitIndex: 11, entries },
+    ),
+  );
+  const services = servicesOf(recorded(), 9);
+  services.playhead.live();
+  renderWith(services, EntryInspection, { subject: 'n1:11' });
+  await screen.findByRole('list', { name: 'Actions' });
+  expect(shown()).toContain('take("pear", 3) returned 4');
+});
+
 test('a missing entry shows a note', () => {
   const services = servicesOf(recorded(), 9);
   renderWith(services, EntryInspection, { subject: 'n3:12' });

@@ -43,7 +43,7 @@
     {@render fact('Command', command && `${command.operation} '${command.key}'`)}
     {#if command?.operation === 'set'}{@render fact('Value', command.preview ?? 'not text')}{/if}
     {@render fact(mark ? 'Members' : command ? 'Options' : 'Command', text)}
-    {@render fact('Condition', condition)}
+    {@render fact(command ? 'Only if' : 'Condition', condition)}
     {@render fact('Bytes', integer(bytes))}
   </dl>
   {#if subject?.state !== undefined && effects?.[0]?.changed}

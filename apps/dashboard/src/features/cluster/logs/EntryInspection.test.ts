@@ -56,7 +56,14 @@ test('the live page reads the content of an entry from its node', async () => {
 test('the entry of a typed action shows its arguments, result and changes', async () => {
   const subject = { kind: 'state', names: ['take'], more: false, state: 'stock' };
   const place = { index: 11, term: 3 };
-  const entry = { ...place, type: 'session', bytes: 9, command: null, text: 'stock: take', subject };
+  const entry = {
+    ...place,
+    type: 'session',
+    bytes: 9,
+    command: null,
+    text: 'stock: take',
+    subject,
+  };
   const entries = [{ ...entry, effects: [{ changed: true }] }];
   const calls = [{ action: 'take', arguments: '"pear", 3', result: '4' }];
   const changes = [{ path: '/pear', type: 'set', value: '4' }];

@@ -37,8 +37,10 @@ function paintDot({ context, palette }: Pen, message: TracedMessage): void {
 }
 
 /** An upright label with a tip that points to the receiver. An answer is hollow. */
-function paintArrow(pen: Pen, message: TracedMessage, label: string, angle: number): void {
-  const { context, palette } = pen;
+function paintArrow(pen: Pen, message: TracedMessage, name: string, angle: number): void {
+  const { context, palette, width } = pen;
+  // On a phone, the names of all heartbeats would hide the other messages.
+  const label = message.type === 'heartbeat' && width < 500 ? '♥' : name;
   context.font = '600 11px system-ui, sans-serif';
   context.textAlign = 'center';
   const [halfWidth, halfHeight] = [context.measureText(label).width / 2 + 5, 8];
@@ -47,7 +49,7 @@ function paintArrow(pen: Pen, message: TracedMessage, label: string, angle: numb
     halfHeight / Math.abs(Math.sin(angle)),
   );
   context.rotate(angle);
-  context.fill(new Path2D(`M${toEdge + 11} 0l-9-6v4H0v4H${toEdge + 2}v4Z`));
+  context.fill(new Path2D(`M${toEdge + 17} 0l-10-5v4H0v2H${toEdge + 7}v4Z`));
   context.rotate(-angle);
   if (isReply(message)) context.fillStyle = palette.surface;
   else context.strokeStyle = palette.surface;

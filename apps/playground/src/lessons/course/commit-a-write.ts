@@ -35,7 +35,7 @@ export const commitAWrite: Lesson = {
       button: 'Write “red”',
       moves: [write('n1', 'red'), halfway],
       goal: all(storedOn('red', 'n1'), isWaiting('red')),
-      seen: 'The leader appends “red” to its log, with the present term, and sends it in a message called *AppendEntries*. The box is dashed, and no node has changed its value yet.',
+      seen: 'The leader appends “red” to its log, with the present term, and sends it in a message called *AppendEntries*. No node changes its value yet. The box stays dashed until its node knows that the entry is safe.',
       pointers: [
         ...atEntry(['n1'], 3, 'on 1 of 3'),
         atMessage('n1', 'n2', 'AppendEntries'),

@@ -57,7 +57,7 @@ export const figure7: Lesson = {
       right: no,
       moves: [until(refusals), halfway],
       goal: all(refusals, is('n4', { lastTerm: 8 }), is('n5', { lastIndex: 11, lastTerm: 8 })),
-      seen: 'Its entry 10 is of term 3, not 6: the *consistency check* fails. n2, n3 and n6 have no entry 10. n4 and n5 accept: n4 loses one uncommitted entry, and n5 two.',
+      seen: 'Entry 10 of n7 is of term 3, not 6: the *consistency check* fails. n2, n3 and n6 have no entry 10. n4 and n5 accept: n4 loses one uncommitted entry, and n5 two.',
       pointers: [
         atMessage('n7', 'n1', '“my 10 is of term 3”', 'bad'),
         ...atEntry(['n1'], 10),

@@ -117,7 +117,7 @@ const otherEnding: Lesson = {
         noLeader,
         storedOn('red', 'n2', 'n3'),
       ),
-      seen: 'n2 and n3 refuse: their logs end in term 4, that of n5 in term 3. Only a node with “red” can win now.',
+      seen: 'n2 and n3 refuse: their logs end in term 4, that of n5 in term 3. n4 agrees, but that is no majority. Only a node with “red” can win now.',
       pointers: [
         atMessage('n2', 'n5', undefined, 'bad'),
         atMessage('n3', 'n5', undefined, 'bad'),

@@ -86,7 +86,7 @@ export const replaceTwoNodes: Lesson = {
         is('n2', { lastIndex: 4 }),
         is('n3', { lastIndex: 3 }),
       ),
-      seen: 'It names only the new voters, and a node uses the latest such entry in its log at once. So they commit it alone. n2 and n3 can be switched off.',
+      seen: 'It names only the new voters, and counts as soon as it is in the log. So the new voters commit it alone. n2 and n3 can be switched off.',
       pointers: atEntry(['n5', 'n4', 'n1'], 5, 'only new voters', 'good'),
     },
   ],

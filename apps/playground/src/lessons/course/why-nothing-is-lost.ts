@@ -67,7 +67,7 @@ export const whyNothingIsLost: Lesson = {
       right: no,
       moves: [until(refusal), halfway],
       goal: all(refusal, noLeader, storedOn('red', 'n2')),
-      seen: 'As the leader, n3 would overwrite “red”. n2 refuses, because its own log is *newer*. The log whose last entry has the higher term is newer. With equal terms, as here, the longer log is.',
+      seen: 'n2 refuses, because its own log is *newer*: the last entries have the same term, and its log is longer. A higher last term would count before the length. If n3 won, “red” would be lost.',
       pointers: [
         atMessage('n2', 'n3', '“no, my log is newer”', 'bad'),
         ...atEntry(['n2'], 3, 'newer', 'good'),

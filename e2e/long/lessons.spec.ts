@@ -151,14 +151,14 @@ test('each run of Break Raft ends on a picture without overlapping labels', asyn
 test('a visitor who changes the cluster interrupts the lesson, and can go back to it', async ({
   page,
 }) => {
-  await page.goto(`${server.url}?lesson=why-nothing-is-lost&step=3`);
-  await expect(stop(page, 2)).toBeVisible();
+  await page.goto(`${server.url}?lesson=split-vote`);
+  await expect(stop(page, 0)).toBeVisible();
   await button(page, 'Let the timer of n2 run out').press('Enter');
   await expect(panel(page)).toContainText('The cluster is yours now');
   await expect(page.getByTestId('pointer')).toHaveCount(0);
   await button(page, 'Back to the lesson').click();
-  await button(page, 'Yes').click();
-  await expect(stop(page, 3)).toContainText('Will it vote for n3? No. You said: Yes.');
+  await choose(page, 0, 'n2');
+  await expect(stop(page, 1)).toContainText('Which node wins term 3? Neither. You said: n2.');
 });
 
 test('a lesson continues after a reload, but not on a new cluster', async ({ page }) => {

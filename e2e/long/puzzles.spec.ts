@@ -1,5 +1,6 @@
 import { AxeBuilder } from '@axe-core/playwright';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { pageTest as test } from '../support/page-test.js';
 import { StaticServer } from '../support/static-server.js';
 
 let server: StaticServer;
@@ -31,8 +32,8 @@ async function press(page: Page, name: string): Promise<void> {
 }
 
 test('a puzzle is solved by keyboard, and its link replays the moves', async ({ page }) => {
-  await page.goto(`${server.url}?lesson`);
-  await page.getByRole('link', { name: 'Puzzle 1: ' }).press('Enter');
+  await page.goto(`${server.url}?lesson=elect-a-leader&step=99`);
+  await button(page, 'Puzzle: Pick the leader').press('Enter');
   await press(page, 'n3: Let its timer run out');
   await press(page, 'Drop n3 to n1');
   await expect(panel(page)).toContainText('Moves: 2.');
@@ -51,7 +52,7 @@ test('a puzzle is solved by keyboard, and its link replays the moves', async ({ 
   await page.goto(link);
   await expect(panel(page)).toContainText('Solved in 3 moves');
   await button(page, 'All puzzles').click();
-  await expect(page.getByRole('img', { name: 'solved' })).toHaveCount(1);
+  await expect(page.getByRole('img', { name: 'finished' })).toHaveCount(1);
   await page.goto(link.slice(0, link.indexOf('replay=') + 60));
   await expect(page.getByRole('alert')).toContainText('incomplete or damaged');
 });

@@ -3,15 +3,9 @@
   import { course, partsOf } from './catalogue.js';
   import { rulesId, rulesTitle } from './figure-2.js';
   import { isFinished } from './finished.js';
+  import ListLink from './ListLink.svelte';
 
   const playground = usePlayground();
-
-  /** With a modifier key, the browser opens the address elsewhere. */
-  function open(event: MouseEvent, id: string): void {
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault();
-    playground.lesson = id;
-  }
 </script>
 
 {#if playground.lesson}<p role="alert">There is no lesson “{playground.lesson}”.</p>{/if}
@@ -22,43 +16,24 @@
 <ol>
   {#each course as lesson, position (lesson.id)}
     <li>
-      <a href="?lesson={lesson.id}" onclick={(event) => open(event, lesson.id)}>
-        <span class="number">{position + 1}</span>
-        {lesson.title}
-        {#if partsOf(lesson).every(({ id }) => isFinished(id))}
-          <span class="finished" role="img" aria-label="finished">✓</span>
-        {/if}
-      </a>
+      <ListLink
+        href="?lesson={lesson.id}"
+        open={() => playground.openLesson(lesson.id)}
+        number={position + 1}
+        title={lesson.title}
+        isFinished={partsOf(lesson).every(({ id }) => isFinished(id))}
+      />
     </li>
   {/each}
 </ol>
-<a href="?lesson={rulesId}" onclick={(event) => open(event, rulesId)}><span></span>{rulesTitle}</a>
+<ListLink href="?lesson={rulesId}" open={() => playground.openLesson(rulesId)} title={rulesTitle} />
 
 <style>
   p {
     overflow-wrap: anywhere;
   }
 
-  .intro,
-  .number {
+  .intro {
     color: var(--ink-soft);
-  }
-
-  a {
-    display: grid;
-    grid-template-columns: 1.5rem 1fr auto;
-    padding: 0.21875rem var(--space-1);
-    border-radius: var(--radius-s);
-    color: inherit;
-    text-decoration: none;
-  }
-
-  a:hover {
-    background: var(--inset);
-  }
-
-  .finished {
-    color: var(--ok);
-    font-weight: 700;
   }
 </style>

@@ -3,7 +3,7 @@
   import { useCluster, usePlayhead, useRouter } from '@quorate/dashboard/parts';
   import { usePlayground } from '../page/context.js';
   import SidePanel from '../page/SidePanel.svelte';
-  import PuzzleLinks from '../puzzles/PuzzleLinks.svelte';
+  import PuzzleList from '../puzzles/PuzzleList.svelte';
   import { findLesson } from './catalogue.js';
   import type { Detail } from './lesson.js';
   import NodeCard from './NodeCard.svelte';
@@ -91,7 +91,7 @@
       <section class="card panel" aria-label="Puzzles">
         <h2>Puzzles</h2>
         <p>You are the network: reach a goal by your own moves.</p>
-        <PuzzleLinks />
+        <PuzzleList />
       </section>
     {/if}
     <NodeCard />

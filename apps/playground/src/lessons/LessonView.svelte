@@ -8,7 +8,7 @@
 <script lang="ts">
   import { usePlayhead } from '@quorate/dashboard/parts';
   import { usePlayground } from '../page/context.js';
-  import PuzzleLinks from '../puzzles/PuzzleLinks.svelte';
+  import { puzzles } from '../puzzles/catalogue.js';
   import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
   import { lessonAfter, lessonBefore } from './catalogue.js';
   import { rulesId, rulesTitle } from './figure-2.js';
@@ -157,7 +157,11 @@
           {/if}
         </p>
         {@render primary(`Next: ${following?.title ?? rulesTitle}`, openFollowing)}
-        <PuzzleLinks lesson={lesson.id} />
+        {#each puzzles.filter((puzzle) => puzzle.lesson === lesson.id) as { id, title } (id)}
+          <button type="button" class="button" onclick={() => playground.openPuzzle(id)}>
+            Puzzle: {title}
+          </button>
+        {/each}
       {/if}
     {:else if 'question' in next}
       <p class="prompt" id="lesson-question">{next.question}</p>

@@ -20,8 +20,7 @@
 
   $effect(() => {
     if (plannedMove === undefined) return;
-    const delayMs = turnCount === 0 ? readingMs / 2 : readingMs;
-    const timer = setTimeout(() => playground.move(plannedMove), delayMs);
+    const timer = setTimeout(() => playground.move(plannedMove), turnCount === 0 ? 0 : readingMs);
     return () => clearTimeout(timer);
   });
 
@@ -70,7 +69,7 @@
     </button>
     {@render button('Start again', () => session.startAgain())}
     {@render button('Copy link', copy)}
-    {@render button('All puzzles', () => (playground.lesson = ''))}
+    {@render button('All puzzles', () => session.leave())}
   </div>
 </div>
 

@@ -28,12 +28,10 @@
   function focusTitle(title: HTMLElement): void {
     if (!session.hasUndone) title.focus({ preventScroll: true });
   }
-
-  const focus = (result: HTMLElement) => result.focus();
 </script>
 
-{#snippet button(label: string, onclick: () => unknown, primary = false)}
-  <button type="button" class={['button', { primary }]} {onclick}>{label}</button>
+{#snippet button(label: string, onclick: () => unknown)}
+  <button type="button" class="button" {onclick}>{label}</button>
 {/snippet}
 
 <section aria-label="Puzzle" aria-busy={playground.replaying}>
@@ -65,46 +63,25 @@
         <p class="box">{hint}</p>
       {/each}
     </div>
-    {#if board.isWon}
-      <div class="box result" tabindex="-1" {@attach focus}>
-        <p>
-          <strong>
-            Solved in {board.count} moves{board.count < best ? ': a new record' : ''}.
-          </strong>
-          {puzzle.remember}
-        </p>
-        <p class="row">
-          {#if puzzle.without}
-            {@render button('Replay with the rule on', () => session.replayWithRule(), true)}
-          {/if}
-          {#if next}
-            {@render button(
-              `Next: ${next.title}`,
-              () => playground.openPuzzle(next.id),
-              !puzzle.without,
-            )}
-          {/if}
-        </p>
-      </div>
-    {:else if board.count >= maxMoves}
-      <p role="alert">That was the last of {maxMoves} moves. Undo some, or start again.</p>
-    {:else}
-      {#if decision}
-        <div class="box result" tabindex="-1" {@attach focus}>
-          <p><strong>Here the rule decides.</strong></p>
+    {#if board.isWon || decision}
+      <div class="box result" tabindex="-1" {@attach (result) => result.focus()}>
+        {#if decision}
+          <p><strong>Here the rule decides.</strong> Now no moves reach the goal.</p>
           <p>Without it: {decision.withoutRule.story}</p>
           <p>With it: {decision.withRule.story}</p>
-          <p class="row">
-            You can go on, but no moves reach the goal now.
-            {#if next}{@render button(
-                `Next: ${next.title}`,
-                () => playground.openPuzzle(next.id),
-                true,
-              )}{/if}
-          </p>
-        </div>
-      {/if}
+        {:else}
+          <p><strong>Solved in {board.count} moves.</strong> {puzzle.remember}</p>
+          {#if puzzle.without}
+            {@render button('Replay with the rule on', () => session.replayWithRule())}
+          {/if}
+        {/if}
+        {#if next}{@render button(`Next: ${next.title}`, () => playground.openPuzzle(next.id))}{/if}
+      </div>
+    {/if}
+    {#if board.possible.length > 0}
       <Moves {board} />
+    {:else if !board.isWon}
+      <p role="alert">That was the last of {maxMoves} moves. Undo some, or start again.</p>
     {/if}
     {#if board.calls.length > 0}
       <ul class="soft" aria-label="Clients">
@@ -151,14 +128,9 @@
 
   .row {
     display: flex;
-    flex-wrap: wrap;
     align-items: center;
     justify-content: space-between;
     gap: var(--space-2);
-  }
-
-  a {
-    justify-self: start;
   }
 
   .soft {
@@ -174,6 +146,10 @@
   .result {
     scroll-margin-bottom: var(--foot);
     border: 1px solid var(--ok);
+  }
+
+  .result .button {
+    border-color: var(--control-line);
   }
 
   summary {

@@ -137,8 +137,8 @@ export class PuzzleSimulation extends ScriptedSimulation {
     }
     for (const held of this.#mailbox.messages) {
       const move = this.#mailbox.moveOf(held);
-      plays.set(move, () => this.#deliver(held));
-      plays.set(`drop ${move}`, () => this.#drop(held));
+      plays.set(move, () => this.#take(held, 'deliver'));
+      plays.set(`drop ${move}`, () => this.#take(held, 'drop'));
       plays.set('all', () => this.#deliverAll());
     }
     return plays;
@@ -154,8 +154,7 @@ export class PuzzleSimulation extends ScriptedSimulation {
 
   #act(action: NodeAction, machine: Machine): Promise<string[]> {
     const { id } = machine;
-    const sendsHeartbeats = action === 'heartbeat' || action === 'read';
-    return this.#step({ action, node: id }, sendsHeartbeats ? id : null, () => {
+    return this.#step({ action, node: id }, () => {
       if (action === 'timer') machine.setElectionTimer(0);
       else if (action === 'write') this.clients.write(id);
       else if (action === 'read') this.clients.read(id);
@@ -167,30 +166,21 @@ export class PuzzleSimulation extends ScriptedSimulation {
     });
   }
 
-  #deliver(held: HeldMessage): Promise<string[]> {
+  #take(held: HeldMessage, action: 'deliver' | 'drop'): Promise<string[]> {
     this.#mailbox.remove((other) => other === held);
-    return this.#step({ action: 'deliver', ...held }, null, held.arrive);
-  }
-
-  #drop(held: HeldMessage): Promise<string[]> {
-    return this.#step({ action: 'drop', ...held }, null, () => {
-      this.#mailbox.remove((other) => other === held);
-    });
+    return this.#step({ action, ...held }, () => action === 'deliver' && held.arrive());
   }
 
   async #deliverAll(): Promise<string[]> {
     const sentences = [];
     for (const held of this.#mailbox.messages) {
-      if (!this.#hasEnded) sentences.push(...(await this.#deliver(held)));
+      if (!this.#hasEnded) sentences.push(...(await this.#take(held, 'deliver')));
     }
     return sentences;
   }
 
-  /**
-   * Does one thing, lets the nodes react, and judges the result.
-   * @param beating the leader whose heartbeats the visitor has asked for
-   */
-  async #step(cause: Cause, beating: string | null, act: () => void): Promise<string[]> {
+  /** Does one thing, lets the nodes react, and judges the result. */
+  async #step(cause: Cause, act: () => unknown): Promise<string[]> {
     const before = snapshotOf(this);
     this.events.length = 0;
     this.#sent = [];
@@ -198,7 +188,7 @@ export class PuzzleSimulation extends ScriptedSimulation {
     await super.runUntil(this.timeline.now + moveMs);
     this.clients.update();
     const after = snapshotOf(this);
-    const sent = this.#sent.filter((one) => !this.#isRoutine(one, before, beating));
+    const sent = withoutRoutine(this.#sent, cause, before);
     for (const one of sent) this.#mailbox.add({ ...one, label: labelOf(one, after) });
     if (this.#hasOpened) {
       this.#count++;
@@ -206,20 +196,19 @@ export class PuzzleSimulation extends ScriptedSimulation {
     }
     return storyOf({ cause, before, after, events: this.events, sent });
   }
+}
 
-  /** The network loses what would bury the other messages: heartbeats that nobody asked for, and notices of a commit. */
-  #isRoutine(sent: SentMessage, before: Snapshot, beating: string | null): boolean {
-    const { from, to, message } = sent;
-    if (message.type === 'append-request') {
-      return (
-        message.entries.length === 0 && message.commit > (before.nodes[from]?.commitIndex ?? 0)
-      );
-    }
-    if (message.type !== 'heartbeat') return false;
+/** The network loses what would bury the other messages: notices of a commit, and heartbeats that the move did not ask for. */
+function withoutRoutine<T extends SentMessage>(sent: T[], cause: Cause, before: Snapshot): T[] {
+  const asking = cause.action === 'heartbeat' || cause.action === 'read' ? cause.node : null;
+  const heartbeats = sent.filter(
+    ({ from, message }) => from === asking && message.type === 'heartbeat',
+  );
+  return sent.filter((one) => {
+    const { from, to, message } = one;
     // A leader may send more than one round in a move.
-    const round = this.#sent.filter(
-      (one) => one.from === beating && one.message.type === 'heartbeat',
-    );
-    return sent !== round.find((one) => one.to === to);
-  }
+    if (message.type === 'heartbeat') return one === heartbeats.find((first) => first.to === to);
+    if (message.type !== 'append-request' || message.entries.length > 0) return true;
+    return message.commit <= (before.nodes[from]?.commitIndex ?? 0);
+  });
 }

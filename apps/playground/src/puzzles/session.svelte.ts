@@ -62,6 +62,11 @@ class Session {
     this.#open([], false);
   }
 
+  leave(): void {
+    this.stop();
+    this.playground.lesson = '';
+  }
+
   playSolution(): void {
     this.#open([], false);
     this.#plan = this.puzzle.solution;

@@ -87,7 +87,7 @@ export class NodeMachine implements StateMachine<NodeResult> {
     if (result === 'full') this.store.counts.quotaRefusals++;
     const effect = this.#effectOf(command.index, result);
     if (effect !== null) this.store.recentEffects.add(command.index, effect);
-    if (this.#actionWatcher && result && result !== 'full') {
+    if (this.#actionWatcher && effect?.changed) {
       const action = firstActionOf(command.data);
       if (action !== null) this.#actionWatcher(action);
     }

@@ -7,6 +7,6 @@ export async function servicesWithRecording(): Promise<Services> {
   const services = createServices(window, null);
   const recordings = services.recordings;
   await recordings.read(new Blob([await readFile(electionFile)]));
-  if (recordings.trouble) throw new Error(JSON.stringify(recordings.trouble));
+  if (recordings.trouble) throw new Error(recordings.trouble);
   return services;
 }

@@ -2,7 +2,7 @@ import type { Span } from '../history/recording/kept-record.js';
 import type { Playhead } from './playhead.svelte.js';
 
 /** While it follows the present, the range widens with the history between these lengths, ms. */
-const narrowestMs = 10_000;
+const narrowestMs = 5_000;
 const widestMs = 3_600_000;
 /** A message takes less than a millisecond, so the user may zoom in this far, ms. */
 const closestMs = 2;

@@ -4,9 +4,9 @@ import { TimeRange } from './time-range.svelte.js';
 
 const minute = 60_000;
 
-test('the range widens with the history, from ten seconds to one hour', () => {
+test('the range widens with the history, from five seconds to one hour', () => {
   const range = new TimeRange(new Playhead(() => ({ from: 0, to: 0, live: true })));
-  expect(range.at(1_000)).toEqual({ from: -9_000, to: 1_000 });
+  expect(range.at(1_000)).toEqual({ from: -4_000, to: 1_000 });
   expect(range.at(10 * minute)).toEqual({ from: 0, to: 10 * minute });
   expect(range.at(90 * minute)).toEqual({ from: 30 * minute, to: 90 * minute });
 });

@@ -2,15 +2,13 @@
   import { elementIds } from '../../actions/element-ids.js';
   import { useRecordings } from './recordings.svelte.js';
   import { useActions, useCluster } from '../../state/context.js';
-  import DropZone from './components/DropZone.svelte';
-  import RecordingTrouble from './components/RecordingTrouble.svelte';
   import { count } from '../../text/phrases.js';
 
   /** Which recording is shown, why one could not be opened, and where to open one without a cluster. */
   const actions = useActions();
   const cluster = useCluster();
   const recordings = useRecordings();
-  const open = $derived(recordings.open);
+  const open = $derived(cluster.recording);
   const alone = $derived(
     open === null && cluster.present.supervisor === 'closed' && cluster.present.nodes.length === 0,
   );
@@ -22,14 +20,22 @@
     input.value = '';
   }
 
-  function day(time: number): string {
-    return new Intl.DateTimeFormat(undefined, {
-      dateStyle: 'medium',
-      timeStyle: 'short',
-    }).format(time);
+  /** A recording can be dropped anywhere on the page. */
+  function acceptFile(event: DragEvent): void {
+    if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
   }
+
+  async function ondrop(event: DragEvent): Promise<void> {
+    acceptFile(event);
+    const file = event.dataTransfer?.files[0];
+    if (file) await recordings.read(file);
+  }
+
+  const day = (time: number) =>
+    new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 </script>
 
+<svelte:window ondragover={acceptFile} {ondrop} />
 <input
   id={elementIds.recording}
   hidden
@@ -38,7 +44,6 @@
   aria-label="Open a recording"
   onchange={({ currentTarget }) => take(currentTarget)}
 />
-<DropZone />
 
 {#if recordings.busy}
   <p class="note" role="status">
@@ -46,7 +51,12 @@
   </p>
 {/if}
 {#if recordings.trouble}
-  <RecordingTrouble trouble={recordings.trouble} />
+  <div class="note problem" role="alert">
+    <p>{recordings.trouble}</p>
+    <button type="button" class="button" onclick={() => (recordings.trouble = null)}>
+      Dismiss
+    </button>
+  </div>
 {/if}
 {#if open}
   {@const name = open.clusterId === null ? 'no cluster' : `cluster ${open.clusterId.slice(0, 8)}`}
@@ -80,6 +90,10 @@
     padding: var(--space-2) var(--space-5);
     border-bottom: 1px solid var(--line);
     background: var(--inset);
+  }
+
+  .problem {
+    background: var(--crit-wash);
   }
 
   .recorded {

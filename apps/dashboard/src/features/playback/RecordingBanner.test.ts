@@ -57,9 +57,8 @@ test('a recording can be dropped anywhere on the page', async () => {
   renderWith(services, RecordingBanner, {});
   const file = new Blob(['x']);
   const dataTransfer = { types: ['Files'], files: [file] };
-  await fireEvent.dragOver(window, { dataTransfer });
-  expect(screen.getByText('Drop the recording to open it')).toBeTruthy();
+  const isLeftToBrowser = await fireEvent.dragOver(window, { dataTransfer });
+  expect(isLeftToBrowser).toBe(false);
   await fireEvent.drop(window, { dataTransfer });
   expect(read).toHaveBeenCalledWith(file);
-  expect(screen.queryByText('Drop the recording to open it')).toBeNull();
 });

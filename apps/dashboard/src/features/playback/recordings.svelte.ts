@@ -1,7 +1,5 @@
 import { createContext } from 'svelte';
 import { version } from '../../../../../package.json';
-import type { RecordingHeader } from '../../history/recording/header.js';
-import type { Span } from '../../history/recording/kept-record.js';
 import { openingSpan } from '../../history/recording/opening.js';
 import {
   type RecordingFault,
@@ -11,53 +9,34 @@ import { writeRecording } from '../../history/recording/write-recording.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { TimeRange } from '../../state/time-range.svelte.js';
 
-/** Why the last file was not opened or written. `failed` has the browser's message. */
-export type RecordingTrouble =
-  | RecordingFault
-  | { readonly kind: 'failed'; readonly message: string };
-
 /** Opens recordings, and saves the history of this page as one. */
 export class Recordings {
-  #busy = $state<'opening' | 'writing' | null>(null);
-  #trouble = $state.raw<RecordingTrouble | null>(null);
-  #skipped = $state(0);
+  busy = $state<'opening' | 'writing' | null>(null);
+  /** Why the last file was not opened or written, as a sentence. */
+  trouble = $state<string | null>(null);
+  /** Records in the open file that this version does not know. */
+  skipped = $state(0);
 
   constructor(
     readonly cluster: Cluster,
     readonly range: TimeRange,
   ) {}
 
-  get open(): RecordingHeader | null {
-    return this.cluster.recording;
-  }
-
-  /** Records in the open file that this version does not know. */
-  get skipped(): number {
-    return this.#skipped;
-  }
-
-  get busy(): 'opening' | 'writing' | null {
-    return this.#busy;
-  }
-
-  get trouble(): RecordingTrouble | null {
-    return this.#trouble;
-  }
-
   /** Opens a recording. If it cannot be read, the page stays as it is. */
   async read(file: Blob): Promise<void> {
     await this.#during('opening', async () => {
       const { readRecording } = await import('../../history/recording/read-recording.js');
       const recording = await readRecording(file);
-      this.#skipped = recording.skipped;
+      this.skipped = recording.skipped;
       this.cluster.open(recording);
       this.range.fix(openingSpan(recording.history, recording.header));
     });
   }
 
-  /** A part of the history as a file; null if it cannot be written. */
-  async write(span: Span, redacted: boolean): Promise<Blob | null> {
-    const options = { span, redacted, product: version, madeAt: Date.now() };
+  /** The history as a file; null if it cannot be written. */
+  async write(redacted: boolean): Promise<Blob | null> {
+    const { from, to } = this.cluster.bounds;
+    const options = { span: { from, to }, redacted, product: version, madeAt: Date.now() };
     let file: Blob | null = null;
     await this.#during('writing', async () => {
       file = await new Response(writeRecording(this.cluster.history, options)).blob();
@@ -70,24 +49,34 @@ export class Recordings {
     this.range.showPresent();
   }
 
-  readonly dismiss = (): void => {
-    this.#trouble = null;
-  };
-
   async #during(busy: 'opening' | 'writing', work: () => Promise<void>): Promise<void> {
-    if (this.#busy) return;
-    this.#busy = busy;
-    this.#trouble = null;
+    if (this.busy) return;
+    this.busy = busy;
+    this.trouble = null;
     try {
       await work();
     } catch (error) {
-      this.#trouble =
+      const message = error instanceof Error ? error.message : String(error);
+      this.trouble =
         error instanceof RecordingProblem
-          ? error.fault
-          : { kind: 'failed', message: error instanceof Error ? error.message : String(error) };
+          ? inWords(error.fault)
+          : `The browser could not do that: ${message}`;
     } finally {
-      this.#busy = null;
+      this.busy = null;
     }
+  }
+}
+
+function inWords(fault: RecordingFault): string {
+  switch (fault.kind) {
+    case 'foreign':
+      return 'This file is not a recording.';
+    case 'newer':
+      return `A later version of Quorate wrote this recording (format ${fault.version}): open it there.`;
+    case 'damaged':
+      return `The recording is damaged in line ${fault.line}, at byte ${fault.byte} of its text. Nothing of it was opened.`;
+    case 'too-large':
+      return `The recording holds more than ${fault.limitBytes / 1024 / 1024} MiB, which is more than this page opens.`;
   }
 }
 

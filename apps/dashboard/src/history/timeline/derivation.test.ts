@@ -65,7 +65,7 @@ test('a refused vote has its reason, and a lost vote is known from its voter', (
   ]);
 });
 
-test('elections with a split vote are undecided until one is won', () => {
+test('elections with a split vote are lost until one is won', () => {
   const elections = electionsOf(
     reported(
       [1, 'n2', timeout],
@@ -81,7 +81,7 @@ test('elections with a split vote are undecided until one is won', () => {
   expect(
     elections.map(({ candidate, term, outcome, until }) => [candidate, term, outcome, until]),
   ).toEqual([
-    ['n2', 4, 'undecided', 5],
+    ['n2', 4, 'lost', 5],
     ['n3', 4, 'lost', 7],
     ['n2', 5, 'won', 8],
   ]);

@@ -20,8 +20,8 @@ export interface Round {
   readonly votes: readonly Vote[];
 }
 
-/** `lost`: it became a follower · `undecided`: it started another election, or ended · `open`: not known yet */
-export type Outcome = 'won' | 'lost' | 'undecided' | 'open';
+/** `lost`: it became a follower, started another election, or ended · `open`: not known yet */
+type Outcome = 'won' | 'lost' | 'open';
 
 /** One node's campaign, from its election timeout to the result. */
 export interface Election {
@@ -88,10 +88,10 @@ export function electionsOf(events: readonly ReportedEvent[]): Election[] {
     const { node, t, event } = one;
     switch (event.type) {
       case 'started':
-        close(node, t, 'undecided');
+        close(node, t, 'lost');
         break;
       case 'election-timeout':
-        close(node, t, 'undecided');
+        close(node, t, 'lost');
         begin({ ...one, event });
         break;
       case 'election-started': {

@@ -80,7 +80,8 @@ function outcomeOf(
   lostAt: number | null,
   followsCause: boolean,
 ): string {
-  if (cause === 'transfer') return `${lastLeader ?? 'the leader'} handed over to ${candidate}`;
+  if (cause === 'transfer' && followsCause) return `${candidate} took over`;
+  if (cause === 'transfer') return `${lastLeader ?? 'The leader'} handed over to ${candidate}`;
   const leads = `${candidate} leads term ${term}`;
   if (lostAt === null) return leads;
   const took = latency(electedAt - lostAt);

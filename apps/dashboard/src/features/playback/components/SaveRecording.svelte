@@ -1,21 +1,18 @@
 <script lang="ts">
   import { useRecordings } from '../recordings.svelte.js';
-  import { useCluster } from '../../../state/context.js';
   import { download } from '../../../ui/download.js';
   import Dialog from '../../../ui/Dialog.svelte';
 
   /** Writes all that is known into a file. */
   const { onclose }: { onclose: () => void } = $props();
 
-  const cluster = useCluster();
   const recordings = useRecordings();
   let redacted = $state(false);
 
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    const { from, to } = cluster.bounds;
-    const file = await recordings.write({ from, to }, redacted);
-    if (file) download(file, `quorate-${new Date(to).toISOString().slice(0, 19)}.raftrec`);
+    const file = await recordings.write(redacted);
+    if (file) download(file, `quorate-${new Date().toISOString().slice(0, 19)}.raftrec`);
     onclose();
   }
 </script>

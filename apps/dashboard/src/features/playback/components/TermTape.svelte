@@ -6,6 +6,7 @@
   import type { Pen } from '../../../ui/pen.js';
   import { paintTape, tapeHeight } from './paint-tape.js';
   import { describeMoment, momentInWords } from './describe-moment.js';
+  import { Scale } from './scale.js';
 
   /** The band: a slider with the events of the visible range. */
   const appearance = useAppearance();
@@ -27,13 +28,7 @@
   const at = $derived(playhead.isLive ? to : playhead.time);
   const { term, leader } = $derived(cluster.view.leadership);
   const draw = (pen: Pen) => paintTape(pen, tape);
-  const place = (t: number) => `${(100 * (t - from)) / (to - from)}%`;
-
-  function momentOf(event: PointerEvent): number {
-    const left = slider.getBoundingClientRect().left + slider.clientLeft;
-    const share = Math.min(1, Math.max(0, (event.clientX - left) / width));
-    return from + share * (to - from);
-  }
+  const scale = $derived(new Scale(span));
 
   function seek(t: number | null): void {
     if (t !== null) range.seek(t);
@@ -42,11 +37,11 @@
   function onpointerdown(event: PointerEvent): void {
     if (event.button !== 0) return;
     slider.setPointerCapture(event.pointerId);
-    seek(momentOf(event));
+    seek(scale.timeAt(event, slider));
   }
 
   function onpointermove(event: PointerEvent): void {
-    hovered = momentOf(event);
+    hovered = scale.timeAt(event, slider);
     if (slider.hasPointerCapture(event.pointerId)) seek(hovered);
   }
 
@@ -92,9 +87,9 @@
   <div class="picture">
     {#key appearance.colours}<Canvas {draw} />{/key}
   </div>
-  <i class={['thumb', { live: playhead.isLive }]} style:left={place(at)}></i>
+  <i class={['thumb', { live: playhead.isLive }]} style:left="{scale.at(at)}%"></i>
   {#if hovered !== null}
-    <p class="tooltip" style:left={place(hovered)}>
+    <p class="tooltip" style:left="{scale.at(hovered)}%">
       {#each describeMoment(tape, hovered, (5 * (to - from)) / width) as line, at (at)}
         <span>{line}</span>
       {/each}

@@ -5,7 +5,7 @@
   import { duration } from '../../../text/notation.js';
   import { faultInWords } from '../components/describe-moment.js';
   import { type Mark, markInWords, signs } from '../logic/marks.js';
-  import type { Scale } from './scale.js';
+  import type { Scale } from '../components/scale.js';
 
   interface Props {
     node: string;
@@ -82,7 +82,6 @@
   }
 
   .down {
-    border-left: 2px solid var(--crit);
     background: repeating-linear-gradient(
       135deg,
       transparent 0 4px,

@@ -9,7 +9,7 @@
   import { marksIn, withoutOverlaps } from '../logic/marks.js';
   import Lane from './Lane.svelte';
   import { nodesIn } from './nodes-in.js';
-  import { Scale } from './scale.js';
+  import { Scale } from '../components/scale.js';
 
   interface Brush {
     readonly start: number;
@@ -51,12 +51,6 @@
     return (scale.at(t) * width) / 100;
   }
 
-  function momentOf(event: PointerEvent): number {
-    const { left, width } = lanes.getBoundingClientRect();
-    const share = Math.min(1, Math.max(0, (event.clientX - left) / width));
-    return span.from + share * (span.to - span.from);
-  }
-
   const brushed = ({ start, now }: Brush): Span => {
     return { from: Math.min(start, now), to: Math.max(start, now) };
   };
@@ -64,12 +58,12 @@
   function onpointerdown(event: PointerEvent): void {
     if (event.button !== 0) return;
     lanes.setPointerCapture(event.pointerId);
-    const t = momentOf(event);
+    const t = scale.timeAt(event, lanes);
     brush = { start: t, now: t };
   }
 
   function onpointermove(event: PointerEvent): void {
-    if (brush) brush = { ...brush, now: momentOf(event) };
+    if (brush) brush = { ...brush, now: scale.timeAt(event, lanes) };
   }
 
   function onpointerup(): void {
@@ -85,8 +79,8 @@
 <section aria-label="Lanes">
   <header>
     <p class="eyebrow">
-      Bars: terms as leader. ✕ killed, ■ stopped, ↻ started, ▲ not elected, amber: a network fault. Drag to
-      zoom in.
+      Bars: terms as leader. ✕ killed, ■ stopped, ↻ started, ▲ not elected, amber: a network fault.
+      Drag to zoom in.
     </p>
     {#if range.fixed}
       <button type="button" class="button" onclick={() => range.look(cluster.bounds)}>

@@ -16,6 +16,13 @@ export class Scale {
     return (100 * (t - from)) / (to - from);
   }
 
+  /** The time under a pointer, on an element that shows the whole span. */
+  timeAt({ clientX }: PointerEvent, element: Element): number {
+    const { left, width } = element.getBoundingClientRect();
+    const share = Math.min(1, Math.max(0, (clientX - left) / width));
+    return this.span.from + share * (this.span.to - this.span.from);
+  }
+
   visible<T extends Lasting>(all: readonly T[]): T[] {
     return all.filter(({ from, to }) => from <= this.span.to && (to ?? Infinity) >= this.span.from);
   }

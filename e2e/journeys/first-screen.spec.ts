@@ -19,7 +19,8 @@ test('a visitor watches the nodes, adds one, writes keys, kills the leader and s
   }
 
   async function clickInSight(name: string): Promise<void> {
-    const button = page.getByRole('region', { name: 'Change the cluster' }).getByLabel(name);
+    // The verdict, which comes first, also offers to start a node.
+    const button = first.button(name).last();
     await expectInSight(button);
     await button.click();
   }

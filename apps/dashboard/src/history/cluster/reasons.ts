@@ -93,7 +93,7 @@ export function failedVoters({ nodes, configuration, topology }: Situation): Ris
     });
 }
 
-export function away({ id, liveness, process }: NodeView): Extract<Risk, { kind: 'away' }> {
+function away({ id, liveness, process }: NodeView): Extract<Risk, { kind: 'away' }> {
   const how = liveness === 'dead' && process ? exitInWords(process) : null;
   return { kind: 'away', node: id, liveness, how };
 }

@@ -6,6 +6,7 @@ import { byId } from '../../../history/node-order.js';
 import { eventsOfType } from '../../../history/timeline/reported-event.js';
 import type { Timeline } from '../../../history/timeline/timeline.js';
 import { effectInWords, waysInWords } from '../../../text/faults-in-words.js';
+import { groupList } from '../../../text/phrases.js';
 import { burstsOf, type FeedLine, lineOf } from './line.js';
 
 interface LinkChange {
@@ -96,5 +97,5 @@ function inWords(links: readonly Way[]): string {
     nodes.filter((peer) => !links.some(({ from, to }) => from === node && to === peer));
   const sides = [...new Map(nodes.map(sideOf).map((side) => [side.join(), side])).values()];
   if (nodes.length === 2 || sides.flat().length !== nodes.length) return waysInWords(links);
-  return sides.map((side) => side.join(', ')).join(' | ');
+  return groupList(sides);
 }

@@ -20,7 +20,7 @@ export const cutOff: Lesson = {
     {
       moves: [founded, split('n1'), timers({ n2: 520, n3: 880 }), until(not(isQuiet)), wait(20)],
       goal: leads('n1', 2),
-      seen: 'All nodes run, but the network has just broken: no message passes between n1 and the others. This is a *partition*. A red ✕ is a lost message.',
+      seen: 'All nodes run, but the network has just broken: no message passes between n1 and the others. This is a *partition*.',
       pointers: [atNode('n1', 'its heartbeats are lost', 'bad')],
     },
     {

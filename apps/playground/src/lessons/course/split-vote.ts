@@ -36,7 +36,7 @@ export const splitVote: Lesson = {
         wait(8),
       ],
       goal: all(is('n2', { term: 3, votedFor: 'n2' }), is('n3', { term: 3, votedFor: 'n3' })),
-      seen: 'Each voted for itself before the request of the other arrived. So both answers, the hollow messages, say no. This is a *split vote*: term 3 has no leader. Both have started a new random timer.',
+      seen: 'Each voted for itself before the request of the other arrived. So both answers, the hollow messages, say no. This is a *split vote*: term 3 has no leader. Both have started a new random timer. A red ✕ is a lost message.',
       pointers: [atNode('n2', votedForItself, 'bad'), atNode('n3', votedForItself, 'bad')],
     },
     {

@@ -18,7 +18,7 @@ test('in the playground, a message can be dropped from its fields, and a click l
   await page.emulateMedia({ reducedMotion: 'reduce' });
   // This lesson stops with a pointer on a heartbeat, which shows where the canvas has drawn it.
   await page.goto(`${server.url}?lesson=elect-a-leader&step=2`);
-  await expect(first.ring.getByText('heartbeat')).toBeVisible();
+  await expect(first.ring.getByText('heartbeat', { exact: true })).toBeVisible();
   const inFlight = first.message(/^Heartbeat.*\d$/);
   await expect(inFlight).toHaveCount(4);
   await page.getByTestId('message-highlight').click({ force: true });

@@ -9,7 +9,13 @@ it.each<[string, (store: TimedStore) => unknown]>([
   ['condition-failed', (store) => store.apply({ ...set, condition: { index: 99 } })],
   ['condition-failed', (store) => store.txn([set], [{ type: 'exists', key: 'a', exists: true }])],
   ['lock-lost', (store) => store.apply({ ...set, fence: { lock: 'job', token: 1 } })],
-  ['quota-exceeded', (store) => [store.limitTo(1), store.set('a')]],
+  [
+    'quota-exceeded',
+    (store) => {
+      store.limitTo(1);
+      store.set('a');
+    },
+  ],
   ['repeat', (store) => [store.keyed('k', set), store.keyed('k', set)]],
   ['repeat', (store) => [store.lease(), store.acquire(1), store.acquire(1)]],
   ['key-reused', (store) => [store.keyed('k', set), store.keyed('k', { ...set, key: 'b' })]],

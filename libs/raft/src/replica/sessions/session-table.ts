@@ -191,8 +191,9 @@ export class SessionTable<Result> {
     const { kept } = session;
     if (sequence < session.acknowledgedBelow) return this.skip(command, 'session-sequence');
     const earlier = kept.find((result) => result.sequence === sequence);
-    if (earlier !== undefined)
+    if (earlier !== undefined) {
       return this.skip(command, this.repeated(earlier, command.data) ?? 'session-sequence');
+    }
     if (kept.length >= this.rules.maxKeptResults) return this.skip(command, 'overloaded');
     const answer = this.perform(command);
     kept.push({ sequence, fingerprint: fingerprintOf(command.data), answer });
@@ -202,8 +203,9 @@ export class SessionTable<Result> {
 
   private keyed(place: Place, { key, owner, data }: EntryOf<'keyed'>): Applied<Result> {
     const earlier = this.keys.find(key);
-    if (earlier !== undefined)
+    if (earlier !== undefined) {
       return this.skip(place, this.repeated(earlier, data) ?? 'key-reused');
+    }
     const answer = this.perform(this.commandAt(place, data));
     this.keepKey(key, fingerprintOf(data), answer, owner);
     return answer;

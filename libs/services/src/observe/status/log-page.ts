@@ -89,8 +89,9 @@ function contentOf(
 
 /** A transaction that has run is about the keys of the branch that it took, if that has any. */
 function withBranch(command: KvCommand, branch: CommandEffect['branch']): KvCommand {
-  if (command.type !== 'txn' || branch === undefined || command[branch].length === 0)
+  if (command.type !== 'txn' || branch === undefined || command[branch].length === 0) {
     return command;
+  }
   return { ...command, success: command[branch], failure: [] };
 }
 

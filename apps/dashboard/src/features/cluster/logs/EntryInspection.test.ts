@@ -68,11 +68,13 @@ test('the entry of a typed action shows its arguments, result and changes', asyn
   const calls = [{ action: 'take', arguments: '"pear", 3', result: '4' }];
   const changes = [{ path: '/pear', type: 'set', value: '4' }];
   const item = { ...place, replica: 'n1', kind: 'actions', calls, errors: [], changes };
-  vi.stubGlobal('fetch', async (url: string) =>
-    Response.json(
-      url.includes('/states/stock/history?from=11')
-        ? { items: [{ ...item, callCount: 1, changeCount: 1 }], next: null, isCompacted: false }
-        : { firstIndex: 1, lastIndex: 11, commitIndex: 11, entries },
+  vi.stubGlobal('fetch', (url: string) =>
+    Promise.resolve(
+      Response.json(
+        url.includes('/states/stock/history?from=11')
+          ? { items: [{ ...item, callCount: 1, changeCount: 1 }], next: null, isCompacted: false }
+          : { firstIndex: 1, lastIndex: 11, commitIndex: 11, entries },
+      ),
     ),
   );
   const services = servicesOf(recorded(), 9);

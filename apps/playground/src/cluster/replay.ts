@@ -43,7 +43,10 @@ export async function* replay(
       yield timeline.now;
     }
   }
-  if (puzzle && run.play) yield* run.play(puzzle.moves);
+  if (puzzle && run.play) {
+    yield* run.play(puzzle.moves);
+    return;
+  }
   for (const action of actions) {
     yield* runTo(action.at);
     if (action.type === 'request') {

@@ -182,6 +182,10 @@
       padding: var(--space-1);
     }
 
+    section {
+      margin-top: var(--space-3);
+    }
+
     .lesson-page:not(.open) .picture {
       display: none;
     }

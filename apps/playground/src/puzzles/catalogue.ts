@@ -1,6 +1,5 @@
 import { is } from '../scripts/conditions.js';
-import type { PuzzleSimulation } from './puzzle-simulation.js';
-import { moves, type Puzzle } from './puzzle.js';
+import { moves, type Puzzle, type PuzzleCluster } from './puzzle.js';
 
 /** n1 leads term 2, and each node knows that its no-op is committed. */
 const n1Leads = moves('timer n1, all, all, all, all, heartbeat n1, all, all');
@@ -9,7 +8,7 @@ const everything = ['timer', 'heartbeat', 'write', 'crash', 'restart'] as const;
 
 const isLeader = (id: string) => is(id, { role: 'leader' });
 
-const statusesOf = (cluster: PuzzleSimulation) =>
+const statusesOf = (cluster: PuzzleCluster) =>
   cluster.machines.flatMap(({ id }) => cluster.status(id) ?? []);
 
 /** In the order of their difficulty. */
@@ -98,8 +97,8 @@ export const puzzles: readonly Puzzle[] = [
     nodes: 3,
     opening: [...n1Leads, ...moves('timer n2, drop n2>n1, all, all, drop n2>n1, all, all')],
     actions: ['heartbeat', 'write'],
-    situation: 'n1 believes that it leads term 2, but n2 has won term 3.',
-    goal: 'Send a write to each leader, and try to get both confirmed, until one is confirmed and the other leader gives up.',
+    situation: 'n1 believes that it leads term 2, but n2 has won term 3. Try to let both commit.',
+    goal: 'Send a write to each leader, and deliver until a write is confirmed and a leader steps down.',
     isWon: (cluster) =>
       cluster.clients.writes.some(({ node }) => node === 'n1') &&
       cluster.clients.confirmed.length > 0 &&

@@ -35,7 +35,7 @@ export class Clients {
 
   /** The values whose clients were told of a success. */
   get confirmed(): string[] {
-    return this.writes.flatMap(({ state, value }) => (state === 'confirmed' && value) || []);
+    return this.writes.flatMap(({ state, value }) => (state === 'confirmed' && value ? value : []));
   }
 
   /** The values that a majority has stored, and stores no longer. */

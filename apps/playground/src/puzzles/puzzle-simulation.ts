@@ -115,8 +115,6 @@ export class PuzzleSimulation extends ScriptedSimulation {
     return onlyObserves(request) ? super.answer(request) : null;
   }
 
-  override intervene(): void {}
-
   override takeDetails(): Details {
     const messages = this.#mailbox.inFlightAt(startTime + this.timeline.now);
     return { ...super.takeDetails(), messages, electionAt: new Map() };

@@ -1,5 +1,9 @@
+import type { ScriptedSimulation } from '../scripts/scripted-simulation.js';
 import type { Move, NodeAction } from './board.js';
-import type { PuzzleSimulation } from './puzzle-simulation.js';
+import type { Clients } from './clients.js';
+
+/** What a puzzle is judged by. */
+export type PuzzleCluster = ScriptedSimulation & { readonly clients: Clients };
 
 export interface Puzzle {
   /** Its address is `?puzzle=ID`. */
@@ -22,7 +26,7 @@ export interface Puzzle {
   /** One sentence. */
   readonly goal: string;
   /** Asked after each move, and after each message that `all` delivers. */
-  readonly isWon: (cluster: PuzzleSimulation) => boolean;
+  readonly isWon: (cluster: PuzzleCluster) => boolean;
   readonly hints: readonly [string, string];
   /** The shortest one that is known. It does not use `all`, so its length is its count. */
   readonly solution: readonly Move[];

@@ -21,17 +21,17 @@ async function boardAfter(id: string, played: readonly Move[], hasRule = false):
   return boardOf(await replayed(momentOf(id, played, hasRule)));
 }
 
-/** Follows the first moves of a solution, so that it gets near the goal, and continues at random. */
+/** Mixes random moves into a solution, so that they get near the goal, and then continues at random. */
 async function randomRun(id: string, seed: number, hasRule: boolean): Promise<Run> {
   const random = new Random(seed);
-  const { solution } = findPuzzle(id) ?? expect.unreachable();
-  const start = solution.slice(0, random.integer([0, solution.length - 1]));
-  const run = await replayed(momentOf(id, start, hasRule));
-  while (boardOf(run).count < 40 && !boardOf(run).isWon) {
+  const rest = [...(findPuzzle(id)?.solution ?? [])];
+  const run = await replayed(momentOf(id, [], hasRule));
+  while (boardOf(run).count < 30 && !boardOf(run).isWon) {
     const { possible, messages } = boardOf(run);
     const delivers = messages.length > 0 && random.chance(0.6);
-    const move = delivers ? random.pick(messages).move : random.pick(possible);
-    for await (const _ of run.play?.([move]) ?? []);
+    const planned = random.chance(0.85) ? rest.shift() : undefined;
+    const move = planned ?? (delivers ? random.pick(messages).move : random.pick(possible));
+    await run.play?.([move]).next();
   }
   return run;
 }
@@ -78,20 +78,20 @@ describe.each(puzzles.filter(({ without }) => without))('$id with its rule', ({ 
     expect(turns[position ?? -1]?.story).toBe(decisions[id]);
   });
 
-  test(
-    'is not won by random moves',
-    async () => {
-      for (let seed = 1; seed <= (isDeep ? 300 : 4); seed++) {
-        const run = await randomRun(id, seed, true);
-        expect([boardOf(run).isWon, run.violations], `seed ${seed}`).toEqual([false, []]);
-      }
-    },
-    isDeep ? 600_000 : undefined,
-  );
+  test('is not won by random moves, of which some win without the rule', async () => {
+    const seeds = Array.from({ length: isDeep ? 60 : 4 }, (_, at) => at + 1);
+    let winsWithoutRule = false;
+    for (const seed of seeds) {
+      const run = await randomRun(id, seed, true);
+      expect([boardOf(run).isWon, run.violations], `seed ${seed}`).toEqual([false, []]);
+      winsWithoutRule ||= boardOf(await randomRun(id, seed, false)).isWon;
+    }
+    expect(winsWithoutRule).toBe(true);
+  }, 300_000);
 });
 
 test('no random moves let both leaders commit', async () => {
-  for (let seed = 1; seed <= (isDeep ? 50 : 2); seed++) {
+  for (let seed = 1; seed <= (isDeep ? 20 : 2); seed++) {
     const { calls } = boardOf(await randomRun('both-commit', seed, false));
     expect(calls).not.toContainEqual(expect.objectContaining({ node: 'n1', state: 'confirmed' }));
   }

@@ -4,7 +4,7 @@ import type { Message } from '@quorate/raft';
 import type { SentMessage } from '../cluster/links.js';
 import type { NodeEvent } from '../cluster/simulation.js';
 import type { Call, NodeAction } from './board.js';
-import type { PuzzleSimulation } from './puzzle-simulation.js';
+import type { PuzzleCluster } from './puzzle.js';
 
 export type Cause =
   | { readonly action: NodeAction; readonly node: string }
@@ -24,7 +24,7 @@ export interface Snapshot {
   readonly calls: readonly Call[];
 }
 
-export function snapshotOf(cluster: PuzzleSimulation): Snapshot {
+export function snapshotOf(cluster: PuzzleCluster): Snapshot {
   const nodes: Record<string, NodeState> = {};
   for (const { id } of cluster.machines) {
     const status = cluster.status(id);

@@ -29,7 +29,10 @@
 {:else if read.problem}
   <ReadProblem problem={read.problem} />
 {:else if page}
-  {#if !place.path}<p class="note">Select a value to see which actions changed it.</p>{/if}
+  <p class="note">
+    {#if !place.path}Select a value to see which actions changed it.{/if}
+    The log names only actions that changed something. An action has a time if this page was open.
+  </p>
   <ol aria-label="Actions">
     {#each page.items as entry (entry.index)}<StateEntry {entry} state={place.state} />{/each}
   </ol>
@@ -39,21 +42,11 @@
     <p class="note">None in this part of the log.</p>
   {/if}
   <div class="buttons">
-    <button type="button" class="button" disabled={!from} onclick={() => (from = '')}>
-      Latest
-    </button>
-    <button
-      type="button"
-      class="button"
-      disabled={page.next === null}
-      onclick={() => (from = String(page.next))}
-    >
-      Older
-    </button>
+    {#if from}<button type="button" class="button" onclick={() => (from = '')}>Latest</button>{/if}
+    {#if page.next !== null}
+      <button type="button" class="button" onclick={() => (from = String(page.next))}>Older</button>
+    {/if}
   </div>
-  <p class="eyebrow">
-    The log names only actions that changed something. Times are known only while this page is open.
-  </p>
 {:else}
   <p class="note">Reading…</p>
 {/if}

@@ -31,7 +31,7 @@
       tree?.focus(idOf(row.place));
     } else {
       // The first click on an open branch only selects it.
-      const closes = row.isOpen === true && row.id === selected;
+      const closes = row.isOpen === true && chosen !== null && row.id === selected;
       if (closes || row.isOpen === false) browser.toggle(row.place);
       chosen = row.place;
     }
@@ -79,5 +79,20 @@
 <style>
   .split {
     --first: 1.33fr;
+  }
+
+  h2 {
+    font-size: 1.125rem;
+  }
+
+  /* The actions are below the tree here, and must begin on the first screen. */
+  @media (width < 60rem) {
+    .tall {
+      height: 30dvh;
+    }
+
+    section.tall {
+      height: auto;
+    }
   }
 </style>

@@ -138,6 +138,16 @@ test('older actions lead back to the snapshot', async () => {
   screen.getByText(/only in a snapshot/);
 });
 
+test('the first click on an open state selects it, and the second closes it', async () => {
+  states = { stock: { index: 5, root: { a: 1 } } };
+  visit('#/data/states');
+  const stock = await row(/^stock/);
+  for (const isOpen of ['true', 'false']) {
+    await fireEvent.click(stock);
+    expect(stock.getAttribute('aria-expanded')).toBe(isOpen);
+  }
+});
+
 test('an older node shows a state without its actions', async () => {
   states = { stock: { index: 5, root: { a: 1 } } };
   visit('#/data/states');

@@ -160,7 +160,7 @@ test("the supervisor's playground works behind a proxy, and shows its keys while
   await playground.set('simulated/colour', 'red');
   await page.getByRole('button', { name: 'Stop time' }).click();
   await playground.goTo('data?key=simulated/colour');
-  await expect(page.getByRole('tabpanel')).toHaveText('red');
+  await expect(page.getByRole('group', { name: 'Value' })).toHaveText('red');
   await expect(page.getByRole('treeitem').first()).toContainText('1 key');
   expect(page.url()).toContain('/quorate/playground/');
   expect(await cluster.get('n1', 'simulated/colour')).toBeNull();

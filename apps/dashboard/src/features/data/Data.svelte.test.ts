@@ -106,9 +106,8 @@ test('an address with a key opens the key and its groups', async () => {
 
 test('JSON is laid out without a change to its numbers, and every value can be seen as bytes', async () => {
   await open('#/data?key=config%2Flimits');
-  await screen.findByRole('tab', { name: 'JSON', selected: true });
-  expect(screen.getByRole('tabpanel').textContent).toContain('"bytes": 12345678901234567890');
-  await fireEvent.click(screen.getByRole('tab', { name: 'Hex' }));
+  await screen.findByText(/"bytes": 12345678901234567890/);
+  await fireEvent.change(screen.getByLabelText('Show as'), { target: { value: 'hex' } });
   await screen.findByText('000000');
   expect(services.router.params.view).toBe('hex');
 });
@@ -136,7 +135,7 @@ test('a newer value is compared line by line, and can be accepted', async () => 
   expect(diff.querySelector('.yours')?.textContent).toContain('mine');
   await fireEvent.click(button('Discard mine'));
   await screen.findByTestId('key');
-  await eventually(() => expect(screen.getByRole('tabpanel').textContent).toContain('theirs'));
+  await screen.findByText('theirs');
 });
 
 test('a deleted key can be put back', async () => {

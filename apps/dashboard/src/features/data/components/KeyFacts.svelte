@@ -4,15 +4,13 @@
   import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import type { Found } from '../logic/kv-request.js';
-  import type { Reading } from '../state/live-read.svelte.js';
   import TimeLeft from './TimeLeft.svelte';
   import { count } from '../../../text/phrases.js';
 
-  /** Where a value comes from: entry, version, node and consistency. */
-  const { answer, found }: { answer: Reading<unknown>; found: Found } = $props();
+  /** `readAt` is the page time of the read, from which the expiry counts down. */
+  const { found, readAt }: { found: Found; readAt: number } = $props();
 
   const router = useRouter();
-  const { address, consistency } = $derived(answer.source);
 </script>
 
 <dl>
@@ -37,17 +35,13 @@
   <div>
     <dt>Expires</dt>
     <dd data-field="expiry">
-      {#if found.ttlMs === undefined}never{:else}<TimeLeft until={answer.at + found.ttlMs} />{/if}
+      {#if found.ttlMs === undefined}never{:else}<TimeLeft until={readAt + found.ttlMs} />{/if}
       {#if found.lease !== undefined}· <a
           href={href('data', 'leases', { ...router.params, lease: String(found.lease) })}
         >
           Lease {found.lease}
         </a>{/if}
     </dd>
-  </div>
-  <div>
-    <dt>Read</dt>
-    <dd>{consistency} at {address.id}, {Math.round(answer.tookMs)} ms</dd>
   </div>
 </dl>
 

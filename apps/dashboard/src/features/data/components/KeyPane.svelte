@@ -80,7 +80,9 @@
   {#if problem}<ReadProblem {problem} />{/if}
   {#if answer}
     {@const { address, consistency } = answer.source}
-    {#if found}<KeyFacts {answer} {found} />{:else}<p class="note">There is no such key.</p>{/if}
+    {#if found}<KeyFacts {found} readAt={answer.at} />{:else}<p class="note">
+        There is no such key.
+      </p>{/if}
     <div class="buttons">
       <button
         type="button"

@@ -1,12 +1,6 @@
 <script lang="ts">
   import VirtualRows from '../../../ui/VirtualRows.svelte';
-  import {
-    hexRow,
-    hexRows,
-    type ValueFormats,
-    type ValueView,
-    valueViews,
-  } from '../logic/value-view.js';
+  import { hexRow, hexRows, type ValueFormats, valueViews } from '../logic/value-view.js';
   import { useRouter } from '../../../state/context.js';
   import { integer } from '../../../text/notation.js';
   import { count } from '../../../text/phrases.js';
@@ -22,58 +16,25 @@
 
   const labels = { text: 'Text', json: 'JSON', hex: 'Hex' };
   const router = useRouter();
-  const id = $props.id();
   const view = $derived(valueViews.find((one) => one === router.params.view) ?? formats.best);
-  const text = $derived(
-    view === 'json'
-      ? formats.json && 'pretty' in formats.json
-        ? formats.json.pretty
-        : null
-      : formats.text,
-  );
-  const problem = $derived(
-    formats.text === null
-      ? 'These bytes are not UTF-8 text. Show them as hex.'
-      : formats.json && 'problem' in formats.json
-        ? `This is not valid JSON: ${formats.json.problem}`
-        : null,
-  );
+  const { pretty, problem }: { pretty?: string; problem?: string } = $derived(formats.json ?? {});
+  const text = $derived(view === 'json' ? (pretty ?? null) : formats.text);
   let showsAll = $state(false);
   const isCut = $derived(text !== null && text.length > maxCharacters && !showsAll);
-
-  function show(next: ValueView): void {
-    router.set({ view: next === formats.best ? null : next });
-  }
-
-  /** The tabs are one stop in the Tab order. The arrow keys change the tab. */
-  function onkeydown(event: KeyboardEvent): void {
-    const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    if (step === undefined) return;
-    event.preventDefault();
-    const at = (valueViews.indexOf(view) + step + valueViews.length) % valueViews.length;
-    const next = valueViews[at] ?? view;
-    show(next);
-    document.getElementById(`${id}-${next}`)?.focus();
-  }
 </script>
 
 <section>
-  <div role="tablist" tabindex="-1" aria-label="Show the value as" {onkeydown}>
-    {#each valueViews as one (one)}
-      <button
-        type="button"
-        role="tab"
-        id="{id}-{one}"
-        aria-selected={one === view}
-        aria-controls="{id}-value"
-        tabindex={one === view ? 0 : -1}
-        onclick={() => show(one)}
-      >
-        {labels[one]}
-      </button>
-    {/each}
-  </div>
-  <div role="tabpanel" id="{id}-value" aria-labelledby="{id}-{view}" data-field="value">
+  <label class="field">
+    Show as
+    <select
+      value={view}
+      onchange={({ currentTarget: { value: chosen } }) =>
+        router.set({ view: chosen === formats.best ? null : chosen })}
+    >
+      {#each valueViews as one (one)}<option value={one}>{labels[one]}</option>{/each}
+    </select>
+  </label>
+  <div data-field="value">
     {#if value.length === 0}
       <p class="note">The value is empty.</p>
     {:else if view === 'hex'}
@@ -91,7 +52,11 @@
         {/snippet}
       </VirtualRows>
     {:else if text === null}
-      <p class="note" data-field="no-view">{problem}</p>
+      <p class="note" data-field="no-view">
+        {problem
+          ? `This is not valid JSON: ${problem}`
+          : 'These bytes are not UTF-8 text. Show them as hex.'}
+      </p>
     {:else}
       <!-- Only an element that takes the focus can be scrolled by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -109,26 +74,11 @@
 </section>
 
 <style>
-  [role='tablist'] {
-    display: flex;
-    gap: 2px;
-    border-bottom: 1px solid var(--line);
-  }
-
-  [role='tab'] {
-    min-height: 1.875rem;
-    padding: 0 var(--space-3);
-    border: 0;
-    border-bottom: 2px solid transparent;
-    background: none;
-    color: var(--ink-soft);
-    cursor: pointer;
-  }
-
-  [role='tab'][aria-selected='true'] {
-    border-color: var(--ink);
-    color: var(--ink);
-    font-weight: 600;
+  label {
+    grid-template-columns: max-content max-content;
+    align-items: center;
+    gap: var(--space-2);
+    margin-bottom: var(--space-2);
   }
 
   pre,
@@ -136,7 +86,7 @@
     max-height: 24rem;
     overflow: auto;
     padding: var(--space-3);
-    border-radius: 0 0 var(--radius-s) var(--radius-s);
+    border-radius: var(--radius-s);
     background: var(--inset);
   }
 
@@ -164,9 +114,5 @@
     color: var(--ink-faint);
     font-style: normal;
     font-weight: 400;
-  }
-
-  .note {
-    padding: var(--space-3) 0;
   }
 </style>

@@ -2,7 +2,7 @@ import { textOf } from './value-text.js';
 import { type Json, prettyJson } from './pretty-json.js';
 
 export const valueViews = ['text', 'json', 'hex'] as const;
-export type ValueView = (typeof valueViews)[number];
+type ValueView = (typeof valueViews)[number];
 
 /** The possible views of a value. */
 export interface ValueFormats {

@@ -4,12 +4,11 @@ import { pageTime } from '../../../state/page-clock.js';
 import type { Source } from './kv-api.js';
 import { useLiveStore } from './live-store.svelte.js';
 
-export interface Reading<T> {
+interface Reading<T> {
   readonly value: T;
   readonly source: Source;
   /** Page time of its arrival. */
   readonly at: number;
-  readonly tookMs: number;
 }
 
 /** A read that is repeated when its revision or source changes, one at a time. Create it while a component is created. */
@@ -43,9 +42,8 @@ export class LiveRead<T> {
     if (attempt !== this.#last) return;
     this.problem = result.status === 'rejected' ? problemOf(result.reason, 'read') : null;
     if (result.status === 'fulfilled') {
-      const tookMs = performance.now() - start;
-      this.answer = { value: result.value, source, at: pageTime(), tookMs };
-      const restMs = this.restMsAfter(tookMs, result.value);
+      this.answer = { value: result.value, source, at: pageTime() };
+      const restMs = this.restMsAfter(performance.now() - start, result.value);
       await new Promise((resolve) => setTimeout(resolve, restMs));
     }
     if (attempt === this.#last) this.#isBusy = false;

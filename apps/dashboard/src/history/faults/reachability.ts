@@ -14,8 +14,6 @@ export interface LinkView extends Way {
   readonly state: LinkState;
   /** The injected faults on this link. */
   readonly faults: readonly ActiveFault[];
-  /** The sender's connection error; null if it is connected. */
-  readonly error: string | null;
 }
 
 /** All links between two members, and other links with faults. */
@@ -54,18 +52,17 @@ function linkView(
     sender?.liveness === 'live'
       ? sender.status?.connections.find(({ id }) => id === way.to)
       : undefined;
-  const error = connection?.connected === false ? (connection.error ?? '') : null;
-  const state = worst(faults) ?? withoutFaults(sender, receiver, error);
-  return { ...way, state, faults, error };
+  const state = worst(faults) ?? withoutFaults(sender, receiver, connection?.connected !== false);
+  return { ...way, state, faults };
 }
 
 function withoutFaults(
   sender: NodeView | undefined,
   receiver: NodeView | undefined,
-  error: string | null,
+  isConnected: boolean,
 ): LinkState {
   if (!runs(sender) || !runs(receiver)) return 'down';
-  return error === null ? 'up' : 'disconnected';
+  return isConnected ? 'up' : 'disconnected';
 }
 
 /** A node that this page cannot reach may still be reachable for the others. */

@@ -39,12 +39,12 @@ test('a message is where it is told to be at every time', () => {
   ]);
 });
 
-test.each(['out', 'in'] as const)('a message lost on the side “%s” says where and why', (side) => {
+test.each(['out', 'in'] as const)('a message lost on the side “%s” says when and why', (side) => {
   const recorded = new Recorded();
   const lost = { at: 1, side, reason: 'cut by ann' };
   recorded.message({ ...way, sent: 0, received: null, lost, message: heartbeat() });
   const [flight] = flightsOf(recorded);
-  expect(flight?.loss).toEqual({ at: recorded.t(1), side, reason: 'cut by ann' });
+  expect(flight?.loss).toEqual({ at: recorded.t(1), reason: 'cut by ann' });
   expect([0, 1].map((ms) => outcomeAt(flight!, recorded.t(ms)))).toEqual(['flying', 'lost']);
 });
 

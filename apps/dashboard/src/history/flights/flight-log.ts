@@ -3,7 +3,6 @@ import type { TimedTrace } from '../logs/log-history.js';
 import type { NodeHistory } from '../node-history.js';
 import { Series } from '../series.js';
 import type { Flight, Loss } from './flight.js';
-import { kindOf } from './message-kind.js';
 
 type Traced<K extends TraceRecord['kind']> = Extract<TraceRecord, { kind: K }>;
 
@@ -100,7 +99,7 @@ export class FlightLog {
       case 'lost': {
         const { direction, peer, reason } = record;
         const [from, to] = direction === 'out' ? [node, peer] : [peer, node];
-        this.#ended(this.#end(from, to, record, t, { at: t, side: direction, reason }));
+        this.#ended(this.#end(from, to, record, t, { at: t, reason }));
         return;
       }
       default:
@@ -157,17 +156,11 @@ export class FlightLog {
     else flight.receivedAt = t;
   }
 
-  #add(known: Omit<Flight, 'kind' | 'receivedAt' | 'loss' | 'answers'>): Open {
+  #add(known: Omit<Flight, 'receivedAt' | 'loss' | 'answers'>): Open {
     const { from, to, message } = known;
     const answered = answeredKey(message);
     const answers = answered === null ? null : this.#asked.get(`${to}>${from} ${answered}`);
-    const flight: Open = {
-      ...known,
-      kind: kindOf(message),
-      receivedAt: null,
-      loss: null,
-      answers: answers ?? null,
-    };
+    const flight: Open = { ...known, receivedAt: null, loss: null, answers: answers ?? null };
     for (const key of requestKeys(message)) {
       remember(this.#asked, `${from}>${to} ${key}`, flight);
     }

@@ -1,5 +1,4 @@
 import type { TracedMessage } from '@quorate/contract';
-import type { MessageKind } from './message-kind.js';
 
 /** A message between two nodes, combined from the reports of both. */
 export interface Flight {
@@ -8,7 +7,6 @@ export interface Flight {
   readonly from: string;
   readonly to: string;
   readonly message: TracedMessage;
-  readonly kind: MessageKind | null;
   /** When it was sent, else when it was received, page time. */
   readonly t: number;
   /** null if the sender did not report it. */
@@ -20,10 +18,9 @@ export interface Flight {
   readonly answers: Flight | null;
 }
 
-/** Where and why a message ended: `out` on the sender's side, `in` on the receiver's. */
+/** When and why a message was lost. */
 export interface Loss {
   readonly at: number;
-  readonly side: 'out' | 'in';
   readonly reason: string;
 }
 

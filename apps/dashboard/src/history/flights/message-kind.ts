@@ -12,7 +12,7 @@ const messageKinds = [
   'read',
   'membership',
 ] as const;
-export type MessageKind = (typeof messageKinds)[number];
+type MessageKind = (typeof messageKinds)[number];
 
 /** null for an unknown type from a later version. */
 export function kindOf(message: TracedMessage): MessageKind | null {

@@ -1,26 +1,19 @@
 <script lang="ts">
-  import { useConfirmation, useOverlay, usePreferences, useRouter } from '../state/context.js';
+  import { useConfirmation, useOverlay, useRouter } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
-  import { inspectionKinds, loadInspection } from './inspections.js';
-  import WidthHandle from './WidthHandle.svelte';
 
   /**
-   * The panel on the right that shows one thing in detail, on every page. It covers a part of the page,
-   * so nothing moves when it opens. The address says what it shows: `router.set({ entry: 'n1:7' })`
-   * opens it. To add a kind of thing, add a line in inspections.ts. Esc closes the panel.
+   * The details of the message or the log entry that the address names, as in `#/cluster?entry=n1:7`. They cover a part
+   * of the page, so nothing moves when they open.
    */
   const confirmation = useConfirmation();
   const overlay = useOverlay();
-  const preferences = usePreferences();
   const router = useRouter();
 
-  const titles = {
-    entry: 'Entry',
-  };
-  const kind = $derived(inspectionKinds.find((name) => router.params[name] !== undefined));
+  const { entry, message } = $derived(router.params);
 
   function close(): void {
-    if (kind) router.set({ [kind]: null });
+    if (entry !== undefined) router.set({ entry: null });
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -42,28 +35,22 @@
 
 <svelte:document {onkeydown} />
 
-{#if router.params.message !== undefined}
+{#if message !== undefined}
   {#await import('../features/cluster/messages/TracedMessage.svelte') then { default: TracedMessage }}
-    <TracedMessage key={router.params.message} />
+    <TracedMessage key={message} />
   {/await}
 {/if}
-{#if kind}
-  <aside
-    tabindex="-1"
-    aria-label={titles[kind]}
-    style:--width="{preferences.inspectorWidth}px"
-    {@attach focused}
-  >
-    <WidthHandle />
+{#if entry !== undefined}
+  <aside tabindex="-1" aria-label="Entry" {@attach focused}>
     <header>
-      <h2>{titles[kind]}</h2>
+      <h2>Entry</h2>
       <button type="button" class="button icon" aria-label="Close" onclick={close}>
         <Icon name="close" />
       </button>
     </header>
     <div class="content">
-      {#await loadInspection(kind) then Inspection}
-        <Inspection subject={router.params[kind] ?? ''} />
+      {#await import('../features/cluster/logs/EntryInspection.svelte') then { default: EntryInspection }}
+        <EntryInspection subject={entry} />
       {:catch problem}
         <p role="alert">This page could not be loaded: {String(problem)}</p>
       {/await}
@@ -79,7 +66,7 @@
     z-index: 2;
     display: flex;
     flex-direction: column;
-    width: min(var(--width), 100vw);
+    width: min(26rem, 100vw);
     height: calc(100dvh - var(--bar) - var(--foot, 0px));
     border-left: 1px solid var(--line);
     background: var(--surface);

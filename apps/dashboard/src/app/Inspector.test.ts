@@ -16,14 +16,3 @@ test('a parameter of the address opens the inspector; Esc removes only this para
   expect(screen.queryByRole('complementary')).toBeNull();
   expect(services.router.params).toEqual({ node: 'n1' });
 });
-
-test('the arrow keys resize the inspector', async () => {
-  const services = servicesSeeing(observed());
-  services.router.set({ entry: 'n1:7' });
-  renderWith(services, Inspector, {});
-  const edge = screen.getByRole('separator');
-  const before = services.preferences.inspectorWidth;
-  await fireEvent.keyDown(edge, { key: 'ArrowLeft' });
-  expect(services.preferences.inspectorWidth).toBeGreaterThan(before);
-  expect(edge.getAttribute('aria-valuenow')).toBe(String(services.preferences.inspectorWidth));
-});

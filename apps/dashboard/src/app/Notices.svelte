@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Notice } from '../state/notices.svelte.js';
-  import { failureWords } from '../text/failure.js';
+  import { failureText } from '../text/failure.js';
   import { count, say, type Sentences } from '../text/phrases.js';
   import { useNotices } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
@@ -9,7 +9,7 @@
   const notices = useNotices();
 
   const sentences: Sentences<Notice> = {
-    failed: ({ problem }) => failureWords.explain(problem),
+    failed: ({ problem }) => failureText(problem),
     replaced: () => 'This is a new cluster. The history of the old one was cleared.',
     returned: ({ node, events, missing }) =>
       missing > 0

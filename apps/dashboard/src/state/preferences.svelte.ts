@@ -21,9 +21,6 @@ export const choicesOf = <Name extends Setting>(name: Name) =>
 /** Storage for settings; null in a browser that forbids it. */
 export type SettingsStorage = Pick<Storage, 'getItem' | 'setItem'>;
 
-/** Width of the inspector, px. */
-export const inspectorWidths = { least: 280, usual: 384, most: 720 } as const;
-
 /** The user's settings, stored in this browser. */
 export class Preferences {
   #chosen = $state.raw<Choices>({
@@ -32,16 +29,14 @@ export class Preferences {
     density: 'comfortable',
     shortcuts: 'on',
   });
-  #inspectorWidth = $state<number>(inspectorWidths.usual);
 
   constructor(private readonly storage: SettingsStorage | null) {
     for (const name of settingNames) {
       const kept = storage?.getItem(`quorate.${name}`) ?? '';
-      if (Object.hasOwn(settings[name].choices, kept))
+      if (Object.hasOwn(settings[name].choices, kept)) {
         this.#chosen = { ...this.#chosen, [name]: kept };
+      }
     }
-    const width = Number(storage?.getItem('quorate.inspector') ?? NaN);
-    if (Number.isFinite(width)) this.#inspectorWidth = bounded(width);
   }
 
   get chosen(): Choices {
@@ -52,19 +47,6 @@ export class Preferences {
     this.#chosen = { ...this.#chosen, [name]: choice };
     this.storage?.setItem(`quorate.${name}`, String(choice));
   }
-
-  get inspectorWidth(): number {
-    return this.#inspectorWidth;
-  }
-
-  set inspectorWidth(width: number) {
-    this.#inspectorWidth = bounded(width);
-    this.storage?.setItem('quorate.inspector', String(this.#inspectorWidth));
-  }
-}
-
-function bounded(width: number): number {
-  return Math.min(inspectorWidths.most, Math.max(inspectorWidths.least, Math.round(width)));
 }
 
 /** Reading `localStorage` throws in browsers that forbid storage. */

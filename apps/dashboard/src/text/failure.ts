@@ -9,28 +9,25 @@ const messages: Readonly<Record<string, string>> = {
   'needs-operator': 'Your token does not allow this. You need one with the role operator.',
 };
 
-/** Failed requests to nodes and to the supervisor. */
-export const failureWords = {
-  /** What went wrong, whether it may have happened, and what to do. */
-  explain({ asked, code, message, outcome, retryable, leader }: Problem): string {
-    const advice: string[] = [];
-    // The message about a process that has ended is its outcome.
-    if (asked === 'change' && code !== 'page' && code !== 'node-exited') {
-      advice.push(
-        outcome === 'not-applied'
-          ? 'Nothing was changed'
-          : 'This may have taken effect. Check before retrying',
-      );
-    }
-    const needsCheck = asked === 'change' && outcome === 'unknown';
-    if (retryable && !needsCheck) advice.push('Try again');
+/** What went wrong, whether it may have happened, and what to do. */
+export function failureText({ asked, code, message, outcome, retryable, leader }: Problem): string {
+  const advice: string[] = [];
+  // The message about a process that has ended is its outcome.
+  if (asked === 'change' && code !== 'page' && code !== 'node-exited') {
+    advice.push(
+      outcome === 'not-applied'
+        ? 'Nothing was changed'
+        : 'This may have taken effect. Check before retrying',
+    );
+  }
+  const needsCheck = asked === 'change' && outcome === 'unknown';
+  if (retryable && !needsCheck) advice.push('Try again');
 
-    const parts = [messages[code] ?? (/[.!?]$/.test(message) ? message : `${message}.`)];
-    for (const sentence of advice) {
-      // Many messages of the nodes already contain the same sentence.
-      if (!message.toLowerCase().includes(sentence.toLowerCase())) parts.push(`${sentence}.`);
-    }
-    if (leader !== null && !message.includes(leader.id)) parts.push(`${leader.id} leads.`);
-    return parts.join(' ');
-  },
-};
+  const parts = [messages[code] ?? (/[.!?]$/.test(message) ? message : `${message}.`)];
+  for (const sentence of advice) {
+    // Many messages of the nodes already contain the same sentence.
+    if (!message.toLowerCase().includes(sentence.toLowerCase())) parts.push(`${sentence}.`);
+  }
+  if (leader !== null && !message.includes(leader.id)) parts.push(`${leader.id} leads.`);
+  return parts.join(' ');
+}

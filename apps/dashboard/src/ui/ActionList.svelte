@@ -4,7 +4,7 @@
   import type { Problem } from '../api/failure.js';
   import { useConfirmation } from '../state/context.js';
   import ActionButton from './ActionButton.svelte';
-  import { failureWords } from '../text/failure.js';
+  import { failureText } from '../text/failure.js';
 
   interface Props {
     actions: readonly Action[];
@@ -41,7 +41,7 @@
   </p>
 {/if}
 {#if problem}
-  <p class="problem" role="status" data-field="problem">{failureWords.explain(problem)}</p>
+  <p class="problem" role="status" data-field="problem">{failureText(problem)}</p>
 {/if}
 
 <style>

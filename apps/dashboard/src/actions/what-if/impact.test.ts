@@ -3,11 +3,11 @@ import { blank, killed, process } from '../../../test/fixtures.js';
 import { observed } from '../../../test/observed.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import { impactOf, type Disruption } from './impact.js';
-import { impactWords } from '../impact-words.js';
+import { impactText } from '../impact-texts.js';
 
 function impact(act: Disruption, id: string, view: ClusterView): string {
   const node = view.nodes.find((candidate) => candidate.id === id)!;
-  return impactWords.ofNode(impactOf(act, node, view));
+  return impactText(impactOf(act, node, view));
 }
 
 test('after killing one of three voters, no further failure is tolerated', () => {

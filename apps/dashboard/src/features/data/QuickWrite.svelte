@@ -13,7 +13,7 @@
   import WriteItem from './components/WriteItem.svelte';
   import { count } from '../../text/phrases.js';
   import { integer } from '../../text/notation.js';
-  import { failureWords } from '../../text/failure.js';
+  import { failureText } from '../../text/failure.js';
 
   /** Writes or reads one key at a chosen node, and shows the latest result. */
   const actions = useActions();
@@ -118,7 +118,7 @@
           </p>{/if}
         <p>{found ? `Written by entry ${integer(found.index)}.` : 'There is no such key.'}</p>
       {:catch error}
-        <p data-field="problem">{failureWords.explain(problemOf(error, 'read'))}</p>
+        <p data-field="problem">{failureText(problemOf(error, 'read'))}</p>
       {/await}
     {:else if latest?.conflict}
       {@const { theirs } = latest.conflict}

@@ -11,7 +11,7 @@
   import { list, verb } from '../../text/phrases.js';
   import { effectInWords, waysInWords } from '../../text/faults-in-words.js';
   import { roughDuration } from '../../text/notation.js';
-  import { failureWords } from '../../text/failure.js';
+  import { failureText } from '../../text/failure.js';
 
   /** Above every page while an injected fault is in force, so that its effects are not mistaken for a bug. */
   const actions = useActions();
@@ -65,7 +65,7 @@
 {/if}
 {#if injector.problem}
   <section role="alert">
-    <p>{failureWords.explain(injector.problem)}</p>
+    <p>{failureText(injector.problem)}</p>
     <button type="button" class="button" onclick={() => (injector.problem = null)}> Close </button>
   </section>
 {/if}

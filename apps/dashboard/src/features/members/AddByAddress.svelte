@@ -1,7 +1,7 @@
 <script lang="ts">
   import { type Problem, problemOf } from '../../api/failure.js';
   import { useActions, useCluster } from '../../state/context.js';
-  import { failureWords } from '../../text/failure.js';
+  import { failureText } from '../../text/failure.js';
   import { whyNoChange } from './member-actions.js';
   import { useMembership } from './membership.svelte.js';
 
@@ -50,7 +50,7 @@
   </button>
   <p role="status" class={problem ? 'problem' : 'eyebrow'}>
     {#if problem}
-      {failureWords.explain(problem)}
+      {failureText(problem)}
     {:else if added !== null}
       {added} was added.
     {:else}

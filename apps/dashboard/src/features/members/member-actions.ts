@@ -5,7 +5,7 @@ import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { Membership } from './membership.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
-import { impactWords } from '../../actions/impact-words.js';
+import { remainingText } from '../../actions/impact-texts.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
@@ -127,7 +127,7 @@ function memberConfirm(whatIf: WhatIf, name: string, word: string): Confirm {
   const leaderGoes = before.leader !== null && after.leader === null;
   const impact = [
     ...(leaderGoes ? [`${before.leader} leads; another must be elected.`] : []),
-    impactWords.remaining(after),
+    remainingText(after),
   ];
   return { grade: gradeOf(whatIf), name, impact: impact.join(' '), whatIf, word };
 }

@@ -4,7 +4,6 @@ import type { NodeView } from '../../history/cluster/node-view.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { NodeCommands } from '../../state/node-commands.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
-import { impactWords } from '../../actions/impact-words.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
@@ -27,10 +26,13 @@ const isMember = ({ membership }: NodeView): boolean =>
 /** The node may lose the election, but the leader may change. */
 function election({ id }: NodeView, deps: Dependencies): Action {
   const { present } = deps.cluster;
+  const { leader } = present.leadership;
+  const wait =
+    leader === null ? '' : ` ${leader} leads now; writes wait until the election is over.`;
   const confirm: Confirm = {
     grade: gradeOf(ifTransferred(present, id)),
     name: `Confirm election at ${id}`,
-    impact: impactWords.election(id, present.leadership.leader),
+    impact: `${id} starts an election in a new term.${wait}`,
     whatIf: null,
     word: id,
   };

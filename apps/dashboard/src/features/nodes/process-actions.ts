@@ -4,7 +4,7 @@ import type { NodeView } from '../../history/cluster/node-view.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { NodeCommands } from '../../state/node-commands.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
-import { impactWords } from '../../actions/impact-words.js';
+import { impactText } from '../../actions/impact-texts.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
@@ -99,7 +99,7 @@ function confirmation(command: Disruption, node: NodeView, deps: Dependencies): 
   return {
     grade: impact.grade,
     name: `Confirm ${command} ${node.id}`,
-    impact: impactWords.ofNode(impact),
+    impact: impactText(impact),
     whatIf: impact.votes ? impact.whatIf : null,
     word: node.id,
   };

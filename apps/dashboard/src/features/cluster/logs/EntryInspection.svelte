@@ -4,7 +4,7 @@
   import { readEntry } from '../../../api/node-api.js';
   import { logsOf, termAt } from '../../../history/logs/node-log.js';
   import { useCluster, usePlayhead } from '../../../state/context.js';
-  import { failureWords } from '../../../text/failure.js';
+  import { failureText } from '../../../text/failure.js';
   import { integer } from '../../../text/notation.js';
   import ActionsOfEntry from '../../data/ActionsOfEntry.svelte';
   import { useWhyNoTrace } from '../why-no-trace.js';
@@ -67,7 +67,7 @@
       {#await readEntry({ id: node, url }, index) then entry}
         {#if entry}{@render content(entry, markOf(log, index, entry), url)}{/if}
       {:catch problem}
-        <p role="status">{failureWords.explain(problemOf(problem, 'read'))}</p>
+        <p role="status">{failureText(problemOf(problem, 'read'))}</p>
       {/await}
     {/key}
   {/if}

@@ -9,7 +9,7 @@
   import { importKeys } from '../state/transfers.js';
   import JobDialog from './JobDialog.svelte';
   import KeySample from './KeySample.svelte';
-  import { failureWords } from '../../../text/failure.js';
+  import { failureText } from '../../../text/failure.js';
 
   const { onclose }: { onclose: () => void } = $props();
 
@@ -39,7 +39,7 @@
     try {
       input = checkImport(new Uint8Array(await file.arrayBuffer()));
     } catch (error) {
-      refusal = `${file.name}, ${failureWords.explain(problemOf(error, 'read'))}`;
+      refusal = `${file.name}, ${failureText(problemOf(error, 'read'))}`;
     }
   }
 

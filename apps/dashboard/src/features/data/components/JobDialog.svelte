@@ -4,7 +4,7 @@
   import type { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
-  import { failureWords } from '../../../text/failure.js';
+  import { failureText } from '../../../text/failure.js';
 
   interface Props {
     readonly title: string;
@@ -47,7 +47,7 @@
         <p role="status"><b>{states[job.state]}</b> {describe(job.progress)}</p>
         {#if job.problem}<p class="problem" role="alert">
             The request that failed:
-            {failureWords.explain(job.problem)}
+            {failureText(job.problem)}
           </p>{/if}
       {/if}
       <footer class="buttons">

@@ -7,7 +7,7 @@
   import { useWhyNot } from '../state/why-not.js';
   import ConflictView from './ConflictView.svelte';
   import { integer } from '../../../text/notation.js';
-  import { failureWords } from '../../../text/failure.js';
+  import { failureText } from '../../../text/failure.js';
 
   interface Props {
     readonly edit: KeyEdit;
@@ -31,7 +31,7 @@
       ? `Changed in the meantime, by entry ${integer(found.index)}.`
       : null;
   });
-  const problem = $derived(edit.problem ? failureWords.explain(edit.problem) : whyNot(edit.key));
+  const problem = $derived(edit.problem ? failureText(edit.problem) : whyNot(edit.key));
   const jsonProblem = $derived(edit.jsonProblem);
   const possible = $derived(edit.key !== '' && !edit.isSaving && whyNot(edit.key) === null);
   let valueField = $state<HTMLTextAreaElement>();

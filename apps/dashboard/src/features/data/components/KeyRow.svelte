@@ -7,7 +7,7 @@
   import TimeLeft from './TimeLeft.svelte';
   import { count } from '../../../text/phrases.js';
   import { integer } from '../../../text/notation.js';
-  import { failureWords } from '../../../text/failure.js';
+  import { failureText } from '../../../text/failure.js';
 
   const { row, browser }: { row: Row; browser: KeyBrowser | null } = $props();
 
@@ -45,7 +45,7 @@
   {/key}
 {:else}
   <span class="label rest">
-    {#if row.problem}<span class="problem">{failureWords.explain(row.problem)}</span>{/if}
+    {#if row.problem}<span class="problem">{failureText(row.problem)}</span>{/if}
     {restTexts[row.state]}
   </span>
 {/if}

@@ -13,7 +13,7 @@
   import { useWhyNot } from '../state/why-not.js';
   import ReadProblem from './ReadProblem.svelte';
   import TimeLeft from './TimeLeft.svelte';
-  import { failureWords } from '../../../text/failure.js';
+  import { failureText } from '../../../text/failure.js';
 
   const { id }: { id: number } = $props();
 
@@ -71,7 +71,7 @@
   {@render links('Locks that it holds or waits for', value.locks, 'locks', 'lock')}
   {@render links('Keys', value.keys, null, 'key')}
 {/if}
-{#if failure}<p class="problem" role="alert">{failureWords.explain(failure)}</p>{/if}
+{#if failure}<p class="problem" role="alert">{failureText(failure)}</p>{/if}
 
 <style>
   li {

@@ -12,7 +12,7 @@
   import { useWhyNot } from '../state/why-not.js';
   import AndMore from './AndMore.svelte';
   import PagedTable from './PagedTable.svelte';
-  import { failureWords } from '../../../text/failure.js';
+  import { failureText } from '../../../text/failure.js';
 
   /** Characters of a request's value that are shown. */
   const previewLength = 80;
@@ -30,7 +30,7 @@
       const { existed } = await evictHolder(store.source.address, name, token);
       failure = existed ? null : `That holder no longer had ${name}. Nothing was changed.`;
     } catch (error) {
-      failure = failureWords.explain(problemOf(error, 'change'));
+      failure = failureText(problemOf(error, 'change'));
     }
     store.refresh();
   }

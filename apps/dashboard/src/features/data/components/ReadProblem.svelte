@@ -2,7 +2,7 @@
   import type { Problem } from '../../../api/failure.js';
   import { useRouter } from '../../../state/context.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
-  import { failureWords } from '../../../text/failure.js';
+  import { failureText } from '../../../text/failure.js';
 
   /** Why a read failed, with an offer to read the node's local copy. */
   const { problem, again }: { problem: Problem; again?: () => void } = $props();
@@ -11,7 +11,7 @@
   const store = useLiveStore();
 </script>
 
-<p class="warning" role="alert" data-field="problem">{failureWords.explain(problem)}</p>
+<p class="warning" role="alert" data-field="problem">{failureText(problem)}</p>
 <div class="buttons">
   <button type="button" class="button" onclick={again ?? store.refresh}>Try again</button>
   {#if store.source && store.source.consistency !== 'local'}

@@ -8,7 +8,7 @@
   import { LiveRead } from '../state/live-read.svelte.js';
   import JobDialog from './JobDialog.svelte';
   import KeySample from './KeySample.svelte';
-  import { failureWords } from '../../../text/failure.js';
+  import { failureText } from '../../../text/failure.js';
 
   const { title, prefix, onclose }: { title: string; prefix: string; onclose: () => void } =
     $props();
@@ -82,7 +82,7 @@
     <KeySample {...extent} />
   {/if}
   {#if !extent || first.problem}
-    <p role="status">{first.problem ? failureWords.explain(first.problem) : 'Reading…'}</p>
+    <p role="status">{first.problem ? failureText(first.problem) : 'Reading…'}</p>
   {/if}
   {#if mustType}
     <label class="field">

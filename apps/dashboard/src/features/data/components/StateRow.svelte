@@ -3,7 +3,7 @@
   import { integer } from '../../../text/notation.js';
   import { pageSize, type StateRow } from '../logic/state-rows.js';
   import type { StateBrowser } from '../state/state-browser.svelte.js';
-  import { failureWords } from '../../../text/failure.js';
+  import { failureText } from '../../../text/failure.js';
 
   const { row, browser }: { row: StateRow; browser: StateBrowser } = $props();
 
@@ -26,7 +26,7 @@
   {#if row.isOpen !== undefined}<span class="facts">{integer(size ?? 0)}</span>{/if}
 {:else if row.kind === 'rest'}
   <span class="label rest">
-    {#if row.problem}<span class="problem">{failureWords.explain(row.problem)}</span>{/if}
+    {#if row.problem}<span class="problem">{failureText(row.problem)}</span>{/if}
     {row.problem ? 'Try again' : 'Reading…'}
   </span>
 {:else}

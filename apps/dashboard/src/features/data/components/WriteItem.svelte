@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Address } from '../../../api/node-stream.js';
-  import { failureWords } from '../../../text/failure.js';
+  import { failureText } from '../../../text/failure.js';
   import { integer } from '../../../text/notation.js';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import { useDrafts } from '../state/drafts.js';
@@ -23,7 +23,7 @@
       <span data-field="problem">
         {isConflict(problem)
           ? 'The key changed in the meantime. Nothing was written.'
-          : failureWords.explain(problem)}
+          : failureText(problem)}
       </span>
     {:else if index === null}
       Sent, no answer yet…

@@ -5,7 +5,7 @@
   import { usePlayhead } from '../../../state/context.js';
   import { integer } from '../../../text/notation.js';
   import { count } from '../../../text/phrases.js';
-  import { failureWords } from '../../../text/failure.js';
+  import { failureText } from '../../../text/failure.js';
 
   /** The latest output of a node's process; on request, everything that the supervisor keeps. */
   const { process }: { process: NodeProcess } = $props();
@@ -49,7 +49,7 @@
       <button type="button" class="button" onclick={() => void fetchAll()}>Show all lines</button>
     {/if}
   </header>
-  {#if problem}<p class="problem" role="status">{failureWords.explain(problem)}</p>{/if}
+  {#if problem}<p class="problem" role="status">{failureText(problem)}</p>{/if}
   {#if lines.length === 0}
     <p class="eyebrow">No output yet.</p>
   {:else}

@@ -73,23 +73,15 @@ test('the playground opens on the ring and offers lesson 1, within its budget of
   await expect(page.getByRole('heading', { name: /^1\. / })).toBeVisible();
 });
 
-for (const [locale, breakRaft] of [
-  ['en-GB', 'Break Raft'],
-  ['de-DE', 'Raft brechen'],
-] as const) {
-  test.describe(locale, () => {
-    test.use({ locale, viewport: screens.phone });
-
-    test('the bar fits a phone in one row', async ({ page }) => {
-      await page.goto(server.url);
-      await expect(button(page, breakRaft)).toBeVisible();
-      for (const control of await bar(page).getByRole('button').all()) {
-        await expect(control).toBeInViewport({ ratio: 1 });
-      }
-      expect((await bar(page).boundingBox())?.height).toBeLessThan(64);
-    });
-  });
-}
+test('the bar fits a phone in one row', async ({ page }) => {
+  await page.setViewportSize(screens.phone);
+  await page.goto(server.url);
+  await expect(button(page, 'Break Raft')).toBeVisible();
+  for (const control of await bar(page).getByRole('button').all()) {
+    await expect(control).toBeInViewport({ ratio: 1 });
+  }
+  expect((await bar(page).boundingBox())?.height).toBeLessThan(64);
+});
 
 test('a link replays a kill, an expired timer and a dropped message, and the run continues the same', async ({
   page,

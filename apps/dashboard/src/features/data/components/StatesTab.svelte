@@ -87,11 +87,11 @@
 
   /* The actions are below the tree here, and must begin on the first screen. */
   @media (width < 60rem) {
-    .tall {
+    .split div.tall {
       height: 30dvh;
     }
 
-    section.tall {
+    .split section {
       height: auto;
     }
   }

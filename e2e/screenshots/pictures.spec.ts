@@ -51,7 +51,7 @@ test('takes the screenshots of the documentation on a cluster with several failu
     await dashboard.goTo('nodes');
     await picture(page, 'nodes');
     await dashboard.goTo('cluster?lanes=open');
-    await picture(page, 'timeline');
+    await picture(page, 'lanes');
     await dashboard.goTo('metrics');
     const writer = new Writer(cluster, ['n1', 'n2', 'n3'], { pauseMs: 20 });
     await expect.poll(() => writer.acknowledged).toBeGreaterThan(400);

@@ -28,10 +28,11 @@ test('saves each page in each size and theme to test-results, for a review of it
     await page.setViewportSize(screens.laptop);
   }
 
-  const pages = ['nodes', 'data?key=colour', 'metrics', 'cluster?lanes=open', 'cluster'];
+  const pages = ['cluster', 'nodes', 'data?key=colour', 'metrics', 'cluster?lanes=open'];
   await dashboard.expectHealthy();
   for (const colour of ['red', 'green', 'blue']) await cluster.set('n1', 'colour', colour);
   await saveAll('three', ...pages);
+  await dashboard.goTo('cluster');
   for (const id of ['n4', 'n5', 'n6', 'n7']) await first.addNode(id);
   await saveAll('seven', 'cluster');
   const leader = await dashboard.leader();

@@ -16,10 +16,10 @@
 
   const cluster = useCluster();
   const levels: Readonly<Record<Consistency, string>> = {
-    linearizable: 'always current (linearizable)',
-    lease: 'current, faster (lease)',
-    bounded: 'at most 1 s old (bounded)',
-    local: 'may be stale (local)',
+    linearizable: 'linearizable',
+    lease: 'lease: faster',
+    bounded: 'bounded: up to 1 s old',
+    local: 'local: may be stale',
   };
 </script>
 

@@ -86,9 +86,10 @@
     return `${figureText(known.at(-1))}, at most ${figureText(Math.max(...known))}`;
   }
 
-  /** `1 240`, `12.4`, `0.00352`: at most three significant digits, except for large numbers. */
+  /** `1 240`, `12.4`, `0.35`: at most three significant digits, except for large numbers. */
   function figureText(figure: number | null = null): string {
     if (figure === null) return '–';
+    if (figure > 0 && figure < 0.01) return 'below 0.01';
     return figure >= 100 ? integer(Math.round(figure)) : String(Number(figure.toPrecision(3)));
   }
 </script>

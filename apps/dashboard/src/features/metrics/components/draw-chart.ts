@@ -96,7 +96,7 @@ export class Chart {
       padding: [8, 24, 0, 0],
       scales: {
         x: { time: true },
-        y: { range: (_plot, _min, max) => [0, max > 0 ? max * 1.1 : 1] },
+        y: { range: (_plot, _min, max) => [0, Math.max(1, max * 1.1)] },
       },
       axes: [
         {

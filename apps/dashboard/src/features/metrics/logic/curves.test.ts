@@ -63,6 +63,16 @@ test("the lag is what the leader reports, however old the follower's own report 
   ]);
 });
 
+test('a node that has never answered the leader is behind by what it reports itself', () => {
+  const history = new History();
+  const leader = leading('n1', { commitIndex: 12 });
+  const peers = leader.peers.map((peer) => ({ ...peer, match: 0 }));
+  for (const one of [{ ...leader, peers }, status('n2', { commitIndex: 9 })]) {
+    history.take({ t: 1_000, kind: 'frame', node: one.id, frame: frame(one) });
+  }
+  expect(curvesOf(history, named('Behind the commit index'), [1_500]).cluster).toEqual([3]);
+});
+
 test('a sample from before the page was opened fills its whole period', () => {
   const history = new History();
   history.take({ t: 6_500, kind: 'metrics', node: 'n1', sample: sample({ overMs: 5_000 }) });

@@ -58,7 +58,7 @@ function sampleAt({ metrics }: NodeHistory, t: number, step: number): TimedMetri
 /** Without a frame for this long, a node's lag is unknown, ms. */
 const heardWithinMs = 2_000;
 
-/** The committed entries that a node lacked. Both indexes are from one report of the leader, so from the same moment. */
+/** The committed entries that a node lacked. If possible, both indexes are from one report of the leader. */
 function lagAt(history: History, node: string, t: number): number | null {
   const [leader] = [...history.nodes.values()]
     .flatMap(({ frames }) => frames.at(t) ?? [])
@@ -69,7 +69,9 @@ function lagAt(history: History, node: string, t: number): number | null {
     .map(({ frame }) => frame.status)
     .sort((one, other) => other.term - one.term);
   if (leader?.id === node) return 0;
-  // Until its first answer, a leader does not know what a follower has.
-  const peer = leader?.peers.find(({ id, match }) => id === node && match > 0);
-  return leader && peer ? Math.max(0, leader.commitIndex - peer.match) : null;
+  const peer = leader?.peers.find(({ id }) => id === node);
+  if (!leader || !peer) return null;
+  // Until its first answer, a leader does not know what a follower has. A node that is cut off never answers.
+  const has = peer.match > 0 ? peer.match : history.of(node).frames.at(t)?.frame.status.commitIndex;
+  return has === undefined ? null : Math.max(0, leader.commitIndex - has);
 }

@@ -57,6 +57,16 @@ test('a puzzle is solved by keyboard, and its link replays the moves', async ({ 
   await expect(page.getByRole('alert')).toContainText('incomplete or damaged');
 });
 
+test('a puzzle offers no action of the dashboard that leaves it or changes its cluster', async ({
+  page,
+}) => {
+  await page.goto(`${server.url}?puzzle=make-n3-leader`);
+  await expect(button(page, 'n3: Let its timer run out')).toBeVisible();
+  await page.keyboard.press('Control+k');
+  await expect(page.getByRole('option', { name: /Settings/ })).toBeVisible();
+  await expect(page.getByRole('option', { name: /Kill|Go to/ })).toHaveCount(0);
+});
+
 test('on a phone, a solution plays, and its replay stops where the rule decides', async ({
   page,
 }) => {

@@ -20,7 +20,7 @@
   import { healthNames } from '../text/verdict.js';
 
   const embedding = useEmbedding();
-  const services = createServices(window, browserStorage(), embedding.clock);
+  const services = createServices(window, browserStorage(), embedding);
   provideServices(services);
   const { actions, announcer, appearance, cluster, confirmation, drafts } = services;
   const { overlay, playhead, preferences, router, timeInAddress } = services;

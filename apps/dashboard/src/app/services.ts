@@ -23,7 +23,7 @@ import { Router } from '../state/router.svelte.js';
 import { Announcer } from '../state/announcer.svelte.js';
 import * as context from '../state/context.js';
 import { TimeInAddress } from '../state/time-in-address.js';
-import type { SimulatedClock } from '../embedding.js';
+import type { Embedding } from '../embedding.js';
 import { pageActions } from './page-actions.js';
 import { announcementText } from '../text/cluster.js';
 
@@ -41,12 +41,11 @@ const actionProviders = [
 /**
  * Creates and connects the state that lives as long as the page. Only `App` and tests see all of it.
  * @param storage keeps the settings between visits; null if the browser forbids it
- * @param clock the time of a simulated cluster
  */
 export function createServices(
   window: Pick<Window, 'location' | 'history'>,
   storage: SettingsStorage | null,
-  clock?: SimulatedClock,
+  embedding: Embedding = {},
 ) {
   const announcer = new Announcer();
   const notices = new Notices();
@@ -69,7 +68,7 @@ export function createServices(
     announcer,
     appearance: new Appearance(preferences),
     injector: new FaultInjector(cluster, storage),
-    clock,
+    clock: embedding.clock,
     cluster,
     confirmation: new Confirmation(),
     drafts: new Drafts(),
@@ -84,7 +83,12 @@ export function createServices(
     router,
     timeInAddress: new TimeInAddress(router, playhead, range),
   };
-  const actions = new Actions(services, () => actionProviders.flatMap((list) => list(services)));
+  const actions = new Actions(services, () => {
+    const all = actionProviders.flatMap((list) => list(services));
+    // An embedding's own page has no navigation, and its own ways to change the cluster.
+    const isOwnPage = router.page === 'cluster' && embedding.page;
+    return isOwnPage ? all.filter(({ group }) => group === 'time' || group === 'view') : all;
+  });
   return { ...services, actions };
 }
 

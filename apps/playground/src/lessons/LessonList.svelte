@@ -11,7 +11,7 @@
 {#if playground.lesson}<p role="alert">There is no lesson “{playground.lesson}”.</p>{/if}
 <p class="intro">
   Each takes about two minutes. Time stops where Raft decides, and you predict the result. Right
-  answers earn a ✓. The keys → and ← move through the steps.
+  answers earn a ✓. The keys → and ← move through the steps, without answering.
 </p>
 <ol>
   {#each course as lesson, position (lesson.id)}

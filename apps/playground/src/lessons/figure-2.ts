@@ -10,6 +10,8 @@ export const rules: Record<string, Record<string, string>> = {
       'It writes *currentTerm*, *votedFor* and its log to its disk before it answers a request. It starts as a follower.',
     'cut-off':
       'When it sees a higher term, it takes that term and becomes a follower. It refuses a request of a lower term.',
+    'pre-vote':
+      'One exception, from §6 of the paper: while it leads or hears from a leader, it ignores requests for votes.',
     'commit-a-write': 'It applies the entries up to *commitIndex* to its state machine, in order.',
   },
   Elections: {

@@ -37,7 +37,9 @@
 <section aria-label="Puzzle" aria-busy={playground.replaying}>
   <h2 tabindex="-1" {@attach focusTitle}>Puzzle {position + 1}: {puzzle.title}</h2>
   <p>
-    {attempt?.hasRule ? `The rule is on again. ${puzzle.without?.rule ?? ''}` : puzzle.situation}
+    {attempt?.hasRule
+      ? `The rule is on again, so no moves reach the goal. ${puzzle.without?.rule ?? ''}`
+      : puzzle.situation}
   </p>
   <p class="goal">Goal: {puzzle.goal}</p>
   {#if board}
@@ -96,7 +98,7 @@
         </ol>
       </details>
     {/if}
-    <a class="soft" href="?lesson={puzzle.lesson}">The lesson for this puzzle</a>
+    <a class="soft" href="?lesson={puzzle.lesson}">The lesson before this puzzle</a>
   {/if}
 </section>
 

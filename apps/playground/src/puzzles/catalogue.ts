@@ -20,7 +20,8 @@ export const puzzles: readonly Puzzle[] = [
     nodes: 3,
     opening: [],
     actions: ['timer', 'heartbeat'],
-    situation: 'You are the network and the clock: nothing happens until you make a move.',
+    situation:
+      'You are the network and the clock: nothing happens until you make a move. Use the buttons, or click a node or a message in the picture.',
     goal: 'Make n3 the leader.',
     isWon: isLeader('n3'),
     hints: [
@@ -97,14 +98,15 @@ export const puzzles: readonly Puzzle[] = [
     nodes: 3,
     opening: [...n1Leads, ...moves('timer n2, drop n2>n1, all, all, drop n2>n1, all, all')],
     actions: ['heartbeat', 'write'],
-    situation: 'n1 believes that it leads term 2, but n2 has won term 3. Try to let both commit.',
+    situation:
+      'n1 believes that it leads term 2, but n2 has won term 3. Find out whether both can commit. Write at n1 first: only a leader takes a write.',
     goal: 'Send a write to each leader, and deliver until a write is confirmed and a leader steps down.',
     isWon: (cluster) =>
       cluster.clients.writes.some(({ node }) => node === 'n1') &&
       cluster.clients.confirmed.length > 0 &&
       !isLeader('n1')(cluster),
     hints: [
-      'Write at n1 first, while it still leads. Each leader needs one more copy, and n3 can give it.',
+      'Each leader needs one more copy, and n3 can give it.',
       'Deliver each entry to n3, and each answer back. If n1 has stepped down before its write, undo.',
     ],
     solution: moves('write n1, write n2, n1>n3, n2>n3, n3>n1, n3>n2'),
@@ -163,7 +165,7 @@ export const puzzles: readonly Puzzle[] = [
     opening: n1Leads,
     actions: everything,
     situation: 'n1 leads. One rule is switched off: these nodes vote without comparing logs.',
-    goal: 'Get a write confirmed, and then have it overwritten.',
+    goal: 'Lose a write: its client gets a confirmation, but a new leader deletes its entry.',
     isWon: ({ clients }) => clients.confirmed.some((value) => clients.overwritten.includes(value)),
     hints: [
       'A write is confirmed with two copies. The third node need not have it.',
@@ -204,7 +206,7 @@ export const puzzles: readonly Puzzle[] = [
     opening: n1Leads,
     actions: everything,
     situation: 'n1 leads. All rules are on, and each message carries at most one entry.',
-    goal: 'Get a write onto a majority of the logs, and still have it overwritten.',
+    goal: 'Get a write onto a majority of the logs, and still have a new leader delete its entry.',
     isWon: ({ clients }) => clients.overwritten.length > 0,
     hints: [
       'Votes compare the term of the last entry. Keep the write on n1 alone, while n3 wins a term and stores its no-op at the same index.',
@@ -230,7 +232,7 @@ export const puzzles: readonly Puzzle[] = [
     opening: [],
     actions: everything,
     situation:
-      'These nodes lack one rule. Do they compare logs before a vote? Count only granted votes? Keep a vote across a restart? Step down at a higher term? Test them.',
+      'These nodes lack one rule. Do they compare logs before a vote? Count only granted votes? Keep a vote across a restart? Step down when an answer has a higher term? Test them.',
     goal: 'Find the missing rule, and use it to get two leaders of one term, or to lose a committed entry.',
     isWon: ({ violations }) => violations.length > 0,
     hints: [

@@ -55,8 +55,17 @@ export function storyOf({ cause, before, after, events, sent }: Step): string[] 
     ...after.calls.flatMap((call, at) => callSentence(call, before.calls[at]) ?? []),
   ];
   if (cause.action === 'deliver' && effects.length > 0) return effects;
-  if (cause.action === 'write' && sent.length === 0) {
-    effects.push('It sends the entry when a follower has answered its earlier message.');
+  if (cause.action === 'write') {
+    const busy = Object.keys(after.nodes).filter(
+      (id) => id !== cause.node && !sent.some(({ to }) => to === id),
+    );
+    effects.push(
+      ...busy.map((id) => `${id} gets the entry after it has answered an earlier message.`),
+    );
+  }
+  if (cause.action === 'restart' || cause.action === 'deliver') {
+    const repeats = sent.filter(({ message }) => message.type.endsWith('-request'));
+    effects.push(...repeats.map(({ from, to }) => `${from} sends ${to} a new request.`));
   }
   if (cause.action === 'read' && effects.length === 0) {
     effects.push(`${cause.node} waits until a majority confirms that it still leads.`);
@@ -93,14 +102,15 @@ function arrivalSentence({ from, to, message }: SentMessage): string {
   if (message.type === 'append-response' && message.match !== null) {
     return `${to} hears that ${from} has the entries up to ${message.match}. That commits nothing new.`;
   }
-  return `${to} gets the answer of ${from}. It decides nothing.`;
+  return `${to} gets the answer of ${from}.`;
 }
 
 const voteRefusals: Readonly<Record<string, string>> = {
   'stale-term': 'that term is over',
   'already-voted': 'it has already voted in this term',
   'log-behind': 'its own log is newer',
-  'leader-alive': 'it believes that it still leads',
+  'leader-alive':
+    'a leader ignores candidates, whatever their term. That is an addition to figure 2, from §6 of the paper',
 };
 
 function eventSentence(event: NodeEvent): string | null {
@@ -135,7 +145,7 @@ function refusalSentence({ from, to, message }: SentMessage, cause: Cause): stri
     return `${from} refuses ${to}, because it is already in term ${message.term}.`;
   }
   if (message.type === 'heartbeat-response' || message.match !== null) return null;
-  return `${from} refuses the message: it lacks entry ${message.rejectedIndex} of ${to}, which comes before.`;
+  return `${from} says no, because its log lacks entry ${message.rejectedIndex} of ${to}.`;
 }
 
 function logSentences(id: string, before: NodeState | undefined, after: NodeState): string[] {

@@ -19,7 +19,7 @@ const scripts = {
   fill(state: State) {
     state.items.set(7, { count: 1 }).set('moved', { count: 2 });
     state.queue.push('a', 'b');
-    state.tags.add('new');
+    state.tags.add('new').add('old');
     state.since.setTime(1000);
   },
   // The edits of the Map and of the array have the same form.
@@ -102,6 +102,7 @@ it('describes the changes of a Map, an array, a Set and a date', async () => {
     '/items/7 set {count: 1}',
     '/items/moved set {count: 2}',
     '/tags/new added',
+    '/tags/old added',
     '/queue/0 set "a"',
     '/queue/1 set "b"',
     '/queue/length set 2',
@@ -157,6 +158,17 @@ it('cuts long texts, cycles and long lists', async () => {
   expect(await changesOf('cycle')).toEqual([`/any set ${'['.repeat(299)}…`]);
   expect(await changesOf('many')).toHaveLength(50);
   expect((await latest()).changeCount).toBe(100);
+});
+
+it('of a large batch, lists each kind of action, and the calls that name the value', async () => {
+  await stock.add('rare', 1);
+  const addMany = () => Array.from({ length: 100 }, () => stock.add('usual', 1));
+  await Promise.all([...addMany(), stock.add('rare', 5), stock.put('only'), ...addMany()]);
+  const { callCount, calls } = (await history('path=/items/rare')).items[0]!;
+  expect(callCount).toBeGreaterThan(calls.length);
+  expect(calls.map((call) => call.arguments)).toEqual(
+    expect.arrayContaining(['"rare", 5', '"only"']),
+  );
 });
 
 it('ends a page after 1 MiB of the log, and does not decode a larger change', async () => {

@@ -76,7 +76,7 @@ export const StateHistoryEntry = z.object({
   replica: z.string(),
   /** `fields` adds the new fields of a release. A `large` change has more than 1 MiB, and comes without details. */
   kind: z.enum(['actions', 'initial', 'migration', 'fields', 'large']),
-  /** The first of `callCount` calls. They ran as one batch, so the log does not say which of them made which change. */
+  /** At most 50 of `callCount` calls. They ran as one batch, so the log does not say which of them made which change. */
   calls: z.array(
     z.object({ action: z.string(), arguments: z.string(), result: z.string().nullable() }),
   ),

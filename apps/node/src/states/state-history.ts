@@ -21,7 +21,7 @@ export function historyOf(
   state: Pick<StateSummary, 'name' | 'index' | 'root'>,
   { path = '', from = state.index }: Pick<StateHistoryQuery, 'path' | 'from'>,
 ): StateHistory {
-  const wanted = namesIn(path);
+  const wanted = namesIn(state.root, path);
   const items: StateHistoryEntry[] = [];
   let index = Math.min(from, state.index);
   for (let entries = 0, bytes = 0; index > 0; entries++) {
@@ -34,7 +34,7 @@ export function historyOf(
     const edits = change.edits.filter((edit) => concerns(edit, wanted));
     const concernsState = wanted.length === 0 && change.calls.length + change.errors.length > 0;
     if (edits.length > 0 || concernsState || change.kind === 'large') {
-      items.push({ index, term: entry.term, ...described({ ...change, edits }) });
+      items.push({ index, term: entry.term, ...described({ ...change, edits }, wanted) });
     }
     bytes += entry.bytes;
     index = change.previous;
@@ -51,11 +51,24 @@ function isNamed(key: unknown, name: string): boolean {
   return key === name || (typeof key === 'number' && String(key) === name);
 }
 
-function described({ from, kind, calls, errors, edits }: RecordedChange) {
+/** Of a large batch, the calls that most likely changed the value: those that name it, and one of each action. */
+function listedCalls(calls: RecordedChange['calls'], wanted: readonly string[]) {
+  const naming = calls.filter(({ args }) =>
+    args.some((arg) => wanted.some((name) => isNamed(arg, name))),
+  );
+  const oneOfEach = new Map(calls.map((call) => [call.action, call])).values();
+  const listed = new Set([...new Set([...oneOfEach, ...naming, ...calls])].slice(0, maxListed));
+  return calls.filter((call) => listed.has(call));
+}
+
+function described(
+  { from, kind, calls, errors, edits }: RecordedChange,
+  wanted: readonly string[],
+) {
   return {
     replica: from,
     kind,
-    calls: calls.slice(0, maxListed).map(({ action, args, result }) => ({
+    calls: listedCalls(calls, wanted).map(({ action, args, result }) => ({
       action,
       arguments: lineOf(args),
       result: result === undefined ? null : lineOf([result]),

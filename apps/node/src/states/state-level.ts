@@ -75,10 +75,23 @@ function follow(parent: unknown, step: string, values: StateValues): { value: un
   return Object.hasOwn(parent, name) ? { value: Reflect.get(parent, name) } : null;
 }
 
-/** The names, indexes and keys of a path, up to its first position: the log does not know the positions in a Map or Set. */
-export function namesIn(path: string): string[] {
-  const steps = path.replace(/\/~[@k].*/s, '').split('/');
-  return steps.slice(1).map((step) => nameIn(step.replace(/^~=/, '')));
+/** The names, indexes and keys of a path, as the log has them. They end before a key that is no string or number. */
+export function namesIn(root: object, path: string): string[] {
+  const values = new StateValues();
+  const names: string[] = [];
+  let parent: unknown = root;
+  for (const step of path.split('/').slice(1)) {
+    const child = follow(parent, step, values)?.value;
+    const key =
+      step.startsWith('~@') && !(parent instanceof Set)
+        ? follow(parent, step.replace('@', 'k'), values)?.value
+        : child;
+    if (!/^~[@k]/.test(step)) names.push(nameIn(step.replace(/^~=/, '')));
+    else if (typeof key === 'string' || typeof key === 'number') names.push(String(key));
+    else break;
+    parent = child;
+  }
+  return names;
 }
 
 function nameIn(step: string): string {

@@ -25,6 +25,7 @@ export function timeActions(deps: Dependencies): Action[] {
     time('lanes', 'g t', 'Open or close the lanes', () =>
       router.set({ lanes: router.params.lanes === undefined ? 'open' : null }),
     ),
+    time('save', null, 'Save a recording', () => router.set({ lanes: 'save' })),
     time('open', 'o', 'Open a recording', () =>
       document.getElementById(elementIds.recording)?.click(),
     ),

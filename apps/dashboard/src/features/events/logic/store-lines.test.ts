@@ -47,7 +47,7 @@ test('a burst of writes takes one line, and pushes out no lock', () => {
   const writes = Array.from({ length: 900 }, (_, at) => set(`k${at}`));
   expect(sentences([lock('', 4), ...writes], 20)).toEqual([
     'Lock “jobs” passed to lease 4',
-    'Keys “k0”, “k1”, “k2” and 897 more were written',
+    'Keys “k0”, “k1”, “k2” and others were written',
   ]);
 });
 

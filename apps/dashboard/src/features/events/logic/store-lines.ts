@@ -1,7 +1,6 @@
 import type { NameSample, StoreEffect } from '@quorate/contract';
 import type { History } from '../../../history/history.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
-import { integer } from '../../../text/notation.js';
 import { list, verb } from '../../../text/phrases.js';
 import { burstsOf, type FeedLine, lineOf } from './line.js';
 import { type Effect, effectsOf, merged } from './store-effects.js';
@@ -24,10 +23,10 @@ export function storeLines(history: History, until: number): FeedLine[] {
   });
 }
 
-/** `key “a”`, `keys “a”, “b”, “c” and 2 more` */
+/** `key “a”`, `keys “a”, “b”, “c” and others`. `more` counts repeats too, so it is not shown. */
 function named(noun: string, { first, more }: NameSample): string {
   const names = first.map((name) => (noun === 'Lease' ? name : `“${name}”`));
-  const all = more === 0 ? names : [...names, `${integer(more)} more`];
+  const all = more === 0 ? names : [...names, 'others'];
   return `${verb(first, noun, `${noun}s`)} ${list(all)}`;
 }
 
@@ -36,7 +35,7 @@ function inWords(effect: Effect): string {
   const was = verb(names.first, 'was', 'were');
   switch (effect.type) {
     case 'action':
-      return `${named('Action', { ...names, more: 0 })} ran${names.more > 0 ? ', among others' : ''}`;
+      return `${named('Action', names)} ran`;
     case 'set':
       return `${named('Key', names)} ${was} written`;
     case 'remove':

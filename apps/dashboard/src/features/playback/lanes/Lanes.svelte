@@ -3,7 +3,13 @@
   import { axisTimes } from '../axis.js';
   import { timelineOf } from '../../../history/timeline/timeline.js';
   import { clock } from '../../../text/notation.js';
-  import { useActions, useCluster, usePlayhead, useTimeRange } from '../../../state/context.js';
+  import {
+    useActions,
+    useCluster,
+    usePlayhead,
+    useRouter,
+    useTimeRange,
+  } from '../../../state/context.js';
   import SaveRecording from '../components/SaveRecording.svelte';
   import TermTape from '../components/TermTape.svelte';
   import { marksIn, withoutOverlaps } from '../logic/marks.js';
@@ -22,7 +28,7 @@
   const playhead = usePlayhead();
   const range = useTimeRange();
 
-  let isSaving = $state(false);
+  const router = useRouter();
   let width = $state(600);
   let lanes: HTMLElement;
   /** Start and current position of a drag, page time. */
@@ -90,7 +96,9 @@
     <button type="button" class="button" onclick={() => actions.find('time:open')?.run()}>
       Open a recording
     </button>
-    <button type="button" class="button" onclick={() => (isSaving = true)}>Save a recording</button>
+    <button type="button" class="button" onclick={() => actions.find('time:save')?.run()}>
+      Save a recording
+    </button>
   </header>
   <div class="grid">
     <ol class="names">
@@ -125,7 +133,9 @@
     <div class="band"><TermTape /></div>
   </div>
 </section>
-{#if isSaving}<SaveRecording onclose={() => (isSaving = false)} />{/if}
+{#if router.params.lanes === 'save'}<SaveRecording
+    onclose={() => router.set({ lanes: 'open' })}
+  />{/if}
 
 <style>
   section {

@@ -4,7 +4,6 @@ import { ClusterPage } from '../support/pages/cluster.js';
 import { electionStory, test } from '../support/recorded.js';
 
 const { first, second } = electionStory();
-const third = ['n1', 'n2', 'n3'].find((id) => id !== first.leader && id !== second.leader) ?? '';
 /** Address of a page at a time of the recording. */
 const at = (place: string, { t }: { readonly t: number }) => `${place}?t=${t}`;
 

@@ -30,8 +30,9 @@ function fateOfLeader({ before: { leader }, after }: WhatIf): string {
 }
 
 function fateOfWrites({ after: { electable, quorum } }: WhatIf): string {
-  if (electable.length === 0)
+  if (electable.length === 0) {
     return `No node reaches a quorum of ${quorum}: nothing can be written.`;
+  }
   const reach = verb(electable, 'reaches', 'reach');
   return `${list(electable)} ${reach} a quorum of ${quorum}: one of them will lead, and writes continue.`;
 }

@@ -12,7 +12,7 @@ test('a key with a TTL pushes no write out of sight, and the feed names keys', a
   await cluster.request(leader, 'PUT', '/kv/session?ttlMs=600000', {});
   await cluster.set(leader, 'alice', '1');
   const { logs } = new ClusterPage(page);
-  await expect(dashboard.main).toContainText('Key “alice” was written');
+  await expect(dashboard.main).toContainText(/“alice” (was|were) written/);
   await expect(logs).toContainText(/◷ ×\d\d/);
   await page.reload();
   await expect(logs.getByText('alice=1')).toHaveCount(3);

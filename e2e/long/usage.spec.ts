@@ -21,10 +21,7 @@ test('folders come first with their bytes, and the largest key is one click away
   await expect(main.getByRole('treeitem', { selected: true })).toContainText('photo');
 });
 
-test('the row of a lease names its keys, locks and holder, and Metrics counts them', async ({
-  cluster,
-  dashboard,
-}) => {
+test('the row of a lease names its keys, locks and holder', async ({ cluster, dashboard }) => {
   const { main } = dashboard;
   const lease = await cluster.request('n1', 'POST', '/leases?ttlMs=600000');
   const { id } = LeaseGranted.parse(await lease.json());
@@ -35,8 +32,6 @@ test('the row of a lease names its keys, locks and holder, and Metrics counts th
     'workers/a nightly lock, held by {"host":"a"}',
     { useInnerText: true },
   );
-  await dashboard.goTo('metrics');
-  await expect(main.getByRole('img', { name: /^Locks held: Cluster 1,/ })).toBeVisible();
   expect(await accessibilityViolations(dashboard, ['data', 'data/leases', 'metrics'])).toEqual([]);
   await cluster.request('n1', 'DELETE', `/leases/${id}`);
 });

@@ -228,7 +228,7 @@ test('a visitor who tries again and answers right earns the tick', async ({ page
   await choose(page, 0, 'n2');
   await choose(page, 1, 'n3');
   await expect(stop(page, 2)).toContainText('Right answers: 1 of 2');
-  await button(page, 'Try again for the ✓').click();
+  await button(page, 'Try again').click();
   await choose(page, 0, 'Neither');
   await expect(stop(page, 1)).toContainText('Which node wins term 3? Neither. You were right.');
   await choose(page, 1, 'n3');

@@ -41,7 +41,11 @@ test('a puzzle is solved by keyboard, and its link replays the moves', async ({ 
   await press(page, 'Undo');
   await expect(panel(page)).toContainText('Moves: 1.');
   await expect(button(page, 'Undo')).toBeFocused();
+  // The address follows each move a moment later.
+  await expect(page).toHaveURL(/replay=/);
+  const afterUndo = page.url();
   await button(page, 'Deliver n3 to n1').press('Enter');
+  await expect(page).not.toHaveURL(afterUndo);
   await expect(page.getByText('n1 votes for n3 in term 2.').last()).toBeVisible();
   const unsolved = page.url();
   await press(page, 'Deliver n1 to n3');

@@ -54,7 +54,6 @@
     'lesson-page',
     {
       open: lesson ?? attempt,
-      puzzle: attempt,
       values: shows.includes('values'),
       logs: shows.includes('logs'),
     },
@@ -233,8 +232,8 @@
       width: min(44rem, 60cqi);
     }
 
-    /* The moves of a puzzle may need more than the window. They scroll beside the picture. */
-    .puzzle .side {
+    /* The moves of a puzzle and the end of a lesson may need more than the window. They scroll beside the picture. */
+    .open .side:not(.asks) {
       contain: size;
       overflow-y: auto;
     }

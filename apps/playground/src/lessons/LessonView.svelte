@@ -152,7 +152,7 @@
           Right answers: {rightCount} of {questions.length}
           {#if rightCount === questions.length}<strong class="right">✓</strong>{:else}
             <button type="button" class="button" onclick={() => playground.openLesson(lesson.id)}>
-              Try again for the ✓
+              Try again
             </button>
           {/if}
         </p>

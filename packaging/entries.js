@@ -10,6 +10,7 @@ const built = (path) => ({ code: pathOf(`${path}.js`), types: pathOf(`${path}.d.
 export const entries = {
   client: built('libs/client/dist/index'),
   stores: built('libs/client/dist/stores/index'),
+  topic: built('libs/client/dist/topic/index'),
   raft: built('libs/raft/dist/index'),
   'raft/simulation': built('libs/raft-sim/dist/index'),
   'raft/testing': built('libs/raft/dist/testing/index'),
@@ -24,6 +25,7 @@ export const entriesWithBrowser = { ...entries, 'raft/browser': built('libs/raft
 /** The entries whose types an entry also exports, because its signatures use them. */
 export const borrowedTypes = {
   stores: ['client'],
+  topic: ['client'],
   'raft/simulation': ['raft'],
   'raft/testing': ['raft'],
   embed: ['client', 'raft'],

@@ -1,0 +1,220 @@
+import { type Client, QuorateError, type Transaction } from '@quorate/client';
+import { type Topic, topic, type TopicEvent } from '@quorate/client/topic';
+import { embed } from '@quorate/embed';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { oneNode } from '../stores/one-node.js';
+
+const newClient = oneNode();
+const numbers = (length: number) => Array.from({ length }, (_, i) => i);
+const codeOf = (error: unknown) => (error as QuorateError).code;
+const contentOf = (event: TopicEvent<unknown>) =>
+  event.type === 'message' ? event.data : 'missed';
+
+async function take(from: Topic<unknown>, after: string, count: number) {
+  const events: TopicEvent<unknown>[] = [];
+  for await (const event of from.subscribe({ after })) if (events.push(event) === count) break;
+  return events;
+}
+
+const read = async (...args: Parameters<typeof take>) => (await take(...args)).map(contentOf);
+
+/** Lets each watch begin with a reset, as at a node that has lost its history. */
+function loseHistory(db: Client): void {
+  const watch = db.watch.bind(db);
+  vi.spyOn(db, 'watch').mockImplementation((watched, options) =>
+    watch(watched, { ...options, after: undefined }),
+  );
+}
+
+const batchesOf = async (db: Client) => {
+  const batches = [];
+  for await (const batch of db.list('topics/news/v1/messages/')) batches.push(batch);
+  return batches.sort((a, b) => a.index - b.index);
+};
+
+describe.each([
+  ['changes', () => undefined],
+  ['a reset', loseHistory],
+])('a subscriber that reads %s', (_, prepare) => {
+  it('gets the order of each publisher, and continues after the cursor of any message', async () => {
+    const parent = newClient();
+    const db = parent.withPrefix('app/');
+    const news = topic(db, 'news');
+    await news.publish('old');
+    const start = await news.cursor();
+    // These clients share a connection, so their transactions travel together.
+    const publishers = numbers(3).map(() => topic(parent.withPrefix('app/'), 'news'));
+    for (const round of [0, 2]) {
+      await Promise.all(
+        publishers.flatMap((one, p) => [one.publish([p, round]), one.publish([p, round + 1])]),
+      );
+    }
+    const all = await take(news, start, 12);
+    expect(new Set((await batchesOf(db)).map(({ index }) => index)).size).toBe(7);
+    for (const p of numbers(3)) {
+      const own = all.map(contentOf).filter((data) => (data as number[])[0] === p);
+      expect(own).toEqual(numbers(4).map((i) => [p, i]));
+    }
+    prepare(db);
+    for (const [i, { cursor }] of all.slice(0, -1).entries()) {
+      expect(await take(news, cursor, 11 - i)).toEqual(all.slice(i + 1));
+    }
+  });
+
+  it('is told when the keys of the topic were removed, even if the counter has its old value again', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    await news.publish('a');
+    const start = await news.cursor();
+    await db.removePrefix('topics/');
+    await news.publish('b');
+    await news.publish('c');
+    await db.remove((await batchesOf(db))[0]!.key);
+    prepare(db);
+    expect(await read(news, start, 1)).toEqual(['missed']);
+  });
+});
+
+describe('a subscriber', () => {
+  it('is told once that messages have expired, and then gets the kept ones', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    const start = await news.cursor();
+    await topic(db, 'news', { keepMs: 1 }).publish('expired');
+    await expect.poll(() => batchesOf(db)).toEqual([]);
+    await news.publish('kept');
+    loseHistory(db);
+    const events = await take(news, start, 2);
+    expect(events.map(contentOf)).toEqual(['missed', 'kept']);
+    expect(await read(news, events[0]!.cursor, 1)).toEqual(['kept']);
+  });
+
+  it('has missed nothing if only messages before its cursor have expired', async () => {
+    const db = newClient();
+    const news = topic(db, 'news', { keepMs: 1 });
+    await news.publish('expired');
+    const start = await news.cursor();
+    await expect.poll(() => batchesOf(db)).toEqual([]);
+    await topic(db, 'news').publish('kept');
+    loseHistory(db);
+    expect(await read(news, start, 1)).toEqual(['kept']);
+  });
+
+  it('is told of a damaged batch, and goes on', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    const start = await news.cursor();
+    await news.publish('damaged');
+    await db.set((await batchesOf(db))[0]!.key, '[');
+    await news.publish('whole');
+    loseHistory(db);
+    expect(await read(news, start, 2)).toEqual(['missed', 'whole']);
+  });
+
+  it('with a cursor of another cluster is told that it may have missed messages, and goes on', async () => {
+    await using other = await embed({ inMemory: true });
+    const after = await topic(other.db, 'news').cursor();
+    const news = topic(newClient(), 'news');
+    await news.publish('old');
+    const [missed] = await take(news, after, 1);
+    await news.publish('new');
+    expect([missed!.type, ...(await read(news, missed!.cursor, 1))]).toEqual(['missed', 'new']);
+  });
+
+  it('without a cursor gets only new messages, and ends at once when its signal aborts', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    await news.publish('old');
+    const watch = vi.spyOn(db, 'watch');
+    const stop = new AbortController();
+    const events = news.subscribe({ signal: stop.signal });
+    const first = events.next();
+    await expect.poll(() => watch.mock.calls[1]?.[1]?.after).toBeDefined();
+    await Promise.all([news.publish('new'), news.publish('unread')]);
+    expect((await first).value).toMatchObject({ data: 'new' });
+    stop.abort();
+    expect((await events.next()).done).toBe(true);
+  });
+
+  it('is refused with a cursor of another topic, or with something else', async () => {
+    const db = newClient();
+    for (const after of [await topic(db, 'other').cursor(), 'garbage', '', 7, null]) {
+      await expect(take(topic(db, 'news'), after as string, 1)).rejects.toMatchObject({
+        code: 'invalid-argument',
+      });
+    }
+  });
+});
+
+describe('publish', () => {
+  it('keeps the order of calls that are not awaited, over several objects and batches', async () => {
+    const db = newClient();
+    const start = await topic(db, 'news').cursor();
+    const messages = numbers(300).map((i) => `${i}${'€'.repeat(2000)}`);
+    await Promise.all(messages.map((message) => topic(db, 'news').publish(message)));
+    expect(await read(topic(db, 'news'), start, 300)).toEqual(messages);
+    expect(await batchesOf(db)).toHaveLength(2);
+  });
+
+  it('never applies a message with the outcome unknown after a later one', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    const start = await news.cursor();
+    const late: Transaction[] = [];
+    const hold = (transaction: Transaction) => {
+      late.push(transaction);
+      return Promise.reject(new QuorateError('timeout', 'No answer.', { outcome: 'unknown' }));
+    };
+    vi.spyOn(db, 'txn').mockImplementationOnce(hold).mockImplementationOnce(hold);
+    await expect(news.publish('late')).rejects.toMatchObject({ outcome: 'unknown' });
+    await expect(news.publish('late too')).rejects.toMatchObject({ outcome: 'unknown' });
+    await news.publish('a');
+    for (const transaction of late) await db.txn(transaction);
+    await news.publish('b');
+    expect(await read(news, start, 2)).toEqual(['a', 'b']);
+  });
+
+  it('fails alone for a message that is too large or has no JSON', async () => {
+    const news = topic(newClient(), 'news');
+    const start = await news.cursor();
+    const largest = 'x'.repeat(2 ** 20 - 4);
+    const messages = ['a', `${largest}x`, undefined, 1n, new Map([[1, 2]]), largest, null];
+    const codes = messages.map((one) => news.publish(one).catch(codeOf));
+    expect((await Promise.all(codes)).filter(Boolean)).toEqual([
+      'payload-too-large',
+      ...numbers(3).map(() => 'invalid-argument'),
+    ]);
+    expect(await read(news, start, 3)).toEqual(['a', largest, null]);
+  });
+
+  it('refuses a message while too many wait, and rejects the waiting ones when the client closes', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    const calls = numbers(18).map(() => news.publish('x'.repeat(1_000_000)));
+    const codes = Promise.all(calls.map((call) => call.catch(codeOf)));
+    await db.close();
+    expect(await codes).toEqual([...numbers(17).map(() => 'closed'), 'overloaded']);
+  });
+
+  it('fails while the store is full, and leaves no gap', async () => {
+    const node = await embed({ inMemory: true, variables: { QUORATE_QUOTA: '1MiB' } });
+    onTestFinished(() => node.close());
+    const news = topic(node.db, 'news');
+    const start = await news.cursor();
+    await node.db.set('filler', 'x'.repeat(700_000));
+    await expect(news.publish('x'.repeat(700_000))).rejects.toMatchObject({
+      code: 'quota-exceeded',
+      outcome: 'not-applied',
+    });
+    await news.publish('small');
+    expect(await read(news, start, 1)).toEqual(['small']);
+  });
+});
+
+it('topic names what is wrong with its arguments', () => {
+  const db = newClient();
+  expect(() => topic(db, 'a/b')).toThrow('without a slash');
+  expect(() => topic(db, 'a', { keepMs: 0 })).toThrow('keepMs must be');
+  expect(() => topic(db, 'a', { ttlMs: 5 } as object)).toThrow('keepMs');
+  expect(() => topic('a' as never, 'a')).toThrow('must be a client');
+});

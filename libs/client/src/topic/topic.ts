@@ -1,0 +1,85 @@
+import { cursorText, maxTtlMs } from '@quorate/contract';
+import { isObject } from '../arguments/check-options.js';
+import type { Client } from '../client.js';
+import { closedError, isWholeNumber, must } from '../error.js';
+import { jsonOf } from '../keys/values.js';
+import type { FollowOptions } from '../options.js';
+import { checkStoreOptions } from '../stores/options.js';
+import { endOf, stepsIn, type TopicEvent } from './events.js';
+import { keysOf } from './keys.js';
+import { cursorOf, type Position, positionOf } from './position.js';
+import { publish } from './publisher.js';
+
+export interface TopicOptions {
+  /** How long the cluster keeps the messages that this object publishes. Default 60,000. */
+  readonly keepMs?: number | undefined;
+}
+
+export interface SubscribeOptions extends FollowOptions {
+  /** The `cursor` of an event, or the result of `cursor()`. Without it, the subscription starts when it has connected. */
+  readonly after?: string | undefined;
+}
+
+/** Messages in JSON, which all subscribers get in one order. `T` is not checked. */
+export interface Topic<T> {
+  /** Resolves when the message is committed. The messages of one client keep the order of its calls, even if it awaits none. */
+  publish(data: T): Promise<void>;
+  /** Each message once and in order, also through outages. The loop ends and fails like that of a watch. */
+  subscribe(options?: SubscribeOptions): AsyncGenerator<TopicEvent<T>, void>;
+  /** The present end of the topic. A subscription after it gets each message that is published from now on. */
+  cursor(): Promise<string>;
+}
+
+/** @throws QuorateError `invalid-argument` */
+export function topic<T = unknown>(db: Client, name: string, options: TopicOptions = {}): Topic<T> {
+  must(isObject(db) && 'watch' in db, 'The first argument of topic must be a client.');
+  must(
+    typeof name === 'string' && /^[^/]{1,200}$/.test(name),
+    'The name of a topic must be text of 1 to 200 characters, without a slash.',
+  );
+  checkStoreOptions('topic', options, ['keepMs']);
+  const { keepMs = 60_000 } = options;
+  must(
+    isWholeNumber(keepMs, 1, maxTtlMs),
+    'keepMs must be a whole number of milliseconds, from 1 to one year.',
+  );
+  const keys = keysOf(name);
+
+  /** Reads no messages. Only a watch gives the counter together with the cluster's id. */
+  async function end(following?: FollowOptions): Promise<Position | null> {
+    for await (const event of db.watch({ key: keys.count }, following)) return endOf(event, keys);
+    return null;
+  }
+
+  return {
+    async publish(data) {
+      // `list.map(news.publish)` passes three arguments.
+      must(arguments.length !== 2, 'publish takes only the message. Pass keepMs to topic.');
+      return publish(db, keys, jsonOf(data), keepMs);
+    },
+
+    async *subscribe(subscription = {}) {
+      checkStoreOptions('subscribe', subscription, ['after', 'signal', 'onDisconnect']);
+      const { after, signal, onDisconnect } = subscription;
+      const following = { signal, onDisconnect };
+      let position = after === undefined ? await end(following) : positionOf(name, after);
+      if (position === null) return;
+      // The position may be in the middle of a batch.
+      const start = cursorText({ ...position, index: position.index - 1 });
+      const watched = { key: keys.count, prefix: keys.batches };
+      for await (const event of db.watch(watched, { ...following, after: start })) {
+        for (const { position: next, ...step } of stepsIn(event, keys, position)) {
+          if (signal?.aborted === true) return;
+          position = next;
+          yield { ...step, cursor: cursorOf(name, next) } as TopicEvent<T>;
+        }
+      }
+    },
+
+    async cursor() {
+      const position = await end();
+      if (position === null) throw closedError();
+      return cursorOf(name, position);
+    },
+  };
+}

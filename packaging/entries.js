@@ -11,12 +11,14 @@ export const entries = {
   client: built('libs/client/dist/index'),
   stores: built('libs/client/dist/stores/index'),
   topic: built('libs/client/dist/topic/index'),
+  'socket.io': built('libs/client/dist/socket.io/index'),
   raft: built('libs/raft/dist/index'),
   'raft/simulation': built('libs/raft-sim/dist/index'),
   'raft/testing': built('libs/raft/dist/testing/index'),
   embed: built('libs/embed/dist/index'),
   server: { code: pathOf('apps/node/dist/server.js'), types: pathOf('apps/node/server.d.ts') },
   nest: built('libs/nest/dist/index'),
+  'nest/socket.io': built('libs/nest/dist/socket.io'),
 };
 
 /** A browser gets `raft/browser` for `quorate/raft`. */
@@ -26,8 +28,10 @@ export const entriesWithBrowser = { ...entries, 'raft/browser': built('libs/raft
 export const borrowedTypes = {
   stores: ['client'],
   topic: ['client'],
+  'socket.io': ['client'],
   'raft/simulation': ['raft'],
   'raft/testing': ['raft'],
   embed: ['client', 'raft'],
   nest: ['embed', 'client', 'raft'],
+  'nest/socket.io': ['socket.io'],
 };

@@ -28,7 +28,10 @@ describe.each([
     if (nest < 12) {
       symlinkSync(join(root, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
     }
+    const client = 'node_modules/socket.io-client';
+    symlinkSync(join(root, client), join(project, client));
     const files = {
+      'socket.io.ts': "export * from 'quorate/nest/socket.io';",
       'index.ts': "export * from 'quorate/nest';",
       'test/platform.ts': "export { ExpressAdapter as Adapter } from '@nestjs/platform-express';",
       'tsconfig.json':

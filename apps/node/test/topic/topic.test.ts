@@ -2,6 +2,7 @@ import { type Client, QuorateError, type Transaction } from '@quorate/client';
 import { type Topic, topic, type TopicEvent } from '@quorate/client/topic';
 import { embed } from '@quorate/embed';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { oneNode } from '../stores/one-node.js';
 
 const newClient = oneNode();
@@ -81,7 +82,7 @@ describe('a subscriber', () => {
     const news = topic(db, 'news');
     const start = await news.cursor();
     await topic(db, 'news', { keepMs: 1 }).publish('expired');
-    await expect.poll(() => batchesOf(db)).toEqual([]);
+    await eventually(async () => expect(await batchesOf(db)).toEqual([]));
     await news.publish('kept');
     loseHistory(db);
     const events = await take(news, start, 2);
@@ -94,7 +95,7 @@ describe('a subscriber', () => {
     const news = topic(db, 'news', { keepMs: 1 });
     await news.publish('expired');
     const start = await news.cursor();
-    await expect.poll(() => batchesOf(db)).toEqual([]);
+    await eventually(async () => expect(await batchesOf(db)).toEqual([]));
     await topic(db, 'news').publish('kept');
     loseHistory(db);
     expect(await read(news, start, 1)).toEqual(['kept']);
@@ -129,7 +130,7 @@ describe('a subscriber', () => {
     const stop = new AbortController();
     const events = news.subscribe({ signal: stop.signal });
     const first = events.next();
-    await expect.poll(() => watch.mock.calls[1]?.[1]?.after).toBeDefined();
+    await eventually(() => expect(watch.mock.calls[1]?.[1]?.after).toBeDefined());
     await Promise.all([news.publish('new'), news.publish('unread')]);
     expect((await first).value).toMatchObject({ data: 'new' });
     stop.abort();

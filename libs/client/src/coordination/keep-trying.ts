@@ -34,7 +34,7 @@ export async function keepTrying<T>(
   }
 }
 
-async function pauseUntil(time: number, signal: AbortSignal | undefined): Promise<void> {
+export async function pauseUntil(time: number, signal: AbortSignal | undefined): Promise<void> {
   const ms = time - performance.now();
   if (ms <= 0 || signal?.aborted === true) return;
   await new Promise<void>((resolve) => {

@@ -20,7 +20,7 @@ interface Waiting {
 }
 
 /** Stores the messages of one client for one topic in order: one transaction at a time, with all messages that have waited. */
-export class Publisher {
+class Publisher {
   readonly #id = crypto.getRandomValues(new BigUint64Array(1)).join('');
   readonly #waiting: Waiting[] = [];
   #waitingLength = 0;

@@ -1,9 +1,9 @@
 import { cursorText, maxTtlMs } from '@quorate/contract';
 import { isObject } from '../arguments/check-options.js';
 import type { Client } from '../client.js';
-import { closedError, isWholeNumber, must } from '../error.js';
+import { closedError, isWholeNumber, must, QuorateError } from '../error.js';
 import { jsonOf } from '../keys/values.js';
-import type { FollowOptions } from '../options.js';
+import type { CallOptions, FollowOptions } from '../options.js';
 import { checkStoreOptions } from '../stores/options.js';
 import { endOf, stepsIn, type TopicEvent } from './events.js';
 import { keysOf } from './keys.js';
@@ -27,7 +27,7 @@ export interface Topic<T> {
   /** Each message once and in order, also through outages. The loop ends and fails like that of a watch. */
   subscribe(options?: SubscribeOptions): AsyncGenerator<TopicEvent<T>, void>;
   /** The present end of the topic. A subscription after it gets each message that is published from now on. */
-  cursor(): Promise<string>;
+  cursor(options?: Pick<CallOptions, 'signal'>): Promise<string>;
 }
 
 /** @throws QuorateError `invalid-argument` */
@@ -46,7 +46,7 @@ export function topic<T = unknown>(db: Client, name: string, options: TopicOptio
   const keys = keysOf(name);
 
   /** Reads no messages. Only a watch gives the counter together with the cluster's id. */
-  async function end(following?: FollowOptions): Promise<Position | null> {
+  async function end(following: FollowOptions): Promise<Position | null> {
     for await (const event of db.watch({ key: keys.count }, following)) return endOf(event, keys);
     return null;
   }
@@ -76,10 +76,12 @@ export function topic<T = unknown>(db: Client, name: string, options: TopicOptio
       }
     },
 
-    async cursor() {
-      const position = await end();
-      if (position === null) throw closedError();
-      return cursorOf(name, position);
+    async cursor(call = {}) {
+      checkStoreOptions('cursor', call, ['signal']);
+      const position = await end(call);
+      if (position !== null) return cursorOf(name, position);
+      if (call.signal?.aborted !== true) throw closedError();
+      throw new QuorateError('aborted', 'The call was aborted.', { cause: call.signal.reason });
     },
   };
 }

@@ -18,12 +18,21 @@ export const nestLogger: NodeLogger = {
 
 const silence: NodeLogger = { info: ignore, warn: ignore, error: ignore };
 
+interface SocketServer {
+  /** Ends the connections of the sockets. Their long polls would count as open requests. */
+  disconnect(): void;
+  /** Sends the last messages to the other replicas. */
+  close(): Promise<void>;
+}
+
 /** How an application reaches its cluster. The options of `RaftModule` choose the kind. */
 export abstract class Host {
   readonly drainMs: number;
   readonly logger: NodeLogger;
   /** This is true from the start of the application's shutdown on. */
   isStopping = false;
+  /** Nest closes gateways only after the client, so the module does it earlier. */
+  readonly socketServers = new Set<SocketServer>();
 
   constructor({
     drainMs = 10_000,

@@ -64,12 +64,15 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
   }
 
   async #stop(): Promise<void> {
+    const socketServers = [...this.host.socketServers];
+    for (const server of socketServers) server.disconnect();
     let timer: NodeJS.Timeout | undefined;
     await Promise.race([
       Promise.all([this.#requests?.drain(), this.jobs.ended()]),
       new Promise((resolve) => (timer = setTimeout(resolve, this.host.drainMs))),
     ]);
     clearTimeout(timer);
+    await Promise.all(socketServers.map((server) => server.close()));
     await this.host.close();
   }
 }

@@ -72,7 +72,7 @@ function writeModuleOf(entries: RegExp): string {
   const lines = Object.entries(entriesWithBrowser)
     .filter(([entry]) => entries.test(entry))
     .map(([entry, { types }]) => {
-      const name = `quorate_${entry.replace('/', '_')}`;
+      const name = `quorate_${entry.replaceAll(/\W/g, '_')}`;
       const path = relative(dir, types).replace(/d\.ts$/, 'js');
       return `import * as ${name} from '${path}'; export { ${name} };`;
     });

@@ -37,7 +37,10 @@ function textOf({ name, entries, libraries, includeForgottenExports }: Report): 
   const paths = Object.fromEntries(
     libraries.flatMap((library) => [
       [`@quorate/${library}`, [pathOf(`libs/${library}/dist/index.d.ts`)]],
-      [`@quorate/${library}/*`, [pathOf(`libs/${library}/dist/*.d.ts`)]],
+      [
+        `@quorate/${library}/*`,
+        ['*', '*/index'].map((path) => pathOf(`libs/${library}/dist/${path}.d.ts`)),
+      ],
     ]),
   );
   const compilerOptions = { module: 'nodenext', skipLibCheck: true, types: ['node'], paths };

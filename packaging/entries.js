@@ -9,6 +9,7 @@ const built = (path) => ({ code: pathOf(`${path}.js`), types: pathOf(`${path}.d.
 /** The built module behind each of the `exports` of the root's package.json. */
 export const entries = {
   client: built('libs/client/dist/index'),
+  queue: built('libs/client/dist/queue/index'),
   stores: built('libs/client/dist/stores/index'),
   topic: built('libs/client/dist/topic/index'),
   'socket.io': built('libs/client/dist/socket.io/index'),
@@ -26,12 +27,13 @@ export const entriesWithBrowser = { ...entries, 'raft/browser': built('libs/raft
 
 /** The entries whose types an entry also exports, because its signatures use them. */
 export const borrowedTypes = {
+  queue: ['client'],
   stores: ['client'],
   topic: ['client'],
   'socket.io': ['client'],
   'raft/simulation': ['raft'],
   'raft/testing': ['raft'],
   embed: ['client', 'raft'],
-  nest: ['embed', 'client', 'raft'],
+  nest: ['embed', 'client', 'raft', 'queue'],
   'nest/socket.io': ['socket.io'],
 };

@@ -1,0 +1,4 @@
+// These files use only the public methods of a client.
+
+export type { AddOptions, Job, JobHandler, JobResult, WorkOptions } from './options.js';
+export { type AddResult, type FailedJob, type JobCounts, type Queue, queue } from './queue.js';

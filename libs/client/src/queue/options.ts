@@ -1,0 +1,108 @@
+import { isObject } from '../arguments/check-options.js';
+import { isWholeNumber, must } from '../error.js';
+import type { Operation } from '../keys/transaction.js';
+import { maxTimeoutMs } from '../routing/call.js';
+import { maxAttempts } from './layout.js';
+
+export interface AddOptions {
+  /** No job is added while the queue has a job with this id. Default: a random id. */
+  readonly id?: string | number | undefined;
+  /** The job does not start before this time has passed. */
+  readonly delayMs?: number | undefined;
+}
+
+export interface Job<T = unknown> {
+  readonly id: string;
+  readonly data: T;
+  /** 1 for the first attempt. */
+  readonly attempt: number;
+  /** Aborts when this worker can no longer finish the job. Another worker may then run it. */
+  readonly signal: AbortSignal;
+}
+
+export interface JobResult {
+  /** These operations are applied together with the end of the job, and so exactly once. */
+  readonly writes: readonly Operation[];
+}
+
+/** Does a job, and may return a `JobResult`. Any other result is ignored. If it throws, the job is tried again later. */
+export type JobHandler<T> = (job: Job<T>) => unknown;
+
+export interface WorkOptions {
+  /** The most jobs that this worker runs at the same time. Default 1. */
+  readonly concurrency?: number | undefined;
+  /** A job fails for good after this many attempts. Default 10. */
+  readonly attempts?: number | undefined;
+  /** The pause after the first failed attempt. Each further pause is twice as long, and at most an hour. Default 1000. */
+  readonly retryMs?: number | undefined;
+  /** How long the jobs of a dead or blocked worker stay with it. At least 1000; default 10,000. */
+  readonly ttlMs?: number | undefined;
+  /** Stops the worker. */
+  readonly signal?: AbortSignal | undefined;
+  /** How long running jobs may go on after `signal` has aborted. Then they go back, and lose no attempt. Default 10,000. */
+  readonly drainMs?: number | undefined;
+  /** Gets the error of each failed attempt with its job, and other errors that the worker outlasts. Default: `console.warn`. */
+  readonly onError?: ((error: unknown, job?: Pick<Job, 'id' | 'attempt'>) => void) | undefined;
+}
+
+const numberOptions = {
+  concurrency: { usual: 1, min: 1, max: 10_000 },
+  attempts: { usual: 10, min: 1, max: maxAttempts },
+  retryMs: { usual: 1000, min: 0, max: 60 * 60 * 1000 },
+  ttlMs: { usual: 10_000, min: 1000, max: maxTimeoutMs },
+  drainMs: { usual: 10_000, min: 0, max: maxTimeoutMs },
+};
+
+export const maxRetryMs = numberOptions.retryMs.max;
+
+export type WorkSettings = Record<keyof typeof numberOptions, number> & {
+  readonly signal: AbortSignal;
+  readonly onError: NonNullable<WorkOptions['onError']>;
+};
+
+/** @throws QuorateError `invalid-argument` */
+export function workSettings(name: string, options: WorkOptions): WorkSettings {
+  checkNames('work', options, [...Object.keys(numberOptions), 'signal', 'onError']);
+  const warn: WorkSettings['onError'] = (error, job) =>
+    console.warn(`${failureHeading(name, job)}:`, error);
+  const { signal = new AbortController().signal, onError = warn } = options;
+  must(isObject(signal) && 'aborted' in signal, 'The option signal must be an AbortSignal.');
+  must(typeof onError === 'function', 'The option onError must be a function.');
+  const numberOf = (option: keyof typeof numberOptions) => {
+    const { usual, min, max } = numberOptions[option];
+    const value = options[option] ?? usual;
+    must(
+      isWholeNumber(value, min, max),
+      `The option ${option} must be a whole number from ${min} to ${max}, not ${JSON.stringify(value)}.`,
+    );
+    return value;
+  };
+  return {
+    concurrency: numberOf('concurrency'),
+    attempts: numberOf('attempts'),
+    retryMs: numberOf('retryMs'),
+    ttlMs: numberOf('ttlMs'),
+    drainMs: numberOf('drainMs'),
+    signal,
+    onError,
+  };
+}
+
+/** What a log says before an error of `onError`. */
+export function failureHeading(queue: string, job?: Pick<Job, 'id' | 'attempt'>): string {
+  return job === undefined
+    ? `The worker of the queue '${queue}' was interrupted, and starts again`
+    : `Attempt ${job.attempt} of the job '${job.id}' in the queue '${queue}' has failed`;
+}
+
+/** An ignored option, such as BullMQ's `delay` or `jobId`, would start a job early or twice. */
+export function checkNames(call: string, options: unknown, known: readonly string[]): void {
+  const usage = `${call} takes an object with the options ${known.join(', ')}`;
+  must(isObject(options), `${usage}.`);
+  for (const name in options) {
+    must(
+      known.includes(name) || options[name] === undefined,
+      `${usage}. It has no option ${name}.`,
+    );
+  }
+}

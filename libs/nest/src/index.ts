@@ -2,6 +2,7 @@ export { Client, QuorateError } from '@quorate/client';
 export { type ActionOptions, plainCopy, RaftError, Replicated } from '@quorate/raft';
 export { httpExceptionOf } from './http-exceptions.js';
 export { OncePerCluster } from './jobs/once-per-cluster.js';
+export { QueueWorker, type QueueWorkerOptions } from './jobs/queue-workers.js';
 export {
   type ApplicationOptions,
   type MachineOptions,

@@ -8,6 +8,7 @@ import { Host } from './hosts/host.js';
 import { MachineHost } from './hosts/machine-host.js';
 import { RemoteHost } from './hosts/remote-host.js';
 import { ClusterJobs } from './jobs/cluster-jobs.js';
+import { QueueWorkers } from './jobs/queue-workers.js';
 import { lifecycleParts } from './lifecycle/lifecycle.js';
 import {
   forwarded,
@@ -126,6 +127,7 @@ function moduleOf<Result>(
       ...lifecycle.providers,
       RaftService,
       ClusterJobs,
+      QueueWorkers,
       RaftErrorFilter,
     ],
     exports: [Client, Host, RaftService, ...states],

@@ -18,6 +18,7 @@ import {
 } from '@nestjs/core';
 import { Host } from '../hosts/host.js';
 import { ClusterJobs } from '../jobs/cluster-jobs.js';
+import { QueueWorkers } from '../jobs/queue-workers.js';
 import { RAFT_OPTIONS, type Options } from '../options.js';
 import { orderHooks, type HookOrder } from './hook-order.js';
 
@@ -37,6 +38,7 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
   constructor(
     @Inject(Host) readonly host: Host,
     @Inject(ClusterJobs) private readonly jobs: ClusterJobs,
+    @Inject(QueueWorkers) private readonly workers: QueueWorkers,
     @Inject(HttpAdapterHost) private readonly http: {
       httpAdapter?: AbstractHttpAdapter<Server | undefined> | null;
     },
@@ -55,6 +57,7 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
 
   async onModuleDestroy(): Promise<void> {
     this.host.isStopping = true;
+    void this.workers.stop();
     if (this.#order.closesEarly) await (this.#stopped ??= this.#stop());
   }
 
@@ -72,6 +75,7 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
       new Promise((resolve) => (timer = setTimeout(resolve, this.host.drainMs))),
     ]);
     clearTimeout(timer);
+    await this.workers.stop();
     await Promise.all(socketServers.map((server) => server.close()));
     await this.host.close();
   }

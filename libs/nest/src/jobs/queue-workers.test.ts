@@ -1,0 +1,66 @@
+import { Inject, Injectable, Scope } from '@nestjs/common';
+import { type Job, queue } from '@quorate/client/queue';
+import { expect, it } from 'vitest';
+import { eventually, until } from '../../../../tools/test-kit/index.mjs';
+import { Client, QueueWorker, RaftModule } from '../index.js';
+import { start } from '../test/application.js';
+
+it('calls a method with @QueueWorker on its provider, and applies the writes that it returns', async () => {
+  @Injectable()
+  class Mailer {
+    readonly sender = 'shop';
+
+    @QueueWorker('mail', { prefix: 'app/' })
+    send({ data }: Job<string>) {
+      return { writes: [{ type: 'set', key: data, value: this.sender }] };
+    }
+  }
+  const { app } = await start({ imports: [RaftModule.forTest()], providers: [Mailer] });
+  const db = app.get(Client);
+  await queue(db.withPrefix('app/'), 'mail').add('ann');
+  await eventually(async () => expect(await db.get('app/ann')).toBe('shop'));
+});
+
+it('gives a job back with all its attempts before the client closes', async () => {
+  const keys: string[] = [];
+  @Injectable()
+  class Slow {
+    signal: AbortSignal | undefined;
+
+    constructor(@Inject(Client) db: Client) {
+      const close = db.close.bind(db);
+      db.close = async () => {
+        for await (const { key } of db.list('queues/slow/v1/waiting/')) keys.push(key);
+        return close();
+      };
+    }
+
+    @QueueWorker('slow')
+    hang({ signal }: Job) {
+      this.signal = signal;
+      return new Promise(() => undefined);
+    }
+  }
+  const imports = [RaftModule.forTest({ drainMs: 50 })];
+  const { app, close } = await start({ imports, providers: [Slow] });
+  await queue(app.get(Client), 'slow').add(1, { id: 'a' });
+  const signal = await until('the job to start', () => app.get(Slow).signal);
+  await close();
+  expect(signal.aborted).toBe(true);
+  expect(keys).toEqual([expect.stringMatching(/\/0000\/a$/)]);
+});
+
+it.each([
+  ['concurrency must be', Scope.DEFAULT, 0],
+  ['default scope', Scope.REQUEST, 1],
+])('does not start with a worker that cannot run: %s', async (words, scope, concurrency) => {
+  @Injectable({ scope })
+  class Wrong {
+    @QueueWorker('mail', { concurrency })
+    send() {
+      return null;
+    }
+  }
+  const starting = start({ imports: [RaftModule.forTest()], providers: [Wrong] });
+  await expect(starting).rejects.toThrow(words);
+});

@@ -1,0 +1,91 @@
+import { inspect } from 'node:util';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { DiscoveryService } from '@nestjs/core';
+import { failureHeading, workSettings } from '@quorate/client/internals';
+import { type JobHandler, queue, type WorkOptions } from '@quorate/client/queue';
+import { Host } from '../hosts/host.js';
+
+/** The module stops the worker, within its own `drainMs`. */
+export interface QueueWorkerOptions extends Omit<WorkOptions, 'signal' | 'drainMs'> {
+  /** The prefix of the queue's client, if that comes from `withPrefix`. */
+  readonly prefix?: string | undefined;
+}
+
+interface MarkedMethod extends QueueWorkerOptions {
+  readonly key: string | symbol;
+  readonly name: string;
+}
+
+const MARKED = Symbol('QueueWorker');
+
+/**
+ * Makes a method of a provider or controller a worker of the queue with this name, from the start of the application to its shutdown.
+ * The method gets a `Job`, like the handler of `work`. Its class must have Nest's default scope.
+ */
+export function QueueWorker(name: string, options: QueueWorkerOptions = {}): MethodDecorator {
+  return (prototype, key) => {
+    const others = markedMethodsOf(prototype).filter((one) => one.key !== key || one.name !== name);
+    Reflect.defineMetadata(MARKED, [...others, { ...options, key, name }], prototype);
+  };
+}
+
+function markedMethodsOf(instance: object): readonly MarkedMethod[] {
+  return (Reflect.getMetadata(MARKED, instance) as MarkedMethod[] | undefined) ?? [];
+}
+
+/** Runs the methods that have `@QueueWorker`. */
+@Injectable()
+export class QueueWorkers implements OnApplicationBootstrap {
+  readonly #stopping = new AbortController();
+  readonly #working: Promise<void>[] = [];
+
+  constructor(
+    @Inject(Host) private readonly host: Host,
+    @Inject(DiscoveryService) private readonly discovery: DiscoveryService,
+  ) {}
+
+  onApplicationBootstrap(): void {
+    const wrappers = [...this.discovery.getControllers(), ...this.discovery.getProviders()];
+    // An alias of a provider has the same instance.
+    const seen = new Set<unknown>();
+    for (const wrapper of wrappers) {
+      const instance: unknown = wrapper.instance;
+      if (typeof instance !== 'object' || instance === null || seen.has(instance)) continue;
+      seen.add(instance);
+      for (const marked of markedMethodsOf(instance)) {
+        if (!wrapper.isDependencyTreeStatic() || wrapper.isTransient) {
+          throw new Error(
+            `The worker of the queue '${marked.name}' needs a class with the default scope, which injects nothing of a request.`,
+          );
+        }
+        this.#start(instance, marked);
+      }
+    }
+  }
+
+  /** Resolves when all jobs have ended or gone back. */
+  async stop(): Promise<void> {
+    this.#stopping.abort();
+    await Promise.all(this.#working);
+  }
+
+  #start(instance: object, { key, name, prefix, ...options }: MarkedMethod): void {
+    const { db, drainMs, logger } = this.host;
+    const log: WorkOptions['onError'] = (error, job) =>
+      logger.warn(`${failureHeading(name, job)}: ${inspect(error)}`);
+    // A wrong option fails the start of the application.
+    const settings = workSettings(name, {
+      ...options,
+      onError: options.onError ?? log,
+      signal: this.#stopping.signal,
+      drainMs: Math.ceil(drainMs),
+    });
+    const method = Reflect.get(instance, key) as JobHandler<unknown>;
+    const working = queue(prefix ? db.withPrefix(prefix) : db, name)
+      .work(method.bind(instance), settings)
+      .catch((error: unknown) =>
+        logger.error(`The worker of the queue '${name}' has ended: ${inspect(error)}`),
+      );
+    this.#working.push(working);
+  }
+}

@@ -8,7 +8,7 @@ import { whole } from './part.js';
 
 /** These versions are exact. */
 const { dependencies } = createRequire(import.meta.url)('../package.json') as {
-  dependencies: Record<'etcd3' | '@nats-io/kv', string>;
+  dependencies: Record<string, string>;
 };
 
 /** The hardware, the versions of all programs, and the durable writes of one value per second to a plain file. */
@@ -20,8 +20,7 @@ export function describeMachine(dir: string): string {
     ...Object.entries(versions).map(([name, version]) =>
       version === null ? `no ${name}` : `${name} ${version}`,
     ),
-    `etcd3 ${dependencies.etcd3}`,
-    `@nats-io/kv ${dependencies['@nats-io/kv']}`,
+    ...['etcd3', '@nats-io/kv', 'bullmq'].map((name) => `${name} ${dependencies[name]}`),
   ];
   return `${facts.join(', ')}. Disk: ${whole(rawSyncs(dir, valueBytes, 2))} fdatasync/s.`;
 }

@@ -17,6 +17,7 @@ import { locks } from './parts/locks.js';
 import { log } from './parts/log.js';
 import { million } from './parts/million.js';
 import { outage } from './parts/outage.js';
+import { queue } from './parts/queue.js';
 import { quiet } from './parts/quiet.js';
 import { restart } from './parts/restart.js';
 import { soak } from './parts/soak.js';
@@ -38,6 +39,7 @@ const parts: Record<string, Part> = {
   outage,
   fanout,
   locks,
+  queue,
   idle,
   streams,
   ttl,
@@ -63,7 +65,7 @@ const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV a
   npm run bench -- --json figures.json
 
 Parts: ${partNames.join(', ')}.
-Single HTTP requests are sent by wrk (apt-get install wrk).
+Single HTTP requests are sent by wrk (apt-get install wrk). The part queue compares with BullMQ (apt-get install redis-server).
 To build etcd, its Go client, NATS and the service, once: npm run bench:peers, which needs Go. Without Go: apt-get install etcd-server.
 Run no other programs on the machine meanwhile.
 `;
@@ -117,11 +119,10 @@ function prepareRun(): Run {
 async function measure(run: Run): Promise<string> {
   run.progress('the machine and its disk');
   const machine = describeMachine(run.dir);
-  const howToBuild = 'which `npm run bench:peers` builds if Go is installed';
   for (const [name, version] of Object.entries(versions)) {
-    if (version === null) run.progress(`without ${name}, ${howToBuild}`);
+    if (version === null) run.progress(`without ${name}; --help says how to get it`);
   }
-  if (!hasEtcdLoad) run.progress(`without etcd's Go client, ${howToBuild}`);
+  if (!hasEtcdLoad) run.progress(`without etcd's Go client; --help says how to get it`);
   if (!hasWrk) run.progress(`without wrk, and so without the parts ${partsOfWrk.join(' and ')}`);
 
   const results: PartResult[] = [];

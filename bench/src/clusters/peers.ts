@@ -19,6 +19,7 @@ export const versions = {
   etcd: versionOf(etcdProgram, '--version', /etcd Version: (\S+)/),
   'hashicorp/raft': versionOf(hashicorpProgram, '-version', /(\S+)/),
   NATS: versionOf(natsProgram, '--version', /v(\d\S+)/),
+  Redis: versionOf('redis-server', '--version', /v=(\S+)/),
 };
 
 function versionOf(program: string, flag: string, pattern: RegExp): string | null {

@@ -384,7 +384,8 @@ describe('a client with a limited token', () => {
       db.increment('shared/1'),
       db.increment('team-a/n'),
     ]);
-    const [done, failed] = [{ status: 'fulfilled' }, { reason: refused }];
+    // A slow batch may be sent twice. The outcome of a refused write is then unknown to the client.
+    const [done, failed] = [{ status: 'fulfilled' }, { reason: { code: 'outside-limits' } }];
     expect(results).toMatchObject([
       done,
       failed,

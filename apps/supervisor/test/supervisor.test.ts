@@ -111,7 +111,8 @@ describe('a supervisor that is started several times on one data directory', () 
 
   it('is killed: then its launcher ends all nodes, also paused nodes', async () => {
     supervisor = launchSupervisor(place.args, dataDir);
-    await eventually(() => api.post('/n1/pause'));
+    await supervisor.printed(ready);
+    await api.post('/n1/pause');
     process.kill(childrenOf(supervisor.pid)[0]!, 'SIGKILL');
     expect((await supervisor.exit).code).toBe(137);
     expect(supervisor.output).toContain('ended by SIGKILL');

@@ -31,11 +31,15 @@ export type Failure = readonly [failedAt: number, attempts: number, error: strin
 
 let lastNow = 0;
 
-/** A ticket for a job that is due after this time. The tickets without a delay that one process makes keep their order. */
+/** The present time, but always later than the last result. So the jobs of one process keep their order. */
+function nextMicrosecond(): number {
+  return (lastNow = Math.max(Date.now() * 1000, lastNow + 1));
+}
+
+/** A ticket for a job that is due after this time. */
 export function ticketAfter(delayMs: number, id: string, attempts = 0): Ticket {
-  lastNow = Math.max(Date.now() * 1000, lastNow + 1);
   // `Date.now` rounds down, and a job must not start early.
-  const time = delayMs > 0 ? Math.ceil(Date.now() + 1 + delayMs) * 1000 : lastNow;
+  const time = delayMs > 0 ? Math.ceil(Date.now() + 1 + delayMs) * 1000 : nextMicrosecond();
   const place = String(time).padStart(placeLength, '0');
   return { state: delayMs > 0 ? 'delayed' : 'waiting', place, attempts, id };
 }
@@ -45,9 +49,13 @@ export function dueTimeOf({ state, place }: Ticket): number {
   return state === 'delayed' ? Number(place) / 1000 : 0;
 }
 
+/** Begins with the time, because a node is faster with keys that are neighbours. */
+export function newJobId(): string {
+  return `${nextMicrosecond().toString(36)}-${crypto.randomUUID().slice(-12)}`;
+}
+
 export function newWorkerId(): string {
-  const bytes = crypto.getRandomValues(new Uint8Array(placeLength / 2));
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+  return crypto.randomUUID().replaceAll('-', '').slice(-placeLength);
 }
 
 /** The worker that a value of the bell names; null if the value tells of new tickets. */

@@ -4,7 +4,7 @@ import { must } from '../error.js';
 import type { Operation } from '../keys/transaction.js';
 import { checkContent, jsonOf } from '../keys/values.js';
 import { Groups } from './groups.js';
-import { type Failure, Layout, ticketAfter } from './layout.js';
+import { type Failure, Layout, newJobId, ticketAfter } from './layout.js';
 import {
   type AddOptions,
   checkNames,
@@ -70,7 +70,7 @@ export class Queue<T> {
   async add(data: T, options: AddOptions = {}): Promise<AddResult> {
     checkNames('add', options, ['id', 'delayMs']);
     const isNamed = options.id !== undefined;
-    const id = isNamed ? idOf(options.id) : crypto.randomUUID();
+    const id = isNamed ? idOf(options.id) : newJobId();
     const added = await this.#additions.run({
       job: id,
       if: isNamed ? [{ key: this.#layout.key('jobs', id), exists: false }] : [],
@@ -92,7 +92,7 @@ export class Queue<T> {
    */
   operationsToAdd(data: T, options: Pick<AddOptions, 'delayMs'> = {}): Operation[] {
     checkNames('operationsToAdd', options, ['delayMs']);
-    return [...this.#operationsOf(crypto.randomUUID(), data, options), this.#layout.ring()];
+    return [...this.#operationsOf(newJobId(), data, options), this.#layout.ring()];
   }
 
   /**

@@ -1,4 +1,4 @@
-import { QuorateError } from '../error.js';
+import { must, QuorateError } from '../error.js';
 import { type Habit, habitOf } from './habits.js';
 import { type CallName, type Kind, knownOptions, type OptionType } from './known-options.js';
 import { warnOnce } from './warn-once.js';
@@ -49,6 +49,18 @@ export function warnOfUnknownFields(what: string, given: object, known: readonly
   for (const [name, value] of Object.entries(given)) {
     if (value === undefined || known.includes(name)) continue;
     warnOnce(`${what} has no field ${name}, so it is ignored. Its fields are ${known.join(', ')}.`);
+  }
+}
+
+/** Refuses each unknown option. An ignored one, such as BullMQ's `delay` or `jobId`, would start a job early or twice. */
+export function checkNames(call: string, options: unknown, known: readonly string[]): void {
+  const usage = `${call} takes an object with the options ${known.join(', ')}`;
+  must(isObject(options), `${usage}.`);
+  for (const name in options) {
+    must(
+      known.includes(name) || options[name] === undefined,
+      `${usage}. It has no option ${name}.`,
+    );
   }
 }
 

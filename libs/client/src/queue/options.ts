@@ -1,4 +1,4 @@
-import { isObject } from '../arguments/check-options.js';
+import { checkNames, isObject } from '../arguments/check-options.js';
 import { isWholeNumber, must } from '../error.js';
 import type { Operation } from '../keys/transaction.js';
 import { maxTimeoutMs } from '../routing/call.js';
@@ -93,16 +93,4 @@ export function failureHeading(queue: string, job?: Pick<Job, 'id' | 'attempt'>)
   return job === undefined
     ? `The worker of the queue '${queue}' was interrupted, and starts again`
     : `Attempt ${job.attempt} of the job '${job.id}' in the queue '${queue}' has failed`;
-}
-
-/** An ignored option, such as BullMQ's `delay` or `jobId`, would start a job early or twice. */
-export function checkNames(call: string, options: unknown, known: readonly string[]): void {
-  const usage = `${call} takes an object with the options ${known.join(', ')}`;
-  must(isObject(options), `${usage}.`);
-  for (const name in options) {
-    must(
-      known.includes(name) || options[name] === undefined,
-      `${usage}. It has no option ${name}.`,
-    );
-  }
 }

@@ -1,3 +1,4 @@
+import { checkNames } from '../arguments/check-options.js';
 import { warnOnce } from '../arguments/warn-once.js';
 import type { Client } from '../client.js';
 import { must } from '../error.js';
@@ -5,13 +6,7 @@ import type { Operation } from '../keys/transaction.js';
 import { checkContent, jsonOf } from '../keys/values.js';
 import { Groups } from './groups.js';
 import { type Failure, Layout, newJobId, ticketAfter } from './layout.js';
-import {
-  type AddOptions,
-  checkNames,
-  type JobHandler,
-  type WorkOptions,
-  workSettings,
-} from './options.js';
+import { type AddOptions, type JobHandler, type WorkOptions, workSettings } from './options.js';
 import { work } from './work.js';
 
 const maxIdBytes = 512;

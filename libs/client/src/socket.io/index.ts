@@ -2,9 +2,9 @@
 
 import type { Namespace, Server } from 'socket.io';
 import type { Adapter, ClusterAdapterOptions } from 'socket.io-adapter';
+import { checkNames } from '../arguments/check-options.js';
 import type { Client } from '../client.js';
 import { must } from '../error.js';
-import { checkStoreOptions } from '../stores/options.js';
 import { topic } from '../topic/topic.js';
 import { TopicAdapter } from './adapter.js';
 import { History } from './history.js';
@@ -29,7 +29,7 @@ export function createAdapter(
   db: Client,
   options: AdapterOptions = {},
 ): (nsp: Namespace) => Adapter {
-  checkStoreOptions('createAdapter', options, optionNames);
+  checkNames('createAdapter', options, optionNames);
   const {
     keepMs,
     onError = (error) => console.warn('The adapter for socket.io reports:', error),

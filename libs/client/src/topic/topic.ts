@@ -1,10 +1,9 @@
 import { cursorText, maxTtlMs } from '@quorate/contract';
-import { isObject } from '../arguments/check-options.js';
+import { checkNames, isObject } from '../arguments/check-options.js';
 import type { Client } from '../client.js';
 import { closedError, isWholeNumber, must, QuorateError } from '../error.js';
 import { jsonOf } from '../keys/values.js';
 import type { CallOptions, FollowOptions } from '../options.js';
-import { checkStoreOptions } from '../stores/options.js';
 import { endOf, stepsIn, type TopicEvent } from './events.js';
 import { keysOf } from './keys.js';
 import { cursorOf, type Position, positionOf } from './position.js';
@@ -37,7 +36,7 @@ export function topic<T = unknown>(db: Client, name: string, options: TopicOptio
     typeof name === 'string' && /^[^/]{1,200}$/.test(name),
     'The name of a topic must be text of 1 to 200 characters, without a slash.',
   );
-  checkStoreOptions('topic', options, ['keepMs']);
+  checkNames('topic', options, ['keepMs']);
   const { keepMs = 60_000 } = options;
   must(
     isWholeNumber(keepMs, 1, maxTtlMs),
@@ -59,7 +58,7 @@ export function topic<T = unknown>(db: Client, name: string, options: TopicOptio
     },
 
     async *subscribe(subscription = {}) {
-      checkStoreOptions('subscribe', subscription, ['after', 'signal', 'onDisconnect']);
+      checkNames('subscribe', subscription, ['after', 'signal', 'onDisconnect']);
       const { after, signal, onDisconnect } = subscription;
       const following = { signal, onDisconnect };
       let position = after === undefined ? await end(following) : positionOf(name, after);
@@ -77,7 +76,7 @@ export function topic<T = unknown>(db: Client, name: string, options: TopicOptio
     },
 
     async cursor(call = {}) {
-      checkStoreOptions('cursor', call, ['signal']);
+      checkNames('cursor', call, ['signal']);
       const position = await end(call);
       if (position !== null) return cursorOf(name, position);
       if (call.signal?.aborted !== true) throw closedError();

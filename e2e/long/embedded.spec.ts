@@ -16,6 +16,7 @@ const env = Object.fromEntries(
 );
 
 const { newFolder, start } = ownPrograms();
+let dir: string;
 let port: number;
 
 function npm(cwd: string, ...args: string[]): string {
@@ -31,7 +32,7 @@ async function addApple(): Promise<void> {
 
 test.beforeAll(async () => {
   test.setTimeout(900_000);
-  const dir = newFolder();
+  dir = newFolder();
   await cp(join(root, 'examples/nest'), dir, { recursive: true });
   const packed = npm(root, 'pack', '--silent', '--pack-destination', dir);
   npm(dir, 'install', '--loglevel=error', '--prefer-offline', '--no-audit', `./${packed}`);
@@ -95,4 +96,44 @@ test('a user finds the action that changed a value, with its arguments, result a
     /The initial state/,
   ]);
   expect(await accessibilityViolations(dashboard, ['data/states'])).toEqual([]);
+});
+
+test('an order appears live at all three replicas, and its mail is sent once', async ({
+  page,
+  context,
+}) => {
+  const first = await freePorts(9);
+  const members = [0, 1, 2].map((n) => `n${n}=127.0.0.1:${first + 3 + n}`).join();
+  const replicas = [0, 1, 2].map((n) => {
+    const variables = {
+      PORT: String(first + n),
+      HTTP_SERVER_PORT: String(first + 6 + n),
+      RAFT_NODE_ID: `n${n}`,
+      RAFT_INITIAL_MEMBERS: members,
+      RAFT_VOLUME_DIR: newFolder(),
+    };
+    return start(['dist/main.js'], variables, dir);
+  });
+  const pages = [page, await context.newPage(), await context.newPage()];
+  for (const [n, one] of pages.entries()) {
+    const url = `http://127.0.0.1:${first + n}/orders`;
+    await untilOk(url);
+    await one.goto(url);
+    await expect(one.getByRole('status')).toHaveText('Live');
+  }
+  const sent: string[] = [];
+  async function order(to: string, shownOn: typeof pages): Promise<void> {
+    await page.getByLabel('Mail address').fill(to);
+    await page.getByRole('button', { name: 'Order' }).click();
+    sent.push(`${to}: mail sent`);
+    for (const one of shownOn) await expect(one.getByRole('listitem')).toHaveText(sent);
+  }
+
+  await order('ann@example.com', pages);
+  await replicas[2]!.end('SIGTERM');
+  await order('ben@example.com', pages.slice(0, 2));
+  await page.reload();
+  await expect(page.getByRole('listitem')).toHaveCount(2);
+  const log = () => replicas.map(({ output }) => output).join();
+  await expect.poll(() => log().match(/Sent the mail/g)).toHaveLength(2);
 });

@@ -8,6 +8,8 @@ import { sessionStore, throttlerStorage } from 'quorate/stores';
 import { Bookings } from './bookings.js';
 import { BookingsController } from './bookings.controller.js';
 import { LoginController } from './login.controller.js';
+import { OrdersController } from './orders.controller.js';
+import { OrdersGateway } from './orders.gateway.js';
 import { Report } from './report.js';
 import { Stock } from './stock.js';
 import { StockController } from './stock.controller.js';
@@ -25,8 +27,8 @@ const throttlers = [{ ttl: 60_000, limit: 10 }];
     }),
     ScheduleModule.forRoot(),
   ],
-  controllers: [BookingsController, LoginController, StockController],
-  providers: [Report],
+  controllers: [BookingsController, LoginController, OrdersController, StockController],
+  providers: [OrdersGateway, Report],
 })
 export class AppModule implements NestModule {
   constructor(private readonly db: Client) {}

@@ -12,7 +12,7 @@ let project: string;
 beforeAll(() => void (project = install(11, 6)));
 
 /** Nest loads these only if an application uses them. */
-const optional = /^(@nestjs\/(microservices|websockets)|class-(validator|transformer))/;
+const optional = /^(@nestjs\/microservices|class-(validator|transformer))/;
 
 /** Each gives the classes other names, like the bundles of three releases. */
 const minifiers: NonNullable<OutputOptions['minify']>[] = [true, { compress: false }, false];

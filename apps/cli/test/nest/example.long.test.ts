@@ -30,14 +30,18 @@ describe.each([
     }
     const client = 'node_modules/socket.io-client';
     symlinkSync(join(root, client), join(project, client));
+    const alias = {
+      '@quorate/raft': 'quorate/raft',
+      '@quorate/client/queue': 'quorate/queue',
+      '../../../../tools': join(root, 'tools'),
+    };
     const files = {
       'socket.io.ts': "export * from 'quorate/nest/socket.io';",
       'index.ts': "export * from 'quorate/nest';",
       'test/platform.ts': "export { ExpressAdapter as Adapter } from '@nestjs/platform-express';",
       'tsconfig.json':
         '{ "compilerOptions": { "target": "es2023", "experimentalDecorators": true } }',
-      'vitest.config.mjs':
-        "export default { test: { alias: { '@quorate/raft': 'quorate/raft' }, testTimeout: 60000, isolate: false } };",
+      'vitest.config.mjs': `export default { test: { alias: ${JSON.stringify(alias)}, testTimeout: 60000, isolate: false } };`,
     };
     for (const [name, text] of Object.entries(files)) writeFileSync(join(tests, name), text);
     run(process.execPath, [join(project, 'node_modules/vitest/vitest.mjs'), 'run'], tests);

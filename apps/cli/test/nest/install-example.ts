@@ -35,7 +35,7 @@ function useOlderNest(project: string, nest: number, schedule: number): void {
     );
   const jest = { roots: ['src'], preset: 'ts-jest', moduleNameMapper: { '^(\\..*)\\.js$': '$1' } };
   const versions = {
-    '@nestjs/(common|core|platform-express|testing)': nest,
+    '@nestjs/(common|core|platform-express|platform-socket.io|testing|websockets)': nest,
     '@nestjs/schedule': schedule,
     '@nestjs/cli': 11,
     typescript: 5,

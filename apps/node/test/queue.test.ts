@@ -154,10 +154,10 @@ describe('a worker', () => {
       starts.push(Date.now());
       throw new Error('no route');
     };
-    const { seen, errors } = startWorker(jobs, fail, { attempts: 3, retryMs: 40 });
+    const { seen, errors } = startWorker(jobs, fail, { attempts: 3, retryMs: 150 });
     await jobs.add({ to: 'ann' }, { id: 'a' });
     await hasCounts(jobs, { failed: 1 });
-    expect([starts[1]! - starts[0]! >= 40, starts[2]! - starts[1]! >= 80]).toEqual([true, true]);
+    expect([starts[1]! - starts[0]! >= 150, starts[2]! - starts[1]! >= 300]).toEqual([true, true]);
     await eventually(() => expect(errors).toHaveLength(3));
     const failed = { id: 'a', data: { to: 'ann' }, error: 'no route', attempts: 3 };
     expect((await jobs.failed().next()).value).toMatchObject(failed);

@@ -36,7 +36,12 @@ const parts = {
     deep('libs/contract'),
     deep('libs/embed', '', 25),
   ],
-  node: [12, deep('apps/node'), long('apps/node', "--exclude '**/{full-*,budget.*,*upgrade.*}'")],
+  node: [
+    12,
+    deep('apps/node'),
+    long('apps/node', "--exclude '**/{full-*,budget.*,jobs-*,*upgrade.*}'"),
+  ],
+  jobs: [3, long('apps/node', 'jobs-and-messages')],
   'full-store': [9, long('apps/node', 'full-store budget')],
   'full-state': [7, long('apps/node', 'full-state')],
   upgrades: [8, long('apps/node', 'upgrade')],

@@ -219,6 +219,26 @@ describe('connection state recovery', () => {
     expect(await browser.returnTo(b)).toBe(false);
   });
 
+  it('fails at both servers after an event that could not be stored, which ends the far connections', async () => {
+    const { a, b, browser } = await browserInRoom();
+    const far = await Browser.at(b);
+    await browser.loseConnection(a);
+    await a.io.fetchSockets();
+    vi.spyOn(a.db, 'txn').mockRejectedValueOnce(new Error('full'));
+    a.io.emit('lost');
+    await eventually(() => expect(a.errors).toHaveLength(1));
+    a.io.emit('stored');
+    await eventually(() => expect(far.socket.connected).toBe(false));
+    expect([await browser.returnTo(a), await far.returnTo(b)]).toEqual([false, false]);
+  });
+
+  it('fails after an event that was too large to be stored', async () => {
+    const { a, browser } = await browserInRoom();
+    await browser.loseConnection(a);
+    a.io.emit('large', 'x'.repeat(2 ** 20));
+    expect(await browser.returnTo(a)).toBe(false);
+  });
+
   it('fails after a server has missed messages, which ends its connections', async () => {
     const { a, b, browser } = await browserInRoom();
     await a.db.increment('topics/socket.io/v1/count');

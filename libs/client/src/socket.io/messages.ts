@@ -5,6 +5,8 @@ export type SavedSession = Omit<Session, 'missedPackets'>;
 export type Message =
   | ClusterMessage
   | ClusterResponse
+  /** Takes the place of a message that is too large for the topic. */
+  | { readonly type: 'omitted'; readonly nsp: string }
   /** A socket has lost its connection. */
   | ({ readonly type: 'save'; readonly nsp: string } & SavedSession)
   /** A socket has returned. Only the first such message after a `save` gets the session. */

@@ -1,7 +1,8 @@
 import type { ClusterMessage, Session } from 'socket.io-adapter';
 import { pauseUntil } from '../coordination/keep-trying.js';
-import { asQuorateError, hasCode } from '../error.js';
+import { asQuorateError, hasCode, QuorateError } from '../error.js';
 import type { TopicEvent } from '../topic/events.js';
+import { maxMessageBytes } from '../topic/publisher.js';
 import type { Topic } from '../topic/topic.js';
 import type { History } from './history.js';
 import { decode, encode, type Message } from './messages.js';
@@ -9,6 +10,8 @@ import { decode, encode, type Message } from './messages.js';
 /** How long a returning socket or a closing server waits for the cluster. */
 const patienceMs = 3000;
 const retryMs = 1000;
+/** Each restart of a server adds a sender. */
+const maxSenders = 10_000;
 
 /** The adapter of one namespace. */
 export interface Receiver {
@@ -24,6 +27,8 @@ export class Relay {
   readonly #receivers = new Map<string, Receiver>();
   /** The calls that wait until an own message comes back, by its number. */
   readonly #echoes = new Map<number, () => void>();
+  /** The number of the last message of each sender. */
+  readonly #lastNumbers = new Map<string, number>();
   readonly #closed = new AbortController();
   #sent = 0;
   #lastPublish: Promise<void> = Promise.resolve();
@@ -66,9 +71,17 @@ export class Relay {
   }
 
   async #publish(message: Message): Promise<void> {
-    const text = encode({ from: this.#id, number: ++this.#sent, message });
+    const envelope = { from: this.#id, number: this.#sent + 1, message };
+    const text = encode(envelope);
+    this.#sent++;
     this.history?.sent.add(text);
-    await this.topic.publish(text);
+    if (fits(text)) return this.topic.publish(text);
+    // A gap would close all connections, and the application might send the same event to each new one.
+    await this.topic.publish(
+      encode({ ...envelope, message: { type: 'omitted', nsp: message.nsp } }),
+    );
+    const problem = `A message has more than ${maxMessageBytes} bytes, and has not reached the other servers.`;
+    throw new QuorateError('payload-too-large', problem);
   }
 
   async #run(): Promise<void> {
@@ -96,7 +109,10 @@ export class Relay {
   #handle(event: TopicEvent<string>): void {
     try {
       if (event.type === 'message') this.#receive(event.data);
-      else this.#missed();
+      else {
+        this.#lastNumbers.clear();
+        this.#missed();
+      }
     } catch (error) {
       this.onError(error);
     }
@@ -104,13 +120,19 @@ export class Relay {
 
   #receive(text: string): void {
     const { from, number, message } = decode(text);
+    // A sender that could not store a message leaves a gap in its numbers. Its own sockets have got that event.
+    const hasGap = number > (this.#lastNumbers.get(from) ?? number) + 1;
+    if (hasGap || message.type === 'omitted') this.history?.read.dropWhile(() => true);
+    if (hasGap && from !== this.#id) this.#missed();
+    if (this.#lastNumbers.size >= maxSenders) this.#lastNumbers.clear();
+    this.#lastNumbers.set(from, number);
     this.history?.read.add(text);
     if (from === this.#id) {
       // The topic keeps the order of a sender, so earlier messages that have not come back have failed.
       this.history?.sent.dropWhile((sent) => sent.number <= number);
       this.#echoes.get(number)?.();
       this.#reportedCode = null;
-    } else if (message.type !== 'save' && message.type !== 'resume') {
+    } else if (typeof message.type === 'number') {
       this.#receivers.get(message.nsp)?.onMessage(message as ClusterMessage, this.history?.offset);
     }
   }
@@ -127,6 +149,13 @@ export class Relay {
     if (code !== this.#reportedCode) this.onError(error);
     this.#reportedCode = code;
   }
+}
+
+/** The topic stores the text as JSON, in which a character takes at most six bytes. */
+function fits(text: string): boolean {
+  return (
+    6 * text.length < maxMessageBytes || Buffer.byteLength(JSON.stringify(text)) <= maxMessageBytes
+  );
 }
 
 function patiently(work: Promise<void>): Promise<void> {

@@ -5,6 +5,7 @@ import type { Operation } from '../keys/transaction.js';
 import { checkContent } from '../keys/values.js';
 import type { TopicKeys } from './keys.js';
 
+export const maxMessageBytes = maxValueBytes - '[]'.length;
 const maxWaitingMessages = 100_000;
 const maxWaitingLength = 16 * 1024 * 1024;
 /** A character takes at most three bytes. */
@@ -96,7 +97,7 @@ const publishersByClient = new WeakMap<Client, Map<string, Publisher>>();
 
 /** All objects of a client for one topic share a publisher, and so an order. */
 export function publish(db: Client, keys: TopicKeys, json: string, keepMs: number): Promise<void> {
-  checkContent('message', json, maxValueBytes - '[]'.length);
+  checkContent('message', json, maxMessageBytes);
   const publishers = publishersByClient.get(db) ?? new Map<string, Publisher>();
   publishersByClient.set(db, publishers);
   const publisher =

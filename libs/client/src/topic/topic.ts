@@ -50,6 +50,26 @@ export function topic<T = unknown>(db: Client, name: string, options: TopicOptio
     return null;
   }
 
+  async function* follow({
+    after,
+    signal,
+    onDisconnect,
+  }: SubscribeOptions): AsyncGenerator<TopicEvent<T>, void> {
+    const following = { signal, onDisconnect };
+    let position = after === undefined ? await end(following) : positionOf(name, after);
+    if (position === null) return;
+    // The position may be in the middle of a batch.
+    const start = cursorText({ ...position, index: position.index - 1 });
+    const watched = { key: keys.count, prefix: keys.batches };
+    for await (const event of db.watch(watched, { ...following, after: start })) {
+      for (const { position: next, ...step } of stepsIn(event, keys, position)) {
+        if (signal?.aborted === true) return;
+        position = next;
+        yield { ...step, cursor: cursorOf(name, next) } as TopicEvent<T>;
+      }
+    }
+  }
+
   return {
     async publish(data) {
       // `list.map(news.publish)` passes three arguments.
@@ -57,22 +77,9 @@ export function topic<T = unknown>(db: Client, name: string, options: TopicOptio
       return publish(db, keys, jsonOf(data), keepMs);
     },
 
-    async *subscribe(subscription = {}) {
+    subscribe(subscription = {}) {
       checkNames('subscribe', subscription, ['after', 'signal', 'onDisconnect']);
-      const { after, signal, onDisconnect } = subscription;
-      const following = { signal, onDisconnect };
-      let position = after === undefined ? await end(following) : positionOf(name, after);
-      if (position === null) return;
-      // The position may be in the middle of a batch.
-      const start = cursorText({ ...position, index: position.index - 1 });
-      const watched = { key: keys.count, prefix: keys.batches };
-      for await (const event of db.watch(watched, { ...following, after: start })) {
-        for (const { position: next, ...step } of stepsIn(event, keys, position)) {
-          if (signal?.aborted === true) return;
-          position = next;
-          yield { ...step, cursor: cursorOf(name, next) } as TopicEvent<T>;
-        }
-      }
+      return follow(subscription);
     },
 
     async cursor(call = {}) {

@@ -2,7 +2,7 @@ import { Inject, Injectable, Scope } from '@nestjs/common';
 import { type Job, queue } from '@quorate/client/queue';
 import { expect, it } from 'vitest';
 import { eventually, until } from '../../../../tools/test-kit/index.mjs';
-import { Client, QueueWorker, RaftModule } from '../index.js';
+import { Client, QueueWorker, RaftModule, RaftService } from '../index.js';
 import { start } from '../test/application.js';
 
 it('calls a method with @QueueWorker on its provider, and applies the writes that it returns', async () => {
@@ -48,6 +48,30 @@ it('gives a job back with all its attempts before the client closes', async () =
   await close();
   expect(signal.aborted).toBe(true);
   expect(keys).toEqual([expect.stringMatching(/\/0000\/a$/)]);
+});
+
+it('lets running jobs end before the onModuleDestroy of any provider', async () => {
+  const steps: string[] = [];
+  @Injectable()
+  class Mailer {
+    constructor(@Inject(RaftService) private readonly raft: RaftService) {}
+
+    @QueueWorker('mail')
+    async send() {
+      steps.push('begun');
+      await until('the shutdown', () => this.raft.unreadiness !== null);
+      steps.push('sent');
+    }
+
+    onModuleDestroy() {
+      steps.push('destroyed');
+    }
+  }
+  const { app, close } = await start({ imports: [RaftModule.forTest()], providers: [Mailer] });
+  await queue(app.get(Client), 'mail').add(1);
+  await until('the job to start', () => steps.length > 0);
+  await close();
+  expect(steps).toEqual(['begun', 'sent', 'destroyed']);
 });
 
 it.each([

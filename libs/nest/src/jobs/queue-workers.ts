@@ -1,5 +1,6 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { inspect } from 'node:util';
-import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import { failureHeading, workSettings } from '@quorate/client/internals';
 import { type JobHandler, queue, type WorkOptions } from '@quorate/client/queue';
@@ -15,6 +16,9 @@ interface MarkedMethod extends QueueWorkerOptions {
   readonly key: string | symbol;
   readonly name: string;
 }
+
+/** How long a worker waits after an error about the call, such as a refused token. */
+const refusedPauseMs = 5000;
 
 const MARKED = Symbol('QueueWorker');
 
@@ -35,7 +39,7 @@ function markedMethodsOf(instance: object): readonly MarkedMethod[] {
 
 /** Runs the methods that have `@QueueWorker`. */
 @Injectable()
-export class QueueWorkers implements OnApplicationBootstrap {
+export class QueueWorkers {
   readonly #stopping = new AbortController();
   readonly #working: Promise<void>[] = [];
 
@@ -44,7 +48,7 @@ export class QueueWorkers implements OnApplicationBootstrap {
     @Inject(DiscoveryService) private readonly discovery: DiscoveryService,
   ) {}
 
-  onApplicationBootstrap(): void {
+  start(): void {
     const wrappers = [...this.discovery.getControllers(), ...this.discovery.getProviders()];
     // An alias of a provider has the same instance.
     const seen = new Set<unknown>();
@@ -58,7 +62,7 @@ export class QueueWorkers implements OnApplicationBootstrap {
             `The worker of the queue '${marked.name}' needs a class with the default scope, which injects nothing of a request.`,
           );
         }
-        this.#start(instance, marked);
+        this.#startWorker(instance, marked);
       }
     }
   }
@@ -69,7 +73,7 @@ export class QueueWorkers implements OnApplicationBootstrap {
     await Promise.all(this.#working);
   }
 
-  #start(instance: object, { key, name, prefix, ...options }: MarkedMethod): void {
+  #startWorker(instance: object, { key, name, prefix, ...options }: MarkedMethod): void {
     const { db, drainMs, logger } = this.host;
     const log: WorkOptions['onError'] = (error, job) =>
       logger.warn(`${failureHeading(name, job)}: ${inspect(error)}`);
@@ -81,11 +85,21 @@ export class QueueWorkers implements OnApplicationBootstrap {
       drainMs: Math.ceil(drainMs),
     });
     const method = Reflect.get(instance, key) as JobHandler<unknown>;
-    const working = queue(prefix ? db.withPrefix(prefix) : db, name)
-      .work(method.bind(instance), settings)
-      .catch((error: unknown) =>
-        logger.error(`The worker of the queue '${name}' has ended: ${inspect(error)}`),
-      );
-    this.#working.push(working);
+    const jobs = queue(prefix ? db.withPrefix(prefix) : db, name);
+    this.#working.push(this.#keepWorking(name, () => jobs.work(method.bind(instance), settings)));
+  }
+
+  /** Nothing else would notice that a worker has ended. */
+  async #keepWorking(name: string, work: () => Promise<void>): Promise<void> {
+    const { signal } = this.#stopping;
+    while (!signal.aborted) {
+      try {
+        await work();
+        return;
+      } catch (error) {
+        this.host.logger.error(`The worker of the queue '${name}' was refused: ${inspect(error)}`);
+        await sleep(refusedPauseMs, null, { signal }).catch(() => null);
+      }
+    }
   }
 }

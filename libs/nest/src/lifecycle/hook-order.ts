@@ -12,6 +12,8 @@ import { RAFT_OPTIONS } from '../options.js';
 type NestModule = NonNullable<ReturnType<ModulesContainer['get']>>;
 type Provider = NonNullable<ReturnType<NestModule['providers']['get']>>;
 
+export type PlacedModules = Readonly<Record<'later' | 'last', Type>>;
+
 /** Whether providers of the state machine have hooks for the start, and for the shutdown. */
 export interface HookOrder {
   readonly opensLate: boolean;
@@ -21,12 +23,13 @@ export interface HookOrder {
 /**
  * Nest orders hooks by the distance of their module from the root, not by dependencies, and version 10 does not reverse
  * that order at shutdown. So the module of the host is placed before all others, and `later` directly after the providers
- * of the state machine. In both directions, one of the two modules precedes those providers.
+ * of the state machine. In both directions, one of the two modules precedes those providers. `last` is placed after all
+ * others, so either it or the module of the host begins the shutdown.
  */
 export function orderHooks(
   modules: ModulesContainer,
   host: Host,
-  later: Type,
+  { later, last }: PlacedModules,
   options: object,
 ): HookOrder {
   const used = 'stateMachine' in options ? dependenciesOf(modules, options) : [];
@@ -38,6 +41,7 @@ export function orderHooks(
   for (const module of modules.values()) {
     if (module.providers.get(Host)?.instance === host) module.distance = Infinity;
     if (module.metatype === later) module.distance = nearest - 0.5;
+    if (module.metatype === last) module.distance = -Infinity;
   }
   return { opensLate: starting.length > 0, closesEarly: ending.length > 0 };
 }

@@ -5,9 +5,9 @@ import {
   Module,
   type BeforeApplicationShutdown,
   type DynamicModule,
+  type OnApplicationBootstrap,
   type OnModuleDestroy,
   type OnModuleInit,
-  type Type,
 } from '@nestjs/common';
 import {
   DiscoveryModule,
@@ -20,9 +20,9 @@ import { Host } from '../hosts/host.js';
 import { ClusterJobs } from '../jobs/cluster-jobs.js';
 import { QueueWorkers } from '../jobs/queue-workers.js';
 import { RAFT_OPTIONS, type Options } from '../options.js';
-import { orderHooks, type HookOrder } from './hook-order.js';
+import { orderHooks, type HookOrder, type PlacedModules } from './hook-order.js';
 
-const LATER_MODULE = Symbol('AfterDependenciesModule');
+const PLACED_MODULES = Symbol('PlacedModules');
 
 /**
  * Keeps the node open for as long as possible, but only while the providers of its state machine can be used.
@@ -38,15 +38,15 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
   constructor(
     @Inject(Host) readonly host: Host,
     @Inject(ClusterJobs) private readonly jobs: ClusterJobs,
-    @Inject(QueueWorkers) private readonly workers: QueueWorkers,
+    @Inject(QueueWorkers) readonly workers: QueueWorkers,
     @Inject(HttpAdapterHost) private readonly http: {
       httpAdapter?: AbstractHttpAdapter<Server | undefined> | null;
     },
-    @Inject(LATER_MODULE) later: Type,
+    @Inject(PLACED_MODULES) placed: PlacedModules,
     @Inject(RAFT_OPTIONS) options: Options,
     @Inject(ModulesContainer) modules: ModulesContainer,
   ) {
-    this.#order = orderHooks(modules, host, later, options);
+    this.#order = orderHooks(modules, host, placed, options);
   }
 
   async onModuleInit(): Promise<void> {
@@ -55,9 +55,14 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
     if (!this.#order.opensLate) await this.host.open();
   }
 
-  async onModuleDestroy(): Promise<void> {
+  /** Comes before all `onModuleDestroy` hooks of the application, which may close what a queued job uses. */
+  beginShutdown(): Promise<void> {
     this.host.isStopping = true;
-    void this.workers.stop();
+    return this.workers.stop();
+  }
+
+  async onModuleDestroy(): Promise<void> {
+    await this.beginShutdown();
     if (this.#order.closesEarly) await (this.#stopped ??= this.#stop());
   }
 
@@ -75,7 +80,6 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
       new Promise((resolve) => (timer = setTimeout(resolve, this.host.drainMs))),
     ]);
     clearTimeout(timer);
-    await this.workers.stop();
     await Promise.all(socketServers.map((server) => server.close()));
     await this.host.close();
   }
@@ -84,6 +88,7 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
 /** What `RaftModule` needs for its `Lifecycle`. An application with several nodes gets separate modules for each. */
 export function lifecycleParts(): Required<Pick<DynamicModule, 'imports' | 'providers'>> {
   const token = Symbol('Lifecycle');
+  const lifecycleIn = (moduleRef: ModuleRef) => moduleRef.get<Lifecycle>(token, { strict: false });
 
   @Module({})
   class AfterDependenciesModule
@@ -92,27 +97,39 @@ export function lifecycleParts(): Required<Pick<DynamicModule, 'imports' | 'prov
     constructor(@Inject(ModuleRef) private readonly moduleRef: ModuleRef) {}
 
     onModuleInit(): Promise<void> {
-      return this.#lifecycle().host.open();
+      return lifecycleIn(this.moduleRef).host.open();
     }
 
     onModuleDestroy(): Promise<void> {
-      return this.#lifecycle().onModuleDestroy();
+      return lifecycleIn(this.moduleRef).onModuleDestroy();
     }
 
     beforeApplicationShutdown(): Promise<void> {
-      return this.#lifecycle().beforeApplicationShutdown();
+      return lifecycleIn(this.moduleRef).beforeApplicationShutdown();
+    }
+  }
+
+  @Module({})
+  class AfterAllModule implements OnApplicationBootstrap, OnModuleDestroy {
+    constructor(@Inject(ModuleRef) private readonly moduleRef: ModuleRef) {}
+
+    onApplicationBootstrap(): void {
+      lifecycleIn(this.moduleRef).workers.start();
     }
 
-    #lifecycle(): Lifecycle {
-      return this.moduleRef.get(token, { strict: false });
+    onModuleDestroy(): Promise<void> {
+      return lifecycleIn(this.moduleRef).beginShutdown();
     }
   }
 
   return {
-    imports: [DiscoveryModule, AfterDependenciesModule],
+    imports: [DiscoveryModule, AfterDependenciesModule, AfterAllModule],
     providers: [
       { provide: token, useClass: Lifecycle },
-      { provide: LATER_MODULE, useValue: AfterDependenciesModule },
+      {
+        provide: PLACED_MODULES,
+        useValue: { later: AfterDependenciesModule, last: AfterAllModule },
+      },
     ],
   };
 }

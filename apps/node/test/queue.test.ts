@@ -101,6 +101,14 @@ describe('adding jobs', () => {
     expect(lateness.map((ms) => ms >= 0)).toEqual([true, true, true]);
   });
 
+  it('needs no timer, so it works under fake timers', async () => {
+    const jobs = queue(newClient(), 'q');
+    vi.useFakeTimers({ toFake: ['setImmediate'] });
+    onTestFinished(() => void vi.useRealTimers());
+    await Promise.all([jobs.add(1), jobs.add(2)]);
+    expect(await jobs.counts()).toMatchObject({ waiting: 2 });
+  });
+
   it('fails only the job that is too large', async () => {
     const jobs = queue(newClient(), 'q');
     const results = await Promise.allSettled([1, 'x'.repeat(2 ** 20), 3].map((x) => jobs.add(x)));
@@ -116,6 +124,10 @@ describe('adding jobs', () => {
     ['has no JSON', (jobs: Queue<unknown>) => jobs.add(undefined)],
     ['no option id', (jobs: Queue<unknown>) => jobs.operationsToAdd(1, { id: 1 } as never)],
     ['not "8"', (jobs: Queue<unknown>) => jobs.work(never, { concurrency: '8' as never })],
+    [
+      'A job has no name',
+      (jobs: Queue<unknown>) => jobs.add(...(['name', {}, {}] as never as [1])),
+    ],
     ['without a slash', () => queue(newClient(), 'a/b')],
   ])('refuses a wrong argument with the words "%s"', async (words, call) => {
     const calling = Promise.resolve(queue(newClient(), 'q')).then<unknown>(call);
@@ -169,7 +181,7 @@ describe('a worker', () => {
     await hasCounts(jobs);
   });
 
-  it('fails only the job whose writes are refused', async () => {
+  it('fails only the job whose writes are refused or misplaced', async () => {
     const db = newClient();
     const jobs = queue<object>(db, 'q');
     await db.set('text', 'no number');
@@ -180,10 +192,12 @@ describe('a worker', () => {
       { writes: 'n' },
       count('n'),
       [1],
+      count('n').writes,
+      { write: count('n').writes },
     ];
     await Promise.all(results.map((result) => jobs.add(result)));
     startWorker(jobs, ({ data }) => data, { concurrency: 8, attempts: 1 });
-    await hasCounts(jobs, { failed: 3 });
+    await hasCounts(jobs, { failed: 5 });
     expect(await db.get('n')).toBe('2');
   });
 
@@ -218,6 +232,37 @@ describe('a worker', () => {
     await hasCounts(jobs, { failed: 1 });
     expect(seen[0]!.signal.aborted).toBe(true);
     expect((await jobs.failed().next()).value?.error).toContain('The worker has died');
+  });
+
+  it('runs interrupted jobs one at a time before they fail, so that a killer takes no other job with it', async () => {
+    const root = newClient();
+    const [db, doomed] = [root.withPrefix('app/'), root.withPrefix('app/')];
+    const jobs = queue(db, 'q');
+    await Promise.all([1, 2, 3].map((data) => jobs.add(data)));
+    const options = { concurrency: 8, attempts: 2 };
+    const { seen } = startWorker(queue(doomed, 'q'), never, options);
+    await until('all jobs to start', () => seen.length === 3);
+    await doomed.close();
+
+    const running: number[] = [];
+    startWorker(jobs, async () => running.push((await jobs.counts()).running), options);
+    await until('all jobs to run again', () => running.length === 3);
+    expect(running).toEqual([1, 1, 1]);
+  });
+
+  it('goes on when onError throws or rejects', async () => {
+    const warn = vi.spyOn(console, 'warn').mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
+    const jobs = queue(newClient(), 'q');
+    const failure = new Error('not reached', { cause: { status: 503 } });
+    const fail = () => Promise.reject(failure);
+    const onError: WorkOptions['onError'] = (_, job) =>
+      job?.attempt === 1 ? fail() : JSON.parse('');
+    startWorker(jobs, fail, { attempts: 3, onError });
+    await jobs.add(1);
+    await hasCounts(jobs, { failed: 1 });
+    await eventually(() => expect(warn).toHaveBeenCalledTimes(3));
+    expect((await jobs.failed().next()).value?.error).toBe('not reached ({"status":503})');
   });
 
   it('lets running jobs end when it stops, and gives the others back with all their attempts', async () => {
@@ -292,6 +337,8 @@ it('runs the jobs that version 1 of the keys holds', async () => {
     'delayed/1000000000000000/0002/b/1': '',
     'jobs/c': '"interrupted"',
     'running/0123456789abcdef/0004/c': '',
+    'jobs/e': '"stalled"',
+    'stalled/1000000000000000/0001/e': '',
     'jobs/d': '"failed"',
     'failed/d': '[1798345000000,10,"no route"]',
     bell: '0123456789abcdef',
@@ -305,7 +352,7 @@ it('runs the jobs that version 1 of the keys holds', async () => {
   const attempts = Object.fromEntries(
     seen.map(({ data, attempt }) => [String(data), attempt] as const),
   );
-  expect(attempts).toEqual({ waited: 1, delayed: 3, interrupted: 5 });
+  expect(attempts).toEqual({ waited: 1, delayed: 3, interrupted: 5, stalled: 2 });
   const failed = {
     id: 'd',
     data: 'failed',

@@ -2,9 +2,3 @@
 export function hasNodeFunctions(): boolean {
   return typeof setImmediate === 'function' && !('EdgeRuntime' in globalThis);
 }
-
-/** Runs after the other input of this turn of the event loop. A browser has only timers for that, which are slow. */
-export function afterInput(run: () => void): void {
-  if (hasNodeFunctions()) setImmediate(run);
-  else queueMicrotask(run);
-}

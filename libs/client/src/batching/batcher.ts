@@ -16,7 +16,7 @@ import { batchFailed } from '../legacy/older-node.js';
 import type { Effect } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Router } from '../routing/router.js';
-import { afterInput } from '../runtime.js';
+import { hasNodeFunctions } from '../runtime.js';
 import type { Session, SessionPool } from './session-pool.js';
 
 /** Batches in flight for each queue. Later calls wait, and so form larger batches. */
@@ -28,6 +28,12 @@ const small = { characters: 32 * 1024, parts: 256 };
 const maxUnfinishedCalls = 250_000;
 
 const resultSchemas = { get: FoundValue, set: Written, remove: Removed, txn: TxnAnswer };
+
+/** Runs after the other input of this turn of the event loop. A browser has only timers for that, which are slow. */
+function afterInput(run: () => void): void {
+  if (hasNodeFunctions()) setImmediate(run);
+  else queueMicrotask(run);
+}
 
 /** Calls with the same query. Queues are independent, so a local read never waits for a write without a quorum. */
 interface Queue {

@@ -2,11 +2,14 @@ import type { Client } from '../client.js';
 import type { CallOptions } from '../options.js';
 import { dueTimeOf, type Layout, type Ticket } from './layout.js';
 
-type State = 'waiting' | 'delayed';
+const states = ['waiting', 'delayed', 'stalled'] as const;
+type State = (typeof states)[number];
 
 /** Finds the tickets that a worker should claim next, and knows when it is worth looking. */
 export class DueJobs {
-  #lookAt: Record<State, number> = { waiting: 0, delayed: 0 };
+  /** A worker runs one stalled job at a time, so a job that kills it uses up no attempts of the other stalled jobs. */
+  hasStalledJob = false;
+  readonly #lookAt: Record<State, number> = { waiting: 0, delayed: 0, stalled: 0 };
 
   constructor(
     private readonly db: Client,
@@ -16,11 +19,11 @@ export class DueJobs {
 
   /** No job is due before this time, unless the bell rings. */
   get nextTime(): number {
-    return Math.min(this.#lookAt.waiting, this.#lookAt.delayed);
+    return Math.min(...this.#wantedStates.map((state) => this.#lookAt[state]));
   }
 
   bellRang(): void {
-    this.#lookAt = { waiting: 0, delayed: 0 };
+    for (const state of states) this.#lookAt[state] = 0;
   }
 
   /**
@@ -30,13 +33,19 @@ export class DueJobs {
    */
   async next(count: number, rank: number, workers: number): Promise<Ticket[]> {
     const limit = count * workers;
-    const lists = await Promise.all([this.#list('waiting', limit), this.#list('delayed', limit)]);
+    const lists = await Promise.all(
+      this.#wantedStates.map((state) => this.#list(state, state === 'stalled' ? 1 : limit)),
+    );
     const first = lists
       .flat()
       .sort((one, other) => Number(one.place) - Number(other.place))
       .slice(0, limit);
     const own = first.filter(({ id }) => hashOf(id) % workers === rank);
     return (own.length > 0 ? own : first).slice(0, count);
+  }
+
+  get #wantedStates(): State[] {
+    return states.filter((state) => state !== 'stalled' || !this.hasStalledJob);
   }
 
   async #list(state: State, limit: number): Promise<Ticket[]> {

@@ -1,11 +1,9 @@
-import { isObject, tagOf } from '../arguments/check-options.js';
-import { hasCode } from '../error.js';
+import { hasCode, QuorateError } from '../error.js';
 import type { Operation } from '../keys/transaction.js';
 import type { Groups } from './groups.js';
 import { type Failure, type Layout, type Ticket, ticketAfter } from './layout.js';
 import { maxRetryMs, type WorkSettings } from './options.js';
-
-const maxErrorLength = 1000;
+import { textOf } from './results.js';
 
 /**
  * The ways in which an attempt ends. Each removes the attempt's ticket, and happens only if that ticket still exists. So an attempt
@@ -30,18 +28,28 @@ export class Endings {
     await this.#end(running, [this.layout.put(former), this.layout.ring()]);
   }
 
-  async fail(running: Ticket, error: unknown): Promise<void> {
+  async fail(running: Ticket, error: unknown, { isStalled = false } = {}): Promise<void> {
     const { id, attempts } = running;
     const hasAttemptsLeft = attempts < this.settings.attempts;
-    const isEnded = await (hasAttemptsLeft ? this.#retry(running) : this.#giveUp(running, error));
+    const isEnded = hasAttemptsLeft
+      ? await this.#retry(running, isStalled)
+      : await this.#giveUp(running, error);
     if (isEnded) this.settings.onError(error, { id, attempt: attempts });
   }
 
-  /** The random part separates the jobs that one of them has interrupted by killing their worker. */
-  #retry(running: Ticket): Promise<boolean> {
+  /** Ends an attempt whose worker has ended. A job stalls if that happens in its second attempt or later, or before its last. */
+  interrupt(running: Ticket): Promise<void> {
+    const message = 'The worker has died, was blocked or was cut off while it ran the job.';
+    const isStalled = running.attempts >= Math.min(2, this.settings.attempts - 1);
+    return this.fail(running, new QuorateError('lease-lost', message), { isStalled });
+  }
+
+  /** The random part keeps jobs that have failed together from returning at the same moment. */
+  #retry(running: Ticket, isStalled: boolean): Promise<boolean> {
     const doublings = Math.min(running.attempts - 1, 32);
     const pauseMs = this.settings.retryMs * 2 ** doublings * (1 + Math.random() / 2);
-    const ticket = ticketAfter(Math.min(pauseMs, maxRetryMs), running.id, running.attempts);
+    const next = ticketAfter(Math.min(pauseMs, maxRetryMs), running.id, running.attempts);
+    const ticket = isStalled ? ({ ...next, state: 'stalled' } as const) : next;
     return this.#end(running, [this.layout.put(ticket), this.layout.ring()]);
   }
 
@@ -53,7 +61,7 @@ export class Endings {
       return this.#end(running, [{ type: 'set', key, value: JSON.stringify(failure) }]);
     };
     try {
-      return await record(textOf(error).slice(0, maxErrorLength));
+      return await record(textOf(error));
     } catch (refusal) {
       if (hasCode(refusal, 'quota-exceeded')) return record('');
       throw refusal;
@@ -65,9 +73,4 @@ export class Endings {
     const then = [...operations, { type: 'remove', key } as const];
     return this.groups.run({ job: running.id, if: [{ key, exists: true }], then });
   }
-}
-
-function textOf(error: unknown): string {
-  if (!isObject(error)) return String(error);
-  return typeof error.message === 'string' ? error.message : `An ${tagOf(error)} was thrown.`;
 }

@@ -1,12 +1,13 @@
 import { maxTxnOperations } from '@quorate/contract';
 import { QuorateError } from '../error.js';
 import type { Condition, Operation, TransactionResult } from '../keys/transaction.js';
-import { afterInput } from '../runtime.js';
 
 /** With the names of its fields, a group with this many characters of keys and values usually fits a channel. */
 const maxCharacters = 32 * 1024;
 /** The sender may add one condition and one operation. */
 const maxOperations = maxTxnOperations - 1;
+/** While this many groups are under way, further steps wait, and so form larger groups. A full group never waits. */
+const maxOpenGroups = 2;
 
 /** A small transaction about one job. */
 export interface Step {
@@ -27,6 +28,7 @@ export class Groups {
   #group = new Map<string, Waiting>();
   #operations = 0;
   #characters = 0;
+  #openGroups = 0;
 
   constructor(private readonly send: Send) {}
 
@@ -37,10 +39,14 @@ export class Groups {
       this.#operations + step.then.length <= maxOperations &&
       this.#characters + characters <= maxCharacters;
     if (!fits || this.#group.has(step.job)) this.#flush();
-    if (this.#group.size === 0) afterInput(() => this.#flush());
+    if (this.#group.size === 0) queueMicrotask(() => this.#flushIfFree());
     this.#operations += step.then.length;
     this.#characters += characters;
     return new Promise((resolve) => this.#group.set(step.job, { ...step, resolve }));
+  }
+
+  #flushIfFree(): void {
+    if (this.#openGroups < maxOpenGroups) this.#flush();
   }
 
   #flush(): void {
@@ -48,7 +54,11 @@ export class Groups {
     this.#group = new Map();
     this.#operations = this.#characters = 0;
     if (steps.length === 0) return;
-    const together = this.#send(steps);
+    this.#openGroups++;
+    const together = this.#send(steps).finally(() => {
+      this.#openGroups--;
+      this.#flushIfFree();
+    });
     if (steps.length === 1) return steps[0]?.resolve(together);
     const succeeded = together.catch(falseIfRefused);
     for (const step of steps) step.resolve(succeeded.then((all) => all || this.#send([step])));

@@ -5,6 +5,7 @@ import type { Operation } from '../keys/transaction.js';
 //   jobs/ID                      the job's data, as JSON
 //   waiting/TIME/ATTEMPTS/ID     a ticket: the job was added at that time
 //   delayed/TIME/ATTEMPTS/ID     a ticket: the job is due at that time
+//   stalled/TIME/ATTEMPTS/ID     the same, for a job that may have killed its worker
 //   running/WORKER/ATTEMPTS/ID   a ticket: the job belongs to the holder of the lock `workers/WORKER`
 //   failed/ID                    JSON: [time of the failure, attempts, error]
 //   bell                         zeros after a new ticket, or the id of the worker that has claimed jobs last
@@ -19,7 +20,7 @@ const newTickets = '0'.repeat(placeLength);
 export const maxAttempts = 10 ** attemptsLength - 1;
 
 export interface Ticket {
-  readonly state: 'waiting' | 'delayed' | 'running';
+  readonly state: 'waiting' | 'delayed' | 'stalled' | 'running';
   /** The id of a worker, or a time in microseconds since 1970. */
   readonly place: string;
   /** How many attempts have begun. */
@@ -46,7 +47,7 @@ export function ticketAfter(delayMs: number, id: string, attempts = 0): Ticket {
 
 /** In milliseconds since 1970. A job without a delay is due also if the clock of its producer is ahead. */
 export function dueTimeOf({ state, place }: Ticket): number {
-  return state === 'delayed' ? Number(place) / 1000 : 0;
+  return state === 'waiting' ? 0 : Number(place) / 1000;
 }
 
 /** Begins with the time, because a node is faster with keys that are neighbours. */

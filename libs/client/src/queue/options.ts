@@ -42,7 +42,7 @@ export interface WorkOptions {
   /** How long running jobs may go on after `signal` has aborted. Then they go back, and lose no attempt. Default 10,000. */
   readonly drainMs?: number | undefined;
   /** Gets the error of each failed attempt with its job, and other errors that the worker outlasts. Default: `console.warn`. */
-  readonly onError?: ((error: unknown, job?: Pick<Job, 'id' | 'attempt'>) => void) | undefined;
+  readonly onError?: ((error: unknown, job?: Pick<Job, 'id' | 'attempt'>) => unknown) | undefined;
 }
 
 const numberOptions = {
@@ -55,17 +55,20 @@ const numberOptions = {
 
 export const maxRetryMs = numberOptions.retryMs.max;
 
+type OnError = (error: unknown, job?: Pick<Job, 'id' | 'attempt'>) => void;
+
 export type WorkSettings = Record<keyof typeof numberOptions, number> & {
   readonly signal: AbortSignal;
-  readonly onError: NonNullable<WorkOptions['onError']>;
+  /** Never throws. */
+  readonly onError: OnError;
 };
 
 /** @throws QuorateError `invalid-argument` */
 export function workSettings(name: string, options: WorkOptions): WorkSettings {
   checkNames('work', options, [...Object.keys(numberOptions), 'signal', 'onError']);
-  const warn: WorkSettings['onError'] = (error, job) =>
-    console.warn(`${failureHeading(name, job)}:`, error);
-  const { signal = new AbortController().signal, onError = warn } = options;
+  const warn: OnError = (error, job) => console.warn(`${failureHeading(name, job)}:`, error);
+  const { signal = new AbortController().signal } = options;
+  const onError: NonNullable<WorkOptions['onError']> = options.onError ?? warn;
   must(isObject(signal) && 'aborted' in signal, 'The option signal must be an AbortSignal.');
   must(typeof onError === 'function', 'The option onError must be a function.');
   const numberOf = (option: keyof typeof numberOptions) => {
@@ -84,13 +87,17 @@ export function workSettings(name: string, options: WorkOptions): WorkSettings {
     ttlMs: numberOf('ttlMs'),
     drainMs: numberOf('drainMs'),
     signal,
-    onError,
+    onError(error, job) {
+      new Promise((resolve) => resolve(onError(error, job))).catch((thrown: unknown) =>
+        warn(new AggregateError([error, thrown], 'onError has failed, too.'), job),
+      );
+    },
   };
 }
 
 /** What a log says before an error of `onError`. */
 export function failureHeading(queue: string, job?: Pick<Job, 'id' | 'attempt'>): string {
   return job === undefined
-    ? `The worker of the queue '${queue}' was interrupted, and starts again`
+    ? `The worker of the queue '${queue}' was interrupted`
     : `Attempt ${job.attempt} of the job '${job.id}' in the queue '${queue}' has failed`;
 }

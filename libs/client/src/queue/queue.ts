@@ -1,4 +1,4 @@
-import { checkNames } from '../arguments/check-options.js';
+import { checkNames, isObject } from '../arguments/check-options.js';
 import { warnOnce } from '../arguments/warn-once.js';
 import type { Client } from '../client.js';
 import { must } from '../error.js';
@@ -35,7 +35,11 @@ export type JobCounts = Record<'waiting' | 'delayed' | 'running' | 'failed', num
 
 /** The queue of jobs with this name. `T` is the type of a job's data, which is stored as JSON. `T` is not checked. */
 export function queue<T = unknown>(db: Client, name: string): Queue<T> {
-  must(typeof (db as Partial<Client> | null)?.txn === 'function', 'Call queue(client, name).');
+  const isClient = isObject(db) && 'txn' in db;
+  must(
+    isClient && arguments.length <= 2,
+    'Call queue(client, name). Pass options to add and work.',
+  );
   must(
     typeof name === 'string' && /^[^/]+$/.test(name),
     'The name of a queue must be text without a slash.',
@@ -63,6 +67,7 @@ export class Queue<T> {
 
   /** Resolves when the job is committed. To repeat the call safely after the outcome `unknown`, pass an `id`. */
   async add(data: T, options: AddOptions = {}): Promise<AddResult> {
+    must(arguments.length <= 2, 'Call add(data, options). A job has no name.');
     checkNames('add', options, ['id', 'delayMs']);
     const isNamed = options.id !== undefined;
     const id = isNamed ? idOf(options.id) : newJobId();
@@ -83,7 +88,7 @@ export class Queue<T> {
 
   /**
    * Three operations that add one job. Put them into a transaction of this queue's client, or into the `writes` of a job. The job gets a
-   * random id: to prevent a second job, give the transaction a condition on your own data.
+   * random id: to prevent a second job, give the transaction a condition on your own data. Call this again for each job.
    */
   operationsToAdd(data: T, options: Pick<AddOptions, 'delayMs'> = {}): Operation[] {
     checkNames('operationsToAdd', options, ['delayMs']);
@@ -102,14 +107,15 @@ export class Queue<T> {
 
   /** Each number is a read of its own, so a job that moves meanwhile may be counted twice or not at all. */
   async counts(): Promise<JobCounts> {
-    const count = (state: keyof JobCounts) => this.#db.count(this.#layout.key(state));
-    const [waiting, delayed, running, failed] = await Promise.all([
+    const count = (state: keyof JobCounts | 'stalled') => this.#db.count(this.#layout.key(state));
+    const [waiting, delayed, stalled, running, failed] = await Promise.all([
       count('waiting'),
       count('delayed'),
+      count('stalled'),
       count('running'),
       count('failed'),
     ]);
-    return { waiting, delayed, running, failed };
+    return { waiting, delayed: delayed + stalled, running, failed };
   }
 
   /** The jobs that have used up their attempts, in the order of their ids. They stay until you retry or remove them. */

@@ -6,6 +6,8 @@ import { Slots } from './slots.js';
 import { type Assignment, Worker } from './worker.js';
 
 const restartMs = 1000;
+/** The time limit of each request for the lock. In an outage, a worker that stops gives up its release after this time. */
+const timeoutMs = 3000;
 
 /**
  * Runs one worker after the other until the signal aborts. A worker that meets an error of the store just ends, and frees its lock.
@@ -15,7 +17,7 @@ export async function work<T>(assignment: Assignment<T>): Promise<void> {
   const { db, layout, settings } = assignment;
   const { signal, ttlMs, concurrency, onError } = settings;
   const slots = new Slots(concurrency);
-  while (!signal.aborted) {
+  for (let failures = 0; !signal.aborted; failures++) {
     const id = newWorkerId();
     // The user's signal ends only the wait for the lock. Once the worker runs, it needs its lock to stop in order.
     const waiting = new AbortController();
@@ -29,7 +31,7 @@ export async function work<T>(assignment: Assignment<T>): Promise<void> {
           worker.hasBegun = true;
           worker.error = await new Worker(assignment, id, lock, slots).run();
         },
-        { ttlMs, signal: waiting.signal },
+        { ttlMs, timeoutMs, signal: waiting.signal },
       );
     } catch (error) {
       if (waiting.signal.aborted) return;
@@ -40,7 +42,8 @@ export async function work<T>(assignment: Assignment<T>): Promise<void> {
       stopListening();
     }
     if (worker.error === undefined || hasCode(worker.error, 'closed')) return;
-    onError(worker.error);
+    // An outage is reported once, however often the next worker fails to begin.
+    if (worker.hasBegun || failures === 0) onError(worker.error);
     await pauseUntil(performance.now() + restartMs, signal);
   }
 }

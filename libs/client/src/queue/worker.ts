@@ -1,8 +1,7 @@
 import { maxTxnOperations } from '@quorate/contract';
-import { isObject } from '../arguments/check-options.js';
 import type { Client } from '../client.js';
 import type { HeldLock } from '../coordination/lock-request.js';
-import { closedError, must, QuorateError } from '../error.js';
+import { closedError, QuorateError } from '../error.js';
 import type { Operation } from '../keys/transaction.js';
 import { onAbort } from '../routing/on-abort.js';
 import { DueJobs } from './due-jobs.js';
@@ -10,12 +9,11 @@ import { Endings } from './endings.js';
 import { Groups } from './groups.js';
 import { type Layout, type Ticket, workerIn } from './layout.js';
 import type { JobHandler, WorkSettings } from './options.js';
+import { writesOf } from './results.js';
 import type { Slots } from './slots.js';
 
 /** A claim takes two operations for each job, and one for the bell. */
 const maxClaim = Math.floor((maxTxnOperations - 1) / 2);
-/** The end of a job takes two operations. */
-const maxWrites = maxTxnOperations - 2;
 /** A waiting worker reads its clock this often, because the clock may be set. */
 const clockCheckMs = 1000;
 
@@ -121,6 +119,7 @@ export class Worker<T> {
   }
 
   async #attempt(running: Ticket, former: Ticket, signal: AbortSignal): Promise<void> {
+    if (former.state === 'stalled') this.#due.hasStalledJob = true;
     try {
       const handled = this.slots.use(() => this.#handle(running, signal));
       const aborted = new Promise<null>((resolve) => onAbort(signal, () => resolve(null)));
@@ -131,6 +130,8 @@ export class Worker<T> {
       if (signal.aborted) await this.#endings.giveBack(running, former);
       else await this.#endings.fail(running, error);
     }
+    if (former.state === 'stalled') this.#due.hasStalledJob = false;
+    this.#wake();
   }
 
   /** Returns the writes of the job; null if it was not started. */
@@ -140,13 +141,7 @@ export class Worker<T> {
     if (settings.signal.aborted || signal.aborted) return null;
     // Someone has removed the job's key.
     if (data === undefined) return [];
-    const result = await handler({ id, data, attempt: attempts, signal });
-    const writes = isObject(result) ? (result.writes ?? []) : [];
-    must(
-      Array.isArray(writes) && writes.length <= maxWrites,
-      `The writes of a job must be a list of at most ${maxWrites} operations.`,
-    );
-    return writes as Operation[];
+    return writesOf(await handler({ id, data, attempt: attempts, signal }));
   }
 
   async #listenToBell(): Promise<void> {
@@ -183,9 +178,7 @@ export class Worker<T> {
       this.#workers.delete(worker);
       const left: Ticket[] = [];
       for await (const ticket of this.#runningTickets(`${worker}/`)) left.push(ticket);
-      const message = 'The worker has died, was blocked or was cut off while it ran the job.';
-      const error = new QuorateError('lease-lost', message);
-      await Promise.all(left.map((ticket) => this.#endings.fail(ticket, error)));
+      await Promise.all(left.map((ticket) => this.#endings.interrupt(ticket)));
       return;
     }
   }

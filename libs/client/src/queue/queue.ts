@@ -65,7 +65,7 @@ export class Queue<T> {
     );
   }
 
-  /** Resolves when the job is committed. To repeat the call safely after the outcome `unknown`, pass an `id`. */
+  /** Resolves when the job is committed. With an `id`, a repeated call adds no second job until the first has finished. */
   async add(data: T, options: AddOptions = {}): Promise<AddResult> {
     must(arguments.length <= 2, 'Call add(data, options). A job has no name.');
     checkNames('add', options, ['id', 'delayMs']);

@@ -33,7 +33,8 @@ const shapes = [
 ].map(({ name, make }) => [name, make] as const);
 
 test.each(shapes)('the heap takes at most 1.75 times the count of a state: %s', (_name, make) => {
-  const count = Math.ceil((2_000_000 * 10) / measured(textOf(make, 10)).bytes.heap);
+  // A reading of the heap can be off by 256 KiB, which must be small beside the state.
+  const count = Math.ceil((8_000_000 * 10) / measured(textOf(make, 10)).bytes.heap);
   const text = textOf(make, count);
   const before = heapBytes();
   const size = measured(text);

@@ -8,7 +8,7 @@ import { ordersPage } from './orders.page.js';
 
 @Controller('orders')
 export class OrdersController {
-  private readonly logger = new Logger('Mail');
+  readonly #logger = new Logger('Mail');
 
   constructor(
     private readonly db: Client,
@@ -34,7 +34,7 @@ export class OrdersController {
   /** After a crash, the mail can be sent twice. The returned write is applied once. */
   @QueueWorker('mail', { concurrency: 4 })
   async send({ data }: Job<Order>) {
-    this.logger.log(`Sent the mail for the order ${data.id}`);
+    this.#logger.log(`Sent the mail for the order ${data.id}`);
     const order = { ...data, isMailed: true };
     this.gateway.show(order);
     return { writes: [writeOf(order)] };

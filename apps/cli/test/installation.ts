@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFile, rename, symlink, writeFile } from 'node:fs/promises';
+import { readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
@@ -74,6 +74,11 @@ export function testInstallation(sourceOf: (clone: string) => string): void {
   });
 
   it('each import of the docs compiles and runs with the installed package', async () => {
+    // The other tests show that only the adapters need these packages.
+    for (const peer of ['socket.io', 'socket.io-adapter']) {
+      await symlink(join(root, 'node_modules', peer), join(dir, 'node_modules', peer));
+      onTestFinished(() => rm(join(dir, 'node_modules', peer)));
+    }
     const imports = documentedImports(root);
     expect(imports).toContain("import * as all from 'quorate/raft/simulation';");
     await Promise.all(imports.map((code, n) => writeFile(join(dir, `import-${n}.mts`), code)));

@@ -222,7 +222,7 @@ describe('a worker', () => {
     expect([await db.get('by-paused'), await db.get('by-other')]).toEqual([null, '1']);
   });
 
-  it('aborts the signal of a job when it has lost its lock, goes on, and counts the attempt', async () => {
+  it('aborts the signal of a job when it has lost its lock, continues, and counts the attempt', async () => {
     const db = newClient();
     const jobs = queue(db, 'q');
     const { seen } = startWorker(jobs, never, { ttlMs: 2000, attempts: 1 });
@@ -250,7 +250,7 @@ describe('a worker', () => {
     expect(running).toEqual([1, 1, 1]);
   });
 
-  it('goes on when onError throws or rejects', async () => {
+  it('continues when onError throws or rejects', async () => {
     const warn = vi.spyOn(console, 'warn').mockReturnValue();
     onTestFinished(() => warn.mockRestore());
     const jobs = queue(newClient(), 'q');

@@ -73,7 +73,7 @@ describe('two servers', () => {
     expect(await a.io.serverSideEmitWithAck('double', 21)).toEqual([42]);
   });
 
-  it('report a message that is too large and a listener that throws, and go on', async () => {
+  it('report a message that is too large and a listener that throws, and continue', async () => {
     const { a, b } = await twoReplicas();
     const far = await Browser.at(b);
     b.io.on('fail', () => expect.fail('from the listener'));

@@ -62,7 +62,7 @@ describe.each([
     }
   });
 
-  it('is told when the keys of the topic were removed, even if the counter has its old value again', async () => {
+  it('gets `missed` when the keys of the topic were removed, even if the counter has its old value again', async () => {
     const db = newClient();
     const news = topic(db, 'news');
     await news.publish('a');
@@ -77,7 +77,7 @@ describe.each([
 });
 
 describe('a subscriber', () => {
-  it('is told once that messages have expired, and then gets the kept ones', async () => {
+  it('gets `missed` once for expired messages, and then the remaining messages', async () => {
     const db = newClient();
     const news = topic(db, 'news');
     const start = await news.cursor();
@@ -101,7 +101,7 @@ describe('a subscriber', () => {
     expect(await read(news, start, 1)).toEqual(['kept']);
   });
 
-  it('is told of a damaged batch, and goes on', async () => {
+  it('gets `missed` for a damaged batch, and continues', async () => {
     const db = newClient();
     const news = topic(db, 'news');
     const start = await news.cursor();
@@ -112,7 +112,7 @@ describe('a subscriber', () => {
     expect(await read(news, start, 2)).toEqual(['missed', 'whole']);
   });
 
-  it('with a cursor of another cluster is told that it may have missed messages, and goes on', async () => {
+  it('with a cursor of another cluster gets `missed`, and continues', async () => {
     await using other = await embed({ inMemory: true });
     const after = await topic(other.db, 'news').cursor();
     const news = topic(newClient(), 'news');

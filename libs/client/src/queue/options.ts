@@ -39,7 +39,7 @@ export interface WorkOptions {
   readonly ttlMs?: number | undefined;
   /** Stops the worker. */
   readonly signal?: AbortSignal | undefined;
-  /** How long running jobs may go on after `signal` has aborted. Then they go back, and lose no attempt. Default 10,000. */
+  /** How long running jobs may continue after `signal` has aborted. Then they go back, and lose no attempt. Default 10,000. */
   readonly drainMs?: number | undefined;
   /** Gets the error of each failed attempt with its job, and other errors that the worker outlasts. Default: `console.warn`. */
   readonly onError?: ((error: unknown, job?: Pick<Job, 'id' | 'attempt'>) => unknown) | undefined;

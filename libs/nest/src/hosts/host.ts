@@ -46,7 +46,7 @@ export abstract class Host {
     this.logger = logger ?? (logEvents === false ? silence : nestLogger);
   }
 
-  /** An earlier process of this application keeps the volume while its requests end, and then while its node closes. */
+  /** An earlier process of this application keeps the volume while its jobs or requests end, and then while its node closes. */
   protected get volumeWaitMs(): number {
     return this.drainMs + 5000;
   }

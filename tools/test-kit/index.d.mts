@@ -17,6 +17,15 @@ export function temporaryFolder(atEnd: (remove: () => Promise<void>) => unknown)
  */
 export function samplesOf(page: string, ...kinds: ('code' | 'shell')[]): string[];
 
+/** The environment for npm in another project. It lacks the variables of npm and Nx, which point at this repository. */
+export const userEnvironment: NodeJS.ProcessEnv;
+
+/**
+ * A folder with the files of this commit after `npm pack`: with `dist`, `built` and the package's file, but without
+ * `node_modules`. The first call takes minutes. The folder stays in `~/.cache/quorate`, so do not change it.
+ */
+export function releasedCheckout(commit: string): Promise<string>;
+
 export interface WaitOptions {
   /** The default of 100 seconds only has to end a test that hangs. */
   readonly withinMs?: number;

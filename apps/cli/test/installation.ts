@@ -3,19 +3,15 @@ import { readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { freePorts, Program, temporaryFolder } from '../../../tools/test-kit/index.mjs';
+import {
+  freePorts,
+  Program,
+  temporaryFolder,
+  userEnvironment,
+} from '../../../tools/test-kit/index.mjs';
 import { documentedImports } from './documented-imports.js';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-
-const { NODE_EXTRA_CA_CERTS, QUORATE_NPM_CA_CERTS = NODE_EXTRA_CA_CERTS } = process.env;
-
-/** Without the settings of this repository, which `npm run` passes on. */
-export const userEnvironment = {
-  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name))),
-  // `npm test` takes it from the other processes.
-  NODE_EXTRA_CA_CERTS: QUORATE_NPM_CA_CERTS,
-};
 
 export function run(command: string, args: readonly string[], cwd: string): string {
   return execFileSync(command, args, {

@@ -5,8 +5,9 @@ import {
   Program,
   samplesOf,
   temporaryFolder,
+  userEnvironment,
 } from '../../../../tools/test-kit/index.mjs';
-import { run, userEnvironment } from '../installation.js';
+import { run } from '../installation.js';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 

@@ -1,8 +1,13 @@
-import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { freePorts, temporaryFolder, until } from '../../../../tools/test-kit/index.mjs';
-import { cloneInto, run } from '../installation.js';
+import {
+  freePorts,
+  releasedCheckout,
+  temporaryFolder,
+  until,
+} from '../../../../tools/test-kit/index.mjs';
+import { run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
 import { addWithKeys, Replica } from './replica.js';
 
@@ -43,7 +48,7 @@ it.for(olderCommits)(
   { timeout: 1_200_000 },
   async (commit) => {
     const own = temporaryFolder(onTestFinished);
-    const older = installExampleOf(commit, own);
+    const older = await installExampleOf(commit, own);
     const upgraded = releaseWith(whole, join(own, 'upgraded'), older, {});
     const port = await freePorts(9);
     const members = [0, 1, 2].map((n) => `n${n}=127.0.0.1:${port + 3 + n}`).join();
@@ -123,14 +128,13 @@ it.for(olderCommits)(
   },
 );
 
-function installExampleOf(commit: string, into: string): string {
-  const checkout = cloneInto(into);
-  run('git', ['checkout', '--quiet', commit], checkout);
-  const packed = run('npm', ['pack', '--silent', '--pack-destination', into], checkout).trim();
+async function installExampleOf(commit: string, into: string): Promise<string> {
+  const checkout = await releasedCheckout(commit);
+  const packed = readdirSync(checkout).find((name) => name.endsWith('.tgz'))!;
   const project = join(into, 'older');
   cpSync(join(checkout, 'examples/nest'), project, { recursive: true });
   const flags = ['--loglevel=error', '--prefer-offline', '--no-audit'];
-  run('npm', ['install', ...flags, join(into, packed)], project);
+  run('npm', ['install', ...flags, join(checkout, packed)], project);
   run('npm', ['run', 'build'], project);
   return project;
 }

@@ -12,14 +12,21 @@ jobs:
   test:
     # This image has Google Chrome, which the end-to-end tests find in PATH.
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest version that package.json allows, and the current LTS.
+        node: ['20.19.0', 'lts/*']
     steps:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+          # The tests of upgrades build earlier releases.
+          fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: ${{ matrix.node }}
           cache: npm
-      # It installs the dependencies, builds all projects and runs all checks.
+      # It installs the dependencies, and runs `npm test` and `npm run test:all`.
       - run: .ci/run

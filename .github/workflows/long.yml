@@ -1,0 +1,52 @@
+name: Long tests
+
+on:
+  schedule:
+    - cron: '17 2 * * 1'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      parts: ${{ steps.list.outputs.parts }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: lts/*
+      - id: list
+        run: echo "parts=$(node tools/test-long.mjs --json)" >> "$GITHUB_OUTPUT"
+
+  part:
+    needs: list
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.list.outputs.parts) }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+          # The tests of upgrades build earlier releases.
+          fetch-depth: 0
+      - uses: actions/setup-node@v4
+        with:
+          node-version: lts/*
+          cache: npm
+      - if: matrix.part != 'deploy'
+        run: npm run test:long -- ${{ matrix.part }}
+      # This part needs root, and the programs that deploy/vitest.long.config.ts names.
+      - if: matrix.part == 'deploy'
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes debian-archive-keyring debootstrap prometheus systemd-container
+          sudo env "PATH=$PATH" CI=true npm run test:long -- deploy

@@ -29,6 +29,7 @@ export default defineConfig({
     },
   },
   projects: [
+    { name: 'quick', testDir: 'quick', use: desktop },
     { name: 'journeys', testDir: 'journeys', use: desktop },
     { name: 'long', testDir: 'long', use: desktop },
     { name: 'desktop', testDir: 'pages', use: desktop },

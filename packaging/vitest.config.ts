@@ -1,6 +1,4 @@
-import { configDefaults, defineConfig } from 'vitest/config';
+import { defineConfig } from 'vitest/config';
 import { sharedTestOptions } from '../tools/vitest/shared.js';
 
-export default defineConfig({
-  test: { ...sharedTestOptions, exclude: [...configDefaults.exclude, '**/*.long.test.ts'] },
-});
+export default defineConfig({ test: sharedTestOptions });

@@ -10,6 +10,8 @@ import { root, runTool } from './lib/workspace.mjs';
 await runTool(async () => {
   await prepare();
   const main = join(root, 'bench', 'dist', 'main.js');
+  // Some parts wait for large amounts of work.
+  process.env.WAIT_SECONDS ??= '100';
   const { code } = await ended(fork(main, process.argv.slice(2), { execArgv: [] }));
   return code;
 });

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// `npm run test:long -- [part …]`: the tests that take too long for `npm test`.
+// `npm run test:long -- [part …]`: the tests that take too long for `npm run test:all`.
 import './lib/check-node.mjs';
 import { relative } from 'node:path';
 import { prepare } from './lib/prepare.mjs';
@@ -12,7 +12,7 @@ const vitest = (project, options) => `npm exec -w ${project} -- vitest run ${opt
 /** The files `*.long.test.ts` of a project. */
 const long = (project, filter = '') =>
   vitest(project, `--config ${relative(project, 'tools/vitest/long.config.ts')} ${filter}`);
-/** The tests of `npm test`, with more seeds and variants. */
+/** The tests of `npm test` and `test:all`, with more seeds and variants. */
 const deep = (project, filter = '', depth = 10) =>
   `PROPERTY_DEPTH=${depth} ${vitest(project, `--testTimeout=600000 ${filter}`)}`;
 
@@ -38,10 +38,10 @@ const parts = {
   ],
   node: [
     12,
-    deep('apps/node'),
-    long('apps/node', "--exclude '**/{full-*,budget.*,jobs-*,*upgrade.*}'"),
+    deep('apps/node', "--exclude '**/{jobs-*,*upgrade.*}'"),
+    long('apps/node', "--exclude '**/{full-*,budget.*,*upgrade.*}'"),
   ],
-  jobs: [3, long('apps/node', 'jobs-and-messages')],
+  jobs: [3, `SEED=2 ${deep('apps/node', 'jobs-and-messages')}`],
   'full-store': [9, long('apps/node', 'full-store budget')],
   'full-state': [7, long('apps/node', 'full-state')],
   upgrades: [8, long('apps/node', 'upgrade')],
@@ -49,13 +49,14 @@ const parts = {
   nest: [8, long('apps/cli', "test/nest --exclude '**/releases.*'")],
   package: [
     5,
-    long('packaging'),
+    'npm run --silent prepare',
+    deep('packaging'),
     'npm run docs --workspace packaging -- --emit none --treatValidationWarningsAsErrors',
     deep('apps/cli'),
     long('apps/cli', "--exclude 'test/nest/**'"),
   ],
   pages: [2, deep('apps/dashboard'), deep('apps/playground')],
-  browser: [12, `${browser} --project=long --project=desktop --project=phone`],
+  browser: [12, `${browser} --project=journeys --project=long --project=desktop --project=phone`],
   soak: [11, `${browser} --project=soak`],
   // Last, because it fails without root and some programs: see deploy/vitest.long.config.ts.
   deploy: [3, vitest('deploy', '--config vitest.long.config.ts')],
@@ -67,13 +68,23 @@ const titleOf = (name) => `${name}, about ${parts[name][0]} min`;
 function stagesOf(name) {
   const [, ...commands] = parts[name];
   return commands.map((command) => [
-    { name: `${name}: ${command}`, command, needsBrowser: command.startsWith(browser) },
+    {
+      name: `${name}: ${command}`,
+      // These tests wait for large amounts of work.
+      command: `WAIT_SECONDS=100 ${command}`,
+      needsBrowser: command.startsWith(browser),
+    },
   ]);
 }
 
 await runTool(async () => {
   const all = Object.keys(parts);
   const named = process.argv.slice(2);
+  // The weekly workflow starts one job for each part.
+  if (named.includes('--json')) {
+    say(JSON.stringify(all));
+    return 0;
+  }
   say(`Parts, for \`npm run test:long -- PART\`:\n  ${all.map(titleOf).join('\n  ')}`);
   if (named.includes('--help')) return 0;
   const unknown = named.find((name) => !all.includes(name));

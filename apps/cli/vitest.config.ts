@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { configDefaults, defineConfig } from 'vitest/config';
+import { defineConfig } from 'vitest/config';
 import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
 const builtServer = fileURLToPath(new URL('../node/dist/server.js', import.meta.url));
@@ -7,7 +7,6 @@ const builtServer = fileURLToPath(new URL('../node/dist/server.js', import.meta.
 export default defineConfig({
   test: {
     ...sharedTestOptions,
-    exclude: [...configDefaults.exclude, '**/*.long.test.ts'],
     // The nodes in these tests use the built server, which loads much faster than its source.
     alias: { '../src/server.js': builtServer },
     server: { deps: { external: [/\/(libs|apps)\/[^/]+\/dist\//] } },

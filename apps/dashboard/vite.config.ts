@@ -43,7 +43,7 @@ export default defineConfig({
           name: 'page',
           environment: 'happy-dom',
           include: ['src/**/*.test.ts'],
-          exclude: plainTests,
+          exclude: [...sharedTestOptions.exclude, ...plainTests],
           setupFiles: [...sharedTestOptions.setupFiles, 'test/page.ts'],
         },
       },

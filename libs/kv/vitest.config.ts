@@ -1,10 +1,9 @@
-import { configDefaults, defineConfig } from 'vitest/config';
+import { defineConfig } from 'vitest/config';
 import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
 export default defineConfig({
   test: {
     ...sharedTestOptions,
     execArgv: ['--expose-gc'],
-    exclude: [...configDefaults.exclude, '**/*.long.test.ts'],
   },
 });

@@ -1,4 +1,4 @@
-import { configDefaults, defineConfig } from 'vitest/config';
+import { defineConfig } from 'vitest/config';
 import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
 /** These tests count the timers of the process. So they run separately, and must not leave timers behind. */
@@ -10,7 +10,7 @@ const countingTimers = [
 /** These tests replace modules or measure the whole process. So each file runs in its own process. */
 const alone = [
   'src/node/calls/calls.open-calls.test.ts',
-  'src/typed/named/costs.test.ts',
+  'src/typed/named/costs.slow.test.ts',
   'src/transport/{frame,tcp-transport,versions}.test.ts',
 ];
 
@@ -24,7 +24,7 @@ export default defineConfig({
         test: {
           ...options,
           name: 'shared process',
-          exclude: [...configDefaults.exclude, ...countingTimers, ...alone],
+          exclude: [...sharedTestOptions.exclude, ...countingTimers, ...alone],
         },
       },
       {

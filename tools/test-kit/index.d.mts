@@ -20,6 +20,9 @@ export function samplesOf(page: string, ...kinds: ('code' | 'shell')[]): string[
 /** The environment for npm in another project. It lacks the variables of npm and Nx, which point at this repository. */
 export const userEnvironment: NodeJS.ProcessEnv;
 
+/** Packs what `npm run prepare` has built into this folder, and returns the path of the file. */
+export function packBuiltPackage(folder: string): string;
+
 /**
  * A folder with the files of this commit after `npm pack`: with `dist`, `built` and the package's file, but without
  * `node_modules`. The first call takes minutes. The folder stays in `~/.cache/quorate`, so do not change it.
@@ -27,7 +30,7 @@ export const userEnvironment: NodeJS.ProcessEnv;
 export function releasedCheckout(commit: string): Promise<string>;
 
 export interface WaitOptions {
-  /** The default of 100 seconds only has to end a test that hangs. */
+  /** The default only has to end a test that hangs: 20 seconds, 100 in CI, or the variable `WAIT_SECONDS`. */
   readonly withinMs?: number;
 }
 

@@ -1,6 +1,6 @@
 export { freePorts, listenOnFreePort } from './free-ports.mjs';
+export { packBuiltPackage, releasedCheckout, userEnvironment } from './packages.mjs';
 export { Program } from './program.mjs';
-export { releasedCheckout, userEnvironment } from './releases.mjs';
 export { samplesOf } from './samples.mjs';
 export { shapeOf } from './shapes.mjs';
 export { temporaryFolder } from './temporary-folder.mjs';

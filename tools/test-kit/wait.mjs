@@ -3,8 +3,11 @@ import { setTimeout as pause } from 'node:timers/promises';
 /** The programs that have not ended yet. A timeout shows their output. */
 export const running = new Set();
 
+/** A person wants to see a failure soon. In CI it matters more that a busy machine causes none. */
+const usualSeconds = Number(process.env.WAIT_SECONDS ?? (process.env.CI ? 100 : 20));
+
 /** @param giveUp returns an error if the condition can no longer change */
-export async function until(what, condition, { withinMs = 100_000, giveUp } = {}) {
+export async function until(what, condition, { withinMs = usualSeconds * 1000, giveUp } = {}) {
   const started = performance.now();
   for (;;) {
     // This comes first, so that the condition gets one more attempt after a program's end.

@@ -1,7 +1,19 @@
 import { fileURLToPath } from 'node:url';
+import { configDefaults } from 'vitest/config';
+
+/** `npm test` sets TESTS to `quick`, and `npm run test:all` to `slow`. Without that variable, both kinds run. */
+const filesToSkip: Partial<Record<string, string[]>> = {
+  quick: ['**/*.slow.test.ts'],
+  slow: ['**/!(*.slow).test.ts'],
+};
 
 /** Options for the tests of all projects. */
 export const sharedTestOptions = {
+  exclude: [
+    ...configDefaults.exclude,
+    '**/*.long.test.ts',
+    ...(filesToSkip[process.env.TESTS ?? ''] ?? []),
+  ],
   // Long enough for a busy machine: only a test that hangs reaches it. A wait of the test kit gives up earlier, and says why.
   testTimeout: 120_000,
   hookTimeout: 120_000,

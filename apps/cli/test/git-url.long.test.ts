@@ -1,5 +1,5 @@
 import { pathToFileURL } from 'node:url';
-import { testInstallation } from './installation.js';
+import { cloneInto, testInstallation } from './installation.js';
 
 // npm clones the repository, installs its dependencies there and builds the package: this takes about a minute.
-testInstallation((clone) => `git+${pathToFileURL(clone).href}`);
+testInstallation((dir) => `git+${pathToFileURL(cloneInto(dir)).href}`);

@@ -41,16 +41,16 @@ async function expectPage(url: string): Promise<void> {
 
 /**
  * Installs the package `quorate` in an empty folder outside the repository, and uses it there like a user.
- * @param sourceOf returns what `npm install` gets for a fresh clone: a file or an address
+ * @param sourceOf returns what `npm install` gets as its source: a file or an address. It may use the given folder.
  */
-export function testInstallation(sourceOf: (clone: string) => string): void {
+export function testInstallation(sourceOf: (dir: string) => string): void {
   const dir = temporaryFolder(afterAll);
   const node = (script: string) =>
     run(process.execPath, ['--input-type=module', '-e', script], dir);
 
   beforeAll(async () => {
     run('npm', ['init', '--yes', '--silent'], dir);
-    const source = sourceOf(cloneInto(dir));
+    const source = sourceOf(dir);
     run('npm', ['install', '--silent', '--prefer-offline', '--no-audit', source], dir);
     for (const scope of ['@nestjs', '@types', 'rxjs']) {
       await symlink(join(root, 'node_modules', scope), join(dir, 'node_modules', scope));

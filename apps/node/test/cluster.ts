@@ -81,6 +81,13 @@ export class Cluster<Node extends ClusterNode> implements AsyncDisposable {
     });
   }
 
+  async makeLeader(leader: Node, members: readonly Node[] = this.nodes): Promise<void> {
+    await until(`${leader.id} leads`, async () => {
+      await leader.fetch(`/leadership/transfer?to=${leader.id}`, { method: 'POST' });
+      return (await this.settled(members)) === leader;
+    });
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     await Promise.allSettled(this.nodes.map((node) => node.stop()));
     await rm(this.dir, { recursive: true, force: true });

@@ -1,6 +1,5 @@
 import { cp } from 'node:fs/promises';
-import { setTimeout as pause } from 'node:timers/promises';
-import type { KeyList, LockHolder } from '@quorate/contract';
+import type { LockHolder } from '@quorate/contract';
 import { expect, it } from 'vitest';
 import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
@@ -8,43 +7,10 @@ import { batch, newLease, send } from './coordination-requests.js';
 import { failure, success } from './http-assertions.js';
 import { NodeProcess } from './node-process.js';
 import { olderProgram } from './older-program.js';
+import { Writers } from './writers.js';
 
 /** The last release without transactions, leases and locks. */
 const release = '02bbf9fd';
-
-/** Each writer overwrites its own key, and repeats a write at the next node until it has an answer. */
-class Load implements AsyncDisposable {
-  readonly counts = [0, 0, 0, 0];
-  #isEnding = false;
-  readonly #writers: Promise<void>[];
-
-  constructor(private readonly nodes: readonly NodeProcess[]) {
-    this.#writers = this.counts.map((_, writer) => this.#write(writer));
-  }
-
-  async continues(): Promise<void> {
-    const before = [...this.counts];
-    await until('writes succeed', () => this.counts.every((count, i) => count > before[i]! + 20));
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    this.#isEnding = true;
-    await Promise.all(this.#writers);
-  }
-
-  async #write(writer: number): Promise<void> {
-    let attempts = writer;
-    for (let count = 1; !this.#isEnding; count++) {
-      const once = { 'idempotency-key': `${writer}/${count}` };
-      await eventually(() => {
-        const node = this.nodes[attempts++ % this.nodes.length]!;
-        return success(send(node, `PUT /kv/load/${writer}`, String(count), once));
-      });
-      this.counts[writer] = count;
-      await pause(5);
-    }
-  }
-}
 
 const increment = { then: [{ type: 'increment', key: 'counter' }] };
 const newRequests: readonly [string, object?][] = [
@@ -88,7 +54,7 @@ async function expectRefusals(upgraded: readonly NodeProcess[], older: readonly 
 const logs = (node: NodeProcess, text: RegExp) =>
   until(`${node.id} logs ${text}`, () => text.exec(node.output));
 
-it('a cluster of the last release is upgraded node by node under load, and then refuses that release', async () => {
+it('a cluster of a release without transactions is upgraded node by node under load, and then refuses that release', async () => {
   const older = await olderProgram(release);
   await using cluster = await Cluster.prepare(NodeProcess, 4, { RAFT_TRAILING_ENTRIES: '10' });
   const [n1, n2, n3, stranger] = cluster.nodes as [
@@ -102,19 +68,16 @@ it('a cluster of the last release is upgraded node by node under load, and then 
   for (const node of cluster.nodes) node.program = older;
   await Promise.all(members.map((node) => node.start()));
   await cluster.form(members);
-  await using load = new Load(members);
+  await using writers = new Writers(members);
 
   /** Keeps the node down until it needs a snapshot from this leader. */
   const restart = async (node: NodeProcess, program: string, leader: NodeProcess) => {
-    await until(`${leader.id} leads`, async () => {
-      await send(leader, `POST /leadership/transfer?to=${leader.id}`);
-      return (await cluster.settled(members)) === leader;
-    });
+    await cluster.makeLeader(leader, members);
     expect(await node.end('SIGTERM'), node.output).toMatchObject({ code: 0 });
     if (node.program !== program) {
       await cp(node.volumeDir, `${node.volumeDir}.older`, { recursive: true });
     }
-    await load.continues();
+    await writers.makeProgress();
     await success(send(leader, 'POST /snapshot'));
     node.program = program;
     await node.start();
@@ -160,13 +123,8 @@ it('a cluster of the last release is upgraded node by node under load, and then 
   await n3.start();
   await restart(n2, current, n3);
 
-  await load[Symbol.asyncDispose]();
+  await writers.stopAndExpectEachWriteOnce();
   for (const node of members) {
-    const { items } = await success<KeyList>(node.fetch('/kv?prefix=load/'));
-    // The version shows that no write was lost or applied twice.
-    expect(items).toMatchObject(
-      load.counts.map((count) => ({ value: String(count), version: count })),
-    );
     expect(await success(node.fetch(`/leases/${lease}`))).toMatchObject({
       keys: ['new'],
       locks: ['job'],

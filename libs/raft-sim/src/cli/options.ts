@@ -16,7 +16,7 @@ the rules of Raft after each step. The same seed always leads to the same run.
   --trace        with --seed: prints all events of the run, one line each
   --planted      tests the simulator: builds each known bug into the library and searches for a seed that finds it
   --record       with --planted: records a new seed for each bug that its recorded seed no longer finds.
-                 npm test uses these seeds
+                 test:all uses these seeds
   --workers N    threads (default: one for each core)
   --help         this text
 

@@ -8,7 +8,7 @@ export const costsFeature = 'state-costs';
 /** @param isKnown whether the item is an object that has another reference too */
 type Cost = (parent: object, item: unknown, isKnown: boolean) => number;
 
-/** Each includes the entry in `Parents`. costs.test.ts compares them with the real heap. */
+/** Each includes the entry in `Parents`. costs.slow.test.ts compares them with the real heap. */
 const emptyObject: Readonly<Record<KindName, number>> = {
   Object: 144,
   Array: 224,

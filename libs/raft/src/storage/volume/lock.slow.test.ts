@@ -88,7 +88,7 @@ describe('the lock of a volume', () => {
   });
 });
 
-/** `npm run test:long` tries all of them. `npm test` tries one, because the start of a process is slow. */
+/** `npm run test:long` tries all of them. `test:all` tries one, because the start of a process is slow. */
 const contenderCounts = runs(1) > 1 ? [2, 4, 8] : [4];
 
 describe('the lock of a volume, between processes', () => {

@@ -76,7 +76,7 @@ describe('starting a node', () => {
   });
 });
 
-// descriptors.test.ts stops a node with SIGTERM.
+// descriptors.slow.test.ts stops a node with SIGTERM.
 it.runIf(isDeep).each(['SIGINT', 'SIGHUP'] as const)(
   'a node stops cleanly at %s, also under a process manager that has an IPC channel',
   async (signal) => {

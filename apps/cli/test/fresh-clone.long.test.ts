@@ -4,7 +4,10 @@ import { expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { cloneInto, run, testInstallation } from './installation.js';
 
-testInstallation((clone) => join(clone, run('npm', ['pack', '--silent'], clone).trim()));
+testInstallation((dir) => {
+  const clone = cloneInto(dir);
+  return join(clone, run('npm', ['pack', '--silent'], clone).trim());
+});
 
 it('npm ci in a checkout builds nothing', () => {
   const dir = temporaryFolder(onTestFinished);

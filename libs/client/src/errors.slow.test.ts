@@ -123,7 +123,7 @@ async function meet({ answer }: Fault, faultMs: number) {
   return { endings, seen };
 }
 
-/** The client treats most codes only by these two properties, so `npm test` tries one code for each pair. */
+/** The client treats most codes only by these two properties, so `test:all` tries one code for each pair. */
 const ownCases = ['older-member', 'unauthorized', 'lock-held', 'outside-limits'];
 const kindOf = ({ name, about, retryable }: Fault) =>
   name in errorKinds && !ownCases.includes(name) ? `${about} ${retryable}` : name;

@@ -1,10 +1,11 @@
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { exclusively } from '../lib/exclusively.mjs';
+import { root } from '../lib/workspace.mjs';
 
 const { NODE_EXTRA_CA_CERTS, QUORATE_NPM_CA_CERTS = NODE_EXTRA_CA_CERTS } = process.env;
 
@@ -13,6 +14,16 @@ export const userEnvironment = {
   // `npm test` takes it from the other processes.
   NODE_EXTRA_CA_CERTS: QUORATE_NPM_CA_CERTS,
 };
+
+export function packBuiltPackage(folder) {
+  if (!existsSync(join(root, 'built'))) {
+    throw new Error('The package is not built. Run `npm run prepare` first.');
+  }
+  // `prepare` would replace the files that other tests use. npm 10 runs it in spite of --ignore-scripts.
+  const args = ['pack', '--silent', '--script-shell=true', '--pack-destination', folder];
+  const name = execFileSync('npm', args, { cwd: root, env: userEnvironment, encoding: 'utf8' });
+  return join(folder, name.trim());
+}
 
 /** Outside the repository, so that a release cannot import today's packages by mistake. */
 const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'quorate', 'releases');
@@ -28,9 +39,8 @@ async function build(commit, folder) {
   const remove = (path) => rm(join(unfinished, path), { recursive: true, force: true });
   const run = (command, args, cwd = unfinished) =>
     promisify(execFile)(command, args, { cwd, env: userEnvironment });
-  const repository = join(import.meta.dirname, '../..');
   await remove('.');
-  await run('git', ['clone', '--shared', '--no-checkout', repository, unfinished], cache);
+  await run('git', ['clone', '--shared', '--no-checkout', root, unfinished], cache);
   await run('git', ['checkout', commit]);
   await run('npm', ['ci', '--prefer-offline', '--no-audit', '--ignore-scripts']);
   await run('npm', ['pack', '--silent']);

@@ -33,7 +33,7 @@ async function fingerprintOf(query: string): Promise<string> {
   return hash.digest('hex').slice(0, 16);
 }
 
-/** Recording and `test:long` replay all links. `npm test` replays the five of free play, and a sample of the others. */
+/** Recording and `test:long` replay all links. `test:all` replays the five of free play, and a sample of the others. */
 const replayedLinks = recorded.filter((_, at) => isRecording || isDeep || at < 5 || at % 6 === 0);
 
 async function changedRuns(): Promise<string[]> {

@@ -280,4 +280,4 @@ test(`no job or message is lost, doubled or out of order while processes and nod
   };
   console.log(counts);
   for (const [name, count] of Object.entries(counts)) expect.soft(count, name).toBeGreaterThan(0);
-});
+}, 600_000);

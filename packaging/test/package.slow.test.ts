@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import { build } from 'rolldown';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { temporaryFolder } from '../../tools/test-kit/index.mjs';
+import { packBuiltPackage, temporaryFolder } from '../../tools/test-kit/index.mjs';
 import { entries, entriesWithBrowser, pathOf } from '../entries.js';
 import { brokenLinks } from './links.js';
 import { unexportedTypes } from './used-types.js';
@@ -12,13 +12,13 @@ import { unexportedTypes } from './used-types.js';
 /** A project of a user, with the package installed. */
 const project = temporaryFolder(afterAll);
 const installed = join(project, 'node_modules/quorate');
-const archive = join(project, `quorate-${manifest.version}.tgz`);
 const names = Object.keys(entries).map((name) => `quorate/${name}`);
+let archive: string;
 let files: string[];
 
 /** Expects a command to succeed, and returns what it prints. */
-function run(command: string, args: readonly string[], cwd = project): string {
-  const { status, stdout, stderr } = spawnSync(command, args, { cwd, encoding: 'utf8' });
+function run(command: string, args: readonly string[]): string {
+  const { status, stdout, stderr } = spawnSync(command, args, { cwd: project, encoding: 'utf8' });
   expect(status, `${command} failed:\n${stdout}${stderr}`).toBe(0);
   return stdout;
 }
@@ -26,14 +26,7 @@ function run(command: string, args: readonly string[], cwd = project): string {
 const tool = (name: string) => pathOf(`node_modules/.bin/${name}`);
 
 beforeAll(() => {
-  // This writes only to `built`, which no other test reads.
-  run(tool('rolldown'), ['-c'], pathOf('packaging'));
-  // `prepare` could replace the builds that other tests use. npm 10 runs it in spite of --ignore-scripts.
-  run(
-    'npm',
-    ['pack', '--silent', '--script-shell=true', '--pack-destination', project],
-    pathOf('.'),
-  );
+  archive = packBuiltPackage(project);
   mkdirSync(installed, { recursive: true });
   run('tar', ['-xzf', archive, '-C', installed, '--strip-components=1']);
   for (const peer of ['@nestjs', '@types', 'rxjs', 'socket.io', 'socket.io-adapter']) {

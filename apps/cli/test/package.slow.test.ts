@@ -1,0 +1,4 @@
+import { packBuiltPackage } from '../../../tools/test-kit/index.mjs';
+import { testInstallation } from './installation.js';
+
+testInstallation(packBuiltPackage);

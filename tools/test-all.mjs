@@ -1,0 +1,30 @@
+#!/usr/bin/env node
+// `npm run test:all`: what each change must pass after `npm test`. It repeats no test of that command.
+import './lib/check-node.mjs';
+import { reports, withoutBuild } from './lib/nx-checks.mjs';
+import { runChecks } from './lib/run-checks.mjs';
+import { runTool } from './lib/workspace.mjs';
+
+// These tests also depend on the package and on earlier releases, which the cache of Nx does not know.
+const slowTests = `${withoutBuild} -t test --configuration=slow --skip-nx-cache`;
+
+const stages = [
+  [{ name: 'Build the package', command: 'npm run --silent prepare' }],
+  [
+    { name: 'Slow tests of the server', command: `${slowTests} --projects=@quorate/node` },
+    { name: 'Other slow tests', command: `${slowTests} --exclude=@quorate/node --parallel=2` },
+  ],
+  [
+    {
+      name: 'Journeys in a browser',
+      command: 'npx playwright test --config e2e --project=journeys',
+      needsBrowser: true,
+    },
+    {
+      name: '200 seeds of the simulator',
+      command: 'nice -n 10 node libs/raft-sim/dist/cli/main.js --seeds 200 --nodes 1..7',
+    },
+  ],
+];
+
+await runTool(() => runChecks(stages, reports));

@@ -185,6 +185,14 @@
     outline: none;
   }
 
+  /* On a small phone, the text must leave room for the logs, also where the system's font is wide and needs more lines. */
+  @media (width <= 47rem) and (height < 45rem) {
+    .view {
+      gap: var(--space-1);
+      line-height: 1.3;
+    }
+  }
+
   @media (min-width: 60rem) {
     .view {
       gap: var(--space-3);

@@ -4,6 +4,7 @@ import { renameSync, writeFileSync } from 'node:fs';
 import { connect as connectTcp, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { type Client, connect, type ConnectOptions } from '@quorate/client';
+import { queue } from '@quorate/client/queue';
 import { type LeaseGranted, maxChannelRequestBytes } from '@quorate/contract';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Channel } from '../../../libs/client/dist/http/channel.js';
@@ -50,7 +51,7 @@ class Proxy {
   readonly requests: string[] = [];
   readonly channels: Socket[] = [];
   messages = 0;
-  onChannel: 'passes' | 'refuses' | 'is silent' | 'loses an answer' = 'passes';
+  onChannel: 'passes' | 'refuses' | 'is silent' | 'loses an answer' | 'spoils an answer' = 'passes';
   url = '';
 
   static async start(): Promise<Proxy> {
@@ -82,9 +83,10 @@ class Proxy {
       upstream.write(bytes);
     });
     upstream.on('data', (bytes) => {
-      if (!isChannel() || this.onChannel !== 'loses an answer') return void client.write(bytes);
+      if (!isChannel() || !this.onChannel.endsWith('an answer')) return void client.write(bytes);
+      if (this.onChannel === 'loses an answer') client.destroy();
+      else client.write(bytes.toString('latin1').replace('"json"', '"junk"'), 'latin1');
       this.onChannel = 'passes';
-      client.destroy();
     });
   }
 }
@@ -155,6 +157,18 @@ describe('a client', () => {
     expect(await db.increment('once')).toBe(1);
     expect(proxy.requests).toEqual(['POST /batch']);
     expect(await db.get('once')).toBe('1');
+  });
+
+  it('does not send a group of add calls again if its outcome is unknown', async () => {
+    const { db, proxy } = await withChannel();
+    const jobs = queue(db, 'unknown');
+    const { messages } = proxy;
+    proxy.onChannel = 'spoils an answer';
+    const additions = await Promise.allSettled([jobs.add('a'), jobs.add('b')]);
+    const unknown = { reason: { outcome: 'unknown' } };
+    expect(additions).toMatchObject([unknown, unknown]);
+    expect(proxy).toMatchObject({ messages: messages + 1, requests: [] });
+    expect(await jobs.counts()).toMatchObject({ waiting: 2 });
   });
 
   it('uses HTTP after it has given up a call, but leaves the channel open', async () => {

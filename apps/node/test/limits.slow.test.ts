@@ -36,6 +36,7 @@ const limitsOf = {
   viewer: 'reader:team-a/ reader:team-a. reader:shared/',
   narrowed: 'reader:team-a/ reader:shared/',
   former: 'writer:team-a/ writer:jobs/',
+  waiter: 'writer:team-a/ writer:jobs/',
 };
 type User = keyof typeof limitsOf;
 
@@ -472,4 +473,17 @@ it('a narrowed token stops waiting for a lock beyond its limits, and can neither
 
   await success(send('former', `DELETE /locks/jobs/leader?lease=${waiting}`));
   await success(send('former', `POST /leases/${waiting}/renew`));
+});
+
+it('a narrowed token stops waiting for a lock on a channel too', async () => {
+  await occupy('admin', 'jobs/channel', await leaseOf('admin'), 'own');
+  const channel = await RawChannel.open(node.url, { authorization: `Bearer ${tokenOf('waiter')}` });
+  const wait = channel.ask(`POST /locks?name=jobs/channel&lease=${await leaseOf('waiter')}`);
+  await until('it waits', async () => {
+    const { waiters } = await success<Lock>(node.fetch('/locks/jobs/channel'));
+    return waiters === 1;
+  });
+
+  writeTokens({ waiter: 'writer:team-a/' });
+  expect(await wait).toMatchObject({ status: 409, json: { code: 'lock-waiting' } });
 });

@@ -3,13 +3,16 @@ import { once } from 'node:events';
 import { renameSync, writeFileSync } from 'node:fs';
 import { connect as connectTcp, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
+import type { INestApplication } from '@nestjs/common';
 import { type Client, connect, type ConnectOptions } from '@quorate/client';
 import { queue } from '@quorate/client/queue';
 import { type LeaseGranted, maxChannelRequestBytes } from '@quorate/contract';
+import { NodeBudget } from '@quorate/services';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Channel } from '../../../libs/client/dist/http/channel.js';
 import { Call } from '../../../libs/client/dist/routing/call.js';
 import { listenOnFreePort, temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
+import { serve } from '../src/server.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
 import { RawChannel } from './raw-channel.js';
@@ -19,6 +22,11 @@ const headersOf = (name: string) => ({ authorization: `Bearer ${tokenOf(name)}` 
 const roles = { admin: 'operator', app: 'writer', viewer: 'reader', former: 'writer' };
 
 class GuardedNode extends HostedNode {
+  app: INestApplication | undefined;
+  override server: HostedNode['server'] = {
+    start: async (starting) => (this.app = (await serve().start(starting)) as INestApplication),
+  };
+
   override fetch(path: string, init: RequestInit = {}): Promise<Response> {
     return super.fetch(path, { headers: headersOf('admin'), ...init });
   }
@@ -342,6 +350,17 @@ describe('a node', () => {
     const { id } = (await app.ask('POST /leases?ttlMs=60000'))!.json as LeaseGranted;
     await admin.ask(`DELETE /leases/${id}`);
     expect(auditOf(`DELETE /leases/${id}`)).toEqual([expect.stringContaining('(owner: app)')]);
+  });
+
+  it('serves the requests of open channels when it has no room for another channel', async () => {
+    const { channels } = node.app!.get(NodeBudget);
+    await until('no channel is open', () => channels.usedBytes === 0);
+    const channel = await open('app');
+    const others = channels.reserve(channels.limitBytes - channels.usedBytes);
+    onTestFinished(() => others?.release());
+    expect(await (await open('app')).ask('GET /locks')).toBeNull();
+    const answers = await Promise.all(Array.from({ length: 50 }, () => channel.ask('GET /locks')));
+    expect(new Set(answers.map((answer) => answer?.status))).toEqual(new Set([200]));
   });
 
   it('counts requests by their route', async () => {

@@ -56,7 +56,7 @@ export class Channel {
   /** Rejects if the message is not a request. */
   async #receive(bytes: Buffer): Promise<void> {
     const parse = () => ChannelRequest.parse(JSON.parse(bytes.toString()));
-    const place = this.budget.channels.reserve(REQUEST_BYTES);
+    const place = this.budget.channelRequests.reserve(REQUEST_BYTES);
     const memory = new RequestMemory(this.budget);
     // Without an open request, the channel is an idle connection, which a new client may replace.
     this.#openRequests++;

@@ -82,15 +82,15 @@ export class NodeBudget extends Budget {
   readonly streams = this.#part(14 / 16);
   readonly smallRequests = this.#part(15 / 16);
   readonly connections = this.#part(1, 2 / 3);
-  /** Channels, and the requests that wait on them. Without room here, clients use HTTP. */
+  /** Open channels. Without room here, clients use HTTP. */
   readonly channels = this.#part(1 / 2, 1 / 8, true);
+  /** The requests on channels have their own part, so that open channels cannot take their room. */
+  readonly channelRequests = this.#part(5 / 8, 1 / 8, true);
 
   /** Streams, connections and channels do not end by themselves. What they use beyond this share could keep large requests out. */
   get lastingExcessBytes(): number {
-    const { streams, connections, channels } = this;
-    return (
-      streams.usedBytes + connections.usedBytes + channels.usedBytes - (this.limitBytes * 11) / 16
-    );
+    const lasting = [this.streams, this.connections, this.channels, this.channelRequests];
+    return lasting.reduce((sum, part) => sum + part.usedBytes, 0) - (this.limitBytes * 11) / 16;
   }
 
   /** The numbers are shares of this budget: how full the whole may be, and what the part may use itself. */

@@ -6,12 +6,14 @@ import { join } from 'node:path';
 import type { INestApplication } from '@nestjs/common';
 import { type Client, connect, type ConnectOptions } from '@quorate/client';
 import { queue } from '@quorate/client/queue';
-import { type LeaseGranted, maxChannelRequestBytes } from '@quorate/contract';
+import { type LeaseGranted, type Lock, maxChannelRequestBytes } from '@quorate/contract';
 import { NodeBudget } from '@quorate/services';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { hasCode } from '../../../libs/client/dist/error.js';
 import { Channel } from '../../../libs/client/dist/http/channel.js';
 import { Call } from '../../../libs/client/dist/routing/call.js';
 import { listenOnFreePort, temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
+import { Channel as NodeChannel } from '../src/gateway/channel.js';
 import { serve } from '../src/server.js';
 import { Cluster } from './cluster.js';
 import { HostedNode } from './hosted-node.js';
@@ -116,6 +118,16 @@ async function withChannel(options?: ConnectOptions): Promise<{ db: Client; prox
   // A busy machine may have spoiled an opening.
   proxy.channels.splice(0, proxy.channels.length - 1);
   return { db, proxy };
+}
+
+/** Changes the age of the client's channel at one of its ends. A faked clock would also move the timers of the node. */
+async function setAge(db: Client, end: 'client' | 'node', ageMs: number): Promise<void> {
+  const { mock } =
+    end === 'client'
+      ? vi.spyOn(Channel.prototype, 'isUsable', 'get')
+      : vi.spyOn(NodeChannel.prototype, 'isClosed', 'get');
+  await db.get('a');
+  Object.defineProperty(mock.contexts.at(-1), 'openedAt', { get: () => performance.now() - ageMs });
 }
 
 describe('a client', () => {
@@ -265,6 +277,55 @@ describe('a client', () => {
       await db.set('rotated', '');
       return proxy.channels.length === 2;
     });
+  });
+
+  it('replaces its channel within a minute, while calls continue and a wait for a lock stays open', async () => {
+    const { db, proxy } = await withChannel();
+    // On a busy machine, the opening could reach its time limit.
+    vi.spyOn(AbortSignal, 'timeout').mockReturnValue(new AbortController().signal);
+    const failed = vi.spyOn(Call.prototype, 'attemptFailed');
+    const holder = await db.lease();
+    await node.fetch(`/locks/replaced?lease=${holder.id}`, { method: 'POST' });
+    const wait = db.lock('replaced', () => 'granted');
+    await until('the call waits', async () => {
+      return ((await (await node.fetch('/locks/replaced')).json()) as Lock).waiters === 1;
+    });
+
+    const ended = vi.spyOn(Channel.prototype, 'end').mock;
+    await setAge(db, 'client', 50_000);
+    await until('the successor has taken over', async () => {
+      await db.get('a');
+      return ended.calls.length > 0;
+    });
+    await holder.revoke();
+    expect(await wait).toBe('granted');
+    await until('the first channel is closed', () => proxy.channels[0]?.destroyed);
+    expect(proxy.channels).toHaveLength(2);
+    expect(proxy.requests).toEqual([]);
+    expect(failed.mock.calls.filter(([error]) => !hasCode(error, 'lock-waiting'))).toEqual([]);
+  });
+
+  it('leaves its channel within a minute if a proxy refuses the successor', async () => {
+    const { db, proxy } = await withChannel();
+    proxy.onChannel = 'refuses';
+    await setAge(db, 'client', 50_000);
+    await db.get('a');
+    await until('the successor is refused', () => proxy.channels[1]?.destroyed);
+    await setAge(db, 'client', 59_000);
+    expect(proxy.requests).toEqual([]);
+    await db.get('a');
+    expect(proxy.requests).toEqual(['GET /kv']);
+    await until('the channel is closed', () => proxy.channels[0]?.destroyed);
+    expect(proxy.channels).toHaveLength(2);
+  });
+
+  it('that keeps its channel for a minute is sent back to HTTP by the node, and loses no call', async () => {
+    const { db, proxy } = await withChannel();
+    await setAge(db, 'node', 61_000);
+    const [count] = await Promise.all([db.increment('too old'), db.lease()]);
+    expect(count).toBe(1);
+    expect(proxy.requests).toEqual(expect.arrayContaining(['POST /batch', 'POST /leases']));
+    await until('the channel is closed', () => proxy.channels[0]?.destroyed);
   });
 
   it('closes its channel when it is closed', async () => {

@@ -5,6 +5,8 @@ import { z } from 'zod';
 /** A change that older clients or nodes would misread needs a new path. */
 export const channelPath = '/channel';
 export const maxChannelRequestBytes = 64 * 1024;
+/** A proxy checks only the opening of a channel. So that its new rules take effect, an older channel takes no requests. */
+export const maxChannelAgeMs = 60_000;
 
 const carried = /^(POST \/batch|GET \/kv|[A-Z]+ \/(locks|leases(\/renew|\/\d{1,16})?))$/;
 

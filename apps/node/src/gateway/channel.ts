@@ -1,6 +1,12 @@
 import type { Socket } from 'node:net';
-import { type ChannelAnswer, ChannelRequest, maxChannelRequestBytes } from '@quorate/contract';
+import {
+  type ChannelAnswer,
+  ChannelRequest,
+  maxChannelAgeMs,
+  maxChannelRequestBytes,
+} from '@quorate/contract';
 import { inTurn } from '@quorate/embed/internals';
+import { errorBody } from '@quorate/http';
 import { type NodeBudget, RequestMemory, TINY_REQUEST_BYTES } from '@quorate/services';
 import type { WebSocket } from 'ws';
 import { TEXT_COPIES } from '../http/bodies.js';
@@ -13,6 +19,19 @@ const CHANNEL_BYTES = 2 * maxChannelRequestBytes;
 const REQUEST_BYTES = TINY_REQUEST_BYTES + 4096;
 const SILENCE_MS = 60_000;
 
+/**
+ * After this refusal, every client leaves its channel and repeats the call. If the node closed the channel instead, a
+ * request that is under way would have an unknown outcome.
+ */
+const tooOld = {
+  status: 429,
+  json: errorBody(
+    'overloaded',
+    'This channel is too old. Nothing was changed. Send the request again over HTTP, or on a new channel.',
+    { retryable: true },
+  ),
+};
+
 type Answerer = (
   request: ChannelRequest,
   memory: RequestMemory,
@@ -21,6 +40,7 @@ type Answerer = (
 /** Keeps the channel of one client within the budget. It declines a request for which there is no room. */
 export class Channel {
   readonly address: string;
+  readonly openedAt = performance.now();
   #openRequests = 0;
   /** Set while answers wait for the client to read them. No request is read meanwhile. */
   #slowReader: NodeJS.Timeout | null = null;
@@ -56,6 +76,10 @@ export class Channel {
   /** Rejects if the message is not a request. */
   async #receive(bytes: Buffer): Promise<void> {
     const parse = () => ChannelRequest.parse(JSON.parse(bytes.toString()));
+    if (performance.now() - this.openedAt >= maxChannelAgeMs) {
+      this.#write(JSON.stringify({ id: parse().id, ...tooOld }));
+      return;
+    }
     const place = this.budget.channelRequests.reserve(REQUEST_BYTES);
     const memory = new RequestMemory(this.budget);
     // Without an open request, the channel is an idle connection, which a new client may replace.

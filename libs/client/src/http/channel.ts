@@ -2,6 +2,7 @@ import {
   ChannelAnswer,
   channelPath,
   type ChannelRequest,
+  maxChannelAgeMs,
   maxChannelRequestBytes,
 } from '@quorate/contract';
 import { onAbort } from '../routing/on-abort.js';
@@ -14,10 +15,14 @@ const answersBeforeOpening = 4;
 const openingMs = 2000;
 /** The pause after an opening that has led to no usable channel, for example at an older node or behind a proxy without WebSockets. */
 const retryMs = 30_000;
+/** At this age, a channel's successor is opened. */
+const replaceMs = maxChannelAgeMs - 15_000;
+/** At this age, a channel ends even without a successor, so that its last request reaches the node in time. */
+const endMs = maxChannelAgeMs - 5000;
 /** A channel that is silent for this time, while its node answers over HTTP, is lost. */
 const silentMs = 1000;
 /** A node declines this request at once. */
-const ping = JSON.stringify({ id: 0, method: 'GET', path: '/', query: '' });
+const ping = { method: 'GET', path: '/', query: '' };
 /** Below the 60 s after which a node or nginx closes a silent connection. */
 const idleMs = 30_000;
 
@@ -39,10 +44,10 @@ export class Channels {
     if (present === null) return null;
     const { channel, dispatcher, token } = present;
     const isSame = token === this.tokens.current && dispatcher === plainDispatcher();
-    if (!isSame || channel.isEnding) this.end();
-    if (!channel.isUsable) return null;
-    this.#nextOpeningAt = -Infinity;
-    return channel;
+    const ageMs = performance.now() - channel.openedAt;
+    if (!isSame || channel.isEnding || ageMs >= endMs) this.end();
+    else if (ageMs >= replaceMs) this.#connectIfDue();
+    return channel.isUsable ? channel : null;
   }
 
   /** Call this when the node has reported its status over HTTP. */
@@ -53,7 +58,7 @@ export class Channels {
   /** Call this when `fetch` has brought an answer that a channel could have brought. */
   answeredByFetch(): void {
     if (this.#isClosed || this.#present !== null || ++this.#answers < answersBeforeOpening) return;
-    if (performance.now() >= this.#nextOpeningAt) this.#connect().catch(() => undefined);
+    this.#connectIfDue();
   }
 
   /** Requests that are under way still get their answers. Later ones use `fetch`, until a new channel is open. */
@@ -68,19 +73,34 @@ export class Channels {
     this.end();
   }
 
+  #connectIfDue(): void {
+    if (performance.now() >= this.#nextOpeningAt) this.#connect().catch(() => undefined);
+  }
+
+  /** The present channel serves until the new channel has answered. */
   async #connect(): Promise<void> {
     const [dispatcher, token] = [plainDispatcher(), this.tokens.current];
     if (dispatcher === null || token === null) return;
     this.#nextOpeningAt = performance.now() + retryMs;
     const signal = AbortSignal.timeout(openingMs);
-    const socket = await upgrade(dispatcher, this.url + channelPath, token, signal);
-    this.#present = { channel: new Channel(socket), dispatcher, token };
+    const channel = new Channel(await upgrade(dispatcher, this.url + channelPath, token, signal));
+    try {
+      // A proxy may accept the upgrade, and then pass nothing on.
+      await channel.send(ping, signal);
+    } catch {
+      channel.end();
+      return;
+    }
+    this.end();
+    this.#present = { channel, dispatcher, token };
+    this.#nextOpeningAt = -Infinity;
     if (this.#isClosed) this.end();
   }
 }
 
 /** One open WebSocket to a node. It keeps the process running only while a request waits. */
 export class Channel {
+  readonly openedAt = performance.now();
   /** Takes no more requests. */
   isEnding = false;
   readonly #waiting = new Map<number, (answer: ChannelAnswer | Error) => void>();
@@ -107,8 +127,6 @@ export class Channel {
     socket.on('timeout', () => this.end());
     socket.setTimeout(idleMs);
     socket.unref();
-    // A proxy may accept the upgrade, and then pass nothing on.
-    this.#ping();
   }
 
   get isUsable(): boolean {
@@ -153,7 +171,7 @@ export class Channel {
   #ping(): void {
     if (!this.isUsable) return;
     this.#pingedAt = performance.now();
-    this.socket.write(frameOf(opcodes.text, Buffer.from(ping)));
+    this.socket.write(frameOf(opcodes.text, Buffer.from(JSON.stringify({ id: 0, ...ping }))));
   }
 
   #receive(opcode: number, content: Buffer): void {

@@ -40,7 +40,9 @@ export async function createApp(
   app.useGlobalPipes(new StandardSchemaValidationPipe({ exceptionFactory: invalidRequest }));
   app.useGlobalFilters(new ErrorFilter(log));
   const { connections } = app.getHttpAdapter().getInstance();
-  app.useWebSocketAdapter(new GuardedIoAdapter(app, origins, access, tokens, connections));
+  app.useWebSocketAdapter(
+    new GuardedIoAdapter(app, origins, access, tokens, connections, config.channels),
+  );
   app.get(ApiDocument).describe(app);
   return app;
 }

@@ -424,6 +424,14 @@ describe('a node', () => {
     expect(new Set(answers.map((answer) => answer?.status))).toEqual(new Set([200]));
   });
 
+  it('with QUORATE_CHANNELS=off refuses channels, and serves clients over HTTP', async () => {
+    await using cluster = await Cluster.start(HostedNode, 1, { QUORATE_CHANNELS: 'off' });
+    const { url } = cluster.nodes[0]!;
+    await expect(RawChannel.open(url)).rejects.toThrow('404');
+    await using db = connect(url);
+    for (let count = 1; count <= 10; count++) expect(await db.increment('n')).toBe(count);
+  });
+
   it('counts requests by their route', async () => {
     const line = 'http_requests_total{route="/leases/:id",status="4xx"}';
     const before = await metric(line);

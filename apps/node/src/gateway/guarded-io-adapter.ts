@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import type { INestApplicationContext } from '@nestjs/common';
 import { IoAdapter } from '@nestjs/platform-socket.io';
 import { channelPath, maxChannelRequestBytes } from '@quorate/contract';
-import type { OriginGuard } from '@quorate/http';
+import { errorBody, HttpError, type OriginGuard } from '@quorate/http';
 import type { Namespace, Server, ServerOptions } from 'socket.io';
 import { WebSocketServer } from 'ws';
 import { installSocketAccess } from './socket-access.js';
@@ -16,6 +16,11 @@ import { httpErrorOf } from '../http-error-of.js';
 /** Clients only send short messages. */
 const MAX_MESSAGE_BYTES = 16 * 1024;
 
+const channelsAreOff = new HttpError(
+  404,
+  errorBody('not-found', 'This node has QUORATE_CHANNELS=off. Send the requests over HTTP.'),
+);
+
 /** Accepts only WebSocket connections, and only from clients that may use the REST API. */
 export class GuardedIoAdapter extends IoAdapter {
   constructor(
@@ -24,6 +29,7 @@ export class GuardedIoAdapter extends IoAdapter {
     private readonly access: AccessGuard,
     private readonly tokens: Tokens | null,
     private readonly connections: ConnectionLimit,
+    private readonly allowsChannels: boolean,
   ) {
     super(app);
   }
@@ -63,6 +69,7 @@ export class GuardedIoAdapter extends IoAdapter {
         const request = auditedRequest(socket.remoteAddress ?? 'unknown', 'GET', channelPath, {});
         try {
           this.access.admit({ ...request, headers }, { role: 'reader', limited: 'checked' }, true);
+          if (!this.allowsChannels) throw channelsAreOff;
         } catch (error) {
           const { status, body, headers: more } = httpErrorOf(error);
           const json = { ...more, 'Content-Type': 'application/json' };

@@ -245,6 +245,7 @@ describe('a value', () => {
     'RAFT_AUTOPILOT',
     'QUORATE_CHAOS',
     'QUORATE_INSECURE',
+    'QUORATE_CHANNELS',
   ])('of %s can be on, off, true or false', (name) => {
     const withValue = (value: string) => read({ HTTP_HOST: 'n1.example', [name]: value });
     expect(withValue('True')).toEqual(withValue('on'));

@@ -63,6 +63,8 @@ export interface Config {
   readonly chaos: boolean;
   readonly allowedOrigins: readonly string[];
   readonly allowedHosts: readonly string[];
+  /** Whether clients may open channels. */
+  readonly channels: boolean;
   readonly log: { readonly level: LogLevel; readonly format: LogFormat };
 }
 
@@ -136,6 +138,7 @@ export function readConfig(
     chaos: values.QUORATE_CHAOS,
     allowedOrigins: values.QUORATE_ALLOWED_ORIGINS,
     allowedHosts: allowed.hosts.concat(listedHost(values) ?? []),
+    channels: values.QUORATE_CHANNELS,
     log: { level: values.LOG_LEVEL, format: values.LOG_FORMAT ?? (terminal ? 'pretty' : 'json') },
   };
 }

@@ -224,6 +224,9 @@ export const Environment = z.object({
   QUORATE_ALLOWED_HOSTS: List.prefault('').describe(
     'Additional host names under which clients reach this node, separated by commas.',
   ),
+  QUORATE_CHANNELS: Switch.prefault('on').describe(
+    'Lets clients send their calls on a WebSocket. With off, they use HTTP, so that a proxy sees each request.',
+  ),
   LOG_LEVEL: LogLevel.default('info').describe('debug, info, warn or error.'),
   LOG_FORMAT: LogFormat.optional().describe(
     'pretty or json. Default: pretty on a terminal, otherwise json.',

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { renameSync, writeFileSync } from 'node:fs';
 import { connect as connectTcp, createServer, type Socket } from 'node:net';
@@ -326,6 +327,18 @@ describe('a client', () => {
     expect(count).toBe(1);
     expect(proxy.requests).toEqual(expect.arrayContaining(['POST /batch', 'POST /leases']));
     await until('the channel is closed', () => proxy.channels[0]?.destroyed);
+  });
+
+  it('shows every request to a tracer of fetch, also if the tracer starts after the channel', async () => {
+    const { db, proxy } = await withChannel();
+    const paths: string[] = [];
+    const trace = (event: unknown) =>
+      paths.push((event as { request: { path: string } }).request.path);
+    subscribe('undici:request:create', trace);
+    onTestFinished(() => void unsubscribe('undici:request:create', trace));
+    for (let i = 0; i < 30; i++) await db.set('traced', '');
+    expect(paths.filter((path) => path.startsWith('/batch'))).toHaveLength(30);
+    expect(proxy.channels).toHaveLength(1);
   });
 
   it('closes its channel when it is closed', async () => {

@@ -6,7 +6,7 @@ import {
   maxChannelRequestBytes,
 } from '@quorate/contract';
 import { onAbort } from '../routing/on-abort.js';
-import { type Dispatcher, plainDispatcher } from './dispatcher.js';
+import { channelDispatcher, type Dispatcher } from './dispatcher.js';
 import type { Tokens } from './tokens.js';
 import { frameOf, MessageReader, opcodes, type Socket, upgrade } from './web-socket.js';
 
@@ -43,7 +43,7 @@ export class Channels {
     const present = this.#present;
     if (present === null) return null;
     const { channel, dispatcher, token } = present;
-    const isSame = token === this.tokens.current && dispatcher === plainDispatcher();
+    const isSame = token === this.tokens.current && dispatcher === channelDispatcher();
     const ageMs = performance.now() - channel.openedAt;
     if (!isSame || channel.isEnding || ageMs >= endMs) this.end();
     else if (ageMs >= replaceMs) this.#connectIfDue();
@@ -79,7 +79,7 @@ export class Channels {
 
   /** The present channel serves until the new channel has answered. */
   async #connect(): Promise<void> {
-    const [dispatcher, token] = [plainDispatcher(), this.tokens.current];
+    const [dispatcher, token] = [channelDispatcher(), this.tokens.current];
     if (dispatcher === null || token === null) return;
     this.#nextOpeningAt = performance.now() + retryMs;
     const signal = AbortSignal.timeout(openingMs);

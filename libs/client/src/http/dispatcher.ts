@@ -20,12 +20,30 @@ function dispatcherOfFetch(): Dispatcher | undefined {
 }
 
 /** The dispatcher of `fetch` in version 1, if it only connects. null if a proxy, mock or interceptor must see each request. */
-export function plainDispatcher(): Dispatcher | null {
+function plainDispatcher(): Dispatcher | null {
   const dispatcher = dispatcherOfFetch();
   if (dispatcher === undefined || !isPlain(globals[versionTwo] ?? dispatcher)) return null;
   return dispatcher.constructor.name === 'Dispatcher1Wrapper' || isPlain(dispatcher)
     ? dispatcher
     : null;
+}
+
+/** The dispatcher for a channel. null if each request has to use `fetch`. */
+export function channelDispatcher(): Dispatcher | null {
+  const dispatcher = plainDispatcher();
+  return dispatcher === null || mayBeTraced() ? null : dispatcher;
+}
+
+let requestEvents: { readonly hasSubscribers: boolean } | undefined;
+
+/** Tracers such as OpenTelemetry leave `fetch` as it is, and subscribe to its diagnostics, at any time. */
+function mayBeTraced(): boolean {
+  const runtime: Partial<typeof process> = globals.process;
+  // Bundles for browsers would refuse an import. Node.js 22.2 lacks this function.
+  requestEvents ??= runtime
+    .getBuiltinModule?.('diagnostics_channel')
+    .channel('undici:request:create');
+  return requestEvents?.hasSubscribers ?? true;
 }
 
 function isPlain(agent: Dispatcher): boolean {

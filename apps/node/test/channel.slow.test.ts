@@ -445,6 +445,46 @@ describe('a node', () => {
     for (let count = 1; count <= 10; count++) expect(await db.increment('n')).toBe(count);
   });
 
+  it('accepts a request in 64 fragments, and answers a ping before each of them', async () => {
+    const { socket } = await open('app');
+    const text = JSON.stringify({ id: 1, method: 'GET', path: '/locks', query: '' }).padEnd(64);
+    for (let i = 0; i < 64; i++) {
+      socket.ping(String(i));
+      expect(String(await once(socket, 'pong'))).toBe(String(i));
+      socket.send(text.charAt(i), { fin: i === 63 });
+    }
+    const [answer] = (await once(socket, 'message')) as [Buffer];
+    expect(JSON.parse(String(answer))).toMatchObject({ id: 1, status: 200 });
+  });
+
+  it('answers the latest of many pings, without a pong for each of them', async () => {
+    const channel = await open('app');
+    const pongs: string[] = [];
+    channel.socket.on('pong', (content) => pongs.push(String(content).trim()));
+    for (let i = 1; i <= 300; i++) {
+      channel.socket.ping(String(i).padEnd(125));
+      if (i % 100 === 0) expect(await channel.ask('GET /locks')).toMatchObject({ status: 200 });
+    }
+    await until('the latest ping is answered', () => pongs.at(-1) === '300');
+    expect(pongs.length).toBeLessThan(300);
+  });
+
+  it.each(['fragment', 'ping', 'pong'] as const)(
+    'closes a channel that sends too many %ss without a whole request',
+    async (frame) => {
+      const { socket } = await open('app');
+      const content = ' '.repeat(125);
+      for (let i = 0; i < 200; i++) {
+        if (frame === 'fragment') socket.send(content, { fin: false });
+        else socket[frame](content);
+      }
+      // After a minute, the node would close the channel for its silence.
+      await until('the channel is closed', () => socket.readyState === socket.CLOSED, {
+        withinMs: 50_000,
+      });
+    },
+  );
+
   it('counts requests by their route', async () => {
     const line = 'http_requests_total{route="/leases/:id",status="4xx"}';
     const before = await metric(line);

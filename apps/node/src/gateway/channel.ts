@@ -17,6 +17,9 @@ import { whileOthersAreRefused } from '../http/request-memory.js';
 const CHANNEL_BYTES = 2 * maxChannelRequestBytes;
 /** What the connection of a request would cover over HTTP. */
 const REQUEST_BYTES = TINY_REQUEST_BYTES + 4096;
+/** For the pings and pongs between two messages. Each fragment of a message keeps its whole read alive, with these frames. */
+const MAX_CONTROL_BYTES = 16 * 1024;
+const CONTROL_HEADER_BYTES = 6;
 const SILENCE_MS = 60_000;
 
 /**
@@ -42,6 +45,9 @@ export class Channel {
   readonly address: string;
   readonly openedAt = performance.now();
   #openRequests = 0;
+  #controlBytes = 0;
+  /** The content of the latest ping, until its pong has left the process. */
+  #latestPing: Uint8Array | null = null;
   /** Set while answers wait for the client to read them. No request is read meanwhile. */
   #slowReader: NodeJS.Timeout | null = null;
 
@@ -56,6 +62,8 @@ export class Channel {
     const memory = budget.channels.reserve(CHANNEL_BYTES);
     if (memory === null) this.close();
     socket.on('message', (bytes: Buffer) => void this.#receive(bytes).catch(() => this.close()));
+    socket.on('ping', (content) => this.#receivePing(content));
+    socket.on('pong', (content) => this.#countControlFrame(content));
     socket.on('error', () => this.close());
     tcp.setTimeout(SILENCE_MS, () => this.close());
     tcp.on('drain', () => this.#resume());
@@ -75,6 +83,7 @@ export class Channel {
 
   /** Rejects if the message is not a request. */
   async #receive(bytes: Buffer): Promise<void> {
+    this.#controlBytes = 0;
     const parse = () => ChannelRequest.parse(JSON.parse(bytes.toString()));
     if (performance.now() - this.openedAt >= maxChannelAgeMs) {
       this.#write(JSON.stringify({ id: parse().id, ...tooOld }));
@@ -100,6 +109,28 @@ export class Channel {
       memory.release();
       if (--this.#openRequests === 0) this.connections.release(this.tcp);
     }
+  }
+
+  #countControlFrame(content: Buffer): void {
+    this.#controlBytes += CONTROL_HEADER_BYTES + content.length;
+    if (this.#controlBytes > MAX_CONTROL_BYTES) this.close();
+  }
+
+  /** Of the pings that arrive while a pong waits, only the latest is answered (RFC 6455, section 5.5.3). */
+  #receivePing(content: Buffer): void {
+    this.#countControlFrame(content);
+    const isPongWaiting = this.#latestPing !== null;
+    // A copy does not keep the whole read alive.
+    this.#latestPing = new Uint8Array(content);
+    if (!isPongWaiting) this.#sendPong();
+  }
+
+  #sendPong(): void {
+    const content = this.#latestPing;
+    this.socket.pong(content, false, () => {
+      if (this.#latestPing === content) this.#latestPing = null;
+      else this.#sendPong();
+    });
   }
 
   #send(answer: ChannelAnswer, memory: RequestMemory, sent: (error: unknown) => void): void {

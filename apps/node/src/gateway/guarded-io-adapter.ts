@@ -61,9 +61,9 @@ export class GuardedIoAdapter extends IoAdapter {
   #createChannelServer(): WebSocketServer {
     const server = new WebSocketServer({
       noServer: true,
-      // Pongs and small pieces of a message would take memory that nothing has reserved.
+      // Unlimited pongs and pieces of a message would take memory that nothing has reserved. `Channel` answers pings.
       autoPong: false,
-      ...{ maxFragments: 2, maxBufferedChunks: 128 },
+      ...{ maxFragments: 64, maxBufferedChunks: 128 },
       maxPayload: maxChannelRequestBytes,
       verifyClient: ({ req: { socket, headers } }, answer) => {
         const request = auditedRequest(socket.remoteAddress ?? 'unknown', 'GET', channelPath, {});

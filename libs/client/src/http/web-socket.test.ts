@@ -1,6 +1,7 @@
+import { finished } from 'node:stream/promises';
 import { expect, it } from 'vitest';
 import * as ws from 'ws';
-import { fc, test } from '../../../../tools/vitest/properties.js';
+import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { frameOf, MessageReader, opcodes } from './web-socket.js';
 
 /** The library exports them, but its types do not. */
@@ -61,16 +62,63 @@ test.prop([messages, cuts])(
 );
 
 test.prop([fc.array(fc.uint8Array({ minLength: 1 }))])(
-  'any bytes are read, or refused as too long',
+  'any bytes are read, or refused as too long or invalid',
   (pieces) => {
     const reader = new MessageReader(() => undefined);
     try {
       for (const piece of pieces) reader.add(Buffer.from(piece));
     } catch (error) {
-      expect(error).toEqual(new Error('a message is too long'));
+      expect(String(error)).toMatch(/^Error: (a message is too long|a frame is invalid)$/);
     }
   },
 );
+
+const rarely = fc.nat(11).map((number) => number === 5);
+const anyFrame = fc
+  .record({
+    opcode: fc.constantFrom(0, 0, 1, 1, 1, 1, 9, 9, 10, 3, 7, 11, 15),
+    fin: fc.constantFrom(true, true, false),
+    mask: rarely,
+    reservedBit: fc.tuple(rarely, fc.constantFrom(0x10, 0x20, 0x40)),
+    length: fc.constantFrom(0, 1, 5, 125, 126, 300),
+  })
+  .map(({ length, reservedBit: [isSet, bit], ...options }) => {
+    const generateMask = (mask: Buffer) => mask.fill(1);
+    const frame = Buffer.concat(Sender.frame(bytesOf(length), { ...options, generateMask }));
+    if (isSet) frame[0]! |= bit;
+    return frame;
+  });
+
+test.prop([fc.array(anyFrame), fc.integer({ min: 1, max: 400 })], { numRuns: runs(3000) })(
+  'valid and invalid frames are read or refused as the library ws does it',
+  async (frames, readLength) => {
+    const bytes = Buffer.concat(frames);
+    const expected: unknown[] = [];
+    const receiver = new Receiver({})
+      .on('message', (content) => expected.push([opcodes.text, String(content)]))
+      .on('ping', (content) => expected.push([opcodes.ping, String(content)]))
+      .on('pong', (content) => expected.push([opcodes.pong, String(content)]));
+    await finished(receiver.end(bytes)).catch(() => expected.push('refused'));
+
+    const read: unknown[] = [];
+    const reader = new MessageReader((opcode, content) => read.push([opcode, String(content)]));
+    try {
+      for (let at = 0; at < bytes.length; at += readLength) {
+        reader.add(bytes.subarray(at, at + readLength));
+      }
+    } catch {
+      read.push('refused');
+    }
+    expect(read).toEqual(expected);
+  },
+);
+
+it('a message in endless tiny fragments is refused', () => {
+  const reader = new MessageReader(() => undefined);
+  reader.add(Buffer.from([opcodes.text, 0]));
+  const fragments = Buffer.alloc(300_000, Buffer.from([opcodes.continuation, 1, 32]));
+  expect(() => reader.add(fragments)).toThrow('too long');
+});
 
 it('a message that is too long is refused at its header', () => {
   const header = Buffer.from([0x81, 127, 0, 0, 0, 1, 0, 0, 0, 0]);

@@ -50,7 +50,7 @@ export function upgrade(
   });
 }
 
-export const opcodes = { text: 1, close: 8, ping: 9, pong: 10 } as const;
+export const opcodes = { continuation: 0, text: 1, close: 8, ping: 9, pong: 10 } as const;
 /** In the first byte of a frame: the message ends with this frame. */
 const last = 0x80;
 /** In the second byte: the content is masked. */
@@ -81,6 +81,8 @@ export function frameOf(opcode: number, content: Uint8Array): Buffer {
 
 /** Above the largest answer of a node. */
 const maxMessageBytes = 32 * 2 ** 20;
+/** Each fragment takes memory, however short it is. */
+const maxFragments = 2 ** 16;
 
 /** Puts the messages of a server together. A proxy may split a message, and send pings between its frames. */
 export class MessageReader {
@@ -92,7 +94,7 @@ export class MessageReader {
 
   constructor(private readonly onMessage: (opcode: number, content: Buffer) => void) {}
 
-  /** @throws Error if a message is too long */
+  /** @throws Error if a message is too long, or a frame is invalid */
   add(piece: Buffer): void {
     this.#pieces.push(piece);
     if ((this.#missing -= piece.length) > 0) return;
@@ -109,11 +111,16 @@ export class MessageReader {
   }
 
   #take(firstByte: number, content: Buffer): void {
-    const opcode = firstByte & 0x0f;
-    if (opcode >= opcodes.close) return this.onMessage(opcode, content);
-    if (content.length > 0) this.#fragments.push(content);
+    // With one of the reserved bits, this is no known opcode.
+    const opcode = firstByte & ~last;
+    const isLast = firstByte >= last;
+    const isControl = opcode >= opcodes.close && opcode <= opcodes.pong;
+    if (isControl && isLast && content.length < twoBytes) return this.onMessage(opcode, content);
+    const expected = this.#fragments.length === 0 ? opcodes.text : opcodes.continuation;
+    if (opcode !== expected) throw new Error('a frame is invalid');
+    if (this.#fragments.push(content) > maxFragments) throw new Error('a message is too long');
     this.#fragmentBytes += content.length;
-    if ((firstByte & last) === 0) return;
+    if (!isLast) return;
     this.#fragmentBytes = 0;
     this.onMessage(opcodes.text, Buffer.concat(this.#fragments.splice(0)));
   }
@@ -122,6 +129,7 @@ export class MessageReader {
 /** Where the content of the first frame lies. If its header is incomplete, `end` is beyond the bytes. */
 function contentIn(bytes: Buffer): { start: number; end: number } {
   const short = bytes[1] ?? 0;
+  if (short >= masked) throw new Error('a frame is invalid');
   const start = short < twoBytes ? 2 : short < eightBytes ? 4 : 10;
   if (bytes.length < start) return { start, end: start };
   if (short < twoBytes) return { start, end: start + short };

@@ -21,6 +21,9 @@ export interface RunOptions {
   readonly env?: Readonly<Record<string, string>>;
 }
 
+/** Where Node.js and npm are installed on this machine. */
+export const nodePrefix = join(process.execPath, '../..');
+
 const environment = {
   PATH: '/usr/local/bin:/opt/node/bin:/usr/bin:/usr/sbin',
   HOME: '/home',
@@ -36,8 +39,13 @@ export class Host {
     readonly name: string,
     readonly address: string,
     readonly namespace: string,
-    private readonly root: string,
+    protected readonly root: string,
   ) {
+    this.makeRoot(root);
+    onTestFailed(() => console.log(`${name}:\n${this.log.slice(-2000)}`));
+  }
+
+  protected makeRoot(root: string): void {
     for (const dir of 'dev etc home local/bin opt/node proc tmp usr var/lib'.split(' ')) {
       mkdirSync(join(root, dir), { recursive: true });
     }
@@ -45,7 +53,11 @@ export class Host {
     for (const file of ['/dev/null', '/etc/group']) writeFileSync(this.path(file), '');
     writeFileSync(this.path('/etc/nsswitch.conf'), 'hosts: files\n');
     chmodSync(this.path('/tmp'), 0o1777);
-    onTestFailed(() => console.log(`${name}:\n${this.log.slice(-2000)}`));
+  }
+
+  /** The command that runs its further arguments in /home of this host. */
+  protected enter(user: string): string[] {
+    return ['sh', pathOf('test/hosts/enter.sh'), this.root, nodePrefix, user];
   }
 
   /** The output of all its commands. */
@@ -102,8 +114,8 @@ export class Host {
   start(command: Command, { user = '0:0', env }: RunOptions = {}) {
     const words =
       typeof command === 'string' ? ['bash', '-eo', 'pipefail', '-c', command] : command;
-    const enter = [pathOf('test/hosts/enter.sh'), this.root, join(process.execPath, '../..'), user];
-    const program = new Program('ip', ['netns', 'exec', this.namespace, 'sh', ...enter, ...words], {
+    const args = ['netns', 'exec', this.namespace, ...this.enter(user), ...words];
+    const program = new Program('ip', args, {
       name: `${this.name}: ${String(command)}`,
       env: { ...environment, ...env },
       stdio: ['ignore', 'pipe', 'pipe'],

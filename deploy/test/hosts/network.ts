@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { Host } from './host.js';
+import { SystemdHost } from './systemd-host.js';
 
 const ip = (line: string) => execFileSync('ip', line.split(' '));
 
@@ -19,9 +20,24 @@ export class Network implements AsyncDisposable {
   }
 
   add(name: string, ...aliases: string[]): Host {
+    return this.#connect(Host, name, aliases);
+  }
+
+  /** Adds a host with a running systemd. */
+  async boot(name: string): Promise<SystemdHost> {
+    const host = this.#connect(SystemdHost, name, []);
+    await host.boot();
+    return host;
+  }
+
+  #connect<T extends Host>(
+    Kind: new (...args: ConstructorParameters<typeof Host>) => T,
+    name: string,
+    aliases: string[],
+  ): T {
     const number = this.#hosts.length + 1;
     const namespace = `${this.#bridge}-${number}`;
-    const host = new Host(name, `192.0.2.${number}`, namespace, join(this.#dir, name));
+    const host = new Kind(name, `192.0.2.${number}`, namespace, join(this.#dir, name));
     ip(`netns add ${namespace}`);
     this.#hosts.push(host);
     ip(`-n ${this.#bridge} link add name to${number} type veth peer name eth0 netns ${namespace}`);

@@ -17,8 +17,9 @@ const needs = {
   curl: 'curl --version',
   openssl: 'openssl version',
   'promtool (prometheus)': 'promtool --version',
-  'systemd-analyze (systemd)': 'systemd-analyze --version',
-  'python3-seccomp': '/usr/bin/python3 -c "import seccomp"',
+  'systemd-nspawn (systemd-container)': 'systemd-nspawn --version',
+  debootstrap: 'debootstrap --version',
+  'debian-archive-keyring': 'test -e /usr/share/keyrings/debian-archive-keyring.gpg',
 };
 
 /** Checks the machine, and packs the package. */

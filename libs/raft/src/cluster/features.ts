@@ -8,7 +8,7 @@ import type { Driver } from '../node/driver.js';
 import type { CallOptions } from '../node/options.js';
 import { checkedNeeds, must } from '../node/settings.js';
 import type { Peers } from './peers.js';
-import { lacking, type WithFeatures } from '../replica/features.js';
+import { canPostpone, lacking, notPostponed, type WithFeatures } from '../replica/features.js';
 
 const retryMs = 50;
 /** Members dial each other every second. A member that is not connected after this time counts as down. */
@@ -33,7 +33,7 @@ export interface Features {
   require(name: string, options?: CallOptions): Promise<void>;
 }
 
-/** On the leader, switches a feature on as soon as all members have it. */
+/** On the leader, switches a feature on as soon as all members have it, and the state machine does not postpone it. */
 export class FeatureSwitch implements Features {
   private cancelTimer: (() => void) | null = null;
   private readonly stopped = new AbortController();
@@ -101,12 +101,13 @@ export class FeatureSwitch implements Features {
 
   /** The features that this node can switch on now. */
   private ready(): readonly string[] {
-    const { id, core } = this.driver;
+    const { id, core, replica } = this.driver;
     const { configuration, leader } = core;
     if (leader !== id || configuration === this.complete || this.stopped.signal.aborted) return [];
     const off = lacking(this.program, configuration);
     if (off.length === 0) this.complete = configuration;
-    return off.filter((name) => this.membersWithout(name).length === 0);
+    const common = off.filter((name) => this.membersWithout(name).length === 0);
+    return notPostponed(replica.extensions, common);
   }
 
   /** Includes members that are not connected, because they may return with any program. */
@@ -119,11 +120,17 @@ export class FeatureSwitch implements Features {
 
   private async switchOn(): Promise<void> {
     const { caller } = this;
-    const { core } = this.driver;
-    // The index makes sure that the members have not changed since they were checked.
-    const change = { changes: [], expectedIndex: core.configuration.index, features: this.ready() };
+    const { core, replica } = this.driver;
     try {
       const terms = caller.begin({ forward: false, signal: this.stopped.signal });
+      // A new leader may not have applied the entries that make its state machine postpone a feature.
+      if (canPostpone(replica.extensions)) await this.catchUp(terms);
+      // The index makes sure that the members have not changed since they were checked.
+      const change = {
+        changes: [],
+        expectedIndex: core.configuration.index,
+        features: this.ready(),
+      };
       await caller.order({ type: 'change-membership', change, forward: false }, terms);
     } catch {
       // The leader or the members have changed. Tries again below if that is still this node's task.

@@ -22,6 +22,23 @@ export function lacking(
   return wanted.filter((name) => !given.includes(name) && !isReplaced(name));
 }
 
+/** The extensions of a state machine that can leave a feature off although all members have it. */
+interface WithPostponing extends WithFeatures {
+  postpones?(feature: string): boolean;
+}
+
+export function canPostpone(extensions: WithPostponing): boolean {
+  return extensions.postpones !== undefined;
+}
+
+/** The features among `names` that the applied state allows. */
+export function notPostponed(
+  extensions: WithPostponing,
+  names: readonly string[] = [],
+): readonly string[] {
+  return names.filter((name) => extensions.postpones?.(name) !== true);
+}
+
 /** The features that all of these programs have. */
 export function commonFeatures(programs: readonly WithFeatures[]): readonly string[] {
   const isCommon = (name: string) => programs.every(({ features }) => features?.includes(name));

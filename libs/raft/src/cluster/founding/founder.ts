@@ -6,6 +6,7 @@ import { sleep } from '../../node/clock.js';
 import type { Driver } from '../../node/driver.js';
 import { type BootstrapOptions, quietMs } from '../../node/options.js';
 import { RepeatFilter } from '../../node/watching/repeat-filter.js';
+import { notPostponed } from '../../replica/features.js';
 import type {
   FoundingClaim,
   HelloTarget,
@@ -166,7 +167,7 @@ export class Founder {
   }
 
   /** Resolves when the first entry is in the log, or the attempt has failed. */
-  private async found({ clusterId, members, features }: Founding): Promise<void> {
+  private async found({ clusterId, members, features: common }: Founding): Promise<void> {
     const { driver, identity, caller, reasons } = this;
     const member = members.find(({ id }) => id === driver.id);
     const others = members.filter(({ id }) => id !== driver.id);
@@ -175,6 +176,8 @@ export class Founder {
       await identity.found();
       const ids = members.map(({ id }) => id);
       if (reasons.isNew(clusterId)) driver.tell({ type: 'founding', clusterId, members: ids });
+      // A restored volume already has a state.
+      const features = notPostponed(driver.replica.extensions, common);
       await caller.order({ type: 'bootstrap', member, others, features }, caller.begin({}));
     } catch (error) {
       // After a timeout the first entry is in the log, and the core continues when a majority answers.

@@ -77,3 +77,11 @@ it('an HTTPS server that is named without its scheme gets a hint at https', asyn
   const { errors } = await quorateAt(address, ['status', '--timeout=1s']);
   expect(errors).toContain('https://');
 });
+
+it('`status` names the member that sets the quota of an almost full store', async () => {
+  await using cluster = await Cluster.start(HostedNode, 1, { QUORATE_QUOTA: '10kB' });
+  const { url } = cluster.nodes[0]!;
+  expect((await quorateAt(url, ['status'])).errors).toBe('');
+  await quorateAt(url, ['set', 'a', 'x'.repeat(8000)]);
+  expect((await quorateAt(url, ['status'])).errors).toContain('give n1 more memory');
+});

@@ -108,15 +108,24 @@ it('an action that needs more than the heap of its replica fails, and the replic
   expect([await ask('count'), await ask('keep', 1)]).toEqual([rows, null]);
 }, 600_000);
 
-it('an application that fills its own heap lowers the quota until it has room again', async () => {
-  const { n1, ask, quota, log } = await members({});
+it('an application that fills its own heap hands over the leadership, and limits only its own actions until it has room again', async () => {
+  const { n1, n2, ask, quota, log } = await members({});
+  const leader = async () => (await n1.status()).leader?.id;
+  await until('the application leads', async () => {
+    for (const node of [n1, n2]) await send(node, 'POST /leadership/transfer?to=n3');
+    return (await leader()) === 'n3';
+  });
   await ask('hold', 170);
   const rows = (await ask('fill', 5)) as number;
   expect((await quota()).usedBytes).toBeLessThan(48 * MIB);
   expect(log()).toContain('give the process a larger heap');
+  await until('it warns', () => log().includes('n3 has too little free heap'), patiently);
+  await until('it hands over', async () => ((await leader()) ?? 'n3') !== 'n3', patiently);
+  expect(await quota()).toMatchObject({ limitBytes: 64 * MIB, shortMembers: ['n3'] });
+  await eventually(() => success(send(n1, 'PUT /kv/b', 'x'.repeat(MIB))));
   expect([await ask('count'), await ask('keep', 1)]).toEqual([rows, null]);
   await success(send(n1, 'PUT /kv/a', 'after a removal'));
 
   await ask('hold', 0);
-  await until('the quota returns', async () => (await quota()).limitBytes === 64 * MIB);
+  await until('it has room', async () => (await quota()).shortMembers?.length === 0);
 }, 600_000);

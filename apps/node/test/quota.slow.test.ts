@@ -64,7 +64,9 @@ it('the limit is that of the smallest member, and a volume or backup above it op
   const value = 'x'.repeat(50_000);
   const expectFull = async (limit: number) => {
     await hasLimit(n2, limit);
-    await eventually(() => isRefused(send(n2, 'PUT /kv/b')), { withinMs: 20_000 });
+    const refusal = await eventually(() => isRefused(send(n2, 'PUT /kv/b')), { withinMs: 20_000 });
+    expect(refusal.message).toContain('give n2 more memory');
+    expect((await n2.status()).quota?.cause).toEqual({ kind: 'configured', members: ['n2'] });
     expect(await (await n2.fetch('/kv/a')).text()).toBe(value);
   };
   await n1.start();

@@ -16,6 +16,7 @@ export * from './members.js';
 export * from './metrics.js';
 export * from './node.js';
 export * from './queries.js';
+export * from './quota-advice.js';
 export * from './request-id.js';
 export * from './requests.js';
 export * from './size-text.js';

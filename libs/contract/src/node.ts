@@ -57,12 +57,24 @@ export const RefusedCopy = z.object({
 });
 export type RefusedCopy = z.infer<typeof RefusedCopy>;
 
+/** The members that set the quota. */
+export const QuotaCause = z.object({
+  /** `configured`: they have the smallest quota. `heap`: their heaps have no more room, and no majority runs without them. */
+  kind: z.enum(['configured', 'heap']),
+  members: z.array(z.string()),
+});
+export type QuotaCause = z.infer<typeof QuotaCause>;
+
 /** How full the store is. A write that would take it above the limit gets 507. */
 export const QuotaStatus = z.object({
   /** Keys, values, TTLs, leases, locks and kept results, each with its overhead. */
   usedBytes: z.number().int(),
   /** null while there is no limit, for example because a member still has an older program. */
   limitBytes: z.number().int().nullable(),
+  /** Missing without a limit, and in the status of an older node. */
+  cause: QuotaCause.optional(),
+  /** The members that last reported too little free heap for the limit. Missing in the status of an older node. */
+  shortMembers: z.array(z.string()).optional(),
 });
 export type QuotaStatus = z.infer<typeof QuotaStatus>;
 

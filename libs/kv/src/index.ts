@@ -41,7 +41,12 @@ export {
 } from './store/queries/list-keys.js';
 export { listTree } from './store/queries/list-tree.js';
 export { findLargest, listFolder, type Walk, walkOf } from './store/queries/usage.js';
-export { quotaAttributes } from './store/quota.js';
+export {
+  type ClusterQuota,
+  heapAttributes,
+  heapQuotaOf,
+  quotaAttributes,
+} from './store/cluster-quota.js';
 export { Store, type TimedValue } from './store/store.js';
 export { bytesOf, encodingOf, type StoredBytes, toJson, toStored } from './store/stored-bytes.js';
 export {

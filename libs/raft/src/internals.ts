@@ -22,7 +22,7 @@ export {
   defaultLimits,
   defaultTiming,
 } from './core/options.js';
-export { isQuorum, majority, reachedByMajority } from './core/quorum.js';
+export { isQuorum, majority, reachedByMajority, reachedByQuorum } from './core/quorum.js';
 export { RaftCore } from './core/raft-core.js';
 export type { RaftState } from './core/raft-state.js';
 export type { ReadNeeds } from './node/calls/call.js';

@@ -1,5 +1,8 @@
 import { QuorateError } from '@quorate/client';
 import {
+  almostFullFrom,
+  quotaAdvice,
+  shortMemberAdvice,
   sizeText,
   StateList,
   type Member,
@@ -28,7 +31,11 @@ export async function status(context: Context): Promise<void> {
   const header = ['NODE', 'ROLE', 'TERM', 'COMMITTED', 'APPLIED', 'KEYS', 'ADDRESS', 'QUOTA'];
   await show(context, reports, table(header, reports.map(row)));
   const statuses = reports.flatMap((report) => ('status' in report ? [report.status] : []));
-  const advice = new Set([...reports.flatMap(adviceOn), ...tokenAdvice(statuses)]);
+  const advice = new Set([
+    ...reports.flatMap(adviceOn),
+    ...memoryAdvice(statuses),
+    ...tokenAdvice(statuses),
+  ]);
   for (const text of advice) context.printError(`${text}\n`);
   if (statuses.every(({ leader }) => leader === null)) {
     context.printError(`${whyNoLeader(statuses, reports)}\n`);
@@ -62,6 +69,14 @@ function adviceOn(report: Report): readonly string[] {
     `${report.member.id}: ${report.error} It may be down, or only out of reach from here. ` +
       'Behind a proxy or mapped ports, name a URL for each member in --url.',
   ];
+}
+
+/** As the member that has applied the most reports it. */
+function memoryAdvice(statuses: readonly NodeStatus[]): string[] {
+  const [newest] = statuses.toSorted((one, other) => other.appliedIndex - one.appliedIndex);
+  const { usedBytes = 0, limitBytes, cause, shortMembers = [] } = newest?.quota ?? {};
+  const matters = cause?.kind === 'heap' || usedBytes >= almostFullFrom * (limitBytes ?? Infinity);
+  return [...(matters ? [quotaAdvice(cause)] : []), ...shortMembers.map(shortMemberAdvice)];
 }
 
 function row(report: Report): readonly string[] {

@@ -1,4 +1,4 @@
-import { sizeText } from '@quorate/contract';
+import { quotaAdvice, sizeText } from '@quorate/contract';
 import type { Outage } from '../history/cluster/availability.js';
 import type { Majority } from '../history/cluster/quorum.js';
 import type { Reason } from '../history/cluster/reasons.js';
@@ -106,7 +106,7 @@ const reasons: Sentences<Reason> = {
   'almost-full': ({ percent }) => `The store is ${percent} % full.`,
   full: ({ limitBytes, freeBytes }) =>
     `Writes that add ${freeBytes > 0 ? `more than ${sizeText(freeBytes)}` : 'data'} are refused: the quota is ${sizeText(limitBytes)}.`,
-  'make-room': () => 'Remove keys, or give every member more memory or a higher QUORATE_QUOTA.',
+  'make-room': ({ cause }) => `Remove keys to make room. ${quotaAdvice(cause)}`,
   'no-server': ({ node }) => `${node} works, but has no server that reports to this page.`,
   newcomer: ({ node }) => `${node} is not a member yet.`,
   'add-voters': () => 'It takes three voters to tolerate the failure of one.',

@@ -274,7 +274,11 @@ export function metricsOf(sources: Sources): Metric[] {
       'The quota of the cluster; 0 while it has none.',
       quota.limitBytes ?? 0,
     ),
-    gauge('quorate_quota_member_bytes', 'The quota that this node allows.', open.quota.bytes),
+    gauge(
+      'quorate_quota_member_bytes',
+      'The quota for which this node has room.',
+      open.quota.bytes,
+    ),
     counter('quorate_quota_refusals_total', 'Writes that did not fit.', counts.quotaRefusals),
     gauge(
       'quorate_last_backup_seconds',

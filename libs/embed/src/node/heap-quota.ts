@@ -71,7 +71,7 @@ export class HeapQuota {
     return Math.min(forBoth / 2, heap * usableShare - heapBytes);
   }
 
-  /** Never below the present size of the store, so that a removal makes room at once. */
+  /** Never lowered below the present size of the store, so that a removal makes room at once. */
   #allowed(bytes: number, storeBytes: number): number {
     const least = Math.max(leastBytes, Math.min(storeBytes, this.bytes));
     return Math.floor(Math.min(Math.max(bytes, least), this.plan.quotaBytes));

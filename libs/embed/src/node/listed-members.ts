@@ -1,8 +1,5 @@
-import type { InitialMember, RaftNode, RaftStatus } from '@quorate/raft';
-import type { Log } from '../log/log.js';
-import { clearInterval, setInterval } from '../real-timers.js';
+import type { InitialMember, RaftStatus } from '@quorate/raft';
 
-const checkIntervalMs = 1000;
 const copyAndRestart = 'copy each node.env, and restart the nodes one at a time';
 
 /**
@@ -33,23 +30,4 @@ export function memberAdvice(
         `RAFT_INITIAL_MEMBERS lacks the member ${id}. Put it into the variable. With quorate init, use --add if its folder lacks ${id}, ${copyAndRestart}. Only if it should leave, run: quorate members remove ${id}`,
     ),
   ];
-}
-
-/** Logs each advice when it begins to hold. */
-export function logMemberAdvice(
-  node: RaftNode<unknown>,
-  listed: readonly InitialMember[],
-  log: Log,
-  ended: AbortSignal,
-): void {
-  let logged: readonly string[] = [];
-  const timer = setInterval(() => {
-    // A node that is catching up passes through members of the past.
-    const { status } = node;
-    if (node.unreadiness !== null && status.configuration.members.length > 0) return;
-    const advice = memberAdvice(listed, status);
-    for (const text of advice) if (!logged.includes(text)) log.warn(text);
-    logged = advice;
-  }, checkIntervalMs).unref();
-  ended.addEventListener('abort', () => clearInterval(timer));
 }

@@ -1,17 +1,23 @@
+import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sizeText } from '@quorate/contract';
-import { type KvResult, type KvStateMachine, quotaAttributes } from '@quorate/kv';
+import type { KvResult, KvStateMachine } from '@quorate/kv';
 import { type LocalIdentity, type Marks, RaftError, RaftNode } from '@quorate/raft';
 import type { Config } from '../config/config.js';
 import { logEvents } from '../log/log-events.js';
+import { logWarnings } from '../log/log-warnings.js';
 import type { Log } from '../log/log.js';
 import type { EmbedOptions } from '../options.js';
+import * as realTimers from '../real-timers.js';
 import type { NodeMachine } from '../states/node-machine.js';
 import type { Certificates } from '../tls/certificate.js';
 import { HeapQuota, type Reading, watchHeap } from './heap-quota.js';
-import { logMemberAdvice, memberAdvice } from './listed-members.js';
+import { HeapShortage } from './heap-shortage.js';
+import { memberAdvice } from './listed-members.js';
 import { placementOf, settingsOf } from './raft-options.js';
 import { type RunningServices, startServices } from './start-services.js';
+
+const shortageIntervalMs = 1000;
 
 /** What a node has before its volume is opened. */
 export interface Surroundings {
@@ -24,7 +30,7 @@ export interface Surroundings {
 
 export interface OpenNode extends RunningServices {
   readonly machine: NodeMachine;
-  /** The quota that this node allows now. */
+  /** The quota for which this node has room now. */
   readonly quota: Pick<HeapQuota, 'bytes'>;
 }
 
@@ -35,6 +41,8 @@ export async function openNode(
   { server, timeoutMs }: Pick<EmbedOptions, 'server' | 'timeoutMs'>,
 ): Promise<OpenNode> {
   const { faults, ...placement } = placementOf(config, certificates);
+  const quota = new HeapQuota(config.memory);
+  machine.ownQuota = quota;
   const opening = RaftNode.open({
     ...placement,
     ...settingsOf(config, server !== undefined),
@@ -60,18 +68,30 @@ export async function openNode(
     }),
   });
   void logEvents(node, log);
-  logMemberAdvice(node, listed, log, ended);
-  const quota = new HeapQuota(config.memory);
-  const announce = (reading: Reading) => {
-    node.internals.announce(quotaAttributes(quota.bytes));
+  const shortage = new HeapShortage(node, machine.store);
+  const look = () =>
+    shortage.look(performance.now(), {
+      loweredBytes: quota.bytes < config.memory.quotaBytes ? quota.bytes : null,
+      clientBytes: services.budget.usedBytes,
+    });
+  const timer = realTimers.setInterval(look, shortageIntervalMs).unref();
+  node.internals.onClosing(() => realTimers.clearInterval(timer));
+  const changed = (reading: Reading) => {
+    look();
     logQuota(quota.bytes, reading, config, log);
   };
-  watchHeap(quota, () => machine.store.quota.usedBytes, announce, ended);
+  watchHeap(quota, () => machine.store.quota.usedBytes, changed, ended);
+  const warnings = () => [
+    ...memberAdvice(listed, node.status),
+    ...shortage.warnings,
+    ...machine.warnings,
+  ];
+  logWarnings(node, warnings, log, ended);
   return { ...services, machine, quota };
 }
 
 function logQuota(bytes: number, reading: Reading, { memory }: Config, log: Log): void {
-  const text = `this node now allows a quota of ${sizeText(bytes)}: the process uses ${sizeText(reading.heapBytes)} of its heap limit of ${sizeText(memory.heap)}`;
+  const text = `this node now has room for a quota of ${sizeText(bytes)}: the process uses ${sizeText(reading.heapBytes)} of its heap limit of ${sizeText(memory.heap)}`;
   if (bytes === memory.quotaBytes || reading.storeBytes < bytes / 2) return log.info(text);
   log.warn(
     `${text}, and the store has ${sizeText(reading.storeBytes)}. Remove data, or give the process a larger heap.`,

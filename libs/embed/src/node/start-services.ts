@@ -79,10 +79,11 @@ export function startServices(
 }
 
 function statusOf({ status }: RaftNode<KvResult>, store: KvStateMachine): NodeStatus {
+  const { cause, shortMembers } = store.clusterQuota;
   return {
     ...nodeStatus(status, store.size, null),
     firstClusterId: status.firstClusterId ?? null,
-    quota: store.quota,
+    quota: { ...store.quota, ...(cause && { cause }), shortMembers },
   };
 }
 

@@ -1,4 +1,4 @@
-import { type CommandEffect, sizeText } from '@quorate/contract';
+import { type CommandEffect, quotaAdvice, sizeText } from '@quorate/contract';
 import { type KvResult, KvStateMachine } from '@quorate/kv';
 import {
   type Command,
@@ -19,6 +19,9 @@ import {
   typedResultBytes,
 } from '@quorate/raft/internals';
 
+/** A new way of counting waits while it would take the store above this share of its quota. */
+const recountShare = 0.9;
+
 /** A command of the store gets a `KvResult`. */
 export type NodeResult = KvResult | TypedResult;
 
@@ -34,6 +37,8 @@ export class NodeMachine implements StateMachine<NodeResult> {
   readonly hasImmutableResults = true;
   readonly store = new KvStateMachine();
   readonly features: readonly string[];
+  /** The quota for which this node has room. It differs between members, so it must decide no result of a command. */
+  ownQuota: { readonly bytes: number } = { bytes: Infinity };
   readonly #states: NamedStates;
   #actionWatcher: ((action: string) => void) | null = null;
 
@@ -50,12 +55,15 @@ export class NodeMachine implements StateMachine<NodeResult> {
       snapshot: () => store.snapshot(),
       restore: () => store.restore(),
       refusalOfGrowth: (state, addedBytes) => this.#refusalOfGrowth(state, addedBytes),
-      limitBytes: () => store.quota.limitBytes ?? Infinity,
+      ownRefusalOfGrowth: (state, addedBytes) => this.#ownRefusalOfGrowth(state, addedBytes),
+      limitBytes: () => this.#ownLimitBytes,
       holds: (fence) => store.store.locks.holds(fence),
       counted: (bytes) => store.statesCounted(bytes),
     });
     this.features = [...store.features, ...this.#states.features];
-    this.raftExtensions = joinExtensions<NodeResult>(this, this.#states, store);
+    this.raftExtensions = Object.assign(joinExtensions<NodeResult>(this, this.#states, store), {
+      postpones: (feature: string) => this.#postpones(feature),
+    });
   }
 
   /** Call this after `RaftNode.open`. It makes the states usable. */
@@ -74,6 +82,16 @@ export class NodeMachine implements StateMachine<NodeResult> {
    */
   get unreadinessOfStates(): string | null {
     return this.#states.unreadinessOfStates;
+  }
+
+  get warnings(): string[] {
+    return this.features
+      .filter((feature) => this.#postpones(feature))
+      .map(
+        (feature) =>
+          `the feature ${feature} stays off: it counts typed state more exactly, and the store would then use over ${100 * recountShare} % of its quota. ` +
+          'Remove data, or give the members more memory or a higher QUORATE_QUOTA. The cluster then switches it on.',
+      );
   }
 
   /** Names the first action of each change that a state accepts from now on. null ends that. */
@@ -118,15 +136,40 @@ export class NodeMachine implements StateMachine<NodeResult> {
     return this.#states.changedAt === index ? { changed: true } : null;
   }
 
+  /** The configuration lacks this node's quota after a restore, and may have an earlier one after a restart. */
+  get #ownLimitBytes(): number {
+    return Math.min(this.store.clusterQuota.bytes, this.ownQuota.bytes);
+  }
+
+  #postpones(feature: string): boolean {
+    const growth = this.#states.growthBy(feature);
+    return growth > 0 && this.store.quota.usedBytes + growth > recountShare * this.#ownLimitBytes;
+  }
+
+  #ownRefusalOfGrowth(state: string, addedBytes: number): RaftError | null {
+    const { bytes } = this.ownQuota;
+    if (bytes >= this.store.clusterQuota.bytes || addedBytes <= 0) return null;
+    const { usedBytes } = this.store.quota;
+    if (usedBytes + addedBytes <= bytes) return null;
+    return quotaExceeded(
+      `the heap of this replica has room for a store of ${sizeText(bytes)}. The store uses ${sizeText(usedBytes)}, and this change of the state ` +
+        `'${state}' needs ${sizeText(addedBytes)} more. Nothing was changed. Call the action at another replica, or free or enlarge this heap.`,
+    );
+  }
+
   #refusalOfGrowth(state: string, addedBytes: number): RaftError | null {
     const quota = this.store.store.refusalOfGrowth(addedBytes)?.quota;
     if (quota === undefined) return null;
-    const message =
+    return quotaExceeded(
       `the store is full: it uses ${sizeText(quota.used)} of ${sizeText(quota.limit)}, and this change of the state ` +
-      `'${state}' needs ${sizeText(addedBytes)} more. Nothing was changed. Remove keys or data of a state, or give ` +
-      'every member more memory or a higher QUORATE_QUOTA.';
-    return new RaftError('quota-exceeded', message, { outcome: 'not-applied', retryable: false });
+        `'${state}' needs ${sizeText(addedBytes)} more. Nothing was changed. Remove keys or data of a state to make room. ` +
+        quotaAdvice(this.store.clusterQuota.cause),
+    );
   }
+}
+
+function quotaExceeded(message: string): RaftError {
+  return new RaftError('quota-exceeded', message, { outcome: 'not-applied', retryable: false });
 }
 
 function isOfState(result: NodeResult): result is TypedResult {

@@ -9,6 +9,12 @@ import {
 } from '@quorate/raft';
 import { keyOwnersFeature, listsFeature } from '@quorate/raft/internals';
 import type { StoreChange, Holder, StoreWatcher } from './changes.js';
+import {
+  type ClusterQuota,
+  clusterQuotaOf,
+  majorityQuotaFeature,
+  quotaFeature,
+} from './cluster-quota.js';
 import { isMet } from './condition.js';
 import { leaseCost } from './costs.js';
 import { isLeaseDeadline, ownerOfDeadline } from './deadline-names.js';
@@ -27,7 +33,7 @@ import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
 import { evictionsFeature, leasesFirstFeature } from './leases.js';
 import { LockWaits } from './lock-waits.js';
 import { listKeys } from './queries/list-keys.js';
-import { limitOf, Quota, quotaFeature, reserveFeature } from './quota.js';
+import { Quota, reserveFeature } from './quota.js';
 import { effectOf, noEffect, RecentEffects } from './recent-effects.js';
 import { Store } from './store.js';
 import type { KeysView, StoredKeys } from './stored-keys.js';
@@ -50,6 +56,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     listsFeature,
     ownersFeature,
     keyOwnersFeature,
+    majorityQuotaFeature,
   ];
   readonly otherEncoding = otherEncoding;
   readonly deadlines = new Deadlines({
@@ -68,6 +75,8 @@ export class KvStateMachine implements StateMachine<KvResult> {
     lockGrants: 0,
     quotaRefusals: 0,
   };
+  /** As of the last applied configuration. */
+  clusterQuota: ClusterQuota = { bytes: Infinity, shortMembers: [] };
   readonly #quota = new Quota();
   #enabledFeatures: readonly string[] = [];
   /** The store into which a snapshot is being loaded. */
@@ -149,7 +158,8 @@ export class KvStateMachine implements StateMachine<KvResult> {
   }
 
   configurationApplied(configuration: Configuration): void {
-    this.#quota.limitBytes = limitOf(configuration);
+    this.clusterQuota = clusterQuotaOf(configuration);
+    this.#quota.limitBytes = this.clusterQuota.bytes;
     this.#enabledFeatures = configuration.features ?? [];
   }
 

@@ -1,27 +1,8 @@
-import type { Configuration } from '@quorate/raft';
-
-/** The feature of the cluster with which writes can be refused. Older programs would apply them. */
-export const quotaFeature = 'quota';
-
 /** The feature with which leases and locks may exceed the quota. Older programs would refuse them. */
 export const reserveFeature = 'lock-reserve';
 
 const KIB = 1024;
 const MIB = 1024 * KIB;
-
-/** The attributes with which a member publishes how much it can hold. */
-export function quotaAttributes(bytes: number): Record<string, string> {
-  return { quotaBytes: String(bytes) };
-}
-
-/** The smallest quota of all members, including learners and those that are leaving. Infinity if there is none. */
-export function limitOf({ members, outgoing, features }: Configuration): number {
-  if (features?.includes(quotaFeature) !== true) return Infinity;
-  const quotas = [...members, ...(outgoing ?? [])].map(({ attributes }) =>
-    Number(attributes.quotaBytes),
-  );
-  return Math.min(...quotas.filter(Number.isSafeInteger));
-}
 
 /** What the node reports for the quota. It is the same on all nodes, but not in the store's snapshots. */
 export class Quota {

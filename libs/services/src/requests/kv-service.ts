@@ -348,7 +348,7 @@ export class KvService {
     if (lists && isKeyCommand(command)) proposed = lists.propose(data, keysOf(command), terms);
     else if (trace === undefined) proposed = this.#proposeAlone(data, terms);
     else proposed = this.trace.traceWrite(trace, (at) => this.#proposeAlone(data, terms, at));
-    return proposed.then(unlessRefused) as Promise<Proposed<Result>>;
+    return proposed.then(this.#unlessRefused) as Promise<Proposed<Result>>;
   }
 
   #proposeAlone(
@@ -362,9 +362,11 @@ export class KvService {
     if (feature === null || node.features.has(feature)) return propose();
     return node.features.require(feature, { forward }).then(propose);
   }
-}
 
-function unlessRefused(proposed: Proposed<KvResult>): Proposed<KvResult> {
-  if ('refused' in proposed.result) throw refusalError(proposed.result);
-  return proposed;
+  readonly #unlessRefused = (proposed: Proposed<KvResult>): Proposed<KvResult> => {
+    if ('refused' in proposed.result) {
+      throw refusalError(proposed.result, this.machine.clusterQuota);
+    }
+    return proposed;
+  };
 }

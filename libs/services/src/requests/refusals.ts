@@ -7,13 +7,17 @@ import {
   maxLockRequests,
   maxLockWaiters,
   maxTxnReadBytes,
+  quotaAdvice,
   sizeText,
 } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
-import type { Refusal } from '@quorate/kv';
+import type { ClusterQuota, Refusal } from '@quorate/kv';
 
 /** The HTTP response for a command that the store has refused. */
-export function refusalError({ refused, subject, quota }: Refusal): HttpError {
+export function refusalError(
+  { refused, subject, quota }: Refusal,
+  present?: ClusterQuota,
+): HttpError {
   switch (refused) {
     case 'lease-not-found':
       return error(refused, `The lease ${subject} has ended, or never existed`, 'Get a new one');
@@ -45,10 +49,12 @@ export function refusalError({ refused, subject, quota }: Refusal): HttpError {
       );
     case 'quota-exceeded': {
       const { used = 0, limit: allowed = 0, added = 0 } = quota ?? {};
+      // A kept result can be older than the present quota.
+      const cause = present?.bytes === allowed ? present.cause : undefined;
       return error(
         refused,
         `The store is full: it uses ${sizeText(used)} of ${sizeText(allowed)}, and this write needs ${sizeText(added)} more`,
-        'Remove keys, or give every member more memory or a higher QUORATE_QUOTA. Then send the write again, with a new idempotency key if it had one',
+        `Remove keys to make room. ${quotaAdvice(cause)} Then send the write again, with a new idempotency key if it had one`,
       );
     }
     case 'too-many-leases':

@@ -1,3 +1,4 @@
+import type { QuotaCause } from '@quorate/contract';
 import type { Way } from '../faults/ways.js';
 import type { Availability } from './availability.js';
 import { allVoters } from './configuration.js';
@@ -53,7 +54,8 @@ export type Risk =
 export type Reason =
   | Risk
   | { readonly kind: 'waiting-for-list' | 'old' | 'start-cluster' | 'add-node' | 'bootstrap' }
-  | { readonly kind: 'start-node' | 'add-voters' | 'joint' | 'make-room' | 'allow-proxy' }
+  | { readonly kind: 'start-node' | 'add-voters' | 'joint' | 'allow-proxy' }
+  | { readonly kind: 'make-room'; readonly cause: QuotaCause | undefined }
   | { readonly kind: 'copy-tokens' | 'correct-tokens' }
   | { readonly kind: 'lost-if-down' | 'down-or-cut-off'; readonly nodes: readonly string[] }
   /** What to do about a refusal. */

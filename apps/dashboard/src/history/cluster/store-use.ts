@@ -1,8 +1,6 @@
-import { maxValueBytes } from '@quorate/contract';
+import { almostFullFrom, maxValueBytes, type QuotaStatus } from '@quorate/contract';
 import type { NodeView } from './node-view.js';
 
-/** The share of the quota from which the page warns. */
-export const almostFullFrom = 0.8;
 /** A store is never exactly full: it refuses the first write that does not fit. */
 const fullFrom = 0.99;
 
@@ -10,13 +8,18 @@ export type StoreUse =
   | { readonly kind: 'almost-full'; readonly percent: number }
   | { readonly kind: 'full'; readonly limitBytes: number; readonly freeBytes: number };
 
-/** As the member that has applied the most reports it; null if there is room, or no quota. */
-export function storeUse(nodes: readonly NodeView[]): StoreUse | null {
+/** As the member that has applied the most reports it. */
+export function newestQuota(nodes: readonly NodeView[]): QuotaStatus | undefined {
   const [newest] = nodes
     .filter(({ membership }) => membership === 'voter' || membership === 'learner')
     .flatMap(({ liveness, status }) => (liveness === 'live' && status?.quota ? [status] : []))
     .sort((one, other) => other.appliedIndex - one.appliedIndex);
-  const { usedBytes = 0, limitBytes = null } = newest?.quota ?? {};
+  return newest?.quota;
+}
+
+/** null if there is room, or no quota. */
+export function storeUse(quota: QuotaStatus | undefined): StoreUse | null {
+  const { usedBytes = 0, limitBytes = null } = quota ?? {};
   if (limitBytes === null || usedBytes < almostFullFrom * limitBytes) return null;
   const freeBytes = Math.max(0, limitBytes - usedBytes);
   return usedBytes >= fullFrom * limitBytes && freeBytes < maxValueBytes

@@ -282,3 +282,9 @@ test.each([
   expect(verdict.headline).toBe(`At risk: the tokens file of n2 ${text}`);
   expect(verdict.reasons).toContain('Correct the tokens file. The log of the node has the reason.');
 });
+
+test('the advice for a full store names the members that set the quota', () => {
+  const cause = { kind: 'heap' as const, members: ['n2', 'n3'] };
+  const words = { ...leading(), quota: { usedBytes: 100, limitBytes: 100, cause } };
+  expect(verdictSaid(observed({ n1: { words } })).reasons.join()).toContain('is free on n2, n3.');
+});

@@ -16,7 +16,7 @@ import {
   type Risk,
   type Situation,
 } from './reasons.js';
-import { storeUse } from './store-use.js';
+import { newestQuota, storeUse } from './store-use.js';
 import { hasLost } from './topology.js';
 
 /**
@@ -107,9 +107,10 @@ type Finding = Omit<Verdict, 'tolerance'>;
 
 /** A full store comes before the risks of Raft, and after an outage. One that is almost full comes last. */
 function withStore({ health, headline, reasons }: Finding, { nodes }: Situation): Finding {
-  const use = storeUse(nodes);
+  const quota = newestQuota(nodes);
+  const use = storeUse(quota);
   if (use === null) return { health, headline, reasons };
-  const advice = { kind: 'make-room' } as const;
+  const advice = { kind: 'make-room', cause: quota?.cause } as const;
   if (use.kind === 'full' && (health === 'healthy' || health === 'at-risk')) {
     const risks = headline.kind === 'at-risk' ? [headline.because] : [];
     return {

@@ -9,7 +9,7 @@ import type { StoreChange } from '../changes.js';
 import type { Check, Operation } from '../json-command.js';
 import { encodeCommand, type KvCommand } from '../kv-command.js';
 import { KvStateMachine } from '../kv-state-machine.js';
-import { quotaAttributes } from '../quota.js';
+import { quotaAttributes } from '../cluster-quota.js';
 import { appliedTo, text } from './machine.js';
 
 /** A store with the cluster's clock. Each call is one log entry. */

@@ -34,6 +34,8 @@ export interface StorePorts {
   restore(): Restoration;
   /** Why a state cannot grow by these bytes. null if it can. */
   refusalOfGrowth(state: string, addedBytes: number): RaftError | null;
+  /** See `Quota`. */
+  ownRefusalOfGrowth(state: string, addedBytes: number): RaftError | null;
   limitBytes(): number;
   holds(fence: Fence): boolean;
   /** Reports the size of all states together. */
@@ -146,6 +148,11 @@ export class NamedStates {
       }));
   }
 
+  /** How many more bytes the states would count if the cluster switched this feature on now. */
+  growthBy(feature: string): number {
+    return feature === costsFeature ? this.bytesBy('heap') - this.bytesBy(this.costs) : 0;
+  }
+
   /** Makes the instances usable. @throws RaftError `invalid-argument` */
   attach(open: RaftNode<unknown>, options: AttachOptions = {}): void {
     const { clock = systemClock, timeoutMs = defaultTimeoutMs } = options;
@@ -245,6 +252,7 @@ export class NamedStates {
       costs: () => this.costs,
       limitBytes: () => store.limitBytes(),
       refusalOfGrowth: (addedBytes) => store.refusalOfGrowth(name, addedBytes),
+      ownRefusalOfGrowth: (addedBytes) => store.ownRefusalOfGrowth(name, addedBytes),
       holds: (fence) => store.holds(fence),
     };
     machine.stored.size = new StateSize();
@@ -261,9 +269,13 @@ export class NamedStates {
   }
 
   private reportSize(): void {
+    this.store.counted(this.bytesBy(this.costs));
+  }
+
+  private bytesBy(costs: Costs): number {
     let bytes = 0;
-    for (const { stored } of this.machines.values()) bytes += stored.size?.bytes[this.costs] ?? 0;
-    this.store.counted(bytes);
+    for (const { stored } of this.machines.values()) bytes += stored.size?.bytes[costs] ?? 0;
+    return bytes;
   }
 
   private async untilOpen(machine: TypedMachine, proposer: Proposer, deadline: number) {

@@ -17,11 +17,15 @@ export interface Quota {
   limitBytes(): number;
   /** Why the state cannot grow by these bytes. null if it can. */
   refusalOfGrowth(addedBytes: number): RaftError | null;
+  /** The same for the heap of this replica, which may have less room than the quota. */
+  ownRefusalOfGrowth(addedBytes: number): RaftError | null;
 }
 
-/** Whether the members could run out of memory before they have measured this change. */
+/** Whether the sender must measure this change, because a member could run out of memory before the log refuses it. */
 export function isLarge(change: Uint8Array, quota: Quota | undefined): boolean {
-  return quota !== undefined && change.length * costOfByte > sizeOf(quota);
+  if (quota === undefined) return false;
+  const mostBytes = change.length * costOfByte;
+  return mostBytes > sizeOf(quota) || quota.ownRefusalOfGrowth(mostBytes) !== null;
 }
 
 /** Why the change must not be sent. null if it can be. */
@@ -36,8 +40,9 @@ export function refusalBeforeSending(
   const { net, added, isUpgrade } = measure();
   const extra = size * migrationShare;
   if (added > size + extra) return tooLargeFor(size + extra, added);
-  if (isUpgrade && quota.refusalOfGrowth(net - extra) === null) return null;
-  return quota.refusalOfGrowth(net);
+  const refusalOf = (bytes: number) =>
+    quota.refusalOfGrowth(bytes) ?? quota.ownRefusalOfGrowth(bytes);
+  return isUpgrade && refusalOf(net - extra) === null ? null : refusalOf(net);
 }
 
 function sizeOf(quota: Quota): number {

@@ -1,8 +1,13 @@
 <script lang="ts">
-  import { type QuotaStatus, sizeText } from '@quorate/contract';
-  import { almostFullFrom } from '../../../history/cluster/store-use.js';
+  import {
+    almostFullFrom,
+    quotaAdvice,
+    type QuotaStatus,
+    shortMemberAdvice,
+    sizeText,
+  } from '@quorate/contract';
 
-  const { usedBytes, limitBytes }: QuotaStatus = $props();
+  const { usedBytes, limitBytes, cause, shortMembers = [] }: QuotaStatus = $props();
 
   const share = $derived(limitBytes === null ? 0 : usedBytes / limitBytes);
 </script>
@@ -17,9 +22,12 @@
   {:else}
     <span aria-hidden="true" style:--used="{Math.max(2, 100 * share)}%"></span>
     Quota: {sizeText(usedBytes)} of {sizeText(limitBytes)} ({Math.floor(100 * share)} %)
+    {#if cause}· Set by {cause.members.join(', ')}{/if}
     {#if share >= almostFullFrom}· A full store refuses writes that add data.{/if}
   {/if}
 </p>
+{#if cause?.kind === 'heap'}<p class="warning">{quotaAdvice(cause)}</p>{/if}
+{#each shortMembers as id (id)}<p class="warning">{shortMemberAdvice(id)}</p>{/each}
 
 <style>
   span {

@@ -1,0 +1,16 @@
+import type { QuotaCause } from './node.js';
+
+/** The share of the quota from which a store counts as almost full. */
+export const almostFullFrom = 0.8;
+
+/** Names the members that set the quota, and says how to raise it. Older nodes report no cause. */
+export function quotaAdvice(cause: QuotaCause | undefined): string {
+  const members = cause?.members.join(', ') ?? 'every member';
+  return cause?.kind === 'heap'
+    ? `The quota is lowered, because too little heap is free on ${members}. Free or enlarge the heap there, and start any voter that is down.`
+    : `For a larger quota, give ${members} more memory or a higher QUORATE_QUOTA.`;
+}
+
+export function shortMemberAdvice(id: string): string {
+  return `${id} has too little free heap for the quota, and may run out of memory as the store grows. Free or enlarge its heap.`;
+}

@@ -118,8 +118,8 @@ it('an application that fills its own heap hands over the leadership, and limits
   await ask('hold', 170);
   const rows = (await ask('fill', 5)) as number;
   expect((await quota()).usedBytes).toBeLessThan(48 * MIB);
-  expect(log()).toContain('give the process a larger heap');
   await until('it warns', () => log().includes('n3 has too little free heap'), patiently);
+  expect(log()).toContain('Free or enlarge its heap');
   await until('it hands over', async () => ((await leader()) ?? 'n3') !== 'n3', patiently);
   expect(await quota()).toMatchObject({ limitBytes: 64 * MIB, shortMembers: ['n3'] });
   await eventually(() => success(send(n1, 'PUT /kv/b', 'x'.repeat(MIB))));

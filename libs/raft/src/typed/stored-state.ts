@@ -54,9 +54,9 @@ export class StoredState {
     return haveFields ? Object.keys(initial).filter((name) => !this.fields?.has(name)) : [];
   }
 
-  /** Gives these fields to the root, or to a view of it, unless an action has set them already. */
-  addNewFields(target: unknown, initial: object): void {
-    for (const name of this.newFields(initial)) {
+  /** Gives the new and the returning fields to the root, or to a view of it, unless an action has set them already. */
+  addNewFields(target: unknown, initial: object, returning: readonly string[] = []): void {
+    for (const name of [...this.newFields(initial), ...returning]) {
       if (Object.hasOwn(target as object, name)) continue;
       setField(target as Fields, name, copy((initial as Fields)[name], name));
     }

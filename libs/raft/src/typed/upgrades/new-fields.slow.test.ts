@@ -115,6 +115,35 @@ it('a migration finds a new field below the top missing, and a warning names one
   expect(warned).toHaveBeenCalledWith(expect.stringContaining('stats.max'), 'QuorateWarning');
 });
 
+it.each(['tags', 'doc.tags'])(
+  'the field %s that a migration has removed returns once with a later release, and not with a rollback',
+  (path) => {
+    const withField = (value: number) => _.set({ doc: {} }, path, value);
+    const options = { migrations: { 1: (s: object) => _.unset(s, path) } };
+    const migrated = release(release(null, withField(1)), { doc: {} }, options);
+    const rolledBack = release(migrated, withField(1));
+    expect(rolledBack.stored.root).toEqual({ doc: {} });
+    const later = release(rolledBack, withField(2), options);
+    expect(later.stored.root).toEqual(withField(2));
+    const deleted = release(remove(later, path), { doc: {} }, options);
+    expect(release(deleted, withField(2), options).stored.root).toEqual({ doc: {} });
+  },
+);
+
+it('a migration can use a field that an earlier release has removed, and that its own release brings back', () => {
+  const first = { 1: (s: { tags?: number[] }) => delete s.tags };
+  const migrations = { ...first, 2: (s: { tags: number[] }) => s.tags.push(2) };
+  const removed = release(release(null, { tags: [1] }), {}, { migrations: first });
+  expect(release(removed, { tags: [] }, { migrations }).stored.root).toEqual({ tags: [2] });
+});
+
+it('a field that a migration deletes against its own initial state stays deleted, with a warning', () => {
+  const warned = expectWarnings();
+  const migrations = { 1: (s: { rum?: number }) => delete s.rum };
+  expect(release(release(null, { rum: 1 }), { rum: 1 }, { migrations }).stored.root).toEqual({});
+  expect(warned).toHaveBeenCalledWith(expect.stringContaining('field rum'), 'QuorateWarning');
+});
+
 it('all replicas read the same random initial values before any action, also those of a later release', async () => {
   const cluster = new Cluster('a', 'b');
   for (const field of ['secret', 'salt']) {

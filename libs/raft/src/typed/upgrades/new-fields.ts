@@ -7,6 +7,7 @@ import { copy } from '../../values/copy.js';
 import { type Fields, kindOf, setField } from '../../values/kinds.js';
 import type { Definition } from '../definition.js';
 import type { StoredState } from '../stored-state.js';
+import { returningFields } from './removed-fields.js';
 
 /** Each shape repeats its path, so a long chain of objects would fill the log. */
 const maxDepth = 16;
@@ -31,18 +32,28 @@ interface NewShape {
 export function hasNewFields(release: Release): boolean {
   const { definition, stored } = release;
   if (stored.newFields(definition.initial).length > 0) return true;
+  if (returningFields(stored.fields, definition).length > 0) return true;
   return dueShapes(stored.root, release).length > 0;
 }
 
 /** Changes a view of the state. Returns the entries for `Change.fields`. */
 export function addNewFields(view: unknown, release: Release): string[] {
   const { definition, stored } = release;
-  stored.addNewFields(view, definition.initial);
+  const returning = returningFields(stored.fields, definition);
+  stored.addNewFields(
+    view,
+    definition.initial,
+    returning.map(({ name }) => name),
+  );
   const shapes = dueShapes(view, release);
   for (const { initial, target, added } of shapes) {
     for (const name of added) setField(target, name, copy(initial[name], name));
   }
-  return [...stored.newFields(definition.initial), ...shapes.map(({ text }) => text)];
+  return [
+    ...stored.newFields(definition.initial),
+    ...returning.map(({ mark }) => mark),
+    ...shapes.map(({ text }) => text),
+  ];
 }
 
 export function firstShapes(definition: Definition): string[] {
@@ -90,9 +101,14 @@ function namesToAdd(
   earlier: readonly Shape[],
   target: Fields,
 ): string[] | null {
-  const known = new Set(earlier.flatMap(([, itsNames]) => itsNames));
-  const missing = names.filter((name) => !known.has(name) && !Object.hasOwn(target, name));
   const [, lastNames = [], lastMigration] = earlier.at(-1) ?? [];
+  // A name that no release has had since the last migration is new again.
+  const known = new Set(
+    earlier.flatMap(([, itsNames, itsMigration]) =>
+      itsMigration === lastMigration ? itsNames : [],
+    ),
+  );
+  const missing = names.filter((name) => !known.has(name) && !Object.hasOwn(target, name));
   // A migration may have moved another object to this path, and version 0.2 has logged no shapes.
   const isComparable = lastMigration === migration;
   // Otherwise the names may be data, such as a random id, of which each start would add another.

@@ -23,6 +23,7 @@ import type { ChangeSender } from '../sending/change-sender.js';
 import { tryAgain, unsent, type Proposer } from '../sending/proposer.js';
 import type { TypedMachine } from '../typed-machine.js';
 import { addNewFields, firstShapes } from './new-fields.js';
+import { marksOfRemovals } from './removed-fields.js';
 
 const retryMs = 1000;
 /** A migration that has failed runs again after this time, if the state has changed: its cause may be in the data. */
@@ -256,11 +257,19 @@ function initialStep({ definition, stored }: TypedMachine): LoggedChange {
   };
 }
 
-function fieldsStep(machine: TypedMachine, then?: (workspace: Workspace) => void): LoggedChange {
-  const workspace = new Workspace(machine.stored.root);
+function fieldsStep(machine: TypedMachine, migration?: CheckedMigration): LoggedChange {
+  const { stored, definition } = machine;
+  const workspace = new Workspace(stored.root);
   const { result: fields } = workspace.run((state) => addNewFields(state, machine));
-  then?.(workspace);
-  return { patch: workspace.patch(), fields };
+  if (migration === undefined) return { patch: workspace.patch(), fields };
+  const has = (name: string) => workspace.keyed(stored.root).has(name);
+  const before = [...(stored.fields ?? [])].filter(has);
+  migrate(workspace, migration);
+  const marks = marksOfRemovals(
+    before.filter((name) => !has(name)),
+    definition,
+  );
+  return { patch: workspace.patch(), fields: [...fields, ...marks] };
 }
 
 /** New fields at the top are in the same change, so that a migration can use them, and changes nothing if it throws. */
@@ -270,7 +279,7 @@ function migrationStep(machine: TypedMachine): Uint8Array {
   try {
     const details = machine.definition.migrations.get(done);
     if (details === undefined) throw new Error('the state needs it, and this program lacks it');
-    const change = fieldsStep(machine, (workspace) => migrate(workspace, details));
+    const change = fieldsStep(machine, details);
     const migration = { done, required: details.stopsOlderPrograms ? done : before.required };
     return bytesOf({ ...change, migration }, machine);
   } catch (cause) {

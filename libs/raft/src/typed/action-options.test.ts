@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { eventually } from '../../../../tools/test-kit/index.mjs';
 import type { ActionOptions } from './action-options.js';
 import { Replicated } from './replicated.js';
@@ -58,6 +58,21 @@ describe('a subclass that overrides an action', () => {
     expect([await state.pay(2), await state.with({}).pay(2)]).toEqual([200, 200]);
   });
 });
+
+test.each(['instance', 'class'])(
+  'a spy that is set on the %s before the start can be checked, changed and removed',
+  async (place) => {
+    class Spied extends Account {}
+    const state = new Spied();
+    const spy = vi.spyOn(place === 'class' ? Spied.prototype : state, 'pay');
+    await open(state);
+    vi.mocked(state.pay).mockResolvedValueOnce(7);
+    expect([await state.pay(1), await state.pay(2)]).toEqual([7, 2]);
+    expect(state.pay).toHaveBeenCalledTimes(2);
+    spy.mockRestore();
+    expect(await state.pay(1)).toBe(3);
+  },
+);
 
 test.each([
   [{ idempotencyKey: 'k' }, 'the option idempotencyKey of with()'],

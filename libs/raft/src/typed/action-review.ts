@@ -13,9 +13,9 @@ const watchedCounts = new WeakMap<Definition, Map<string, number>>();
 const watchedItems = new WeakMap<object, unknown[]>();
 
 /** Whether a result was meant as the next state. */
-type Likeness = 'certainly' | 'maybe' | 'no';
+type Likeness = 'likely' | 'maybe' | 'no';
 
-/** Finds the mistakes in one run of an action that would otherwise have no error. */
+/** Warns of likely mistakes in one run of an action. It refuses none, because a correct action can look the same. */
 export class ActionReview {
   private readonly answer: EncodedResult;
   private readonly returnsView: boolean;
@@ -38,16 +38,13 @@ export class ActionReview {
         : 'no';
   }
 
-  /** Returns the encoded result. @throws TypeError if the action has only returned its change */
+  /** Returns the encoded result. */
   finish(hasChanged: boolean): EncodedResult {
     const { action, answer, isNextState } = this;
-    const cure = 'Change the state in place, as in state.n++. To only read, use read().';
-    if (isNextState === 'certainly' && !hasChanged) {
-      throw new TypeError(`it has returned a new state, but a result is not stored. ${cure}`);
-    }
-    if (isNextState === (hasChanged ? 'certainly' : 'maybe')) {
+    if (isNextState === 'likely' || (isNextState === 'maybe' && !hasChanged)) {
       warnOnce(
-        `The action ${action} seems to return a new state, but a result is not stored. ${cure}`,
+        `The action ${action} seems to return a new state, but a result is not stored. Change the state in place, as in ` +
+          'state.n++. To only read, use read().',
       );
     }
     if (!hasChanged) return answer;
@@ -100,7 +97,7 @@ export class ActionReview {
     const isUpdate = isRecord
       ? changed.length === 1 && (names.length > 1 || !changed.some(isKnown))
       : changed.some(isKnown);
-    return isUpdate ? 'certainly' : 'maybe';
+    return isUpdate ? 'likely' : 'maybe';
   }
 }
 
@@ -109,7 +106,7 @@ function likenessOfCollection(result: object, state: object, wasListed: boolean)
   if (next.length === 0) return 'no';
   if (!wasListed) return 'maybe';
   const [present, kept] = [itemsOf(state), new Set(next)];
-  if (next.length > present.length && present.every((item) => kept.has(item))) return 'certainly';
+  if (next.length > present.length && present.every((item) => kept.has(item))) return 'likely';
   return next.length === present.length && areEqual(result, state) ? 'no' : 'maybe';
 }
 

@@ -22,13 +22,19 @@ interface Running {
 
 const context = asyncContext<Running | undefined>();
 
-/** Wraps an override, so that `with` can see that it runs. Otherwise an override that uses `with` would call itself. */
+/**
+ * Wraps an override, so that `with` can see that it runs. Otherwise an override that uses `with` would call itself. The wrapper
+ * is a proxy, so that a test's spy keeps its properties.
+ */
 export function followOverride(state: object, action: string): void {
-  const own: unknown = Object.getOwnPropertyDescriptor(state, action)?.value;
-  Reflect.set(state, action, (...args: unknown[]) => {
-    const override = (own ?? Reflect.get(Object.getPrototypeOf(state) as object, action)) as Method;
+  const isOwn = Object.hasOwn(state, action);
+  const apply = (own: Method, _self: unknown, args: unknown[]) => {
+    const override = isOwn
+      ? own
+      : (Reflect.get(Object.getPrototypeOf(state) as object, action) as Method);
     return runAs(state, action, optionsFor(state, action), () => override.apply(state, args));
-  });
+  };
+  Reflect.set(state, action, new Proxy(Reflect.get(state, action) as Method, { apply }));
 }
 
 /** Calls the override of an action with these options, or `send` if that override is the caller. */

@@ -93,13 +93,84 @@ test.each(words)('the argument %s is a safe key in a new object that has fields'
   expect(await read((s) => Object.values(s.page!))).toEqual([1, 1]);
 });
 
-test.each<[string, Act<{ stats: Record<string, number>; page?: Record<string, number> }>]>([
-  ['an object of the state', (s) => s.stats.refunds!++],
-  ['a new object', (s) => (s.page ??= {}).refunds!++],
-])('arithmetic on a missing field of %s throws, instead of storing NaN', async (_name, count) => {
-  const { act } = await start({ stats: {} }, count);
-  await expect(act()).rejects.toThrow('NaN from the missing field refunds');
+const texts = ['tea', 'the constructor of a class', 'hasOwnProperty', 'valueOf'];
+
+test.each([...texts, '__proto__'])(
+  'objects that an action has just stored have their methods and their class beside the argument %j',
+  async (text) => {
+    const { act } = await start<Record<string, object>>({}, (s) =>
+      [(s.empty = {}), (s.filled = { a: 1 })].map((object) => [
+        // oxlint-disable-next-line no-prototype-builtins
+        object.hasOwnProperty('a'),
+        object.valueOf() === object,
+        object instanceof Object,
+        object.constructor === Object,
+      ]),
+    );
+    expect(await act(text)).toEqual([false, true].map((hasField) => [hasField, true, true, true]));
+  },
+);
+
+test.each(texts)(
+  'a new object with fields keeps its prototype beside the argument %j',
+  async (text) => {
+    const { act } = await start({ doc: {} }, (s) =>
+      isDeepStrictEqual((s.doc = { a: 1 }), { a: 1 }),
+    );
+    expect(await act(text)).toBe(true);
+  },
+);
+
+test.each(words)(
+  'an action that only looks for the argument %s in a new object finds nothing',
+  async (word) => {
+    const { act } = await start<Tree>({}, (s, text) => typeof (s.page ??= {})[text]);
+    expect(await act(word)).toBe('undefined');
+  },
+);
+
+test.each(['a.b.__proto__', 'a.valueOf.__proto__.__proto__'])(
+  'the path %s does not reach Object.prototype in an action that inspects its new objects',
+  async (path) => {
+    const { act, read } = await start<Tree>({}, (s) => {
+      let object = (s.root ??= {});
+      if (object.constructor !== Object) return;
+      for (const name of path.split('.')) object = object[name] ??= {};
+      object.seen = {};
+    });
+    await act();
+    expect('seen' in {}).toBe(false);
+    expect(await read((s) => 'root' in s)).toBe(true);
+  },
+);
+
+test('an action that looks for a computed key in a new object can change no built-in object', async () => {
+  const { act } = await start<Tree>({}, (s, text) => {
+    const found = (s.page = {} as Tree)[atob(text)];
+    if (found !== undefined) (found.prototype ?? found).seen = {};
+    return found;
+  });
+  for (const word of words) expect(await act(btoa(word))).toBeUndefined();
+  expect(['seen' in {}, 'seen' in Object]).toEqual([false, false]);
 });
+
+type Counts = Record<string, number>;
+
+test.each<[string, (state: { stats: Counts; page?: Counts }) => Counts]>([
+  ['an object of the state', (s) => s.stats],
+  ['a new object', (s) => (s.page = {})],
+])(
+  'arithmetic on a missing field of %s gets a warning only if NaN remains',
+  async (field, place) => {
+    const { act, warnings } = await start({ stats: {} }, (s, word) => {
+      const counts = place(s);
+      return word === '' ? ++counts[field]! : (counts[word] = ++counts[word]! || 1);
+    });
+    expect([await act('tea'), warnings()]).toEqual([1, []]);
+    expect(await act()).toBeNaN();
+    expect(warnings()).toEqual([expect.stringContaining(`NaN from the missing field ${field}`)]);
+  },
+);
 
 const newCart = () => ({
   items: [] as string[],
@@ -180,12 +251,7 @@ test.each([
   ['a new entry of a Record', withRecord((s) => ({ ...s, a: 1 }))],
   ['a longer array', withList((s) => [...s, 3])],
   ['a larger Map', () => start(new Map<number, number>(), (s) => new Map(s).set(1, 2))],
-])('an action that only returns a new state throws: %s', async (_name, begin) => {
-  const { act } = await begin();
-  await expect(act()).rejects.toThrow('Change the state in place');
-});
-
-test.each([
+  ['a count of an empty Record', withRecord((s) => ({ removed: Object.keys(s).length }))],
   ['some fields', withCounter((s) => ({ n: s.n + 1 }))],
   ['one more field', withCounter((s) => ({ ...s, total: 2 }))],
   ['a shorter array', withList((s) => s.filter((n) => n > 1))],

@@ -21,6 +21,8 @@ export interface Run {
   needsRealCollections(): void;
   readonly heap: HeapGuard;
   wrote(value: unknown): void;
+  /** A field that was missing when it was read gets a value. */
+  filled(object: object, name: string | symbol, value: unknown): void;
   /** All content of this object was asked for, as `...` does. */
   listed(base: object): void;
 }
@@ -34,14 +36,6 @@ export interface Views {
   baseOf(value: unknown): unknown;
   /** A copy for the state, with bases in the place of views. @param key under which it is stored, for an error */
   toStore(value: unknown, key: unknown): unknown;
-}
-
-/** Call this for a field that was missing when it was read. An older release may have made the object without it. */
-export function refuseNaN(name: string | symbol, value: unknown): void {
-  if (!Number.isNaN(value)) return;
-  throw new TypeError(
-    `it has computed NaN from the missing field ${String(name)}. Give the field a default with ??, or add it in a migration`,
-  );
 }
 
 /** `console.log` shows the target of a proxy, and calls no trap. With this method on the target, it shows a copy of the view. */

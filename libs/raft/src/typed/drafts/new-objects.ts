@@ -1,33 +1,36 @@
 import { type Fields, kindOf, kinds } from '../../values/kinds.js';
 import { isObject } from '../calls.js';
-import { refuseNaN } from './draft.js';
-import type { HeapGuard } from './heap-guard.js';
-
-const inheritedName = new RegExp(Object.getOwnPropertyNames(Object.prototype).join('|'), 'i');
+import type { Run } from './draft.js';
+import type { Inheritance } from './inheritance.js';
 
 /** The instance whose action is running. One prototype serves all, because V8 is slow with many. */
 let active: NewObjects | null = null;
 let missingName: string | symbol | null = null;
 
-/** A prototype that passes nothing on, and reports new fields. By its `constructor`, libraries recognise a plain object. */
-const noInheritance: object = new Proxy(
-  Object.create(null, {
-    constructor: { value: Object, writable: true, configurable: true },
-  }) as object,
-  {
-    has: () => false,
-    get(target, name, receiver): unknown {
-      if (receiver === noInheritance) return Reflect.get(target, name);
-      missingName = name;
-      return undefined;
-    },
-    set(target, name, value, receiver) {
-      if (active !== null && name === missingName) refuseNaN(name, value);
-      if (isObject(value)) active?.add(value);
-      return Reflect.set(target, name, value, receiver);
-    },
+/** Has no setter for `__proto__`. By its `constructor`, libraries recognise a plain object. */
+const guardTarget = Object.create(null, {
+  constructor: { value: Object, writable: true, configurable: true },
+}) as object;
+
+/** A prototype that passes on what `Inheritance` allows, and reports new fields. An object that the action freezes keeps it. */
+const guard: object = new Proxy(guardTarget, {
+  getPrototypeOf: () => Object.prototype,
+  has(_target, name) {
+    active?.inheritance.usedAsKey(name);
+    return false;
   },
-);
+  get(_target, name, receiver): unknown {
+    if (receiver === guard || active === null) return Reflect.get(Object.prototype, name);
+    missingName = name;
+    return active.inheritance.get(name);
+  },
+  set(target, name, value, receiver: object) {
+    if (name === missingName) active?.run.filled(receiver, name, value);
+    active?.inheritance.usedAsKey(name);
+    if (isObject(value)) active?.add(value);
+    return Reflect.set(target, name, value, receiver);
+  },
+});
 
 /**
  * The application's objects that one action has put into the state. No proxy can take their place, because the value of
@@ -38,13 +41,11 @@ export class NewObjects {
   private readonly items = new Map<object, unknown[]>();
   private readonly prototypes: [object, object | null][] = [];
   private readonly outer = active;
-  private namesInherited: boolean | undefined;
 
-  /** @param call the text of the action's arguments */
   constructor(
     private readonly views: ReadonlyMap<unknown, object>,
-    private readonly call: string,
-    private readonly heap: HeapGuard,
+    readonly inheritance: Inheritance,
+    readonly run: Run,
   ) {
     [active, missingName] = [this, null];
   }
@@ -55,11 +56,11 @@ export class NewObjects {
     for (let object = open.pop(); object !== undefined; object = open.pop()) {
       const kind = this.views.has(object) || this.items.has(object) ? null : kindOf(object);
       if (kind === null) continue;
-      this.heap.step();
+      this.run.heap.step();
       const items = kinds[kind].itemsOf(object);
       this.items.set(object, items);
       for (const item of items) if (isObject(item)) open.push(item);
-      if (kind === 'Object' && this.mayGetAnyKey(items)) this.endInheritance(object);
+      if (kind === 'Object' && this.inheritance.needsGuard(items.length === 0)) this.guard(object);
     }
   }
 
@@ -71,14 +72,9 @@ export class NewObjects {
     });
   }
 
-  /** Other objects keep their prototype, because `isDeepStrictEqual` compares it, and changing it takes time. */
-  private mayGetAnyKey(items: readonly unknown[]): boolean {
-    return items.length === 0 || (this.namesInherited ??= inheritedName.test(this.call));
-  }
-
-  private endInheritance(object: object): void {
+  private guard(object: object): void {
     this.prototypes.push([object, Reflect.getPrototypeOf(object)]);
-    Reflect.setPrototypeOf(object, noInheritance);
+    Reflect.setPrototypeOf(object, guard);
   }
 }
 

@@ -1,6 +1,6 @@
 import { fieldOf, type Fields, setField } from '../../values/kinds.js';
 import type { Edit, Keyed } from './content.js';
-import { type Draft, GuardedHandler, refuseNaN, shownAs, type Views } from './draft.js';
+import { type Draft, GuardedHandler, shownAs, type Views } from './draft.js';
 import { KeyedChanges } from './keyed-changes.js';
 
 const target: Fields = shownAs({}, (view) => ({ ...view }));
@@ -36,7 +36,7 @@ export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<F
   }
 
   set(_target: object, name: string | symbol, value: unknown): boolean {
-    if (name === this.missingName && this.views.run !== null) refuseNaN(name, value);
+    if (name === this.missingName) this.views.run?.filled(this.view, name, value);
     this.changes.set(name, value);
     return true;
   }

@@ -1,3 +1,4 @@
+import { warnOnce } from '../../node/mistakes.js';
 import { copy } from '../../values/copy.js';
 import { type Fields, isScalar, kindOf } from '../../values/kinds.js';
 import { isObject } from '../calls.js';
@@ -6,6 +7,7 @@ import { mapDraft, setDraft } from './collection-drafts.js';
 import { type Contents, type Edit, type Leaf, ownContents } from './content.js';
 import type { Draft, Run, Views } from './draft.js';
 import { HeapGuard } from './heap-guard.js';
+import { Inheritance } from './inheritance.js';
 import { NewObjects } from './new-objects.js';
 import { ObjectDraft } from './object-draft.js';
 
@@ -13,7 +15,7 @@ const largeCount = 4096;
 const startAgain = new Error('this action or query starts again, with real Maps and Sets');
 
 /**
- * Calls `work` with a view of the root. It calls it a second time if a library inspects a Map or a Set.
+ * Calls `work` with a view of the root. It calls it again if a library inspects a Map or a Set, or if `Inheritance` asks for it.
  * @param call the text of an action's arguments
  */
 export function transact<T>(
@@ -22,43 +24,76 @@ export function transact<T>(
   contents: Contents = ownContents,
   call = '',
 ): T {
-  for (let hasRealCollections = false; ; hasRealCollections = true) {
+  const attempts: Attempts = { call, hasRealCollections: false, inheritance: null };
+  for (;;) {
     const transaction = new Transaction(contents);
-    const run = transaction.begin(root, call, hasRealCollections);
+    const run = transaction.begin(root, attempts);
     try {
       const result = work(transaction.viewOf(root), transaction);
-      if (!run.startsAgain) return result;
+      if (run.startsAgain()) continue;
+      run.warnOfNaN();
+      return result;
     } catch (error) {
-      if (!run.startsAgain) throw error;
+      if (!run.startsAgain()) throw error;
     } finally {
       transaction.end();
     }
   }
 }
 
+/** What one run of a call passes on to the next. */
+interface Attempts {
+  readonly call: string;
+  hasRealCollections: boolean;
+  inheritance: Inheritance | null;
+}
+
 class ActiveRun implements Run {
-  /** Stays set if the application catches the error. */
-  startsAgain = false;
   hasListedRoot = false;
   newObjects: NewObjects | null = null;
   readonly heap = new HeapGuard();
+  readonly hasRealCollections: boolean;
+  private filledWithNaN: [object, string | symbol][] | undefined;
 
   constructor(
     private readonly root: object,
     private readonly views: ReadonlyMap<unknown, object>,
-    private readonly call: string,
-    readonly hasRealCollections: boolean,
-  ) {}
+    private readonly attempts: Attempts,
+  ) {
+    this.hasRealCollections = attempts.hasRealCollections;
+  }
+
+  /** Does not depend on `startAgain`, because the application may catch that error. */
+  startsAgain(): boolean {
+    const { hasRealCollections, inheritance } = this.attempts;
+    return hasRealCollections !== this.hasRealCollections || inheritance?.revise() === true;
+  }
 
   needsRealCollections(): void {
     if (this.hasRealCollections) return;
-    this.startsAgain = true;
+    this.attempts.hasRealCollections = true;
     throw startAgain;
   }
 
   wrote(value: unknown): void {
     if (!isObject(value)) return;
-    (this.newObjects ??= new NewObjects(this.views, this.call, this.heap)).add(value);
+    const inheritance = (this.attempts.inheritance ??= new Inheritance(this.attempts.call));
+    (this.newObjects ??= new NewObjects(this.views, inheritance, this)).add(value);
+  }
+
+  filled(object: object, name: string | symbol, value: unknown): void {
+    if (Number.isNaN(value)) (this.filledWithNaN ??= []).push([object, name]);
+  }
+
+  /** An older release may have made an object without the field. Only the end counts, because of `n = ++n || 1`. */
+  warnOfNaN(): void {
+    const field = this.filledWithNaN?.find(([object, name]) =>
+      Number.isNaN(Reflect.get(object, name)),
+    );
+    if (field === undefined) return;
+    warnOnce(
+      `An action has computed NaN from the missing field ${String(field[1])}. Give the field a default with ??, or add it in a migration.`,
+    );
   }
 
   listed(base: object): void {
@@ -78,8 +113,8 @@ export class Transaction implements Views {
 
   constructor(private readonly contents: Contents = ownContents) {}
 
-  begin(root: object, call: string, hasRealCollections: boolean): ActiveRun {
-    return (this.run = new ActiveRun(root, this.bases, call, hasRealCollections));
+  begin(root: object, attempts: Attempts): ActiveRun {
+    return (this.run = new ActiveRun(root, this.bases, attempts));
   }
 
   end(): void {

@@ -258,14 +258,10 @@ export class Client extends ClusterCalls {
 
   /**
    * Takes part in an election. Works like `lock`, but waits for the lock again each time the lock is lost, and keeps trying during
-   * outages of any length. When the signal aborts or the client closes, the call waits for `work` to end, and then resolves without an
-   * error.
+   * outages of any length. When the signal aborts or the client closes, the call waits for `work` to end, and then resolves with
+   * `undefined`, which the type of the result leaves out.
    */
-  async campaign<T>(
-    name: string,
-    work: LockWork<T>,
-    options: CampaignOptions = {},
-  ): Promise<T | undefined> {
+  async campaign<T>(name: string, work: LockWork<T>, options: CampaignOptions = {}): Promise<T> {
     checkOptions('campaign', options);
     const { value, ttlMs, signal } = options;
     const isEnded = () => this.scope.isClosed || signal?.aborted === true;
@@ -277,7 +273,7 @@ export class Client extends ClusterCalls {
       );
     } catch (error) {
       if (isLate || !isEnded()) throw error;
-      return undefined;
+      return undefined as T;
     }
   }
 

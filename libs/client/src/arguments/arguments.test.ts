@@ -141,10 +141,6 @@ it.each<[CallName, object, string]>([
 it.each<[string, (db: Client) => unknown]>([
   ['Promise', (db) => db.setJson('a', Promise.resolve(1))],
   ['Map', (db) => db.setJson('a', new Map([['b', 1]]))],
-  ["Map in the field 'b'", (db) => db.setJson('a', { list: [{ b: new Map([['c', 1]]) }] })],
-  ["Set in the field '0'", (db) => db.setJson('a', [new Set([1])])],
-  ["Error in the field 'b'", (db) => db.setJson('a', { b: new Error('c') })],
-  ['ArrayBuffer', (db) => db.setJson('a', { toJSON: () => [new ArrayBuffer(1)] })],
   ['set or increment', (db) => db.download({ method: 'PUT', path: '/kv/a' }, { ttl: 1 } as never)],
   ['first argument', () => connect({ hosts: 'http://n1' } as never)],
   ['list', (db) => db.changeMembers({ type: 'remove', id: 'n1' } as never)],
@@ -187,6 +183,10 @@ it.each<[string, (db: Client) => Promise<unknown>]>([
     'request has no option ttlMs',
     (db) => db.request({ path: '/status' }, anything, { ttlMs: 1 } as never),
   ],
+  ["Map in the field 'b'", (db) => db.setJson('a', { list: [{ b: new Map([['c', 1]]) }] })],
+  ["Set in the field '0'", (db) => db.setJson('a', [new Set([1])])],
+  ["Error in the field 'b'", (db) => db.setJson('a', { b: new Error('c') })],
+  ['ArrayBuffer', (db) => db.setJson('a', { toJSON: () => [new ArrayBuffer(1)] })],
   ['options of once', (db) => Promise.all(['a', 'b'].map(db.once.bind(db) as never))],
 ])(
   'a harmless call of an earlier release succeeds, with one warning that says %j',

@@ -1,5 +1,6 @@
 import { type KeyValue, maxKeyBytes, maxValueBytes } from '@quorate/contract';
 import { isObject, tagOf } from '../arguments/check-options.js';
+import { warnOnce } from '../arguments/warn-once.js';
 import { must, QuorateError } from '../error.js';
 
 export type EncodedValue = Pick<KeyValue, 'value' | 'encoding'>;
@@ -30,27 +31,33 @@ export function jsonOf(value: unknown): string {
   let json: string | undefined;
   try {
     json = JSON.stringify(value) as string | undefined;
-    // A replacer is slow, so it runs only if the content of an object may be missing.
-    if (json?.includes('{}')) JSON.stringify(value, refuseLostContent);
   } catch (cause) {
-    if (cause instanceof QuorateError) throw cause;
     throw new QuorateError('invalid-argument', `The value has no JSON: ${String(cause)}`, {
       cause,
     });
   }
-  must(json !== undefined, `A value of the type ${tagOf(value)} has no JSON.`);
+  const isLost = json === '{}' && /^(Map|Promise|Set)$/.test(tagOf(value));
+  must(json !== undefined && !isLost, `A value of the type ${tagOf(value)} has no JSON.`);
+  // A replacer is slow, so it runs only if the content of an object may be missing.
+  if (json.includes('{}')) warnOfLostContent(value);
   return json;
 }
 
-/** JSON writes `{}` for an object whose content is not in its fields, such as a Map, a Set, a Promise or an Error. */
-function refuseLostContent(field: string, value: unknown): unknown {
-  const type = tagOf(value);
-  if (type === 'Object' || !isObject(value) || ArrayBuffer.isView(value)) return value;
-  must(
-    JSON.stringify(value) !== '{}',
-    `JSON would store the ${type} in ${field === '' ? 'the value' : `the field '${field}'`} as {}. Nothing was changed. Convert it to an object, a list or text.`,
-  );
-  return value;
+/** JSON writes `{}` for an object whose content is not in its fields, such as a Map or an Error. The application may not need that part. */
+function warnOfLostContent(whole: unknown): void {
+  let hasWarned = false;
+  JSON.stringify(whole, (field, value: unknown) => {
+    const type = tagOf(value);
+    if (hasWarned || type === 'Object' || !isObject(value) || ArrayBuffer.isView(value)) {
+      return value;
+    }
+    if (JSON.stringify(value) !== '{}') return value;
+    hasWarned = true;
+    warnOnce(
+      `JSON stores the ${type} in ${field === '' ? 'the value' : `the field '${field}'`} as {}. To keep its content, convert it to an object, a list or text.`,
+    );
+    return value;
+  });
 }
 
 // A node checks keys and values, too. These checks keep one wrong call from failing a whole batch.

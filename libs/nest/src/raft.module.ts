@@ -1,6 +1,7 @@
 import { Module, type DynamicModule, type FactoryProvider } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import { Client } from '@quorate/client';
+import { checkPeers } from '@quorate/client/internals';
 import { inMemory, type RaftNode } from '@quorate/raft';
 import { plainOptions } from '@quorate/raft/internals';
 import { EmbeddedHost } from './hosts/embedded-host.js';
@@ -107,6 +108,7 @@ function moduleOf<Result>(
   { state, imports = [], inject = [], useFactory }: RaftModuleOptions<Result>,
   createHost: typeof chooseHost,
 ): DynamicModule {
+  checkPeers('@nestjs/core', 'rxjs');
   const states = state === undefined ? [] : [state];
   const lifecycle = lifecycleParts();
   const host = {

@@ -5,6 +5,7 @@ import type { Adapter, ClusterAdapterOptions } from 'socket.io-adapter';
 import { checkNames } from '../arguments/check-options.js';
 import type { Client } from '../client.js';
 import { must } from '../error.js';
+import { checkPeers } from '../peers.js';
 import { topic } from '../topic/topic.js';
 import { TopicAdapter } from './adapter.js';
 import { History } from './history.js';
@@ -29,6 +30,7 @@ export function createAdapter(
   db: Client,
   options: AdapterOptions = {},
 ): (nsp: Namespace) => Adapter {
+  checkPeers('socket.io', 'socket.io-adapter');
   checkNames('createAdapter', options, optionNames);
   const {
     keepMs,

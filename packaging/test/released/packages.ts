@@ -1,0 +1,26 @@
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { onTestFinished, vi } from 'vitest';
+import type * as Embed from '../../../libs/embed/dist/index.js';
+import type * as Raft from '../../../libs/raft/dist/index.js';
+import { releasedCheckout } from '../../../tools/test-kit/index.mjs';
+import { pathOf } from '../../entries.js';
+
+/** Awaited here, because the first build of a release takes longer than a test may. */
+export const releases = [
+  { version: '0.2', folder: await releasedCheckout('141a84fc') },
+  { version: '0.3', folder: await releasedCheckout('a8feca17') },
+];
+/** `npm run prepare` builds its package. */
+export const presentFolder = pathOf('.');
+
+export function packageIn(folder: string) {
+  const load = createRequire(join(folder, 'package.json'));
+  return { ...(load('quorate/raft') as typeof Raft), ...(load('quorate/embed') as typeof Embed) };
+}
+
+/** A new warning breaks no program. */
+export function ignoreWarnings(): void {
+  const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+  onTestFinished(() => warned.mockRestore());
+}

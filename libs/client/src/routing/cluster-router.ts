@@ -36,6 +36,8 @@ interface Delivery {
   readonly target: Target;
   /** The nodes that have answered with an error about themselves. Each other node gets its attempt first. */
   readonly avoided: Set<KnownNode>;
+  /** The nodes that have failed in a way that waiting does not change. */
+  readonly hopeless: Set<KnownNode>;
   /** How long a node may be silent after its answer is due. */
   limitMs: number;
 }
@@ -61,7 +63,13 @@ export class ClusterRouter implements Router {
     attempt: Attempt<C>,
   ): Promise<void> {
     const { nodes } = this;
-    const delivery = { calls, target, avoided: new Set<KnownNode>(), limitMs: lostMs };
+    const delivery: Delivery = {
+      calls,
+      target,
+      avoided: new Set(),
+      hopeless: new Set(),
+      limitMs: lostMs,
+    };
     this.#deliveries.add(delivery);
     if (this.#hasReport && !this.#outage.isLong) this.#surveySoon();
     else {
@@ -83,7 +91,7 @@ export class ClusterRouter implements Router {
       await this.#try(node, open, delivery, attempt);
       this.#learnFrom(node, open, delivery);
       const hasBetter = calls.some(isOpen) && nodes.hasBetter(node, target, delivery.avoided);
-      this.#endHopeless(calls.filter(isOpen), node, hasBetter);
+      this.#endHopeless(calls.filter(isOpen), node, delivery, hasBetter);
       if (!calls.some(isOpen) || hasBetter) continue;
       delivery.avoided.clear();
       void this.#survey(urgentSurveyMs);
@@ -135,7 +143,11 @@ export class ClusterRouter implements Router {
   }
 
   /** Records what an attempt has shown about its node and the cluster. */
-  #learnFrom(node: KnownNode, calls: readonly Call[], { target, avoided }: Delivery): void {
+  #learnFrom(
+    node: KnownNode,
+    calls: readonly Call[],
+    { target, avoided, hopeless }: Delivery,
+  ): void {
     for (const call of calls) {
       const { failure } = call;
       if (call.isResolved || (call.isOpen && failure !== null && isVerdict(failure))) {
@@ -146,6 +158,7 @@ export class ClusterRouter implements Router {
         this.#metOutage(failure);
         if (isUnreached(failure, node)) node.failure = failure;
         else if (isAboutNode(failure, target)) avoided.add(node);
+        if (!failure.retryable) hopeless.add(node);
       }
     }
   }
@@ -155,7 +168,12 @@ export class ClusterRouter implements Router {
   }
 
   /** Rejects the calls for which another attempt is not safe, or would not help. */
-  #endHopeless(calls: readonly Call[], node: KnownNode, hasBetter: boolean): void {
+  #endHopeless(
+    calls: readonly Call[],
+    node: KnownNode,
+    { hopeless }: Delivery,
+    hasBetter: boolean,
+  ): void {
     // If no node has ever answered, the URLs are probably wrong. Waiting would only hide that.
     const isMisdirected = !this.#hasReport && !hasBetter;
     for (const call of calls) {
@@ -164,6 +182,9 @@ export class ClusterRouter implements Router {
       if (!call.isRepeatable) call.reject(failure);
       else if (isMisdirected && isUnreached(failure, node)) {
         call.reject(this.#noNodeAnswers(failure));
+      } else if (failure.code === 'removed') {
+        // The cluster lives on in its other members, even if none of them answers at this moment.
+        if (!hasBetter && this.nodes.areAllIn(hopeless)) call.reject(failure);
       } else if (!mayHelp(failure, hasBetter)) call.reject(failure);
     }
   }

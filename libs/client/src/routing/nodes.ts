@@ -99,6 +99,11 @@ export class Nodes {
     return !(avoided.has(best) && avoided.has(present)) && isBetter(best, present, target, avoided);
   }
 
+  /** Whether the client can use no other nodes than these. */
+  areAllIn(nodes: ReadonlySet<KnownNode>): boolean {
+    return this.#usable().every((node) => nodes.has(node));
+  }
+
   /** Rejects unless a recent report shows that the node does not belong to another cluster. */
   async confirm(node: KnownNode, signal: AbortSignal): Promise<void> {
     const isRecent = () => performance.now() - (node.reportedAt ?? -Infinity) < confirmedMs;

@@ -125,6 +125,35 @@ describe('the client', () => {
     expect(await after(300, call)).toMatchObject({ index: 1 });
   });
 
+  it('waits for the last member while it is silent and the other two are removed', async () => {
+    const cluster = new FakeCluster();
+    const db = await inUse(cluster);
+    let isSilent = true;
+    cluster.intercept = ({ node, route }) => {
+      if (node === 'n1' && route === 'GET /status') return cluster.status(node, { leader: null });
+      if (node === 'n1') return isSilent ? 'silence' : undefined;
+      return route === 'GET /status' ? undefined : refusal(503, 'removed');
+    };
+    const call = db.set('a', '1');
+    expect(await after(1000, call)).toBe('open');
+    isSilent = false;
+    expect(await after(7000, call)).toMatchObject({ index: 1 });
+  });
+
+  it('waits for the last member while it restarts and the other two are removed', async () => {
+    const cluster = new FakeCluster();
+    const db = await inUse(cluster);
+    let isDown = true;
+    cluster.intercept = ({ node, route }) => {
+      if (node === 'n1') return isDown ? refused : undefined;
+      return route === 'GET /status' ? undefined : refusal(503, 'removed');
+    };
+    const call = db.set('a', '1');
+    expect(await after(1000, call)).toBe('open');
+    isDown = false;
+    expect(await after(500, call)).toMatchObject({ index: 1 });
+  });
+
   it('fails after one attempt at each node if no node will ever serve the call', async () => {
     const cluster = new FakeCluster();
     cluster.intercept = ({ route }) => (route === 'GET /kv' ? refusal(503, 'removed') : undefined);

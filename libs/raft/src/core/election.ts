@@ -5,7 +5,7 @@ import { Leadership } from './leadership.js';
 import type { Refusal, VoteRefusal, VoteRequest, VoteResponse } from './message.js';
 import { voteOutcome, votesMissing } from './quorum.js';
 import { answerRead } from './reading.js';
-import { acceptRemoval, hasBeenRemoved } from './removal.js';
+import { acceptRemoval, askAboutRemoval, hasBeenRemoved } from './removal.js';
 import type { RaftState } from './raft-state.js';
 import { trackPeers } from './streams.js';
 
@@ -24,7 +24,7 @@ export function followerTick(raft: RaftState, overslept: boolean): void {
   const cause = raft.leaderSuspected ? 'disconnected' : 'timeout';
   const { leader: lastLeader } = raft;
   raft.setLeader(null);
-  if (!raft.campaignsByItself) return;
+  if (!raft.campaignsByItself) return askAboutRemoval(raft);
   raft.emit({ type: 'election-timeout', term: raft.term, lastLeader, cause });
   campaign(raft, { preVote: raft.elections.preVote, transfer: false });
 }

@@ -47,7 +47,7 @@ export function leaderTick(raft: RaftState, wasPaused: boolean): void {
 
 /**
  * The configuration that removes this leader is committed. Sends the commit index to the others, asks the most up-to-date
- * voter to campaign, and steps down.
+ * voter to campaign, and steps down. No command follows that configuration (`isHandingOver`), so the voter has the whole log.
  */
 function stepDownRemoved(raft: RaftState): void {
   replicate(raft);

@@ -89,7 +89,7 @@ export class RaftCore {
   nextDeadline(): number {
     const { leadership, leader, handover, campaignsByItself, electionDeadline } = this.state;
     const transfer = leadership?.transfer ?? handover;
-    const waits = campaignsByItself || leader !== null;
+    const waits = campaignsByItself || leader !== null || this.state.mayMissRemoval;
     const next = leadership?.heartbeatDeadline ?? (waits ? electionDeadline : Infinity);
     return Math.min(next, transfer?.deadline ?? Infinity);
   }
@@ -159,6 +159,10 @@ export class RaftCore {
   /** Whether this node knows no members: its log is empty, or it has only the data of a backup. */
   get isBlank(): boolean {
     return this.state.isBlank;
+  }
+
+  get isRemoved(): boolean {
+    return this.state.isRemoved;
   }
 
   /** Not null while this node has less than it acknowledged. The runner must store it. */

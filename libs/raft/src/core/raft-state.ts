@@ -97,6 +97,11 @@ export class RaftState extends Identity {
   handover: Transfer | null = null;
   /** Index of the committed configuration that has removed this node; 0 while it is not removed. */
   removedAt: LogIndex = 0;
+  /**
+   * Index of the latest configuration in which this process has seen itself; Infinity for none. The removal may arrive
+   * in a snapshot or together with the next change, and then the previous configuration does not show it.
+   */
+  memberAt: LogIndex = Infinity;
   /** Whether another cluster claims this node. It then behaves as if it were removed, and ignores all messages. */
   isRetired = false;
   /** Set from the time at which this node learns that its volume was rolled back, until it has caught up. */
@@ -167,6 +172,12 @@ export class RaftState extends Identity {
     return this.removedAt > 0 || this.isRetired;
   }
 
+  /** Whether this is a healthy node that was a member, and knows of no removal. */
+  get mayMissRemoval(): boolean {
+    const isHealthy = this.storageFault === null && this.rollback === null;
+    return isHealthy && this.memberAt !== Infinity && !this.isRemoved;
+  }
+
   /**
    * Whether this node may start an election. It must be a voter whose disk works. A voter that is being removed may
    * campaign until its removal is committed, because the others may need its log (thesis §4.2.2).
@@ -185,6 +196,15 @@ export class RaftState extends Identity {
     if (!this.canCampaign) return false;
     if (this.elections.priority > 0 || this.votesNeeded === 1) return true;
     return this.log.configurationAt(this.commitIndex).index === 0;
+  }
+
+  /**
+   * Whether this leader is about to step down, because of a transfer or because it has appended its own removal or
+   * demotion. It appends no more commands, so that its successor can get the whole log (thesis §3.10).
+   */
+  get isHandingOver(): boolean {
+    const { leadership, configuration } = this;
+    return leadership !== null && (leadership.transfer !== null || !this.votesIn(configuration));
   }
 
   /** Whether the leader may have failed. Then this node may vote for another candidate. */

@@ -22,6 +22,21 @@ export function hasBeenRemoved(raft: RaftState, from: NodeId, request: VoteReque
 }
 
 /**
+ * A member that does not campaign, such as a learner, would never learn of a removal that its leader did not report. So
+ * it asks with a pre-vote for its present term. That changes no state, and it counts no answer as a vote.
+ */
+export function askAboutRemoval(raft: RaftState): void {
+  if (!raft.mayMissRemoval) return;
+  const { term } = raft;
+  const { lastIndex, lastTerm } = raft.log;
+  const request = { term, preVote: true, transfer: false, lastIndex, lastTerm };
+  for (const peer of raft.peers()) {
+    if (isVoter(raft.configuration, peer)) raft.send(peer, { type: 'vote-request', ...request });
+  }
+  raft.resetElectionDeadline();
+}
+
+/**
  * Marks this node as removed if a voter has answered that it is not a member, and returns whether it did. Ignores the
  * answer if this node has a later configuration than the voter.
  */
@@ -39,9 +54,13 @@ export function noteRemoval(raft: RaftState): void {
   const { configuration, log } = raft;
   if (contains(raft, configuration)) {
     if (configuration.index > raft.removedAt) raft.removedAt = 0;
-  } else if (raft.configurationCommitted && contains(raft, log.previousConfiguration)) {
-    noteRemovedAt(raft, configuration.index);
+    raft.memberAt = configuration.index;
+    return;
   }
+  // A leader appends a configuration only after the previous one is committed.
+  const committed = raft.configurationCommitted ? configuration : log.previousConfiguration;
+  const wasMember = raft.memberAt < committed.index || contains(raft, log.previousConfiguration);
+  if (wasMember && !contains(raft, committed)) noteRemovedAt(raft, committed.index);
 }
 
 function contains(raft: RaftState, configuration: Configuration): boolean {

@@ -1,6 +1,7 @@
 import {
   type ChangeRequest,
   encodeConfiguration,
+  findMember,
   type Member,
   withFeatures,
 } from './configuration.js';
@@ -65,15 +66,25 @@ export function propose(
  */
 export function handleProposeRequest(raft: RaftState, from: NodeId, request: ProposeRequest): void {
   const isCurrent = request.term === raft.term;
-  const placed = isCurrent ? appendCommands(raft, request.commands) : 'leadership-lost';
+  const refusal = isCurrent ? refusalOfSender(raft, from) : 'leadership-lost';
+  const placed = refusal ?? appendCommands(raft, request.commands);
   expectCallers(raft, from);
   raft.send(from, { type: 'propose-response', ...placement(raft, request.id, placed) });
+}
+
+/**
+ * A node learns the result of a write from its own log, and gets no entries after its removal. So the leader appends
+ * nothing for it after that entry. The refusal is temporary, because the removal may still be undone.
+ */
+function refusalOfSender(raft: RaftState, from: NodeId): Refusal | null {
+  if (raft.leadership === null) return 'not-leader';
+  return findMember(raft.configuration, from) === undefined ? 'change-in-progress' : null;
 }
 
 function appendCommands(raft: RaftState, commands: readonly NewCommand[]): Placed | Refusal {
   const { leadership } = raft;
   if (leadership === null) return 'not-leader';
-  if (leadership.transfer !== null) return 'transfer-in-progress';
+  if (raft.isHandingOver) return 'transfer-in-progress';
   if (leadership.uncommittedBytes >= raft.limits.maxUncommittedBytes) return 'overloaded';
   const index = raft.log.lastIndex + 1;
   const { term } = raft;
@@ -129,7 +140,7 @@ export function handleMembershipRequest(
   from: NodeId,
   request: MembershipRequest,
 ): void {
-  const placed = raft.leadership === null ? 'not-leader' : changeMembership(raft, request.change);
+  const placed = refusalOfSender(raft, from) ?? changeMembership(raft, request.change);
   expectCallers(raft, from);
   raft.send(from, { type: 'membership-response', ...placement(raft, request.id, placed) });
 }

@@ -56,7 +56,7 @@ export interface DriverOwner {
   conflict(): string | null;
   /** Why members refuse this node's program, and what to do. null if no member refuses it. */
   refusal?(): string | null;
-  /** The node needs connections to these peers: the members, and removed members that do not know of their removal yet. */
+  /** The node needs connections to these peers: the members, and removed members with which it still exchanges messages. */
   configured(peers: readonly Member[]): void;
   /** The status may have changed. */
   changed(): void;
@@ -93,6 +93,10 @@ export class Driver<Result = unknown> {
   private configuration: PlacedConfiguration | null = null;
   private leaving: readonly Member[] = [];
   private leader: NodeId | null = null;
+  /** The peers that the node was last given. */
+  private linked: readonly Member[] = [];
+  /** The part of `linked` that is kept only for answers. */
+  private removedLeaders: readonly Member[] = [];
   private running = false;
   private timerAt = Infinity;
   private cancelTimer: (() => void) | undefined;
@@ -213,11 +217,7 @@ export class Driver<Result = unknown> {
   private follow(): void {
     const { core, node } = this;
     if (!this.running) return;
-    if (core.configuration !== this.configuration || core.leaving !== this.leaving) {
-      this.configuration = core.configuration;
-      this.leaving = core.leaving;
-      node.configured([...everyMember(core.configuration), ...core.leaving]);
-    }
+    this.followPeers();
     if (core.leader !== this.leader) {
       this.leader = core.leader;
       if (core.leader === null) this.calls.retry();
@@ -227,6 +227,23 @@ export class Driver<Result = unknown> {
     this.setTimer();
     node.changed();
   }
+
+  /** An answer returns on the connection of its request, so a removed leader stays a peer while it may still answer. */
+  private followPeers(): void {
+    const { configuration, leaving } = this.core;
+    const isSame = configuration === this.configuration && leaving === this.leaving;
+    if (isSame && this.removedLeaders.every(this.mayAnswer)) return;
+    this.configuration = configuration;
+    this.leaving = leaving;
+    const members = [...everyMember(configuration), ...leaving];
+    const removed = this.linked.filter(({ id }) => !members.some((member) => member.id === id));
+    this.removedLeaders = removed.filter(this.mayAnswer);
+    this.linked = [...members, ...this.removedLeaders];
+    this.node.configured(this.linked);
+  }
+
+  private readonly mayAnswer = ({ id }: Member): boolean =>
+    id === this.core.leader || this.calls.awaitsAnswerFrom(id);
 
   /** A later deadline leaves the timer unchanged, because every heartbeat moves the deadline. */
   private setTimer(): void {
@@ -314,6 +331,11 @@ export class Driver<Result = unknown> {
   /** Whether this node is blank and will join a cluster automatically. */
   get awaitsCluster(): boolean {
     return this.node.awaited() !== null;
+  }
+
+  /** Whether this node is removed, and has applied all entries that it can expect. */
+  get hasLeft(): boolean {
+    return this.core.isRemoved && this.appliedIndex >= this.core.commitIndex;
   }
 
   /** The greatest possible age of this node's state, in milliseconds. */

@@ -249,3 +249,54 @@ describe('thesis §4.2.3 a server that may be a member is not treated as removed
     expect(net.events('S2', 'removed')).toEqual([]);
   });
 });
+
+describe('a removal leaves nothing waiting', () => {
+  test('the leader appends nothing for a server after the entry that removes it', () => {
+    const net = withLeader();
+    const requests = [net.propose('S3', 'x'), net.change('S3', remove('S2'))];
+    net.change('S1', remove('S3'));
+    net.settle();
+    for (const request of requests) {
+      expect(net.answer('S3', request)).toMatchObject({ refusal: 'change-in-progress' });
+    }
+    expect(net.status('S1').lastIndex).toBe(3);
+  });
+
+  test.each(['remove', 'demote'] as const)(
+    'a leader that is asked to %s itself leaves its successor the whole log',
+    (type) => {
+      const net = new Network({ limits: { maxInflight: 1, maxAppendEntries: 1 } });
+      net.elect('S1');
+      net.change('S1', { type, id: 'S1' });
+      const late = net.propose('S1', 'x', 'y', 'z');
+      net.settle();
+      expect(net.status('S2').role).toBe('leader');
+      expect(net.answer('S1', late)).toMatchObject({ refusal: 'transfer-in-progress' });
+    },
+  );
+
+  test('a server learns of its removal if the next change arrives together with it', () => {
+    const net = withLeader(['S1', 'S2', 'S3', 'S4']);
+    net.isolate('S4');
+    for (const id of ['S4', 'S3']) {
+      net.change('S1', remove(id));
+      net.settle();
+    }
+    net.heal();
+    net.elapse(200);
+    expect(net.status('S4').removed).toBe(true);
+  });
+
+  test('a learner that the leader has not informed learns of its removal from the voters', () => {
+    const net = withLeader();
+    net.change('S1', { type: 'demote', id: 'S3' });
+    net.settle();
+    net.isolate('S3');
+    net.change('S1', remove('S3'));
+    net.elapse(5000);
+    net.heal();
+    net.elapse(1100);
+    expect(net.status('S3')).toMatchObject({ removed: true, term: 2 });
+    expect(net.events('S3', 'election-started')).toEqual([]);
+  });
+});

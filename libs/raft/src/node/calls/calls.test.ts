@@ -40,6 +40,7 @@ function setup(limits: Partial<Limits> = {}) {
     failures: new Failures('n2', core, { awaited: () => null, conflict: () => null }),
     meters: new Meters(),
     awaitsCluster: false,
+    hasLeft: false,
     get leaderId() {
       return world.leader;
     },

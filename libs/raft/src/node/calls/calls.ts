@@ -25,6 +25,7 @@ type CallsDriver = Pick<
   | 'isLeaderReachable'
   | 'isLeaderCutOff'
   | 'awaitsCluster'
+  | 'hasLeft'
   | 'staleness'
   | 'step'
 >;
@@ -148,6 +149,10 @@ export class Calls<Result> {
   /** Sends waiting calls again. If there is no leader, the core refuses them for good if this node was removed. */
   retry(): void {
     for (const kind of [this.proposals, this.orders, this.reads]) kind.retry();
+  }
+
+  awaitsAnswerFrom(leader: NodeId): boolean {
+    return [this.proposals, this.orders, this.reads].some((kind) => kind.awaitsAnswerFrom(leader));
   }
 
   /** The connection to this peer closed, so its answers can no longer arrive. */
@@ -277,11 +282,20 @@ export class Calls<Result> {
 
   private sweep(): void {
     this.cancelSweep = null;
+    if (this.driver.hasLeft) this.endAfterRemoval();
     for (const call of this.open.overdue(this.clock.now())) this.fail(call, this.lateness(call));
     for (const kind of [this.proposals, this.orders, this.reads]) kind.tidy();
     this.placed.tidy(this.hasUnansweredWrites);
     if (this.driver.isLeaderReachable) this.retry();
     if (this.open.size > 0) this.cancelSweep = this.clock.setTimer(sweepMs, () => this.sweep());
+  }
+
+  /** Ends the calls that wait for entries or for a leader. A forwarded call first gets its answer, which decides its outcome. */
+  private endAfterRemoval(): void {
+    for (const call of [...this.placed.waiting, ...this.reads.waitingForState]) {
+      this.refuseForGood(call, 'removed');
+    }
+    this.retry();
   }
 
   /** The error for a call that has reached its deadline. */
@@ -297,10 +311,13 @@ export class Calls<Result> {
   }
 }
 
+function isTransfer(call: Call<unknown>): boolean {
+  return call.kind === 'single' && call.order.type === 'transfer-leadership';
+}
+
 /** Whether a transfer ended after it had begun. Its target may have been asked to campaign, which cannot be undone. */
 function isUnfinishedTransfer(call: Call<unknown>, refusal: Refusal): boolean {
-  const isTransfer = call.kind === 'single' && call.order.type === 'transfer-leadership';
-  return isTransfer && (refusal === 'transfer-timed-out' || refusal === 'leadership-lost');
+  return isTransfer(call) && (refusal === 'transfer-timed-out' || refusal === 'leadership-lost');
 }
 
 /** Whether the reason for the refusal is temporary, and the caller allows this node to wait. */
@@ -343,7 +360,8 @@ export class OpenCalls<Result> {
   /** Adds the call and returns null. If a limit is reached, closes the call and returns the limit's name and value. */
   add(call: Call<Result>): string | null {
     const bytes = this.bytes + callBytes(call);
-    const limit = this.limitFor(bytes);
+    // A busy leader must be able to hand over. Transfers cannot pile up, because the core refuses a second one.
+    const limit = isTransfer(call) ? null : this.limitFor(bytes);
     if (limit === null) {
       this.bytes = bytes;
       call.slot = this.calls.push(call) - 1;

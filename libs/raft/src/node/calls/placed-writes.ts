@@ -54,6 +54,11 @@ export class PlacedWrites<Result> {
     private readonly calls: Pick<Calls<Result>, 'settle' | 'lose'>,
   ) {}
 
+  /** The writes that wait for an entry. */
+  get waiting(): readonly Write<Result>[] {
+    return [...this.joint, ...this.waits.slice(this.taken).map(({ write }) => write)];
+  }
+
   place(write: Write<Result>, index: LogIndex, term: Term): void {
     if (index > this.appliedIndex) {
       this.enqueue({ write, index, term });

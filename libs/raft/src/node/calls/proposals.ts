@@ -44,6 +44,10 @@ export class Proposals<Result> {
     return this.handed.size > 0;
   }
 
+  awaitsAnswerFrom(leader: NodeId): boolean {
+    return this.handed.all.some((request) => request.leader === leader);
+  }
+
   add(proposal: Proposal<Result>): void {
     proposal.place = ++this.lastPlace;
     proposal.refusal = this.stalled;

@@ -13,6 +13,10 @@ export class Reads extends RequestQueue<Read> {
   /** Bounded reads that wait for a more recent state. */
   private stale: Read[] = [];
 
+  get waitingForState(): readonly Read[] {
+    return [...this.unapplied.flatMap(({ reads }) => reads), ...this.stale];
+  }
+
   override add(read: Read): void {
     const { consistency } = read.needs;
     if (consistency === 'local' || consistency === 'bounded') this.serveFrom(0, [read]);

@@ -72,6 +72,10 @@ export abstract class RequestQueue<C extends Read | Single> {
     return this.handed.size > 0;
   }
 
+  awaitsAnswerFrom(leader: NodeId): boolean {
+    return this.handed.all.some((request) => request.leader === leader);
+  }
+
   add(call: C): void {
     this.queue.push(call);
     this.calls.flushSoon();

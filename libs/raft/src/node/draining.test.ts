@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import type { RaftError } from '../errors.js';
+import { eventsOf, TestCluster, type TestNode, until, word } from './test/cluster.js';
+
+/** Writes in several loops until the change has ended. Returns how many writes succeeded, and the errors of the others. */
+async function writeDuring({ node }: TestNode, change: Promise<unknown>) {
+  const errors: RaftError[] = [];
+  let written = 0;
+  let isOver = false;
+  const write = async () => {
+    for (; !isOver; written++) await node.propose(word('a'));
+  };
+  const loops = [1, 2, 3].map(() => write().catch((error: RaftError) => errors.push(error)));
+  await change.finally(() => (isOver = true));
+  await Promise.all(loops);
+  return { written, errors };
+}
+
+it('a follower answers the removal of its leader and all forwarded writes, and then disconnects from it', async () => {
+  await using cluster = new TestCluster();
+  const [, n2] = await cluster.form(3);
+  const { written, errors } = await writeDuring(n2!, n2!.node.membership.remove('n1'));
+  expect(errors).toEqual([]);
+  expect(n2!.words.list).toHaveLength(written);
+  await until(n2!, ({ connections }) => connections.every(({ id }) => id !== 'n1'));
+});
+
+it.each([
+  ['leader', 0],
+  ['follower', 2],
+])('a removed %s ends its open calls, and knows the outcome of each write', async (_, position) => {
+  await using cluster = new TestCluster();
+  const nodes = await cluster.form(3);
+  const [leaving, staying] = [nodes[position]!, nodes[1]!];
+  const read = leaving.node.read(() => 0, { minIndex: 1e9 }).catch((error: unknown) => error);
+  const removal = nodes[0].node.membership.remove(leaving.id);
+  const { written, errors } = await writeDuring(leaving, removal);
+  for (const error of [await read, ...errors]) {
+    expect(error).toMatchObject({ code: 'removed', outcome: 'not-applied' });
+  }
+  expect(await staying.node.read(() => staying.words.list.length)).toBe(written);
+});
+
+it('a leader that closes hands over although it has reached its limit of open calls', async () => {
+  await using cluster = new TestCluster();
+  const [n1] = await cluster.form(3);
+  n1.node.reconfigure({ limits: { maxWaiting: 1 } });
+  await Promise.allSettled([n1.node.read(() => 0), n1.node.close()]);
+  expect(eventsOf(n1, 'transfer-ended')).toMatchObject([{ succeeded: true }]);
+});

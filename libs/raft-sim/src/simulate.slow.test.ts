@@ -4,6 +4,7 @@ import { type Effects, type Input, RaftCore } from '@quorate/raft/internals';
 import { addCounts, noCounts } from './journal.js';
 import { faultKinds, formatReport, simulate } from './index.js';
 import { rules } from './oracles/rules.js';
+import { plannedWeather } from './planned/planned-weather.js';
 import { Timeline } from './time/timeline.js';
 import type { Process } from './world/world.js';
 
@@ -34,6 +35,13 @@ describe('a cluster keeps all rules during faults and after them', () => {
   test('every kind of fault occurs in at least one run', () => {
     expect(faultKinds.filter((kind) => counts.faults[kind] === 0)).toEqual([]);
   });
+});
+
+test('without faults, members and leaders change, and nothing waits for a timeout', async () => {
+  const report = await simulate({ seed: 1, nodes: 4, durationMs, weather: plannedWeather });
+  expect(report.verdict, formatReport(report)).toBe('passed');
+  expect(report.counts.configurationsCommitted).toBeGreaterThan(10);
+  expect(report.counts.electionsWon).toBeGreaterThan(3);
 });
 
 test('different seeds lead to different runs', async () => {

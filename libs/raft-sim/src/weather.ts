@@ -23,6 +23,8 @@ export interface Weather extends NodeSettings {
   };
   readonly sessionClients: SessionClientOptions & { readonly count: number };
   readonly faults: FaultsOptions;
+  /** Whether the run has planned changes instead of faults. */
+  readonly isPlanned?: boolean;
   /** Virtual milliseconds before the first fault: 0, or enough for the cluster to form. */
   readonly faultsFromMs: number;
 }

@@ -29,6 +29,7 @@ export function queryOf({ job, until }: PausedJob, version: string): string {
     if (nodes !== undefined) query.set('nodes', String(nodes));
     if (steps !== undefined) query.set('steps', String(steps));
     if (job.store === true) query.set('store', '1');
+    if (job.planned === true) query.set('planned', '1');
   }
   query.set('pauseMs', String(until));
   query.set('version', version);
@@ -52,6 +53,7 @@ export function jobIn(query: URLSearchParams): (PausedJob & { readonly version: 
           type: 'seed',
           run: steps === undefined ? sized : { ...sized, steps },
           ...(query.has('store') && { store: true }),
+          ...(query.has('planned') && { planned: true }),
         }
       : { type: 'planted', seed, name };
   return { job, until: number('pauseMs') ?? 0, version: query.get('version') ?? 'unknown' };

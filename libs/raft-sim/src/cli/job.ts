@@ -1,3 +1,4 @@
+import { plannedWeather } from '../planned/planned-weather.js';
 import { allPlanted } from '../planted/all.js';
 import type { SimulationReport } from '../report.js';
 import { simulate, type SimulationOptions } from '../simulate.js';
@@ -11,13 +12,15 @@ export type Job =
       readonly type: 'seed';
       readonly run: Omit<SimulationOptions, 'workload'>;
       readonly store?: boolean;
+      readonly planned?: boolean;
     }
   | { readonly type: 'planted'; readonly seed: number; readonly name: string };
 
 /** @param spectator see `SimulationOptions` */
 export async function runJob(job: Job, spectator?: Spectator): Promise<SimulationReport> {
   if (job.type === 'seed') {
-    return simulate({ ...(job.store === true && storeRun()), ...job.run, spectator });
+    const kind = job.planned ? { weather: plannedWeather } : job.store && storeRun();
+    return simulate({ ...kind, ...job.run, spectator });
   }
   const planted = allPlanted.find(({ name }) => name === job.name);
   if (planted === undefined) throw new RangeError(`there is no planted fault named ${job.name}`);

@@ -3,10 +3,10 @@ import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { formatReport, type SimulationReport } from '../report.js';
 import { runJob, type Runner } from './job.js';
-import { help, nodesOf, readOptions, UsageError, type Options } from './options.js';
+import { help, readOptions, UsageError, type Options } from './options.js';
 import { print } from './output.js';
 import { huntAll, recordAll } from './planted.js';
-import { runSeeds } from './seeds.js';
+import { jobOf, runSeeds } from './seeds.js';
 
 const wholeStory = 10_000_000;
 
@@ -24,11 +24,9 @@ async function main(args: readonly string[]): Promise<number> {
 }
 
 /** Repeats one run and prints all of its events. */
-async function trace({ from: seed, nodes, steps, store }: Options): Promise<number> {
-  const bounds = steps === undefined ? {} : { steps };
-  const size = nodesOf(seed, nodes);
-  const run = { seed, nodes: size, ...bounds, storyLines: wholeStory };
-  const report = await runJob({ type: 'seed', run, store });
+async function trace(options: Options): Promise<number> {
+  const job = jobOf(options.from, options);
+  const report = await runJob({ ...job, run: { ...job.run, storyLines: wholeStory } });
   for (const line of report.story) print(line);
   const violation = report.violation === null ? null : { ...report.violation, story: [] };
   print(formatReport({ ...report, violation }));

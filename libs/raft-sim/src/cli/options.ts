@@ -12,6 +12,8 @@ the rules of Raft after each step. The same seed always leads to the same run.
                  (default: after 20 virtual seconds)
   --store        the nodes run the key-value store, for 10 virtual seconds: checks transactions, watches,
                  expiry and locks
+  --no-faults    all runs have planned changes instead of faults, and nothing may wait for a timeout
+                 (default: every eighth seed, and none with --store)
   --seed N       one seed only
   --trace        with --seed: prints all events of the run, one line each
   --planted      tests the simulator: builds each known bug into the library and searches for a seed that finds it
@@ -40,12 +42,16 @@ export function readOptions(args: readonly string[], cores: number) {
   if (values.record === true && values.planted !== true) {
     throw new UsageError('--record only works together with --planted.');
   }
+  if (values['no-faults'] === true && values.store === true) {
+    throw new UsageError('--no-faults does not work together with --store.');
+  }
   return {
     seeds: seed === undefined ? (integer('--seeds', values.seeds) ?? 1000) : 1,
     from: seed ?? integer('--from', values.from) ?? 1,
     nodes: nodeCount(values.nodes),
     steps: integer('--steps', values.steps),
     store: values.store ?? false,
+    noFaults: values['no-faults'] ?? false,
     trace: values.trace ?? false,
     planted: values.planted ?? false,
     record: values.record ?? false,
@@ -70,6 +76,7 @@ function parse(args: readonly string[]) {
         steps: { type: 'string' },
         seed: { type: 'string' },
         store: { type: 'boolean' },
+        'no-faults': { type: 'boolean' },
         trace: { type: 'boolean' },
         planted: { type: 'boolean' },
         record: { type: 'boolean' },

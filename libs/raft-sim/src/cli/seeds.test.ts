@@ -1,6 +1,16 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../index.js';
-import { Tally } from './seeds.js';
+import { readOptions } from './options.js';
+import { jobOf, Tally } from './seeds.js';
+
+test.each([
+  [[], [8, 16]],
+  [['--no-faults'], [7, 8, 9, 16]],
+  [['--store'], []],
+])('with the options %j, the seeds %j run without faults', (args, seeds) => {
+  const options = readOptions(args, 1);
+  expect([7, 8, 9, 16].filter((seed) => jobOf(seed, options).planned)).toEqual(seeds);
+});
 
 test('the summary adds up the counts of all runs, one line each', async () => {
   const tally = new Tally();

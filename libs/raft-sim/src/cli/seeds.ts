@@ -6,6 +6,8 @@ import { nodesOf, type Options } from './options.js';
 import { addressToWatch, print, timeLeft } from './output.js';
 
 const betweenProgressMs = 10_000;
+/** One seed of so many has planned changes instead of faults. */
+const plannedEvery = 8;
 
 /** Runs many seeds and prints the results. @returns the exit code */
 export async function runSeeds(runners: readonly Runner[], options: Options): Promise<number> {
@@ -32,9 +34,13 @@ export async function runSeeds(runners: readonly Runner[], options: Options): Pr
   return tally.violations.length === 0 ? 0 : 1;
 }
 
-function jobOf(seed: number, { nodes, steps, store }: Options): Job {
+export function jobOf(
+  seed: number,
+  { nodes, steps, store, noFaults }: Options,
+): Extract<Job, { type: 'seed' }> {
   const run = { seed, nodes: nodesOf(seed, nodes), ...(steps !== undefined && { steps }) };
-  return { type: 'seed', store, run };
+  const planned = noFaults || (!store && seed % plannedEvery === 0);
+  return { type: 'seed', store, planned, run };
 }
 
 function waysToRepeat(report: SimulationReport, options: Options): string {
@@ -43,9 +49,13 @@ function waysToRepeat(report: SimulationReport, options: Options): string {
 }
 
 /** The command that repeats a run exactly. */
-function commandFor({ seed, nodes }: SimulationReport, { steps, store }: Options): string {
+function commandFor(
+  { seed, nodes }: SimulationReport,
+  { steps, store, noFaults }: Options,
+): string {
+  const kind = store ? ' --store' : noFaults ? ' --no-faults' : '';
   const bound = steps === undefined ? '' : ` --steps ${steps}`;
-  return `npm run sim -- --seed ${seed} --nodes ${nodes}${bound}${store ? ' --store' : ''} --trace`;
+  return `npm run sim -- --seed ${seed} --nodes ${nodes}${bound}${kind} --trace`;
 }
 
 /** Adds up the counts of many runs. */

@@ -27,6 +27,7 @@ interface WantedChange {
  * again.
  */
 export class Administrator {
+  isPaused = false;
   private readonly away = new Set<NodeId>();
   private readonly learning = new Set<NodeId>();
   /**
@@ -45,7 +46,7 @@ export class Administrator {
 
   start(): void {
     this.cluster.world.timeline.after(this.random.early(checkEveryMs), () => {
-      if (!this.busy) this.check();
+      if (!this.busy && !this.isPaused) this.check();
       this.start();
     });
   }

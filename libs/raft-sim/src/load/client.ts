@@ -75,7 +75,8 @@ export abstract class Client {
       this.after(pauseMs, () => answered({ code: 'no-leader', outcome: 'not-applied' }));
       return;
     }
-    const options = { timeoutMs: random.between(attemptMs), forward: true };
+    const timeoutMs = random.between(cluster.world.callTimeoutMs ?? attemptMs);
+    const options = { timeoutMs, forward: true };
     const end = caller.waitAtMost(options.timeoutMs + patienceMs, (answer?: T | Failure) =>
       answered(answer ?? { code: 'deadline', outcome: 'unknown' }),
     );

@@ -75,7 +75,7 @@ class KeyClients extends Client {
     const toLeader = leaders.length > 0 && random.chance(leaderChance);
     const process = random.pick(toLeader ? leaders : running);
     const options = {
-      timeoutMs: random.between(timeoutMs),
+      timeoutMs: random.between(cluster.world.callTimeoutMs ?? timeoutMs),
       forward: random.chance(forwardChance),
     };
     const over = caller.waitAtMost(options.timeoutMs + patienceMs, done);

@@ -4,6 +4,7 @@ import type { Checkpoint } from '../world/ledger.js';
 import type { Volume } from '../world/volume.js';
 import { Commits } from './commits.js';
 import { Configurations } from './configurations.js';
+import { Delays } from './delays.js';
 import { Elections } from './elections.js';
 import { Features } from './features.js';
 import { Founding } from './founding.js';
@@ -20,6 +21,7 @@ export class Oracles {
   readonly history: History;
   readonly founding: Founding;
   readonly features: Features;
+  readonly delays: Delays;
   private readonly elections: Elections;
   private readonly logs: Logs;
   private readonly configurations: Configurations;
@@ -34,6 +36,7 @@ export class Oracles {
     this.history = new History(journal, workload);
     this.founding = new Founding(journal);
     this.features = new Features(journal);
+    this.delays = new Delays(journal);
     this.elections = new Elections(journal);
     this.logs = new Logs(journal);
     this.configurations = new Configurations(journal);
@@ -54,6 +57,7 @@ export class Oracles {
     this.logs.stepped(step);
     this.configurations.stepped(step);
     this.features.stepped(step);
+    this.delays.stepped(step);
     const committed = this.commits.stepped(step);
     if (this.hasLedger) this.history.committed(committed);
   }

@@ -59,6 +59,8 @@ export const rules = {
   boundedStaleness: rule('a bounded read sees all writes older than its limit', 'maxStaleMs'),
   readsFromIndex: rule('a read sees the entry that it asked for', 'minIndex'),
   everyCallEnds: rule('every call ends in bounded time', 'the deadline of a call'),
+  noTimeouts: rule('without faults, no call reaches its time limit', guarantees),
+  quickHandover: rule('without faults, no hand-over takes an election timeout', 'thesis §3.10'),
   goodMessages: rule('no correct node sends a bad message', 'the event bad-message'),
   wireForm: rule('a message is decoded as it was encoded', 'codec/message.ts'),
   nodesKeepRunning: rule('no node stops by itself', 'the event failed'),

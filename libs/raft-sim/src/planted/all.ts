@@ -1,4 +1,5 @@
 import { commitFaults } from './committing.js';
+import { drainingFaults } from './draining.js';
 import { foundingFaults } from './founding.js';
 import { membershipFaults } from './membership.js';
 import type { Planted } from './planted.js';
@@ -20,6 +21,7 @@ export const allPlanted: readonly Planted[] = [
   ...foundingFaults,
   ...returningFaults,
   ...membershipFaults,
+  ...drainingFaults,
   ...readFaults,
   ...storageFaults,
   ...snapshotFaults,

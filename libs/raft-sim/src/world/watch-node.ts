@@ -47,7 +47,7 @@ export function watchNode(parts: Parts, subject: Subject, lifetime: Lifetime, wo
     checkEvent(event, subject, journal);
   };
 
-  watchCalls(driver.calls, subject, journal);
+  watchCalls(driver, world);
 }
 
 function checkEvent(event: NodeEvent, { id, volume }: Subject, journal: Journal): void {
@@ -62,8 +62,8 @@ function checkEvent(event: NodeEvent, { id, volume }: Subject, journal: Journal)
   }
 }
 
-/** Checks that no call ends twice, which its promise would hide. */
-function watchCalls(calls: Parts['driver']['calls'], { id }: Subject, journal: Journal): void {
+/** Checks that no call ends twice, which its promise would hide. Reports the calls that fail at their time limit. */
+function watchCalls({ id, calls, clock }: Parts['driver'], { journal, oracles }: World): void {
   const submit = calls.submit.bind(calls);
   calls.submit = (call) => {
     const settle: { resolve(value: unknown): void; reject(error: unknown): void } = call.settle;
@@ -71,6 +71,8 @@ function watchCalls(calls: Parts['driver']['calls'], { id }: Subject, journal: J
     const once = (how: keyof typeof settle) => (value: unknown) => {
       if (hasEnded) journal.violate(rules.everyCallEnds, `a ${call.kind} at ${id} has ended twice`);
       hasEnded = true;
+      if (how === 'reject' && clock.now() >= call.deadline)
+        oracles.delays.timedOut(id, call, value);
       settle[how](value);
     };
     submit(Object.assign(call, { settle: { resolve: once('resolve'), reject: once('reject') } }));

@@ -30,6 +30,8 @@ export interface NodeSettings {
    * bootstraps it.
    */
   readonly hasInitialMembers: boolean;
+  /** The time limits of calls. By default, each kind of client has its own. */
+  readonly callTimeoutMs?: Span;
 }
 
 /** Shared by all nodes of one run. */

@@ -33,13 +33,21 @@ export class Operator {
   }
 
   private async work(): Promise<void> {
-    const { administrator, cluster, random } = this.context;
+    const { administrator, cluster } = this.context;
     await this.until(() => administrator.isMembershipRestored && this.isSettled);
     if (this.isOver) return;
     administrator.isPaused = true;
     cluster.world.oracles.delays.start(cluster.world);
+    await this.makeChanges();
+  }
+
+  private async makeChanges(): Promise<void> {
+    const { random } = this.context;
     while (!this.isOver) {
-      await this[random.pick(['changeMembers', 'changeMembers', 'transfer', 'restart'] as const)]();
+      const kind = random.pick(['members', 'members', 'transfer', 'restart'] as const);
+      if (kind === 'members') await this.changeMembers();
+      else if (kind === 'transfer') await this.transfer();
+      else await this.restart();
       await this.sleep(random.early(pauseMs));
       await this.until(() => this.isSettled);
     }
@@ -81,8 +89,8 @@ export class Operator {
     const { cluster, random } = this.context;
     const leader = cluster.leader();
     const to = random.chance(0.5) ? undefined : random.pick(cluster.nodes).id;
-    if (leader)
-      await this.order(leader, 'transfer', (raft) => raft.transferLeadership(to, options));
+    if (leader === undefined) return;
+    await this.order(leader, 'transfer', (raft) => raft.transferLeadership(to, options));
   }
 
   private async restart(): Promise<void> {

@@ -71,8 +71,8 @@ function watchCalls({ id, calls, clock }: Parts['driver'], { journal, oracles }:
     const once = (how: keyof typeof settle) => (value: unknown) => {
       if (hasEnded) journal.violate(rules.everyCallEnds, `a ${call.kind} at ${id} has ended twice`);
       hasEnded = true;
-      if (how === 'reject' && clock.now() >= call.deadline)
-        oracles.delays.timedOut(id, call, value);
+      const isTimeout = how === 'reject' && clock.now() >= call.deadline;
+      if (isTimeout) oracles.delays.timedOut(id, call, value);
       settle[how](value);
     };
     submit(Object.assign(call, { settle: { resolve: once('resolve'), reject: once('reject') } }));

@@ -1,16 +1,15 @@
 import { expect, it } from 'vitest';
-import type { RaftError } from '../errors.js';
 import { eventsOf, TestCluster, type TestNode, until, word } from './test/cluster.js';
 
 /** Writes in several loops until the change has ended. Returns how many writes succeeded, and the errors of the others. */
 async function writeDuring({ node }: TestNode, change: Promise<unknown>) {
-  const errors: RaftError[] = [];
+  const errors: unknown[] = [];
   let written = 0;
   let isOver = false;
   const write = async () => {
     for (; !isOver; written++) await node.propose(word('a'));
   };
-  const loops = [1, 2, 3].map(() => write().catch((error: RaftError) => errors.push(error)));
+  const loops = [1, 2, 3].map(() => write().catch((error: unknown) => errors.push(error)));
   await change.finally(() => (isOver = true));
   await Promise.all(loops);
   return { written, errors };
@@ -18,8 +17,17 @@ async function writeDuring({ node }: TestNode, change: Promise<unknown>) {
 
 it('a follower answers the removal of its leader and all forwarded writes, and then disconnects from it', async () => {
   await using cluster = new TestCluster();
-  const [, n2] = await cluster.form(3);
-  const { written, errors } = await writeDuring(n2!, n2!.node.membership.remove('n1'));
+  const [n1, n2, n3] = await cluster.form(3);
+  await until(n1, ({ configurationCommitted }) => configurationCommitted);
+  // Without n3, the removal is appended but not committed.
+  cluster.isolate(n3!);
+  const writing = writeDuring(n2!, n2!.node.membership.remove('n1'));
+  await until(n1, ({ configuration }) => configuration.members.length === 2);
+  const { index } = n1.node.status.configuration;
+  const appended = await until(n2!, ({ configuration }) => configuration.index === index);
+  cluster.network.heal();
+  const { written, errors } = await writing;
+  expect(appended.connections.find(({ id }) => id === 'n1')?.connected).toBe(true);
   expect(errors).toEqual([]);
   expect(n2!.words.list).toHaveLength(written);
   await until(n2!, ({ connections }) => connections.every(({ id }) => id !== 'n1'));

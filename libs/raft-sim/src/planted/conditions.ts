@@ -122,9 +122,12 @@ export const replacedLeaders: TargetedWeather = {
 /** Followers are disconnected without starting an election. Afterwards, delayed messages reach them first. */
 export const delayedHeartbeats: TargetedWeather = {
   timing: { heartbeatMs: 100, electionMs: [2000, 3000], stallMs: 6000 },
-  clients: { count: 8, keys: 1, maxBytes: 64, thinkMs: [0, 20] },
-  conditions: { ...reordering, delayMs: [0.1, 200] },
+  // So many that some still write while others wait at the disconnected follower.
+  clients: { count: 60, keys: 8, maxBytes: 64, thinkMs: [0, 1000] },
+  limits: defaultLimits,
+  conditions: calm,
   faults: { kinds: ['isolate', 'one-way'], everyMs: [0, 1000] },
+  faultsFromMs: 3000,
 };
 
 /** Nodes that form a cluster are restarted with different lists of initial members. */

@@ -59,7 +59,7 @@ const parts = {
   browser: [12, `${browser} --project=journeys --project=long --project=desktop --project=phone`],
   soak: [11, `${browser} --project=soak`],
   // Last, because it fails without root and some programs: see deploy/vitest.long.config.ts.
-  deploy: [3, vitest('deploy', '--config vitest.long.config.ts')],
+  deploy: [8, vitest('deploy', '--config vitest.long.config.ts')],
 };
 
 const titleOf = (name) => `${name}, about ${parts[name][0]} min`;

@@ -58,6 +58,7 @@ const steps = {
   instanceOf: (o) => o instanceof Object,
   readClass: (o) => o.constructor === Object,
   readPrototype: (o) => Object.getPrototypeOf(o) === Object.prototype,
+  walkPrototypes: (o) => Object.getPrototypeOf(Object.getPrototypeOf(o) ?? o) === null,
   toText: (o: unknown) => String(o),
   toJson: (o) => JSON.stringify(o),
   spread: (o) => ({ ...o }),

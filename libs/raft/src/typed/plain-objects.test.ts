@@ -103,7 +103,8 @@ test.each([...texts, '__proto__'])(
         // oxlint-disable-next-line no-prototype-builtins
         object.hasOwnProperty('a'),
         object.valueOf() === object,
-        object instanceof Object,
+        // This is how Redux and is-plain-obj recognise a plain object.
+        Object.getPrototypeOf(Object.getPrototypeOf(object)) === null,
         object.constructor === Object,
       ]),
     );

@@ -7,14 +7,13 @@ import type { Inheritance } from './inheritance.js';
 let active: NewObjects | null = null;
 let missingName: string | symbol | null = null;
 
-/** Has no setter for `__proto__`. By its `constructor`, libraries recognise a plain object. */
+/** Has no setter for `__proto__`. Libraries recognise a plain object by this `constructor`, or by a chain of prototypes that ends here. */
 const guardTarget = Object.create(null, {
   constructor: { value: Object, writable: true, configurable: true },
 }) as object;
 
 /** A prototype that passes on what `Inheritance` allows, and reports new fields. An object that the action freezes keeps it. */
 const guard: object = new Proxy(guardTarget, {
-  getPrototypeOf: () => Object.prototype,
   has(_target, name) {
     active?.inheritance.usedAsKey(name);
     return false;

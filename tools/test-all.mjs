@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // `npm run test:all`: what each change must pass after `npm test`. It repeats no test of that command.
 import './lib/check-node.mjs';
-import { reports, withoutBuild } from './lib/nx-checks.mjs';
+import { nx, reports, withoutBuild } from './lib/nx-checks.mjs';
 import { runChecks } from './lib/run-checks.mjs';
 import { runTool } from './lib/workspace.mjs';
 
@@ -9,7 +9,11 @@ import { runTool } from './lib/workspace.mjs';
 const slowTests = `${withoutBuild} -t test --configuration=slow --skip-nx-cache`;
 
 const stages = [
-  [{ name: 'Build the package', command: 'npm run --silent prepare' }],
+  [{ name: 'Build', command: 'node tools/prepare.mjs' }],
+  [
+    { name: 'Build the package', command: 'npm run --silent prepare' },
+    { name: 'Unused code', command: `${nx} -t unused` },
+  ],
   [
     { name: 'Slow tests of the server', command: `${slowTests} --projects=@quorate/node` },
     { name: 'Other slow tests', command: `${slowTests} --exclude=@quorate/node --parallel=2` },

@@ -6,17 +6,24 @@ import { runChecks } from './lib/run-checks.mjs';
 import { runTool } from './lib/workspace.mjs';
 
 const stages = [
-  [{ name: 'Build and format', command: `${nx} -t build format-check --parallel=3` }],
+  [
+    {
+      name: 'Build, format and tools',
+      command: `${nx} -t build format-check test-tools --parallel=4`,
+    },
+  ],
+  // The browser and its cluster use the processors for as long as they run, so no other check may slow them down.
   [
     {
       name: 'The first journey in a browser',
       command: `${withoutBuild} -t e2e`,
       needsBrowser: true,
     },
+  ],
+  [
     {
       name: 'Types, lint and quick tests',
-      // The browser and its cluster use the processors for as long as they run, so they should end early.
-      command: `nice -n 5 ${withoutBuild} -t typecheck lint unused test test-tools --parallel=3`,
+      command: `${withoutBuild} -t typecheck lint test --parallel=3`,
     },
   ],
 ];

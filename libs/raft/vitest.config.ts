@@ -14,8 +14,8 @@ const alone = [
   'src/transport/{frame,tcp-transport,versions}.test.ts',
 ];
 
-/** Many tests wait for timeouts of real nodes. */
-const options = { ...sharedTestOptions, maxWorkers: 2 };
+/** Many slow tests wait for timeouts of real nodes. */
+const options = { ...sharedTestOptions, maxWorkers: process.env.TESTS === 'quick' ? 1 : 2 };
 
 export default defineConfig({
   test: {

@@ -21,10 +21,9 @@ const stages = [
     },
   ],
   [
-    {
-      name: 'Types, lint and quick tests',
-      command: `${withoutBuild} -t typecheck lint test --parallel=3`,
-    },
+    // Nx would start the linter last, and the run would end on one core.
+    { name: 'Types and lint', command: `${withoutBuild} -t typecheck lint --parallel=1` },
+    { name: 'Quick tests', command: `${withoutBuild} -t test --parallel=2` },
   ],
 ];
 

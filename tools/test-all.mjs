@@ -14,10 +14,9 @@ const stages = [
     { name: 'Build the package', command: 'npm run --silent prepare' },
     { name: 'Unused code', command: `${nx} -t unused` },
   ],
-  [
-    { name: 'Slow tests of the server', command: `${slowTests} --projects=@quorate/node` },
-    { name: 'Other slow tests', command: `${slowTests} --exclude=@quorate/node --parallel=2` },
-  ],
+  // The test of jobs under faults has eleven processes and a steady load. With too little of the processors, no worker keeps its lease.
+  [{ name: 'Slow tests of the server', command: `${slowTests} --projects=@quorate/node` }],
+  [{ name: 'Other slow tests', command: `${slowTests} --exclude=@quorate/node --parallel=3` }],
   [
     {
       name: 'Journeys in a browser',

@@ -253,7 +253,8 @@ it('servers serve their own sockets while the cluster is down, even from their s
   await using cluster = await Cluster.start(HostedNode, 1);
   const node = cluster.nodes[0]!;
   const start = () => {
-    const db = connect(node.url, { timeoutMs: 500 });
+    // Only the outage may reach this limit, also on a busy machine.
+    const db = connect(node.url, { timeoutMs: 5000 });
     onTestFinished(() => db.close());
     return startReplica(
       db,

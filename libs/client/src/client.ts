@@ -17,7 +17,7 @@ import { checkLockName, holderRequest, lockIn } from './coordination/lock-names.
 import type { LockWork } from './coordination/lock-request.js';
 import { Locks } from './coordination/locks.js';
 import { Requests } from './coordination/requests.js';
-import { hasCode, must, QuorateError } from './error.js';
+import { closedError, hasCode, must, QuorateError } from './error.js';
 import type { Query } from './http/urls.js';
 import { Entry } from './keys/entry.js';
 import {
@@ -77,6 +77,7 @@ export class Client extends ClusterCalls {
   readonly #locks: Locks;
   readonly #watches: Watches;
   readonly #updates: UpdateQueues;
+  #clientOfTasks: Client | null = null;
 
   /**
    * @param within for `withPrefix`: the client whose parts this one shares
@@ -105,8 +106,7 @@ export class Client extends ClusterCalls {
    * this client's connections, and needs no `close`. Closing the new client ends only what was started through it.
    */
   withPrefix(prefix: string): Client {
-    const within = { parent: this, scope: this.scope.child(prefix) };
-    return new Client(this.nodes, this.router, this.keys, this.timeoutMs, within);
+    return this.#within(this.scope.child(prefix));
   }
 
   /** The value as text; null if there is no such key. */
@@ -333,13 +333,27 @@ export class Client extends ClusterCalls {
   }
 
   /**
+   * Runs a task of several calls, for which `close` waits as for one write, up to the client's time limit. The task gets a client
+   * that still reads and writes keys during that wait.
+   */
+  async keepOpen<T>(task: (db: Client) => Promise<T>): Promise<T> {
+    must(typeof task === 'function', 'Pass a function to keepOpen.');
+    if (this.scope.isClosed) throw closedError();
+    this.#clientOfTasks ??= this.#within(this.scope.forTasks());
+    const result = Promise.resolve(task(this.#clientOfTasks));
+    this.scope.addTask(result);
+    return result;
+  }
+
+  /**
    * Refuses new calls, waits for open writes, and ends the client's watches, leases, locks and sessions. It aborts the work
    * of each lock, and waits up to a second for it to stop. Never rejects.
    */
   async close(): Promise<void> {
-    const closing = this.scope.close();
+    const closing = this.scope.close(Math.min(this.timeoutMs, maxTimeoutMs));
     if (!this.scope.isRoot) return closing;
     this.#watches.close();
+    await closing;
     await this.keys.close();
     await this.#locks.close();
     for (const node of this.nodes.all) node.closeChannel();
@@ -347,6 +361,10 @@ export class Client extends ClusterCalls {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  #within(scope: Scope): Client {
+    return new Client(this.nodes, this.router, this.keys, this.timeoutMs, { parent: this, scope });
   }
 
   #lockName(name: string): string {

@@ -39,7 +39,8 @@ export abstract class ClusterCalls {
   constructor(
     protected readonly nodes: Nodes,
     protected readonly router: Router,
-    protected readonly timeoutMs: number,
+    /** The time limit of a call that names none. */
+    readonly timeoutMs: number,
     protected readonly scope: Scope,
   ) {}
 

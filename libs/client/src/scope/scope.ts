@@ -16,11 +16,15 @@ export class Scope {
   /** This scope and its parents, except for the root, whose client closes the shared parts itself. */
   readonly #prefixed: readonly Scope[];
   readonly #closers = new Set<Closer>();
-  #isClosed = false;
+  /** The tasks of `keepOpen` in this scope and its children. */
+  readonly #tasks = new Set<Promise<unknown>>();
+  /** While the scope is closing, only those tasks may make calls. */
+  #state: 'open' | 'closing' | 'closed' = 'open';
 
   constructor(
     readonly prefix = '',
     private readonly parent: Scope | null = null,
+    private readonly isForTasks = false,
   ) {
     this.#prefixed = parent === null ? [] : [this, ...parent.#prefixed];
   }
@@ -30,7 +34,24 @@ export class Scope {
   }
 
   get isClosed(): boolean {
-    return this.#isClosed || this.parent?.isClosed === true;
+    if (this.isForTasks) return this.#hasEnded;
+    return this.#state !== 'open' || this.parent?.isClosed === true;
+  }
+
+  get #hasEnded(): boolean {
+    return this.#state === 'closed' || (this.parent !== null && this.parent.#hasEnded);
+  }
+
+  /** A scope with the same names, which stays open while this one waits for its tasks. */
+  forTasks(): Scope {
+    return new Scope(this.prefix, this, true);
+  }
+
+  addTask(task: Promise<unknown>): void {
+    const forget = () => this.#tasks.delete(task);
+    this.#tasks.add(task);
+    task.then(forget, forget);
+    this.parent?.addTask(task);
   }
 
   child(prefix: string): Scope {
@@ -41,7 +62,7 @@ export class Scope {
   /** The checked name in the cluster. */
   full(name: string, what = 'key'): string {
     checkKey(name, what);
-    if (this.isRoot) return name;
+    if (this.prefix === '') return name;
     checkKey(this.prefix + name, `${what} with its prefix`);
     return this.prefix + name;
   }
@@ -54,9 +75,9 @@ export class Scope {
   withFullKeys(operation: KeyOperation): KeyOperation {
     if (operation.type !== 'txn') {
       const key = this.full(operation.key);
-      return this.isRoot ? operation : { ...operation, key };
+      return this.prefix === '' ? operation : { ...operation, key };
     }
-    if (this.isRoot) return operation;
+    if (this.prefix === '') return operation;
     const full = <Part extends { key: string }>(part: Part) => ({
       ...part,
       key: this.full(part.key),
@@ -108,8 +129,20 @@ export class Scope {
     }
   }
 
-  async close(): Promise<void> {
-    this.#isClosed = true;
+  /** @param timeoutMs the longest wait for the tasks */
+  async close(timeoutMs: number): Promise<void> {
+    if (this.#state !== 'closed' && this.#tasks.size > 0) {
+      this.#state = 'closing';
+      await this.#waitForTasks(timeoutMs);
+    }
+    this.#state = 'closed';
     await Promise.allSettled([...this.#closers].map((closer) => closer()));
+  }
+
+  async #waitForTasks(timeoutMs: number): Promise<void> {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const limit = new Promise((resolve) => (timer = setTimeout(resolve, timeoutMs)));
+    await Promise.race([Promise.allSettled(this.#tasks), limit]);
+    clearTimeout(timer);
   }
 }

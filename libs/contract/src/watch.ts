@@ -7,7 +7,9 @@ import { parameters, repeatable, text } from './parameters.js';
 /** Prefixes, keys and locks of one stream together. */
 export const maxWatchNames = 100;
 /** A stream without changes has a `progress` event this often. */
-export const watchProgressMs = 5000;
+export const watchProgressMs = 2000;
+/** The answer to a watch has that time in this header. */
+export const watchProgressHeader = 'quorate-progress-ms';
 
 /** What a watch is about. */
 export type Selection = Readonly<Record<'prefix' | 'key' | 'lock', readonly string[]>>;

@@ -84,7 +84,7 @@ export class OriginGuard {
       vary: 'origin',
       'access-control-allow-origin': origin,
       'access-control-expose-headers':
-        'etag, quorate-bytes, quorate-created-index, quorate-index, quorate-lease, quorate-read-index, quorate-request, quorate-term, quorate-ttl-ms, quorate-version, retry-after',
+        'etag, quorate-bytes, quorate-created-index, quorate-index, quorate-lease, quorate-progress-ms, quorate-read-index, quorate-request, quorate-term, quorate-ttl-ms, quorate-version, retry-after',
     };
   }
 

@@ -1,6 +1,7 @@
 import type { OutgoingHttpHeaders } from 'node:http';
 import { Catch, Inject, type ArgumentsHost } from '@nestjs/common';
 import { Log } from '@quorate/embed/internals';
+import { watchProgressHeader, watchProgressMs } from '@quorate/contract';
 import type { HttpError } from '@quorate/http';
 import { endText, retryText, type Watch, type WatchSink } from '@quorate/services';
 import type { FastifyReply } from 'fastify';
@@ -12,6 +13,7 @@ export const eventStreamHeaders = {
   // A proxy must neither compress nor collect the events. The second header is for nginx.
   'cache-control': 'no-store, no-transform',
   'x-accel-buffering': 'no',
+  [watchProgressHeader]: String(watchProgressMs),
 };
 
 /** The time in which the kernel must take the rest of a stream that has ended. */

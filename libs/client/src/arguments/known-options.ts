@@ -90,7 +90,12 @@ export const knownOptions = {
   lock: known<LockOptions>('write', { lease: 'other', waitMs: 'number', ...campaign }),
   campaign: known<CampaignOptions>('write', campaign),
   unlock: known<UnlockOptions>('change', { ifToken: 'number', ...call }),
-  watch: known<WatchOptions>('read', { after: 'other', progress: 'boolean', ...follow }),
+  watch: known<WatchOptions>('read', {
+    after: 'other',
+    progress: 'boolean',
+    reset: 'boolean',
+    ...follow,
+  }),
   mirror: known<FollowOptions>('read', follow),
   watchHolder: known<FollowOptions>('read', follow),
   status: plainRead,

@@ -35,9 +35,17 @@ export class Subscription {
     private readonly options: WatchOptions,
   ) {
     const { after } = options;
+    must(
+      after !== undefined || this.takesResets,
+      'A watch with reset: false needs the option after.',
+    );
     if (after === undefined) return;
     this.cursor = parseCursor(String(after));
     must(this.cursor !== null, `'${after}' is neither the cursor of an event nor a log index.`);
+  }
+
+  get takesResets(): boolean {
+    return this.options.reset !== false;
   }
 
   get isFull(): boolean {

@@ -134,6 +134,43 @@ it.each([
   expect(open()).toHaveLength(3);
 });
 
+it.each([
+  ['2000', 4000],
+  [null, 15_000],
+])(
+  'a watch whose node names %s ms for its progress leaves it after %i ms of silence',
+  async (progressMs, limitMs) => {
+    const { cluster, db, open, last } = setUp();
+    const { intercept } = cluster;
+    const nodes: string[] = [];
+    cluster.intercept = (request) => {
+      const answer = intercept(request);
+      if (request.route !== 'GET /watch') return answer;
+      nodes.push(request.node);
+      if (progressMs !== null) last().response.headers.set('quorate-progress-ms', progressMs);
+      return answer;
+    };
+    await collect(db.watch('a'));
+    await vi.advanceTimersByTimeAsync(limitMs - 100);
+    expect(nodes).toHaveLength(1);
+    await vi.advanceTimersByTimeAsync(300);
+    expect([new Set(nodes).size, open().length]).toEqual([2, 1]);
+  },
+);
+
+it('a watch without resets fails when a reset begins, and another watch of its stream continues alone', async () => {
+  const { db, open, last } = setUp();
+  const loops = [db.watch('large', { after: 1, reset: false }), db.watch('small', { after: 1 })];
+  const [large, small] = await Promise.all(loops.map(collect));
+  const shared = last();
+  await shared.send('retry: 500\n\nevent: re');
+  await shared.send('set\ndata: {"type"');
+  expect(await large?.ended).toMatchObject({ code: 'history-missing' });
+  expect(open().map(({ query }) => query.getAll('prefix'))).toEqual([['small']]);
+  await last().send(reset(9));
+  expect(small?.seen).toMatchObject([{ type: 'reset', index: 9 }]);
+});
+
 it('a watch yields progress only on request', async () => {
   const { db, last } = setUp();
   const loops = [db.watch('a'), db.watch('a', { progress: true })];

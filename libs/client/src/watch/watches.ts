@@ -1,10 +1,10 @@
 import { cursorText, type Cursor } from '@quorate/contract';
-import { asQuorateError, closedError, isPassing, type QuorateError } from '../error.js';
+import { asQuorateError, closedError, isPassing, QuorateError } from '../error.js';
 import type { WatchOptions } from '../options.js';
 import { onAbort } from '../routing/on-abort.js';
 import { callAlone, type Router } from '../routing/router.js';
 import type { Watched, WatchEvent } from './events.js';
-import { readEvents, type Received } from './read-events.js';
+import { type EventListener, readEvents, type Received } from './read-events.js';
 import { fitsOneStream, selectionOf, unionOf } from './selections.js';
 import { Subscription } from './subscription.js';
 
@@ -133,7 +133,7 @@ interface StreamOwner {
  * One connection for several subscriptions. It connects again until the last subscription has left. The subscriptions have the
  * same cursor, or cursors that nodes of one cluster have sent.
  */
-class SharedStream {
+class SharedStream implements EventListener {
   readonly subscriptions: Set<Subscription>;
   readonly #closed = new AbortController();
   /** Attempts since the last event. */
@@ -188,14 +188,28 @@ class SharedStream {
         signal.throwIfAborted();
         const isStream = headers.get('content-type')?.startsWith('text/event-stream') === true;
         if (body === null || !isStream) throw to.notANode(status);
-        return [to, body] as const;
+        return [to, { headers, body }] as const;
       },
     );
     for (const subscription of all) subscription.wasConnected = true;
-    return readEvents(node, events, signal, (received) => this.#pass(received));
+    return readEvents(node, events, signal, this);
   }
 
-  #pass(received: Received): void {
+  /** The subscriptions that take no reset end. The others get a new stream, whose reset has only their keys. */
+  resetBegins(): void {
+    const all = [...this.subscriptions];
+    if (all.every(({ takesResets }) => takesResets)) return;
+    this.close();
+    const message = 'The node lacks the changes after the cursor. Read the keys, and watch again.';
+    for (const subscription of all) {
+      if (subscription.takesResets) {
+        subscription.isDetached = true;
+        this.owner.attach(subscription);
+      } else subscription.fail(new QuorateError('history-missing', message, { about: 'call' }));
+    }
+  }
+
+  receive(received: Received): void {
     this.#failures = 0;
     for (const subscription of this.subscriptions) {
       // A slow loop must not hold up the others. It resumes when it has taken its events.

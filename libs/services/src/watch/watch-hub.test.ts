@@ -44,12 +44,12 @@ it('resets a cursor of another cluster, and one that this cluster has not reache
   }
 });
 
-it('sends progress after five quiet seconds, however many other keys have changed', () => {
+it('sends progress after two quiet seconds, however many other keys have changed', () => {
   const store = new WatchedStore(shortHistory);
   const reader = store.open({ prefix: ['a/'] });
   for (let i = 0; i < 10; i++) store.set('b');
   expect(store.tasks).toEqual([]);
-  store.tick(4000);
+  store.tick(1000);
   expect(reader.summary).toHaveLength(1);
   store.tick(1000);
   store.set('a/1');

@@ -1,4 +1,4 @@
-import { type Client, QuorateError, type Transaction } from '@quorate/client';
+import { Client, QuorateError, type Transaction } from '@quorate/client';
 import { type Topic, topic, type TopicEvent } from '@quorate/client/topic';
 import { embed } from '@quorate/embed';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -19,12 +19,20 @@ async function take(from: Topic<unknown>, after: string, count: number) {
 
 const read = async (...args: Parameters<typeof take>) => (await take(...args)).map(contentOf);
 
-/** Lets each watch begin with a reset, as at a node that has lost its history. */
-function loseHistory(db: Client): void {
+/** Answers a watch from any earlier cursor with a reset, as a node does that has lost its history. */
+async function loseHistory(db: Client): Promise<void> {
+  const { index } = await db.set('history', 'lost');
   const watch = db.watch.bind(db);
-  vi.spyOn(db, 'watch').mockImplementation((watched, options) =>
-    watch(watched, { ...options, after: undefined }),
-  );
+  vi.spyOn(db, 'watch').mockImplementation((watched, options) => {
+    const isLost = Number(String(options?.after).split(':')[1]) < index;
+    return watch(watched, { ...options, ...(isLost && { after: 'lost:1' }) });
+  });
+}
+
+function spyOnTransactions() {
+  const txn = vi.spyOn(Client.prototype, 'txn');
+  onTestFinished(() => txn.mockRestore());
+  return txn;
 }
 
 const batchesOf = async (db: Client) => {
@@ -34,8 +42,8 @@ const batchesOf = async (db: Client) => {
 };
 
 describe.each([
-  ['changes', () => undefined],
-  ['a reset', loseHistory],
+  ['changes', () => Promise.resolve()],
+  ['the keys', loseHistory],
 ])('a subscriber that reads %s', (_, prepare) => {
   it('gets the order of each publisher, and continues after the cursor of any message', async () => {
     const parent = newClient();
@@ -56,7 +64,7 @@ describe.each([
       const own = all.map(contentOf).filter((data) => (data as number[])[0] === p);
       expect(own).toEqual(numbers(4).map((i) => [p, i]));
     }
-    prepare(db);
+    await prepare(db);
     for (const [i, { cursor }] of all.slice(0, -1).entries()) {
       expect(await take(news, cursor, 11 - i)).toEqual(all.slice(i + 1));
     }
@@ -71,7 +79,7 @@ describe.each([
     await news.publish('b');
     await news.publish('c');
     await db.remove((await batchesOf(db))[0]!.key);
-    prepare(db);
+    await prepare(db);
     expect(await read(news, start, 1)).toEqual(['missed']);
   });
 });
@@ -84,7 +92,7 @@ describe('a subscriber', () => {
     await topic(db, 'news', { keepMs: 1 }).publish('expired');
     await eventually(async () => expect(await batchesOf(db)).toEqual([]));
     await news.publish('kept');
-    loseHistory(db);
+    await loseHistory(db);
     const events = await take(news, start, 2);
     expect(events.map(contentOf)).toEqual(['missed', 'kept']);
     expect(await read(news, events[0]!.cursor, 1)).toEqual(['kept']);
@@ -97,7 +105,7 @@ describe('a subscriber', () => {
     const start = await news.cursor();
     await eventually(async () => expect(await batchesOf(db)).toEqual([]));
     await topic(db, 'news').publish('kept');
-    loseHistory(db);
+    await loseHistory(db);
     expect(await read(news, start, 1)).toEqual(['kept']);
   });
 
@@ -108,8 +116,59 @@ describe('a subscriber', () => {
     await news.publish('damaged');
     await db.set((await batchesOf(db))[0]!.key, '[');
     await news.publish('whole');
-    loseHistory(db);
+    await loseHistory(db);
     expect(await read(news, start, 2)).toEqual(['missed', 'whole']);
+  });
+
+  it('with an old cursor reads only what follows it, in pages, and then gets new messages', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    const large = (i: number) => String(i).padEnd(800_000);
+    await Promise.all(numbers(3).map((i) => news.publish(large(i))));
+    const after = await news.cursor();
+    await Promise.all(numbers(5).map((i) => news.publish(large(i))));
+    await loseHistory(db);
+    const reads = vi.spyOn(db, 'getEntry');
+    const seen: number[][] = [];
+    for await (const event of news.subscribe({ after })) {
+      if (seen.push([Number(contentOf(event)), reads.mock.calls.length]) === 6) break;
+      if (seen.length === 1) await news.publish(5);
+    }
+    expect(seen).toEqual(numbers(6).map((i) => [i, i < 3 ? 3 : 5]));
+  });
+
+  it('continues to catch up after an outage, and gets `missed` for a batch that expires meanwhile', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    const start = await news.cursor();
+    for (const message of ['a', 'b', 'c']) await news.publish(message);
+    await loseHistory(db);
+    const expired = (await batchesOf(db))[1]!.key;
+    const getEntry = db.getEntry.bind(db);
+    vi.spyOn(db, 'getEntry')
+      .mockRejectedValueOnce(new QuorateError('timeout', 'No answer.', { retryable: true }))
+      .mockImplementation(async (key) => (key === expired ? null : getEntry(key)));
+    expect(await read(news, start, 3)).toEqual(['a', 'missed', 'c']);
+  });
+
+  it('from the oldest gets all kept messages, also those of version 0.3, and has missed nothing', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    await topic(db, 'news', { keepMs: 1 }).publish('expired');
+    await eventually(async () => expect(await batchesOf(db)).toEqual([]));
+    await db.txn({
+      then: [
+        { type: 'set', key: 'topics/news/v1/messages/77-1', value: '["a","b"]' },
+        { type: 'increment', key: 'topics/news/v1/count', by: 2 },
+      ],
+    });
+    await news.publish('c');
+    const seen: unknown[] = [];
+    for await (const event of news.subscribe({ from: 'oldest' })) {
+      if (seen.push(contentOf(event)) === 4) break;
+      if (seen.length === 3) await news.publish('d');
+    }
+    expect(seen).toEqual(['a', 'b', 'c', 'd']);
   });
 
   it('with a cursor of another cluster gets `missed`, and continues', async () => {
@@ -166,7 +225,7 @@ describe('publish', () => {
       late.push(transaction);
       return Promise.reject(new QuorateError('timeout', 'No answer.', { outcome: 'unknown' }));
     };
-    vi.spyOn(db, 'txn').mockImplementationOnce(hold).mockImplementationOnce(hold);
+    spyOnTransactions().mockImplementationOnce(hold).mockImplementationOnce(hold);
     await expect(news.publish('late')).rejects.toMatchObject({ outcome: 'unknown' });
     await expect(news.publish('late too')).rejects.toMatchObject({ outcome: 'unknown' });
     await news.publish('a');
@@ -188,13 +247,33 @@ describe('publish', () => {
     expect(await read(news, start, 3)).toEqual(['a', largest, null]);
   });
 
-  it('refuses a message while too many wait, and rejects the waiting ones when the client closes', async () => {
+  it('refuses a message while too many wait, and stores the waiting ones before the client closes', async () => {
     const db = newClient();
     const news = topic(db, 'news');
     const calls = numbers(18).map(() => news.publish('x'.repeat(1_000_000)));
     const codes = Promise.all(calls.map((call) => call.catch(codeOf)));
     await db.close();
-    expect(await codes).toEqual([...numbers(17).map(() => 'closed'), 'overloaded']);
+    expect(await codes).toEqual([...numbers(17).map(() => undefined), 'overloaded']);
+    await expect(news.publish('late')).rejects.toMatchObject({ code: 'closed' });
+  });
+
+  it("fails within the client's time limit behind a stuck batch, and is then not sent", async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    let answer!: (result: never) => void;
+    const txn = spyOnTransactions().mockReturnValueOnce(new Promise((go) => (answer = go)));
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'queueMicrotask'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const sent = news.publish('sent').catch((error: unknown) => error);
+    await Promise.resolve();
+    const waiting = news.publish('waiting').catch((error: unknown) => error);
+    vi.advanceTimersByTime(db.timeoutMs + 100);
+    vi.useRealTimers();
+    expect(await sent).toMatchObject({ code: 'timeout', outcome: 'unknown' });
+    expect(await waiting).toMatchObject({ code: 'timeout', outcome: 'not-applied' });
+    answer(undefined as never);
+    await news.publish('next');
+    expect(JSON.stringify(txn.mock.calls)).not.toContain('waiting');
   });
 
   it('fails while the store is full, and leaves no gap', async () => {

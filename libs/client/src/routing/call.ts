@@ -96,6 +96,11 @@ export class Call<T = unknown> {
     this.#settle.reject(new QuorateError(code, messageOf(error, outcome), details));
   }
 
+  /** Rejects with the error of another call, which has carried this one. */
+  rejectAs(error: QuorateError): void {
+    if (this.#close()) this.#settle.reject(error);
+  }
+
   #timeOut(timeoutMs: number): void {
     const { url } = this;
     const failure = (url === null ? this.queuedFor?.outageCause : null) ?? this.failure;

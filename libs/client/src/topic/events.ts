@@ -11,44 +11,56 @@ export type TopicEvent<T> =
   | { readonly type: 'missed'; readonly cursor: string };
 
 /** An event, with the position after it. */
-type Step = { readonly position: Position } & (
+export type Step = { readonly position: Position } & (
   | { readonly type: 'message'; readonly data: unknown }
   | { readonly type: 'missed' }
 );
 
-/** The position after all messages up to the index of a watch's event. */
-export function endOf(event: WatchEvent, keys: TopicKeys): Position {
-  const clusterId = parseCursor(event.cursor)?.clusterId ?? null;
-  const count = Number(counterIn(event, keys)?.value) || 0;
-  return { clusterId, index: event.index + 1, offset: 0, count };
+/** The position after all messages up to a log index. */
+export interface End extends Position {
+  /** The index of the topic's first message; Infinity if it has none. */
+  readonly firstIndex: number;
 }
 
-/** What an event of the watch means for a subscriber at a position. */
-export function stepsIn(event: WatchEvent, keys: TopicKeys, from: Position): Step[] {
-  const end = endOf(event, keys);
-  // The indexes of another cluster do not show which messages are new.
-  if (event.type === 'reset' && event.reason === 'other-cluster') {
-    return [{ type: 'missed', position: end }];
-  }
+export function endOf(event: WatchEvent, keys: TopicKeys): End {
+  const clusterId = parseCursor(event.cursor)?.clusterId ?? null;
   const counter = counterIn(event, keys);
-  if (event.type !== 'reset' && counter === undefined) return [];
+  const [count, firstIndex] = [Number(counter?.value) || 0, counter?.createdIndex ?? Infinity];
+  return { clusterId, index: event.index + 1, offset: 0, count, firstIndex };
+}
 
+/** What a change of the topic's keys means for a subscriber at a position. */
+export function stepsIn(event: WatchEvent, keys: TopicKeys, from: Position): Step[] {
+  if (counterIn(event, keys) === undefined) return [];
+  const end = endOf(event, keys);
   const messages = entriesIn(event)
-    .filter(({ key, index }) => key.startsWith(keys.batches) && index >= from.index)
-    .sort((a, b) => a.index - b.index)
-    .flatMap((batch) =>
-      messagesIn(batch).map((data, i) => ({ data, index: batch.index, offset: i + 1 })),
-    )
-    .filter(({ index, offset }) => index > from.index || offset > from.offset);
+    .filter(({ key }) => key.startsWith(keys.batches))
+    .flatMap(messagesIn);
+  const gap = gapBefore(messages.length - readOf(event.index, from), from, end);
+  const steps = messageSteps(event.index, messages, gap?.position ?? from);
+  return gap === null ? steps : [gap, ...steps];
+}
 
-  const before = Math.max(end.count - messages.length, 0);
-  const steps = messages.map(({ data, ...place }, i): Step => {
-    return { type: 'message', data, position: { ...end, ...place, count: before + i + 1 } };
+/** The step `missed`, unless this number of kept messages is all that lies between the two positions. */
+export function gapBefore(kept: number, from: Position, end: End): Step | null {
+  const count = Math.max(end.count - kept, 0);
+  const wasRemoved = from.count > 0 && end.firstIndex > from.index;
+  if (count === from.count && !wasRemoved) return null;
+  return { type: 'missed', position: kept <= 0 ? end : { ...from, count } };
+}
+
+/** How many messages of the batch with this index come before the position. */
+export function readOf(index: number, position: Position): number {
+  return index === position.index ? position.offset : 0;
+}
+
+/** The steps for those messages of a batch that come after the position. */
+export function messageSteps(index: number, messages: readonly unknown[], from: Position): Step[] {
+  const read = readOf(index, from);
+  return messages.slice(read).map((data, i) => {
+    const position = { ...from, index, offset: read + i + 1, count: from.count + i + 1 };
+    return { type: 'message', data, position };
   });
-  const wasRemoved = from.count > 0 && (counter?.createdIndex ?? Infinity) > from.index;
-  if (before === from.count && !wasRemoved) return steps;
-  const position = messages.length === 0 ? end : { ...from, count: before };
-  return [{ type: 'missed', position }, ...steps];
 }
 
 function entriesIn(event: WatchEvent): readonly Entry[] {
@@ -62,9 +74,9 @@ function counterIn(event: WatchEvent, keys: TopicKeys): Entry | undefined {
 }
 
 /** A damaged batch must not stop all subscribers. The counter shows that its messages are missing. */
-function messagesIn(batch: Entry): unknown[] {
+export function messagesIn(batch: Entry | null): unknown[] {
   try {
-    const messages = batch.json();
+    const messages = batch?.json();
     return Array.isArray(messages) ? messages : [];
   } catch {
     return [];

@@ -6,9 +6,15 @@ export function keysOf(name: string) {
   return {
     /** The number of all messages so far. */
     count: `${prefix}count`,
-    /** The prefix of the batches. Each is a JSON list of messages, and expires. */
+    /** The prefix of the batches. Each is a JSON list of messages, and expires. Its name is PUBLISHER-NUMBER-MESSAGES. */
     batches: `${prefix}messages/`,
     /** The prefix of the keys with which publishers cancel their late batches. */
     publishers: `${prefix}publishers/`,
   };
+}
+
+/** How many messages a batch has. undefined for a batch of version 0.3, whose name lacks that part. */
+export function messageCountIn(key: string): number | undefined {
+  const count = /\/\d+-\d+-(\d+)$/.exec(key)?.[1];
+  return count === undefined ? undefined : Number(count);
 }

@@ -3,6 +3,7 @@ import type { Client } from '../client.js';
 import { asQuorateError, QuorateError } from '../error.js';
 import type { Operation } from '../keys/transaction.js';
 import { checkContent } from '../keys/values.js';
+import { Call } from '../routing/call.js';
 import type { TopicKeys } from './keys.js';
 
 export const maxMessageBytes = maxValueBytes - '[]'.length;
@@ -12,12 +13,15 @@ const maxWaitingLength = 16 * 1024 * 1024;
 const maxBatchLength = maxValueBytes / 3 - 1;
 /** Far longer than a request can be under way. */
 const cancelTtlMs = 24 * 60 * 60 * 1000;
+/** A message waits a little longer than its transaction, whose error names the cause. */
+const causeWaitMs = 100;
 
 interface Waiting {
   readonly json: string;
   readonly keepMs: number;
-  resolve(): void;
-  reject(error: QuorateError): void;
+  /** When the client's time limit for this message ends. */
+  readonly deadline: number;
+  readonly call: Call<void>;
 }
 
 /** Stores the messages of one client for one topic in order: one transaction at a time, with all messages that have waited. */
@@ -42,25 +46,29 @@ class Publisher {
       const message = `Too many messages wait for the cluster (${this.#waiting.length}). This one was not published. Await earlier calls of publish.`;
       throw new QuorateError('overloaded', message, { retryable: true });
     }
-    return new Promise((resolve, reject) => {
-      this.#waiting.push({ json, keepMs, resolve, reject });
-      this.#waitingLength += json.length;
-      if (!this.#isSending) queueMicrotask(() => void this.#sendAll());
-      this.#isSending = true;
-    });
+    const { timeoutMs } = this.db;
+    const call = new Call<void>({ timeoutMs: timeoutMs + causeWaitMs, signal: undefined });
+    this.#waiting.push({ json, keepMs, deadline: performance.now() + timeoutMs, call });
+    this.#waitingLength += json.length;
+    // Fake timers may replace `queueMicrotask`, but not promises.
+    if (!this.#isSending) void Promise.resolve().then(() => this.#sendAll());
+    this.#isSending = true;
+    return call.result;
   }
 
   async #sendAll(): Promise<void> {
     while (this.#waiting.length > 0) {
-      const batch = this.#takeBatch();
+      const batch = this.#takeBatch().filter(({ call }) => call.isOpen);
+      if (batch.length === 0) continue;
+      for (const { call } of batch) call.sending('write');
       try {
         await this.#store(batch);
         this.#isInDoubt = false;
-        for (const message of batch) message.resolve();
+        for (const { call } of batch) call.resolve();
       } catch (thrown) {
         const error = asQuorateError(thrown, null);
         this.#isInDoubt ||= error.outcome === 'unknown';
-        for (const message of batch) message.reject(error);
+        for (const { call } of batch) call.rejectAs(error);
       }
     }
     this.#isSending = false;
@@ -77,7 +85,7 @@ class Publisher {
 
   async #store(batch: readonly Waiting[]): Promise<void> {
     const number = ++this.#batches;
-    const key = `${this.keys.batches}${this.#id}-${number}`;
+    const key = `${this.keys.batches}${this.#id}-${number}-${batch.length}`;
     const value = `[${batch.map(({ json }) => json).join(',')}]`;
     const ttlMs = batch.reduce((longest, { keepMs }) => Math.max(longest, keepMs), 0);
     const writes: Operation[] = [
@@ -89,7 +97,8 @@ class Publisher {
     if (this.#isInDoubt) {
       writes.push({ type: 'set', key: latest, value: String(number), ttlMs: cancelTtlMs });
     }
-    await this.db.txn({ if: [{ key: latest, atLeast: number }], else: writes });
+    const timeoutMs = Math.max(Math.ceil((batch.at(-1)?.deadline ?? 0) - performance.now()), 1);
+    await this.db.txn({ if: [{ key: latest, atLeast: number }], else: writes }, { timeoutMs });
   }
 }
 

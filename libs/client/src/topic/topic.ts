@@ -1,13 +1,14 @@
-import { cursorText, maxTtlMs } from '@quorate/contract';
+import { maxTtlMs } from '@quorate/contract';
 import { checkNames, isObject } from '../arguments/check-options.js';
 import type { Client } from '../client.js';
 import { closedError, isWholeNumber, must, QuorateError } from '../error.js';
 import { jsonOf } from '../keys/values.js';
 import type { CallOptions, FollowOptions } from '../options.js';
-import { endOf, stepsIn, type TopicEvent } from './events.js';
+import type { Step, TopicEvent } from './events.js';
 import { keysOf } from './keys.js';
-import { cursorOf, type Position, positionOf } from './position.js';
+import { cursorOf, positionOf } from './position.js';
 import { publish } from './publisher.js';
+import { Subscriber } from './subscriber.js';
 
 export interface TopicOptions {
   /** How long the cluster keeps the messages that this object publishes. Default 60,000. */
@@ -17,6 +18,8 @@ export interface TopicOptions {
 export interface SubscribeOptions extends FollowOptions {
   /** The `cursor` of an event, or the result of `cursor()`. Without it, the subscription starts when it has connected. */
   readonly after?: string | undefined;
+  /** Where to start without `after`. `oldest` also yields all messages that the cluster still keeps. Default `now`. */
+  readonly from?: 'now' | 'oldest' | undefined;
 }
 
 /** Messages in JSON, which all subscribers get in one order. `T` is not checked. */
@@ -44,29 +47,25 @@ export function topic<T = unknown>(db: Client, name: string, options: TopicOptio
   );
   const keys = keysOf(name);
 
-  /** Reads no messages. Only a watch gives the counter together with the cluster's id. */
-  async function end(following: FollowOptions): Promise<Position | null> {
-    for await (const event of db.watch({ key: keys.count }, following)) return endOf(event, keys);
-    return null;
-  }
-
-  async function* follow({
+  function stepsOf({
     after,
+    from = 'now',
     signal,
     onDisconnect,
-  }: SubscribeOptions): AsyncGenerator<TopicEvent<T>, void> {
-    const following = { signal, onDisconnect };
-    let position = after === undefined ? await end(following) : positionOf(name, after);
-    if (position === null) return;
-    // The position may be in the middle of a batch.
-    const start = cursorText({ ...position, index: position.index - 1 });
-    const watched = { key: keys.count, prefix: keys.batches };
-    for await (const event of db.watch(watched, { ...following, after: start })) {
-      for (const { position: next, ...step } of stepsIn(event, keys, position)) {
-        if (signal?.aborted === true) return;
-        position = next;
-        yield { ...step, cursor: cursorOf(name, next) } as TopicEvent<T>;
-      }
+  }: SubscribeOptions): AsyncIterable<Step> {
+    must(
+      ['now', 'oldest'].includes(from),
+      "The option from must be 'now' or 'oldest'. Pass a cursor as after.",
+    );
+    const subscriber = new Subscriber(db, keys, { signal, onDisconnect });
+    if (after !== undefined) return subscriber.after(positionOf(name, after));
+    return from === 'now' ? subscriber.fromNow() : subscriber.fromOldest();
+  }
+
+  async function* follow(subscription: SubscribeOptions): AsyncGenerator<TopicEvent<T>, void> {
+    for await (const { position, ...step } of stepsOf(subscription)) {
+      if (subscription.signal?.aborted === true) return;
+      yield { ...step, cursor: cursorOf(name, position) } as TopicEvent<T>;
     }
   }
 
@@ -74,17 +73,17 @@ export function topic<T = unknown>(db: Client, name: string, options: TopicOptio
     async publish(data) {
       // `list.map(news.publish)` passes three arguments.
       must(arguments.length !== 2, 'publish takes only the message. Pass keepMs to topic.');
-      return publish(db, keys, jsonOf(data), keepMs);
+      return db.keepOpen((open) => publish(open, keys, jsonOf(data), keepMs));
     },
 
     subscribe(subscription = {}) {
-      checkNames('subscribe', subscription, ['after', 'signal', 'onDisconnect']);
+      checkNames('subscribe', subscription, ['after', 'from', 'signal', 'onDisconnect']);
       return follow(subscription);
     },
 
     async cursor(call = {}) {
       checkNames('cursor', call, ['signal']);
-      const position = await end(call);
+      const position = await new Subscriber(db, keys, call).end();
       if (position !== null) return cursorOf(name, position);
       if (call.signal?.aborted !== true) throw closedError();
       throw new QuorateError('aborted', 'The call was aborted.', { cause: call.signal.reason });

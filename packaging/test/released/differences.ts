@@ -28,11 +28,13 @@ export const intendedActions: Record<string, (action: ActionCase) => boolean> = 
     word,
   }) => version === '0.2' && isNew && word in {} && steps.some((step) => step.endsWith('Key')),
   'a new object has the class Object, which it lacked in 0.3': ({ version, isNew, steps }) =>
-    version === '0.3' && isNew && steps.includes('readClass'),
+    version === '0.3' && isNew && steps.some((step) => /instanceOf|readClass/.test(step)),
   'a new object has no constructor if that is also an argument': ({ isNew, steps, word }) =>
     isNew && word === 'constructor' && steps.includes('readClass'),
   'a new object that may get the key __proto__ has another prototype': ({ isNew, steps }) =>
-    isNew && steps.some((step) => /instanceOf|readPrototype/.test(step)),
+    isNew &&
+    (steps.includes('readPrototype') ||
+      (steps.includes('instanceOf') && steps.includes('walkPrototypes'))),
 };
 
 export const intendedCalls: Record<string, (options: object) => boolean> = {

@@ -103,7 +103,7 @@ test.each([...texts, '__proto__'])(
         // oxlint-disable-next-line no-prototype-builtins
         object.hasOwnProperty('a'),
         object.valueOf() === object,
-        // This is how Redux and is-plain-obj recognise a plain object.
+        // This is how is-plain-obj recognises a plain object.
         Object.getPrototypeOf(Object.getPrototypeOf(object)) === null,
         object.constructor === Object,
       ]),
@@ -111,6 +111,37 @@ test.each([...texts, '__proto__'])(
     expect(await act(text)).toEqual([false, true].map((hasField) => [hasField, true, true, true]));
   },
 );
+
+test.each([...texts, ...words])(
+  'a merge that asks for instanceof Object loses no field beside the argument %j',
+  async (text) => {
+    const merge = (target: Tree, source: Tree) => {
+      for (const key in source) {
+        if (!(target[key] instanceof Object)) target[key] = {};
+        merge(target[key]!, source[key]!);
+      }
+    };
+    const { act } = await start<Tree>({}, (s) => {
+      const page: Tree = (s.page = {});
+      merge(page, { style: { font: {} } });
+      merge(page, { style: { colour: {} } });
+      const own = [];
+      for (const key in page.style) if (page.hasOwnProperty.call(page.style, key)) own.push(key);
+      return own;
+    });
+    expect(await act(text)).toEqual(['font', 'colour']);
+  },
+);
+
+test('a new object is plain for a check that walks to its last prototype', async () => {
+  const { act } = await start<Tree>({}, (s) => {
+    const page = (s.page = {});
+    let last: unknown = page;
+    while (Object.getPrototypeOf(last) !== null) last = Object.getPrototypeOf(last);
+    return last === Object.getPrototypeOf(page);
+  });
+  expect(await act('')).toBe(true);
+});
 
 test.each(texts)(
   'a new object with fields keeps its prototype beside the argument %j',

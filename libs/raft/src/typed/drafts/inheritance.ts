@@ -17,6 +17,7 @@ export class Inheritance {
   /** The names that were assigned or asked for with `in`, or whose stand-in was used as data. */
   private readonly keys = new Set<string>();
   private guardsAll: boolean | undefined;
+  private chain: 'continues' | 'at-link' | 'was-inspected' | 'ends' = 'continues';
 
   /** @param call the text of the action's arguments */
   constructor(private readonly call: string) {}
@@ -33,15 +34,35 @@ export class Inheritance {
     const answer = this.answers.get(name) ?? (isMethod ? 'stand-in' : 'nothing');
     this.answers.set(name, answer);
     if (answer === 'nothing') return undefined;
-    return answer === 'Object' ? Object : this.standInFor(name);
+    return answer === 'Object'
+      ? Object
+      : this.standInFor(name, Reflect.get(Object.prototype, name));
   }
 
   usedAsKey(name: string | symbol): void {
     if (isInherited(name)) this.keys.add(name);
   }
 
+  /**
+   * Whether the chain of prototypes continues above the guard. `instanceof Object` needs that, and reads each prototype once, to the
+   * end. A check for a plain object needs the chain to end at the guard, and stops at the link or asks for it twice.
+   */
+  continuesChain(): boolean {
+    if (this.chain === 'ends') return false;
+    this.chain = this.chain === 'continues' ? 'at-link' : 'was-inspected';
+    return true;
+  }
+
+  passedLink(): void {
+    if (this.chain === 'at-link') this.chain = 'continues';
+  }
+
   /** Call this after a run. Returns whether the action must start again. An answer that has changed to `nothing` is final. */
   revise(): boolean {
+    if (this.chain === 'at-link' || this.chain === 'was-inspected') {
+      this.chain = 'ends';
+      return true;
+    }
     let hasChanged = false;
     for (const [name, last] of this.answers) {
       const answer = this.nextAnswer(name);
@@ -63,7 +84,7 @@ export class Inheritance {
   }
 
   /** It can only be called, so an action that takes it for data reaches no built-in object. */
-  private standInFor(name: string): unknown {
+  private standInFor(name: string, method: unknown): unknown {
     const refuse = () => {
       this.keys.add(name);
       throw new TypeError(`${name} cannot be both a key and a method of new objects. Use a Map`);
@@ -71,13 +92,13 @@ export class Inheritance {
     return new Proxy(() => undefined, {
       apply: (_target, self, args: unknown[]) => {
         this.called.add(name);
-        return Reflect.apply(
-          Reflect.get(Object.prototype, name) as () => unknown,
-          self,
-          args,
-        ) as unknown;
+        return Reflect.apply(method as () => unknown, self, args) as unknown;
       },
-      get: (_target, field) => (field === 'name' ? undefined : refuse()),
+      get: (target, field) => {
+        if (field === 'call' || field === 'apply')
+          return this.standInFor(name, Reflect.get(target, field));
+        return field === 'name' ? undefined : refuse();
+      },
       set: refuse,
     });
   }

@@ -6,14 +6,33 @@ import type { Inheritance } from './inheritance.js';
 /** The instance whose action is running. One prototype serves all, because V8 is slow with many. */
 let active: NewObjects | null = null;
 let missingName: string | symbol | null = null;
+/** `for…in` lists the guard's keys and then asks for its prototype, which adds no keys. */
+let isListing = false;
 
 /** Has no setter for `__proto__`. Libraries recognise a plain object by this `constructor`, or by a chain of prototypes that ends here. */
 const guardTarget = Object.create(null, {
   constructor: { value: Object, writable: true, configurable: true },
 }) as object;
 
+/** Lies between the guard and `Object.prototype`, and shows how a chain of prototypes is read. */
+const link: object = new Proxy(Object.create(null) as object, {
+  getPrototypeOf() {
+    active?.inheritance.passedLink();
+    return Object.prototype;
+  },
+});
+
 /** A prototype that passes on what `Inheritance` allows, and reports new fields. An object that the action freezes keeps it. */
 const guard: object = new Proxy(guardTarget, {
+  ownKeys(target) {
+    isListing = true;
+    return Reflect.ownKeys(target);
+  },
+  getPrototypeOf() {
+    const continues = !isListing && active?.inheritance.continuesChain() === true;
+    isListing = false;
+    return continues ? link : null;
+  },
   has(_target, name) {
     active?.inheritance.usedAsKey(name);
     return false;
@@ -46,7 +65,7 @@ export class NewObjects {
     readonly inheritance: Inheritance,
     readonly run: Run,
   ) {
-    [active, missingName] = [this, null];
+    [active, missingName, isListing] = [this, null, false];
   }
 
   /** Also adds the objects inside the value. */

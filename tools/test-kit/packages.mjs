@@ -43,7 +43,8 @@ async function build(commit, folder) {
   await run('git', ['clone', '--shared', '--no-checkout', root, unfinished], cache);
   await run('git', ['checkout', commit]);
   await run('npm', ['ci', '--prefer-offline', '--no-audit', '--ignore-scripts']);
-  await run('npm', ['pack', '--silent']);
+  // Packing builds the release. The `.npmrc` of some releases switches that off.
+  await run('npm', ['pack', '--silent', '--ignore-scripts=false']);
   await Promise.all(['node_modules', '.nx', '.git'].map(remove));
   await rename(unfinished, folder);
 }

@@ -74,6 +74,13 @@ test.each(['instance', 'class'])(
   },
 );
 
+test('a spy that is set after the start passes a call with a key on', async () => {
+  const { state } = await open(new Account());
+  const spy = vi.spyOn(state, 'pay');
+  expect([await state.withKey('k').pay(2), await state.withKey('k').pay(2)]).toEqual([2, 2]);
+  expect(spy).toHaveBeenCalledTimes(2);
+});
+
 test.each([
   [{ idempotencyKey: 'k' }, 'the option idempotencyKey of with()'],
   [{ lock: 'a', token: 1 }, 'the option lock of with()'],

@@ -49,7 +49,9 @@ export function callOverride(
     warnOnce(`In a browser, with() skips the subclass's ${action}. Give that method another name.`);
   }
   if (context === null || runningAt(state)?.action === action) return send();
-  return runAs(state, action, options, () => (Reflect.get(state, action) as Method)(...args));
+  return runAs(state, action, options, () =>
+    (Reflect.get(state, action) as Method).apply(state, args),
+  );
 }
 
 /** The options of the override that calls this action. Its first call of its own action gets the key, and each other call a derived key. */

@@ -97,7 +97,7 @@ export class Client extends ClusterCalls {
     this.#locks = parent ? parent.#locks : new Locks(requests, this.#leases);
     this.#watches = parent
       ? parent.#watches
-      : new Watches(router, Math.min(timeoutMs, maxTimeoutMs));
+      : new Watches(router, Math.min(timeoutMs, maxTimeoutMs), nodes.given[0]?.soon);
     this.#updates = parent ? parent.#updates : new UpdateQueues(router);
   }
 

@@ -291,6 +291,16 @@ describe('publish', () => {
   });
 });
 
+it('a topic in memory works under fake timers that never advance', async () => {
+  await using node = await embed({ inMemory: true });
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const news = topic(node.db, 'news');
+  const start = await news.cursor();
+  await news.publish('a');
+  expect(await read(news, start, 1)).toEqual(['a']);
+});
+
 it('topic names what is wrong with its arguments', () => {
   const db = newClient();
   expect(() => topic(db, 'a/b')).toThrow('without a slash');

@@ -25,6 +25,7 @@ export interface OwnNode {
 
 /** Passes requests to the node in this process instead of `fetch`. */
 export class DirectNode extends KnownNode {
+  override readonly soon: OwnNode['soon'];
   override readonly stopped: AbortSignal;
 
   constructor(
@@ -33,6 +34,7 @@ export class DirectNode extends KnownNode {
     cluster: OwnCluster,
   ) {
     super(own.name, connection, cluster, true);
+    this.soon = own.soon;
     this.stopped = own.stopped;
   }
 

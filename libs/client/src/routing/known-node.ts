@@ -13,6 +13,8 @@ const probeTimeoutMs = 2000;
 export class KnownNode extends Endpoint {
   /** Aborts when this node serves no more calls. Only the node in this process has it. */
   readonly stopped: AbortSignal | null = null;
+  /** Runs a task in a later turn, also under fake timers. Only the node in this process has it. */
+  readonly soon: ((task: () => void) => void) | undefined = undefined;
   report: Report | null = null;
   /** When the last probe was answered; null if it has failed. */
   reportedAt: number | null = null;

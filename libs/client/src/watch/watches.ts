@@ -26,6 +26,7 @@ export class Watches implements StreamOwner {
   constructor(
     readonly router: Router,
     readonly timeoutMs: number,
+    private readonly soon: (task: () => void) => void = (task) => setTimeout(task),
   ) {}
 
   /** Yields all events that have arrived since the last time. */
@@ -58,7 +59,7 @@ export class Watches implements StreamOwner {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     // Watches that start together share their first stream.
-    setTimeout(() => {
+    this.soon(() => {
       this.#isScheduled = false;
       this.#streams = this.#streams.filter(({ subscriptions }) => subscriptions.size > 0);
       if (this.#streams.length > this.#wantedStreams && this.#mergeTwo()) return;

@@ -2,3 +2,4 @@
 
 export type { AddOptions, Job, JobHandler, JobResult, WorkOptions } from './options.js';
 export { type AddResult, type FailedJob, type JobCounts, type Queue, queue } from './queue.js';
+export type { JobState, StoredJob } from './stored-jobs.js';

@@ -28,6 +28,8 @@ export interface Ticket {
   readonly id: string;
 }
 
+type Folder = Ticket['state'] | 'jobs' | 'failed' | 'workers';
+
 export type Failure = readonly [failedAt: number, attempts: number, error: string];
 
 let lastNow = 0;
@@ -41,8 +43,11 @@ function nextMicrosecond(): number {
 export function ticketAfter(delayMs: number, id: string, attempts = 0): Ticket {
   // `Date.now` rounds down, and a job must not start early.
   const time = delayMs > 0 ? Math.ceil(Date.now() + 1 + delayMs) * 1000 : nextMicrosecond();
-  const place = String(time).padStart(placeLength, '0');
-  return { state: delayMs > 0 ? 'delayed' : 'waiting', place, attempts, id };
+  return { state: delayMs > 0 ? 'delayed' : 'waiting', place: placeAt(time), attempts, id };
+}
+
+export function placeAt(microseconds: number): string {
+  return String(microseconds).padStart(placeLength, '0');
 }
 
 /** In milliseconds since 1970. A job without a delay is due also if the clock of its producer is ahead. */
@@ -50,9 +55,20 @@ export function dueTimeOf({ state, place }: Ticket): number {
   return state === 'waiting' ? 0 : Number(place) / 1000;
 }
 
-/** Begins with the time, because a node is faster with keys that are neighbours. */
-export function newJobId(): string {
-  return `${nextMicrosecond().toString(36)}-${crypto.randomUUID().slice(-12)}`;
+/** The first ticket of a job with a random id. The id begins with the ticket's time, so the ticket is found without a search. */
+export function ticketWithNewId(delayMs: number): Ticket {
+  const ticket = ticketAfter(delayMs, '');
+  return {
+    ...ticket,
+    id: `${Number(ticket.place).toString(36)}-${crypto.randomUUID().slice(-12)}`,
+  };
+}
+
+/** The tickets that `ticketWithNewId` may have made for this id. */
+export function firstTicketsOf(id: string): Ticket[] {
+  if (!/^[\da-z]{1,11}-[\da-f]{12}$/.test(id)) return [];
+  const place = placeAt(parseInt(id, 36));
+  return (['waiting', 'delayed'] as const).map((state) => ({ state, place, attempts: 0, id }));
 }
 
 export function newWorkerId(): string {
@@ -74,7 +90,7 @@ export class Layout {
   }
 
   /** Without a name, this is the prefix of the whole folder. */
-  key(folder: Ticket['state'] | 'jobs' | 'failed' | 'workers', name = ''): string {
+  key(folder: Folder, name = ''): string {
     return `${this.#root}${folder}/${name}`;
   }
 
@@ -87,8 +103,19 @@ export class Layout {
     return { state: state as Ticket['state'], place, attempts: Number(attempts), id: id.join('/') };
   }
 
-  put(ticket: Ticket): Operation {
-    return { type: 'set', key: this.keyOf(ticket), value: '' };
+  folderOf(key: string): Folder {
+    return key.slice(this.#root.length, key.indexOf('/', this.#root.length)) as Folder;
+  }
+
+  /** The id in any key of a job. */
+  idIn(key: string): string {
+    const folder = this.folderOf(key);
+    const isTicket = folder !== 'jobs' && folder !== 'failed';
+    return isTicket ? this.ticketIn(key).id : key.slice(this.key(folder).length);
+  }
+
+  put(ticket: Ticket, lastError = ''): Operation {
+    return { type: 'set', key: this.keyOf(ticket), value: lastError };
   }
 
   /** Tells all workers that there are new tickets, or that this worker has claimed jobs. */

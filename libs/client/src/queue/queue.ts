@@ -5,10 +5,14 @@ import { must } from '../error.js';
 import type { Operation } from '../keys/transaction.js';
 import { checkContent, jsonOf } from '../keys/values.js';
 import { Groups } from './groups.js';
-import { type Failure, Layout, newJobId, ticketAfter } from './layout.js';
+import { Layout, type Ticket, ticketAfter, ticketWithNewId } from './layout.js';
 import { type AddOptions, type JobHandler, type WorkOptions, workSettings } from './options.js';
+import { type JobKeys, type JobState, type StoredJob, StoredJobs } from './stored-jobs.js';
+import { timeLimit } from './time-limit.js';
 import { work } from './work.js';
 
+const states: readonly JobState[] = ['waiting', 'delayed', 'running', 'failed'];
+const pendingFolders = ['waiting', 'delayed', 'stalled'];
 const maxIdBytes = 512;
 const maxDelayMs = 100 * 365 * 24 * 60 * 60 * 1000;
 
@@ -51,6 +55,7 @@ export function queue<T = unknown>(db: Client, name: string): Queue<T> {
 export class Queue<T> {
   readonly #db: Client;
   readonly #layout: Layout;
+  readonly #stored: StoredJobs<T>;
   readonly #additions: Groups;
 
   /** @internal */
@@ -60,6 +65,7 @@ export class Queue<T> {
   ) {
     this.#db = db;
     this.#layout = new Layout(name);
+    this.#stored = new StoredJobs(db, this.#layout);
     this.#additions = new Groups((conditions, operations) =>
       db.txn({ if: conditions, then: [...operations, this.#layout.ring()] }),
     );
@@ -70,11 +76,13 @@ export class Queue<T> {
     must(arguments.length <= 2, 'Call add(data, options). A job has no name.');
     checkNames('add', options, ['id', 'delayMs']);
     const isNamed = options.id !== undefined;
-    const id = isNamed ? idOf(options.id) : newJobId();
+    const delayMs = delayOf(options);
+    const ticket = isNamed ? ticketAfter(delayMs, idOf(options.id)) : ticketWithNewId(delayMs);
+    const { id } = ticket;
     const added = await this.#additions.run({
       job: id,
       if: isNamed ? [{ key: this.#layout.key('jobs', id), exists: false }] : [],
-      then: this.#operationsOf(id, data, options),
+      then: this.#operationsOf(ticket, jsonOf(data)),
     });
     if (added) return { id, added };
     const hasFailed = (await this.#db.getEntry(this.#layout.key('failed', id))) !== null;
@@ -92,7 +100,8 @@ export class Queue<T> {
    */
   operationsToAdd(data: T, options: Pick<AddOptions, 'delayMs'> = {}): Operation[] {
     checkNames('operationsToAdd', options, ['delayMs']);
-    return [...this.#operationsOf(newJobId(), data, options), this.#layout.ring()];
+    const ticket = ticketWithNewId(delayOf(options));
+    return [...this.#operationsOf(ticket, jsonOf(data)), this.#layout.ring()];
   }
 
   /**
@@ -118,44 +127,99 @@ export class Queue<T> {
     return { waiting, delayed: delayed + stalled, running, failed };
   }
 
-  /** The jobs that have used up their attempts, in the order of their ids. They stay until you retry or remove them. */
+  /** null if the job has finished, or was never added. */
+  async get(id: string | number): Promise<StoredJob<T> | null> {
+    const keys = await this.#stored.find(idOf(id), timeLimit(this.#db.timeoutMs));
+    return keys && this.#stored.describe(keys);
+  }
+
+  /** The jobs in one state. A job that moves meanwhile may be listed twice or not at all. */
+  async *list(
+    state: JobState,
+    options: { readonly limit?: number | undefined } = {},
+  ): AsyncGenerator<StoredJob<T>, void> {
+    must(states.includes(state), `Pass one of these states to list: ${states.join(', ')}.`);
+    checkNames('list', options, ['limit']);
+    yield* this.#stored.list(state, options.limit ?? Infinity);
+  }
+
+  /** The jobs that have used up their attempts, in the order of their ids. */
   async *failed(): AsyncGenerator<FailedJob<T>, void> {
-    const prefix = this.#layout.key('failed');
-    for await (const entry of this.#db.list(prefix)) {
-      const id = entry.key.slice(prefix.length);
-      const [failedAt, attempts, error] = entry.json() as Failure;
-      const data = await this.#db.getJson<T>(this.#layout.key('jobs', id));
-      if (data !== undefined) yield { id, data, error, attempts, failedAt };
+    for await (const { id, data, error = '', attempts, failedAt = 0 } of this.list('failed')) {
+      yield { id, data, error, attempts, failedAt };
     }
+  }
+
+  /** Removes a waiting or delayed job. Returns false if no such job has this id. */
+  async cancel(id: string | number): Promise<boolean> {
+    return this.#change(id, pendingFolders, () => []);
+  }
+
+  /**
+   * Gives a waiting or delayed job new data and a new time. Without `delayMs`, the job is due now. Its attempts so far still count.
+   * Returns false, and adds nothing, if no such job has this id.
+   */
+  async replace(
+    id: string | number,
+    data: T,
+    options: Pick<AddOptions, 'delayMs'> = {},
+  ): Promise<boolean> {
+    checkNames('replace', options, ['delayMs']);
+    const [ticket, json] = [ticketAfter(delayOf(options), idOf(id)), jsonOf(data)];
+    return this.#change(id, pendingFolders, (keys) => {
+      const { attempts } = this.#stored.describe(keys);
+      return [...this.#operationsOf({ ...ticket, attempts }, json), this.#layout.ring()];
+    });
   }
 
   /** Gives a failed job all its attempts again. Returns false if no failed job has this id. */
   async retry(id: string | number): Promise<boolean> {
-    const ticket = ticketAfter(0, idOf(id));
-    return this.#endFailure(id, [this.#layout.put(ticket), this.#layout.ring()]);
+    return this.#change(id, ['failed'], ({ data }) => [
+      ...this.#operationsOf(ticketAfter(0, idOf(id)), data.text()),
+      this.#layout.ring(),
+    ]);
   }
 
   /** Removes a failed job. Returns false if no failed job has this id. */
   async remove(id: string | number): Promise<boolean> {
-    return this.#endFailure(id, [{ type: 'remove', key: this.#layout.key('jobs', idOf(id)) }]);
+    return this.#change(id, ['failed'], () => []);
   }
 
-  async #endFailure(id: string | number, operations: readonly Operation[]): Promise<boolean> {
-    const key = this.#layout.key('failed', idOf(id));
-    const then = [{ type: 'remove', key } as const, ...operations];
-    return (await this.#db.txn({ if: [{ key, exists: true }], then })).succeeded;
+  /** If the job is in one of the folders, one transaction removes its keys and writes the replacement. */
+  async #change(
+    id: string | number,
+    folders: readonly string[],
+    replacement: (keys: JobKeys) => Operation[],
+  ): Promise<boolean> {
+    const db = this.#db;
+    const limit = timeLimit(db.timeoutMs);
+    for (;;) {
+      const keys = await this.#stored.find(idOf(id), limit);
+      if (keys === null) return false;
+      const { data, status } = keys;
+      if (!folders.includes(status ? this.#layout.folderOf(status.key) : 'failed')) return false;
+      const entries = status ? [data, status] : [data];
+      const unchanged = entries.map(({ key, index }) => ({ key, index }));
+      const removals = entries.map(({ key }) => ({ type: 'remove', key }) as const);
+      const then = [...removals, ...replacement(keys)];
+      if ((await db.txn({ if: unchanged, then }, limit())).succeeded) return true;
+    }
   }
 
-  #operationsOf(id: string, data: T, { delayMs = 0 }: AddOptions): Operation[] {
-    must(
-      typeof delayMs === 'number' && delayMs <= maxDelayMs,
-      'delayMs must be a number of milliseconds, up to 100 years.',
-    );
+  #operationsOf(ticket: Ticket, json: string): Operation[] {
     return [
-      { type: 'set', key: this.#layout.key('jobs', id), value: jsonOf(data) },
-      this.#layout.put(ticketAfter(delayMs, id)),
+      { type: 'set', key: this.#layout.key('jobs', ticket.id), value: json },
+      this.#layout.put(ticket),
     ];
   }
+}
+
+function delayOf({ delayMs = 0 }: AddOptions): number {
+  must(
+    typeof delayMs === 'number' && delayMs <= maxDelayMs,
+    'delayMs must be a number of milliseconds, up to 100 years.',
+  );
+  return delayMs;
 }
 
 function idOf(id: unknown): string {

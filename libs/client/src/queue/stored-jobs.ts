@@ -1,0 +1,128 @@
+import type { Client } from '../client.js';
+import { QuorateError } from '../error.js';
+import type { Entry } from '../keys/entry.js';
+import { dueTimeOf, type Failure, firstTicketsOf, type Layout } from './layout.js';
+import type { TimeLimit } from './time-limit.js';
+
+/** The folders that are usually short come first. */
+const ticketFolders = ['running', 'stalled', 'delayed', 'waiting'] as const;
+/** A list reads the data of this many jobs at the same time. */
+const pageSize = 32;
+
+/** A job is delayed until a worker takes it, also between its attempts. */
+export type JobState = 'waiting' | 'delayed' | 'running' | 'failed';
+
+export interface StoredJob<T = unknown> {
+  readonly id: string;
+  readonly data: T;
+  readonly state: JobState;
+  /** How many attempts have begun. */
+  readonly attempts: number;
+  /** Of a delayed job, in milliseconds since 1970. */
+  readonly dueAt?: number;
+  /** The last error of a job that has failed or waits for its next attempt, if the store had room for it. */
+  readonly error?: string;
+  /** Of a failed job, in milliseconds since 1970. */
+  readonly failedAt?: number;
+  /** Of a running job: the name of its worker's lock. The lock's value names the host and the process. */
+  readonly lock?: string;
+}
+
+export interface JobKeys {
+  readonly data: Entry;
+  /** The job's ticket or failure; null if someone has deleted that key. Such a job counts as failed. */
+  readonly status: Entry | null;
+}
+
+/** Reads jobs while workers move them. */
+export class StoredJobs<T> {
+  constructor(
+    private readonly db: Client,
+    private readonly layout: Layout,
+  ) {}
+
+  /** null if the queue has no job with this id. */
+  async find(id: string, limit: TimeLimit): Promise<JobKeys | null> {
+    const { db, layout } = this;
+    let likelyKeys = firstTicketsOf(id).map((ticket) => layout.keyOf(ticket));
+    for (let misses = 0; limit().timeoutMs > 1;) {
+      const keys = [layout.key('jobs', id), layout.key('failed', id), ...likelyKeys];
+      const [data, ...others] = await Promise.all(keys.map((key) => db.getEntry(key, limit())));
+      if (!data) return null;
+      const status = others.find((entry) => entry !== null);
+      if (status) return { data, status };
+      if (misses >= 2 && (await this.#hasOnlyData(id, data, limit))) return { data, status: null };
+      likelyKeys = await this.#searchTicket(id, limit);
+      if (likelyKeys.length === 0) misses++;
+    }
+    const message = `The job '${id}' was not found within the client's time limit. Nothing was changed. Try again.`;
+    throw new QuorateError('timeout', message, { retryable: true });
+  }
+
+  async *list(state: JobState, limit: number): AsyncGenerator<StoredJob<T>, void> {
+    const page: Entry[] = [];
+    let left = limit;
+    for (const folder of state === 'delayed' ? (['stalled', state] as const) : [state]) {
+      for await (const status of this.db.list(this.layout.key(folder), { limit: left })) {
+        left--;
+        if (page.push(status) === pageSize) yield* await this.#withData(page.splice(0));
+      }
+    }
+    yield* await this.#withData(page);
+  }
+
+  describe({ data, status }: JobKeys): StoredJob<T> {
+    const { layout } = this;
+    const job = { id: layout.idIn(data.key), data: data.json() as T };
+    if (status === null) return { ...job, state: 'failed', attempts: 0 };
+    if (layout.folderOf(status.key) === 'failed') {
+      const [failedAt, attempts, error] = status.json() as Failure;
+      return { ...job, state: 'failed', attempts, error, failedAt };
+    }
+    const ticket = layout.ticketIn(status.key);
+    const state = ticket.state === 'stalled' ? 'delayed' : ticket.state;
+    return {
+      ...job,
+      state,
+      attempts: ticket.attempts,
+      ...(state === 'delayed' && { dueAt: Math.floor(dueTimeOf(ticket)) }),
+      ...(state === 'running' && { lock: layout.key('workers', ticket.place) }),
+      ...(status.value !== '' && { error: status.value }),
+    };
+  }
+
+  async #withData(page: readonly Entry[]): Promise<StoredJob<T>[]> {
+    const { db, layout } = this;
+    const jobs = page.map(async (status) => {
+      const data = await db.getEntry(layout.key('jobs', layout.idIn(status.key)));
+      return data === null ? [] : [this.describe({ data, status })];
+    });
+    return (await Promise.all(jobs)).flat();
+  }
+
+  /** Returns one key or none. It can miss a ticket that moves. */
+  async #searchTicket(id: string, limit: TimeLimit): Promise<string[]> {
+    const { db, layout } = this;
+    for (const folder of ticketFolders) {
+      for await (const { key } of db.list(layout.key(folder), { ...limit(), keysOnly: true })) {
+        if (key.endsWith(id) && layout.idIn(key) === id) return [key];
+        if (limit().timeoutMs === 1) return [];
+      }
+    }
+    return [];
+  }
+
+  /** Only the first event of a watch has all tickets of one moment, and so proves that a job has none. */
+  async #hasOnlyData(id: string, data: Entry, limit: TimeLimit): Promise<boolean> {
+    const { db, layout } = this;
+    const prefix = ticketFolders.map((folder) => layout.key(folder));
+    const watched = { prefix, key: [data.key, layout.key('failed', id)] };
+    const signal = AbortSignal.timeout(limit().timeoutMs);
+    for await (const event of db.watch(watched, { signal })) {
+      if (event.type !== 'reset') continue;
+      const own = event.items.filter(({ key }) => layout.idIn(key) === id);
+      return own.length === 1 && own[0]?.index === data.index;
+    }
+    return false;
+  }
+}

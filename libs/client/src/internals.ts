@@ -5,3 +5,4 @@ export type { OwnNode } from './direct/direct-node.js';
 export { needsServer } from './error.js';
 export { checkPeers } from './peers.js';
 export { failureHeading, workSettings } from './queue/options.js';
+export { setOwnReplica } from './direct/own-replica.js';

@@ -1,76 +1,122 @@
-import { hasCode, QuorateError } from '../error.js';
+import { QuorateError } from '../error.js';
 import type { Operation } from '../keys/transaction.js';
-import type { Groups } from './groups.js';
-import { type Failure, type Layout, type Ticket, ticketAfter } from './layout.js';
-import { maxRetryMs, type WorkSettings } from './options.js';
+import { isRefusal } from './causes.js';
+import type { WorkerContext } from './context.js';
+import { Groups } from './groups.js';
+import { type Failure, placeAt, type RunningTicket, type Ticket, ticketAfter } from './layout.js';
+import { maxRetryMs } from './options.js';
 import { textOf } from './results.js';
 
 /**
  * The ways in which an attempt ends. Each removes the attempt's ticket, and happens only if that ticket still exists. So an attempt
- * ends once, even if a worker tries a second way after an unknown outcome.
+ * ends once, whichever workers try it and however often, and an ending needs no lock.
  */
 export class Endings {
-  constructor(
-    private readonly groups: Groups,
-    private readonly layout: Layout,
-    private readonly settings: WorkSettings,
-  ) {}
+  readonly #groups: Groups;
 
-  async finish(running: Ticket, writes: readonly Operation[]): Promise<void> {
-    await this.#end(running, [
-      ...writes,
-      { type: 'remove', key: this.layout.key('jobs', running.id) },
-    ]);
+  constructor(private readonly context: WorkerContext) {
+    this.#groups = new Groups(context.db, context.terms);
   }
 
-  /** The job returns to its former place, and the attempt does not count. */
-  async giveBack(running: Ticket, former: Ticket): Promise<void> {
-    await this.#end(running, [this.layout.put(former), this.layout.ring()]);
+  /** The attempt fails if the cluster refuses the writes. */
+  async finish(running: RunningTicket, writes: readonly Operation[]): Promise<void> {
+    const key = this.context.layout.key('jobs', running.id);
+    try {
+      await this.#end(running, [...writes, { type: 'remove', key }]);
+    } catch (error) {
+      if (this.context.ended.aborted) throw error;
+      await this.fail(running, error);
+    }
   }
 
-  async fail(running: Ticket, error: unknown, { isStalled = false } = {}): Promise<void> {
-    const { id, attempts } = running;
-    const hasAttemptsLeft = attempts < this.settings.attempts;
-    const isEnded = hasAttemptsLeft
-      ? await this.#retry(running, isStalled)
-      : await this.#giveUp(running, error);
-    if (isEnded) this.settings.onError(error, { id, attempt: attempts });
+  /** The job returns to its former place or to the front, and the attempt does not count. */
+  async giveBack(running: RunningTicket, former?: Ticket): Promise<void> {
+    const { layout } = this.context;
+    const attempts = Math.max(running.attempts - 1, 0);
+    const ticket = former ?? { state: 'waiting', place: placeAt(0), attempts, id: running.id };
+    await this.#end(running, [layout.put(ticket)], layout.ring());
+  }
+
+  async fail(running: RunningTicket, error: unknown): Promise<void> {
+    try {
+      await this.#count(running, error, false);
+    } finally {
+      this.#report(running, error);
+    }
   }
 
   /** Ends an attempt whose worker has ended. A job stalls if that happens in its second attempt or later, or before its last. */
-  interrupt(running: Ticket): Promise<void> {
+  async interrupt(running: RunningTicket): Promise<void> {
     const message = 'The worker has died, was blocked or was cut off while it ran the job.';
-    const isStalled = running.attempts >= Math.min(2, this.settings.attempts - 1);
-    return this.fail(running, new QuorateError('lease-lost', message), { isStalled });
+    const error = new QuorateError('lease-lost', message);
+    const isStalled = running.attempts >= Math.min(2, this.context.settings.attempts - 1);
+    if (await this.#count(running, error, isStalled)) this.#report(running, error);
   }
 
-  /** The random part keeps jobs that have failed together from returning at the same moment. */
-  #retry(running: Ticket, isStalled: boolean): Promise<boolean> {
-    const doublings = Math.min(running.attempts - 1, 32);
-    const pauseMs = this.settings.retryMs * 2 ** doublings * (1 + Math.random() / 2);
-    const next = ticketAfter(Math.min(pauseMs, maxRetryMs), running.id, running.attempts);
-    const ticket = isStalled ? ({ ...next, state: 'stalled' } as const) : next;
-    return this.#end(running, [this.layout.put(ticket), this.layout.ring()]);
+  #report({ id, attempts }: Ticket, error: unknown): void {
+    this.context.settings.onError(error, { id, attempt: attempts });
   }
 
-  /** Without its error, a failure is no larger than the ticket that it replaces. */
-  async #giveUp(running: Ticket, error: unknown): Promise<boolean> {
-    const key = this.layout.key('failed', running.id);
-    const record = (text: string) => {
-      const failure: Failure = [Date.now(), running.attempts, text];
-      return this.#end(running, [{ type: 'set', key, value: JSON.stringify(failure) }]);
-    };
+  /** Without the error's text, a job takes no more room than while it ran. */
+  async #count(running: RunningTicket, error: unknown, isStalled: boolean): Promise<boolean> {
+    const record = (text: string) =>
+      running.attempts < this.context.settings.attempts
+        ? this.#retry(running, text, isStalled)
+        : this.#giveUp(running, text);
     try {
       return await record(textOf(error));
     } catch (refusal) {
-      if (hasCode(refusal, 'quota-exceeded')) return record('');
+      if (isRefusal(refusal)) return record('');
       throw refusal;
     }
   }
 
-  #end(running: Ticket, operations: readonly Operation[]): Promise<boolean> {
-    const key = this.layout.keyOf(running);
+  /** The random part keeps jobs that have failed together from returning at the same moment. */
+  #retry(running: RunningTicket, error: string, isStalled: boolean): Promise<boolean> {
+    const { layout, settings } = this.context;
+    const doublings = Math.min(running.attempts - 1, 32);
+    const pauseMs = settings.retryMs * 2 ** doublings * (1 + Math.random() / 2);
+    const next = ticketAfter(Math.min(pauseMs, maxRetryMs), running.id, running.attempts);
+    const ticket = isStalled ? ({ ...next, state: 'stalled' } as const) : next;
+    return this.#end(running, [layout.put(ticket, error)], layout.ring());
+  }
+
+  /** Writes the data again, for the reason that `mayHaveFailed` gives. */
+  async #giveUp(running: RunningTicket, error: string): Promise<boolean> {
+    const { db, layout, terms } = this.context;
+    const data = await this.#untilAnswered(() =>
+      db.getEntry(layout.key('jobs', running.id), terms),
+    );
+    if (data === null) return this.#end(running, []);
+    const failure: Failure = [Date.now(), running.attempts, error];
+    return this.#end(running, [
+      { type: 'set', key: data.key, value: data.value, encoding: data.encoding },
+      { type: 'set', key: layout.key('failed', running.id), value: JSON.stringify(failure) },
+    ]);
+  }
+
+  #end(
+    running: RunningTicket,
+    operations: readonly Operation[],
+    ring?: Operation,
+  ): Promise<boolean> {
+    const { layout } = this.context;
+    const [job, key] = [layout.key('jobs', running.id), layout.keyOf(running)];
     const then = [...operations, { type: 'remove', key } as const];
-    return this.groups.run({ job: running.id, if: [{ key, exists: true }], then });
+    const step = { job, if: [{ key, index: running.index }], then, ring };
+    return this.#untilAnswered(() => this.#groups.run(step));
+  }
+
+  /** Repeats the call through outages, until the worker ends. */
+  async #untilAnswered<T>(call: () => Promise<T>): Promise<T> {
+    for (;;) {
+      try {
+        return await call();
+      } catch (error) {
+        if (!(error instanceof QuorateError) || isRefusal(error)) throw error;
+        await this.context.pauseAfter(error);
+        this.context.ended.throwIfAborted();
+      }
+    }
   }
 }

@@ -1,5 +1,6 @@
 // These files use only the public methods of a client.
 
+export type { AddResult } from './additions.js';
 export type { AddOptions, Job, JobHandler, JobResult, WorkOptions } from './options.js';
-export { type AddResult, type FailedJob, type JobCounts, type Queue, queue } from './queue.js';
+export { type FailedJob, type JobCounts, type Queue, queue } from './queue.js';
 export type { JobState, StoredJob } from './stored-jobs.js';

@@ -6,12 +6,13 @@ import type { Operation } from '../keys/transaction.js';
 //   waiting/TIME/ATTEMPTS/ID     a ticket: the job was added at that time
 //   delayed/TIME/ATTEMPTS/ID     a ticket: the job is due at that time
 //   stalled/TIME/ATTEMPTS/ID     the same, for a job that may have killed its worker
-//   running/WORKER/ATTEMPTS/ID   a ticket: the job belongs to the holder of the lock `workers/WORKER`
+//   running/WORKER/ATTEMPTS/ID   a ticket: the job belongs to this worker, which lives while it holds the lock `workers/WORKER`
 //   failed/ID                    JSON: [time of the failure, attempts, error]
 //   bell                         zeros after a new ticket, or the id of the worker that has claimed jobs last
 //
-// A job has exactly one ticket, or it has failed. All tickets of a job have one size, and so have all values of the bell. So a
-// worker never makes the store larger, and a full store still drains. Workers watch only the bell, however long the queue is.
+// A job has exactly one ticket, or it has failed. A ticket's value is empty, or the job's last error if there is room. The keys of all
+// tickets of a job have one size, and so have all values of the bell. So a worker needs no room, and a full store still drains.
+// Workers watch only the bell, however long the queue is.
 
 const placeLength = 16;
 const attemptsLength = 4;
@@ -28,9 +29,23 @@ export interface Ticket {
   readonly id: string;
 }
 
+/** A later claim of the same job may have the same key, but not the same index. */
+export interface RunningTicket extends Ticket {
+  /** Of the log entry that wrote the ticket. */
+  readonly index: number;
+}
+
 type Folder = Ticket['state'] | 'jobs' | 'failed' | 'workers';
 
 export type Failure = readonly [failedAt: number, attempts: number, error: string];
+
+/**
+ * A failure writes the job's data a second time. So `add` can tell a job whose key `failed/ID` may have been deleted from a job that
+ * waits, without a search for the ticket of each duplicate.
+ */
+export function mayHaveFailed(data: { readonly version: number }): boolean {
+  return data.version > 1;
+}
 
 let lastNow = 0;
 
@@ -84,7 +99,7 @@ export class Layout {
   readonly #root: string;
   readonly bell: string;
 
-  constructor(name: string) {
+  constructor(readonly name: string) {
     this.#root = `queues/${name}/v1/`;
     this.bell = `${this.#root}bell`;
   }

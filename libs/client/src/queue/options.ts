@@ -16,7 +16,7 @@ export interface Job<T = unknown> {
   readonly data: T;
   /** 1 for the first attempt. */
   readonly attempt: number;
-  /** Aborts when this worker can no longer finish the job. Another worker may then run it. */
+  /** Aborts when the attempt is out of time, or another worker may run the job. The handler should then stop. */
   readonly signal: AbortSignal;
 }
 
@@ -35,7 +35,11 @@ export interface WorkOptions {
   readonly attempts?: number | undefined;
   /** The pause after the first failed attempt. Each further pause is twice as long, and at most an hour. Default 1000. */
   readonly retryMs?: number | undefined;
-  /** How long the jobs of a dead or blocked worker stay with it. At least 1000; default 10,000. */
+  /** After this time, the job's signal aborts, its attempt fails, and its slot is free. Default: no limit. */
+  readonly timeoutMs?: number | undefined;
+  /** The worker removes the jobs that failed longer ago than this. Default: they stay. */
+  readonly keepFailedMs?: number | undefined;
+  /** The jobs of a dead or blocked worker stay with it for this time, and about half as long again. At least 1000; default 10,000. */
   readonly ttlMs?: number | undefined;
   /** Stops the worker. */
   readonly signal?: AbortSignal | undefined;
@@ -49,6 +53,8 @@ const numberOptions = {
   concurrency: { usual: 1, min: 1, max: 10_000 },
   attempts: { usual: 10, min: 1, max: maxAttempts },
   retryMs: { usual: 1000, min: 0, max: 60 * 60 * 1000 },
+  timeoutMs: { usual: undefined, min: 1, max: maxTimeoutMs },
+  keepFailedMs: { usual: undefined, min: 0, max: Number.MAX_SAFE_INTEGER },
   ttlMs: { usual: 10_000, min: 1000, max: maxTimeoutMs },
   drainMs: { usual: 10_000, min: 0, max: maxTimeoutMs },
 };
@@ -57,7 +63,11 @@ export const maxRetryMs = numberOptions.retryMs.max;
 
 type OnError = (error: unknown, job?: Pick<Job, 'id' | 'attempt'>) => void;
 
-export type WorkSettings = Record<keyof typeof numberOptions, number> & {
+type Numbers = {
+  [Name in keyof typeof numberOptions]: number | (typeof numberOptions)[Name]['usual'];
+};
+
+export type WorkSettings = Numbers & {
   readonly signal: AbortSignal;
   /** Never throws. */
   readonly onError: OnError;
@@ -71,19 +81,21 @@ export function workSettings(name: string, options: WorkOptions): WorkSettings {
   const onError: NonNullable<WorkOptions['onError']> = options.onError ?? warn;
   must(isObject(signal) && 'aborted' in signal, 'The option signal must be an AbortSignal.');
   must(typeof onError === 'function', 'The option onError must be a function.');
-  const numberOf = (option: keyof typeof numberOptions) => {
+  const numberOf = <Name extends keyof Numbers>(option: Name) => {
     const { usual, min, max } = numberOptions[option];
     const value = options[option] ?? usual;
     must(
-      isWholeNumber(value, min, max),
+      value === undefined || isWholeNumber(value, min, max),
       `The option ${option} must be a whole number from ${min} to ${max}, not ${JSON.stringify(value)}.`,
     );
-    return value;
+    return value as Numbers[Name];
   };
   return {
     concurrency: numberOf('concurrency'),
     attempts: numberOf('attempts'),
     retryMs: numberOf('retryMs'),
+    timeoutMs: numberOf('timeoutMs'),
+    keepFailedMs: numberOf('keepFailedMs'),
     ttlMs: numberOf('ttlMs'),
     drainMs: numberOf('drainMs'),
     signal,

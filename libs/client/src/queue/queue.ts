@@ -4,25 +4,18 @@ import type { Client } from '../client.js';
 import { must } from '../error.js';
 import type { Operation } from '../keys/transaction.js';
 import { checkContent, jsonOf } from '../keys/values.js';
-import { Groups } from './groups.js';
+import { type AddResult, addJob, addNamedJob } from './additions.js';
+import { WorkerContext } from './context.js';
 import { Layout, type Ticket, ticketAfter, ticketWithNewId } from './layout.js';
 import { type AddOptions, type JobHandler, type WorkOptions, workSettings } from './options.js';
 import { type JobKeys, type JobState, type StoredJob, StoredJobs } from './stored-jobs.js';
 import { timeLimit } from './time-limit.js';
-import { work } from './work.js';
+import { Worker } from './worker.js';
 
 const states: readonly JobState[] = ['waiting', 'delayed', 'running', 'failed'];
 const pendingFolders = ['waiting', 'delayed', 'stalled'];
 const maxIdBytes = 512;
 const maxDelayMs = 100 * 365 * 24 * 60 * 60 * 1000;
-
-export interface AddResult {
-  readonly id: string;
-  /** False if the queue already has a job with this id. */
-  readonly added: boolean;
-  /** Only if nothing was added: whether the job with this id has failed. It then keeps the id until you retry or remove it. */
-  readonly hasFailed?: boolean;
-}
 
 export interface FailedJob<T> {
   readonly id: string;
@@ -56,7 +49,6 @@ export class Queue<T> {
   readonly #db: Client;
   readonly #layout: Layout;
   readonly #stored: StoredJobs<T>;
-  readonly #additions: Groups;
 
   /** @internal */
   constructor(
@@ -66,9 +58,6 @@ export class Queue<T> {
     this.#db = db;
     this.#layout = new Layout(name);
     this.#stored = new StoredJobs(db, this.#layout);
-    this.#additions = new Groups((conditions, operations) =>
-      db.txn({ if: conditions, then: [...operations, this.#layout.ring()] }),
-    );
   }
 
   /** Resolves when the job is committed. With an `id`, a repeated call adds no second job until the first has finished. */
@@ -78,20 +67,14 @@ export class Queue<T> {
     const isNamed = options.id !== undefined;
     const delayMs = delayOf(options);
     const ticket = isNamed ? ticketAfter(delayMs, idOf(options.id)) : ticketWithNewId(delayMs);
-    const { id } = ticket;
-    const added = await this.#additions.run({
-      job: id,
-      if: isNamed ? [{ key: this.#layout.key('jobs', id), exists: false }] : [],
-      then: this.#operationsOf(ticket, jsonOf(data)),
-    });
-    if (added) return { id, added };
-    const hasFailed = (await this.#db.getEntry(this.#layout.key('failed', id))) !== null;
-    if (hasFailed) {
+    const writes = this.#operationsOf(ticket, jsonOf(data));
+    if (looksLikeNameAndData(data, options)) {
       warnOnce(
-        `A job was not added to the queue '${this.name}', because a failed job has its id. Retry or remove the failed jobs.`,
+        `A job of the queue '${this.name}' has one word as its data, and an id. If that word is meant as a name: a job has no name, so call add(data, options).`,
       );
     }
-    return { id, added, hasFailed };
+    const add = isNamed ? addNamedJob : addJob;
+    return this.#db.keepOpen((db) => add(db, { layout: this.#layout, id: ticket.id, writes }));
   }
 
   /**
@@ -111,7 +94,7 @@ export class Queue<T> {
   async work(handler: JobHandler<T>, options: WorkOptions = {}): Promise<void> {
     must(typeof handler === 'function', 'Pass a function to work. It is called for each job.');
     const settings = workSettings(this.name, options);
-    return work({ db: this.#db, layout: this.#layout, handler, settings });
+    return new Worker(new WorkerContext(this.#db, this.#layout, settings), handler).run();
   }
 
   /** Each number is a read of its own, so a job that moves meanwhile may be counted twice or not at all. */
@@ -191,19 +174,20 @@ export class Queue<T> {
     folders: readonly string[],
     replacement: (keys: JobKeys) => Operation[],
   ): Promise<boolean> {
-    const db = this.#db;
-    const limit = timeLimit(db.timeoutMs);
-    for (;;) {
-      const keys = await this.#stored.find(idOf(id), limit);
-      if (keys === null) return false;
-      const { data, status } = keys;
-      if (!folders.includes(status ? this.#layout.folderOf(status.key) : 'failed')) return false;
-      const entries = status ? [data, status] : [data];
-      const unchanged = entries.map(({ key, index }) => ({ key, index }));
-      const removals = entries.map(({ key }) => ({ type: 'remove', key }) as const);
-      const then = [...removals, ...replacement(keys)];
-      if ((await db.txn({ if: unchanged, then }, limit())).succeeded) return true;
-    }
+    return this.#db.keepOpen(async (db) => {
+      const limit = timeLimit(db.timeoutMs);
+      for (;;) {
+        const keys = await new StoredJobs(db, this.#layout).find(idOf(id), limit);
+        if (keys === null) return false;
+        const { data, status } = keys;
+        if (!folders.includes(status ? this.#layout.folderOf(status.key) : 'failed')) return false;
+        const entries = status ? [data, status] : [data];
+        const unchanged = entries.map(({ key, index }) => ({ key, index }));
+        const removals = entries.map(({ key }) => ({ type: 'remove', key }) as const);
+        const then = [...removals, ...replacement(keys)];
+        if ((await db.txn({ if: unchanged, then }, limit())).succeeded) return true;
+      }
+    });
   }
 
   #operationsOf(ticket: Ticket, json: string): Operation[] {
@@ -212,6 +196,12 @@ export class Queue<T> {
       this.#layout.put(ticket),
     ];
   }
+}
+
+/** BullMQ has `add(name, data)`. Here, such data passes as options if its only field is `id`. */
+function looksLikeNameAndData(data: unknown, { id, delayMs }: AddOptions): boolean {
+  if (typeof data !== 'string' || id === undefined || delayMs !== undefined) return false;
+  return /^[a-z][\w:.-]{0,63}$/i.test(data) && !String(id).includes(data);
 }
 
 function delayOf({ delayMs = 0 }: AddOptions): number {

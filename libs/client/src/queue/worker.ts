@@ -1,207 +1,200 @@
-import { maxTxnOperations } from '@quorate/contract';
-import type { Client } from '../client.js';
-import type { HeldLock } from '../coordination/lock-request.js';
-import { closedError, QuorateError } from '../error.js';
-import type { Operation } from '../keys/transaction.js';
+import type { Fence } from '@quorate/contract';
+import { ownReplicaOf } from '../direct/own-replica.js';
+import { QuorateError } from '../error.js';
 import { onAbort } from '../routing/on-abort.js';
+import { Blame } from './blame.js';
+import { Claims, maxClaim } from './claims.js';
+import { whenAborted, type WorkerContext } from './context.js';
 import { DueJobs } from './due-jobs.js';
 import { Endings } from './endings.js';
-import { Groups } from './groups.js';
-import { type Layout, type Ticket, workerIn } from './layout.js';
-import type { JobHandler, WorkSettings } from './options.js';
-import { writesOf } from './results.js';
-import type { Slots } from './slots.js';
+import { expireFailedJobs } from './expiry.js';
+import type { RunningTicket, Ticket } from './layout.js';
+import type { JobHandler } from './options.js';
+import { Patrol } from './patrol.js';
+import { Presence } from './presence.js';
+import { Slots } from './slots.js';
 
-/** A claim takes two operations for each job, and one for the bell. */
-const maxClaim = Math.floor((maxTxnOperations - 1) / 2);
 /** A waiting worker reads its clock this often, because the clock may be set. */
 const clockCheckMs = 1000;
+const maxOpenClaims = 4;
+/** After `drainMs`, how long the worker tries to give its jobs back. */
+const giveBackMs = 1000;
+/** How long a worker that has stopped waits for the release of its lock. */
+const releaseMs = 250;
 
-export interface Assignment<T> {
-  readonly db: Client;
-  readonly layout: Layout;
-  readonly handler: JobHandler<T>;
-  readonly settings: WorkSettings;
-}
-
-/** Claims and runs jobs while it holds its lock. The lock is a condition of all its writes. */
+/**
+ * A job belongs to the worker that its running ticket names, until a worker removes that ticket. The worker's lock only tells the
+ * others to leave the ticket alone. So a worker keeps its id and its jobs through an outage, and stores their ends afterwards.
+ */
 export class Worker<T> {
-  /** Aborts when this worker can write no more. The reason says why. */
-  readonly #ended = new AbortController();
-  readonly #terms: { signal: AbortSignal; timeoutMs: number };
+  readonly #presence: Presence;
   readonly #due: DueJobs;
+  readonly #claims: Claims;
+  readonly #slots: Slots<T>;
   readonly #endings: Endings;
-  /** The live workers of the queue that have claimed jobs, and this one. */
-  readonly #workers: Set<string>;
-  readonly #attempts = new Map<AbortController, Promise<void>>();
+  readonly #blame: Blame;
+  readonly #patrol: Patrol;
+  readonly #openClaims = new Map<Promise<void>, readonly Ticket[]>();
+  readonly #openJobs = new Set<Promise<void>>();
+  /** Claims that have ended with an error, and so may have left running tickets. */
+  #claimsInDoubt = 0;
   #wake: () => void = () => undefined;
 
   constructor(
-    private readonly assignment: Assignment<T>,
-    private readonly id: string,
-    private readonly lock: HeldLock,
-    private readonly slots: Slots,
+    private readonly context: WorkerContext,
+    handler: JobHandler<T>,
   ) {
-    const { db, layout, settings } = assignment;
-    // No call gives up before the lock does.
-    this.#terms = { signal: this.#ended.signal, timeoutMs: settings.ttlMs };
-    this.#due = new DueJobs(db, layout, this.#terms);
-    const groups = new Groups((conditions, then) =>
-      db.txn({ if: [lock.fence, ...conditions], then }, this.#terms),
-    );
-    this.#endings = new Endings(groups, layout, settings);
-    this.#workers = new Set([id]);
+    const presence = (this.#presence = new Presence(context, {
+      changed: () => this.#proceed(),
+      cutOff: (reason) => this.#slots.attempts.forEach((attempt) => attempt.abort(reason)),
+    }));
+    const endings = (this.#endings = new Endings(context));
+    const blame = (this.#blame = new Blame(context, presence));
+    this.#due = new DueJobs(context);
+    this.#claims = new Claims(context);
+    this.#slots = new Slots(context, handler, {
+      presence,
+      endings,
+      blame,
+      onRoom: () => this.#wake(),
+    });
+    this.#patrol = new Patrol(context, endings, presence, (tickets) => this.#compare(tickets));
   }
 
-  /** Resolves with the error that has ended the worker; with undefined if it has stopped in order. */
-  async run(): Promise<unknown> {
-    const { signal, drainMs } = this.assignment.settings;
-    let drainTimer: ReturnType<typeof setTimeout> | undefined;
-    const stopListening = onAbort(signal, () => {
-      const reason = new QuorateError('aborted', 'The worker stops, and gives the job back.');
-      drainTimer = setTimeout(() => this.#abortAttempts(reason), drainMs);
+  /** @throws QuorateError if the cluster refuses the lock with an error about the call */
+  async run(): Promise<void> {
+    const { context } = this;
+    const { signal, keepFailedMs } = context.settings;
+    if (signal.aborted) return;
+    const stopListening = onAbort(signal, () => void this.#stop());
+    void this.#due.listen(() => this.#wake());
+    void this.#patrol.keep();
+    void this.#claimUntilStopped();
+    if (keepFailedMs !== undefined) void expireFailedJobs(context, keepFailedMs);
+    try {
+      await Promise.race([this.#presence.keep(), whenAborted(context.ended)]);
+    } finally {
+      stopListening();
+      context.end();
+      this.#slots.abandonAll(context.ended.reason);
       this.#wake();
-    });
-    onAbort(this.lock.signal, () => this.#end(this.lock.signal.reason));
-    this.slots.onFree = () => this.#wake();
-    void this.#orEnd(this.#listenToBell());
-    await this.#orEnd(this.#claimUntilStopped());
-    await Promise.all(this.#attempts.values());
-    stopListening();
-    clearTimeout(drainTimer);
-    const error: unknown = this.#ended.signal.reason;
-    this.#ended.abort();
-    return error;
+      await within(releaseMs, this.#presence.release());
+    }
+  }
+
+  async #stop(): Promise<void> {
+    const { db, settings, ended } = this.context;
+    if (this.#openClaims.size + this.#openJobs.size + this.#claimsInDoubt > 0) {
+      ownReplicaOf(db)?.finishing(whenAborted(ended));
+      const drained = this.#drain();
+      await within(settings.drainMs, drained);
+      this.#slots.abandonAll();
+      await within(giveBackMs, drained);
+    }
+    this.context.end();
+  }
+
+  async #drain(): Promise<void> {
+    await Promise.all(this.#openClaims.keys());
+    this.#slots.startJobs();
+    const checking = this.#claimsInDoubt > 0 ? [this.#patrol.checkOwnJobs()] : [];
+    await Promise.allSettled([...checking, ...this.#openJobs]);
+  }
+
+  #proceed(): void {
+    this.#slots.startJobs();
+    this.#wake();
+  }
+
+  get #isStopping(): boolean {
+    return this.context.settings.signal.aborted || this.context.ended.aborted;
   }
 
   async #claimUntilStopped(): Promise<void> {
-    while (!this.assignment.settings.signal.aborted && !this.#ended.signal.aborted) {
-      const waitMs = this.slots.free > 0 ? this.#due.nextTime - Date.now() : Infinity;
-      await (waitMs > 0 ? this.#sleep(Math.min(waitMs, clockCheckMs)) : this.#claim());
+    while (!this.#isStopping) {
+      const { fence } = this.#presence;
+      const claiming = [...this.#openClaims.values()].flat();
+      const count = Math.min(this.#slots.room - claiming.length, maxClaim);
+      const hasRoom = count > 0 && this.#openClaims.size < maxOpenClaims;
+      const waitMs = this.#due.nextTime - Date.now();
+      if (fence === null || !hasRoom || this.#blame.isProgramRefused()) await this.#sleep();
+      else if (waitMs > 0) await this.#sleep(waitMs);
+      else await this.#beginClaim(count, claiming, fence);
     }
   }
 
-  async #sleep(ms: number): Promise<void> {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    await new Promise<void>((resolve) => (timer = setTimeout((this.#wake = resolve), ms)));
-    clearTimeout(timer);
+  #sleep(ms = Infinity): Promise<void> {
+    return within(Math.min(ms, clockCheckMs), new Promise<void>((wake) => (this.#wake = wake)));
   }
 
-  /** Claims nothing if another worker was faster for one of the jobs. */
-  async #claim(): Promise<void> {
-    const { db, layout } = this.assignment;
-    const rank = [...this.#workers].sort().indexOf(this.id);
-    const due = await this.#due.next(Math.min(this.slots.free, maxClaim), rank, this.#workers.size);
-    if (due.length === 0) return;
-    const claims = due.map((former) => {
-      const attempts = former.attempts + 1;
-      const running = { state: 'running', place: this.id, attempts, id: former.id } as const;
-      return { former, running, key: layout.keyOf(former) };
-    });
-    const conditions = claims.map(({ key }) => ({ key, exists: true }));
-    const moves = claims.flatMap(({ key, running }) => [
-      { type: 'remove', key } as const,
-      layout.put(running),
-    ]);
-    const { succeeded } = await db.txn(
-      { if: [this.lock.fence, ...conditions], then: [...moves, layout.ring(this.id)] },
-      this.#terms,
-    );
-    if (!succeeded) return;
-    for (const { running, former } of claims) {
-      const control = new AbortController();
-      const attempt = this.#attempt(running, former, control.signal);
-      this.#attempts.set(
-        control,
-        this.#orEnd(attempt).then(() => void this.#attempts.delete(control)),
-      );
-    }
-  }
-
-  async #attempt(running: Ticket, former: Ticket, signal: AbortSignal): Promise<void> {
-    if (former.state === 'stalled') this.#due.hasStalledJob = true;
+  async #beginClaim(count: number, claiming: readonly Ticket[], fence: Fence): Promise<void> {
     try {
-      const handled = this.slots.use(() => this.#handle(running, signal));
-      const aborted = new Promise<null>((resolve) => onAbort(signal, () => resolve(null)));
-      const writes = await Promise.race([handled, aborted]);
-      if (writes === null) await this.#endings.giveBack(running, former);
-      else await this.#endings.finish(running, writes);
+      const tickets = await this.#due.take(count, claiming);
+      if (tickets.length === 0 || this.#isStopping) return;
+      const claim = this.#claim(tickets, fence).then(() => {
+        this.#openClaims.delete(claim);
+        this.#proceed();
+      });
+      this.#openClaims.set(claim, tickets);
     } catch (error) {
-      if (signal.aborted) await this.#endings.giveBack(running, former);
-      else await this.#endings.fail(running, error);
-    }
-    if (former.state === 'stalled') this.#due.hasStalledJob = false;
-    this.#wake();
-  }
-
-  /** Returns the writes of the job; null if it was not started. */
-  async #handle({ id, attempts }: Ticket, signal: AbortSignal): Promise<Operation[] | null> {
-    const { db, layout, handler, settings } = this.assignment;
-    const data = await db.getJson<T>(layout.key('jobs', id), this.#terms);
-    if (settings.signal.aborted || signal.aborted) return null;
-    // Someone has removed the job's key.
-    if (data === undefined) return [];
-    return writesOf(await handler({ id, data, attempt: attempts, signal }));
-  }
-
-  async #listenToBell(): Promise<void> {
-    const { db, layout } = this.assignment;
-    for await (const event of db.watch({ key: layout.bell }, { signal: this.#ended.signal })) {
-      if (event.type === 'change') {
-        for (const change of event.changes) {
-          if (change.type === 'set') this.#heard(workerIn(change.entry.value));
-        }
-      } else {
-        // Any number of rings may be missing.
-        this.#heard(null);
-        for await (const { place } of this.#runningTickets()) this.#heard(place);
-      }
-    }
-    // A watch also ends when its client closes.
-    throw closedError();
-  }
-
-  #heard(worker: string | null): void {
-    if (worker === null) {
-      this.#due.bellRang();
-      this.#wake();
-    } else if (!this.#workers.has(worker)) void this.#orEnd(this.#outlive(worker));
-  }
-
-  /** Waits for the end of another worker, and ends the attempts that it has left. No worker gets its lock a second time. */
-  async #outlive(worker: string): Promise<void> {
-    const { db, layout } = this.assignment;
-    const { signal } = this.#ended;
-    this.#workers.add(worker);
-    for await (const holder of db.watchHolder(layout.key('workers', worker), { signal })) {
-      if (holder !== null) continue;
-      this.#workers.delete(worker);
-      const left: Ticket[] = [];
-      for await (const ticket of this.#runningTickets(`${worker}/`)) left.push(ticket);
-      await Promise.all(left.map((ticket) => this.#endings.interrupt(ticket)));
-      return;
+      this.#due.startAgain();
+      await this.context.pauseAfter(error);
     }
   }
 
-  async *#runningTickets(prefix = ''): AsyncGenerator<Ticket, void> {
-    const { db, layout } = this.assignment;
-    const options = { ...this.#terms, keysOnly: true } as const;
-    for await (const { key } of db.list(layout.key('running', prefix), options)) {
-      yield layout.ticketIn(key);
+  async #claim(tickets: readonly Ticket[], fence: Fence): Promise<void> {
+    const due = this.#due;
+    const jobs = await this.#claims
+      .claim(tickets, fence, due.hasBacklog)
+      .catch(async (error: unknown) => {
+        this.#claimsInDoubt++;
+        await this.context.pauseAfter(error);
+        return [];
+      });
+    for (const job of jobs) {
+      const running = this.#slots.run(job).then(() => {
+        this.#openJobs.delete(running);
+        due.done(job.former);
+        this.#proceed();
+      });
+      this.#openJobs.add(running);
     }
+    if (jobs.length > 0) return;
+    // Usually another worker was faster, but the fence may be the false condition.
+    void this.#presence.check();
+    for (const ticket of tickets) due.done(ticket);
+    due.startAgain();
   }
 
-  #orEnd(task: Promise<void>): Promise<void> {
-    return task.catch((error: unknown) => this.#end(error));
+  /**
+   * Aborts the attempts whose tickets are gone, and gives back the tickets that have no attempt. Those come from a claim whose answer
+   * was lost, or from an import.
+   * @param reading must have begun just now
+   */
+  async #compare(reading: Promise<readonly RunningTicket[]>): Promise<void> {
+    const [before, doubts] = [[...this.#slots.attempts], this.#claimsInDoubt];
+    const tickets = await reading;
+    await Promise.all(this.#openClaims.keys());
+    const stored = new Set(tickets.map(nameOf));
+    for (const attempt of before.filter(({ job }) => !stored.has(nameOf(job.running)))) {
+      attempt.abort(new QuorateError('lease-lost', 'The job was taken from this worker.'));
+    }
+    const known = new Set(
+      [...before, ...this.#slots.attempts].map(({ job }) => nameOf(job.running)),
+    );
+    const strays = tickets.filter((ticket) => !known.has(nameOf(ticket)));
+    await Promise.all(strays.map((ticket) => this.#endings.giveBack(ticket)));
+    if (this.#claimsInDoubt === doubts) this.#claimsInDoubt = 0;
   }
+}
 
-  #end(reason: unknown): void {
-    this.#ended.abort(reason);
-    this.#abortAttempts(reason);
-    this.#wake();
-  }
+function nameOf({ index, id }: RunningTicket): string {
+  return `${index}/${id}`;
+}
 
-  #abortAttempts(reason: unknown): void {
-    for (const control of this.#attempts.keys()) control.abort(reason);
-  }
+/** Waits for the task, but no longer than this time. */
+async function within(ms: number, task: Promise<void>): Promise<void> {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  await Promise.race([task, new Promise((resolve) => (timer = setTimeout(resolve, ms)))]);
+  clearTimeout(timer);
 }

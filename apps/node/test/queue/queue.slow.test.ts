@@ -1,48 +1,12 @@
 import { EventEmitter, once } from 'node:events';
-import type { Client } from '@quorate/client';
-import {
-  type Job,
-  type JobHandler,
-  type Queue,
-  queue,
-  type WorkOptions,
-} from '@quorate/client/queue';
+import { type Job, type Queue, queue, type WorkOptions } from '@quorate/client/queue';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
-import { oneNode, warnings } from './stores/one-node.js';
+import { eventually, until } from '../../../../tools/test-kit/index.mjs';
+import { oneNode, warnings } from '../stores/one-node.js';
+import { count, empty, hasCounts, never, startWorker } from './workers.js';
 
 const newClient = oneNode();
 const newSmallStore = oneNode({ QUORATE_QUOTA: '1MiB' });
-
-const empty = { waiting: 0, delayed: 0, running: 0, failed: 0 };
-const never = () => new Promise<void>(() => undefined);
-const count = (key: string) => ({ writes: [{ type: 'increment', key } as const] });
-const hasCounts = (jobs: Queue<unknown>, counts = {}) =>
-  eventually(async () => expect(await jobs.counts()).toEqual({ ...empty, ...counts }));
-
-/** Runs a worker until `stop` or the end of the test. */
-function startWorker<T>(jobs: Queue<T>, handler: JobHandler<T>, options: WorkOptions = {}) {
-  const control = new AbortController();
-  const seen: Job<T>[] = [];
-  const errors: unknown[] = [];
-  const working = jobs.work((job) => (seen.push(job), handler(job)), {
-    retryMs: 0,
-    drainMs: 0,
-    signal: control.signal,
-    onError: (error) => errors.push(error),
-    ...options,
-  });
-  const stop = () => (control.abort(), working);
-  onTestFinished(stop);
-  return { seen, errors, stop, working };
-}
-
-/** Takes the lock from the worker that runs a job, as its lease's end would. The worker notices that only later. */
-async function takeLock(db: Client): Promise<void> {
-  for await (const { key } of db.list('queues/q/v1/running/', { limit: 1 })) {
-    await db.unlock(`queues/q/v1/workers/${key.split('/')[4]}`);
-  }
-}
 
 describe('adding jobs', () => {
   it('keeps the order of calls that are not awaited, and leaves only the bell behind', async () => {
@@ -103,10 +67,34 @@ describe('adding jobs', () => {
 
   it('needs no timer, so it works under fake timers', async () => {
     const jobs = queue(newClient(), 'q');
-    vi.useFakeTimers({ toFake: ['setImmediate'] });
+    vi.useFakeTimers({
+      toFake: ['setImmediate', 'setTimeout', 'queueMicrotask', 'Date', 'performance'],
+      now: 0,
+    });
     onTestFinished(() => void vi.useRealTimers());
     await Promise.all([jobs.add(1), jobs.add(2)]);
+    vi.useRealTimers();
     expect(await jobs.counts()).toMatchObject({ waiting: 2 });
+  });
+
+  it('stores the jobs whose calls are open when the client closes', async () => {
+    const root = newClient();
+    const db = root.withPrefix('app/');
+    const adding = Promise.all(
+      Array.from({ length: 2000 }, (_, i) => queue(db, 'q').add(i, { id: i % 1999 })),
+    );
+    await db.close();
+    expect(await root.count('app/queues/q/v1/jobs/')).toBe(1999);
+    await adding;
+    await expect(queue(db, 'q').add(1)).rejects.toMatchObject({ code: 'closed' });
+  });
+
+  it('warns once about a name and data, as BullMQ takes them', async () => {
+    const [jobs, warned] = [queue(newClient(), 'habit'), warnings()];
+    await jobs.add('ann', { id: 'welcome-ann' });
+    expect(warned).toEqual([]);
+    await Promise.all([7, 8].map((id) => jobs.add('welcome', { id })));
+    expect(warned).toEqual([expect.stringContaining('a job has no name')]);
   });
 
   it('fails only the job that is too large', async () => {
@@ -199,39 +187,6 @@ describe('a worker', () => {
     startWorker(jobs, ({ data }) => data, { concurrency: 8, attempts: 1 });
     await hasCounts(jobs, { failed: 5 });
     expect(await db.get('n')).toBe('2');
-  });
-
-  it('cannot finish a job after it has lost its lock, and another worker takes the job', async () => {
-    const db = newClient();
-    const jobs = queue(db, 'q');
-    const gate = new EventEmitter();
-    const paused = startWorker(jobs, () => once(gate, 'open').then(() => count('by-paused')), {
-      ttlMs: 60_000,
-      drainMs: 60_000,
-    });
-    await jobs.add(1);
-    await until('the job to start', () => paused.seen.length > 0);
-    await takeLock(db);
-    const stopped = paused.stop();
-    gate.emit('open');
-    await stopped;
-
-    const other = startWorker(jobs, () => count('by-other'));
-    await hasCounts(jobs);
-    expect(other.seen).toMatchObject([{ attempt: 2 }]);
-    expect([await db.get('by-paused'), await db.get('by-other')]).toEqual([null, '1']);
-  });
-
-  it('aborts the signal of a job when it has lost its lock, continues, and counts the attempt', async () => {
-    const db = newClient();
-    const jobs = queue(db, 'q');
-    const { seen } = startWorker(jobs, never, { ttlMs: 2000, attempts: 1 });
-    await jobs.add(1);
-    await until('the job to start', () => seen.length > 0);
-    await takeLock(db);
-    await hasCounts(jobs, { failed: 1 });
-    expect(seen[0]!.signal.aborted).toBe(true);
-    expect((await jobs.failed().next()).value?.error).toContain('The worker has died');
   });
 
   it('runs interrupted jobs one at a time before they fail, so that a killer takes no other job with it', async () => {

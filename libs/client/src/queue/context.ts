@@ -1,0 +1,58 @@
+import type { Client } from '../client.js';
+import { pauseUntil } from '../coordination/keep-trying.js';
+import { hasCode } from '../error.js';
+import { onAbort } from '../routing/on-abort.js';
+import { type Layout, newWorkerId } from './layout.js';
+import type { WorkSettings } from './options.js';
+
+const retryMs = 1000;
+
+/** What all parts of one worker share. */
+export class WorkerContext {
+  readonly id = newWorkerId();
+  readonly #control = new AbortController();
+  /** Aborts when the worker makes no more calls. */
+  readonly ended: AbortSignal = this.#control.signal;
+  /** The options of the worker's calls. */
+  readonly terms: { readonly signal: AbortSignal; readonly timeoutMs: number };
+  #isReported = false;
+
+  constructor(
+    readonly db: Client,
+    readonly layout: Layout,
+    readonly settings: WorkSettings,
+  ) {
+    this.terms = { signal: this.ended, timeoutMs: Math.max(settings.ttlMs, db.timeoutMs) };
+  }
+
+  end(reason?: unknown): void {
+    this.#control.abort(reason);
+  }
+
+  /** Takes an error that is about no job. An outage is reported once, however many calls it fails. */
+  interrupted(error: unknown): void {
+    if (hasCode(error, 'closed')) this.end(error);
+    if (this.ended.aborted || hasCode(error, 'aborted')) return;
+    if (!this.#isReported) this.settings.onError(error);
+    this.#isReported = true;
+  }
+
+  recovered(): void {
+    this.#isReported = false;
+  }
+
+  /** Like `interrupted`, and resolves when the next call is due. */
+  pauseAfter(error: unknown): Promise<void> {
+    this.interrupted(error);
+    return this.pause(retryMs);
+  }
+
+  /** Ends early if the worker ends. */
+  pause(ms: number): Promise<void> {
+    return pauseUntil(performance.now() + ms, this.ended);
+  }
+}
+
+export function whenAborted(signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => (signal.aborted ? resolve() : onAbort(signal, resolve)));
+}

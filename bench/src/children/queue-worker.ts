@@ -1,9 +1,8 @@
-import { openQueue, type QueueAddress } from '../load/queues.js';
+import { openQueue, type QueueSetup } from '../load/queues.js';
 
 // One worker process, whose handler does nothing. It answers each message with the number of its jobs so far.
 
-const [system, address, name] = process.argv.slice(2) as QueueAddress;
-const jobs = openQueue([system, address, name]);
+const jobs = await openQueue(JSON.parse(process.argv[2] ?? '') as QueueSetup);
 let handled = 0;
 process.once('message', () => jobs.work(() => handled++));
 process.on('message', () => process.send?.(handled));

@@ -3,49 +3,66 @@ import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { connect } from '@quorate/client';
 import { freePorts } from '../../../tools/test-kit/index.mjs';
 import { startChild } from '../clusters/cluster.js';
 import { versions } from '../clusters/peers.js';
 import { QuorateCluster } from '../clusters/quorate.js';
-import { concurrency, openQueue, type QueueAddress } from '../load/queues.js';
+import { openQueue, type QueueSetup } from '../load/queues.js';
 import { type Row, type Run, whole } from '../part.js';
 import { median, ratio } from '../stats.js';
 
 const workerProgram = fileURLToPath(new URL('../children/queue-worker.js', import.meta.url));
-const warmUpJobs = 10_000;
-const measuredJobs = 20_000;
-/** The jobs that still wait when a measurement ends. */
-const shortQueue = 10_000;
 const longQueue = 500_000;
 const maxStartMs = 20;
 
-/** Measures `quorate/queue` on three nodes, beside BullMQ on one Redis that syncs each write. An idle system uses next to no time. */
+/** `jobs` are measured. Half as many warm up, and half as many still wait at the end. `gain` is the target beside a8feca17. */
+const usual = { concurrency: 64, workers: 1, bytes: 256, jobs: 20_000, gain: 1.4 };
+const loads = {
+  'concurrency 1': { ...usual, concurrency: 1, jobs: 1500, gain: 1.7 },
+  'concurrency 8': { ...usual, concurrency: 8, jobs: 6000, gain: 1.7 },
+  'concurrency 64': usual,
+  '4 workers': { ...usual, workers: 4, gain: 1 },
+  'jobs of 256 KiB': { ...usual, concurrency: 8, bytes: 256 * 1024, jobs: 120, gain: 0.9 },
+};
+type Load = QueueSetup & typeof usual;
+
+/**
+ * Measures `quorate/queue` on three nodes, beside BullMQ on a Redis with two replicas, all of which sync each write. The other version's
+ * client uses the same nodes. An idle system uses next to no time.
+ */
 export async function queue(run: Run): Promise<Row[]> {
   await using cluster = await QuorateCluster.start(run.dir);
   await using redis = versions.Redis === null ? null : await startRedis(run.dir);
-  const url = await cluster.leaderUrl();
+  const own = { system: 'Quorate', url: await cluster.leaderUrl() } as const;
+  await using db = connect(own.url);
+  const systems: Pick<QueueSetup, 'system' | 'url' | 'checkout'>[] = [own];
+  if (run.beside !== undefined) {
+    systems.push({ ...own, system: 'the other version', checkout: run.beside });
+  }
+  if (redis !== null) systems.push({ system: 'BullMQ', url: redis.url });
   const rates: Record<string, number[]> = {};
   const note = (name: string, rate: number) => (rates[name] ??= []).push(rate);
   for (let round = 0; round < run.rounds; round++) {
-    run.progress(`round ${round + 1}`);
-    for (const processes of [1, 4]) {
-      const name = `short-${round}-${processes}`;
-      const queues: QueueAddress[] = [['Quorate', url, name]];
-      if (redis !== null) queues.push(['BullMQ', redis.url, name]);
-      for (const address of queues) {
-        await add(address, shortQueue);
-        note(`${address[0]}, adding`, await add(address, warmUpJobs + measuredJobs));
-        const workers = processes === 1 ? '1 worker' : `${processes} workers`;
-        note(`${address[0]}, ${workers}`, await finish(address, processes));
+    for (const [title, sizes] of Object.entries(loads)) {
+      run.progress(`round ${round + 1}, ${title}`);
+      for (const system of systems) {
+        const load = { ...system, ...sizes, name: `${round} ${title}` };
+        const adding = await add({ ...load, concurrency: usual.concurrency }, 2 * load.jobs);
+        if (sizes === usual) note(`${load.system}, adding`, adding);
+        note(`${load.system}, ${title}`, await finish(load));
+        await db.removePrefix('queues/');
       }
     }
   }
-  const startMs = await idleStart(['Quorate', url, 'idle']);
-  run.progress(`${longQueue} waiting jobs`);
-  const long: QueueAddress = ['Quorate', url, 'long'];
-  await add(long, longQueue + run.rounds * (warmUpJobs + measuredJobs));
-  for (let round = 0; round < run.rounds; round++) {
-    note('Quorate, 1 worker, long queue', await finish(long, 1));
+  const startMs = await idleStart({ ...own, ...usual, name: 'idle' });
+  if (!run.quick) {
+    run.progress(`${longQueue} waiting jobs`);
+    const long = { ...own, ...usual, name: 'long' };
+    await add(long, longQueue + run.rounds * 1.5 * long.jobs);
+    for (let round = 0; round < run.rounds; round++) {
+      note('Quorate, long queue', await finish(long));
+    }
   }
 
   const compare = (name: string, other: string, min: number): Row[] => {
@@ -61,9 +78,12 @@ export async function queue(run: Run): Promise<Row[]> {
       value: `${whole(median(all))} jobs/s`,
     })),
     ...compare('Quorate, adding', 'BullMQ, adding', 0.8),
-    ...compare('Quorate, 1 worker', 'BullMQ, 1 worker', 0.8),
-    ...compare('Quorate, 4 workers', 'Quorate, 1 worker', 1),
-    ...compare('Quorate, 1 worker, long queue', 'Quorate, 1 worker', 0.9),
+    ...compare('Quorate, concurrency 64', 'BullMQ, concurrency 64', 0.8),
+    ...Object.entries(loads).flatMap(([title, { gain }]) =>
+      compare(`Quorate, ${title}`, `the other version, ${title}`, gain),
+    ),
+    ...compare('Quorate, 4 workers', 'Quorate, concurrency 64', 1),
+    ...compare('Quorate, long queue', 'Quorate, concurrency 64', 0.9),
     {
       name: 'from add to the start at an idle worker, median',
       value: `${startMs.toFixed(1)} ms`,
@@ -72,8 +92,24 @@ export async function queue(run: Run): Promise<Row[]> {
   ];
 }
 
+/** Redis answers without waiting for its replicas. */
 async function startRedis(parent: string): Promise<AsyncDisposable & { url: string }> {
-  const [dir, port] = [await mkdtemp(join(parent, 'redis-')), await freePorts(1)];
+  const port = await freePorts(3);
+  const primary = await startRedisServer(parent, port, []);
+  const replicas = await Promise.all(
+    [1, 2].map((i) => startRedisServer(parent, port + i, ['--replicaof', '127.0.0.1', `${port}`])),
+  );
+  await Promise.all(replicas.map((replica) => replica.printed('Finished with success')));
+  return {
+    url: `redis://127.0.0.1:${port}`,
+    async [Symbol.asyncDispose]() {
+      await Promise.all([primary, ...replicas].map((program) => program.end('SIGKILL')));
+    },
+  };
+}
+
+async function startRedisServer(parent: string, port: number, more: readonly string[]) {
+  const dir = await mkdtemp(join(parent, 'redis-'));
   const settings = {
     bind: '127.0.0.1',
     port,
@@ -83,32 +119,29 @@ async function startRedis(parent: string): Promise<AsyncDisposable & { url: stri
     save: '',
   };
   const flags = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, `${value}`]);
-  const program = startChild('redis', 'redis-server', flags);
+  const program = startChild('redis', 'redis-server', [...flags, ...more]);
   await program.printed('Ready to accept');
-  return {
-    url: `redis://127.0.0.1:${port}`,
-    [Symbol.asyncDispose]: () => program.end('SIGKILL').then(() => undefined),
-  };
+  return program;
 }
 
 /** Returns the jobs per second. */
-async function add(address: QueueAddress, count: number): Promise<number> {
-  const jobs = openQueue(address);
+async function add(setup: QueueSetup, count: number): Promise<number> {
+  const jobs = await openQueue(setup);
   const startedAt = performance.now();
   let left = count;
   const produce = async () => {
     while (left-- > 0) await jobs.add();
   };
-  await Promise.all(Array.from({ length: concurrency }, produce));
+  await Promise.all(Array.from({ length: setup.concurrency }, produce));
   const rate = (count * 1000) / (performance.now() - startedAt);
   await jobs.close();
   return rate;
 }
 
 /** Returns the jobs per second of these worker processes together. */
-async function finish(address: QueueAddress, processes: number): Promise<number> {
-  const workers = Array.from({ length: processes }, () =>
-    startChild('worker', process.execPath, [workerProgram, ...address], {}, true),
+async function finish(load: Load): Promise<number> {
+  const workers = Array.from({ length: load.workers }, () =>
+    startChild('worker', process.execPath, [workerProgram, JSON.stringify(load)], {}, true),
   );
   await Promise.all(workers.map(({ child }) => once(child, 'message')));
   const reach = async (goal: number) => {
@@ -120,13 +153,13 @@ async function finish(address: QueueAddress, processes: number): Promise<number>
       if (jobs >= goal) return { jobs, ms: performance.now() };
     }
   };
-  const [start, end] = [await reach(warmUpJobs), await reach(warmUpJobs + measuredJobs)];
+  const [start, end] = [await reach(0.5 * load.jobs), await reach(1.5 * load.jobs)];
   await Promise.all(workers.map((worker) => worker.end('SIGKILL')));
   return ((end.jobs - start.jobs) * 1000) / (end.ms - start.ms);
 }
 
-async function idleStart(address: QueueAddress): Promise<number> {
-  const [producer, worker] = [openQueue(address), openQueue(address)];
+async function idleStart(setup: QueueSetup): Promise<number> {
+  const [producer, worker] = [await openQueue(setup), await openQueue(setup)];
   let started: () => void = () => undefined;
   worker.work(() => started());
   const times: number[] = [];

@@ -255,14 +255,14 @@ describe('a worker', () => {
   it('does not poll while it waits for a job', async () => {
     const db = newClient();
     const jobs = queue(db, 'q');
-    await jobs.add(1, { delayMs: 1100 });
+    await jobs.add(1, { delayMs: 3000 });
     const list = vi.spyOn(db, 'list');
-    const { seen } = startWorker(jobs, never);
+    const { seen } = startWorker(jobs, never, { ttlMs: 2000 });
     await until('the job to start', () => seen.length > 0);
-    // At its start, when its watch has begun, and when the job is due.
-    expect(list.mock.calls.filter(([prefix]) => prefix?.includes('delayed')).length).toBeLessThan(
-      4,
-    );
+    // At its start, when it has its lock and its watch, and when the job is due.
+    for (const folder of ['delayed', 'running']) {
+      expect(list.mock.calls.filter(([prefix]) => prefix?.includes(folder)).length).toBeLessThan(5);
+    }
   });
 });
 

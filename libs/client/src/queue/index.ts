@@ -1,4 +1,4 @@
-// These files use only the public methods of a client.
+// These files reach the cluster only through the public methods of a client.
 
 export type { AddResult } from './additions.js';
 export type { AddOptions, Job, JobHandler, JobResult, WorkOptions } from './options.js';

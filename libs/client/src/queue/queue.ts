@@ -5,12 +5,12 @@ import { must } from '../error.js';
 import type { Operation } from '../keys/transaction.js';
 import { checkContent, jsonOf } from '../keys/values.js';
 import { type AddResult, addJob, addNamedJob } from './additions.js';
-import { WorkerContext } from './context.js';
 import { Layout, type Ticket, ticketAfter, ticketWithNewId } from './layout.js';
 import { type AddOptions, type JobHandler, type WorkOptions, workSettings } from './options.js';
 import { type JobKeys, type JobState, type StoredJob, StoredJobs } from './stored-jobs.js';
 import { timeLimit } from './time-limit.js';
-import { Worker } from './worker.js';
+import { WorkerContext } from './worker/context.js';
+import { Worker } from './worker/worker.js';
 
 const states: readonly JobState[] = ['waiting', 'delayed', 'running', 'failed'];
 const pendingFolders = ['waiting', 'delayed', 'stalled'];

@@ -1,8 +1,8 @@
 import type { Fence } from '@quorate/contract';
-import { ownReplicaOf } from '../direct/own-replica.js';
-import { QuorateError } from '../error.js';
+import { ownReplicaOf } from '../../direct/own-replica.js';
+import { QuorateError } from '../../error.js';
 import type { Failed } from './attempt.js';
-import { codesOf, isOutageCode } from './causes.js';
+import { codesOf, isOutageCode } from '../causes.js';
 import type { WorkerContext } from './context.js';
 import type { Presence } from './presence.js';
 

@@ -1,10 +1,10 @@
-import { QuorateError } from '../error.js';
-import type { Operation } from '../keys/transaction.js';
-import { isRefusal } from './causes.js';
+import { QuorateError } from '../../error.js';
+import type { Operation } from '../../keys/transaction.js';
+import { isRefusal } from '../causes.js';
 import type { WorkerContext } from './context.js';
-import { Groups } from './groups.js';
-import { type Failure, placeAt, type RunningTicket, type Ticket, ticketAfter } from './layout.js';
-import { maxRetryMs } from './options.js';
+import { Groups } from '../groups.js';
+import { type Failure, placeAt, type RunningTicket, type Ticket, ticketAfter } from '../layout.js';
+import { maxRetryMs } from '../options.js';
 import { textOf } from './results.js';
 
 /**

@@ -1,6 +1,6 @@
 import type { WorkerContext } from './context.js';
 import type { Endings } from './endings.js';
-import type { RunningTicket } from './layout.js';
+import type { RunningTicket } from '../layout.js';
 import type { Presence } from './presence.js';
 
 const maxIntervalMs = 2500;
@@ -11,11 +11,13 @@ const reconnectMs = 10_000;
 type Compare = (tickets: Promise<readonly RunningTicket[]>) => Promise<void>;
 
 /**
- * Reads the running tickets at intervals, and ends the attempts of workers that have died. A free lock does not prove a death, because
+ * Reads the running tickets at intervals while there are any, and ends the attempts of workers that have died. A free lock does not prove a death, because
  * a worker that was blocked or cut off takes its lock again. So the lock must stay free for half of `ttlMs`. That time is counted in
  * rounds, so it does not pass while this worker is blocked or cut off itself.
  */
 export class Patrol {
+  /** Call this when the bell rings, or the lock changes. */
+  wake: () => void = () => undefined;
   readonly #intervalMs: number;
   /** For how long the lock of each of these workers has been free. */
   #absentMs = new Map<string, number>();
@@ -35,10 +37,13 @@ export class Patrol {
   async keep(): Promise<void> {
     const { context } = this;
     for (let isFirst = true; !context.ended.aborted; isFirst = false) {
-      await this.#round(isFirst).catch((error: unknown) => {
+      const woken = new Promise<void>((resolve) => (this.wake = resolve));
+      const isIdle = await this.#round(isFirst).catch((error: unknown) => {
         this.#calmMs = 0;
         context.interrupted(error);
+        return false;
       });
+      if (isIdle) await woken;
       await context.pause(this.#intervalMs);
     }
   }
@@ -50,7 +55,8 @@ export class Patrol {
     return reading;
   }
 
-  async #round(isFirst: boolean): Promise<void> {
+  /** Returns whether there is nothing to look after. */
+  async #round(isFirst: boolean): Promise<boolean> {
     const { context } = this;
     const { ttlMs, attempts } = context.settings;
     const tickets = await this.checkOwnJobs();
@@ -59,7 +65,7 @@ export class Patrol {
     const isCalm = loss === undefined || (loss === this.#lastLoss && fence !== null);
     this.#lastLoss = loss;
     this.#calmMs = isCalm ? this.#calmMs + this.#intervalMs : 0;
-    if (this.#calmMs < reconnectMs) return;
+    if (this.#calmMs < reconnectMs) return false;
     context.recovered();
     const left = tickets.filter((ticket) => {
       // A new worker may run only briefly, so it does not wait for a job that has a further attempt.
@@ -67,6 +73,7 @@ export class Patrol {
       return (this.#absentMs.get(ticket.place) ?? -1) >= waitMs;
     });
     await Promise.all(left.map((ticket) => this.endings.interrupt(ticket)));
+    return tickets.length === 0;
   }
 
   /** The workers form a ring. Each checks those after it, up to the first that lives, so the number of reads grows linearly. */

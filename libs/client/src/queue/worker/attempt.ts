@@ -1,9 +1,9 @@
-import { warnOnce } from '../arguments/warn-once.js';
-import { QuorateError } from '../error.js';
-import type { Operation } from '../keys/transaction.js';
+import { warnOnce } from '../../arguments/warn-once.js';
+import { QuorateError } from '../../error.js';
+import type { Operation } from '../../keys/transaction.js';
 import type { ClaimedJob } from './claims.js';
 import type { WorkerContext } from './context.js';
-import type { JobHandler } from './options.js';
+import type { JobHandler } from '../options.js';
 import { writesOf } from './results.js';
 
 const longJobMinutes = 5;

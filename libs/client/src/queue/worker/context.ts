@@ -1,9 +1,9 @@
-import type { Client } from '../client.js';
-import { pauseUntil } from '../coordination/keep-trying.js';
-import { hasCode } from '../error.js';
-import { onAbort } from '../routing/on-abort.js';
-import { type Layout, newWorkerId } from './layout.js';
-import type { WorkSettings } from './options.js';
+import type { Client } from '../../client.js';
+import { pauseUntil } from '../../coordination/keep-trying.js';
+import { hasCode } from '../../error.js';
+import { onAbort } from '../../routing/on-abort.js';
+import { type Layout, newWorkerId } from '../layout.js';
+import type { WorkSettings } from '../options.js';
 
 const retryMs = 1000;
 

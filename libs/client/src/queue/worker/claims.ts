@@ -1,8 +1,8 @@
 import { type Fence, maxTxnOperations } from '@quorate/contract';
-import { hasCode } from '../error.js';
-import type { Entry } from '../keys/entry.js';
+import { hasCode } from '../../error.js';
+import type { Entry } from '../../keys/entry.js';
 import type { WorkerContext } from './context.js';
-import type { RunningTicket, Ticket } from './layout.js';
+import type { RunningTicket, Ticket } from '../layout.js';
 
 /** A claim takes three operations for each job, and one for the bell. */
 export const maxClaim = Math.floor((maxTxnOperations - 1) / 3);

@@ -1,7 +1,7 @@
 import { maxTxnOperations } from '@quorate/contract';
-import { isObject, tagOf } from '../arguments/check-options.js';
-import { must } from '../error.js';
-import type { Operation } from '../keys/transaction.js';
+import { isObject, tagOf } from '../../arguments/check-options.js';
+import { must } from '../../error.js';
+import type { Operation } from '../../keys/transaction.js';
 
 // A handler may return and throw anything.
 

@@ -1,6 +1,6 @@
-import { closedError } from '../error.js';
+import { closedError } from '../../error.js';
 import type { WorkerContext } from './context.js';
-import { dueTimeOf, type Ticket, workerIn } from './layout.js';
+import { dueTimeOf, type Ticket, workerIn } from '../layout.js';
 
 const states = ['waiting', 'delayed', 'stalled'] as const;
 type State = (typeof states)[number];
@@ -32,10 +32,10 @@ export class DueJobs {
   }
 
   /** Watches the bell until the worker ends. */
-  async listen(onNewTickets: () => void): Promise<void> {
+  async listen(onRing: () => void): Promise<void> {
     const { context } = this;
     while (!context.ended.aborted) {
-      await this.#watchBell(onNewTickets).catch((error: unknown) => context.pauseAfter(error));
+      await this.#watchBell(onRing).catch((error: unknown) => context.pauseAfter(error));
     }
   }
 
@@ -119,17 +119,17 @@ export class DueJobs {
     return [this.context.id, ...this.#others.keys()].sort();
   }
 
-  async #watchBell(onNewTickets: () => void): Promise<never> {
+  async #watchBell(onRing: () => void): Promise<never> {
     const { db, layout, id, ended } = this.context;
     const hear = (worker: string | null) => {
       if (worker === null) {
         this.#lookNow();
-        onNewTickets();
       } else if (worker !== id) {
         // A further worker changes the shares.
         if (!this.#others.has(worker)) this.#ahead = [];
         this.#others.set(worker, performance.now());
       }
+      onRing();
     };
     for await (const event of db.watch({ key: layout.bell }, { signal: ended })) {
       // Any number of rings may be missing.

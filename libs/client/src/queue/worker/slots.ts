@@ -1,10 +1,10 @@
-import { QuorateError } from '../error.js';
+import { QuorateError } from '../../error.js';
 import { Attempt, type Outcome } from './attempt.js';
 import type { Blame } from './blame.js';
 import type { ClaimedJob } from './claims.js';
 import type { WorkerContext } from './context.js';
 import type { Endings } from './endings.js';
-import type { JobHandler } from './options.js';
+import type { JobHandler } from '../options.js';
 import type { Presence } from './presence.js';
 
 /** After handlers have blocked the event loop for this time in all, the next one waits until renewals had their turn. */

@@ -1,15 +1,15 @@
 import type { Fence } from '@quorate/contract';
-import { ownReplicaOf } from '../direct/own-replica.js';
-import { QuorateError } from '../error.js';
-import { onAbort } from '../routing/on-abort.js';
+import { ownReplicaOf } from '../../direct/own-replica.js';
+import { QuorateError } from '../../error.js';
+import { onAbort } from '../../routing/on-abort.js';
 import { Blame } from './blame.js';
 import { Claims, maxClaim } from './claims.js';
 import { whenAborted, type WorkerContext } from './context.js';
 import { DueJobs } from './due-jobs.js';
 import { Endings } from './endings.js';
 import { expireFailedJobs } from './expiry.js';
-import type { RunningTicket, Ticket } from './layout.js';
-import type { JobHandler } from './options.js';
+import type { RunningTicket, Ticket } from '../layout.js';
+import type { JobHandler } from '../options.js';
 import { Patrol } from './patrol.js';
 import { Presence } from './presence.js';
 import { Slots } from './slots.js';
@@ -67,7 +67,7 @@ export class Worker<T> {
     const { signal, keepFailedMs } = context.settings;
     if (signal.aborted) return;
     const stopListening = onAbort(signal, () => void this.#stop());
-    void this.#due.listen(() => this.#wake());
+    void this.#due.listen(() => this.#proceed());
     void this.#patrol.keep();
     void this.#claimUntilStopped();
     if (keepFailedMs !== undefined) void expireFailedJobs(context, keepFailedMs);
@@ -77,7 +77,7 @@ export class Worker<T> {
       stopListening();
       context.end();
       this.#slots.abandonAll(context.ended.reason);
-      this.#wake();
+      this.#proceed();
       await within(releaseMs, this.#presence.release());
     }
   }
@@ -103,6 +103,7 @@ export class Worker<T> {
 
   #proceed(): void {
     this.#slots.startJobs();
+    this.#patrol.wake();
     this.#wake();
   }
 

@@ -1,6 +1,6 @@
 import type { WorkerContext } from './context.js';
-import { Groups, type Step } from './groups.js';
-import type { Failure } from './layout.js';
+import { Groups, type Step } from '../groups.js';
+import type { Failure } from '../layout.js';
 
 const [minIntervalMs, maxIntervalMs] = [1000, 10 * 60 * 1000];
 const maxOpenRemovals = 500;

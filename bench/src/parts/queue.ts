@@ -23,7 +23,7 @@ const loads = {
   'concurrency 8': { ...usual, concurrency: 8, jobs: 6000, gain: 1.7 },
   'concurrency 64': usual,
   '4 workers': { ...usual, workers: 4, gain: 1 },
-  'jobs of 256 KiB': { ...usual, concurrency: 8, bytes: 256 * 1024, jobs: 120, gain: 0.9 },
+  'jobs of 256 KiB': { ...usual, concurrency: 8, bytes: 256 * 1024, jobs: 240, gain: 0.9 },
 };
 type Load = QueueSetup & typeof usual;
 
@@ -47,7 +47,8 @@ export async function queue(run: Run): Promise<Row[]> {
     for (const [title, sizes] of Object.entries(loads)) {
       run.progress(`round ${round + 1}, ${title}`);
       for (const system of systems) {
-        const load = { ...system, ...sizes, name: `${round} ${title}` };
+        const jobs = run.quick ? sizes.jobs / 4 : sizes.jobs;
+        const load = { ...system, ...sizes, jobs, name: `${round} ${title}` };
         const adding = await add({ ...load, concurrency: usual.concurrency }, 2 * load.jobs);
         if (sizes === usual) note(`${load.system}, adding`, adding);
         note(`${load.system}, ${title}`, await finish(load));
@@ -146,7 +147,7 @@ async function finish(load: Load): Promise<number> {
   await Promise.all(workers.map(({ child }) => once(child, 'message')));
   const reach = async (goal: number) => {
     for (;;) {
-      await sleep(50);
+      await sleep(20);
       const answers = workers.map(({ child }) => once(child, 'message'));
       for (const { child } of workers) child.send('count');
       const jobs = (await Promise.all(answers)).reduce((sum, [count]) => sum + Number(count), 0);

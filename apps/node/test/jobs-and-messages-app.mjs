@@ -47,7 +47,7 @@ function add(id, n) {
   return jobs.add(dataOf(id, kind, delayMs), { delayMs, id: n % 3 === 1 ? id : undefined });
 }
 
-// A write of this key pauses the process at the worst moment: the worker has checked its lock, and the write is on its way.
+// A write of this key pauses the process at the worst moment: the end of the job is on its way.
 let pausingKey = null;
 const txn = db.txn.bind(db);
 db.txn = async (transaction, options) => {

@@ -262,7 +262,7 @@ test(`no job or message is lost, doubled or out of order while processes and nod
   // One read, because a job that moves may escape `counts`.
   await until('no job has a ticket', async () => {
     for await (const keys of db.mirror(root)) {
-      return ![...keys.keys()].some((key) => /\/(waiting|delayed|running)\//.test(key));
+      return ![...keys.keys()].some((key) => /\/(waiting|delayed|stalled|running)\//.test(key));
     }
     return false;
   });

@@ -43,6 +43,10 @@ export async function queue(run: Run): Promise<Row[]> {
   if (redis !== null) systems.push({ system: 'BullMQ', url: redis.url });
   const rates: Record<string, number[]> = {};
   const note = (name: string, rate: number) => (rates[name] ??= []).push(rate);
+  // Otherwise the first system would meet nodes whose code is not yet optimized.
+  const warmUp = { ...own, ...loads['concurrency 8'], name: 'warm-up' };
+  await add(warmUp, 2 * warmUp.jobs);
+  await finish(warmUp);
   for (let round = 0; round < run.rounds; round++) {
     for (const [title, sizes] of Object.entries(loads)) {
       run.progress(`round ${round + 1}, ${title}`);

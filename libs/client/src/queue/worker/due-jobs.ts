@@ -5,8 +5,10 @@ import { dueTimeOf, type Ticket, workerIn } from '../layout.js';
 const states = ['waiting', 'delayed', 'stalled'] as const;
 type State = (typeof states)[number];
 
+/** A worker lists the tickets for about this time ahead. */
+const aheadMs = 250;
 /** A list of tickets is used for at most this time, so that jobs start roughly in order. */
-const freshMs = 250;
+const freshMs = 1000;
 const maxAhead = 500;
 /** A worker has a share of the tickets for this time after its last claim. */
 const shareMs = 1000;
@@ -78,7 +80,9 @@ export class DueJobs {
    */
   async #listAhead(count: number, claiming: ReadonlySet<string>): Promise<void> {
     const workers = this.#busyWorkers();
-    const limit = Math.max(count, Math.min(2 * this.#takenSinceList, maxAhead)) * workers.length;
+    const growth = Math.min(aheadMs / Math.max(performance.now() - this.#listedAt, 1), 4);
+    const ahead = Math.min(Math.floor(growth * this.#takenSinceList), maxAhead);
+    const limit = Math.max(count, ahead) * workers.length;
     const lists = await Promise.all(
       this.#wantedStates.map((state) =>
         this.#list(state, state === 'stalled' ? 1 : limit, claiming),

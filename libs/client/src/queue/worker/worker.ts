@@ -38,6 +38,8 @@ export class Worker<T> {
   readonly #openJobs = new Set<Promise<void>>();
   /** Claims that have ended with an error, and so may have left running tickets. */
   #claimsInDoubt = 0;
+  /** The indexes of the claims since the last comparison began. Their jobs may end before it does. */
+  readonly #recentClaims = new Set<number>();
   #wake: () => void = () => undefined;
 
   constructor(
@@ -153,6 +155,7 @@ export class Worker<T> {
         return [];
       });
     for (const job of jobs) {
+      this.#recentClaims.add(job.running.index);
       const running = this.#slots.run(job).then(() => {
         this.#openJobs.delete(running);
         due.done(job.former);
@@ -174,6 +177,7 @@ export class Worker<T> {
    */
   async #compare(reading: Promise<readonly RunningTicket[]>): Promise<void> {
     const [before, doubts] = [[...this.#slots.attempts], this.#claimsInDoubt];
+    this.#recentClaims.clear();
     const tickets = await reading;
     await Promise.all(this.#openClaims.keys());
     const stored = new Set(tickets.map(nameOf));
@@ -183,7 +187,9 @@ export class Worker<T> {
     const known = new Set(
       [...before, ...this.#slots.attempts].map(({ job }) => nameOf(job.running)),
     );
-    const strays = tickets.filter((ticket) => !known.has(nameOf(ticket)));
+    const strays = tickets.filter(
+      (ticket) => !known.has(nameOf(ticket)) && !this.#recentClaims.has(ticket.index),
+    );
     await Promise.all(strays.map((ticket) => this.#endings.giveBack(ticket)));
     if (this.#claimsInDoubt === doubts) this.#claimsInDoubt = 0;
   }

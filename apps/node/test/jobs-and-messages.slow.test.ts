@@ -84,7 +84,7 @@ class App {
         this.hasReported = true;
         if (report.cursor) Object.assign(settings, { after: report.cursor });
         // The test usually resumes the worker earlier. But a broken queue may pause all workers with one job.
-        if (report.type === 'paused') void this.pause(5 * ttlMs);
+        if (report.type === 'paused') void this.pause(10 * ttlMs);
       });
       const { code } = await this.program.exit;
       expect.soft([code ?? 0, this.program.stderr], `the end of ${this.name}`).toEqual([0, '']);

@@ -55,6 +55,7 @@ describe('states beside the store', () => {
     const [store, machine] = [new KvStateMachine(), new NodeMachine().raftExtensions];
     const extensions = {
       features: true,
+      postpones: true,
       checkProposal: true,
       deadlines: true,
       expired: true,

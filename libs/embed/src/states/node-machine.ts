@@ -61,9 +61,7 @@ export class NodeMachine implements StateMachine<NodeResult> {
       counted: (bytes) => store.statesCounted(bytes),
     });
     this.features = [...store.features, ...this.#states.features];
-    this.raftExtensions = Object.assign(joinExtensions<NodeResult>(this, this.#states, store), {
-      postpones: (feature: string) => this.#postpones(feature),
-    });
+    this.raftExtensions = joinExtensions<NodeResult>(this, this.#states, store);
   }
 
   /** Call this after `RaftNode.open`. It makes the states usable. */
@@ -86,7 +84,7 @@ export class NodeMachine implements StateMachine<NodeResult> {
 
   get warnings(): string[] {
     return this.features
-      .filter((feature) => this.#postpones(feature))
+      .filter((feature) => this.postpones(feature))
       .map(
         (feature) =>
           `the feature ${feature} stays off: it counts typed state more exactly, and the store would then use over ${100 * recountShare} % of its quota. ` +
@@ -125,6 +123,11 @@ export class NodeMachine implements StateMachine<NodeResult> {
     this.#states.configurationApplied(configuration);
   }
 
+  postpones(feature: string): boolean {
+    const growth = this.#states.growthBy(feature);
+    return growth > 0 && this.store.quota.usedBytes + growth > recountShare * this.#ownLimitBytes;
+  }
+
   resultBytes(result: NodeResult): number {
     return isOfState(result) ? typedResultBytes(result) : this.store.resultBytes(result);
   }
@@ -139,11 +142,6 @@ export class NodeMachine implements StateMachine<NodeResult> {
   /** The configuration lacks this node's quota after a restore, and may have an earlier one after a restart. */
   get #ownLimitBytes(): number {
     return Math.min(this.store.clusterQuota.bytes, this.ownQuota.bytes);
-  }
-
-  #postpones(feature: string): boolean {
-    const growth = this.#states.growthBy(feature);
-    return growth > 0 && this.store.quota.usedBytes + growth > recountShare * this.#ownLimitBytes;
   }
 
   #ownRefusalOfGrowth(state: string, addedBytes: number): RaftError | null {

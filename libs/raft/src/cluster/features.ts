@@ -8,7 +8,7 @@ import type { Driver } from '../node/driver.js';
 import type { CallOptions } from '../node/options.js';
 import { checkedNeeds, must } from '../node/settings.js';
 import type { Peers } from './peers.js';
-import { canPostpone, lacking, notPostponed, type WithFeatures } from '../replica/features.js';
+import { lacking, notPostponed, type WithFeatures } from '../replica/features.js';
 
 const retryMs = 50;
 /** Members dial each other every second. A member that is not connected after this time counts as down. */
@@ -124,7 +124,7 @@ export class FeatureSwitch implements Features {
     try {
       const terms = caller.begin({ forward: false, signal: this.stopped.signal });
       // A new leader may not have applied the entries that make its state machine postpone a feature.
-      if (canPostpone(replica.extensions)) await this.catchUp(terms);
+      if (replica.extensions.postpones !== undefined) await this.catchUp(terms);
       // The index makes sure that the members have not changed since they were checked.
       const change = {
         changes: [],

@@ -3,6 +3,7 @@ import type { RaftExtensions } from './state-machine.js';
 /** The compiler checks that this list is complete. */
 const names = Object.keys({
   features: true,
+  postpones: true,
   checkProposal: true,
   delayProposal: true,
   deadlines: true,

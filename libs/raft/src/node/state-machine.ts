@@ -76,6 +76,12 @@ export interface RaftExtensions<Result = unknown> {
    */
   readonly features?: readonly string[];
 
+  /**
+   * Whether the applied state leaves this feature off, although all members have it.
+   * @internal
+   */
+  postpones?(feature: string): boolean;
+
   /** Called at the node that proposes a command. If it throws, the call rejects with that error, and nothing is sent. */
   checkProposal?(command: Uint8Array): void;
 

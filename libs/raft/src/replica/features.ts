@@ -1,5 +1,6 @@
 import type { Configuration } from '../core/configuration.js';
 import { CannotApplyError } from '../errors.js';
+import type { RaftExtensions } from '../node/state-machine.js';
 
 /** A program, or a configuration. */
 export type WithFeatures = Pick<Configuration, 'features'>;
@@ -22,18 +23,9 @@ export function lacking(
   return wanted.filter((name) => !given.includes(name) && !isReplaced(name));
 }
 
-/** The extensions of a state machine that can leave a feature off although all members have it. */
-interface WithPostponing extends WithFeatures {
-  postpones?(feature: string): boolean;
-}
-
-export function canPostpone(extensions: WithPostponing): boolean {
-  return extensions.postpones !== undefined;
-}
-
 /** The features among `names` that the applied state allows. */
 export function notPostponed(
-  extensions: WithPostponing,
+  extensions: Pick<RaftExtensions, 'postpones'>,
   names: readonly string[] = [],
 ): readonly string[] {
   return names.filter((name) => extensions.postpones?.(name) !== true);

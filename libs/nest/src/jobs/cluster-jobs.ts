@@ -2,7 +2,8 @@ import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import type { Period } from '@quorate/raft';
 import { Host } from '../hosts/host.js';
-import { markedMethodsOf, type Guard, type MarkedMethod } from './once-per-cluster.js';
+import { providedBy } from './marked-methods.js';
+import { scheduledMethods, type Guard, type MarkedMethod } from './once-per-cluster.js';
 
 /** Minifiers give out names of this length first. */
 const minifiedLength = 2;
@@ -18,21 +19,17 @@ export class ClusterJobs implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    const instances = [...this.discovery.getControllers(), ...this.discovery.getProviders()]
-      .map(({ instance }): unknown => instance)
-      .filter((instance) => typeof instance === 'object' && instance !== null);
+    const instances = providedBy(this.discovery).map(({ instance }) => instance);
     const registries = instances.filter(isRegistry);
     const byName = new Map<string, unknown>();
-    for (const instance of instances) {
-      for (const marked of markedMethodsOf(instance)) {
-        const name = jobName(instance, marked);
-        if ((byName.get(name) ?? marked) !== marked) {
-          throw new Error(`Two jobs are named ${name}. Pass another name to @OncePerCluster.`);
-        }
-        byName.set(name, marked);
-        const period = periodOf(name, Reflect.get(instance, marked.key) as object, registries);
-        marked.guards.set(instance, this.#guard(period, registries.length > 0));
+    for (const { instance, marked } of scheduledMethods.findIn(this.discovery)) {
+      const name = jobName(instance, marked);
+      if ((byName.get(name) ?? marked) !== marked) {
+        throw new Error(`Two jobs are named ${name}. Pass another name to @OncePerCluster.`);
       }
+      byName.set(name, marked);
+      const period = periodOf(name, Reflect.get(instance, marked.key) as object, registries);
+      marked.guards.set(instance, this.#guard(period, registries.length > 0));
     }
   }
 

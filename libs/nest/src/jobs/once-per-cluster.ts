@@ -1,3 +1,5 @@
+import { MarkedMethods } from './marked-methods.js';
+
 type Method = (this: object, ...args: unknown[]) => unknown;
 
 /** Calls `run` if this replica wins the present run of a job. */
@@ -10,7 +12,7 @@ export interface MarkedMethod {
   readonly guards: WeakMap<object, Guard>;
 }
 
-const MARKED = Symbol('OncePerCluster');
+export const scheduledMethods = new MarkedMethods<MarkedMethod>();
 
 /**
  * Runs a method that has `@Cron` or `@Interval` on only one replica. A replica claims each run in the log, so the run starts at most
@@ -21,8 +23,7 @@ export function OncePerCluster(name?: string): MethodDecorator {
   return (prototype, key, descriptor: PropertyDescriptor) => {
     const method = descriptor.value as Method;
     const guards = new WeakMap<object, Guard>();
-    const others = markedMethodsOf(prototype).filter((marked) => marked.key !== key);
-    Reflect.defineMetadata(MARKED, [...others, { key, name, guards }], prototype);
+    scheduledMethods.add(prototype, { key, name, guards }, (earlier) => earlier.key === key);
 
     async function guarded(this: object, ...args: unknown[]): Promise<unknown> {
       const guard = guards.get(this);
@@ -37,8 +38,4 @@ export function OncePerCluster(name?: string): MethodDecorator {
     }
     descriptor.value = guarded;
   };
-}
-
-export function markedMethodsOf(instance: object): readonly MarkedMethod[] {
-  return (Reflect.getMetadata(MARKED, instance) as MarkedMethod[] | undefined) ?? [];
 }

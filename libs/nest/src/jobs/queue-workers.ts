@@ -5,6 +5,7 @@ import { DiscoveryService } from '@nestjs/core';
 import { failureHeading, workSettings } from '@quorate/client/internals';
 import { type JobHandler, queue, type WorkOptions } from '@quorate/client/queue';
 import { Host } from '../hosts/host.js';
+import { MarkedMethods } from './marked-methods.js';
 
 /** The module stops the worker, within its own `drainMs`. */
 export interface QueueWorkerOptions extends Omit<WorkOptions, 'signal' | 'drainMs'> {
@@ -20,7 +21,7 @@ interface MarkedMethod extends QueueWorkerOptions {
 /** How long a worker waits after an error about the call, such as a refused token. */
 const refusedPauseMs = 5000;
 
-const MARKED = Symbol('QueueWorker');
+const workerMethods = new MarkedMethods<MarkedMethod>();
 
 /**
  * Makes a method of a provider or controller a worker of the queue with this name, from the start of the application to its shutdown.
@@ -28,13 +29,9 @@ const MARKED = Symbol('QueueWorker');
  */
 export function QueueWorker(name: string, options: QueueWorkerOptions = {}): MethodDecorator {
   return (prototype, key) => {
-    const others = markedMethodsOf(prototype).filter((one) => one.key !== key || one.name !== name);
-    Reflect.defineMetadata(MARKED, [...others, { ...options, key, name }], prototype);
+    const isSame = (earlier: MarkedMethod) => earlier.key === key && earlier.name === name;
+    workerMethods.add(prototype, { ...options, key, name }, isSame);
   };
-}
-
-function markedMethodsOf(instance: object): readonly MarkedMethod[] {
-  return (Reflect.getMetadata(MARKED, instance) as MarkedMethod[] | undefined) ?? [];
 }
 
 /** Runs the methods that have `@QueueWorker`. */
@@ -49,21 +46,13 @@ export class QueueWorkers {
   ) {}
 
   start(): void {
-    const wrappers = [...this.discovery.getControllers(), ...this.discovery.getProviders()];
-    // An alias of a provider has the same instance.
-    const seen = new Set<unknown>();
-    for (const wrapper of wrappers) {
-      const instance: unknown = wrapper.instance;
-      if (typeof instance !== 'object' || instance === null || seen.has(instance)) continue;
-      seen.add(instance);
-      for (const marked of markedMethodsOf(instance)) {
-        if (!wrapper.isDependencyTreeStatic() || wrapper.isTransient) {
-          throw new Error(
-            `The worker of the queue '${marked.name}' needs a class with the default scope, which injects nothing of a request.`,
-          );
-        }
-        this.#startWorker(instance, marked);
+    for (const { instance, hasDefaultScope, marked } of workerMethods.findIn(this.discovery)) {
+      if (!hasDefaultScope) {
+        throw new Error(
+          `The worker of the queue '${marked.name}' needs a class with the default scope, which injects nothing of a request.`,
+        );
       }
+      this.#startWorker(instance, marked);
     }
   }
 

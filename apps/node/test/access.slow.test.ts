@@ -22,7 +22,9 @@ class GuardedNode extends HostedNode {
 }
 
 const roles = AccessRole.options;
-const everyone = roles.map((role) => `${role} ${role}-token ${role}-name\n`).join('');
+const lineOf = (role: string, who = role) => `${role} ${who}-token ${who}-name\n`;
+const removers = ['ann', 'bob', 'cem'].map((who) => lineOf('writer', who));
+const everyone = [...roles.map((role) => lineOf(role)), ...removers].join('');
 
 const dir = temporaryFolder(afterAll);
 let file: string;
@@ -247,14 +249,31 @@ describe('the audit', () => {
 
   const removals = [...steps('get', 'p'), ...steps('remove', 'missing', 'p', 'q')];
   it.each([
-    ['a batch', 'POST /batch', { operations: removals }],
-    ['a transaction in a batch', 'POST /batch', { operations: [{ type: 'txn', then: removals }] }],
-    ['a transaction', 'POST /txn', { if: [{ key: 'p', exists: false }], else: removals }],
-  ])('has one line for %s that is refused or removes keys', async (_what, request, body) => {
+    ['a batch', 'ann', 'POST /batch', { operations: removals }],
+    [
+      'a transaction in a batch',
+      'bob',
+      'POST /batch',
+      { operations: [{ type: 'txn', then: removals }] },
+    ],
+    ['a transaction', 'cem', 'POST /txn', { if: [{ key: 'p', exists: false }], else: removals }],
+  ])('has one line for %s that is refused or removes keys', async (_what, who, request, body) => {
     expect(await linesOf('writer', 'POST /txn', { then: steps('set', 'p', 'q') })).toEqual([]);
     expect(await linesOf('reader', request, body)).toEqual([`${request}: 403 needs-writer`]);
-    expect(await linesOf('writer', request, body)).toEqual([
-      `${request} removes 2 keys (p q): done`,
+    expect(await linesOf(who, request, body)).toEqual([`${request} removes 2 keys (p q): done`]);
+  });
+
+  it('sums up further removals of several keys, and logs the sum at a stop', async () => {
+    await using alone = await Cluster.start(GuardedNode, 1, { QUORATE_TOKENS_FILE: file });
+    const only = alone.nodes[0]!;
+    const operations = [...steps('set', 'a/1', 'a/2'), ...steps('remove', 'a/1', 'a/2')];
+    const headers = { ...as('ann-token'), 'content-type': 'application/json' };
+    const request = { method: 'POST', headers, body: JSON.stringify({ operations }) };
+    for (let n = 0; n < 3; n++) await success(only.fetch('/batch', request));
+    await only.stop();
+    expect(only.output.match(/(?<=ann-name at 127.0.0.1: ).*/g)).toEqual([
+      'POST /batch removes 2 keys (a/1 a/2): done',
+      '2 more requests remove 4 keys (a/…): done',
     ]);
   });
 });

@@ -3,6 +3,7 @@ import {
   type CallHandler,
   type ExecutionContext,
   type NestInterceptor,
+  type OnModuleDestroy,
 } from '@nestjs/common';
 import { maxKeyBytes, type BatchRequest } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
@@ -12,6 +13,7 @@ import type { FastifyRequest } from 'fastify';
 import { from, lastValueFrom, type Observable } from 'rxjs';
 import { httpErrorOf } from '../http-error-of.js';
 import { withCaller } from './caller.js';
+import { type Removals, RemovalSums } from './removal-sums.js';
 
 declare module 'fastify' {
   interface FastifyRequest {
@@ -38,8 +40,14 @@ export function auditedRequest(
 
 /** Logs requests with their sender and their result. */
 @Injectable()
-export class Audit {
+export class Audit implements OnModuleDestroy {
+  readonly #removals = new RemovalSums((who, sum) => this.log.audit({ who, ...describeSum(sum) }));
+
   constructor(private readonly log: Log) {}
+
+  onModuleDestroy(): void {
+    this.#removals.close();
+  }
 
   /** Logs the request when its work has ended, even if the client has left. */
   async record<T>(request: AuditedRequest, work: Promise<T>): Promise<T> {
@@ -64,7 +72,7 @@ export class Audit {
     this.#write(request, describeRequest(request, status), `${status} ${body.code}`);
   }
 
-  /** Logs a request that has removed several keys. Removing one key is an ordinary write on every route. */
+  /** Logs or sums up a request that has removed several keys. Removing one key is an ordinary write on every route. */
   recordRemovals(
     request: AuditedRequest,
     operations: BatchRequest['operations'],
@@ -79,7 +87,10 @@ export class Audit {
         if ('error' in outcome) result = `${outcome.status} ${outcome.error.code}`;
       }
     });
-    if (keys.length > 1) this.#write(request, describeRemoval(request, keys), result);
+    if (keys.length <= 1) return;
+    const { who, address } = senderOf(request);
+    if (this.#removals.add(who, address, keys, result !== 'done')) return;
+    this.#write(request, describeRemoval(request, keys), result);
   }
 
   /** For routes that readers may use too: returns the check for each write, which logs its first refusal. */
@@ -97,14 +108,17 @@ export class Audit {
   }
 
   #write(request: AuditedRequest, what: string, result: string): void {
-    const { token, senderAddress, endedOwner } = request;
+    const { endedOwner } = request;
     this.log.audit({
-      who: token?.name ?? 'no token',
-      address: senderAddress ?? 'unknown',
+      ...senderOf(request),
       what: endedOwner === undefined ? what : `${what} (owner: ${endedOwner})`,
       result,
     });
   }
+}
+
+function senderOf({ token, senderAddress }: AuditedRequest) {
+  return { who: token?.name ?? 'no token', address: senderAddress ?? 'unknown' };
 }
 
 /** Like `withCaller`, for a request that ends a lease or lock. */
@@ -174,6 +188,12 @@ function describeRemoval(request: AuditedRequest, keys: readonly string[]): stri
   const listed = keys.slice(0, MAX_LISTED_KEYS).map(word).join(' ');
   const rest = keys.length > MAX_LISTED_KEYS ? ' …' : '';
   return `${routeOf(request)} removes ${keys.length} keys (${listed}${rest})`;
+}
+
+function describeSum({ address, requests, unknown, keys, prefix }: Removals) {
+  const count = requests === 1 ? '1 more request removes' : `${requests} more requests remove`;
+  const result = unknown === 0 ? 'done' : `${unknown} with an unknown outcome`;
+  return { address, what: `${count} ${keys} keys (${word(prefix)}…)`, result };
 }
 
 function routeOf({ method, routeOptions: { url = '' }, params }: AuditedRequest): string {

@@ -1,18 +1,23 @@
 import type { Client } from '@quorate/client';
+import { setOwnReplica } from '@quorate/client/internals';
 import type { RaftNode } from '@quorate/raft';
+import { refusalOf } from '@quorate/raft/internals';
 import { closest } from 'fastest-levenshtein';
 import { directClient } from './client/direct-client.js';
 import { readApplicationConfig } from './config/application-config.js';
 import { type Config, ConfigError } from './config/config.js';
 import { Log, toLogger } from './log/log.js';
 import { describeStartFailure } from './node/failures.js';
+import { JointStop } from './node/joint-stop.js';
 import { isVolumeInUse, type RunningNode, startNode } from './node/start-node.js';
 import { untilReady } from './node/until-ready.js';
-import type { EmbedOptions, ReadyOptions } from './options.js';
-import { clearTimeout, setTimeout } from './real-timers.js';
+import type { CloseOptions, EmbedOptions, ReadyOptions } from './options.js';
+import { now, waitAtMost } from './real-timers.js';
 
 /** Without a majority, the client cannot revoke its leases. They expire then. */
 const releaseMs = 2000;
+/** Docker kills a process 10 seconds after SIGTERM, and the node still has to close. */
+const defaultCloseMs = 8000;
 
 const oneProcessAdvice =
   'Each process needs a node id, a peer port and a volume of its own. Workers of pm2 or node:cluster cannot share a node: ' +
@@ -30,7 +35,16 @@ export interface Embedded extends AsyncDisposable {
    * @throws RaftError `stopped` if the node closes first; `deadline`, `aborted`
    */
   ready(options?: ReadyOptions): Promise<void>;
-  /** Closes `db`, transfers leadership, and closes all ports and files. Closing twice is no error. */
+  /**
+   * Call this at SIGTERM, before you wait for your requests. This replica then reports that it is not ready, and other replicas that
+   * stop keep a majority for it until its `close`.
+   */
+  announceStop(): void;
+  /**
+   * Closes `db`, and stays while another stopping replica needs this node's vote. Then transfers leadership, and closes all ports
+   * and files. Closing twice is no error.
+   */
+  close(options: CloseOptions): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -52,16 +66,42 @@ export async function embed(options: EmbedOptions = {}): Promise<Embedded> {
   const { node, machine } = running;
   const db = directClient(running, { timeoutMs: options.timeoutMs });
   if (config.placement === 'memory') await node.barrier();
+  const jointStop = new JointStop(running, machine.store);
+  const states = Object.values(options.states ?? {});
+  setOwnReplica(db, {
+    refusal: () => states.map(refusalOf).find((refusal) => refusal !== null) ?? null,
+    finishing: (work) => jointStop.finishing(work),
+  });
+  const closeWithin = async (timeoutMs: number) => {
+    const end = now() + timeoutMs;
+    await waitAtMost(Math.min(releaseMs, timeoutMs), db.close());
+    await jointStop.leave(end - now());
+    await running.close();
+  };
+  let isStopping = false;
   let closing: Promise<void> | undefined;
-  const close = () => (closing ??= release(db).then(running.close));
+  const close = async (limit?: CloseOptions) => {
+    const timeoutMs = limit?.timeoutMs ?? defaultCloseMs;
+    if (!isDuration(timeoutMs)) {
+      throw new RangeError(
+        'timeoutMs must be a number of milliseconds from 0. Nothing was closed.',
+      );
+    }
+    isStopping = true;
+    await (closing ??= closeWithin(timeoutMs));
+  };
   const app: Embedded = {
     db,
     node,
     get unreadiness() {
-      if (closing !== undefined) return `${config.id} is stopping.`;
+      if (isStopping) return `${config.id} is stopping.`;
       return node.unreadiness ?? machine.unreadinessOfStates;
     },
     ready: (limits) => untilReady(app, log, limits),
+    announceStop() {
+      if (!isStopping) jointStop.finishing();
+      isStopping = true;
+    },
     close,
     [Symbol.asyncDispose]: close,
   };
@@ -88,20 +128,11 @@ async function start(config: Config, log: Log, options: EmbedOptions): Promise<R
   }
 }
 
-function release(db: Client): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, releaseMs);
-    void db.close().then(() => {
-      clearTimeout(timer);
-      resolve();
-    });
-  });
-}
-
 type Rule = readonly [isValid: (value: unknown) => boolean, what: string];
 
 const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
+const isDuration = (ms: unknown) => typeof ms === 'number' && ms >= 0;
 const hasMethods = (value: unknown, ...names: string[]) =>
   isObject(value) && names.every((name) => typeof Reflect.get(value, name) === 'function');
 
@@ -115,7 +146,7 @@ const rules: Readonly<Record<keyof EmbedOptions, Rule>> = {
   variables: [isObject, "an object, such as { RAFT_NODE_ID: 'n1' }"],
   inMemory: [(value) => typeof value === 'boolean', 'true or false'],
   timeoutMs: [(ms) => typeof ms === 'number' && ms > 0 && ms < 2 ** 31, 'a number of milliseconds'],
-  volumeWaitMs: [(ms) => typeof ms === 'number' && ms >= 0, 'a number of milliseconds from 0'],
+  volumeWaitMs: [isDuration, 'a number of milliseconds from 0'],
   logger: [
     (logger) => hasMethods(logger, 'info', 'warn', 'error'),
     'an object with the methods info, warn and error, such as console',

@@ -10,6 +10,7 @@ export type {
 } from '@quorate/raft';
 export { embed, type Embedded } from './embed.js';
 export type {
+  CloseOptions,
   EmbedOptions,
   Logger,
   ReadyOptions,

@@ -28,6 +28,11 @@ export interface ReadyOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+export interface CloseOptions {
+  /** How long `close` waits in all for `db`, and for other replicas that are stopping. Default 8,000. */
+  readonly timeoutMs?: number | undefined;
+}
+
 export interface EmbedOptions {
   /** The typed states, by their names in the cluster. Keep each name in all releases of your application. */
   readonly states?: Readonly<Record<string, State>> | undefined;

@@ -47,8 +47,13 @@ export class EmbeddedHost extends Host {
     });
   }
 
-  async close(): Promise<void> {
-    await this.#embedded?.close();
+  override announceStop(): void {
+    super.announceStop();
+    this.#embedded?.announceStop();
+  }
+
+  async close(timeoutMs: number): Promise<void> {
+    await this.#embedded?.close({ timeoutMs });
   }
 
   override stateOf(state: StateClass): State {

@@ -7,6 +7,9 @@ import type { ApplicationOptions, StateClass, StoreOptions } from '../options.js
 /** Longer than a usual call, because a run is lost if the replica that has claimed it gives up waiting. */
 export const claimTimeoutMs = 30_000;
 
+/** With the rest of `StopLimit`, and a second for the node, a stop stays below the 10 seconds that Docker allows. */
+const defaultDrainMs = 7000;
+
 const logger = new Logger('Raft');
 const ignore = () => undefined;
 
@@ -35,7 +38,7 @@ export abstract class Host {
   readonly socketServers = new Set<SocketServer>();
 
   constructor({
-    drainMs = 10_000,
+    drainMs = defaultDrainMs,
     logEvents,
     logger,
   }: ApplicationOptions & Pick<StoreOptions, 'logger'>) {
@@ -46,7 +49,7 @@ export abstract class Host {
     this.logger = logger ?? (logEvents === false ? silence : nestLogger);
   }
 
-  /** An earlier process of this application keeps the volume while its jobs or requests end, and then while its node closes. */
+  /** An earlier process of this application keeps the volume for its `StopLimit`, and then while its node closes. */
   protected get volumeWaitMs(): number {
     return this.drainMs + 5000;
   }
@@ -61,7 +64,12 @@ export abstract class Host {
   /** Does nothing if it was opened before. */
   abstract open(): Promise<void>;
 
-  abstract close(): Promise<void>;
+  announceStop(): void {
+    this.isStopping = true;
+  }
+
+  /** @param timeoutMs how long to wait for the client, and for other replicas */
+  abstract close(timeoutMs: number): Promise<void>;
 
   /** The instance for `RaftModule.forFeature`. */
   stateOf(state: StateClass): InstanceType<StateClass> {

@@ -1,5 +1,6 @@
 import { type Client, connect, QuorateError } from '@quorate/client';
 import { maxTtlMs } from '@quorate/client/internals';
+import { waitAtMost } from '@quorate/embed/internals';
 import type { Period, RaftNode } from '@quorate/raft';
 import { forwarded, type UrlOptions } from '../options.js';
 import { claimTimeoutMs, Host } from './host.js';
@@ -36,8 +37,8 @@ export class RemoteHost extends Host {
     return Promise.resolve();
   }
 
-  close(): Promise<void> {
-    return this.db.close();
+  close(timeoutMs: number): Promise<void> {
+    return waitAtMost(timeoutMs, this.db.close());
   }
 
   override async runOnce(period: Period, work: () => unknown): Promise<unknown> {

@@ -21,6 +21,7 @@ import { ClusterJobs } from '../jobs/cluster-jobs.js';
 import { QueueWorkers } from '../jobs/queue-workers.js';
 import { RAFT_OPTIONS, type Options } from '../options.js';
 import { orderHooks, type HookOrder, type PlacedModules } from './hook-order.js';
+import { StopLimit } from './stop-limit.js';
 
 const PLACED_MODULES = Symbol('PlacedModules');
 
@@ -31,8 +32,10 @@ const PLACED_MODULES = Symbol('PlacedModules');
 @Injectable()
 class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutdown {
   readonly #order: HookOrder;
+  readonly #limit: StopLimit;
   #requests: OpenRequests | null = null;
   #shutdownCalls = 0;
+  #workersStopped: Promise<void> | null = null;
   #stopped: Promise<void> | null = null;
 
   constructor(
@@ -47,6 +50,7 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
     @Inject(ModulesContainer) modules: ModulesContainer,
   ) {
     this.#order = orderHooks(modules, host, placed, options);
+    this.#limit = new StopLimit(host.drainMs);
   }
 
   async onModuleInit(): Promise<void> {
@@ -57,8 +61,8 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
 
   /** Comes before all `onModuleDestroy` hooks of the application, which may close what a queued job uses. */
   beginShutdown(): Promise<void> {
-    this.host.isStopping = true;
-    return this.workers.stop();
+    this.host.announceStop();
+    return (this.#workersStopped ??= this.#limit.drain(this.workers.stop()));
   }
 
   async onModuleDestroy(): Promise<void> {
@@ -74,14 +78,10 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
   async #stop(): Promise<void> {
     const socketServers = [...this.host.socketServers];
     for (const server of socketServers) server.disconnect();
-    let timer: NodeJS.Timeout | undefined;
-    await Promise.race([
-      Promise.all([this.#requests?.drain(), this.jobs.ended()]),
-      new Promise((resolve) => (timer = setTimeout(resolve, this.host.drainMs))),
-    ]);
-    clearTimeout(timer);
-    await Promise.all(socketServers.map((server) => server.close()));
-    await this.host.close();
+    const limit = this.#limit;
+    await limit.drain(Promise.all([this.#requests?.drain(), this.jobs.ended()]), this.host.drainMs);
+    await limit.wait(Promise.all(socketServers.map((server) => server.close())));
+    await this.host.close(limit.leftMs);
   }
 }
 

@@ -1,0 +1,128 @@
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { queue } from '@quorate/client/queue';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import {
+  eventually,
+  freePorts,
+  temporaryFolder,
+  until,
+} from '../../../../tools/test-kit/index.mjs';
+import { embed, type Embedded, type EmbedOptions, Replicated } from '../index.js';
+import type { OpenNode } from './open-node.js';
+import type { StartingNode } from './start-node.js';
+
+const logger = { info: vi.fn(), warn: vi.fn(), error: vi.fn() };
+const patient = { timeoutMs: Infinity };
+const machines = new WeakMap<object, OpenNode['machine']>();
+
+/** Only a server gets the state machine of an embedded node. */
+const server = {
+  async start({ open }: StartingNode) {
+    const { node, machine } = await open();
+    machines.set(node, machine);
+    return { close: () => Promise.resolve() };
+  },
+};
+
+async function startReplicas(
+  count: number,
+  statesOf = (_n: number): EmbedOptions['states'] => ({}),
+) {
+  const [dir, port] = [temporaryFolder(onTestFinished), await freePorts(count)];
+  const members = Array.from({ length: count }, (_, n) => `n${n}=127.0.0.1:${port + n}`);
+  const start = async (n: number, states = statesOf(n)) => {
+    const variables = {
+      RAFT_NODE_ID: `n${n}`,
+      RAFT_VOLUME_DIR: join(dir, `n${n}`),
+      RAFT_INITIAL_MEMBERS: members.join(),
+    };
+    const app = await embed({ variables, logger, states, server });
+    onTestFinished(() => app.close({ timeoutMs: 0 }));
+    await app.ready();
+    await until('all connections', () => app.node.status.connections.every((one) => one.connected));
+    return app;
+  };
+  const apps = await Promise.all(members.map((_, n) => start(n)));
+  return { start, apps: apps as [Embedded, Embedded, Embedded, ...Embedded[]] };
+}
+
+const storeOf = ({ node }: Embedded) => machines.get(node)!.store.store;
+const locksAt = (app: Embedded) => Array.from(storeOf(app).locks.from(''), ([name]) => name).join();
+
+it('idle replicas stay until the worker of a stopping replica has stored its job', async () => {
+  const [busy, ...idle] = (await startReplicas(3)).apps;
+  const mail = queue(busy.db.withPrefix('shop/'), 'mail');
+  await mail.add(1);
+  const stop = new AbortController();
+  const send = async () => {
+    stop.abort();
+    // Longer than a member waits without a reason.
+    await Promise.race([Promise.all(idle.map((app) => app.close(patient))), sleep(2000)]);
+    return { writes: [{ type: 'increment', key: 'sent' }] };
+  };
+  await mail.work(send, { signal: stop.signal });
+  expect(await busy.db.get('shop/sent')).toBe('1');
+  await Promise.all([busy, ...idle].map((app) => app.close(patient)));
+});
+
+it('the last needed voter waits for a replica whose signal comes later', async () => {
+  const [late, first, second] = (await startReplicas(3)).apps;
+  await first.close(patient);
+  const closing = second.close(patient);
+  await eventually(() => expect(locksAt(late)).toContain('n2/leaving'));
+  late.announceStop();
+  expect(late.unreadiness).toBe('n0 is stopping.');
+  await Promise.race([closing, sleep(2000)]);
+  await late.db.set('last', 'write');
+  await Promise.all([closing, late.close(patient)]);
+});
+
+it('a replica leaves if its vote is not needed, and otherwise at its time limit', async () => {
+  const [busy, spare, needed] = (await startReplicas(5)).apps;
+  busy.announceStop();
+  await eventually(() => expect(locksAt(needed)).toContain('n0/finishing'));
+  await spare.close(patient);
+  await expect(needed.close({ timeoutMs: NaN })).rejects.toThrow('timeoutMs must be');
+  await needed.close({ timeoutMs: 200 });
+});
+
+it('a replica that returns removes the locks of its stop, before their lease ends', async () => {
+  const { apps, start } = await startReplicas(3);
+  await apps[0].close();
+  await eventually(() => expect(locksAt(apps[1])).toContain('n0/leaving'));
+  await start(0);
+  await eventually(() => expect(locksAt(apps[1])).toBe(''));
+  expect(storeOf(apps[1]).leases.size).toBe(1);
+});
+
+it('a replica that a migration has stopped leaves its jobs to newer replicas, and fails none', async () => {
+  const actions = { next: (state: { n: number }) => ++state.n };
+  const migrations = { 1: { migrate: () => undefined, stopsOlderPrograms: true } };
+  const older = new (Replicated({ n: 0 }, actions))();
+  const newer = new (Replicated({ n: 0 }, actions, { migrations }))();
+  const { apps, start } = await startReplicas(3, (n) => (n === 0 ? { count: older } : {}));
+  await older.next();
+  const stop = new AbortController();
+  const options = { attempts: 1, signal: stop.signal, onError: vi.fn() };
+  const jobs = queue(apps[0].db, 'count');
+  await Promise.all([1, 2, 3].map((n) => jobs.add(n)));
+
+  const migrated = Promise.withResolvers<null>();
+  const handleAtOlder = vi.fn(async () => {
+    await migrated.promise;
+    await older.next().catch(() => Promise.reject(new Error('an error of the application')));
+  });
+  const working = [jobs.work(handleAtOlder, options)];
+  await eventually(() => expect(handleAtOlder).toHaveBeenCalled());
+  await apps[1].close();
+  const { db } = await start(1, { count: newer });
+  migrated.resolve(null);
+  await eventually(async () => expect(await jobs.counts()).toMatchObject({ waiting: 3 }));
+
+  working.push(queue(db, 'count').work(() => newer.next(), options));
+  await eventually(async () => expect(await newer.read(({ n }) => n)).toBe(4));
+  stop.abort();
+  await Promise.all(working);
+  expect(handleAtOlder).toHaveBeenCalledOnce();
+});

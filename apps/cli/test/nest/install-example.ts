@@ -47,6 +47,6 @@ function useOlderNest(project: string, nest: number, schedule: number): void {
   replace('package.json', /vitest run[^"]*/, 'jest');
   replace('package.json', /"vite": [^}]*/, '"jest": "30", "ts-jest": "29", "@types/jest": "30"');
   replace('tsconfig.json', /vitest\/globals/, 'jest');
-  replace('src/stock.spec.ts', /\bvi\./g, 'jest.');
+  for (const name of ['stock', 'reminders']) replace(`src/${name}.spec.ts`, /\bvi\./g, 'jest.');
   if (nest === 10) replace('tsconfig.json', /nodenext/, 'commonjs');
 }

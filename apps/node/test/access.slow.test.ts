@@ -24,7 +24,7 @@ class GuardedNode extends HostedNode {
 const roles = AccessRole.options;
 const lineOf = (role: string, who = role) => `${role} ${who}-token ${who}-name\n`;
 const removers = ['ann', 'bob', 'cem'].map((who) => lineOf('writer', who));
-const everyone = [...roles.map((role) => lineOf(role)), ...removers].join('');
+const everyone = roles.map((role) => lineOf(role)).join('');
 
 const dir = temporaryFolder(afterAll);
 let file: string;
@@ -33,7 +33,7 @@ let node: GuardedNode;
 
 beforeAll(async () => {
   file = join(dir, 'tokens');
-  writeFileSync(file, everyone);
+  writeFileSync(file, everyone + removers.join(''));
   cluster = await Cluster.start(GuardedNode, 2, { QUORATE_TOKENS_FILE: file });
   node = cluster.nodes[0]!;
 });

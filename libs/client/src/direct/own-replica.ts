@@ -11,11 +11,14 @@ export interface OwnReplica {
 /** By the nodes of a client, which the results of `withPrefix` share. */
 const replicas = new WeakMap<object, OwnReplica>();
 
+// oxlint-disable-next-line typescript/dot-notation -- The member is protected, to keep it out of the public API.
+const nodesOf = (db: Client) => db['nodes'];
+
 export function setOwnReplica(db: Client, replica: OwnReplica): void {
-  replicas.set(db['nodes'], replica);
+  replicas.set(nodesOf(db), replica);
 }
 
 /** undefined for the client of a cluster elsewhere. */
 export function ownReplicaOf(db: Client): OwnReplica | undefined {
-  return replicas.get(db['nodes']);
+  return replicas.get(nodesOf(db));
 }

@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { queue } from '@quorate/client/queue';
@@ -108,16 +109,16 @@ it('a replica that a migration has stopped leaves its jobs to newer replicas, an
   const jobs = queue(apps[0].db, 'count');
   await Promise.all([1, 2, 3].map((n) => jobs.add(n)));
 
-  const migrated = Promise.withResolvers<null>();
+  const events = new EventEmitter();
   const handleAtOlder = vi.fn(async () => {
-    await migrated.promise;
+    await once(events, 'migrated');
     await older.next().catch(() => Promise.reject(new Error('an error of the application')));
   });
   const working = [jobs.work(handleAtOlder, options)];
   await eventually(() => expect(handleAtOlder).toHaveBeenCalled());
   await apps[1].close();
   const { db } = await start(1, { count: newer });
-  migrated.resolve(null);
+  events.emit('migrated');
   await eventually(async () => expect(await jobs.counts()).toMatchObject({ waiting: 3 }));
 
   working.push(queue(db, 'count').work(() => newer.next(), options));

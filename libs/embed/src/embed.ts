@@ -45,6 +45,7 @@ export interface Embedded extends AsyncDisposable {
    * and files. Closing twice is no error.
    */
   close(options: CloseOptions): Promise<void>;
+  // oxlint-disable-next-line typescript/unified-signatures -- This signature lets `close` be a listener, whatever its argument.
   close(): Promise<void>;
 }
 

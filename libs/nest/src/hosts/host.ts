@@ -7,8 +7,8 @@ import type { ApplicationOptions, StateClass, StoreOptions } from '../options.js
 /** Longer than a usual call, because a run is lost if the replica that has claimed it gives up waiting. */
 export const claimTimeoutMs = 30_000;
 
-/** With the rest of `StopLimit`, and a second for the node, a stop stays below the 10 seconds that Docker allows. */
-const defaultDrainMs = 7000;
+/** In an outage, a process ends about three seconds after this time, and Docker allows 10 seconds. */
+const defaultDrainMs = 6000;
 
 const logger = new Logger('Raft');
 const ignore = () => undefined;

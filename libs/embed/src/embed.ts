@@ -44,8 +44,8 @@ export interface Embedded extends AsyncDisposable {
    * Closes `db`, and stays while another stopping replica needs this node's vote. Then transfers leadership, and closes all ports
    * and files. Closing twice is no error.
    */
+  // oxlint-disable-next-line typescript/unified-signatures -- The second signature lets `close` be a listener, whatever its argument.
   close(options: CloseOptions): Promise<void>;
-  // oxlint-disable-next-line typescript/unified-signatures -- This signature lets `close` be a listener, whatever its argument.
   close(): Promise<void>;
 }
 

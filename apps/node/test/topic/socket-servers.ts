@@ -18,10 +18,11 @@ export async function startReplica(
   db: Client,
   options: Partial<ServerOptions> = {},
   adapterOptions: AdapterOptions = {},
+  create = createAdapter,
 ): Promise<Replica> {
   const errors: unknown[] = [];
   const http = createServer();
-  const adapter = createAdapter(db, { ...adapterOptions, onError: (error) => errors.push(error) });
+  const adapter = create(db, { onError: (error) => errors.push(error), ...adapterOptions });
   const io = new Server(http, { ...options, adapter });
   onTestFinished(() => io.close());
   return { io, db, errors, url: `http://127.0.0.1:${await listenOnFreePort(http)}` };

@@ -1,14 +1,15 @@
-import { type Client, connect } from '@quorate/client';
-import { createAdapter } from '@quorate/client/socket.io';
+import { randomBytes } from 'node:crypto';
+import type { Client } from '@quorate/client';
+import { createAdapter, createEmitter } from '@quorate/client/socket.io';
 import type { ServerOptions } from 'socket.io';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../../../tools/test-kit/index.mjs';
-import { Cluster } from '../cluster.js';
-import { HostedNode } from '../hosted-node.js';
 import { oneNode } from '../stores/one-node.js';
 import { Browser, startReplica, untilAcquainted } from './socket-servers.js';
 
 const newClient = oneNode();
+const countKey = 'topics/socket.io/v1/count';
+const tooLarge = 'x'.repeat(32 * 2 ** 20);
 
 async function twoReplicas(options?: Partial<ServerOptions>) {
   const db = newClient();
@@ -18,13 +19,25 @@ async function twoReplicas(options?: Partial<ServerOptions>) {
   return { a, b, start };
 }
 
-/** Holds the client's transactions back until the result is called. */
+/** Holds the client's messages back until the result is called. */
 function holdWrites(db: Client): () => void {
   let release!: () => void;
   const released = new Promise<void>((resolve) => (release = resolve));
-  const txn = db.txn.bind(db);
-  vi.spyOn(db, 'txn').mockImplementation((...args) => released.then(() => txn(...args)));
+  const keepOpen = db.keepOpen.bind(db);
+  vi.spyOn(db, 'keepOpen').mockImplementation((task) => released.then(() => keepOpen(task)));
   return release;
+}
+
+/** The next message of the client gets an unknown outcome. */
+function failNextWrite(
+  db: Client,
+  instead: (write: () => Promise<unknown>) => Promise<unknown>,
+): void {
+  const keepOpen = db.keepOpen.bind(db);
+  vi.spyOn(db, 'keepOpen').mockImplementationOnce(async (task) => {
+    await instead(() => keepOpen(task));
+    throw new Error('no answer');
+  });
 }
 
 describe('two servers', () => {
@@ -73,18 +86,90 @@ describe('two servers', () => {
     expect(await a.io.serverSideEmitWithAck('double', 21)).toEqual([42]);
   });
 
-  it('report a message that is too large and a listener that throws, and continue', async () => {
+  it('report a listener that throws and an event that is too large, which closes only its own sockets', async () => {
     const { a, b } = await twoReplicas();
-    const far = await Browser.at(b);
+    const [far, addressed] = [await Browser.at(b), await Browser.at(b)];
     b.io.on('fail', () => expect.fail('from the listener'));
-    a.io.emit('large', 'x'.repeat(2 ** 20));
+    a.io.to(addressed.socket.id!).emit('large', tooLarge);
     a.io.serverSideEmit('fail');
     a.io.emit('small');
     await far.gets('small');
+    await eventually(() => expect(addressed.socket.connected).toBe(false));
     expect([a.errors, b.errors]).toMatchObject([
       [{ code: 'payload-too-large' }],
       [{ message: 'from the listener' }],
     ]);
+  });
+
+  it('continue after onError has thrown', async () => {
+    const { a } = await twoReplicas();
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+    onTestFinished(() => warn.mockRestore());
+    const c = await startReplica(a.db, {}, { onError: () => expect.fail('from onError') });
+    c.io.on('fail', () => expect.fail('from the listener'));
+    const far = await Browser.at(c);
+    await c.io.fetchSockets();
+    a.io.serverSideEmit('fail');
+    a.io.emit('next');
+    await far.gets('next');
+    expect(warn).toHaveBeenCalledOnce();
+  });
+
+  it('exchange events and answers above 1 MiB, in order', async () => {
+    const { a, b } = await twoReplicas();
+    const bytes = randomBytes(2 ** 20);
+    b.io.on('connection', (socket) => (socket.data = bytes));
+    const far = await Browser.at(b);
+    a.io.emit('large', bytes);
+    a.io.emit('small');
+    await far.gets('large', 'small');
+    expect(bytes.equals(far.events[0]![1] as Buffer)).toBe(true);
+    const [fetched] = await a.io.timeout(60_000).fetchSockets();
+    expect(bytes.equals(fetched!.data as Buffer)).toBe(true);
+  });
+
+  it('ask all servers at once after the start and in a new namespace, also those without it', async () => {
+    const { b, start } = await twoReplicas();
+    b.io.of('/shop').on('name', (answer: (name: string) => void) => answer('b'));
+    (await Browser.at(b, '/shop')).socket.on('ask', (answer: (n: number) => void) => answer(1));
+    const shop = (await start()).io.of('/shop');
+    const calls = [
+      shop.fetchSockets(),
+      shop.serverSideEmitWithAck('name'),
+      shop.timeout(30_000).emitWithAck('ask'),
+    ];
+    expect(await Promise.all(calls)).toMatchObject([[{}], ['b'], [1]]);
+  });
+
+  it('send nothing for idle namespaces', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const { a, b } = await twoReplicas();
+    await a.io.fetchSockets();
+    const before = Number(await a.db.get(countKey));
+    for (let i = 0; i < 300; i++) for (const { io } of [a, b]) io.of(`/${i}`);
+    vi.advanceTimersByTime(20_000);
+    await a.io.fetchSockets();
+    expect(Number(await a.db.get(countKey))).toBe(before + 2);
+  });
+
+  it('obey an emitter, which does not count as a server', async () => {
+    const { a, b } = await twoReplicas();
+    const shop = b.io.of('/shop');
+    const heard = new Promise((resolve) => shop.on('note', resolve));
+    const [inside, outside] = [await Browser.at(b, '/shop'), await Browser.at(b, '/shop')];
+    const emitter = createEmitter(a.db).of('shop');
+    await emitter.except(outside.socket.id!).socketsJoin('room');
+    await emitter.to('room').emit('inside', Buffer.from([1]));
+    await emitter.socketsLeave(['room']);
+    await emitter.in('room').emit('nobody');
+    await emitter.serverSideEmit('note', 7);
+    await emitter.disconnectSockets();
+    await eventually(() => expect(inside.socket.connected || outside.socket.connected).toBe(false));
+    expect([inside.events, outside.events]).toEqual([[['inside', Buffer.from([1])]], []]);
+    expect([await heard, await shop.adapter.serverCount()]).toEqual([7, 2]);
+    await expect(emitter.emit('disconnect')).rejects.toThrow('name of an event');
+    await expect(emitter.emit('ask', () => 1)).rejects.toThrow('no acknowledgements');
   });
 
   it('keep their namespaces apart, with no further watch', async () => {
@@ -94,9 +179,8 @@ describe('two servers', () => {
     const [one, two] = [await Browser.at(b, '/shop-1'), await Browser.at(b, '/shop-2')];
     for (const name of ['/', '/shop-1', '/shop-2']) a.io.of(name).emit(name);
     await Promise.all([one.gets('/shop-1'), two.gets('/shop-2')]);
-    await untilAcquainted([a, b], '/shop-1');
     one.socket.disconnect();
-    await untilAcquainted([a], '/shop-1');
+    await eventually(() => expect(b.io._nsps.has('/shop-1')).toBe(false));
     a.io.of('/shop-2').emit('again');
     await two.gets('/shop-2', 'again');
     expect(watch).not.toHaveBeenCalled();
@@ -201,15 +285,53 @@ describe('connection state recovery', () => {
     }
   });
 
-  it('fails at a server that has started later, and uses a session only once', async () => {
+  it('works at a server that has started later, and uses a session only once', async () => {
     const { a, b, browser, start } = await browserInRoom();
     const { _pid: pid, _lastOffset: offset } = browser.socket as unknown as Record<string, string>;
+    a.io.serverSideEmit('past');
+    await a.io.close();
+    await eventually(() => expect(browser.socket.connected).toBe(false));
+    await createEmitter(b.db).to('room').emit('missed');
+    const c = await start();
+    c.io.on('past', () => expect.fail('A message from before the start was handled.'));
+    expect(await browser.returnTo(c)).toBe(true);
+    await browser.gets('hello', 'missed');
+    await expect(b.io.sockets.adapter.restoreSession(pid!, offset!)).rejects.toThrow('not kept');
+    expect(c.errors).toEqual([]);
+  });
+
+  it('works at a new server after the last event of the socket has expired', async () => {
+    const { a, browser, start } = await browserInRoom();
+    await a.io.fetchSockets();
+    await a.db.removePrefix('topics/socket.io/v1/messages/');
+    await browser.loseConnection(a);
+    a.io.emit('missed');
+    await a.io.fetchSockets();
+    expect(await browser.returnTo(await start())).toBe(true);
+    await browser.gets('hello', 'missed');
+  });
+
+  it('fails at a new server if a missed event has expired before older messages', async () => {
+    const { a, browser, start } = await browserInRoom();
     await browser.loseConnection(a);
     await a.io.fetchSockets();
-    const c = await start();
-    await untilAcquainted([a, b, c]);
-    expect(await browser.returnTo(c)).toBe(false);
-    await expect(b.io.sockets.adapter.restoreSession(pid!, offset!)).rejects.toThrow('not kept');
+    const kept = () => a.db.count('topics/socket.io/v1/messages/');
+    const before = await kept();
+    await createEmitter(a.db, { keepMs: 1 }).emit('missed');
+    await eventually(async () => expect(await kept()).toBe(before));
+    expect(await browser.returnTo(await start())).toBe(false);
+  });
+
+  it('loses no event while middleware runs', async () => {
+    const { a, b, browser } = await browserInRoom({ skipMiddlewares: false });
+    await browser.loseConnection(a);
+    await a.io.fetchSockets();
+    b.io.use((_, next) => {
+      a.io.emit('meanwhile');
+      void a.io.fetchSockets().then(() => next());
+    });
+    expect(await browser.returnTo(b)).toBe(true);
+    await browser.gets('hello', 'meanwhile');
   });
 
   it('fails after maxDisconnectionDuration', async () => {
@@ -219,62 +341,81 @@ describe('connection state recovery', () => {
     expect(await browser.returnTo(b)).toBe(false);
   });
 
-  it('fails at both servers after an event that could not be stored, which ends the far connections', async () => {
+  it.each(['stored', 'not stored'])(
+    'sends an event once whose outcome was unknown, and which was %s',
+    async (fate) => {
+      const { a, b, browser } = await browserInRoom();
+      const far = await Browser.at(b);
+      await browser.loseConnection(a);
+      await a.io.fetchSockets();
+      failNextWrite(a.db, async (write) => fate === 'stored' && write());
+      a.io.emit('first');
+      await eventually(() => expect(a.errors).toHaveLength(1));
+      a.io.emit('second');
+      await far.gets('first', 'second');
+      expect(await browser.returnTo(b)).toBe(true);
+      await browser.gets('hello', 'first', 'second');
+    },
+  );
+
+  it('gives an event up if it may have expired unread, and closes its sockets', async () => {
+    const { a, start } = await browserInRoom();
+    await a.io.fetchSockets();
+    let fail!: (value: null) => void;
+    failNextWrite(a.db, () => new Promise((resolve) => (fail = resolve)));
+    a.io.to('room').emit('doubtful');
+    await a.db.increment(countKey);
+    const c = await start();
+    const [addressed, other] = [await Browser.at(c), await Browser.at(c)];
+    c.io.local.in(addressed.socket.id!).socketsJoin('room');
+    await c.io.sockets.adapter.serverCount();
+    fail(null);
+    a.io.emit('next');
+    await other.gets('next');
+    await eventually(() => expect(addressed.socket.connected).toBe(false));
+    expect(addressed.names).toEqual([]);
+  });
+
+  it('fails for all sockets when even the notices of lost events are too many', async () => {
     const { a, b, browser } = await browserInRoom();
     const far = await Browser.at(b);
     await browser.loseConnection(a);
-    await a.io.fetchSockets();
-    vi.spyOn(a.db, 'txn').mockRejectedValueOnce(new Error('full'));
-    a.io.emit('lost');
-    await eventually(() => expect(a.errors).toHaveLength(1));
-    a.io.emit('stored');
+    const room = 'x'.repeat(90_000);
+    for (let i = 0; i < 300; i++) a.io.to(room).emit('lost');
     await eventually(() => expect(far.socket.connected).toBe(false));
-    expect([await browser.returnTo(a), await far.returnTo(b)]).toEqual([false, false]);
+    expect(await browser.returnTo(b)).toBe(false);
+  });
+
+  it('fails only for the sockets of events that found too many others waiting', async () => {
+    const { a, b, browser } = await browserInRoom();
+    const [far, addressed] = [await Browser.at(b), await Browser.at(b)];
+    b.io.emit('first');
+    await Promise.all([browser.gets('hello', 'first'), addressed.gets('first')]);
+    await browser.loseConnection(a);
+    for (let i = 0; i < 1700; i++) a.io.to(`${i}`).emit('page', 'x'.repeat(20_000));
+    a.io.to(addressed.socket.id!).emit('lost');
+    await eventually(() => expect(addressed.socket.connected).toBe(false));
+    a.io.emit('last');
+    await far.gets('first', 'last');
+    expect([await browser.returnTo(b), await addressed.returnTo(b)]).toEqual([true, false]);
+    expect([a.errors, b.errors]).toMatchObject([[{ code: 'overloaded' }], []]);
   });
 
   it('fails after an event that was too large to be stored', async () => {
     const { a, browser } = await browserInRoom();
     await browser.loseConnection(a);
-    a.io.emit('large', 'x'.repeat(2 ** 20));
+    a.io.emit('large', tooLarge);
     expect(await browser.returnTo(a)).toBe(false);
   });
 
   it('fails after a server has missed messages, which ends its connections', async () => {
     const { a, b, browser } = await browserInRoom();
-    await a.db.increment('topics/socket.io/v1/count');
+    await a.db.increment(countKey);
     await eventually(() => expect(browser.socket.connected).toBe(false));
     await a.io.fetchSockets();
     expect(await browser.returnTo(b)).toBe(false);
     expect(a.errors).toMatchObject([{ message: expect.stringContaining('missed') as unknown }]);
   });
-});
-
-it('servers serve their own sockets while the cluster is down, even from their start, and all sockets afterwards', async () => {
-  await using cluster = await Cluster.start(HostedNode, 1);
-  const node = cluster.nodes[0]!;
-  const start = () => {
-    // Only the outage may reach this limit, also on a busy machine.
-    const db = connect(node.url, { timeoutMs: 5000 });
-    onTestFinished(() => db.close());
-    return startReplica(
-      db,
-      { connectionStateRecovery: {} },
-      { heartbeatInterval: 200, heartbeatTimeout: 60_000 },
-    );
-  };
-  const a = await start();
-  const near = await Browser.at(a);
-  await node.stop();
-  const b = await start();
-  const far = await Browser.at(b);
-  await eventually(() => expect(a.errors.length * b.errors.length).toBeGreaterThan(0));
-  a.io.emit('during');
-  await near.gets('during');
-  await node.start();
-  await untilAcquainted([a, b]);
-  a.io.emit('after');
-  await eventually(() => expect(far.names.at(-1)).toBe('after'));
-  await Promise.all([a.io.close(), b.io.close()]);
 });
 
 it('createAdapter names what is wrong with its arguments', () => {

@@ -1,62 +1,92 @@
-import type { Namespace } from 'socket.io';
+import type { Namespace, Socket } from 'socket.io';
 import {
   Adapter,
   type BroadcastOptions,
-  type ClusterAdapterOptions,
-  ClusterAdapterWithHeartbeat,
+  ClusterAdapter,
   type ClusterMessage,
   type ClusterResponse,
   MessageType,
   type Session,
 } from 'socket.io-adapter';
-import { isRecoverable, type Packet } from './history.js';
-import type { SavedSession } from './messages.js';
+import {
+  type Audience,
+  eventType,
+  isRecoverable,
+  type Packet,
+  type SavedSession,
+} from './messages.js';
+import { Progress } from './progress.js';
 import type { Receiver, Relay } from './relay.js';
 
 /** socket.io makes ids of 20 characters. A browser can send any text. */
 const maxPidLength = 64;
 
+/** A socket between its recovery and its connection. */
+interface Restored {
+  readonly session: SavedSession;
+  readonly serverOffset: string;
+  readonly browserOffset: string;
+}
+
 /** The adapter of one namespace. */
-export class TopicAdapter extends ClusterAdapterWithHeartbeat implements Receiver {
+export class TopicAdapter extends ClusterAdapter implements Receiver {
   declare readonly nsp: Namespace;
   readonly #relay: Relay;
+  /** The connected sockets that can recover, by their ids. */
+  readonly #progress = new Map<string, Progress>();
+  readonly #restored = new Map<string, Restored>();
   #closing: Promise<void> | null = null;
 
-  constructor(nsp: Namespace, relay: Relay, options: ClusterAdapterOptions) {
-    super(nsp, options);
+  constructor(nsp: Namespace, relay: Relay) {
+    super(nsp);
     this.#relay = relay;
     relay.add(nsp.name, this);
-    super.init();
   }
 
-  override init(): void {
-    // The constructor has done it, because socket.io calls this only since version 4.8.2.
-  }
-
-  // oxlint-disable-next-line typescript/no-misused-promises -- socket.io awaits it, although the base class declares no result.
   override close(): Promise<void> {
-    if (this.#closing === null) super.close();
-    return (this.#closing ??= this.#relay.remove(this.nsp.name));
+    return (this.#closing ??= this.#relay.remove(this.nsp.name, this));
   }
 
-  /** Asks the other servers again, whose first answers may have come before the subscription. */
-  onSubscribed(): void {
-    super.init();
+  get hasSockets(): boolean {
+    return this.nsp.sockets.size > 0;
   }
 
-  /** A client connects again by itself, and then recovers the events at another server, or learns that it could not. */
-  onMissed(): void {
-    for (const socket of this.nsp.sockets.values()) socket.conn.close();
+  receive(message: ClusterMessage | ClusterResponse, before?: string): void {
+    if (message.type !== MessageType.BROADCAST || message.data.requestId !== undefined) {
+      return this.onMessage(message as ClusterMessage);
+    }
+    const { packet, opts } = message.data;
+    this.#deliver(packet as Packet, { ...setsOf(opts), flags: opts.flags }, before);
+  }
+
+  /** A client connects again by itself, and then learns that it has not recovered. */
+  onLost(audience: Audience): void {
+    for (const id of this.#idsIn(setsOf(audience))) {
+      this.#progress.delete(id);
+      this.nsp.sockets.get(id)?.conn.close();
+    }
+  }
+
+  /** A socket joins its own room when it connects. Unlike a listener, the application cannot remove this hook. */
+  override addAll(id: string, rooms: Set<string>): void {
+    const socket = rooms.has(id) && !this.#progress.has(id) && this.nsp.sockets.get(id);
+    if (socket && socket.conn.readyState === 'open') this.#onConnect(socket);
+    void super.addAll(id, rooms);
+  }
+
+  override delAll(id: string): void {
+    this.#progress.delete(id);
+    this.#restored.delete(id);
+    super.delAll(id);
   }
 
   // The base class serves the local sockets only after the cluster has answered. These four methods do so at once.
 
   override broadcast(packet: Packet, opts: BroadcastOptions): Promise<void> {
+    const before = this.#relay.history?.offset;
     const data = { packet, opts: listsOf(opts) };
     if (!opts.flags?.local) this.publish({ type: MessageType.BROADCAST, data });
-    const { history } = this.#relay;
-    const offset = history && isRecoverable(packet, opts.flags) ? [history.offset] : [];
-    Adapter.prototype.broadcast.call(this, { ...packet, data: [...packet.data, ...offset] }, opts);
+    this.#deliver(packet, opts, before);
     return Promise.resolve();
   }
 
@@ -78,27 +108,114 @@ export class TopicAdapter extends ClusterAdapterWithHeartbeat implements Receive
     return super.disconnectSockets(localOnly(opts), close);
   }
 
+  override serverCount(): Promise<number> {
+    return this.#relay.requests.serverCount(this.nsp.name);
+  }
+
+  override async fetchSockets(opts: BroadcastOptions): Promise<unknown[]> {
+    const local: Promise<unknown[]> = Adapter.prototype.fetchSockets.call(this, opts);
+    if (opts.flags?.local) return local;
+    const send = (requestId: string) =>
+      this.publish({ type: MessageType.FETCH_SOCKETS, data: { requestId, opts: listsOf(opts) } });
+    const timeoutMs = opts.flags?.timeout === 0 ? undefined : opts.flags?.timeout;
+    const { error, values } = await this.#relay.requests.ask(this.nsp.name, send, timeoutMs);
+    if (error) throw error;
+    return [...(await local), ...values];
+  }
+
+  override async serverSideEmit(args: unknown[]): Promise<void> {
+    const type = MessageType.SERVER_SIDE_EMIT;
+    const acknowledge = args.at(-1);
+    if (typeof acknowledge !== 'function') {
+      this.publish({ type, data: { packet: args } });
+      return;
+    }
+    const send = (requestId: string) =>
+      this.publish({ type, data: { requestId, packet: args.slice(0, -1) } });
+    const { error, values } = await this.#relay.requests.ask(this.nsp.name, send);
+    try {
+      (acknowledge as (...results: unknown[]) => void)(error, values);
+    } catch (thrown) {
+      this.#relay.report(thrown);
+    }
+  }
+
   override persistSession(session: SavedSession): void {
-    this.#relay.send({ ...session, type: 'save', nsp: this.nsp.name });
+    const { history } = this.#relay;
+    const progress = history && this.#progress.get(session.sid)?.savedAt(history.offset);
+    if (progress) this.#relay.send({ ...session, ...progress, type: 'save', nsp: this.nsp.name });
   }
 
   /** After a rejection, socket.io starts a new session. */
   override async restoreSession(pid: string, offset: string): Promise<Session> {
-    const session =
-      pid.length <= maxPidLength && (await this.#relay.restore(this.nsp.name, pid, offset));
-    if (!session) throw new Error('The session, or an event since its offset, is not kept.');
-    return session;
+    const { history } = this.#relay;
+    const session = pid.length <= maxPidLength && (await this.#relay.resume(this.nsp.name, pid));
+    const missedPackets = session && history?.missed(this.nsp.name, session, offset);
+    if (!history || !session || !missedPackets) {
+      throw new Error('The session, or an event since its offset, is not kept.');
+    }
+    const browserOffset = lastOffsetIn(missedPackets) ?? offset;
+    this.#restored.set(session.sid, { session, browserOffset, serverOffset: history.offset });
+    return { ...session, missedPackets };
   }
 
-  protected doPublish(message: ClusterMessage): Promise<string> {
-    this.#relay.send(message);
+  protected doPublish(message: ClusterMessage | ClusterResponse): Promise<string> {
+    this.#relay.send({ ...message, uid: this.#relay.id });
     return Promise.resolve('');
   }
 
-  protected doPublishResponse(_requester: string, response: ClusterResponse): Promise<void> {
-    this.#relay.send(response);
-    return Promise.resolve();
+  protected async doPublishResponse(_requester: string, response: ClusterResponse): Promise<void> {
+    await this.doPublish(response);
   }
+
+  #onConnect({ id, conn, client }: Socket): void {
+    const { history } = this.#relay;
+    const restored = this.#restored.get(id);
+    this.#restored.delete(id);
+    // socket.io must first finish the connection, or it would keep the closed socket.
+    const close = () => process.nextTick(() => conn.close());
+    // socket.io may have removed an empty namespace while this socket waited.
+    if (this.#closing !== null) return close();
+    if (history === null) return;
+    if (restored === undefined) {
+      return void this.#progress.set(id, new Progress(history.place, null));
+    }
+
+    // socket.io gives a socket no events between its recovery and now, which takes long if middleware runs.
+    const { session, serverOffset, browserOffset } = restored;
+    const missed = history.missed(this.nsp.name, { ...session, silences: [] }, serverOffset);
+    if (missed === null) return close();
+    for (const data of missed) client._packet({ type: eventType, nsp: this.nsp.name, data });
+    this.#progress.set(id, new Progress(session.since ?? 0, lastOffsetIn(missed) ?? browserOffset));
+  }
+
+  #deliver(packet: Packet, opts: BroadcastOptions, before: string | undefined): void {
+    const data = [...packet.data];
+    const offset = this.#relay.history?.offset;
+    if (offset !== undefined && before !== undefined && isRecoverable(packet, opts.flags)) {
+      data.push(offset);
+      const now = performance.now();
+      for (const id of this.#idsIn(opts)) this.#progress.get(id)?.onEvent(before, offset, now);
+    }
+    Adapter.prototype.broadcast.call(this, { ...packet, data }, opts);
+  }
+
+  /** A socket in several of the rooms is listed several times. */
+  #idsIn({ rooms, except = new Set() }: BroadcastOptions): string[] {
+    const membersOf = (names: Set<string>) =>
+      [...names].flatMap((name) => [...(this.rooms.get(name) ?? [])]);
+    const excluded = new Set(membersOf(except));
+    const ids = rooms.size === 0 ? [...this.sids.keys()] : membersOf(rooms);
+    return ids.filter((id) => !excluded.has(id));
+  }
+}
+
+function lastOffsetIn(events: unknown[][]): string | undefined {
+  return events.at(-1)?.at(-1) as string | undefined;
+}
+
+function setsOf({ rooms, except }: Audience): BroadcastOptions {
+  return { rooms: new Set(rooms), except: new Set(except) };
 }
 
 function listsOf({ rooms, except = new Set(), flags = {} }: BroadcastOptions) {

@@ -1,20 +1,25 @@
-// These files use only topics. They need Node.js, and the application's own socket.io.
+// These files use only the public methods of a client. They need Node.js, and the application's own socket.io.
 
+import { maxTtlMs, minLeaseTtlMs } from '@quorate/contract';
 import type { Namespace, Server } from 'socket.io';
 import type { Adapter, ClusterAdapterOptions } from 'socket.io-adapter';
 import { checkNames } from '../arguments/check-options.js';
+import { warnOnce } from '../arguments/warn-once.js';
 import type { Client } from '../client.js';
 import { must } from '../error.js';
 import { checkPeers } from '../peers.js';
 import { topic } from '../topic/topic.js';
 import { TopicAdapter } from './adapter.js';
-import { History } from './history.js';
+import { unnoticedMs } from './history.js';
 import { Relay } from './relay.js';
+import { reporter } from './reporter.js';
+
+export { createEmitter, type Emitter, type EmitterOptions } from './emitter.js';
 
 export interface AdapterOptions extends ClusterAdapterOptions {
   /** Servers with the same topic share their rooms. Default `socket.io`. */
   readonly topic?: string | undefined;
-  /** How long the cluster keeps a message for a server that is cut off. Default 60,000. */
+  /** How long the cluster keeps a message for a server that is cut off or new. Default 60,000, plus `maxDisconnectionDuration` with recovery. */
   readonly keepMs?: number | undefined;
   /** Called when messages could not be sent or received. By default, the error goes to `console.warn`. */
   readonly onError?: ((error: unknown) => void) | undefined;
@@ -33,22 +38,37 @@ export function createAdapter(
   checkPeers('socket.io', 'socket.io-adapter');
   checkNames('createAdapter', options, optionNames);
   const {
-    keepMs,
     onError = (error) => console.warn('The adapter for socket.io reports:', error),
     heartbeatInterval = 5000,
     heartbeatTimeout = 2 * heartbeatInterval,
   } = options;
   must(typeof onError === 'function', 'The option onError must be a function.');
-  const messages = topic<string>(db, options.topic ?? 'socket.io', { keepMs });
+  const name = options.topic ?? 'socket.io';
+  // This checks the arguments before socket.io needs an adapter.
+  topic(db, name, { keepMs: options.keepMs });
+  const leaseMs = asTtl(Math.max(heartbeatTimeout, minLeaseTtlMs));
   const relays = new WeakMap<Server, Relay>();
+
+  function newRelay(server: Server): Relay {
+    const maxAwayMs = server._opts.connectionStateRecovery?.maxDisconnectionDuration;
+    const { keepMs = asTtl(unnoticedMs + (maxAwayMs ?? 0)) } = options;
+    if (keepMs < asTtl(maxAwayMs ?? 0)) {
+      warnOnce(
+        'keepMs is below maxDisconnectionDuration, so a new server cannot recover all sockets. Leave keepMs out.',
+      );
+    }
+    const settings = { name, keepMs, maxAwayMs, leaseMs, heartbeatInterval, heartbeatTimeout };
+    return new Relay(db, settings, reporter(onError));
+  }
 
   // socket.io calls this with `new`, so it cannot be an arrow function.
   return function (nsp) {
-    const maxAwayMs = nsp.server._opts.connectionStateRecovery?.maxDisconnectionDuration;
-    const relay =
-      relays.get(nsp.server) ??
-      new Relay(messages, maxAwayMs === undefined ? null : new History(maxAwayMs), onError);
+    const relay = relays.get(nsp.server) ?? newRelay(nsp.server);
     relays.set(nsp.server, relay);
-    return new TopicAdapter(nsp, relay, { heartbeatInterval, heartbeatTimeout });
+    return new TopicAdapter(nsp, relay);
   };
+}
+
+function asTtl(ms: number): number {
+  return Math.min(Math.ceil(ms), maxTtlMs);
 }

@@ -1,166 +1,207 @@
-import type { ClusterMessage, Session } from 'socket.io-adapter';
-import { pauseUntil } from '../coordination/keep-trying.js';
-import { asQuorateError, hasCode, QuorateError } from '../error.js';
-import type { TopicEvent } from '../topic/events.js';
-import { maxMessageBytes } from '../topic/publisher.js';
-import type { Topic } from '../topic/topic.js';
-import type { History } from './history.js';
-import { decode, encode, type Message } from './messages.js';
+import { type ClusterMessage, type ClusterResponse, MessageType } from 'socket.io-adapter';
+import type { Client } from '../client.js';
+import { OlderServers } from '../legacy/socket-heartbeats.js';
+import { topic } from '../topic/topic.js';
+import { History } from './history.js';
+import { type Arrival, Inbox, type Reader } from './inbox.js';
+import {
+  allSockets,
+  type Audience,
+  type Envelope,
+  type Message,
+  randomId,
+  type SavedSession,
+} from './messages.js';
+import { Outbox } from './outbox.js';
+import { Presence } from './presence.js';
+import type { Report } from './reporter.js';
+import { Requests } from './requests.js';
 
-/** How long a returning socket or a closing server waits for the cluster. */
-const patienceMs = 3000;
-const retryMs = 1000;
-/** Each restart of a server adds a sender. */
-const maxSenders = 10_000;
+/** How long a returning socket waits for the cluster. A new server must first read the kept messages. */
+const resumeMs = 10_000;
+const dropOldMs = 1000;
+
+export interface Settings {
+  readonly name: string;
+  readonly keepMs: number | undefined;
+  /** undefined without connection state recovery */
+  readonly maxAwayMs: number | undefined;
+  readonly leaseMs: number;
+  readonly heartbeatInterval: number;
+  readonly heartbeatTimeout: number;
+}
 
 /** The adapter of one namespace. */
 export interface Receiver {
-  onMessage(message: ClusterMessage, offset?: string): void;
-  /** Messages from now on will arrive. */
-  onSubscribed(): void;
-  onMissed(): void;
+  readonly hasSockets: boolean;
+  /** @param before the server's offset before this message */
+  receive(message: ClusterMessage | ClusterResponse, before?: string): void;
+  onLost(audience: Audience): void;
 }
 
-/** Connects all namespaces of one server to the topic, with one subscription. */
-export class Relay {
-  readonly #id = Buffer.from(crypto.getRandomValues(new Uint8Array(8))).toString('base64url');
+/** Connects all namespaces of one server to the other servers, with one subscription and one lease. */
+export class Relay implements Reader {
+  readonly id = randomId();
+  /** null without connection state recovery */
+  readonly history: History | null;
+  readonly requests = new Requests(
+    (nsp) => this.#presence.others?.concat(this.#older.idsIn(nsp)) ?? null,
+  );
   readonly #receivers = new Map<string, Receiver>();
-  /** The calls that wait until an own message comes back, by its number. */
-  readonly #echoes = new Map<number, () => void>();
-  /** The number of the last message of each sender. */
-  readonly #lastNumbers = new Map<string, number>();
-  readonly #closed = new AbortController();
-  #sent = 0;
-  #lastPublish: Promise<void> = Promise.resolve();
-  #reportedCode: string | null = null;
+  /** The sockets that wait until their `resume` comes back, by its number. */
+  readonly #resuming = new Map<number, (session: SavedSession | null) => void>();
+  readonly #ended = new AbortController();
+  readonly #startTime = Date.now();
+  readonly #outbox: Outbox;
+  readonly #presence: Presence;
+  readonly #older: OlderServers;
+  #present: Promise<void> = Promise.resolve();
 
-  /** @param history null without connection state recovery */
   constructor(
-    private readonly topic: Topic<string>,
-    readonly history: History | null,
-    private readonly onError: (error: unknown) => void,
+    db: Client,
+    settings: Settings,
+    readonly report: Report,
   ) {
-    void this.#run();
+    const { id } = this;
+    const { name, keepMs, maxAwayMs, leaseMs } = settings;
+    const messages = topic<string>(db, name, { keepMs });
+    const onChange = () => this.requests.onServersChanged();
+    const own = { id, prefix: `topics/${name}/v1/servers/`, ttlMs: leaseMs };
+    this.history = maxAwayMs === undefined ? null : new History(id, maxAwayMs);
+    this.#outbox = new Outbox(id, messages, report, this.#ended.signal);
+    this.#presence = new Presence(db, own, onChange, report);
+    this.#older = new OlderServers({
+      ...settings,
+      namespaces: this.#receivers,
+      send: (type, nsp) => this.send({ type, nsp, uid: id }),
+      onChange,
+    });
+    void this.#run(new Inbox(name, messages, this, report));
   }
 
   add(nsp: string, receiver: Receiver): void {
+    this.#receivers.get(nsp)?.onLost(allSockets);
     this.#receivers.set(nsp, receiver);
+    this.#older.onAdded(nsp);
   }
 
-  /** The last removal ends the subscription. Resolves when the messages so far are stored, or the wait is too long. */
-  async remove(nsp: string): Promise<void> {
+  /** The last removal stores the waiting messages, and ends the subscription and the lease. */
+  async remove(nsp: string, receiver: Receiver): Promise<void> {
+    if (this.#receivers.get(nsp) !== receiver) return;
     this.#receivers.delete(nsp);
-    if (this.#receivers.size === 0) this.#closed.abort();
-    await patiently(this.#lastPublish);
+    this.#older.onRemoved(nsp);
+    if (this.#receivers.size > 0) return;
+    await this.#outbox.flush();
+    this.#ended.abort();
+    await this.#present;
   }
 
-  /** Never throws, because socket.io has no way to tell the caller of `emit`. */
-  send(message: Message): void {
-    this.#lastPublish = this.#publish(message).catch((error: unknown) => this.#report(error));
-  }
-
-  async restore(nsp: string, pid: string, offset: string): Promise<Session | null> {
-    // When this message comes back, all that the socket's last server has sent is here too.
-    this.send({ type: 'resume', nsp, pid });
-    const number = this.#sent;
-    await patiently(new Promise((resolve) => this.#echoes.set(number, resolve)));
-    this.#echoes.delete(number);
-    // In a turn of its own, no message arrives between the list of missed events and the socket's entry into its rooms.
-    await new Promise((resolve) => setImmediate(resolve));
-    return this.history?.restore(`${this.#id}:${number}`, nsp, pid, offset) ?? null;
-  }
-
-  async #publish(message: Message): Promise<void> {
-    const envelope = { from: this.#id, number: this.#sent + 1, message };
-    const text = encode(envelope);
-    this.#sent++;
-    this.history?.sent.add(text);
-    if (fits(text)) return this.topic.publish(text);
-    // A gap would close all connections, and the application might send the same event to each new one.
-    await this.topic.publish(
-      encode({ ...envelope, message: { type: 'omitted', nsp: message.nsp } }),
-    );
-    const problem = `A message has more than ${maxMessageBytes} bytes, and has not reached the other servers.`;
-    throw new QuorateError('payload-too-large', problem);
-  }
-
-  async #run(): Promise<void> {
-    const { signal } = this.#closed;
-    let after: string | undefined;
-    while (!signal.aborted) {
-      try {
-        if (after === undefined) {
-          after = await this.topic.cursor({ signal });
-          for (const receiver of this.#receivers.values()) receiver.onSubscribed();
-        }
-        for await (const event of this.topic.subscribe({ after, signal })) {
-          after = event.cursor;
-          this.#handle(event);
-        }
-        return;
-      } catch (error) {
-        if (!hasCode(error, 'aborted')) this.#report(error);
-        await pauseUntil(performance.now() + retryMs, signal);
-      }
-    }
-  }
-
-  /** A listener of the application may throw, which must not hold up the next message. */
-  #handle(event: TopicEvent<string>): void {
+  /** Returns the number of the message. Never throws, because socket.io has no way to tell the caller of `emit`. */
+  send(message: Message): number | null {
     try {
-      if (event.type === 'message') this.#receive(event.data);
-      else {
-        this.#lastNumbers.clear();
-        this.#missed();
-      }
+      const sent = this.#outbox.send(message);
+      this.history?.addSent(sent);
+      return sent.envelope.number;
     } catch (error) {
-      this.onError(error);
+      this.report(error);
+      return null;
     }
   }
 
-  #receive(text: string): void {
-    const { from, number, message } = decode(text);
-    // A sender that could not store a message leaves a gap in its numbers. Its own sockets have got that event.
-    const hasGap = number > (this.#lastNumbers.get(from) ?? number) + 1;
-    if (hasGap || message.type === 'omitted') this.history?.read.dropWhile(() => true);
-    if (hasGap && from !== this.#id) this.#missed();
-    if (this.#lastNumbers.size >= maxSenders) this.#lastNumbers.clear();
-    this.#lastNumbers.set(from, number);
-    this.history?.read.add(text);
-    if (from === this.#id) {
-      // The topic keeps the order of a sender, so earlier messages that have not come back have failed.
-      this.history?.sent.dropWhile((sent) => sent.number <= number);
-      this.#echoes.get(number)?.();
-      this.#reportedCode = null;
-    } else if (typeof message.type === 'number') {
-      this.#receivers.get(message.nsp)?.onMessage(message as ClusterMessage, this.history?.offset);
+  /** Takes a session over. When the message comes back, all that the socket's last server has stored is here too. */
+  resume(nsp: string, pid: string): Promise<SavedSession | null> {
+    const number = this.send({ type: 'resume', nsp, pid });
+    if (number === null) return Promise.resolve(null);
+    return new Promise((resolve) => {
+      const end = (session: SavedSession | null) => {
+        clearTimeout(timer);
+        this.#resuming.delete(number);
+        resolve(session);
+      };
+      const timer = setTimeout(end, resumeMs, null);
+      this.#resuming.set(number, end);
+    });
+  }
+
+  needsPast(): boolean {
+    return this.history !== null || [...this.#receivers.values()].some((one) => one.hasSockets);
+  }
+
+  onSubscribed(): void {
+    this.#outbox.open();
+    this.#present = this.#presence.run(this.#ended.signal);
+  }
+
+  onArrival(arrival: Arrival): void {
+    const { envelope, isPast } = arrival;
+    const { from, number, time = 0, message } = envelope;
+    if (from === this.id && message.type === 'resume') {
+      this.#resuming.get(number)?.(this.history?.session(message.nsp, message.pid) ?? null);
+    }
+    const before = this.history?.offset;
+    this.history?.addRead(arrival);
+    this.#outbox.onRead(envelope);
+    if (from === this.id) return;
+    // Sockets may have connected before this server reached the cluster. Only clocks show which events were for them.
+    const isEvent = message.type === MessageType.BROADCAST || message.type === 'omitted';
+    if (isPast && !(isEvent && time >= this.#startTime)) return;
+    this.#older.onRead(envelope);
+    this.#dispatch(envelope, before);
+  }
+
+  onMissed(from: string | null, isPast: boolean): void {
+    this.history?.onMissed();
+    if (from === null) this.#outbox.onMissed();
+    // This server's own sockets have got its events.
+    if (from !== this.id && !isPast) this.#closeConnections();
+  }
+
+  async #run(inbox: Inbox): Promise<void> {
+    const timer = setInterval(() => this.history?.dropOld(), dropOldMs).unref();
+    await inbox.run(this.#ended.signal);
+    this.#ended.abort();
+    // Messages that still wait get one attempt, whose failure is reported.
+    this.#outbox.open();
+    clearInterval(timer);
+    this.#older.close();
+    for (const end of this.#resuming.values()) end(null);
+  }
+
+  #dispatch({ from, message }: Envelope, before: string | undefined): void {
+    const { nsp } = message;
+    const receiver = this.#receivers.get(nsp);
+    switch (message.type) {
+      case 'save':
+      case 'resume':
+      case 'probe':
+        return;
+      case 'omitted':
+        if (message.audience === 'all') this.#closeConnections();
+        if (typeof message.audience === 'object') receiver?.onLost(message.audience);
+        return;
+      case 'absent': {
+        const data = { requestId: message.requestId, clientCount: 0 };
+        receiver?.receive({ type: MessageType.BROADCAST_CLIENT_COUNT, nsp, uid: from, data });
+        return this.requests.onAnswer(from, message.requestId, []);
+      }
+      case MessageType.FETCH_SOCKETS_RESPONSE:
+        return this.requests.onAnswer(from, message.data.requestId, message.data.sockets);
+      case MessageType.SERVER_SIDE_EMIT_RESPONSE:
+        return this.requests.onAnswer(from, message.data.requestId, [message.data.packet]);
+      case MessageType.BROADCAST:
+      case MessageType.FETCH_SOCKETS:
+      case MessageType.SERVER_SIDE_EMIT: {
+        const { requestId } = message.data;
+        if (!receiver && requestId !== undefined) this.send({ type: 'absent', nsp, requestId });
+        return receiver?.receive(message, before);
+      }
+      default:
+        return receiver?.receive(message);
     }
   }
 
-  #missed(): void {
-    this.history?.read.dropWhile(() => true);
-    for (const receiver of this.#receivers.values()) receiver.onMissed();
-    this.onError(new Error('This server has missed messages, so its clients must connect again.'));
+  #closeConnections(): void {
+    for (const receiver of this.#receivers.values()) receiver.onLost(allSockets);
+    this.report(new Error('This server has missed messages, so its clients must connect again.'));
   }
-
-  /** An outage fails many messages, and is reported once. */
-  #report(error: unknown): void {
-    const { code } = asQuorateError(error, null);
-    if (code !== this.#reportedCode) this.onError(error);
-    this.#reportedCode = code;
-  }
-}
-
-/** The topic stores the text as JSON, in which a character takes at most six bytes. */
-function fits(text: string): boolean {
-  return (
-    6 * text.length < maxMessageBytes || Buffer.byteLength(JSON.stringify(text)) <= maxMessageBytes
-  );
-}
-
-function patiently(work: Promise<void>): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, patienceMs);
-    void work.then(resolve).then(() => clearTimeout(timer));
-  });
 }

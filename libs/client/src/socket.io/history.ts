@@ -86,7 +86,7 @@ export class History {
 
   /** The arguments of each event for the session after the offset, with its own offset. Returns null unless all are kept. */
   missed(nsp: string, session: SavedSession, given: string): unknown[][] | null {
-    const offset = session.silences?.find(({ from }) => (from ?? given) === given)?.to ?? given;
+    const offset = session.silences?.find(({ from }) => from === given)?.to ?? given;
     const [readId = '', sentId = '', place, index] = offset.split(' ');
     const [sender = '', sentNumber] = sentId.split(':');
     const start =

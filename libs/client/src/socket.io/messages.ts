@@ -23,9 +23,9 @@ export interface Audience {
 
 export const allSockets: Audience = { rooms: [], except: [] };
 
-/** A socket was sent no event between these two offsets. `from` is null if it was sent none before either. */
+/** A socket was sent no event between these two offsets. */
 export interface Silence {
-  readonly from: string | null;
+  readonly from: string;
   readonly to: string;
 }
 

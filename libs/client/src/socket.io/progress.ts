@@ -25,9 +25,7 @@ export class Progress {
   }
 
   savedAt(offset: string): Pick<SavedSession, 'since' | 'silences'> {
-    return {
-      since: this.since,
-      silences: [{ from: this.lastOffset, to: offset }, ...this.#longSilence],
-    };
+    const last = this.lastOffset === null ? [] : [{ from: this.lastOffset, to: offset }];
+    return { since: this.since, silences: [...last, ...this.#longSilence] };
   }
 }

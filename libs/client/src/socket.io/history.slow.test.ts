@@ -83,7 +83,6 @@ it('the offset of an earlier session gives no events from before the present one
   const start = emit('already loaded');
   const progress = new Progress(2, null);
   const last = emit('missed');
-  expect(missed(offset, progress.savedAt(start))).toEqual(['missed']);
   progress.onEvent(start, last, 0);
   expect(missed(offset, progress.savedAt(last))).toBeUndefined();
 });

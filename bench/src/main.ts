@@ -21,6 +21,7 @@ import { queue } from './parts/queue.js';
 import { quiet } from './parts/quiet.js';
 import { restart } from './parts/restart.js';
 import { soak } from './parts/soak.js';
+import { sockets } from './parts/sockets.js';
 import { streams } from './parts/streams.js';
 import { ttl } from './parts/ttl.js';
 import { typed } from './parts/typed.js';
@@ -40,6 +41,7 @@ const parts: Record<string, Part> = {
   fanout,
   locks,
   queue,
+  sockets,
   idle,
   streams,
   ttl,
@@ -65,7 +67,7 @@ const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV a
   npm run bench -- --json figures.json
 
 Parts: ${partNames.join(', ')}.
-Single HTTP requests are sent by wrk (apt-get install wrk). The part queue compares with BullMQ (apt-get install redis-server).
+Single HTTP requests are sent by wrk (apt-get install wrk). The parts queue and sockets compare with Redis (apt-get install redis-server).
 To build etcd, its Go client, NATS and the service, once: npm run bench:peers, which needs Go. Without Go: apt-get install etcd-server.
 Run no other programs on the machine meanwhile.
 `;

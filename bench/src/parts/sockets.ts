@@ -1,0 +1,178 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { io, type Socket } from 'socket.io-client';
+import { until } from '../../../tools/test-kit/index.mjs';
+import type { SocketServerCalls } from '../children/socket-server.js';
+import { CallingMember } from '../clusters/in-process.js';
+import { versions } from '../clusters/peers.js';
+import { QuorateCluster } from '../clusters/quorate.js';
+import { startRedis } from '../clusters/redis.js';
+import type { Row, Run } from '../part.js';
+import { median, quantile, ratio } from '../stats.js';
+
+type Server = CallingMember<SocketServerCalls>;
+type Note = (name: string, unit: string, figure: number) => void;
+
+const returning = 1000;
+const missedEvents = 5;
+/** In messages. Each return adds two. */
+const shortHistory = 6000;
+const longHistory = 10 * shortHistory;
+const burst = 1000;
+const maxCostRatio = 1.5;
+
+/** Measures two servers of socket.io on three nodes, beside `@socket.io/redis-streams-adapter` on one Redis that syncs each write. */
+export async function sockets(run: Run): Promise<Row[]> {
+  const figures = new Map<string, { unit: string; all: number[] }>();
+  const noteFor =
+    (system: string): Note =>
+    (name, unit, figure) => {
+      const key = `${system}, ${name}`;
+      figures.set(key, { unit, all: [...(figures.get(key)?.all ?? []), figure] });
+    };
+  for (let round = 0; round < run.rounds; round++) {
+    run.progress(`round ${round + 1}`);
+    await using cluster = await QuorateCluster.start(run.dir);
+    await measure(await cluster.leaderUrl(), run, noteFor('Quorate'));
+    await using redis = versions.Redis === null ? null : await startRedis(run.dir);
+    if (redis !== null) await measure(redis.url, run, noteFor('Redis Streams'));
+  }
+
+  const costs = (history: number) => figures.get(`Quorate, ${costName(history)}`)?.all ?? [];
+  const times = ratio(costs(longHistory), costs(shortHistory));
+  return [
+    ...[...figures].map(([name, { unit, all }]) => ({
+      name,
+      value: `${Number(median(all).toPrecision(3))} ${unit}`,
+    })),
+    {
+      name: 'Quorate, cost of a return with ten times the history',
+      value: `${times.toFixed(2)} times`,
+      target: { text: `at most ${maxCostRatio} times`, passed: times <= maxCostRatio },
+    },
+  ];
+}
+
+function costName(history: number): string {
+  return `server's processor time for a return, history of ${history}`;
+}
+
+async function measure(url: string, run: Run, note: Note): Promise<void> {
+  const start = (id: string) =>
+    CallingMember.start<SocketServerCalls>('socket-server.js', id, { STORE_URL: url });
+  const [sender, receiver] = await Promise.all([start('sender'), start('receiver')]);
+  const listener = await visit(receiver, 'listener');
+  const crowd: Socket[] = [];
+  try {
+    while (crowd.length < returning) crowd.push(await visit(receiver, 'crowd'));
+    const noteReturn = async (history: number) => {
+      const { ms, processorMs } = await leaveAndReturn(sender, receiver, crowd);
+      note(`${returning} sockets return, history of ${history}`, 'ms', ms);
+      note(costName(history), 'ms', processorMs / returning);
+    };
+    await leaveAndReturn(sender, receiver, crowd);
+    await flood(sender, listener, shortHistory - 2 * returning);
+    await noteReturn(shortHistory);
+    note(
+      'broadcasts',
+      'a second',
+      await flood(sender, listener, longHistory - shortHistory - 2 * returning),
+    );
+    await noteReturn(longHistory);
+
+    for (const rate of [100, 1000]) {
+      const delays = await delaysAt(rate, 2 * run.seconds, sender, listener);
+      note(`delay at ${rate} broadcasts a second, median`, 'ms', median(delays));
+      note(`delay at ${rate} broadcasts a second, p99`, 'ms', quantile(delays, 0.99));
+    }
+  } finally {
+    for (const socket of [listener, ...crowd]) socket.disconnect();
+    await Promise.all([sender, receiver].map(({ program }) => program.end('SIGKILL')));
+  }
+}
+
+async function visit({ address }: Server, room: string): Promise<Socket> {
+  const socket = io(address, {
+    forceNew: true,
+    reconnection: false,
+    transports: ['websocket'],
+    auth: { room },
+  });
+  await connected(socket);
+  return socket;
+}
+
+function connected(socket: Socket): Promise<void> {
+  return new Promise((resolve, reject) =>
+    socket.once('connect', resolve).once('connect_error', reject),
+  );
+}
+
+/** Resolves with the delays of the socket's next events, in milliseconds. */
+function nextEvents(socket: Socket, count: number): Promise<number[]> {
+  const delays: number[] = [];
+  return new Promise((resolve) => {
+    socket.on('news', (sentAt: number) => {
+      if (delays.push((Number(process.hrtime.bigint()) - sentAt) / 1e6) < count) return;
+      socket.off('news');
+      resolve(delays);
+    });
+  });
+}
+
+async function deliver(
+  sender: Server,
+  room: string,
+  members: Socket[],
+  count: number,
+): Promise<void> {
+  await Promise.all([
+    ...members.map((socket) => nextEvents(socket, count)),
+    sender.call('emit', { room, count }),
+  ]);
+}
+
+/** Returns the broadcasts per second that reach a socket of the other server. */
+async function flood(sender: Server, listener: Socket, count: number): Promise<number> {
+  const startedAt = performance.now();
+  for (let sent = 0; sent < count; sent += burst) {
+    await deliver(sender, 'listener', [listener], burst);
+  }
+  return (1000 * count) / (performance.now() - startedAt);
+}
+
+async function delaysAt(
+  rate: number,
+  seconds: number,
+  sender: Server,
+  listener: Socket,
+): Promise<number[]> {
+  const delays = nextEvents(listener, rate * seconds);
+  const startedAt = performance.now();
+  for (let ms = 0; ms < 1000 * seconds; ms += 10) {
+    await sleep(Math.max(startedAt + ms - performance.now(), 0));
+    await sender.call('emit', { room: 'listener', count: rate / 100 });
+  }
+  return delays;
+}
+
+/** The sockets get an event just before they leave, so that both adapters have only the missed events to read. */
+async function leaveAndReturn(sender: Server, receiver: Server, crowd: Socket[]) {
+  await deliver(sender, 'crowd', crowd, 1);
+  for (const socket of crowd) socket.io.engine.close();
+  await until('the sockets have left', async () => (await receiver.call('sockets')) === 1);
+  await sender.call('emit', { room: 'crowd', count: missedEvents });
+  await sleep(1000);
+
+  const [before, startedAt] = [await receiver.call('processorMs'), performance.now()];
+  const events = crowd.map((socket) => nextEvents(socket, missedEvents));
+  // More connections at once would overflow the server's backlog.
+  for (let at = 0; at < crowd.length; at += 250) {
+    await Promise.all(crowd.slice(at, at + 250).map((socket) => connected(socket.connect())));
+  }
+  if (!crowd.every(({ recovered }) => recovered)) throw new Error('A socket has not recovered.');
+  await Promise.all(events);
+  return {
+    ms: performance.now() - startedAt,
+    processorMs: (await receiver.call('processorMs')) - before,
+  };
+}

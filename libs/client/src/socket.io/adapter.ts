@@ -18,8 +18,8 @@ import {
 import { Progress } from './progress.js';
 import type { Receiver, Relay } from './relay.js';
 
-/** socket.io makes ids of 20 characters. A browser can send any text. */
-const maxPidLength = 64;
+/** For a session's id and offset together. A browser can send any text. */
+const maxClaimLength = 200;
 
 /** A socket between its recovery and its connection. */
 interface Restored {
@@ -149,7 +149,8 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
   /** After a rejection, socket.io starts a new session. */
   override async restoreSession(pid: string, offset: string): Promise<Session> {
     const { history } = this.#relay;
-    const session = pid.length <= maxPidLength && (await this.#relay.resume(this.nsp.name, pid));
+    const isShort = pid.length + offset.length <= maxClaimLength;
+    const session = isShort && (await this.#relay.resume(this.nsp.name, pid));
     const missedPackets = session && history?.missed(this.nsp.name, session, offset);
     if (!history || !session || !missedPackets) {
       throw new Error('The session, or an event since its offset, is not kept.');

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 import { connect } from '@quorate/client';
 import { io as connectSocket, type Socket } from 'socket.io-client';
 import { expect, it, onTestFinished } from 'vitest';
@@ -10,13 +10,14 @@ import { Cluster } from '../cluster.js';
 import { NodeProcess } from '../node-process.js';
 import { startReplica } from './socket-servers.js';
 
+const script = fileURLToPath(new URL('socket-app.mjs', import.meta.url));
 const sockets = 10_000;
 const namespaces = 100;
 const outageMs = 30_000;
 
 async function startApp(urls: string) {
   const port = await freePorts(1);
-  const args = [join(import.meta.dirname, 'socket-app.mjs'), urls, `${port}`, `${namespaces}`];
+  const args = [script, urls, `${port}`, `${namespaces}`];
   const program = Program.node(args, { stdio: ['ignore', 'pipe', 'pipe', 'ipc'] });
   onTestFinished(() => program.signal('SIGKILL'));
   await program.printed('listening');

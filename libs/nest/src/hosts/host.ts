@@ -7,9 +7,6 @@ import type { ApplicationOptions, StateClass, StoreOptions } from '../options.js
 /** Longer than a usual call, because a run is lost if the replica that has claimed it gives up waiting. */
 export const claimTimeoutMs = 30_000;
 
-/** In an outage, a process ends about three seconds after this time, and Docker allows 10 seconds. */
-const defaultDrainMs = 6000;
-
 const logger = new Logger('Raft');
 const ignore = () => undefined;
 
@@ -38,7 +35,7 @@ export abstract class Host {
   readonly socketServers = new Set<SocketServer>();
 
   constructor({
-    drainMs = defaultDrainMs,
+    drainMs = 10_000,
     logEvents,
     logger,
   }: ApplicationOptions & Pick<StoreOptions, 'logger'>) {

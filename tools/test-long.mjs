@@ -39,9 +39,11 @@ const parts = {
   node: [
     12,
     deep('apps/node', "--exclude '**/{jobs-*,*upgrade.*}'"),
-    long('apps/node', "--exclude '**/{full-*,budget.*,*upgrade.*}'"),
+    long('apps/node', "--exclude '**/{full-*,budget.*,*upgrade.*,outages.*,socket-crowd.*}'"),
   ],
-  jobs: [3, `SEED=2 ${deep('apps/node', 'jobs-and-messages')}`],
+  jobs: [7, `SEED=2 ${deep('apps/node', 'jobs-and-messages')}`, long('apps/node', 'queue/outages')],
+  // It needs `ulimit -n` above 10,000.
+  sockets: [3, long('apps/node', 'socket-crowd')],
   'full-store': [9, long('apps/node', 'full-store budget')],
   'full-state': [7, long('apps/node', 'full-state')],
   upgrades: [8, long('apps/node', 'upgrade')],

@@ -63,7 +63,7 @@ const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV a
   npm run bench -- --only delay          the same for one caller, with 1 ms of delay on each link
   npm run bench -- --rounds 10  each load of the parts http and delay, and each failover, ten times
   npm run bench -- --dir /mnt/disk     volumes on another disk (default: ${tmpdir()})
-  npm run bench -- --only typed --beside ../old     typed state beside that of another built checkout
+  npm run bench -- --only typed,queue --beside ../old     these two parts beside another built checkout
   npm run bench -- --json figures.json
 
 Parts: ${partNames.join(', ')}.

@@ -1,13 +1,11 @@
 import { once } from 'node:events';
-import { mkdtemp } from 'node:fs/promises';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { connect } from '@quorate/client';
-import { freePorts } from '../../../tools/test-kit/index.mjs';
 import { startChild } from '../clusters/cluster.js';
 import { versions } from '../clusters/peers.js';
 import { QuorateCluster } from '../clusters/quorate.js';
+import { startRedis } from '../clusters/redis.js';
 import { openQueue, type QueueSetup } from '../load/queues.js';
 import { type Row, type Run, whole } from '../part.js';
 import { median, ratio } from '../stats.js';
@@ -95,38 +93,6 @@ export async function queue(run: Run): Promise<Row[]> {
       target: { text: `${maxStartMs} ms`, passed: startMs <= maxStartMs },
     },
   ];
-}
-
-/** Redis answers without waiting for its replicas. */
-async function startRedis(parent: string): Promise<AsyncDisposable & { url: string }> {
-  const port = await freePorts(3);
-  const primary = await startRedisServer(parent, port, []);
-  const replicas = await Promise.all(
-    [1, 2].map((i) => startRedisServer(parent, port + i, ['--replicaof', '127.0.0.1', `${port}`])),
-  );
-  await Promise.all(replicas.map((replica) => replica.printed('Finished with success')));
-  return {
-    url: `redis://127.0.0.1:${port}`,
-    async [Symbol.asyncDispose]() {
-      await Promise.all([primary, ...replicas].map((program) => program.end('SIGKILL')));
-    },
-  };
-}
-
-async function startRedisServer(parent: string, port: number, more: readonly string[]) {
-  const dir = await mkdtemp(join(parent, 'redis-'));
-  const settings = {
-    bind: '127.0.0.1',
-    port,
-    dir,
-    appendonly: 'yes',
-    appendfsync: 'always',
-    save: '',
-  };
-  const flags = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, `${value}`]);
-  const program = startChild('redis', 'redis-server', [...flags, ...more]);
-  await program.printed('Ready to accept');
-  return program;
 }
 
 /** Returns the jobs per second. */

@@ -20,7 +20,7 @@ const longHistory = 10 * shortHistory;
 const burst = 1000;
 const maxCostRatio = 1.5;
 
-/** Measures two servers of socket.io on three nodes, beside `@socket.io/redis-streams-adapter` on one Redis that syncs each write. */
+/** Measures two servers of socket.io on three nodes, beside `@socket.io/redis-streams-adapter` on a Redis with two replicas that syncs each write. */
 export async function sockets(run: Run): Promise<Row[]> {
   const figures = new Map<string, { unit: string; all: number[] }>();
   const noteFor =

@@ -19,7 +19,7 @@ export interface Run {
   readonly keys: number;
   /** Failures of a leader for each system and signal. */
   readonly failovers: number;
-  /** A built checkout of another version, with which the part `typed` compares. */
+  /** A built checkout of another version, with which the parts `typed` and `queue` compare. */
   readonly beside: string | undefined;
   readonly progress: (text: string) => void;
 }

@@ -118,7 +118,7 @@ test.each([...texts, ...words])(
     const merge = (target: Tree, source: Tree) => {
       for (const key in source) {
         if (!(target[key] instanceof Object)) target[key] = {};
-        merge(target[key]!, source[key]!);
+        merge(target[key], source[key]!);
       }
     };
     const { act } = await start<Tree>({}, (s) => {

@@ -95,8 +95,9 @@ export class Inheritance {
         return Reflect.apply(method as () => unknown, self, args) as unknown;
       },
       get: (target, field) => {
-        if (field === 'call' || field === 'apply')
+        if (field === 'call' || field === 'apply') {
           return this.standInFor(name, Reflect.get(target, field));
+        }
         return field === 'name' ? undefined : refuse();
       },
       set: refuse,

@@ -86,7 +86,7 @@ export function workSettings(name: string, options: WorkOptions): WorkSettings {
     const value = options[option] ?? usual;
     must(
       value === undefined || isWholeNumber(value, min, max),
-      `The option ${option} must be a whole number from ${min} to ${max}, not ${JSON.stringify(value)}.`,
+      `The option ${option} must be a whole number from ${min} to ${max}, not ${typeof value === 'number' ? value : JSON.stringify(value)}.`,
     );
     return value as Numbers[Name];
   };

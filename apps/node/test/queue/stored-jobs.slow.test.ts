@@ -91,3 +91,13 @@ it('removes the jobs that failed more than keepFailedMs ago', async () => {
   await hasCounts(jobs, { failed: 1 });
   expect([await jobs.get(1), await jobs.get(3)]).toMatchObject([{ state: 'failed' }, null]);
 });
+
+it('lets simultaneous calls share a search for their jobs', async () => {
+  const db = newClient();
+  const ids = Array.from({ length: 50 }, (_, i) => `job-${i}`);
+  await Promise.all(ids.map((id) => queue(db, 'q').add(id, { id, delayMs: day })));
+  const lists = vi.spyOn(db, 'list');
+  const found = await Promise.all(ids.map((id) => queue(db, 'q').get(id)));
+  expect(found.map((job) => job?.data)).toEqual(ids);
+  expect(lists.mock.calls.length).toBeLessThan(10);
+});

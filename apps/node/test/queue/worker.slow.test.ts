@@ -32,6 +32,15 @@ function cutOff(db: Client): () => void {
 }
 
 describe('a worker that was cut off', () => {
+  it('counts the lost lock of a handler only while the cluster answers', async () => {
+    const { db, jobs } = await withJobs(1);
+    vi.spyOn(db, 'get').mockRejectedValueOnce(noLeader);
+    const lose = () => Promise.reject(new QuorateError('lock-lost', 'The lock was lost.'));
+    const { seen } = startWorker(jobs, lose, { attempts: 1 });
+    await hasCounts(jobs, { failed: 1 });
+    expect(seen).toMatchObject([{ attempt: 1 }, { attempt: 1 }]);
+  });
+
   it('finishes its jobs, and counts no attempt that the outage has ended', async () => {
     const { db, jobs } = await withJobs('ignores its signal', 'returns early', 'uses the store');
     const aborted = gate();

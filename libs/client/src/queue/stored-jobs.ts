@@ -2,10 +2,9 @@ import type { Client } from '../client.js';
 import { QuorateError } from '../error.js';
 import type { Entry } from '../keys/entry.js';
 import { dueTimeOf, type Failure, firstTicketsOf, type Layout } from './layout.js';
+import { searchTicket, ticketFolders } from './ticket-search.js';
 import type { TimeLimit } from './time-limit.js';
 
-/** The folders that are usually short come first. */
-const ticketFolders = ['running', 'stalled', 'delayed', 'waiting'] as const;
 /** A list reads the data of this many jobs at the same time. */
 const pageSize = 32;
 
@@ -52,7 +51,7 @@ export class StoredJobs<T> {
       const status = others.find((entry) => entry !== null);
       if (status) return { data, status };
       if (misses >= 2 && (await this.#hasOnlyData(id, data, limit))) return { data, status: null };
-      likelyKeys = await this.#searchTicket(id, limit);
+      likelyKeys = await searchTicket(db, layout, id, limit);
       if (likelyKeys.length === 0) misses++;
     }
     const message = `The job '${id}' was not found within the client's time limit. Nothing was changed. Try again.`;
@@ -98,18 +97,6 @@ export class StoredJobs<T> {
       return data === null ? [] : [this.describe({ data, status })];
     });
     return (await Promise.all(jobs)).flat();
-  }
-
-  /** Returns one key or none. It can miss a ticket that moves. */
-  async #searchTicket(id: string, limit: TimeLimit): Promise<string[]> {
-    const { db, layout } = this;
-    for (const folder of ticketFolders) {
-      for await (const { key } of db.list(layout.key(folder), { ...limit(), keysOnly: true })) {
-        if (key.endsWith(id) && layout.idIn(key) === id) return [key];
-        if (limit().timeoutMs === 1) return [];
-      }
-    }
-    return [];
   }
 
   /** Only the first event of a watch has all tickets of one moment, and so proves that a job has none. */

@@ -8,6 +8,8 @@ import type { Presence } from './presence.js';
 
 /** A cluster that answers no read in this time counts as away. */
 const probeMs = 1000;
+/** An outage also ends the locks and leases of a handler. */
+const lossCodes = ['lock-lost', 'lease-lost'];
 
 /** Decides whether a handler has failed because of its job. Only then does the attempt count. */
 export class Blame {
@@ -39,7 +41,7 @@ export class Blame {
       this.#outdated = error;
       return false;
     }
-    if (!codes.some(isOutageCode)) return true;
+    if (!codes.some((code) => isOutageCode(code) || lossCodes.includes(code))) return true;
     if (this.context.settings.signal.aborted || codes.includes('leadership-lost')) return false;
     // The handler may use another cluster, or too short a time limit. So the worker must see the outage, too.
     return fence === this.presence.fence && this.#clusterAnswers();

@@ -1,0 +1,55 @@
+import type { Client } from '../client.js';
+import type { Layout } from './layout.js';
+import type { TimeLimit } from './time-limit.js';
+
+/** The folders that are usually short come first. */
+export const ticketFolders = ['running', 'stalled', 'delayed', 'waiting'] as const;
+
+interface Search {
+  readonly ids: Set<string>;
+  /** The keys of the tickets, by the ids of their jobs. */
+  readonly found: Promise<Map<string, string>>;
+  hasBegun: boolean;
+}
+
+/** The latest search in each queue. */
+const searchesByClient = new WeakMap<Client, Map<string, Search>>();
+
+/** Returns one key or none. It can miss a ticket that moves. A search lists the whole queue, so all calls that wait share the next one. */
+export async function searchTicket(
+  db: Client,
+  layout: Layout,
+  id: string,
+  limit: TimeLimit,
+): Promise<string[]> {
+  const searches = searchesByClient.get(db) ?? new Map<string, Search>();
+  searchesByClient.set(db, searches);
+  const latest = searches.get(layout.name);
+  const run = async () => {
+    await Promise.allSettled([latest?.found]);
+    search.hasBegun = true;
+    try {
+      return await findTickets(db, layout, search.ids, limit);
+    } finally {
+      if (searches.get(layout.name) === search) searches.delete(layout.name);
+    }
+  };
+  const search: Search =
+    latest?.hasBegun === false ? latest : { ids: new Set(), found: run(), hasBegun: false };
+  searches.set(layout.name, search);
+  search.ids.add(id);
+  const key = (await search.found).get(id);
+  return key === undefined ? [] : [key];
+}
+
+async function findTickets(db: Client, layout: Layout, ids: ReadonlySet<string>, limit: TimeLimit) {
+  const found = new Map<string, string>();
+  for (const folder of ticketFolders) {
+    for await (const { key } of db.list(layout.key(folder), { ...limit(), keysOnly: true })) {
+      const { id } = layout.ticketIn(key);
+      if (ids.has(id)) found.set(id, key);
+      if (found.size === ids.size || limit().timeoutMs === 1) return found;
+    }
+  }
+  return found;
+}

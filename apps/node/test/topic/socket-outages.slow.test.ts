@@ -69,6 +69,14 @@ it('events wait in their order while the store is full', async () => {
   await far.gets('large', 'small');
 });
 
+it('a server that closes with events that a full store has refused makes the others close their connections', async () => {
+  const { a, far } = await twoReplicas();
+  await a.db.set('topics/socket.io/ballast', 'x'.repeat(200_000));
+  a.io.emit('lost', 'x'.repeat(100_000));
+  await a.io.close();
+  await eventually(() => expect(far.socket.connected).toBe(false));
+});
+
 it('a server writes its key again after a removal', async () => {
   const { a } = await twoReplicas();
   await a.db.removePrefix(serverKeys);

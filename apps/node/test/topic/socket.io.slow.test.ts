@@ -186,14 +186,16 @@ describe('two servers', () => {
     expect(watch).not.toHaveBeenCalled();
   });
 
-  it('forget a server that has closed, which ends its watch', async () => {
+  it('forget a server that has closed, which ends its watches', async () => {
     const { a, start } = await twoReplicas();
     const c = await start();
     const watch = vi.spyOn(c.db, 'watch');
     await eventually(async () => expect(await a.io.sockets.adapter.serverCount()).toBe(3));
-    await eventually(() => expect(watch.mock.calls.at(-1)?.[1]?.after).toBeDefined());
+    await eventually(() =>
+      expect(watch.mock.calls.some(([, options]) => options?.after !== undefined)).toBe(true),
+    );
     await c.io.close();
-    expect(watch.mock.calls.at(-1)?.[1]?.signal?.aborted).toBe(true);
+    expect(watch.mock.calls.every(([, options]) => options?.signal?.aborted === true)).toBe(true);
     await c.db.close();
     await eventually(async () => expect(await a.io.sockets.adapter.serverCount()).toBe(2));
     expect(c.errors).toEqual([]);
@@ -400,6 +402,18 @@ describe('connection state recovery', () => {
     expect([await browser.returnTo(b), await addressed.returnTo(b)]).toEqual([true, false]);
     expect([a.errors, b.errors]).toMatchObject([[{ code: 'overloaded' }], []]);
   });
+
+  it.each(['socketsJoin', 'socketsLeave', 'disconnectSockets'] as const)(
+    'fails after a missed %s',
+    async (method) => {
+      const { a, b, browser } = await browserInRoom();
+      await browser.loseConnection(a);
+      if (method === 'disconnectSockets') b.io.disconnectSockets();
+      else b.io[method]('room');
+      await a.io.fetchSockets();
+      expect(await browser.returnTo(b)).toBe(false);
+    },
+  );
 
   it('fails after an event that was too large to be stored', async () => {
     const { a, browser } = await browserInRoom();

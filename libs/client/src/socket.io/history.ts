@@ -176,6 +176,14 @@ function audienceOf(message: Message): Audience | null {
   if (message.type === 'omitted') {
     return typeof message.audience === 'object' ? message.audience : null;
   }
+  // A session with its former rooms would get the wrong events.
+  if (
+    message.type === MessageType.SOCKETS_JOIN ||
+    message.type === MessageType.SOCKETS_LEAVE ||
+    message.type === MessageType.DISCONNECT_SOCKETS
+  ) {
+    return message.data.opts;
+  }
   if (message.type !== MessageType.BROADCAST || message.data.requestId !== undefined) return null;
   const { opts, packet } = message.data;
   return isRecoverable(packet as Packet, opts.flags) ? opts : null;

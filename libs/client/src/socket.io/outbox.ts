@@ -44,6 +44,8 @@ export class Outbox {
   #bytes = 0;
   #lastNumber = 0;
   #storedNumber = 0;
+  /** The number of the last message that sockets need. */
+  #neededNumber = 0;
   #readNumber = 0;
   #state: 'held' | 'idle' | 'storing' = 'held';
   /** The sender's id of the probe that has yet to come back. */
@@ -59,6 +61,10 @@ export class Outbox {
     private readonly ended: AbortSignal,
   ) {
     ended.addEventListener('abort', () => this.#waiters.check());
+  }
+
+  get hasWaitingEvents(): boolean {
+    return this.#storedNumber < this.#neededNumber;
   }
 
   /** Call this when the server is sure to read all that is stored from now on. */
@@ -133,6 +139,7 @@ export class Outbox {
     const { rooms, except } = typeof notice.audience === 'object' ? notice.audience : allSockets;
     const bytes = memoryOf(text, [...rooms, ...except]);
     this.#waiting.push({ number: ++this.#lastNumber, text, bytes, notice });
+    if (notice.audience !== 'none') this.#neededNumber = this.#lastNumber;
     this.#bytes += bytes;
     if (this.#state === 'idle') void this.#storeAll();
   }

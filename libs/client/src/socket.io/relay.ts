@@ -69,7 +69,8 @@ export class Relay implements Reader {
     const own = { id, prefix: `topics/${name}/v1/servers/`, ttlMs: leaseMs };
     this.history = maxAwayMs === undefined ? null : new History(id, maxAwayMs);
     this.#outbox = new Outbox(id, messages, report, this.#ended.signal);
-    this.#presence = new Presence(db, own, onChange, report);
+    const onLoss = (from: string) => this.onMissed(from, false);
+    this.#presence = new Presence(db, own, { onChange, onLoss }, report);
     this.#older = new OlderServers({
       ...settings,
       namespaces: this.#receivers,
@@ -92,6 +93,7 @@ export class Relay implements Reader {
     this.#older.onRemoved(nsp);
     if (this.#receivers.size > 0) return;
     await this.#outbox.flush();
+    if (this.#outbox.hasWaitingEvents) await this.#presence.announceLoss();
     this.#ended.abort();
     await this.#present;
   }

@@ -5,7 +5,7 @@ import { storeRun } from './store-run.js';
 
 test('the store keeps its guarantees for transactions, expiry, locks and watches under faults', async () => {
   const counts = noCounts();
-  for (const seed of [1, 2, 3]) {
+  for (const seed of [1, 2, 3, 4]) {
     const report = await simulate({ seed, ...storeRun() });
     if (report.violation !== null) expect.fail(formatReport(report));
     addCounts(counts, report.counts);

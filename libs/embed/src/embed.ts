@@ -45,7 +45,7 @@ export interface Embedded extends AsyncDisposable {
    * and files. Closing twice is no error.
    */
   // oxlint-disable-next-line typescript/unified-signatures -- The second signature lets `close` be a listener, whatever its argument.
-  close(options: CloseOptions): Promise<void>;
+  close(options?: CloseOptions): Promise<void>;
   close(): Promise<void>;
 }
 

@@ -48,7 +48,7 @@ describe('two servers', () => {
     a.io.to('room').emit('inside');
     a.io.local.emit('local');
     a.io.socketsLeave('room');
-    a.io.to('room').emit('nobody');
+    a.io.to('room').emit('to an empty room');
     a.io.emit('all');
     a.io.disconnectSockets();
     await eventually(() =>
@@ -162,7 +162,7 @@ describe('two servers', () => {
     await emitter.except(outside.socket.id!).socketsJoin('room');
     await emitter.to('room').emit('inside', Buffer.from([1]));
     await emitter.socketsLeave(['room']);
-    await emitter.in('room').emit('nobody');
+    await emitter.in('room').emit('to an empty room');
     await emitter.serverSideEmit('note', 7);
     await emitter.disconnectSockets();
     await eventually(() => expect(inside.socket.connected || outside.socket.connected).toBe(false));

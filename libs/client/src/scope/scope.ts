@@ -4,6 +4,7 @@ import type { KeyOperation } from '../keys/key-call.js';
 import { checkKey } from '../keys/values.js';
 import type { CallTerms } from '../routing/call.js';
 import { onAbort } from '../routing/on-abort.js';
+import { waitAtMost } from '../routing/wait-at-most.js';
 
 /** Ends something that a client has started, or waits for its end. */
 type Closer = () => unknown;
@@ -133,16 +134,9 @@ export class Scope {
   async close(timeoutMs: number): Promise<void> {
     if (this.#state !== 'closed' && this.#tasks.size > 0) {
       this.#state = 'closing';
-      await this.#waitForTasks(timeoutMs);
+      await waitAtMost(timeoutMs, Promise.allSettled(this.#tasks));
     }
     this.#state = 'closed';
     await Promise.allSettled([...this.#closers].map((closer) => closer()));
-  }
-
-  async #waitForTasks(timeoutMs: number): Promise<void> {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const limit = new Promise((resolve) => (timer = setTimeout(resolve, timeoutMs)));
-    await Promise.race([Promise.allSettled(this.#tasks), limit]);
-    clearTimeout(timer);
   }
 }

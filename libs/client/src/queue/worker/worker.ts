@@ -2,6 +2,7 @@ import type { Fence } from '@quorate/contract';
 import { ownReplicaOf } from '../../direct/own-replica.js';
 import { QuorateError } from '../../error.js';
 import { onAbort } from '../../routing/on-abort.js';
+import { waitAtMost } from '../../routing/wait-at-most.js';
 import { Blame } from './blame.js';
 import { Claims, maxClaim } from './claims.js';
 import { whenAborted, type WorkerContext } from './context.js';
@@ -80,7 +81,7 @@ export class Worker<T> {
       context.end();
       this.#slots.abandonAll(context.ended.reason);
       this.#proceed();
-      await within(releaseMs, this.#presence.release());
+      await waitAtMost(releaseMs, this.#presence.release());
     }
   }
 
@@ -89,9 +90,9 @@ export class Worker<T> {
     if (this.#openClaims.size + this.#openJobs.size + this.#claimsInDoubt > 0) {
       ownReplicaOf(db)?.finishing(whenAborted(ended));
       const drained = this.#drain();
-      await within(settings.drainMs, drained);
+      await waitAtMost(settings.drainMs, drained);
       this.#slots.abandonAll();
-      await within(giveBackMs, drained);
+      await waitAtMost(giveBackMs, drained);
     }
     this.context.end();
   }
@@ -127,7 +128,7 @@ export class Worker<T> {
   }
 
   #sleep(ms = Infinity): Promise<void> {
-    return within(Math.min(ms, clockCheckMs), new Promise<void>((wake) => (this.#wake = wake)));
+    return waitAtMost(Math.min(ms, clockCheckMs), new Promise<void>((wake) => (this.#wake = wake)));
   }
 
   async #beginClaim(count: number, claiming: readonly Ticket[], fence: Fence): Promise<void> {
@@ -197,11 +198,4 @@ export class Worker<T> {
 
 function nameOf({ index, id }: RunningTicket): string {
   return `${index}/${id}`;
-}
-
-/** Waits for the task, but no longer than this time. */
-async function within(ms: number, task: Promise<void>): Promise<void> {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  await Promise.race([task, new Promise((resolve) => (timer = setTimeout(resolve, ms)))]);
-  clearTimeout(timer);
 }

@@ -9,7 +9,7 @@ const built = (path) => ({ code: pathOf(`${path}.js`), types: pathOf(`${path}.d.
 /** The built module behind each of the `exports` of the root's package.json. */
 export const entries = {
   client: built('libs/client/dist/index'),
-  queue: built('libs/client/dist/queue/index'),
+  queue: built('libs/jobs/dist/queue/index'),
   stores: built('libs/client/dist/stores/index'),
   topic: built('libs/client/dist/topic/index'),
   'socket.io': built('libs/client/dist/socket.io/index'),

@@ -22,7 +22,7 @@ const reports: Report[] = [
   {
     name: 'applications',
     entries: /^(?!raft)/,
-    libraries: ['client', 'contract', 'embed'],
+    libraries: ['client', 'contract', 'embed', 'jobs'],
     includeForgottenExports: true,
   },
 ];

@@ -6,7 +6,7 @@ import { connect as connectTcp, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import type { INestApplication } from '@nestjs/common';
 import { type Client, connect, type ConnectOptions } from '@quorate/client';
-import { queue } from '@quorate/client/queue';
+import { queue } from '@quorate/jobs/queue';
 import { type LeaseGranted, type Lock, maxChannelRequestBytes } from '@quorate/contract';
 import { NodeBudget } from '@quorate/services';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';

@@ -2,7 +2,7 @@
 import { writeSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { connect, QuorateError } from '@quorate/client';
-import { queue } from '@quorate/client/queue';
+import { queue } from '@quorate/jobs/queue';
 import { topic } from '@quorate/client/topic';
 
 const { role, name, urls, ttlMs, attempts, keepMs, after } = JSON.parse(process.argv[2]);

@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { type Client, connect } from '@quorate/client';
-import { queue } from '@quorate/client/queue';
+import { queue } from '@quorate/jobs/queue';
 import { topic } from '@quorate/client/topic';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';

@@ -1,5 +1,5 @@
 import { connect } from '@quorate/client';
-import { queue } from '@quorate/client/queue';
+import { queue } from '@quorate/jobs/queue';
 import type { LockHolder } from '@quorate/contract';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually, until } from '../../../tools/test-kit/index.mjs';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { connect } from '@quorate/client';
-import { queue } from '@quorate/client/queue';
+import { queue } from '@quorate/jobs/queue';
 import { Queue, Worker } from 'bullmq';
 
 export interface QueueSetup {

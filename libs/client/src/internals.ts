@@ -1,8 +1,15 @@
-// What an embedded node and the module for Nest need besides the public API.
+// What an embedded node, the jobs and the module for Nest need besides the public API.
 export { maxTtlMs } from '@quorate/contract';
+export { checkNames, isObject, tagOf } from './arguments/check-options.js';
+export { warnOnce } from './arguments/warn-once.js';
+export { pauseUntil } from './coordination/keep-trying.js';
 export { connectDirect } from './direct/connect-direct.js';
 export type { OwnNode } from './direct/direct-node.js';
-export { needsServer } from './error.js';
+export { ownReplicaOf, setOwnReplica } from './direct/own-replica.js';
+export { closedError, hasCode, isPassing, isWholeNumber, must, needsServer } from './error.js';
+export { checkContent, jsonOf } from './keys/values.js';
 export { checkPeers } from './peers.js';
-export { failureHeading, workSettings } from './queue/options.js';
-export { setOwnReplica } from './direct/own-replica.js';
+export { maxTimeoutMs } from './routing/call.js';
+export { onAbort } from './routing/on-abort.js';
+export { waitAtMost } from './routing/wait-at-most.js';
+export { hasNodeFunctions } from './runtime.js';

@@ -32,7 +32,7 @@ describe.each([
     symlinkSync(join(root, client), join(project, client));
     const alias = {
       '@quorate/raft': 'quorate/raft',
-      '@quorate/client/queue': 'quorate/queue',
+      '@quorate/jobs/queue': 'quorate/queue',
       '../../../../tools': join(root, 'tools'),
     };
     const files = {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { connect, type QuorateError } from '@quorate/client';
-import { type Job, queue } from '@quorate/client/queue';
+import { type Job, queue } from '@quorate/jobs/queue';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { releasedCheckout, until } from '../../../../tools/test-kit/index.mjs';
 import { Cluster } from '../cluster.js';

@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { connect } from '@quorate/client';
-import { queue } from '@quorate/client/queue';
+import { queue } from '@quorate/jobs/queue';
 import { expect, onTestFinished, test } from 'vitest';
 import { Program, until } from '../../../../tools/test-kit/index.mjs';
 import { Cluster } from '../cluster.js';

@@ -1,5 +1,5 @@
 import { EventEmitter, once } from 'node:events';
-import { type Job, type Queue, queue, type WorkOptions } from '@quorate/client/queue';
+import { type Job, type Queue, queue, type WorkOptions } from '@quorate/jobs/queue';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { eventually, until } from '../../../../tools/test-kit/index.mjs';
 import { oneNode, warnings } from '../stores/one-node.js';

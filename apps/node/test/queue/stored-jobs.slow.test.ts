@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import { queue } from '@quorate/client/queue';
+import { queue } from '@quorate/jobs/queue';
 import { expect, it, vi } from 'vitest';
 import { oneNode } from '../stores/one-node.js';
 import { all, count, hasCounts, never, startWorker } from './workers.js';

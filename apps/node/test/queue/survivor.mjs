@@ -1,7 +1,7 @@
 // A worker process whose handlers never fail by their own fault. It stops at SIGTERM.
 import { setTimeout as pause } from 'node:timers/promises';
 import { connect } from '@quorate/client';
-import { queue } from '@quorate/client/queue';
+import { queue } from '@quorate/jobs/queue';
 
 const db = connect(process.argv[2]);
 const stop = new AbortController();

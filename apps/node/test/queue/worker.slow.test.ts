@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type Client, QuorateError } from '@quorate/client';
-import { type Job, queue } from '@quorate/client/queue';
+import { type Job, queue } from '@quorate/jobs/queue';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { until } from '../../../../tools/test-kit/index.mjs';
 import { oneNode, warnings } from '../stores/one-node.js';

@@ -1,4 +1,4 @@
-import type { Job, JobHandler, Queue, WorkOptions } from '@quorate/client/queue';
+import type { Job, JobHandler, Queue, WorkOptions } from '@quorate/jobs/queue';
 import { expect, onTestFinished } from 'vitest';
 import { eventually } from '../../../../tools/test-kit/index.mjs';
 

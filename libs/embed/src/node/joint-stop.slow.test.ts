@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { queue } from '@quorate/client/queue';
+import { queue } from '@quorate/jobs/queue';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import {
   eventually,

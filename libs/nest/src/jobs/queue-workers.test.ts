@@ -1,5 +1,5 @@
 import { Inject, Injectable, Scope } from '@nestjs/common';
-import { type Job, queue } from '@quorate/client/queue';
+import { type Job, queue } from '@quorate/jobs/queue';
 import { expect, it } from 'vitest';
 import { eventually, until } from '../../../../tools/test-kit/index.mjs';
 import { Client, QueueWorker, RaftModule, RaftService } from '../index.js';

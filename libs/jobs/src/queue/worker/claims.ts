@@ -1,6 +1,6 @@
+import type { Entry } from '@quorate/client';
+import { hasCode } from '@quorate/client/internals';
 import { type Fence, maxTxnOperations } from '@quorate/contract';
-import { hasCode } from '../../error.js';
-import type { Entry } from '../../keys/entry.js';
 import type { WorkerContext } from './context.js';
 import type { RunningTicket, Ticket } from '../layout.js';
 

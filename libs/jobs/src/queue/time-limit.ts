@@ -1,4 +1,4 @@
-import { maxTimeoutMs } from '../routing/call.js';
+import { maxTimeoutMs } from '@quorate/client/internals';
 
 /** One time limit for several calls in a row. Each use gives the options of a call, with the time that is left. */
 export type TimeLimit = () => { readonly timeoutMs: number };

@@ -1,6 +1,6 @@
+import { QuorateError } from '@quorate/client';
+import { ownReplicaOf } from '@quorate/client/internals';
 import type { Fence } from '@quorate/contract';
-import { ownReplicaOf } from '../../direct/own-replica.js';
-import { QuorateError } from '../../error.js';
 import type { Failed } from './attempt.js';
 import { codesOf, isOutageCode } from '../causes.js';
 import type { WorkerContext } from './context.js';

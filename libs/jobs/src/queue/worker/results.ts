@@ -1,7 +1,6 @@
+import type { Operation } from '@quorate/client';
+import { isObject, must, tagOf } from '@quorate/client/internals';
 import { maxTxnOperations } from '@quorate/contract';
-import { isObject, tagOf } from '../../arguments/check-options.js';
-import { must } from '../../error.js';
-import type { Operation } from '../../keys/transaction.js';
 
 // A handler may return and throw anything.
 

@@ -1,4 +1,4 @@
-import { QuorateError } from '../../error.js';
+import { QuorateError } from '@quorate/client';
 import { Attempt, type Outcome } from './attempt.js';
 import type { Blame } from './blame.js';
 import type { ClaimedJob } from './claims.js';

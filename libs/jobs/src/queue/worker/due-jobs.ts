@@ -1,4 +1,4 @@
-import { closedError } from '../../error.js';
+import { closedError } from '@quorate/client/internals';
 import type { WorkerContext } from './context.js';
 import { dueTimeOf, type Ticket, workerIn } from '../layout.js';
 

@@ -1,4 +1,4 @@
-import type { Operation } from '../keys/transaction.js';
+import type { Operation } from '@quorate/client';
 
 // Version 1 of a queue's keys, below `queues/NAME/v1/`. They are users' data, so another layout needs another version.
 //

@@ -1,6 +1,5 @@
-import { warnOnce } from '../../arguments/warn-once.js';
-import { QuorateError } from '../../error.js';
-import type { Operation } from '../../keys/transaction.js';
+import { type Operation, QuorateError } from '@quorate/client';
+import { warnOnce } from '@quorate/client/internals';
 import type { ClaimedJob } from './claims.js';
 import type { WorkerContext } from './context.js';
 import type { JobHandler } from '../options.js';

@@ -1,8 +1,6 @@
+import { QuorateError } from '@quorate/client';
+import { onAbort, ownReplicaOf, waitAtMost } from '@quorate/client/internals';
 import type { Fence } from '@quorate/contract';
-import { ownReplicaOf } from '../../direct/own-replica.js';
-import { QuorateError } from '../../error.js';
-import { onAbort } from '../../routing/on-abort.js';
-import { waitAtMost } from '../../routing/wait-at-most.js';
 import { Blame } from './blame.js';
 import { Claims, maxClaim } from './claims.js';
 import { whenAborted, type WorkerContext } from './context.js';

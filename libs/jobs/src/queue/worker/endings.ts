@@ -1,5 +1,4 @@
-import { QuorateError } from '../../error.js';
-import type { Operation } from '../../keys/transaction.js';
+import { type Operation, QuorateError } from '@quorate/client';
 import { isRefusal } from '../causes.js';
 import type { WorkerContext } from './context.js';
 import { Groups } from '../groups.js';

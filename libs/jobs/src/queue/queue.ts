@@ -1,9 +1,12 @@
-import { checkNames, isObject } from '../arguments/check-options.js';
-import { warnOnce } from '../arguments/warn-once.js';
-import type { Client } from '../client.js';
-import { must } from '../error.js';
-import type { Operation } from '../keys/transaction.js';
-import { checkContent, jsonOf } from '../keys/values.js';
+import type { Client, Operation } from '@quorate/client';
+import {
+  checkContent,
+  checkNames,
+  isObject,
+  jsonOf,
+  must,
+  warnOnce,
+} from '@quorate/client/internals';
 import { type AddResult, addJob, addNamedJob } from './additions.js';
 import { Layout, type Ticket, ticketAfter, ticketWithNewId } from './layout.js';
 import { type AddOptions, type JobHandler, type WorkOptions, workSettings } from './options.js';

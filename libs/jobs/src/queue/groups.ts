@@ -1,8 +1,6 @@
+import { type Client, type Condition, type Operation, QuorateError } from '@quorate/client';
+import { maxTimeoutMs } from '@quorate/client/internals';
 import { maxTxnOperations } from '@quorate/contract';
-import type { Client } from '../client.js';
-import { QuorateError } from '../error.js';
-import type { Condition, Operation } from '../keys/transaction.js';
-import { maxTimeoutMs } from '../routing/call.js';
 import { isRefusal } from './causes.js';
 import { type TimeLimit, timeLimit } from './time-limit.js';
 

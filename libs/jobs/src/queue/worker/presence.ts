@@ -1,8 +1,6 @@
+import type { HeldLock, Lease } from '@quorate/client';
+import { hasCode, hasNodeFunctions, isPassing } from '@quorate/client/internals';
 import type { Fence } from '@quorate/contract';
-import type { Lease } from '../../coordination/lease.js';
-import type { HeldLock } from '../../coordination/lock-request.js';
-import { hasCode, isPassing } from '../../error.js';
-import { hasNodeFunctions } from '../../runtime.js';
 import { whenAborted, type WorkerContext } from './context.js';
 
 interface PresenceListener {

@@ -1,6 +1,6 @@
+import { QuorateError } from '@quorate/client';
+import { isObject } from '@quorate/client/internals';
 import { isErrorCode, isKeptResult, scopeOf } from '@quorate/contract';
-import { isObject } from '../arguments/check-options.js';
-import { QuorateError } from '../error.js';
 
 // Whether an error is about a job, or about the cluster.
 

@@ -1,6 +1,5 @@
-import { warnOnce } from '../arguments/warn-once.js';
-import type { Client } from '../client.js';
-import type { Condition, Operation } from '../keys/transaction.js';
+import type { Client, Condition, Operation } from '@quorate/client';
+import { warnOnce } from '@quorate/client/internals';
 import { Groups } from './groups.js';
 import { type Layout, mayHaveFailed } from './layout.js';
 import { StoredJobs } from './stored-jobs.js';

@@ -1,7 +1,5 @@
-import type { Client } from '../../client.js';
-import { pauseUntil } from '../../coordination/keep-trying.js';
-import { hasCode } from '../../error.js';
-import { onAbort } from '../../routing/on-abort.js';
+import type { Client } from '@quorate/client';
+import { hasCode, onAbort, pauseUntil } from '@quorate/client/internals';
 import { type Layout, newWorkerId } from '../layout.js';
 import type { WorkSettings } from '../options.js';
 

@@ -1,4 +1,4 @@
-import type { Client } from '../client.js';
+import type { Client } from '@quorate/client';
 import type { Layout } from './layout.js';
 import type { TimeLimit } from './time-limit.js';
 

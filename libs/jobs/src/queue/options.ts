@@ -1,7 +1,5 @@
-import { checkNames, isObject } from '../arguments/check-options.js';
-import { isWholeNumber, must } from '../error.js';
-import type { Operation } from '../keys/transaction.js';
-import { maxTimeoutMs } from '../routing/call.js';
+import type { Operation } from '@quorate/client';
+import { checkNames, isObject, isWholeNumber, maxTimeoutMs, must } from '@quorate/client/internals';
 import { maxAttempts } from './layout.js';
 
 export interface AddOptions {

@@ -1,6 +1,4 @@
-import type { Client } from '../client.js';
-import { QuorateError } from '../error.js';
-import type { Entry } from '../keys/entry.js';
+import { type Client, type Entry, QuorateError } from '@quorate/client';
 import { dueTimeOf, type Failure, firstTicketsOf, type Layout } from './layout.js';
 import { searchTicket, ticketFolders } from './ticket-search.js';
 import type { TimeLimit } from './time-limit.js';

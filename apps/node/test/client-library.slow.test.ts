@@ -70,7 +70,12 @@ describe.each(kinds)('the client of %s', (_kind, open) => {
     expect(await listed()).toEqual(keys);
     for (const keysOnly of [false, true]) {
       expect(await listed({ after: keys[1], limit: 1003, keysOnly })).toEqual(keys.slice(2, 1005));
+      const backwards = await listed({ after: keys[1005], limit: 1003, keysOnly, reverse: true });
+      expect(backwards).toEqual(keys.slice(2, 1005).toReversed());
     }
+    expect(await listed({ reverse: true })).toEqual(keys.toReversed());
+    expect(await db.count('many/', { after: keys[9] })).toBe(1000);
+    expect(await db.count('many/', { after: keys[9], reverse: true })).toBe(9);
     expect((await db.list('many/').next()).value?.text()).toBe(keys[0]);
     const { value } = await db.list('many/', { keysOnly: true }).next();
     expect(value).toEqual({ key: keys[0], bytes: 9, index: expect.any(Number) as number });

@@ -279,10 +279,13 @@ describe('the keys with a prefix', () => {
     expect(KeyCount.parse(await ask('prefix=tree/&count=true'))).toEqual({ keys: 4 });
   });
 
-  it.each(['delimiter=', 'count=yes', 'delimiter=/&contains=a', 'contains=a&count=true'])(
-    'cannot be listed with %s',
-    async (query) => {
-      await failure(follower.fetch(`/kv?${query}`), 400, 'bad-request');
-    },
-  );
+  it.each([
+    'delimiter=',
+    'count=yes',
+    'delimiter=/&contains=a',
+    'contains=a&count=true',
+    'delimiter=/&reverse=true',
+  ])('cannot be listed with %s', async (query) => {
+    await failure(follower.fetch(`/kv?${query}`), 400, 'bad-request');
+  });
 });

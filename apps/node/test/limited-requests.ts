@@ -46,7 +46,7 @@ export function requestTo(operation: Operation, parameters: readonly string[], i
     ...constants(plain),
     ...constants({ all: true, count: true, keysOnly: true, keepTtl: true, contents: true }),
     ...constants({ delimiter: '/', contains: 'E', after: 1, path: '', start: 0, from: 1 }),
-    ...constants({ ttlMs: 3_600_000, waitMs: 0, request: 0, value: 'changed' }),
+    ...constants({ ttlMs: 3_600_000, waitMs: 0, reverse: true, request: 0, value: 'changed' }),
     ...constants({ id: inputs.lease, lease: inputs.lease, token: inputs.fencingToken }),
     key: () => inputs.name(use, 'name'),
     name: () => inputs.name(use, route.startsWith('/states') ? 'state' : 'name'),

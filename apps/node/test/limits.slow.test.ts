@@ -407,6 +407,12 @@ describe('a client with a limited token', () => {
     });
     expect([await own.once('mail'), await own.once('mail')]).toEqual([true, false]);
     expect(await own.count()).toBe(1);
+    const fromOutside = { after: 'z', reverse: true };
+    expect(await db.count('team-a/scope/', fromOutside)).toBe(1);
+    expect((await db.list('team-a/scope/', fromOutside).next()).value?.key).toMatch(
+      /^team-a.scope/,
+    );
+    await expect(db.list('team-b/', fromOutside).next()).rejects.toMatchObject(refused);
     expect(await own.removePrefix('once/')).toEqual({ removed: 1 });
   });
 

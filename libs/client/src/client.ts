@@ -30,7 +30,7 @@ import {
   lifetimeOf,
   readQuery,
 } from './keys/key-call.js';
-import { type ListedKey, listPages, removePages } from './keys/ranges.js';
+import { type ListedKey, countQuery, listPages, removePages } from './keys/ranges.js';
 import {
   encodeTransaction,
   type Operation,
@@ -45,6 +45,7 @@ import type {
   CallOptions,
   CampaignOptions,
   FencedOptions,
+  CountOptions,
   IncrementOptions,
   LeaseOptions,
   ListOptions,
@@ -181,9 +182,10 @@ export class Client extends ClusterCalls {
     );
   }
 
-  async count(prefix = '', options: ReadOptions = {}): Promise<number> {
+  /** The number of keys that `list` would return. It is quick also for many keys. */
+  async count(prefix = '', options: CountOptions = {}): Promise<number> {
     checkOptions('count', options);
-    const query = { prefix: this.scope.full(prefix, 'prefix'), count: true, ...readQuery(options) };
+    const query = countQuery(this.scope, prefix, options);
     return (await this.json({ path: '/kv', query }, KeyCount, options)).keys;
   }
 

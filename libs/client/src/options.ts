@@ -37,9 +37,14 @@ export interface ReadOptions extends CallOptions {
   readonly minIndex?: number | undefined;
 }
 
-export interface ListOptions extends ReadOptions {
+export interface CountOptions extends ReadOptions {
   /** Begins after this key, which need not exist. Pass the last key of the previous list. */
   readonly after?: string | undefined;
+  /** Goes from the last key to the first, so that `after` selects the lower keys. */
+  readonly reverse?: boolean | undefined;
+}
+
+export interface ListOptions extends CountOptions {
   /** The most keys to read. Default: all. */
   readonly limit?: number | undefined;
   /** Reads no values. */

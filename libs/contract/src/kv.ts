@@ -90,7 +90,7 @@ export const KeySearch = z.object({
 });
 export type KeySearch = z.infer<typeof KeySearch>;
 
-/** `GET /kv?prefix=&count=true` */
+/** `GET /kv?prefix=&after=&count=true` */
 export const KeyCount = z.object({ keys: z.number().int() });
 export type KeyCount = z.infer<typeof KeyCount>;
 

@@ -70,6 +70,7 @@ const otherNames = new Map<string, readonly string[]>(
     after: ['start', 'start-after', 'startAfter', 'cursor', 'marker', 'offset', 'page'],
     limit: ['max', 'max-keys', 'maxKeys', 'size', 'per_page', 'pageSize'],
     keysOnly: ['keys_only', 'keys-only'],
+    reverse: ['desc', 'descending', 'order', 'sort', 'sort_order'],
     delimiter: ['separator'],
     consistency: ['stale', 'consistent', 'quorum', 'serializable', 'linearizable'],
     nodeId: ['id', 'node', 'name'],

@@ -113,7 +113,10 @@ const listing = {
   delimiter: text('is empty').min(1).exactOptional().describe('Groups the keys like folders.'),
   contains: text().exactOptional().describe('Searches for the keys that contain this text.'),
   keysOnly: trueOrFalse().exactOptional().describe('Returns sizes instead of values.'),
-  count: trueOrFalse().exactOptional().describe('Returns only the number of keys.'),
+  reverse: trueOrFalse().exactOptional().describe('Lists from the last key to the first.'),
+  count: trueOrFalse()
+    .exactOptional()
+    .describe('Returns only the number of keys that all pages have together.'),
 };
 
 /** `GET /kv` */
@@ -123,6 +126,10 @@ export const KeysQuery = parameters({ key: key.exactOptional(), ...listing, ...r
     ({ delimiter, contains, count }) =>
       [delimiter !== undefined, contains !== undefined, count].filter(Boolean).length <= 1,
     'Use only one of the parameters delimiter, contains and count.',
+  )
+  .refine(
+    ({ delimiter, reverse }) => delimiter === undefined || reverse !== true,
+    'A list with a delimiter cannot be reversed.',
   );
 export type KeysQuery = z.infer<typeof KeysQuery>;
 

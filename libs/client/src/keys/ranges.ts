@@ -2,7 +2,7 @@ import { KeyList, KeySearch, type PrefixRemoved } from '@quorate/contract';
 import { isWholeNumber, must, QuorateError } from '../error.js';
 import type { Schema } from '../http/endpoint.js';
 import type { Query } from '../http/urls.js';
-import type { ListOptions } from '../options.js';
+import type { CountOptions, ListOptions } from '../options.js';
 import type { Scope } from '../scope/scope.js';
 import { Entry } from './entry.js';
 import { readQuery } from './key-call.js';
@@ -20,6 +20,23 @@ export interface ListedKey {
   readonly index: number;
 }
 
+function rangeQuery(scope: Scope, prefix: string, options: CountOptions) {
+  const after = options.after ?? null;
+  return {
+    prefix: scope.full(prefix, 'prefix'),
+    after: after === null ? undefined : scope.full(after, 'option after'),
+    reverse: options.reverse === true || undefined,
+    ...readQuery(options),
+  };
+}
+
+export function countQuery(scope: Scope, prefix: string, options: CountOptions): Query {
+  const range = rangeQuery(scope, prefix, options);
+  // A node that would ignore `after` in a count refuses `reverse`, whatever its value.
+  const reverse = range.after === undefined ? undefined : range.reverse === true;
+  return { ...range, reverse, count: true };
+}
+
 export async function* listPages(
   scope: Scope,
   prefix: string,
@@ -27,9 +44,8 @@ export async function* listPages(
   readPage: <Page>(query: Query, schema: Schema<Page>) => Promise<Page>,
 ): AsyncGenerator<Entry | ListedKey, void> {
   const keysOnly = options.keysOnly === true || undefined;
-  const range = { prefix: scope.full(prefix, 'prefix'), keysOnly, ...readQuery(options) };
-  const start = options.after ?? null;
-  let after = start === null ? undefined : scope.full(start, 'option after');
+  const range = { ...rangeQuery(scope, prefix, options), keysOnly };
+  let { after } = range;
   let left = options.limit ?? Infinity;
   must(
     left === Infinity || isWholeNumber(left, 0, Infinity),

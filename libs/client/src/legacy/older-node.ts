@@ -32,6 +32,23 @@ export function mayLackParameter({ path, query }: HttpRequest, error: unknown): 
   return isNewer && hasCode(error, 'bad-request');
 }
 
+/** Returns `older-member` if the node has refused the parameter `reverse`, and any other error as it is. */
+export function explainMissingReverse(cause: QuorateError): QuorateError {
+  const isUnknown =
+    cause.code === 'bad-request' && cause.message.includes("no parameter 'reverse'");
+  return isUnknown ? lacksReverse(cause.url) : cause;
+}
+
+/** The first release ignores unknown parameters. Its lists have no read index. */
+export function hasIgnoredReverse({ path, query }: HttpRequest, { headers }: Response): boolean {
+  return path === '/kv' && query?.reverse !== undefined && !headers.has('quorate-read-index');
+}
+
+export function lacksReverse(url: QuorateError['url']): QuorateError {
+  const message = `${url ?? 'The node'} cannot list in reverse, or count after a key. Upgrade all members.`;
+  return new QuorateError('older-member', message, { about: 'node', url });
+}
+
 /** A route that came with the newer parameters shows whether the node or the request is at fault. */
 export async function refuseIfOlder(node: AnyNode, signal: AbortSignal): Promise<void> {
   try {

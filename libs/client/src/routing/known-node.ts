@@ -3,7 +3,14 @@ import { asQuorateError, hasCode, QuorateError } from '../error.js';
 import { Channels } from '../http/channel.js';
 import { type Connection, Endpoint, type HttpRequest, type Schema } from '../http/endpoint.js';
 import { queryText } from '../http/urls.js';
-import { mayLackParameter, refuseIfOlder, upgradeMs } from '../legacy/older-node.js';
+import {
+  explainMissingReverse,
+  hasIgnoredReverse,
+  lacksReverse,
+  mayLackParameter,
+  refuseIfOlder,
+  upgradeMs,
+} from '../legacy/older-node.js';
 import { type OwnCluster, Report } from './own-cluster.js';
 
 /** A node that does not report its status in this time counts as unreachable. */
@@ -90,7 +97,7 @@ export class KnownNode extends Endpoint {
   override refusal(failure: BatchFailure): QuorateError {
     const error = super.refusal(failure);
     if (error.about !== 'call' && failure.status >= 421) this.#channels?.end();
-    return error;
+    return explainMissingReverse(error);
   }
 
   override async send(request: HttpRequest, signal: AbortSignal): Promise<Response> {
@@ -98,7 +105,9 @@ export class KnownNode extends Endpoint {
     try {
       const response = await super.send(this.#namingCluster(request), signal);
       channels?.answeredByFetch();
-      return response;
+      if (!hasIgnoredReverse(request, response)) return response;
+      await response.body?.cancel();
+      throw lacksReverse(this.url);
     } catch (error) {
       if (hasCode(error, 'key-not-found')) channels?.answeredByFetch();
       if (mayLackParameter(request, error)) await refuseIfOlder(this, signal);

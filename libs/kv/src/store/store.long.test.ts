@@ -18,7 +18,7 @@ function medianOf(times: readonly number[]): number {
   return times.toSorted((a, b) => a - b)[times.length >> 1] ?? 0;
 }
 
-it('with a million keys, each chunk of a snapshot is quick to read and restore, and a count does not block', async () => {
+it('with a million keys, each chunk of a snapshot is quick to read and restore, and a count does not block', () => {
   const machine = new KvStateMachine();
   let index = 0;
   const set = (key: string, value: string) =>
@@ -45,10 +45,11 @@ it('with a million keys, each chunk of a snapshot is quick to read and restore, 
   // A walk over all keys takes hundreds of milliseconds. The median ignores pauses of the garbage collector.
   for (const times of [taking, reading, writing]) expect(medianOf(times)).toBeLessThan(50);
 
-  let turns = 0;
-  const others = setInterval(() => turns++);
-  expect(await countKeys(machine.keys.clone(), 'user/')).toBe(KEYS);
-  clearInterval(others);
-  console.info(`${KEYS} keys counted, with ${turns} breaks for other work`);
-  expect(turns).toBeGreaterThan(0);
+  const counting: number[] = [];
+  const range = { prefix: 'user/', after: null, limit: Infinity };
+  for (let i = 0; i < 5; i++) {
+    expect(timed(counting, () => countKeys(machine.keys, range))).toBe(KEYS);
+  }
+  console.info(`${KEYS} keys counted in ${medianOf(counting).toFixed(2)} ms`);
+  expect(medianOf(counting)).toBeLessThan(10);
 });

@@ -34,6 +34,9 @@ export interface FormerKey {
   readonly stored: StoredValue | undefined;
 }
 
+/** UTF-8 never has the byte 0xff, so all keys are below that byte. */
+const sortKeyOfEnd = (end: string | null) => (end === null ? '\xff' : sortKeyOf(end));
+
 /** Reads keys, in the order of their UTF-8 bytes. To iterate across later writes, use a clone. */
 export class KeysView {
   constructor(
@@ -60,6 +63,18 @@ export class KeysView {
     for (const address of this.index.from(sortKeyOf(first))) {
       yield [readKey(this.buffers.at(address), offsetOf(address)), this.storedAt(address)];
     }
+  }
+
+  /** In descending order. With the end null, it starts at the last key. */
+  *entriesBelow(end: string | null): Generator<StoredEntry, void, undefined> {
+    for (const address of this.index.below(sortKeyOfEnd(end))) {
+      yield [readKey(this.buffers.at(address), offsetOf(address)), this.storedAt(address)];
+    }
+  }
+
+  /** The number of keys from `first` on and below `end`. */
+  count(first: string, end: string | null): number {
+    return this.index.count(sortKeyOf(first), sortKeyOfEnd(end));
   }
 
   /** Each key with the bytes of key and value together. It copies no value. */

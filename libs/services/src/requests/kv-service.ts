@@ -50,8 +50,6 @@ import { WriteLists } from './write-lists.js';
 
 /** Maximum number of keys that one log entry removes, so that applying it does not block a node for long. */
 const MAX_REMOVED = 1000;
-/** A count keeps the values that are overwritten while it runs, and takes a part of each turn. */
-const COUNT_BYTES = 2 * 1024 * 1024;
 /** Default for `limit`. */
 export const DEFAULT_PAGE = 100;
 /** Default for `maxStaleMs`. */
@@ -224,13 +222,13 @@ export class KvService {
 
   /** Lists, groups, searches or counts the keys of a range. `encodeKeyList` makes the answer from a `Page`. */
   async find(query: KeysQuery & RequestOptions): Promise<Listing> {
-    const { prefix = '', after = null, limit = DEFAULT_PAGE, delimiter } = query;
+    const { prefix = '', after = null, limit = DEFAULT_PAGE, reverse = false, delimiter } = query;
     const contains = query.contains ?? (query.keysOnly === true ? '' : undefined);
     checkRead(query.caller, prefix);
-    if (query.count === true) return this.#count(prefix, query);
-    const range = { prefix, after, limit };
+    const range = { prefix, after, limit, reverse };
     const list = () => {
       const { keys, store } = this.machine;
+      if (query.count === true) return { keys: countKeys(keys, range) };
       if (delimiter !== undefined) {
         const { items, next } = listTree(keys, range, delimiter);
         return {
@@ -246,16 +244,6 @@ export class KvService {
     };
     const listing = () => kept(query.memory, { found: list(), headers: this.#readHeaders() });
     return this.#readUnreserved(() => this.inTurn(listing), query);
-  }
-
-  /** Counts the keys that exist when the count starts, even if keys change meanwhile. */
-  async #count(prefix: string, options: ReadOptions): Promise<Listing> {
-    if (prefix !== '') reserve(options.memory, Math.min(this.machine.quota.usedBytes, COUNT_BYTES));
-    const freeze = () => ({ keys: this.machine.keys.clone(), headers: this.#readHeaders() });
-    const { keys, headers } = await this.#readUnreserved(freeze, options);
-    const found = { keys: await countKeys(keys, prefix) };
-    keys.close();
-    return { found, headers };
   }
 
   /** Call this inside a read. A watch that starts after this index misses no change. */

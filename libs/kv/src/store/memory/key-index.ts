@@ -62,6 +62,26 @@ export class KeyIndex {
     }
   }
 
+  /** In descending order. */
+  *below(end: SortKey): Generator<Address, void, undefined> {
+    const found = this.#pageOf(end);
+    for (const [, page] of this.pages.entriesReversed(found.start)) {
+      const length = page === found ? this.#countBelow(page, end) : undefined;
+      yield* page.pointers.slice(0, length).map(addressIn).toReversed();
+    }
+  }
+
+  /** The number of keys from `first` on and below `end`. It reads records only in the first and the last page. */
+  count(first: SortKey, end: SortKey): number {
+    if (first >= end) return 0;
+    const [low, high] = [this.#pageOf(first), this.#pageOf(end)];
+    let count = this.#countBelow(high, end) - this.#countBelow(low, first);
+    this.pages.forRange(low.start, high.start, false, (_, page) => {
+      count += page.pointers.length;
+    });
+    return count;
+  }
+
   /** Returns the former address of the key. The record at the new address may be written afterwards. */
   set(key: SortKey, address: Address): Address | undefined {
     const page = this.#writablePageOf(key);

@@ -1,6 +1,7 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { compareKeys } from '@quorate/contract';
+import { expect, it } from 'vitest';
 import { fc, test } from '../../../../../tools/vitest/properties.js';
-import { appliedTo, storeWith, text, withVisitCount } from '../test/machine.js';
+import { appliedTo, storeWith, withVisitCount } from '../test/machine.js';
 import { countKeys, listKeys, searchKeys, type Range } from './list-keys.js';
 
 const everything: Range = { prefix: '', after: null, limit: Infinity };
@@ -45,8 +46,7 @@ it('a listing visits only the keys of the page and the next one', () => {
   );
   const page = listKeys(keys, { prefix: '', after: 'key-3', limit: 20 });
   expect(page.items).toHaveLength(20);
-  // The key `after` itself is visited, too.
-  expect(visits()).toBe(22);
+  expect(visits()).toBe(21);
 });
 
 const searchedKey = fc.string({ unit: fc.constantFrom('a', 'b', '/'), minLength: 1, maxLength: 6 });
@@ -78,28 +78,27 @@ it('a search stops after 10,000 keys, and `next` names the last one', () => {
   expect(visits()).toBe(10_001);
 });
 
-afterEach(() => void vi.restoreAllMocks());
+const letters = ['\0', 'a', 'b', 'ü', '\uffff', '\u{10ffff}'];
+const longer = (words: string[]) => [
+  '',
+  ...words.flatMap((word) => letters.map((one) => word + one)),
+];
+const wordOf = (maxLength: number) => fc.string({ unit: fc.constantFrom(...letters), maxLength });
+// The keys fill many pages of the index, and some pages have lost their first keys.
+const large = storeWith(longer(longer(longer(longer([''])))).slice(1));
+for (const key of [...large.keys.keys()].filter((key) => /^b|ü$/.test(key))) {
+  appliedTo(large, { type: 'remove', key }, 5000);
+}
 
-it('counts the keys with a prefix', async () => {
-  const { keys } = storeWith(['a', 'a/1', 'a/2', 'b']);
-  expect(await countKeys(keys, '')).toBe(4);
-  expect(await countKeys(keys, 'a/')).toBe(2);
-  expect(await countKeys(keys, 'c')).toBe(0);
-});
-
-it('counts the keys that existed at the start, and lets other work run in between', async () => {
-  const machine = storeWith(Array.from({ length: 2000 }, (_, i) => `k/${i}`));
-  // Each call reports that the time slice is over.
-  let now = 0;
-  vi.spyOn(performance, 'now').mockImplementation(() => (now += 5));
-  let writes = 0;
-  const write = () => {
-    appliedTo(machine, { type: 'set', key: `k/new-${writes++}`, value: text('') }, 1);
-    next = setImmediate(write);
-  };
-  const count = countKeys(machine.keys.clone(), 'k/');
-  let next = setImmediate(write);
-  expect(await count).toBe(2000);
-  clearImmediate(next);
-  expect(writes).toBeGreaterThan(1);
-});
+test.prop([wordOf(2), fc.option(wordOf(4)), fc.boolean()])(
+  'a list and a count have the keys after `after`, in both directions',
+  (prefix, after, reverse) => {
+    const order = (a: string, b: string) => (reverse ? compareKeys(b, a) : compareKeys(a, b));
+    const expected = [...large.keys.keys()]
+      .filter((key) => key.startsWith(prefix) && (after === null || order(key, after) > 0))
+      .toSorted(order);
+    const range = { prefix, after, reverse, limit: Infinity };
+    expect(listKeys(large.keys, range).items.map(({ key }) => key)).toEqual(expected);
+    expect(countKeys(large.keys, range)).toBe(expected.length);
+  },
+);

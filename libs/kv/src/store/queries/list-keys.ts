@@ -1,5 +1,4 @@
 import { compareKeys, type KeySearch } from '@quorate/contract';
-import { nextTurn } from '../../platform.js';
 import type { KeysView, StoredEntry, StoredKey } from '../stored-keys.js';
 
 /** The range of keys that a request selects. */
@@ -8,6 +7,8 @@ export interface Range {
   /** Only keys after this one; it does not have to exist. */
   readonly after: string | null;
   readonly limit: number;
+  /** Descending order, in which the keys after `after` are the lower ones. */
+  readonly reverse?: boolean;
 }
 
 export interface Page {
@@ -37,14 +38,11 @@ export function listKeys(keys: KeysView, range: Range, maxBytes = MAX_PAGE_BYTES
 }
 
 /** Yields the keys of a range in order. Ignores its limit. */
-export function* keysIn(
-  keys: KeysView,
-  { prefix, after }: Range,
-): Generator<StoredEntry, void, undefined> {
-  const start = after !== null && compareKeys(after, prefix) > 0 ? after : prefix;
-  for (const pair of keys.entries(start)) {
-    if (!pair[0].startsWith(prefix)) return;
-    if (pair[0] !== after) yield pair;
+export function* keysIn(keys: KeysView, range: Range): Generator<StoredEntry, void, undefined> {
+  const entries = range.reverse ? keys.entriesBelow(endOf(range)) : keys.entries(startOf(range));
+  for (const pair of entries) {
+    if (!pair[0].startsWith(range.prefix)) return;
+    yield pair;
   }
 }
 
@@ -70,21 +68,32 @@ export function searchKeys(
   return { items, next: null };
 }
 
-/** Maximum time for counting without a break, so that other requests are handled in between. */
-const SLICE_MS = 5;
-/** The clock is only read after this many keys. */
-const KEYS_PER_CHECK = 512;
+/** Ignores the limit of the range. */
+export function countKeys(keys: KeysView, range: Range): number {
+  return keys.count(startOf(range), endOf(range));
+}
 
-/** Counts the keys with a prefix. `keys` must not change meanwhile, so pass a clone. */
-export async function countKeys(keys: KeysView, prefix: string): Promise<number> {
-  if (prefix === '') return keys.size;
-  let count = 0;
-  let end = performance.now() + SLICE_MS;
-  for (const key of keys.keys(prefix)) {
-    if (!key.startsWith(prefix)) break;
-    if (++count % KEYS_PER_CHECK !== 0 || performance.now() < end) continue;
-    await nextTurn();
-    end = performance.now() + SLICE_MS;
-  }
-  return count;
+/** No key of the range is lower. */
+function startOf({ prefix, after, reverse }: Range): string {
+  return reverse || after === null || compareKeys(after, prefix) < 0 ? prefix : `${after}\0`;
+}
+
+/** All keys of the range are lower. null if the range has no upper bound. */
+function endOf({ prefix, after, reverse }: Range): string | null {
+  const end = endOfPrefix(prefix);
+  if (!reverse || after === null) return end;
+  return end === null || compareKeys(after, end) < 0 ? after : end;
+}
+
+/**
+ * The smallest string that is greater than all strings with the prefix: the exclusive end of its range of keys.
+ * null if there is no such string.
+ */
+export function endOfPrefix(prefix: string): string | null {
+  const points = Array.from(prefix, (point) => point.codePointAt(0) ?? 0);
+  while (points.at(-1) === 0x10ffff) points.pop();
+  const last = points.pop();
+  if (last === undefined) return null;
+  // U+D800 to U+DFFF are surrogates, not characters.
+  return String.fromCodePoint(...points, last === 0xd7ff ? 0xe000 : last + 1);
 }

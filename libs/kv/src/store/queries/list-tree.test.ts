@@ -2,7 +2,8 @@ import { compareKeys, type KeyTree } from '@quorate/contract';
 import { expect, it } from 'vitest';
 import { anyCharacter, fc, test } from '../../../../../tools/vitest/properties.js';
 import { storeWith, withVisitCount } from '../test/machine.js';
-import { endOfPrefix, listTree } from './list-tree.js';
+import { endOfPrefix } from './list-keys.js';
+import { listTree } from './list-tree.js';
 
 const part = fc.constantFrom('', 'a', 'ab', 'ü', '\u{1F600}', '\u{10FFFF}');
 const key = fc.array(part, { minLength: 1, maxLength: 4 }).map((parts) => parts.join('/'));

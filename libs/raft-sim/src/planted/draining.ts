@@ -6,7 +6,7 @@ export const drainingFaults: readonly Planted[] = [
   {
     name: 'hangs-up-on-its-leader',
     what: 'closes its connection to the leader as soon as the leader’s removal is appended',
-    product: withDriver((driver) => (driver.mayAnswer = () => false)),
+    product: withDriver((driver) => (driver.needsLink = () => false)),
     breaks: ['noTimeouts'],
     weather: plannedWeather,
   },

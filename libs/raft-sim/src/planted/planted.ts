@@ -125,7 +125,7 @@ export interface Inside {
   };
   readonly featureSwitch: { membersWithout(name: string): readonly NodeId[]; look(): void };
   readonly driver: {
-    mayAnswer(): boolean;
+    needsLink(): boolean;
     persistFailed(write: number, error: unknown): void;
     readonly applier: { resumeAt(index: LogIndex): void };
     readonly clusterClock: { intervalMs(): number };

@@ -33,6 +33,14 @@ it('a follower answers the removal of its leader and all forwarded writes, and t
   await until(n2!, ({ connections }) => connections.every(({ id }) => id !== 'n1'));
 });
 
+it('a leader that leaves with a follower keeps their connection, so that the follower can answer the change', async () => {
+  await using cluster = new TestCluster();
+  const [n1, n2] = await cluster.form(3);
+  await n2!.node.membership.change({ remove: ['n1', 'n2'] });
+  const { connections } = await until(n1, ({ removed }) => removed);
+  expect(connections.map(({ id }) => id)).toContain('n2');
+});
+
 it.each([
   ['leader', 0],
   ['follower', 2],

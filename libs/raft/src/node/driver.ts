@@ -96,7 +96,7 @@ export class Driver<Result = unknown> {
   /** The peers that the node was last given. */
   private linked: readonly Member[] = [];
   /** The part of `linked` that is kept only for answers. */
-  private removedLeaders: readonly Member[] = [];
+  private removedPeers: readonly Member[] = [];
   private running = false;
   private timerAt = Infinity;
   private cancelTimer: (() => void) | undefined;
@@ -228,22 +228,25 @@ export class Driver<Result = unknown> {
     node.changed();
   }
 
-  /** An answer returns on the connection of its request, so a removed leader stays a peer while it may still answer. */
   private followPeers(): void {
     const { configuration, leaving } = this.core;
     const isSame = configuration === this.configuration && leaving === this.leaving;
-    if (isSame && this.removedLeaders.every(this.mayAnswer)) return;
+    if (isSame && this.removedPeers.every(this.needsLink)) return;
     this.configuration = configuration;
     this.leaving = leaving;
     const members = [...everyMember(configuration), ...leaving];
     const removed = this.linked.filter(({ id }) => !members.some((member) => member.id === id));
-    this.removedLeaders = removed.filter(this.mayAnswer);
-    this.linked = [...members, ...this.removedLeaders];
+    this.removedPeers = removed.filter(this.needsLink);
+    this.linked = [...members, ...this.removedPeers];
     this.node.configured(this.linked);
   }
 
-  private readonly mayAnswer = ({ id }: Member): boolean =>
-    id === this.core.leader || this.calls.awaitsAnswerFrom(id);
+  /**
+   * An answer returns on the connection of its request, so a removed leader stays a peer while it may still answer. And a leader
+   * that steps down keeps its peers until it knows the next leader, because closing would drop its last messages.
+   */
+  private readonly needsLink = ({ id }: Member): boolean =>
+    this.core.leader === null || id === this.core.leader || this.calls.awaitsAnswerFrom(id);
 
   /** A later deadline leaves the timer unchanged, because every heartbeat moves the deadline. */
   private setTimer(): void {

@@ -27,6 +27,7 @@ interface WantedChange {
  * again.
  */
 export class Administrator {
+  /** Set while the operator makes the changes. */
   isPaused = false;
   private readonly away = new Set<NodeId>();
   private readonly learning = new Set<NodeId>();
@@ -58,9 +59,12 @@ export class Administrator {
     return () => absent.delete(id);
   }
 
-  /** Whether every node is a voter with intact data, and no joint configuration is active. */
+  /**
+   * Whether every node is a voter with intact data, and no change is open. An open change may be in no log yet, and later
+   * make the cluster depend on the node whose data a trial takes away.
+   */
   get isMembershipRestored(): boolean {
-    if (this.cluster.committed.outgoing !== null) return false;
+    if (this.busy || this.isPaused || this.cluster.committed.outgoing !== null) return false;
     return this.cluster.nodes.every(({ id }) => {
       const member = findMember(this.cluster.committed, id);
       return member?.role === 'voter' && this.cluster.isIntact(member);

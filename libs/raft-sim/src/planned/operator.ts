@@ -24,12 +24,10 @@ export class Operator {
     void this.work();
   }
 
-  /** Starts no more changes. The administrator restores the membership. */
+  /** Starts no more changes. When the last change has ended, the administrator restores the membership. */
   heal(): void {
-    const { administrator, cluster } = this.context;
     this.isOver = true;
-    administrator.isPaused = false;
-    cluster.world.oracles.delays.stop();
+    this.context.cluster.world.oracles.delays.stop();
   }
 
   private async work(): Promise<void> {
@@ -39,6 +37,7 @@ export class Operator {
     administrator.isPaused = true;
     cluster.world.oracles.delays.start(cluster.world);
     await this.makeChanges();
+    administrator.isPaused = false;
   }
 
   private async makeChanges(): Promise<void> {
@@ -49,7 +48,7 @@ export class Operator {
       else if (kind === 'transfer') await this.transfer();
       else await this.restart();
       await this.sleep(random.early(pauseMs));
-      await this.until(() => this.isSettled);
+      await this.until(() => this.isOver || this.isSettled);
     }
   }
 
@@ -98,8 +97,10 @@ export class Operator {
     const node = victim(this.context);
     const isSpare = isQuorum(cluster.committed, ({ id }) => id !== node.id);
     if (!isSpare || !findMember(cluster.committed, node.id)) return;
+    const { lifetime } = node;
     node.shutDown();
-    await this.until(() => node.lifetime === null);
+    // The end of the run may start the next process between two checks.
+    await this.until(() => lifetime?.isAlive !== true);
     await this.sleep(random.early(pauseMs));
     node.start();
   }

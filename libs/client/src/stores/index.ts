@@ -1,6 +1,6 @@
 // These files use only the public methods of a client, and import nothing from the packages that they serve.
 
-export { type KeyvStore, keyvStore } from './keyv-store.js';
+export { type KeyvStore, keyvStore, type KeyvStoreOptions } from './keyv-store.js';
 export type { StoreOptions } from './options.js';
 export { type Hits, type RateLimitStore, rateLimitStore } from './rate-limit-store.js';
 export {

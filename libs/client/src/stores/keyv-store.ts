@@ -1,5 +1,6 @@
 import { warnOnce } from '../arguments/warn-once.js';
 import type { Client } from '../client.js';
+import type { QuorateError } from '../error.js';
 import { isHash, longestTtlMs, nameOf, ttlOf } from './limits.js';
 import { checkStoreOptions, type StoreOptions } from './options.js';
 
@@ -9,10 +10,21 @@ interface Stored {
   readonly value: unknown;
 }
 
+interface Write {
+  readonly key: string;
+  readonly value: unknown;
+  readonly ttl?: number;
+}
+
+export interface KeyvStoreOptions extends StoreOptions {
+  /** Whether a refused write removes the old entry, if both have a TTL. Default true. */
+  readonly cache?: boolean | undefined;
+}
+
 /** A store for `new Keyv({ store })`. Call this function once for each Keyv instance. The default prefix is `keyv/`. */
-export function keyvStore(db: Client, options: StoreOptions = {}): KeyvStore {
-  checkStoreOptions('keyvStore', options);
-  return new KeyvStore(db.withPrefix(options.prefix ?? 'keyv/'));
+export function keyvStore(db: Client, options: KeyvStoreOptions = {}): KeyvStore {
+  checkStoreOptions('keyvStore', options, ['prefix', 'cache']);
+  return new KeyvStore(db.withPrefix(options.prefix ?? 'keyv/'), options.cache);
 }
 
 /**
@@ -23,13 +35,18 @@ export class KeyvStore {
   /** Keyv 5 offers `iterator` only for a fixed list of dialects. */
   readonly opts = { dialect: 'etcd' };
   readonly #allNamespaces: Client;
+  readonly #isCache: boolean;
   #namespace: string | undefined;
   #keyvCount = 0;
   #isNewKeyv = false;
   #isShared = false;
+  #hasSetMany: boolean | undefined;
 
-  constructor(db: Client) {
+  constructor(db: Client, isCache = true) {
     this.#allNamespaces = db;
+    this.#isCache = isCache;
+    // Not in the type, because the type of Keyv 5 does not allow a `setMany` that is undefined.
+    Object.defineProperty(this, 'setMany', { get: () => this.#offerSetMany() });
   }
 
   /** Set by Keyv 5. If several Keyv instances share a store, they all use the namespace that was set last. */
@@ -60,7 +77,12 @@ export class KeyvStore {
     const stored: Stored = isHash(name) ? { key, value } : { value };
     // A value must not end early. Keyv removes one with a longer TTL when it finds it expired.
     const ttlMs = ttl && ttl <= longestTtlMs ? ttlOf(ttl) : undefined;
-    await db.setJson(name, stored, { ttlMs });
+    try {
+      await db.setJson(name, stored, { ttlMs });
+    } catch (error) {
+      if (this.#isCache && ttlMs !== undefined && isRefusal(error)) await removeStale(db, name);
+      throw error;
+    }
     return true;
   }
 
@@ -89,11 +111,50 @@ export class KeyvStore {
     return this;
   }
 
+  /**
+   * Without `setMany`, Keyv 6 stops at the first refusal, which leaves the later entries stale. With it, Keyv 5 skips its hooks.
+   * Only Keyv 6 asks before it has set a namespace, and it relies on the first answer.
+   */
+  #offerSetMany() {
+    this.#hasSetMany ??= this.#keyvCount === 0;
+    return this.#hasSetMany ? (writes: Write[]) => this.#setMany(writes) : undefined;
+  }
+
+  async #setMany(writes: Write[]): Promise<boolean[]> {
+    let refusal: QuorateError | undefined;
+    for (const { key, value, ttl } of writes) {
+      try {
+        await this.set(key, value, ttl);
+      } catch (error) {
+        if (!isRefusal(error)) throw error;
+        refusal ??= error;
+      }
+    }
+    if (refusal !== undefined) throw refusal;
+    return writes.map(() => true);
+  }
+
   /** The name of a namespace has no slash, so that none contains another. */
   async #ownNamespace(): Promise<Client> {
     const name = await nameOf((this.namespace ?? '').replace(/[%/]/g, encodeURIComponent));
     return this.#allNamespaces.withPrefix(`${name}/`);
   }
+}
+
+/** In an outage, a removal would fail too. After an unknown outcome, the entry may be the new one. */
+function isRefusal(error: unknown): error is QuorateError {
+  const { outcome, about, code } = error as Partial<QuorateError>;
+  const lacksRoom = code === 'quota-exceeded' || code === 'overloaded';
+  return outcome === 'not-applied' && (about === 'call' || lacksRoom);
+}
+
+/** An entry without a TTL is no part of a cache, and stays. */
+async function removeStale(db: Client, name: string): Promise<void> {
+  const entry = await db.getEntry(name);
+  if (entry?.ttlMs === undefined) return;
+  await db.remove(name, { ifIndex: entry.index }).catch((error: unknown) => {
+    if ((error as QuorateError).code !== 'condition-failed') throw error;
+  });
 }
 
 function sharedStore(namespace = ''): string {

@@ -6,6 +6,7 @@ import { warnOnce } from './arguments/warn-once.js';
  */
 const supported = {
   '@nestjs/core': { least: '10.0.0', lastMajor: 12 },
+  bullmq: { least: '6.2.0', lastMajor: 6 },
   rxjs: { least: '7.1.0', lastMajor: 7 },
   'socket.io': { least: '4.8.0', lastMajor: 4 },
   'socket.io-adapter': { least: '2.5.5', lastMajor: 2 },

@@ -39,3 +39,9 @@ export const Usage = z.object({
   quota: z.object({ usedBytes: z.int(), limitBytes: z.int().nullable(), parts: QuotaParts }),
 });
 export type Usage = z.infer<typeof Usage>;
+
+/**
+ * What a key counts towards the quota besides its own bytes and those of its value. A TTL or lease adds `lifetime`, and `textUnit` for
+ * each UTF-16 unit of the key. These numbers decide the results of commands, so a change needs a new feature.
+ */
+export const keyCosts = { key: 48, lifetime: 256, textUnit: 2 };

@@ -1,15 +1,15 @@
-import type { Lifetime } from '@quorate/contract';
+import { keyCosts, type Lifetime } from '@quorate/contract';
 
 // What each part of the store counts towards the quota, in bytes. These numbers decide the results of commands, so a
 // change needs a new feature.
 
-export const KEY_OVERHEAD = 48;
+export const KEY_OVERHEAD = keyCosts.key;
 const LEASE_OVERHEAD = 512;
 /** The cost of a TTL, or of the binding to a lease. */
-const LIFETIME_OVERHEAD = 256;
+const LIFETIME_OVERHEAD = keyCosts.lifetime;
 const LOCK_REQUEST_OVERHEAD = 512;
 /** Text on the heap takes up to two bytes for each UTF-16 unit. */
-const UNIT_BYTES = 2;
+const UNIT_BYTES = keyCosts.textUnit;
 
 interface Sized {
   readonly length: number;

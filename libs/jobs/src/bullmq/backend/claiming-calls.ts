@@ -1,0 +1,130 @@
+import type { JobJson } from 'bullmq';
+import { withData } from '../queries/jobs.js';
+import { claim, type Claim, maxPromotedInClaim, promoteTicket } from '../rules/claim.js';
+import type { QueueDraft } from '../rules/queue-draft.js';
+import { pause } from '../steps/patience.js';
+import { ChangingCalls } from './changing-calls.js';
+
+/** A claim that is given up may still be applied, and its job would stall. So a worker that stops waits this long for the answer. */
+const lastClaimMs = 2000;
+/** The head start of each idle process that has a better right to a new job. */
+const headStartMs = 5;
+const maxHeadStarts = 10;
+
+export type NextJob = [job: JobJson | null, id: string | null, limitedMs: number, dueTime: number];
+
+/** The methods of BullMQ's interface with which a worker waits for jobs and takes them. */
+export class ClaimingCalls extends ChangingCalls {
+  readonly minimumBlockTimeout = 0.001;
+  #isWatching = false;
+  #isPromoting = false;
+  #hasWaited = false;
+  /** The lookout's openings when the last claim was blocked. */
+  #blockedAt = -1;
+  #waits = new AbortController();
+  #claims = new AbortController();
+
+  async moveToActive(token: string): Promise<NextJob> {
+    const { signal } = this.#claims;
+    const interrupted = this.#waits.signal;
+    const { waiting } = this.#lookout.tickets;
+    const hasWaited = this.#hasWaited;
+    this.#hasWaited = false;
+    if (hasWaited && !this.#hasWork()) return this.nextJobOf({ type: 'empty' });
+    // `getNextJob` must find a job that another process has just added, of which the watch may not have told yet.
+    if (!hasWaited && waiting.known.length === 0) waiting.forget();
+    try {
+      this.ended.signal.throwIfAborted();
+      const access = this.access.with({ ...this.access.patience, signal });
+      this.promoteManyDue();
+      const step = (queue: QueueDraft, conflicts: number) => this.claim(queue, token, conflicts);
+      return await this.nextJobOf(await this.run(step, 'work', access));
+    } catch (error) {
+      await this.restAfter(error, interrupted);
+      return this.nextJobOf({ type: 'empty' });
+    }
+  }
+
+  /** The score is the time from which BullMQ should claim. */
+  async waitForJob(seconds: number): Promise<{ member: string; score: number } | null> {
+    const { signal } = this.#waits;
+    const lookout = this.#lookout;
+    const end = Date.now() + Math.round(seconds * 1000);
+    const hasNews = () => this.#hasWork() || lookout.nextDueTime < end;
+    const isWoken = await lookout.bell.until(hasNews, seconds * 1000, signal);
+    const { waiting, shares } = lookout.tickets;
+    const distances = waiting.known.slice(0, 100).map((ticket) => shares.distanceTo(ticket));
+    const headStarts = distances.length > 0 ? Math.min(...distances, maxHeadStarts) : 0;
+    if (headStarts > 0) await pause(headStarts * headStartMs, signal);
+    this.#hasWaited = true;
+    if (signal.aborted) return { member: '', score: Infinity };
+    return isWoken ? { member: '', score: this.#hasWork() ? 0 : this.#dueTime() } : null;
+  }
+
+  disconnectBlocking(): Promise<void> {
+    const claims = this.#claims;
+    this.#waits.abort();
+    this.#waits = new AbortController();
+    this.#claims = new AbortController();
+    void pause(lastClaimMs, this.ended.signal, false).then(() => claims.abort());
+    return Promise.resolve();
+  }
+
+  /** `disconnectBlocking` ends only the calls that are open, so later calls need nothing. */
+  reconnectBlocking(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  override async disconnect(): Promise<void> {
+    await Promise.all([super.disconnect(), this.disconnectBlocking()]);
+  }
+
+  protected claim(queue: QueueDraft, token: string, conflicts: number): Claim {
+    const { tickets, openings } = this.#lookout;
+    if (conflicts > 0) tickets.shares.noteConflict();
+    const result = claim(queue, tickets, token, this.options);
+    this.#blockedAt = result.type === 'blocked' ? openings : -1;
+    return result;
+  }
+
+  /** Call this before a claim, so that priorities also hold among more due jobs than a claim can promote. */
+  protected promoteManyDue(): void {
+    const { keys } = this.access;
+    const { known } = this.#lookout.tickets.delayed;
+    const isDue = (ticket?: string) => ticket !== undefined && keys.numberIn(ticket) <= Date.now();
+    if (this.#isPromoting || !isDue(known[maxPromotedInClaim])) return;
+    this.#isPromoting = true;
+    const due = known.slice(0, 1000).filter(isDue);
+    const steps = due.map((ticket) => this.run((queue) => promoteTicket(queue, ticket), 'work'));
+    // The claim reports what has made these steps fail.
+    void Promise.allSettled(steps).then(() => (this.#isPromoting = false));
+  }
+
+  protected async nextJobOf(result: Claim): Promise<NextJob> {
+    const job = result.type === 'job' ? await withData(this.access, result.job) : undefined;
+    if (job) return [job, job.id, 0, 0];
+    if (result.type === 'limited') return [null, null, result.ms, 0];
+    return [null, null, 0, this.#dueTime()];
+  }
+
+  protected get hasDelayedJobs(): boolean {
+    return this.#lookout.nextDueTime !== Infinity;
+  }
+
+  /** The watch begins with the first claim. */
+  get #lookout() {
+    const { lookout } = this.queue;
+    if (!this.#isWatching) lookout.useUntil(this.ended.signal);
+    this.#isWatching = true;
+    return lookout;
+  }
+
+  #dueTime(): number {
+    return this.hasDelayedJobs ? this.#lookout.nextDueTime : 0;
+  }
+
+  #hasWork(): boolean {
+    const { mayHaveWaitingJob, openings, nextDueTime } = this.#lookout;
+    return nextDueTime <= Date.now() || (mayHaveWaitingJob && openings !== this.#blockedAt);
+  }
+}

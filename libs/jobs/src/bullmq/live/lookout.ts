@@ -1,0 +1,90 @@
+import type { QueueAccess } from '../queue-access.js';
+import { pause } from '../steps/patience.js';
+import { Bell } from './bell.js';
+import { TicketChoice } from './ticket-choice.js';
+
+const restartMs = 1000;
+
+/** Watches a queue for all workers of this process, so that none has to poll. */
+export class Lookout {
+  readonly bell = new Bell();
+  readonly tickets: TicketChoice;
+  /** Grows with each change that may end a pause, or free a place within the global concurrency. */
+  openings = 0;
+  readonly #gates: readonly string[];
+  readonly #workers: string;
+  #users = 0;
+  #watching = new AbortController();
+
+  constructor(private readonly access: QueueAccess) {
+    const { keys, store } = access;
+    this.tickets = new TicketChoice(store.db, keys);
+    this.#gates = [keys.meta, keys.key('counts', 'active')];
+    this.#workers = `${keys.clients}worker/`;
+  }
+
+  /** Infinity if no job is delayed, and 0 if that is not known. */
+  get nextDueTime(): number {
+    const { known, isWhole } = this.tickets.delayed;
+    if (known[0] !== undefined) return this.access.keys.numberIn(known[0]);
+    return isWhole ? Infinity : 0;
+  }
+
+  get mayHaveWaitingJob(): boolean {
+    const { known, isWhole } = this.tickets.waiting;
+    return known.length > 0 || !isWhole;
+  }
+
+  useUntil(signal: AbortSignal): void {
+    if (signal.aborted) return;
+    const { observers } = this.access.store;
+    signal.addEventListener('abort', () => {
+      if (--this.#users > 0) return;
+      this.#watching.abort();
+      observers.delete(this.#note);
+    });
+    if (++this.#users > 1) return;
+    observers.add(this.#note);
+    this.#watching = new AbortController();
+    void this.#keepWatching(this.#watching.signal);
+  }
+
+  /** If the watch keeps failing, each restart lets the workers try a claim, which reports the cause. */
+  async #keepWatching(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      this.#forget();
+      await this.#watch(signal).catch(() => null);
+      await pause(restartMs, signal, false);
+    }
+  }
+
+  async #watch(signal: AbortSignal): Promise<void> {
+    const access = this.access.with({ timeoutMs: Infinity, signal });
+    const { waiting, delayed, shares } = this.tickets;
+    const { index } = await access.readTogether(this.#gates);
+    // What was listed before that index may lack tickets.
+    this.#forget();
+    for (const key of await access.list(this.#workers)) shares.noteWorker(key, true);
+    const watched = { prefix: [waiting.prefix, delayed.prefix, this.#workers], key: this.#gates };
+    const events = access.store.db.watch(watched, { after: index, reset: false, signal });
+    for await (const event of events) if (event.type === 'change') this.#note(event.changes);
+  }
+
+  #forget(): void {
+    const { waiting, delayed, shares } = this.tickets;
+    for (const knowledge of [waiting, delayed, shares]) knowledge.forget();
+    this.openings++;
+    this.bell.ring();
+  }
+
+  readonly #note = (changes: readonly { type: string; key?: string }[]): void => {
+    const { waiting, delayed, shares } = this.tickets;
+    for (const { type, key = '' } of changes) {
+      waiting.note(key, type === 'set');
+      delayed.note(key, type === 'set');
+      if (key.startsWith(this.#workers)) shares.noteWorker(key, type === 'set');
+      if (this.#gates.includes(key)) this.openings++;
+    }
+    this.bell.ring();
+  };
+}

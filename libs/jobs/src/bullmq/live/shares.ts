@@ -1,0 +1,61 @@
+import { processName } from '../layout.js';
+
+/** How long a process keeps to its share after a conflict. */
+const sharingMs = 1000;
+/** A process takes a job of another share when it has passed over that job for this time. */
+const maxPassedOverMs = 200;
+
+/**
+ * If all processes want the first job, all but one conflict each time. So after a conflict, each process prefers its own share of
+ * the jobs for a while. This is only a preference: conditions decide which process gets a job.
+ */
+export class Shares {
+  readonly #workers = new Set<string>();
+  #count = 1;
+  #own = 0;
+  #sharesUntil = 0;
+  /** How far this process had come at two earlier times. */
+  #marks = { overdue: '', latest: '', at: 0 };
+
+  get isSharing(): boolean {
+    return this.#count > 1 && performance.now() < this.#sharesUntil;
+  }
+
+  forget(): void {
+    this.#workers.clear();
+  }
+
+  /** @param key of a worker, which ends with the name of its process */
+  noteWorker(key: string, exists: boolean): void {
+    if (exists) this.#workers.add(key);
+    else this.#workers.delete(key);
+    const others = [...this.#workers].map((worker) => worker.slice(-processName.length));
+    const processes = [...new Set([processName, ...others])].sort();
+    this.#count = processes.length;
+    this.#own = processes.indexOf(processName);
+  }
+
+  noteConflict(): void {
+    this.#sharesUntil = performance.now() + sharingMs;
+  }
+
+  /** How many processes have a better right to the ticket. */
+  distanceTo(ticket: string): number {
+    if (!this.isSharing) return 0;
+    let hash = 0;
+    for (let i = ticket.length - 16; i < ticket.length; i++) {
+      hash = Math.imul(hash ^ ticket.charCodeAt(i), 0x9e3779b1);
+    }
+    return ((hash >>> 16) + this.#own) % this.#count;
+  }
+
+  prefers(ticket: string): boolean {
+    return ticket < this.#marks.overdue || this.distanceTo(ticket) === 0;
+  }
+
+  noteChoice(ticket: string): void {
+    const { latest, at } = this.#marks;
+    const now = performance.now();
+    if (now - at >= maxPassedOverMs) this.#marks = { overdue: latest, latest: ticket, at: now };
+  }
+}

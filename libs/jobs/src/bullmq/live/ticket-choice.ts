@@ -1,0 +1,82 @@
+import type { Client } from '@quorate/client';
+import type { Layout } from '../layout.js';
+import type { Tickets } from '../rules/claim.js';
+import type { QueueDraft } from '../rules/queue-draft.js';
+import { FirstTickets } from './first-tickets.js';
+import { Shares } from './shares.js';
+
+const recordsReadAhead = 128;
+const maxPassedOver = 1000;
+
+/** Which jobs the workers of this process try to claim. */
+export class TicketChoice implements Tickets {
+  readonly waiting: FirstTickets;
+  readonly delayed: FirstTickets;
+  readonly shares = new Shares();
+
+  constructor(
+    db: Client,
+    private readonly keys: Layout,
+  ) {
+    this.waiting = new FirstTickets(db, keys.key('ready'));
+    this.delayed = new FirstTickets(db, keys.tickets('delayed'));
+  }
+
+  *due(queue: QueueDraft): Generator<string> {
+    for (const ticket of freeTickets(queue, this.delayed)) {
+      if (this.keys.numberIn(ticket) > queue.now) return;
+      yield ticket;
+    }
+  }
+
+  /** The caller removes each ticket in its draft before it asks for the next. */
+  *ready(queue: QueueDraft, isStrict: boolean): Generator<string> {
+    for (let ticket; (ticket = this.#choose(queue, isStrict));) {
+      if (!this.#preload(queue, ticket)) {
+        this.#readAhead(queue, ticket);
+        return;
+      }
+      yield ticket;
+    }
+  }
+
+  #choose(queue: QueueDraft, isStrict: boolean): string | undefined {
+    const { keys, shares } = this;
+    let first: string | undefined;
+    let passedOver = 0;
+    for (const ticket of freeTickets(queue, this.waiting)) {
+      first ??= ticket;
+      if (isStrict || !shares.isSharing || passedOver++ === maxPassedOver) break;
+      if (!shares.prefers(ticket)) continue;
+      if (keys.numberIn(ticket) !== keys.numberIn(first)) break;
+      shares.noteChoice(ticket);
+      return ticket;
+    }
+    return first;
+  }
+
+  #readAhead(queue: QueueDraft, after: string): void {
+    if (queue.draft.unknownKeys.size > recordsReadAhead) return;
+    let count = 0;
+    for (const ticket of this.waiting.known) {
+      if (ticket <= after || !this.shares.prefers(ticket)) continue;
+      this.#preload(queue, ticket);
+      if (++count === recordsReadAhead) return;
+    }
+  }
+
+  #preload({ draft }: QueueDraft, ticket: string): boolean {
+    return draft.preload(this.keys.key('jobs', this.keys.idIn(ticket)));
+  }
+}
+
+/** The tickets in their order, as the transaction would leave them so far. */
+function* freeTickets({ draft }: QueueDraft, list: FirstTickets): Generator<string> {
+  const added = draft.keysSet(list.prefix).sort();
+  for (const ticket of list.known) {
+    while ((added[0] ?? ticket) < ticket) yield* added.splice(0, 1);
+    if (draft.writeOf(ticket) === undefined) yield ticket;
+  }
+  if (list.isWhole) yield* added;
+  else draft.preparations.add(list.listMore);
+}

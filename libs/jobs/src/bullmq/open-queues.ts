@@ -1,0 +1,62 @@
+import type { Client } from '@quorate/client';
+import { Layout, trash } from './layout.js';
+import { Lookout } from './live/lookout.js';
+import { QueueAccess } from './queue-access.js';
+import { Lane } from './steps/lane.js';
+import { Store } from './steps/store.js';
+import { Chore } from './tasks/chore.js';
+import { JobNumbers } from './tasks/job-numbers.js';
+import { emptyTrash } from './tasks/sweeps.js';
+import { Upkeep } from './tasks/upkeep.js';
+
+/** What the backends of one queue share, so that they do not conflict with each other. */
+export interface OpenQueue {
+  /** Workers have a lane of their own, so a renewal never waits behind many additions. */
+  readonly forWorkers: QueueAccess;
+  readonly forOthers: QueueAccess;
+  readonly numbers: JobNumbers;
+  readonly lookout: Lookout;
+  readonly upkeep: Upkeep;
+}
+
+/** The queues that a process uses through one client. A queue is forgotten with its last backend. */
+export class OpenQueues {
+  readonly emptying: Chore;
+  readonly #store: Store;
+  readonly #queues = new Map<string, WeakRef<OpenQueue>>();
+  readonly #forgotten = new FinalizationRegistry<string>((name) => {
+    if (this.#queues.get(name)?.deref() === undefined) this.#queues.delete(name);
+  });
+
+  constructor(db: Client) {
+    this.#store = new Store(db);
+    const access = this.#newAccess(new Layout(''));
+    this.emptying = new Chore(() => emptyTrash(access));
+    this.#store.observers.add((writes) => {
+      const isFilled = writes.some(({ type, key }) => type === 'set' && key.startsWith(trash));
+      if (isFilled) void this.emptying.request();
+    });
+  }
+
+  open(name: string): OpenQueue {
+    const known = this.#queues.get(name)?.deref();
+    if (known) return known;
+    const keys = new Layout(name);
+    const background = this.#newAccess(keys);
+    const queue = {
+      forWorkers: this.#newAccess(keys),
+      forOthers: this.#newAccess(keys),
+      numbers: new JobNumbers(background),
+      lookout: new Lookout(background),
+      upkeep: new Upkeep(background),
+    };
+    this.#queues.set(name, new WeakRef(queue));
+    this.#forgotten.register(queue, name);
+    return queue;
+  }
+
+  #newAccess(keys: Layout): QueueAccess {
+    const store = this.#store;
+    return new QueueAccess(store, keys, new Lane(store), { timeoutMs: store.db.timeoutMs });
+  }
+}

@@ -1,0 +1,93 @@
+import type { CallOptions, Client, Entry, ListOptions } from '@quorate/client';
+import type { JobRecord } from './job-record.js';
+import type { Layout } from './layout.js';
+import { QueueDraft } from './rules/queue-draft.js';
+import type { Purpose } from './steps/committer.js';
+import type { Lane } from './steps/lane.js';
+import { type Patience, persist } from './steps/patience.js';
+import type { Store } from './steps/store.js';
+
+export type Step<T> = (queue: QueueDraft, conflicts: number) => T;
+type Range = Pick<ListOptions, 'after' | 'limit' | 'reverse'>;
+
+const pageLength = 1000;
+
+/** How one caller reads and changes one queue. */
+export class QueueAccess {
+  constructor(
+    readonly store: Store,
+    readonly keys: Layout,
+    private readonly lane: Lane,
+    readonly patience: Patience,
+  ) {}
+
+  with(patience: Patience): QueueAccess {
+    return new QueueAccess(this.store, this.keys, this.lane, patience);
+  }
+
+  run<T>(step: Step<T>, purpose: Purpose = 'other'): Promise<T> {
+    return this.lane.run(
+      (draft, conflicts) => step(new QueueDraft(draft, this.keys), conflicts),
+      purpose,
+      this.patience,
+    );
+  }
+
+  /** The call must be harmless if it happens twice. */
+  call<T>(call: (db: Client, options: CallOptions) => Promise<T>): Promise<T> {
+    return persist(this.patience, (options) => call(this.store.db, options));
+  }
+
+  /** undefined if there is no such key. */
+  read<T>(key: string): Promise<T | undefined> {
+    return this.call((db, options) => db.getJson<T>(key, options));
+  }
+
+  /** Reads JSON values at one index. */
+  async readTogether(keys: readonly string[]): Promise<{ index: number; values: unknown[] }> {
+    const then = keys.map((key) => ({ type: 'get', key }) as const);
+    const { index, results } = await this.call((db, options) => db.txn({ then }, options));
+    return { index, values: results.map(({ found }) => found?.json()) };
+  }
+
+  job(id: string, keys = this.keys): Promise<JobRecord | undefined> {
+    return this.read(keys.key('jobs', id));
+  }
+
+  count(prefix: string, after?: string): Promise<number> {
+    return this.call((db, options) => db.count(prefix, { ...options, after }));
+  }
+
+  entries(prefix: string, range?: Range): Promise<Entry[]> {
+    return this.call((db, options) => arrayOf(db.list(prefix, { ...range, ...options })));
+  }
+
+  list(prefix: string, range?: Range): Promise<string[]> {
+    return this.call((db, options) => listKeys(db, prefix, { ...range, ...options }));
+  }
+
+  async *pages(prefix: string): AsyncGenerator<string[], void> {
+    let page: string[] = [];
+    do {
+      page = await this.list(prefix, { after: page.at(-1), limit: pageLength });
+      yield page;
+    } while (page.length === pageLength);
+  }
+
+  /** Unlike `removePrefix`, this writes no line to the audit log for each call. */
+  async removeAll(prefix: string): Promise<void> {
+    for await (const page of this.pages(prefix)) {
+      await Promise.all(page.map((key) => this.run(({ draft }) => draft.remove(key))));
+    }
+  }
+}
+
+export async function listKeys(db: Client, prefix: string, options: ListOptions) {
+  return (await arrayOf(db.list(prefix, { ...options, keysOnly: true }))).map(({ key }) => key);
+}
+
+async function arrayOf<T>(items: AsyncIterable<T>): Promise<T[]> {
+  const all: T[] = [];
+  for await (const item of items) all.push(item);
+  return all;
+}

@@ -1,0 +1,35 @@
+import type { JobRecord } from '../job-record.js';
+import type { QueueDraft } from './queue-draft.js';
+
+const maxReasonLength = 16_000;
+const maxTracesLength = 32_000;
+/** This fits the spare bytes of a record. */
+const shortReasonLength = 80;
+
+export interface Failure {
+  readonly failedReason?: unknown;
+  /** The stack traces of all attempts, as JSON. */
+  readonly stacktrace?: string;
+}
+
+/** A failure must always be stored, so its texts are cut where they would not fit. */
+export function noteFailure({ draft }: QueueDraft, job: JobRecord, failure: Failure = {}): void {
+  const { failedReason, stacktrace } = failure;
+  if (failedReason !== undefined) {
+    const reason = typeof failedReason === 'string' ? failedReason : JSON.stringify(failedReason);
+    job.failedReason = cut(reason, draft.isShortOfRoom ? shortReasonLength : maxReasonLength);
+  }
+  if (stacktrace !== undefined && !draft.isShortOfRoom) job.stacktrace = latestOf(stacktrace);
+}
+
+function latestOf(json: string): string {
+  if (json.length <= maxTracesLength) return json;
+  const traces = (JSON.parse(json) as string[]).map((trace) => cut(trace, maxReasonLength));
+  let length = 0;
+  const tooOld = traces.findLastIndex((trace) => (length += trace.length) > maxTracesLength);
+  return JSON.stringify(traces.slice(tooOld + 1));
+}
+
+function cut(text: string, length: number): string {
+  return text.length > length ? `${text.slice(0, length)}…` : text;
+}

@@ -1,0 +1,56 @@
+import type { JobRecord } from '../job-record.js';
+import { release } from './deduplication.js';
+import { asChild, Parent } from './parent.js';
+import type { QueueDraft } from './queue-draft.js';
+import { refusals } from './refusals.js';
+
+/** How many ancestors one step removes with a job. The next keeps waiting, until it is removed itself. */
+const maxAncestors = 10;
+
+/** Removes a job that is no longer kept. Its parent stops waiting for it. */
+export function discard(queue: QueueDraft, job: JobRecord): void {
+  queue.erase(job);
+  leaveParent(queue, job)?.releaseIfDone();
+}
+
+/** For `Job.remove`. */
+export function remove(queue: QueueDraft, job: JobRecord): void {
+  freeDeduplicationId(queue, job);
+  discard(queue, job);
+  queue.emit('removed', { jobId: job.id, prev: job.state === 'waiting' ? 'wait' : job.state });
+}
+
+/** For `clean`, `drain` and `obliterate`. A parent in the same queue is removed with its last pending child. */
+export function purge(queue: QueueDraft, job: JobRecord, ancestors = 0): void {
+  freeDeduplicationId(queue, job);
+  queue.erase(job);
+  const parent = leaveParent(queue, job);
+  if (parent?.job.state !== 'waiting-children' || parent.hasPendingChildren) return;
+  if (parent.queue !== queue) parent.release();
+  else if (ancestors < maxAncestors) purge(queue, parent.job, ancestors + 1);
+}
+
+/** Returns false if the parent did not wait for the job. */
+export function separateFromParent(queue: QueueDraft, id: string, parentKey?: string): boolean {
+  const call = 'removeChildDependency';
+  const job = queue.existingJob(id, call);
+  if (parentKey === undefined || (job.parent && Parent.of(queue, job) === null)) {
+    throw refusals.noParent(parentKey, call);
+  }
+  const parent = leaveParent(queue, job);
+  if (parent === null) return false;
+  parent.releaseIfDone();
+  delete job.parent;
+  queue.save(job);
+  return true;
+}
+
+/** Returns the parent if it waited for the job. */
+function leaveParent(queue: QueueDraft, job: JobRecord): Parent | null {
+  const parent = Parent.of(queue, job);
+  return parent?.unlink('unprocessed', asChild(queue, job)) ? parent : null;
+}
+
+function freeDeduplicationId(queue: QueueDraft, { id, opts }: JobRecord): void {
+  if (opts.deduplication) release(queue, opts.deduplication.id, id);
+}

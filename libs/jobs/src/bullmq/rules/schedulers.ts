@@ -1,0 +1,94 @@
+import type { JobSchedulerJobOptions, RepeatableOptions } from 'bullmq';
+import { checkSizes } from '../job-record.js';
+import { store } from './add.js';
+import type { QueueDraft } from './queue-draft.js';
+import { refusals } from './refusals.js';
+import {
+  eraseScheduler,
+  latestJobId,
+  saveScheduler,
+  type Scheduler,
+  schedulerOf,
+} from './scheduler-record.js';
+
+// BullMQ computes the times of a cron pattern, and passes them in. The times of `every` are computed here.
+
+/** Replaces the scheduler, and its job if that has not started. Returns the id and the delay of the new job. */
+export function upsertScheduler(
+  queue: QueueDraft,
+  given: Omit<Scheduler, 'iterations'>,
+  jobOptions: JobSchedulerJobOptions,
+): [string, number] {
+  const former = schedulerOf(queue, given.id);
+  const formerJob = former && queue.job(latestJobId(former));
+  const isReplaced = formerJob && ['delayed', 'waiting', 'prioritized'].includes(formerJob.state);
+  if (isReplaced) queue.erase(formerJob);
+
+  const scheduler = { ...given, iterations: former?.iterations ?? 1 };
+  const isTaken = () => queue.job(latestJobId(scheduler)) !== null;
+  const every = Number(given.repeat.every);
+  if (every) {
+    const keepsRhythm = former !== null && Number(former.repeat.every) === every;
+    if (!keepsRhythm) scheduler.next = firstTime(queue, given.repeat);
+    else scheduler.next = isReplaced ? former.next : timeAfter(queue, former);
+    if (isTaken()) scheduler.next += every;
+    scheduler.repeat = { ...given.repeat, offset: given.repeat.offset ?? scheduler.next % every };
+  }
+  if (isTaken()) throw every ? refusals.bothTimesTaken() : refusals.timeTaken();
+  return [latestJobId(scheduler), schedule(queue, scheduler, jobOptions)];
+}
+
+/** Adds the next job when the latest has started. Returns its id; null if another call has done that, or the scheduler is gone. */
+export function advanceScheduler(
+  queue: QueueDraft,
+  { id, next }: Pick<Scheduler, 'id' | 'next'>,
+  startedJobId: string | undefined,
+  jobOptions: JobSchedulerJobOptions,
+): string | null {
+  const former = schedulerOf(queue, id);
+  if (former === null || latestJobId(former) !== startedJobId) return null;
+  const time = former.repeat.every ? timeAfter(queue, former) : next;
+  const scheduler = { ...former, next: time, iterations: former.iterations + 1 };
+  const jobId = latestJobId(scheduler);
+  if (queue.job(jobId, 'probably missing') !== null) {
+    queue.emit('duplicated', { jobId });
+    return null;
+  }
+  schedule(queue, scheduler, jobOptions);
+  return jobId;
+}
+
+export function removeScheduler(queue: QueueDraft, id: string): boolean {
+  const scheduler = eraseScheduler(queue, id);
+  const job = scheduler && queue.job(latestJobId(scheduler));
+  if (job?.state === 'delayed') {
+    queue.erase(job);
+    queue.emit('removed', { jobId: job.id, prev: 'delayed' });
+  }
+  return scheduler !== null;
+}
+
+function firstTime({ now }: QueueDraft, { startDate }: RepeatableOptions): number {
+  return Math.max(startDate ?? now, now);
+}
+
+/** Times that have passed are skipped. */
+function timeAfter({ now }: QueueDraft, { next, repeat }: Scheduler): number {
+  const every = Number(repeat.every);
+  if (next + every >= now) return next + every;
+  const offset = repeat.offset ?? 0;
+  return offset + (Math.floor((now - offset) / every) + 1) * every;
+}
+
+/** Stores the scheduler with its latest job, and returns the delay of that job. */
+function schedule(queue: QueueDraft, scheduler: Scheduler, given: JobSchedulerJobOptions): number {
+  const { repeat, data, next } = scheduler;
+  const id = latestJobId(scheduler);
+  const delay = Math.max(next - queue.now, 0);
+  const opts = { ...given, jobId: id, delay };
+  const job = { id, name: repeat.name, data, opts, timestamp: queue.now };
+  checkSizes(job);
+  saveScheduler(queue, scheduler);
+  store(queue, { ...job, repeatJobKey: scheduler.id });
+  return delay;
+}

@@ -1,0 +1,147 @@
+import { QuorateError } from '@quorate/client';
+import { root, sortable, uniqueName } from '../layout.js';
+import type { QueueAccess } from '../queue-access.js';
+import { type Added, type Addition, addOneOfMany } from '../rules/add.js';
+import type { Draft } from '../steps/draft.js';
+import { isStoreFull } from '../steps/patience.js';
+import { partsOf, storedForm } from './parts.js';
+
+// Jobs that do not fit one transaction are a batch. Its producer first stores all parts, where no worker sees them. One write then
+// commits the batch. After that, each part is replaced by its jobs in a step that any process can run.
+//
+//   batches                     JSON: the open batches by name
+//   batches/BATCH/producer      exists while the producer stores parts, with a TTL
+//   batches/BATCH/parts/N       additions
+//   batches/BATCH/results/N     for the producer: the results of a part, unless they are the given ids. With a TTL
+
+export const batchesKey = `${root}batches`;
+const producerLifetime = { ttlMs: 60_000 };
+const resultLifetime = { ttlMs: 10 * 60_000 };
+
+interface Batch {
+  readonly queues: readonly string[];
+  /** 0 or 1, so that the commit needs no room. */
+  readonly committed: number;
+}
+
+export type Batches = Record<string, Batch>;
+
+/** Adds all jobs or none, also if this process dies. */
+export async function addTogether(access: QueueAccess, additions: Addition[]): Promise<Added[]> {
+  const parts = partsOf(additions);
+  if (parts.length === 1) {
+    return access.run((queue) => additions.map((one) => addOneOfMany(queue, one)), 'addition');
+  }
+  const name = uniqueName();
+  await storeAndCommit(access, name, parts);
+  try {
+    const results: Added[] = [];
+    for (const [i, part] of parts.entries()) {
+      const added =
+        (await addPart(access, name, sortable(i), false)) ??
+        (await access.read<Added[]>(keyOf(name, `results/${sortable(i)}`)));
+      results.push(...(added ?? part.map(({ job }) => job.id)));
+    }
+    await access.run(({ draft }) => setBatch(draft, name, undefined));
+    return results;
+  } catch (cause) {
+    const { code = 'unexpected' } = cause as Partial<QuorateError>;
+    const message = `All ${additions.length} jobs are stored, and will run. But the call has failed with '${code}' before it knew their ids. Do not add them again.`;
+    throw new QuorateError(code, message, { outcome: 'unknown', cause });
+  }
+}
+
+/** Adds the rest of the committed batches of this queue. Returns whether there were any. */
+export async function finishBatches(access: QueueAccess, batches: Batches = {}): Promise<boolean> {
+  const open = Object.entries(batches).filter(
+    ([, { committed, queues }]) => committed && queues.includes(access.keys.name),
+  );
+  for (const [name] of open) {
+    const folder = keyOf(name, 'parts/');
+    for (const key of await access.list(folder)) {
+      await addPart(access, name, key.slice(folder.length), true);
+    }
+    await access.run(({ draft }) => setBatch(draft, name, undefined));
+  }
+  return open.length > 0;
+}
+
+/** Finishes or removes what dead producers have left. */
+export async function tidyBatches(access: QueueAccess): Promise<void> {
+  const batches = (await access.read<Batches>(batchesKey)) ?? {};
+  await finishBatches(access, batches);
+  for (const name of Object.keys(batches)) await removeIfGivenUp(access, name);
+}
+
+async function storeAndCommit(access: QueueAccess, name: string, parts: Addition[][]) {
+  const producer = keyOf(name, 'producer');
+  const queues = [...new Set(parts.flat().map(({ queue }) => queue))];
+  const checkProducer = (draft: Draft) => {
+    if (draft.get(producer) !== null) return;
+    const message = 'Storing the jobs has paused for over a minute. No job was added. Try again.';
+    throw new QuorateError('timeout', message, { retryable: true });
+  };
+  try {
+    await access.run(({ draft }) => {
+      draft.set(producer, '', producerLifetime);
+      setBatch(draft, name, { queues, committed: 0 });
+    }, 'addition');
+    for (const [i, part] of parts.entries()) {
+      await access.run(({ draft }) => {
+        checkProducer(draft);
+        draft.set(producer, '', producerLifetime);
+        draft.set(keyOf(name, `parts/${sortable(i)}`), storedForm(part));
+      }, 'addition');
+    }
+    await access.run(({ draft }) => {
+      checkProducer(draft);
+      draft.remove(producer);
+      setBatch(draft, name, { queues, committed: 1 });
+    });
+  } catch (error) {
+    // The parts may be what has filled the store. After another error, a worker removes them.
+    if (isStoreFull(error)) {
+      await access.run(({ draft }) => draft.remove(producer));
+      await removeIfGivenUp(access, name);
+    }
+    throw error;
+  }
+}
+
+/** null if another process has added the part. */
+function addPart(access: QueueAccess, name: string, number: string, keepsResults: boolean) {
+  return access.run((queue) => {
+    const { draft } = queue;
+    const key = keyOf(name, `parts/${number}`);
+    const part = draft.getJson(key) as Addition[] | null;
+    if (part === null) return null;
+    draft.remove(key);
+    const results = part.map((addition) => addOneOfMany(queue, addition));
+    if (keepsResults && part.some(({ job }, i) => job.id !== results[i])) {
+      draft.setJson(keyOf(name, `results/${number}`), results, resultLifetime);
+    }
+    return results;
+  });
+}
+
+async function removeIfGivenUp(access: QueueAccess, name: string): Promise<void> {
+  const isGivenUp = await access.run(
+    ({ draft }) =>
+      batchesIn(draft)[name]?.committed === 0 && draft.get(keyOf(name, 'producer')) === null,
+  );
+  if (!isGivenUp) return;
+  await access.removeAll(keyOf(name, 'parts/'));
+  await access.run(({ draft }) => setBatch(draft, name, undefined));
+}
+
+function batchesIn(draft: Draft): Batches {
+  return (draft.getJson(batchesKey) ?? {}) as Batches;
+}
+
+function setBatch(draft: Draft, name: string, batch: Batch | undefined): void {
+  draft.setJson(batchesKey, { ...batchesIn(draft), [name]: batch });
+}
+
+function keyOf(batch: string, name: string): string {
+  return `${batchesKey}/${batch}/${name}`;
+}

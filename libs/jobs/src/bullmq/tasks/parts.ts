@@ -1,0 +1,71 @@
+import { keyOfParent, spareBytes } from '../job-record.js';
+import { uniqueName } from '../layout.js';
+import type { Addition } from '../rules/add.js';
+import { maxDataInRecord } from '../rules/queue-draft.js';
+
+const maxWrites = 118;
+const maxCharacters = 128 * 1024;
+/** Events and counts. */
+const writesForQueue = 7;
+/** Its record, tickets, hold and number of pending children. */
+const writesForParent = 5;
+
+/** Splits additions into parts that each fit one transaction. No parent starts before its last child is added. */
+export function partsOf(additions: readonly Addition[]): Addition[][] {
+  holdParents(additions);
+  const parts = [new Part()];
+  for (const addition of additions) {
+    while (parts.at(-1)?.take(addition) === false) parts.push(new Part());
+  }
+  return parts.map((part) => part.additions);
+}
+
+/** The part as JSON. Spaces make it as large as its jobs will be, so a part that is stored can be added even in a full store. */
+export function storedForm(part: readonly Addition[]): string {
+  let bytes = 0;
+  for (const { queue, job } of part) {
+    const names = [queue, job.id, job.parent?.queueKey, job.opts.deduplication?.id].join();
+    const keys = 2 + (job.parent ? 2 : 0) + (job.opts.deduplication ? 4 : 0);
+    bytes += spareBytes + (keys + Number(hasOwnData(job))) * (110 + Buffer.byteLength(names));
+  }
+  return JSON.stringify(part) + ' '.repeat(bytes);
+}
+
+function hasOwnData({ data }: Addition['job']): boolean {
+  return data.length > maxDataInRecord;
+}
+
+function holdParents(additions: readonly Addition[]): void {
+  const children = new Map<string, [first: Addition, last: Addition]>();
+  for (const addition of additions) {
+    const parent = keyOfParent(addition.job);
+    if (parent) children.set(parent, [children.get(parent)?.[0] ?? addition, addition]);
+  }
+  for (const [first, last] of children.values()) {
+    if (first !== last) first.beginsHold = last.endsHold = uniqueName();
+  }
+}
+
+class Part {
+  readonly additions: Addition[] = [];
+  readonly #queues = new Set<string>();
+  readonly #parents = new Set<string | undefined>();
+  #writes = 0;
+  #characters = 0;
+
+  /** Returns false if the addition does not fit. The first always fits. */
+  take(addition: Addition): boolean {
+    const { queue, job } = addition;
+    this.#queues.add(queue).add(job.parent?.queueKey ?? queue);
+    if (job.parent) this.#parents.add(keyOfParent(job));
+    this.#writes += 2 + Number(hasOwnData(job)) + (job.parent ? 1 : 0);
+    // Deduplication may also remove the former job.
+    if (job.opts.deduplication) this.#writes += 5;
+    this.#characters += JSON.stringify(addition).length;
+    const shared = this.#queues.size * writesForQueue + this.#parents.size * writesForParent;
+    const fits = this.#writes + shared <= maxWrites && this.#characters <= maxCharacters;
+    if (!fits && this.additions.length > 0) return false;
+    this.additions.push(addition);
+    return true;
+  }
+}

@@ -1,0 +1,86 @@
+import type { FinishedStatus, KeepJobs } from 'bullmq';
+import { numberOf } from '../job-record.js';
+import type { QueueAccess } from '../queue-access.js';
+import { discard } from '../rules/remove.js';
+import { Chore } from './chore.js';
+import { changeEach } from './sweeps.js';
+
+/** Which finished jobs stay. `limit` is the most jobs that one run removes for their age. */
+export interface Keep {
+  readonly count: number;
+  readonly ageMs: number;
+  readonly limit: number;
+}
+
+const maxInOneRun = 1000;
+/** Workers wait for the removal only while so much more than the wanted count or age is stored. */
+const slack = 1.1;
+const minListedForAge = 32;
+
+/** @param option `removeOnComplete` or `removeOnFail` */
+export function keepOf(option: boolean | number | KeepJobs | undefined): Keep {
+  const given: { count?: number; age?: number; limit?: number } =
+    typeof option === 'object' ? option : { count: option === true ? 0 : countIn(option) };
+  const { count = -1, age = Infinity, limit = maxInOneRun } = given;
+  return { count: count < 0 ? Infinity : numberOf(count), ageMs: age * 1000, limit };
+}
+
+function countIn(option: unknown): number {
+  return typeof option === 'number' ? option : -1;
+}
+
+/** Removes the oldest finished jobs of one state. This is no part of a job's last step, where all workers would conflict about them. */
+export class Retention {
+  readonly chore = new Chore(() => this.#removeOldest());
+  #keep = keepOf(false);
+  /** No stored job has finished earlier. */
+  #oldest = -Infinity;
+  #listedForAge = maxInOneRun;
+
+  constructor(
+    private readonly access: QueueAccess,
+    private readonly state: FinishedStatus,
+  ) {}
+
+  /** Call this after a job has finished. Never rejects. */
+  async apply(keep: Keep): Promise<void> {
+    if (keep.count === 0 || !this.#exceeds(keep, 1)) return;
+    this.#keep = keep;
+    const run = this.chore.request();
+    if (this.#exceeds(keep, slack)) await run;
+  }
+
+  get #countKey(): string {
+    return this.access.keys.key('counts', this.state);
+  }
+
+  get #count(): number {
+    return Number(this.access.store.cache.get(this.#countKey)?.value ?? 0);
+  }
+
+  #exceeds({ count, ageMs }: Keep, factor: number): boolean {
+    const isTooOld = ageMs !== Infinity && Date.now() - this.#oldest >= ageMs * factor;
+    return isTooOld || this.#count > count * factor;
+  }
+
+  async #removeOldest(): Promise<void> {
+    const { access } = this;
+    const { count, ageMs, limit } = this.#keep;
+    const until = Date.now() - ageMs;
+    const surplus = Math.max(Math.ceil(this.#count - count), 0);
+    const listed = Math.min(surplus + (ageMs === Infinity ? 0 : this.#listedForAge), maxInOneRun);
+    const tickets = await access.list(access.keys.tickets(this.state), { limit: listed });
+    const times = tickets.map((ticket) => access.keys.numberIn(ticket));
+    const tooOld = Math.min(times.filter((time) => time <= until).length, limit);
+    const chosen = tickets.slice(0, Math.max(surplus, tooOld));
+    await changeEach(access, chosen, (queue, job) => {
+      // Another process may have removed the surplus meanwhile.
+      const isOld = (job.finishedOn ?? 0) <= until;
+      if (isOld || queue.draft.isAtLeast(this.#countKey, Math.floor(count) + 1)) {
+        discard(queue, job);
+      }
+    });
+    this.#listedForAge = 2 * tooOld + minListedForAge;
+    this.#oldest = times[chosen.length] ?? times.at(-1) ?? this.#oldest;
+  }
+}

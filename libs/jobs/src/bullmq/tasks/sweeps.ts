@@ -1,0 +1,120 @@
+import type { JobState } from 'bullmq';
+import { isFinished, type JobRecord } from '../job-record.js';
+import { states, trash } from '../layout.js';
+import type { QueueAccess } from '../queue-access.js';
+import { isLocked } from '../rules/locks.js';
+import type { QueueDraft } from '../rules/queue-draft.js';
+import { purge } from '../rules/remove.js';
+import { isLatestOfScheduler } from '../rules/scheduler-record.js';
+import { weightIn, weightKeyOf } from '../steps/streams.js';
+
+// Changes of many jobs. Each job is a step of its own, so workers continue meanwhile, and an interrupted call can be repeated.
+
+/** Returns false if it leaves the job alone. */
+type Change = (queue: QueueDraft, job: JobRecord) => unknown;
+
+/** Returns the ids of the changed jobs. */
+export async function changeEach(access: QueueAccess, tickets: string[], change: Change) {
+  const ids = await Promise.all(
+    tickets.map((ticket) =>
+      access.run((queue) => {
+        const job = queue.jobWith(ticket);
+        return job && change(queue, job) !== false ? [job.id] : [];
+      }),
+    ),
+  );
+  return ids.flat();
+}
+
+/** Changes the jobs of a state in their order, up to a time in their tickets. Returns the ids of the changed jobs. */
+export async function sweep(
+  access: QueueAccess,
+  state: JobState,
+  change: Change,
+  { limit = Infinity, until = Infinity } = {},
+): Promise<string[]> {
+  const { keys } = access;
+  const ids: string[] = [];
+  // Producers and workers may add tickets faster than they are changed here.
+  let unseen = (await access.read<number>(keys.key('counts', state))) ?? 0;
+  if (unseen === 0) return ids;
+  for await (const page of access.pages(keys.tickets(state))) {
+    const tickets = page.filter((ticket) => keys.numberIn(ticket) <= until);
+    unseen = tickets.length < page.length ? 0 : unseen - page.length;
+    while (tickets.length > 0 && ids.length < limit) {
+      ids.push(...(await changeEach(access, tickets.splice(0, limit - ids.length), change)));
+    }
+    if (unseen <= 0 || ids.length >= limit) break;
+  }
+  return ids;
+}
+
+export function purgeOlder(access: QueueAccess, state: JobState, time = Infinity, limit?: number) {
+  const purgeIfOld: Change = (queue, job) => {
+    const isOld = (job.finishedOn ?? job.processedOn ?? job.timestamp) <= time;
+    const isNeeded = isLocked(queue, job) || (!isFinished(job) && isLatestOfScheduler(queue, job));
+    if (isOld && !isNeeded) purge(queue, job);
+    return isOld && !isNeeded;
+  };
+  const until = state === 'completed' || state === 'failed' ? time : Infinity;
+  return sweep(access, state, purgeIfOld, { limit: limit ?? Infinity, until });
+}
+
+/** A job that is added meanwhile stays whole. */
+export async function obliterate(access: QueueAccess, force: boolean): Promise<void> {
+  const { keys } = access;
+  await access.run((queue) => {
+    if (queue.meta().paused === undefined) throw new Error('Cannot obliterate non-paused queue');
+    if (!force && queue.count('active') > 0) {
+      throw new Error('Cannot obliterate queue with active jobs');
+    }
+  });
+  for (const folder of ['schedule', 'schedulers', 'deduplication', 'metrics'] as const) {
+    await access.removeAll(keys.key(folder));
+  }
+  for (const state of states) await sweep(access, state, purge);
+  await trimEvents(access, 0);
+  await access.run(({ draft }) => {
+    for (const key of [keys.meta, keys.limiter, keys.lastId]) draft.remove(key);
+    for (const key of [weightKeyOf(keys.events), ...states.map((one) => keys.key('counts', one))]) {
+      if (draft.get(key) === '0') draft.remove(key);
+    }
+  });
+}
+
+/** Removes the oldest events, and leaves at least this weight. Returns the removed weight. */
+export async function trimEvents(access: QueueAccess, keptWeight: number): Promise<number> {
+  const stream = access.keys.events;
+  const weightKey = weightKeyOf(stream);
+  const removeIfSurplus = ({ draft }: QueueDraft, key: string) => {
+    const weight = weightIn(key);
+    if (draft.get(key) === null || !draft.isAtLeast(weightKey, keptWeight + weight)) return 0;
+    draft.remove(key);
+    draft.increment(weightKey, -weight);
+    return weight;
+  };
+  let removed = 0;
+  let surplus = ((await access.read<number>(weightKey)) ?? 0) - keptWeight;
+  for await (const page of access.pages(`${stream}/`)) {
+    const old = page.filter((key) => (surplus -= weightIn(key)) >= 0);
+    const steps = old.map((key) => access.run((queue) => removeIfSurplus(queue, key)));
+    for (const weight of await Promise.all(steps)) removed += weight;
+    if (surplus <= 0) break;
+  }
+  return removed;
+}
+
+/** Removes the logs and links of removed jobs. */
+export async function emptyTrash(access: QueueAccess): Promise<void> {
+  const limit = 32;
+  for (let found = limit; found === limit;) {
+    const folders = await access.entries(trash, { limit });
+    await Promise.all(
+      folders.map(async ({ key, value: prefix }) => {
+        await access.removeAll(prefix);
+        await access.run(({ draft }) => draft.remove(key));
+      }),
+    );
+    found = folders.length;
+  }
+}

@@ -1,0 +1,92 @@
+import { warnOnce } from '@quorate/client/internals';
+import type { FinishedStatus } from 'bullmq';
+import type { QueueAccess } from '../queue-access.js';
+import type { Meta } from '../rules/queue-draft.js';
+import { weightKeyOf } from '../steps/streams.js';
+import { Chore } from './chore.js';
+import { type Keep, Retention } from './retention.js';
+import { trimEvents } from './sweeps.js';
+
+const defaultMaxEvents = 10_000;
+/** Jobs that are kept for ever get a warning when they take about this part of the quota. */
+const warnedShare = 0.1;
+/** About what a finished job takes without its data and result. */
+const bytesOfJob = 450;
+const bytesBetweenChecks = 32 * 1024;
+
+/** Keeps the size of a queue within what its options say, and warns if they say nothing. */
+export class Upkeep {
+  readonly #retention: Record<FinishedStatus, Retention>;
+  readonly #trimming = new Chore(() => this.#trimEvents());
+  /** It differs between processes, so that they seldom trim at the same time. */
+  readonly #eventSlack = 1.1 + Math.random() / 5;
+  #maxEvents: number | undefined;
+  readonly #kept = {
+    completed: { jobs: 0, bytes: 0, checksAt: 0 },
+    failed: { jobs: 0, bytes: 0, checksAt: 0 },
+  };
+
+  constructor(private readonly access: QueueAccess) {
+    this.#retention = {
+      completed: new Retention(access, 'completed'),
+      failed: new Retention(access, 'failed'),
+    };
+  }
+
+  /** Never rejects. */
+  get done(): Promise<unknown> {
+    const { completed, failed } = this.#retention;
+    return Promise.all([this.#trimming.done, completed.chore.done, failed.chore.done]);
+  }
+
+  /** @param maxEvents replaces the limit of the queue */
+  afterEvents(maxEvents?: number): void {
+    this.#maxEvents = maxEvents;
+    if (this.#hasTooManyEvents()) void this.#trimming.request();
+  }
+
+  /**
+   * Never rejects.
+   * @param bytes of the job's data, result and errors
+   */
+  async afterJob(state: FinishedStatus, keep: Keep, bytes: () => number): Promise<void> {
+    if (keep.count !== Infinity || keep.ageMs !== Infinity) {
+      return this.#retention[state].apply(keep);
+    }
+    const kept = this.#kept[state];
+    kept.jobs++;
+    kept.bytes += bytesOfJob + bytes();
+    if (kept.bytes < kept.checksAt) return;
+    kept.checksAt = kept.bytes * 1.2 + bytesBetweenChecks;
+    this.#warnIfLarge(state, kept.bytes / kept.jobs).catch(() => null);
+  }
+
+  async #warnIfLarge(state: FinishedStatus, bytesOfEach: number): Promise<void> {
+    const { keys, store } = this.access;
+    const bytes = Number(store.cache.get(keys.key('counts', state))?.value ?? 0) * bytesOfEach;
+    if (bytes < bytesBetweenChecks) return;
+    const { quota } = await store.db.status();
+    if (bytes < (quota?.limitBytes ?? Infinity) * warnedShare) return;
+    const option = state === 'completed' ? 'removeOnComplete' : 'removeOnFail';
+    warnOnce(
+      `The BullMQ queue '${keys.name}' keeps its ${state} jobs for ever, and they already take a tenth of the store's quota or more. A full store refuses new jobs and all other new keys. Set ${option}, for example to { count: 1000 }.`,
+    );
+  }
+
+  #eventLimit(): number {
+    const { keys, store } = this.access;
+    const meta = JSON.parse(store.cache.get(keys.meta)?.value ?? '{}') as Meta;
+    return this.#maxEvents ?? Number(meta['opts.maxLenEvents'] ?? defaultMaxEvents);
+  }
+
+  #hasTooManyEvents(): boolean {
+    const { keys, store } = this.access;
+    const weight = Number(store.cache.get(weightKeyOf(keys.events))?.value ?? 0);
+    return weight > this.#eventLimit() * this.#eventSlack + 100;
+  }
+
+  async #trimEvents(): Promise<void> {
+    await this.access.store.cache.load([this.access.keys.meta], {});
+    if (this.#hasTooManyEvents()) await trimEvents(this.access, this.#eventLimit());
+  }
+}

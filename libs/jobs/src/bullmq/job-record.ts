@@ -26,6 +26,8 @@ export interface JobRecord extends Omit<NewJob, 'data'> {
   attemptsMade?: number;
   attemptsStarted?: number;
   stalledCounter?: number;
+  /** Of the worker that has the active job. */
+  token?: string;
   processedBy?: string | undefined;
   processedOn?: number;
   finishedOn?: number;

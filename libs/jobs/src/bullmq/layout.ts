@@ -12,7 +12,7 @@ import { nextMicrosecond } from '../next-microsecond.js';
 //     ready/1/PRIORITY-ORDER/ID        the ticket of a prioritized job
 //     STATE/TIME-ORDER/ID              the ticket of a job in another state. A delayed job is due at that time
 //     counts/STATE                     the number of tickets
-//     locks/ID                         the token of an active job's worker, with a TTL
+//     locks/ID                         exists while an active job's worker renews its TTL
 //     attached/FOLDER/logs/NUMBER      a row of the log of the job whose record names the folder
 //     attached/FOLDER/LINK/CHILD       a link from that job to a child, with the child's result or error
 //     attached/FOLDER/pending          the number of links for which that job waits
@@ -20,7 +20,7 @@ import { nextMicrosecond } from '../next-microsecond.js';
 //     schedulers/ID, schedule/TIME/ID  a job scheduler, and the time of its next job
 //     deduplication/ID, metrics/…, limiter, meta, last-id
 //   trash/FOLDER                       the prefix of a folder whose job was removed
-//   clients/QUEUE/KIND/NAME            a running Worker or QueueEvents, with a lease
+//   clients/QUEUE/KIND/NAME            a running Worker or QueueEvents, with a TTL
 //   batches, batches/BATCH/…           additions that need several transactions: see tasks/batches.ts
 //   receipts/LANE, reserve             see steps/
 //

@@ -11,7 +11,8 @@ import { Upkeep } from './tasks/upkeep.js';
 
 /** What the backends of one queue share, so that they do not conflict with each other. */
 export interface OpenQueue {
-  /** Workers have a lane of their own, so a renewal never waits behind many additions. */
+  /** Each has its own lane. So no worker waits behind many additions, and no renewal behind a claim that conflicts. */
+  readonly forRenewals: QueueAccess;
   readonly forWorkers: QueueAccess;
   readonly forOthers: QueueAccess;
   readonly numbers: JobNumbers;
@@ -44,6 +45,7 @@ export class OpenQueues {
     const keys = new Layout(name);
     const background = this.#newAccess(keys);
     const queue = {
+      forRenewals: this.#newAccess(keys),
       forWorkers: this.#newAccess(keys),
       forOthers: this.#newAccess(keys),
       numbers: new JobNumbers(background),

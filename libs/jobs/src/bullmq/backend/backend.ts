@@ -7,7 +7,7 @@ import type {
   MoveToWaitingChildrenOpts,
   RetryJobOpts,
 } from 'bullmq';
-import { type Claim, defaultLockMs } from '../rules/claim.js';
+import { type Claim, defaultLockMs, promoteDue } from '../rules/claim.js';
 import type { Failure } from '../rules/failure.js';
 import { announceIfDrained, complete, type Ending, fail } from '../rules/finish.js';
 import * as giveBack from '../rules/give-back.js';
@@ -15,6 +15,7 @@ import { limitedMs } from '../rules/limits.js';
 import { extendLock } from '../rules/locks.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import { advanceScheduler } from '../rules/schedulers.js';
+import { pause } from '../steps/patience.js';
 import { tidyBatches } from '../tasks/batches.js';
 import { keepOf } from '../tasks/retention.js';
 import { changeEach } from '../tasks/sweeps.js';
@@ -23,6 +24,8 @@ import { ClaimingCalls } from './claiming-calls.js';
 
 /** After this many conflicts, a job ends without a claim of the next job, which other workers seem to want too. */
 const maxConflictsWithClaim = 4;
+/** After an outage, the worker of a job may need this much longer to reach the cluster than the worker that checks. */
+const returnMs = 3000;
 
 type Removal = boolean | number | KeepJobs | undefined;
 
@@ -92,9 +95,10 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
   }
 
   retryJob(id: string, isFirst: boolean, token = '0', options?: RetryJobOpts): Promise<void> {
-    return this.#letGo(id, token, (queue) =>
-      giveBack.retryNow(queue, { id, token }, isFirst, options?.fieldsToUpdate),
-    );
+    return this.#letGo(id, token, (queue) => {
+      if (this.role === 'worker') promoteDue(queue, this.lookout.tickets);
+      giveBack.retryNow(queue, { id, token }, isFirst, options?.fieldsToUpdate);
+    });
   }
 
   /** Returns how long the rate limit still lasts. */
@@ -112,7 +116,8 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
   }
 
   extendLock(id: string, token: string, ms: number): Promise<number> {
-    return this.access.run((queue) => Number(extendLock(queue, id, token, ms)));
+    const access = this.queue.forRenewals.with(this.access.patience);
+    return access.run((queue) => Number(extendLock(queue, id, token, ms)));
   }
 
   async extendLocks(ids: string[], tokens: string[], ms: number): Promise<string[]> {
@@ -134,12 +139,13 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
   async moveStalledJobsToWait(): Promise<string[]> {
     const { access } = this;
     const { keys } = access;
-    const { maxStalledCount = 1 } = this.options;
+    const { maxStalledCount = 1, stalledInterval = 0 } = this.options;
     const active = await access.list(keys.tickets('active'));
     const locks = new Set(active.length > 0 ? await access.list(keys.key('locks')) : []);
     const unlocked = active.filter((ticket) => !locks.has(keys.key('locks', keys.idIn(ticket))));
     void this.queues.emptying.request();
     await tidyBatches(access).catch((error: unknown) => this.report(error));
+    if (unlocked.length > 0) await pause(Math.min(stalledInterval, returnMs), this.ended.signal);
     return changeEach(access, unlocked, (queue, job) =>
       giveBack.recoverIfStalled(queue, job, maxStalledCount),
     );

@@ -7,6 +7,8 @@ import { ChangingCalls } from './changing-calls.js';
 
 /** A claim that is given up may still be applied, and its job would stall. So a worker that stops waits this long for the answer. */
 const lastClaimMs = 2000;
+/** The start of the watch discards all that was listed, so a claim waits this long for that start. */
+const startMs = 1000;
 /** The head start of each idle process that has a better right to a new job. */
 const headStartMs = 5;
 const maxHeadStarts = 10;
@@ -27,10 +29,12 @@ export class ClaimingCalls extends ChangingCalls {
   async moveToActive(token: string): Promise<NextJob> {
     const { signal } = this.#claims;
     const interrupted = this.#waits.signal;
-    const { waiting } = this.#lookout.tickets;
+    const { waiting } = this.lookout.tickets;
+    await this.lookout.bell.until(() => this.lookout.hasStarted, startMs, interrupted);
     const hasWaited = this.#hasWaited;
     this.#hasWaited = false;
-    if (hasWaited && !this.#hasWork()) return this.nextJobOf({ type: 'empty' });
+    if (interrupted.aborted || (hasWaited && !this.#hasWork()))
+      return this.nextJobOf({ type: 'empty' });
     // `getNextJob` must find a job that another process has just added, of which the watch may not have told yet.
     if (!hasWaited && waiting.known.length === 0) waiting.forget();
     try {
@@ -38,7 +42,10 @@ export class ClaimingCalls extends ChangingCalls {
       const access = this.access.with({ ...this.access.patience, signal });
       this.promoteManyDue();
       const step = (queue: QueueDraft, conflicts: number) => this.claim(queue, token, conflicts);
-      return await this.nextJobOf(await this.run(step, 'work', access));
+      const next = await this.nextJobOf(await this.run(step, 'work', access));
+      // Without a due time, BullMQ claims jobs for all its free slots before it starts any job or renews any lock.
+      if (next[0] !== null) next[3] = Date.now();
+      return next;
     } catch (error) {
       await this.restAfter(error, interrupted);
       return this.nextJobOf({ type: 'empty' });
@@ -48,7 +55,7 @@ export class ClaimingCalls extends ChangingCalls {
   /** The score is the time from which BullMQ should claim. */
   async waitForJob(seconds: number): Promise<{ member: string; score: number } | null> {
     const { signal } = this.#waits;
-    const lookout = this.#lookout;
+    const lookout = this.lookout;
     const end = Date.now() + Math.round(seconds * 1000);
     const hasNews = () => this.#hasWork() || lookout.nextDueTime < end;
     const isWoken = await lookout.bell.until(hasNews, seconds * 1000, signal);
@@ -80,7 +87,7 @@ export class ClaimingCalls extends ChangingCalls {
   }
 
   protected claim(queue: QueueDraft, token: string, conflicts: number): Claim {
-    const { tickets, openings } = this.#lookout;
+    const { tickets, openings } = this.lookout;
     if (conflicts > 0) tickets.shares.noteConflict();
     const result = claim(queue, tickets, token, this.options);
     this.#blockedAt = result.type === 'blocked' ? openings : -1;
@@ -90,7 +97,7 @@ export class ClaimingCalls extends ChangingCalls {
   /** Call this before a claim, so that priorities also hold among more due jobs than a claim can promote. */
   protected promoteManyDue(): void {
     const { keys } = this.access;
-    const { known } = this.#lookout.tickets.delayed;
+    const { known } = this.lookout.tickets.delayed;
     const isDue = (ticket?: string) => ticket !== undefined && keys.numberIn(ticket) <= Date.now();
     if (this.#isPromoting || !isDue(known[maxPromotedInClaim])) return;
     this.#isPromoting = true;
@@ -108,11 +115,11 @@ export class ClaimingCalls extends ChangingCalls {
   }
 
   protected get hasDelayedJobs(): boolean {
-    return this.#lookout.nextDueTime !== Infinity;
+    return this.lookout.nextDueTime !== Infinity;
   }
 
   /** The watch begins with the first claim. */
-  get #lookout() {
+  protected get lookout() {
     const { lookout } = this.queue;
     if (!this.#isWatching) lookout.useUntil(this.ended.signal);
     this.#isWatching = true;
@@ -120,11 +127,11 @@ export class ClaimingCalls extends ChangingCalls {
   }
 
   #dueTime(): number {
-    return this.hasDelayedJobs ? this.#lookout.nextDueTime : 0;
+    return this.hasDelayedJobs ? this.lookout.nextDueTime : 0;
   }
 
   #hasWork(): boolean {
-    const { mayHaveWaitingJob, openings, nextDueTime } = this.#lookout;
+    const { mayHaveWaitingJob, openings, nextDueTime } = this.lookout;
     return nextDueTime <= Date.now() || (mayHaveWaitingJob && openings !== this.#blockedAt);
   }
 }

@@ -34,7 +34,7 @@ export class Connection extends EventEmitter {
     protected readonly queues: OpenQueues,
     private readonly name: string,
     protected readonly options: Partial<WorkerOptions>,
-    role: Role,
+    protected readonly role: Role,
   ) {
     super();
     this.prefix = options.prefix ?? 'bull';

@@ -11,6 +11,8 @@ export class Lookout {
   readonly tickets: TicketChoice;
   /** Grows with each change that may end a pause, or free a place within the global concurrency. */
   openings = 0;
+  /** Whether the watch has begun or failed. */
+  hasStarted = false;
   readonly #gates: readonly string[];
   readonly #workers: string;
   #users = 0;
@@ -45,6 +47,7 @@ export class Lookout {
     });
     if (++this.#users > 1) return;
     observers.add(this.#note);
+    this.hasStarted = false;
     this.#watching = new AbortController();
     void this.#keepWatching(this.#watching.signal);
   }
@@ -53,7 +56,7 @@ export class Lookout {
   async #keepWatching(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       this.#forget();
-      await this.#watch(signal).catch(() => null);
+      await this.#watch(signal).catch(() => (this.hasStarted ||= !signal.aborted));
       await pause(restartMs, signal, false);
     }
   }
@@ -62,6 +65,7 @@ export class Lookout {
     const access = this.access.with({ timeoutMs: Infinity, signal });
     const { waiting, delayed, shares } = this.tickets;
     const { index } = await access.readTogether(this.#gates);
+    this.hasStarted = true;
     // What was listed before that index may lack tickets.
     this.#forget();
     for (const key of await access.list(this.#workers)) shares.noteWorker(key, true);

@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import { hostname } from 'node:os';
 import { hasCode } from '@quorate/client/internals';
 import { uniqueName } from '../layout.js';
@@ -6,45 +5,42 @@ import type { QueueAccess } from '../queue-access.js';
 import { pause } from '../steps/patience.js';
 
 const ttlMs = 30_000;
-const retryMs = 1000;
 
-/** Lists a Worker or QueueEvents among the clients of its queue. No job depends on that, so failures are not reported. */
+/**
+ * Lists a Worker or QueueEvents among the clients of its queue. No job depends on that, so failures are not reported. It takes no lease,
+ * whose timer would run millions of times in a test that advances fake timers by a month.
+ */
 export class Presence {
   /** Resolves after the first attempt. */
-  readonly listed: Promise<void>;
-  ended: Promise<void> | undefined;
+  readonly listed: Promise<unknown>;
+  readonly ended: Promise<void>;
+  readonly #key: string;
 
-  constructor(access: QueueAccess, kind: 'worker' | 'events', name: string, until: AbortSignal) {
-    const key = `${access.keys.clients}${kind}/${uniqueName()}`;
-    // This is the form of a line in Redis's CLIENT LIST, which BullMQ parses.
-    const line = `addr=${hostname()} pid=${process.pid} name=${name}`;
-    this.listed = new Promise((resolve) => {
-      this.ended = keepKey(access, key, line, until, resolve).then(resolve);
-    });
+  constructor(
+    private readonly access: QueueAccess,
+    kind: 'worker' | 'events',
+    private readonly name: string,
+    private readonly until: AbortSignal,
+  ) {
+    this.#key = `${access.keys.clients}${kind}/${uniqueName()}`;
+    this.listed = this.#write();
+    this.ended = this.#keep();
   }
-}
 
-async function keepKey(
-  access: QueueAccess,
-  key: string,
-  value: string,
-  until: AbortSignal,
-  attempted: () => void,
-): Promise<void> {
-  const { db } = access.store;
-  while (!until.aborted) {
-    let lease;
-    try {
-      lease = await db.lease({ ttlMs, signal: until });
-      await db.set(key, value, { lease, signal: until });
-      attempted();
-      if (!lease.signal.aborted) await once(lease.signal, 'abort', { signal: until });
-    } catch (error) {
-      if (hasCode(error, 'closed')) return;
-      attempted();
-    } finally {
-      await lease?.[Symbol.asyncDispose]();
+  async #keep(): Promise<void> {
+    let error = await this.listed;
+    while (!this.until.aborted && !hasCode(error, 'closed')) {
+      await pause(ttlMs / 3, this.until, false);
+      error = await this.#write();
     }
-    await pause(retryMs, until, false);
+    await this.access.store.db.remove(this.#key, { timeoutMs: 1000 }).catch(() => null);
+  }
+
+  /** Resolves with the error, if there is one. */
+  #write(): Promise<unknown> {
+    // This is the form of a line in Redis's CLIENT LIST, which BullMQ parses.
+    const line = `addr=${hostname()} pid=${process.pid} name=${this.name}`;
+    const options = { ttlMs, signal: this.until };
+    return this.access.store.db.set(this.#key, line, options).catch((error: unknown) => error);
   }
 }

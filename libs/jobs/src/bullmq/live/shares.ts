@@ -1,7 +1,7 @@
 import { processName } from '../layout.js';
 
 /** How long a process keeps to its share after a conflict. */
-const sharingMs = 1000;
+const sharingMs = 5000;
 /** A process takes a job of another share when it has passed over that job for this time. */
 const maxPassedOverMs = 200;
 

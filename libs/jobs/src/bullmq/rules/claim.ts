@@ -29,12 +29,7 @@ export function claim(
   token: string,
   worker: Partial<WorkerOptions>,
 ): Claim {
-  let promoted = 0;
-  for (const ticket of tickets.due(queue)) {
-    promoteTicket(queue, ticket);
-    if (++promoted === maxPromotedInClaim) break;
-  }
-
+  promoteDue(queue, tickets);
   const meta = queue.meta();
   const rateLimit = rateLimitOf(meta, worker.limiter);
   const ms = rateLimit ? limitedMs(queue, rateLimit.max) : 0;
@@ -44,13 +39,22 @@ export function claim(
   const job = firstJob(queue, tickets.ready(queue, (rateLimit ?? meta.concurrency) !== undefined));
   if (job === null) return { type: 'empty' };
   if (rateLimit) countStart(queue, rateLimit);
+  job.token = token;
   job.processedOn = queue.now;
   job.processedBy = worker.name ?? job.processedBy;
   job.attemptsStarted = (job.attemptsStarted ?? 0) + 1;
   queue.move(job, 'active');
-  lock(queue, job.id, token, worker.lockDuration ?? defaultLockMs);
+  lock(queue, job.id, worker.lockDuration ?? defaultLockMs);
   queue.emit('active', { jobId: job.id, prev: 'waiting' });
   return { type: 'job', job };
+}
+
+export function promoteDue(queue: QueueDraft, tickets: Tickets): void {
+  let promoted = 0;
+  for (const ticket of tickets.due(queue)) {
+    promoteTicket(queue, ticket);
+    if (++promoted === maxPromotedInClaim) break;
+  }
 }
 
 export function promoteTicket(queue: QueueDraft, ticket: string): void {

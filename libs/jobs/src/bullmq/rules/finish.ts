@@ -25,7 +25,7 @@ export function complete(queue: QueueDraft, ending: Ending, result: string): voi
   const job = queue.existingJob(id, call);
   if (new Parent(queue, job).hasPendingChildren) throw refusals.pendingChildren(id, call);
   if (job.failedChildren) throw refusals.failedChildren(id, call);
-  checkLock(queue, job, call, token);
+  checkLock(job, call, token);
   job.returnvalue = result;
   finish(queue, job, 'completed', ending);
   queue.emit('completed', { jobId: id, returnvalue: result, prev: 'active' });

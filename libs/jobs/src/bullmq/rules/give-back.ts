@@ -46,7 +46,7 @@ export function waitForChildren(queue: QueueDraft, held: Held, child?: ParentOpt
   if (job.failedChildren) throw refusals.failedChildren(job.id, call);
   const parent = new Parent(queue, job);
   if (!(child ? parent.has('unprocessed', child) : parent.hasPendingChildren)) return false;
-  checkLock(queue, job, call, held.token);
+  checkLock(job, call, held.token);
   queue.move(job, 'waiting-children');
   queue.emit('waiting-children', { jobId: job.id, prev: 'active' });
   return true;

@@ -109,6 +109,7 @@ export class QueueDraft {
 
   #place(job: JobRecord, state: JobState, place: string): void {
     if (job.place !== '') this.#removeTicket(job);
+    if (state !== 'active') delete job.token;
     job.state = state;
     job.place = place;
     this.draft.set(this.keys.ticket(job), '');

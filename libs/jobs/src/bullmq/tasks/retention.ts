@@ -13,8 +13,9 @@ export interface Keep {
 }
 
 const maxInOneRun = 1000;
-/** Workers wait for the removal only while so much more than the wanted count or age is stored. */
+/** In a busy queue, workers wait for the removal only while so much more than the wanted count or age is stored. */
 const slack = 1.1;
+const busyMs = 100;
 const minListedForAge = 32;
 
 /** @param option `removeOnComplete` or `removeOnFail` */
@@ -35,6 +36,7 @@ export class Retention {
   #keep = keepOf(false);
   /** No stored job has finished earlier. */
   #oldest = -Infinity;
+  #requestedAt = -Infinity;
   #listedForAge = maxInOneRun;
 
   constructor(
@@ -47,7 +49,9 @@ export class Retention {
     if (keep.count === 0 || !this.#exceeds(keep, 1)) return;
     this.#keep = keep;
     const run = this.chore.request();
-    if (this.#exceeds(keep, slack)) await run;
+    const isBusy = Date.now() - this.#requestedAt < busyMs;
+    this.#requestedAt = Date.now();
+    if (!isBusy || this.#exceeds(keep, slack)) await run;
   }
 
   get #countKey(): string {

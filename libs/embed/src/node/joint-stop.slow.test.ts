@@ -1,6 +1,5 @@
 import { EventEmitter, once } from 'node:events';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { queue } from '@quorate/jobs/queue';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import {
@@ -10,6 +9,7 @@ import {
   until,
 } from '../../../../tools/test-kit/index.mjs';
 import { embed, type Embedded, type EmbedOptions, Replicated } from '../index.js';
+import * as timers from '../real-timers.js';
 import type { OpenNode } from './open-node.js';
 import type { StartingNode } from './start-node.js';
 
@@ -51,6 +51,16 @@ async function startReplicas(
 const storeOf = ({ node }: Embedded) => machines.get(node)!.store.store;
 const locksAt = (app: Embedded) => Array.from(storeOf(app).locks.from(''), ([name]) => name).join();
 
+/** Resolves when the closing members have paused for longer than a member waits without a reason, or have left. */
+async function stayOrLeave(closings: readonly Promise<void>[]): Promise<void> {
+  const pause = vi.spyOn(timers, 'pause');
+  onTestFinished(() => pause.mockRestore());
+  let haveLeft = false;
+  void Promise.all(closings).then(() => (haveLeft = true));
+  const pausedMs = () => pause.mock.calls.reduce((sum, [ms]) => sum + ms, 0) / closings.length;
+  await until('the members to stay or leave', () => haveLeft || pausedMs() > 1200);
+}
+
 it('idle replicas stay until the worker of a stopping replica has stored its job', async () => {
   const [busy, ...idle] = (await startReplicas(3)).apps;
   const mail = queue(busy.db.withPrefix('shop/'), 'mail');
@@ -58,8 +68,7 @@ it('idle replicas stay until the worker of a stopping replica has stored its job
   const stop = new AbortController();
   const send = async () => {
     stop.abort();
-    // Longer than a member waits without a reason.
-    await Promise.race([Promise.all(idle.map((app) => app.close(patient))), sleep(2000)]);
+    await stayOrLeave(idle.map((app) => app.close(patient)));
     return { writes: [{ type: 'increment', key: 'sent' }] };
   };
   await mail.work(send, { signal: stop.signal });
@@ -74,7 +83,7 @@ it('the last needed voter waits for a replica whose signal comes later', async (
   await eventually(() => expect(locksAt(late)).toContain('n2/leaving'));
   late.announceStop();
   expect(late.unreadiness).toBe('n0 is stopping.');
-  await Promise.race([closing, sleep(2000)]);
+  await stayOrLeave([closing]);
   await late.db.set('last', 'write');
   await Promise.all([closing, late.close(patient)]);
 });

@@ -11,5 +11,6 @@ export { checkContent, jsonOf } from './keys/values.js';
 export { checkPeers } from './peers.js';
 export { maxTimeoutMs } from './routing/call.js';
 export { onAbort } from './routing/on-abort.js';
+export { type TimeLimit, timeLimit } from './routing/time-limit.js';
 export { waitAtMost } from './routing/wait-at-most.js';
 export { hasNodeFunctions } from './runtime.js';

@@ -4,6 +4,7 @@ import { asQuorateError, QuorateError } from '../error.js';
 import type { Operation } from '../keys/transaction.js';
 import { checkContent } from '../keys/values.js';
 import { Call } from '../routing/call.js';
+import { type TimeLimit, timeLimit } from '../routing/time-limit.js';
 import type { TopicKeys } from './keys.js';
 
 export const maxMessageBytes = maxValueBytes - '[]'.length;
@@ -19,8 +20,8 @@ const causeWaitMs = 100;
 interface Waiting {
   readonly json: string;
   readonly keepMs: number;
-  /** When the client's time limit for this message ends. */
-  readonly deadline: number;
+  readonly limit: TimeLimit;
+  /** Has its own timer, because a batch takes messages of any age, and has the time limit of the last. */
   readonly call: Call<void>;
 }
 
@@ -48,7 +49,7 @@ class Publisher {
     }
     const { timeoutMs } = this.db;
     const call = new Call<void>({ timeoutMs: timeoutMs + causeWaitMs, signal: undefined });
-    this.#waiting.push({ json, keepMs, deadline: performance.now() + timeoutMs, call });
+    this.#waiting.push({ json, keepMs, limit: timeLimit(timeoutMs), call });
     this.#waitingLength += json.length;
     // Fake timers may replace `queueMicrotask`, but not promises.
     if (!this.#isSending) void Promise.resolve().then(() => this.#sendAll());
@@ -97,8 +98,10 @@ class Publisher {
     if (this.#isInDoubt) {
       writes.push({ type: 'set', key: latest, value: String(number), ttlMs: cancelTtlMs });
     }
-    const timeoutMs = Math.max(Math.ceil((batch.at(-1)?.deadline ?? 0) - performance.now()), 1);
-    await this.db.txn({ if: [{ key: latest, atLeast: number }], else: writes }, { timeoutMs });
+    await this.db.txn(
+      { if: [{ key: latest, atLeast: number }], else: writes },
+      batch.at(-1)?.limit(),
+    );
   }
 }
 

@@ -1,9 +1,8 @@
 import type { Client, Condition, Operation } from '@quorate/client';
-import { warnOnce } from '@quorate/client/internals';
+import { timeLimit, warnOnce } from '@quorate/client/internals';
 import { Groups } from './groups.js';
 import { type Layout, mayHaveFailed } from './layout.js';
 import { StoredJobs } from './stored-jobs.js';
-import { timeLimit } from './time-limit.js';
 
 export interface AddResult {
   readonly id: string;

@@ -1,8 +1,7 @@
 import { type Client, type Condition, type Operation, QuorateError } from '@quorate/client';
-import { maxTimeoutMs } from '@quorate/client/internals';
+import { maxTimeoutMs, type TimeLimit, timeLimit } from '@quorate/client/internals';
 import { maxTxnOperations } from '@quorate/contract';
 import { isRefusal } from './causes.js';
-import { type TimeLimit, timeLimit } from './time-limit.js';
 
 /** With the names of its fields, a group with this many characters of keys and values usually fits a channel. */
 const maxCharacters = 32 * 1024;

@@ -5,13 +5,13 @@ import {
   isObject,
   jsonOf,
   must,
+  timeLimit,
   warnOnce,
 } from '@quorate/client/internals';
 import { type AddResult, addJob, addNamedJob } from './additions.js';
 import { Layout, type Ticket, ticketAfter, ticketWithNewId } from './layout.js';
 import { type AddOptions, type JobHandler, type WorkOptions, workSettings } from './options.js';
 import { type JobKeys, type JobState, type StoredJob, StoredJobs } from './stored-jobs.js';
-import { timeLimit } from './time-limit.js';
 import { WorkerContext } from './worker/context.js';
 import { Worker } from './worker/worker.js';
 

@@ -1,7 +1,7 @@
 import { type Client, type Entry, QuorateError } from '@quorate/client';
+import type { TimeLimit } from '@quorate/client/internals';
 import { dueTimeOf, type Failure, firstTicketsOf, type Layout } from './layout.js';
 import { searchTicket, ticketFolders } from './ticket-search.js';
-import type { TimeLimit } from './time-limit.js';
 
 /** A list reads the data of this many jobs at the same time. */
 const pageSize = 32;

@@ -1,6 +1,6 @@
 import type { Client } from '@quorate/client';
+import type { TimeLimit } from '@quorate/client/internals';
 import type { Layout } from './layout.js';
-import type { TimeLimit } from './time-limit.js';
 
 /** The folders that are usually short come first. */
 export const ticketFolders = ['running', 'stalled', 'delayed', 'waiting'] as const;

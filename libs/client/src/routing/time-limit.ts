@@ -1,4 +1,4 @@
-import { maxTimeoutMs } from '@quorate/client/internals';
+import { maxTimeoutMs } from './call.js';
 
 /** One time limit for several calls in a row. Each use gives the options of a call, with the time that is left. */
 export type TimeLimit = () => { readonly timeoutMs: number };

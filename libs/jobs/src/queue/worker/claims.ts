@@ -11,8 +11,8 @@ export const maxClaim = Math.floor((maxTxnOperations - 1) / 3);
 const maxReadCharacters = 64 * 1024;
 /** A busy worker rings the bell this often, to keep its share of the tickets. */
 const ringMs = shareMs / 4;
-/** A larger claim may get a request of its own, which the end of the held job can overtake. Its ring costs little per job. */
-const maxClaimWithoutRing = 16;
+/** More claims and ends may need several requests, which can overtake each other. A ring then costs little per job. */
+const maxConcurrencyWithoutRing = 16;
 
 export interface ClaimedJob {
   readonly former: Ticket;
@@ -50,7 +50,7 @@ export class Claims {
       layout.put(this.#runningAfter(ticket)),
     ]);
     const unclaimed = tickets.map((ticket) => ({ key: layout.keyOf(ticket), exists: true }));
-    const notice = this.#noticeToOthers(tickets.length, claimant);
+    const notice = this.#noticeToOthers(claimant);
     const transaction = {
       if: [fence, ...unclaimed, ...notice.if],
       then: [...(readsData ? reads : []), ...moves, ...notice.then],
@@ -81,12 +81,10 @@ export class Claims {
    * Other workers must know of this worker, in case it dies. A ring costs an event for each of them, and they already know a worker
    * that has a running ticket under the same grant. So a claim either rings the bell, or has such a ticket as a condition.
    */
-  #noticeToOthers(
-    count: number,
-    { fence, held }: Claimant,
-  ): { if: Condition[]; then: Operation[] } {
-    const { layout, id } = this.context;
-    const isRingDue = count > maxClaimWithoutRing || performance.now() >= this.#nextRingAt;
+  #noticeToOthers({ fence, held }: Claimant): { if: Condition[]; then: Operation[] } {
+    const { layout, id, settings } = this.context;
+    const isRingDue =
+      settings.concurrency > maxConcurrencyWithoutRing || performance.now() >= this.#nextRingAt;
     if (!isRingDue && held?.fence === fence) {
       return { if: [{ key: layout.keyOf(held.running), index: held.running.index }], then: [] };
     }

@@ -41,7 +41,12 @@ const parts = {
     deep('apps/node', "--exclude '**/{jobs-*,*upgrade.*}'"),
     long('apps/node', "--exclude '**/{full-*,budget.*,*upgrade.*,outages.*,socket-crowd.*}'"),
   ],
-  jobs: [7, `SEED=2 ${deep('apps/node', 'jobs-and-messages')}`, long('apps/node', 'queue/outages')],
+  jobs: [
+    10,
+    `SEED=2 ${deep('apps/node', 'jobs-and-messages')}`,
+    long('apps/node', 'queue/outages'),
+    long('apps/node', 'bullmq/outages'),
+  ],
   // It needs `ulimit -n` above 10,000.
   sockets: [3, long('apps/node', 'socket-crowd')],
   'full-store': [9, long('apps/node', 'full-store budget')],

@@ -1,9 +1,9 @@
 // One process of an application with jobs and messages. It prints a line of JSON for all that it does, and stops at SIGTERM.
-import { writeSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { connect, QuorateError } from '@quorate/client';
 import { queue } from '@quorate/jobs/queue';
 import { topic } from '@quorate/client/topic';
+import { report } from './report-line.mjs';
 
 const { role, name, urls, ttlMs, attempts, keepMs, after } = JSON.parse(process.argv[2]);
 // Outages last longer than this, so some outcomes are unknown.
@@ -12,9 +12,6 @@ const jobs = queue(db, 'jobs');
 const stop = new AbortController();
 const { signal } = stop;
 process.on('SIGTERM', () => stop.abort());
-
-/** The line is written before the next step, so that SIGKILL loses none. */
-const report = (type, details) => writeSync(1, `${JSON.stringify({ type, ...details })}\n`);
 
 function unlessOutage(error) {
   if (!(error instanceof QuorateError) || error.about === 'call') throw error;

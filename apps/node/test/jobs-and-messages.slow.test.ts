@@ -1,19 +1,16 @@
-import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { type Client, connect } from '@quorate/client';
 import { queue } from '@quorate/jobs/queue';
 import { topic } from '@quorate/client/topic';
-import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { Program, until } from '../../../tools/test-kit/index.mjs';
+import { until } from '../../../tools/test-kit/index.mjs';
 import { quickElections } from './cluster-node.js';
 import { Cluster } from './cluster.js';
+import { App, expectNone, type Line, runShuffled, seed, type Step } from './disturbed-apps.js';
 import { faults } from './leader-faults.js';
 import { NodeProcess } from './node-process.js';
 
-/** The seed decides the order of the faults. The timing differs in each run. */
-const seed = Number(process.env.SEED ?? 1);
 const script = fileURLToPath(new URL('jobs-and-messages-app.mjs', import.meta.url));
 const root = 'queues/jobs/v1/';
 const ttlMs = 3000;
@@ -22,13 +19,9 @@ const attempts = 4;
 const harmfulJobs = ['kills/0', 'pauses/0', 'pauses/1', 'pauses/2'];
 
 /** A line of a process. The id of a job or message is `PROCESS.START/NUMBER`. */
-interface Report {
-  readonly from: string;
-  readonly type: string;
-  readonly id: string;
+interface Report extends Line {
   readonly attempt: number;
   readonly isEarly?: boolean;
-  readonly cursor?: string;
 }
 
 const reports: Report[] = [];
@@ -36,60 +29,13 @@ const reported = (type: string, from = '') =>
   reports.filter((report) => report.type === type && report.from.startsWith(from));
 const idsOf = (type: string, from = '') => reported(type, from).map(({ id }) => id);
 
-/** A process of the application. It starts again after each exit, with the last cursor that it has reported. */
-class App {
-  program!: Program;
-  hasReported = false;
-  #isWanted = true;
-  readonly #runs: Promise<void>;
-
-  constructor(
-    readonly name: string,
-    private readonly settings: object,
-  ) {
-    this.#runs = this.#keepRunning();
-    onTestFinished(() => this.stop('SIGKILL'));
-  }
-
-  async stop(signal: NodeJS.Signals): Promise<void> {
-    this.#isWanted = false;
-    await this.end(signal);
-    await this.#runs;
-  }
-
-  async end(signal: NodeJS.Signals): Promise<void> {
-    const { program } = this;
-    program.signal(signal);
-    await until(`${this.name} ends at ${signal}`, () => !program.isRunning);
-    await program.exit;
-  }
-
-  async pause(ms: number): Promise<void> {
-    const { program } = this;
-    program.signal('SIGSTOP');
-    await pause(ms);
-    program.signal('SIGCONT');
-  }
-
-  async #keepRunning(): Promise<void> {
-    const settings = { ttlMs, attempts, ...this.settings };
-    let starts = 0;
-    while (this.#isWanted) {
-      const argument = JSON.stringify({ ...settings, name: `${this.name}.${starts++}` });
-      this.program = Program.node([script, argument], { name: this.name, keptCharacters: 500 });
-      this.hasReported = false;
-      createInterface(this.program.child.stdout!).on('line', (line) => {
-        const report = { ...(JSON.parse(line) as Report), from: this.name };
-        reports.push(report);
-        this.hasReported = true;
-        if (report.cursor) Object.assign(settings, { after: report.cursor });
-        // The test usually resumes the worker earlier. But a broken queue may pause all workers with one job.
-        if (report.type === 'paused') void this.pause(10 * ttlMs);
-      });
-      const { code } = await this.program.exit;
-      expect.soft([code ?? 0, this.program.stderr], `the end of ${this.name}`).toEqual([0, '']);
-    }
-  }
+function startApp(name: string, settings: object): App {
+  const app = new App(script, name, { ttlMs, attempts, ...settings }, (report) => {
+    reports.push(report as Report);
+    // The test usually resumes the worker earlier. But a broken queue may pause all workers with one job.
+    if (report.type === 'paused') void app.pause(10 * ttlMs);
+  });
+  return app;
 }
 
 const appFaults: Record<string, (app: App) => Promise<unknown>> = {
@@ -117,23 +63,6 @@ function progress() {
   return until('jobs and messages go on', () =>
     goals.every(([type, goal]) => reported(type).length >= goal),
   );
-}
-
-type Step = readonly [name: string, run: () => Promise<unknown>];
-
-/** Runs the steps in an order that follows from the seed. */
-async function runShuffled(steps: Step[]) {
-  const orders = fc.noBias(fc.shuffledSubarray(steps, { minLength: steps.length }));
-  for (const [name, run] of fc.sample(orders, { seed, numRuns: 1 }).flat()) {
-    console.log(name);
-    await run();
-  }
-}
-
-function expectNone(findings: Record<string, readonly unknown[]>) {
-  for (const [what, found] of Object.entries(findings)) {
-    expect.soft(found.slice(0, 5), `${found.length} ${what}`).toEqual([]);
-  }
 }
 
 async function checkJobs(db: Client) {
@@ -213,7 +142,7 @@ test(`no job or message is lost, doubled or out of order while processes and nod
   const start = (role: string, ...names: string[]) =>
     names.map((name) => {
       const keepMs = name === 'brief' ? 500 : 600_000;
-      return new App(`${role}-${name}`, { role, urls, after, keepMs });
+      return startApp(`${role}-${name}`, { role, urls, after, keepMs });
     });
   const senders = [...start('producer', 'a'), ...start('publisher', 'a', 'brief')];
   const workers = start('worker', 'a', 'b', 'c');

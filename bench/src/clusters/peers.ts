@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 const built = (name: string) =>
@@ -14,12 +14,21 @@ export const natsProgram = built('nats-server');
 export const etcdLoadProgram = built('etcd-load');
 export const hasEtcdLoad = existsSync(etcdLoadProgram);
 
+/** A program of the newest PostgreSQL from Debian's packages, otherwise the one in the PATH. */
+export function postgresProgram(name: string): string {
+  const root = '/usr/lib/postgresql';
+  return existsSync(root)
+    ? `${root}/${Math.max(...readdirSync(root).map(Number))}/bin/${name}`
+    : name;
+}
+
 /** The versions of the other systems. null for a system that is neither built nor installed. */
 export const versions = {
   etcd: versionOf(etcdProgram, '--version', /etcd Version: (\S+)/),
   'hashicorp/raft': versionOf(hashicorpProgram, '-version', /(\S+)/),
   NATS: versionOf(natsProgram, '--version', /v(\d\S+)/),
   Redis: versionOf('redis-server', '--version', /v=(\S+)/),
+  PostgreSQL: versionOf(postgresProgram('postgres'), '--version', /\) (\S+)/),
 };
 
 function versionOf(program: string, flag: string, pattern: RegExp): string | null {

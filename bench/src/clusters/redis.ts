@@ -3,12 +3,21 @@ import { join } from 'node:path';
 import { freePorts } from '../../../tools/test-kit/index.mjs';
 import { startChild } from './cluster.js';
 
+const synced = ['--appendonly', 'yes', '--appendfsync', 'always', '--save', ''];
+
 /** A Redis with two replicas, all of which sync each write. It answers without waiting for the replicas. */
 export async function startRedis(parent: string): Promise<AsyncDisposable & { url: string }> {
   const port = await freePorts(3);
-  const primary = await startRedisServer(parent, port, []);
+  // By default, Redis waits five seconds for further replicas.
+  const primary = await startRedisServer(parent, port, [
+    ...synced,
+    '--repl-diskless-sync-delay',
+    '0',
+  ]);
   const replicas = await Promise.all(
-    [1, 2].map((i) => startRedisServer(parent, port + i, ['--replicaof', '127.0.0.1', `${port}`])),
+    [1, 2].map((i) =>
+      startRedisServer(parent, port + i, [...synced, '--replicaof', '127.0.0.1', `${port}`]),
+    ),
   );
   await Promise.all(replicas.map((replica) => replica.printed('Finished with success')));
   return {
@@ -19,17 +28,23 @@ export async function startRedis(parent: string): Promise<AsyncDisposable & { ur
   };
 }
 
+/** One Redis with its defaults. It writes only snapshots, so a crash loses the latest writes. */
+export async function startDefaultRedis(
+  parent: string,
+): Promise<AsyncDisposable & { url: string }> {
+  const port = await freePorts(1);
+  const program = await startRedisServer(parent, port, []);
+  return {
+    url: `redis://127.0.0.1:${port}`,
+    async [Symbol.asyncDispose]() {
+      await program.end('SIGKILL');
+    },
+  };
+}
+
 async function startRedisServer(parent: string, port: number, more: readonly string[]) {
   const dir = await mkdtemp(join(parent, 'redis-'));
-  const settings = {
-    bind: '127.0.0.1',
-    port,
-    dir,
-    appendonly: 'yes',
-    appendfsync: 'always',
-    save: '',
-  };
-  const flags = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, `${value}`]);
+  const flags = ['--bind', '127.0.0.1', '--port', `${port}`, '--dir', dir];
   const program = startChild('redis', 'redis-server', [...flags, ...more]);
   await program.printed('Ready to accept');
   return program;

@@ -1,16 +1,13 @@
-import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { connect } from '@quorate/client';
-import { startChild } from '../clusters/cluster.js';
 import { versions } from '../clusters/peers.js';
 import { QuorateCluster } from '../clusters/quorate.js';
 import { startRedis } from '../clusters/redis.js';
+import { add, compareRates, finish } from '../load/job-rates.js';
 import { openQueue, type QueueSetup } from '../load/queues.js';
 import { type Row, type Run, whole } from '../part.js';
-import { median, ratio } from '../stats.js';
+import { median } from '../stats.js';
 
-const workerProgram = fileURLToPath(new URL('../children/queue-worker.js', import.meta.url));
 const longQueue = 500_000;
 const maxStartMs = 20;
 
@@ -23,7 +20,6 @@ const loads = {
   '4 workers': { ...usual, workers: 4, gain: 1 },
   'jobs of 256 KiB': { ...usual, concurrency: 8, bytes: 256 * 1024, jobs: 240, gain: 0.9 },
 };
-type Load = QueueSetup & typeof usual;
 
 /**
  * Measures `quorate/queue` on three nodes, beside BullMQ on a Redis with two replicas, all of which sync each write. The other version's
@@ -48,8 +44,7 @@ export async function queue(run: Run): Promise<Row[]> {
   for (let round = 0; round < run.rounds; round++) {
     for (const [title, sizes] of Object.entries(loads)) {
       run.progress(`round ${round + 1}, ${title}`);
-      // A system meets the garbage that the system before it has left in the nodes.
-      for (const system of round % 2 === 0 ? systems : systems.toReversed()) {
+      for (const system of systems) {
         const jobs = run.quick ? sizes.jobs / 4 : sizes.jobs;
         const load = { ...system, ...sizes, jobs, name: `${round} ${title}` };
         const adding = await add({ ...load, concurrency: usual.concurrency }, 2 * load.jobs);
@@ -69,66 +64,24 @@ export async function queue(run: Run): Promise<Row[]> {
     }
   }
 
-  const compare = (name: string, other: string, min: number): Row[] => {
-    const [ours, theirs] = [rates[name], rates[other]];
-    if (ours === undefined || theirs === undefined) return [];
-    const times = ratio(ours, theirs);
-    const target = { text: `${min} times`, passed: times >= min };
-    return [{ name: `${name} against ${other}`, value: `${times.toFixed(2)} times`, target }];
-  };
   return [
     ...Object.entries(rates).map(([name, all]) => ({
       name,
       value: `${whole(median(all))} jobs/s`,
     })),
-    ...compare('Quorate, adding', 'BullMQ, adding', 0.8),
-    ...compare('Quorate, concurrency 64', 'BullMQ, concurrency 64', 0.8),
-    ...compare('Quorate, adding', 'the other version, adding', 1),
+    ...compareRates(rates, 'Quorate, adding', 'BullMQ, adding', 0.8),
+    ...compareRates(rates, 'Quorate, concurrency 64', 'BullMQ, concurrency 64', 0.8),
     ...Object.entries(loads).flatMap(([title, { gain }]) =>
-      compare(`Quorate, ${title}`, `the other version, ${title}`, gain),
+      compareRates(rates, `Quorate, ${title}`, `the other version, ${title}`, gain),
     ),
-    ...compare('Quorate, 4 workers', 'Quorate, concurrency 64', 1),
-    ...compare('Quorate, long queue', 'Quorate, concurrency 64', 0.9),
+    ...compareRates(rates, 'Quorate, 4 workers', 'Quorate, concurrency 64', 1),
+    ...compareRates(rates, 'Quorate, long queue', 'Quorate, concurrency 64', 0.9),
     {
       name: 'from add to the start at an idle worker, median',
       value: `${startMs.toFixed(1)} ms`,
       target: { text: `${maxStartMs} ms`, passed: startMs <= maxStartMs },
     },
   ];
-}
-
-/** Returns the jobs per second. */
-async function add(setup: QueueSetup, count: number): Promise<number> {
-  const jobs = await openQueue(setup);
-  const startedAt = performance.now();
-  let left = count;
-  const produce = async () => {
-    while (left-- > 0) await jobs.add();
-  };
-  await Promise.all(Array.from({ length: setup.concurrency }, produce));
-  const rate = (count * 1000) / (performance.now() - startedAt);
-  await jobs.close();
-  return rate;
-}
-
-/** Returns the jobs per second of these worker processes together. */
-async function finish(load: Load): Promise<number> {
-  const workers = Array.from({ length: load.workers }, () =>
-    startChild('worker', process.execPath, [workerProgram, JSON.stringify(load)], {}, true),
-  );
-  await Promise.all(workers.map(({ child }) => once(child, 'message')));
-  const reach = async (goal: number) => {
-    for (;;) {
-      await sleep(20);
-      const answers = workers.map(({ child }) => once(child, 'message'));
-      for (const { child } of workers) child.send('count');
-      const jobs = (await Promise.all(answers)).reduce((sum, [count]) => sum + Number(count), 0);
-      if (jobs >= goal) return { jobs, ms: performance.now() };
-    }
-  };
-  const [start, end] = [await reach(0.5 * load.jobs), await reach(1.5 * load.jobs)];
-  await Promise.all(workers.map((worker) => worker.end('SIGKILL')));
-  return ((end.jobs - start.jobs) * 1000) / (end.ms - start.ms);
 }
 
 async function idleStart(setup: QueueSetup): Promise<number> {

@@ -1,0 +1,63 @@
+import { once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { startChild } from '../clusters/cluster.js';
+import type { Row } from '../part.js';
+import { ratio } from '../stats.js';
+import { openQueue, type QueueSetup } from './queues.js';
+
+const workerProgram = fileURLToPath(new URL('../children/queue-worker.js', import.meta.url));
+
+interface Load extends QueueSetup {
+  readonly workers: number;
+  /** The number of measured jobs. Half as many warm up before them. */
+  readonly jobs: number;
+}
+
+/** Returns the jobs per second. */
+export async function add(setup: QueueSetup, count: number): Promise<number> {
+  const jobs = await openQueue(setup);
+  const startedAt = performance.now();
+  let left = count;
+  const produce = async () => {
+    while (left-- > 0) await jobs.add();
+  };
+  await Promise.all(Array.from({ length: setup.concurrency }, produce));
+  const rate = (count * 1000) / (performance.now() - startedAt);
+  await jobs.close();
+  return rate;
+}
+
+/** Returns the jobs per second of these worker processes together. */
+export async function finish(load: Load): Promise<number> {
+  const workers = Array.from({ length: load.workers }, () =>
+    startChild('worker', process.execPath, [workerProgram, JSON.stringify(load)], {}, true),
+  );
+  await Promise.all(workers.map(({ child }) => once(child, 'message')));
+  const reach = async (goal: number) => {
+    for (;;) {
+      await sleep(20);
+      const answers = workers.map(({ child }) => once(child, 'message'));
+      for (const { child } of workers) child.send('count');
+      const jobs = (await Promise.all(answers)).reduce((sum, [count]) => sum + Number(count), 0);
+      if (jobs >= goal) return { jobs, ms: performance.now() };
+    }
+  };
+  const [start, end] = [await reach(0.5 * load.jobs), await reach(1.5 * load.jobs)];
+  await Promise.all(workers.map((worker) => worker.end('SIGKILL')));
+  return ((end.jobs - start.jobs) * 1000) / (end.ms - start.ms);
+}
+
+/** The ratio of two rates, with its target. There is no row if one of them was not measured. */
+export function compareRates(
+  rates: Record<string, number[]>,
+  name: string,
+  other: string,
+  min: number,
+): Row[] {
+  const [ours, theirs] = [rates[name], rates[other]];
+  if (ours === undefined || theirs === undefined) return [];
+  const times = ratio(ours, theirs);
+  const target = { text: `${min} times`, passed: times >= min };
+  return [{ name: `${name} against ${other}`, value: `${times.toFixed(2)} times`, target }];
+}

@@ -107,30 +107,6 @@ describe('a worker that was cut off', () => {
 });
 
 describe('a worker', () => {
-  it('rings the bell for few of its claims while it has jobs without a break', async () => {
-    const { db, jobs } = await withJobs(...Array.from({ length: 100 }, (_, n) => n));
-    startWorker(jobs, () => undefined);
-    await hasCounts(jobs);
-    expect((await db.getEntry('queues/q/v1/bell'))?.version).toBeLessThan(50);
-  });
-
-  it('rings the bell for a claim that arrives after the end of its last job', async () => {
-    const { db, jobs } = await withJobs(...Array.from({ length: 10 }, (_, n) => n));
-    const txn = db.txn.bind(db);
-    vi.spyOn(db, 'txn').mockImplementation(async (transaction, options) => {
-      const isClaim = transaction.then?.[0]?.type === 'get';
-      if (isClaim) await until('no running job', async () => (await jobs.counts()).running === 0);
-      return txn(transaction, options);
-    });
-    const rings: boolean[] = [];
-    startWorker(jobs, async () => {
-      const [ticket] = await all(db.list('queues/q/v1/running/'));
-      rings.push(ticket?.index === (await db.getEntry('queues/q/v1/bell'))?.index);
-    });
-    await until('all jobs to run', () => rings.length === 10);
-    expect(rings).not.toContain(false);
-  });
-
   it('counts an error of a store that only the handler cannot reach', async () => {
     const { jobs } = await withJobs(1);
     startWorker(jobs, () => Promise.reject(noLeader), { attempts: 2 });

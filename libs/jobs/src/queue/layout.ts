@@ -8,7 +8,7 @@ import type { Operation } from '@quorate/client';
 //   stalled/TIME/ATTEMPTS/ID     the same, for a job that may have killed its worker
 //   running/WORKER/ATTEMPTS/ID   a ticket: the job belongs to this worker, which lives while it holds the lock `workers/WORKER`
 //   failed/ID                    JSON: [time of the failure, attempts, error]
-//   bell                         zeros after a new ticket, or the id of a worker that has claimed jobs
+//   bell                         zeros after a new ticket, or the id of the worker that has claimed jobs last
 //
 // A job has exactly one ticket, or it has failed. A ticket's value is empty, or the job's last error if there is room. The keys of all
 // tickets of a job have one size, and so have all values of the bell. So a worker needs no room, and a full store still drains.

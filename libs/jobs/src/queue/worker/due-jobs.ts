@@ -10,8 +10,8 @@ const aheadMs = 250;
 /** A list of tickets is used for at most this time, so that jobs start roughly in order. */
 const freshMs = 1000;
 const maxAhead = 500;
-/** A worker has a share of the tickets for this time after its last ring. */
-export const shareMs = 1000;
+/** A worker has a share of the tickets for this time after its last claim. */
+const shareMs = 1000;
 
 /** Lists tickets ahead of the claims, and knows when it is worth looking. */
 export class DueJobs {
@@ -20,7 +20,7 @@ export class DueJobs {
   /** A worker runs one stalled job at a time, so a job that kills it uses up no attempts of the other stalled jobs. */
   #hasStalledJob = false;
   readonly #lookAt: Record<State, number> = { waiting: 0, delayed: 0, stalled: 0 };
-  /** When each other worker has rung the bell last. */
+  /** When each other worker has claimed jobs last. */
   readonly #others = new Map<string, number>();
   #ahead: Ticket[] = [];
   #listedAt = 0;
@@ -41,9 +41,14 @@ export class DueJobs {
     }
   }
 
-  /** Returns no tickets if it is time for `listAhead`. */
-  take(count: number): Ticket[] {
-    if (performance.now() - this.#listedAt > freshMs) return [];
+  /** @param claiming the tickets of claims that are under way */
+  async take(count: number, claiming: readonly Ticket[]): Promise<Ticket[]> {
+    if (this.#ahead.length === 0 || performance.now() - this.#listedAt > freshMs) {
+      await this.#listAhead(
+        count,
+        new Set(claiming.map((ticket) => this.context.layout.keyOf(ticket))),
+      );
+    }
     const taken = this.#ahead.splice(0, count);
     this.#takenSinceList += taken.length;
     this.#hasStalledJob ||= taken.some(({ state }) => state === 'stalled');
@@ -72,16 +77,16 @@ export class DueJobs {
   /**
    * Workers that all wanted the first tickets would spoil each other's claims. So each prefers its share of the first tickets, and
    * takes those of the others only if it has none. The quicker the jobs are, the further it lists.
-   * @param claiming the tickets of claims that are under way
    */
-  async listAhead(count: number, claiming: readonly Ticket[]): Promise<void> {
-    const keys = new Set(claiming.map((ticket) => this.context.layout.keyOf(ticket)));
+  async #listAhead(count: number, claiming: ReadonlySet<string>): Promise<void> {
     const workers = this.#busyWorkers();
     const growth = Math.min(aheadMs / Math.max(performance.now() - this.#listedAt, 1), 4);
     const ahead = Math.min(Math.floor(growth * this.#takenSinceList), maxAhead);
     const limit = Math.max(count, ahead) * workers.length;
     const lists = await Promise.all(
-      this.#wantedStates.map((state) => this.#list(state, state === 'stalled' ? 1 : limit, keys)),
+      this.#wantedStates.map((state) =>
+        this.#list(state, state === 'stalled' ? 1 : limit, claiming),
+      ),
     );
     const first = lists
       .flat()
@@ -112,8 +117,8 @@ export class DueJobs {
 
   /** In the same order at each worker. */
   #busyWorkers(): string[] {
-    for (const [worker, rangAt] of this.#others) {
-      if (performance.now() - rangAt > shareMs) this.#others.delete(worker);
+    for (const [worker, claimedAt] of this.#others) {
+      if (performance.now() - claimedAt > shareMs) this.#others.delete(worker);
     }
     return [this.context.id, ...this.#others.keys()].sort();
   }

@@ -14,8 +14,8 @@ interface Parts {
   readonly presence: Presence;
   readonly endings: Endings;
   readonly blame: Blame;
-  /** `room` has grown. Resolves when the claims that can begin at once have begun. */
-  readonly onRoom: () => Promise<void>;
+  /** `room` has grown. */
+  readonly onRoom: () => void;
 }
 
 /**
@@ -27,8 +27,6 @@ export class Slots<T> {
   readonly attempts = new Set<Attempt>();
   /** How many more jobs may be claimed. */
   room: number;
-  /** The job that was claimed last, until its end is sent. */
-  newestJob: ClaimedJob | undefined;
   readonly #unstarted = new Set<Attempt>();
   #blockedMs = 0;
   #isResting = false;
@@ -47,13 +45,11 @@ export class Slots<T> {
     this.attempts.add(attempt);
     this.#unstarted.add(attempt);
     this.room--;
-    this.newestJob = job;
     const outcome = await attempt.outcome;
+    const storing = this.#store(job, outcome);
     this.room++;
-    // The next claim goes first, because it need not ring the bell while this job's ticket exists.
-    await this.parts.onRoom();
-    if (this.newestJob === job) this.newestJob = undefined;
-    await this.#store(job, outcome).catch((error: unknown) => this.context.interrupted(error));
+    this.parts.onRoom();
+    await storing.catch((error: unknown) => this.context.interrupted(error));
     this.attempts.delete(attempt);
   }
 

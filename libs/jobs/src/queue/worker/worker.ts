@@ -39,9 +39,7 @@ export class Worker<T> {
   #claimsInDoubt = 0;
   /** The indexes of the claims since the last comparison began. Their jobs may end before it does. */
   readonly #recentClaims = new Set<number>();
-  #nextClaims: Promise<void> | undefined;
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  #isListing = false;
+  #wake: () => void = () => undefined;
 
   constructor(
     private readonly context: WorkerContext,
@@ -59,7 +57,7 @@ export class Worker<T> {
       presence,
       endings,
       blame,
-      onRoom: () => this.#claimSoon(),
+      onRoom: () => this.#wake(),
     });
     this.#patrol = new Patrol(context, endings, presence, (tickets) => this.#compare(tickets));
   }
@@ -72,6 +70,7 @@ export class Worker<T> {
     const stopListening = onAbort(signal, () => void this.#stop());
     void this.#due.listen(() => this.#proceed());
     void this.#patrol.keep();
+    void this.#claimUntilStopped();
     if (keepFailedMs !== undefined) void expireFailedJobs(context, keepFailedMs);
     try {
       await Promise.race([this.#presence.keep(), whenAborted(context.ended)]);
@@ -106,61 +105,49 @@ export class Worker<T> {
   #proceed(): void {
     this.#slots.startJobs();
     this.#patrol.wake();
-    void this.#claimSoon();
+    this.#wake();
   }
 
   get #isStopping(): boolean {
     return this.context.settings.signal.aborted || this.context.ended.aborted;
   }
 
-  /** Handlers that end at the same time share the next claims. */
-  #claimSoon(): Promise<void> {
-    return (this.#nextClaims ??= Promise.resolve().then(() => {
-      this.#nextClaims = undefined;
-      this.#beginClaims();
-    }));
-  }
-
-  #beginClaims(): void {
-    clearTimeout(this.#timer);
-    while (!this.#isStopping && !this.#isListing) {
+  async #claimUntilStopped(): Promise<void> {
+    while (!this.#isStopping) {
       const { fence } = this.#presence;
       const claiming = [...this.#openClaims.values()].flat();
       const count = Math.min(this.#slots.room - claiming.length, maxClaim);
       const hasRoom = count > 0 && this.#openClaims.size < maxOpenClaims;
-      if (fence === null || !hasRoom || this.#blame.isProgramRefused()) return this.#claimLater();
       const waitMs = this.#due.nextTime - Date.now();
-      if (waitMs > 0) return this.#claimLater(waitMs);
-      const tickets = this.#due.take(count);
-      if (tickets.length === 0) return void this.#listAhead(count, claiming);
+      if (fence === null || !hasRoom || this.#blame.isProgramRefused()) await this.#sleep();
+      else if (waitMs > 0) await this.#sleep(waitMs);
+      else await this.#beginClaim(count, claiming, fence);
+    }
+  }
+
+  #sleep(ms = Infinity): Promise<void> {
+    return waitAtMost(Math.min(ms, clockCheckMs), new Promise<void>((wake) => (this.#wake = wake)));
+  }
+
+  async #beginClaim(count: number, claiming: readonly Ticket[], fence: Fence): Promise<void> {
+    try {
+      const tickets = await this.#due.take(count, claiming);
+      if (tickets.length === 0 || this.#isStopping) return;
       const claim = this.#claim(tickets, fence).then(() => {
         this.#openClaims.delete(claim);
         this.#proceed();
       });
       this.#openClaims.set(claim, tickets);
-    }
-  }
-
-  #claimLater(ms = Infinity): void {
-    this.#timer = setTimeout(() => this.#beginClaims(), Math.min(ms, clockCheckMs));
-  }
-
-  async #listAhead(count: number, claiming: readonly Ticket[]): Promise<void> {
-    this.#isListing = true;
-    try {
-      await this.#due.listAhead(count, claiming);
     } catch (error) {
       this.#due.startAgain();
       await this.context.pauseAfter(error);
     }
-    this.#isListing = false;
-    this.#beginClaims();
   }
 
   async #claim(tickets: readonly Ticket[], fence: Fence): Promise<void> {
     const due = this.#due;
     const jobs = await this.#claims
-      .claim(tickets, { fence, wantsShare: due.hasBacklog, held: this.#slots.newestJob })
+      .claim(tickets, fence, due.hasBacklog)
       .catch(async (error: unknown) => {
         this.#claimsInDoubt++;
         await this.context.pauseAfter(error);

@@ -44,7 +44,8 @@ export async function queue(run: Run): Promise<Row[]> {
   for (let round = 0; round < run.rounds; round++) {
     for (const [title, sizes] of Object.entries(loads)) {
       run.progress(`round ${round + 1}, ${title}`);
-      for (const system of systems) {
+      // A system meets the garbage that the system before it has left in the nodes.
+      for (const system of round % 2 === 0 ? systems : systems.toReversed()) {
         const jobs = run.quick ? sizes.jobs / 4 : sizes.jobs;
         const load = { ...system, ...sizes, jobs, name: `${round} ${title}` };
         const adding = await add({ ...load, concurrency: usual.concurrency }, 2 * load.jobs);
@@ -71,6 +72,7 @@ export async function queue(run: Run): Promise<Row[]> {
     })),
     ...compareRates(rates, 'Quorate, adding', 'BullMQ, adding', 0.8),
     ...compareRates(rates, 'Quorate, concurrency 64', 'BullMQ, concurrency 64', 0.8),
+    ...compareRates(rates, 'Quorate, adding', 'the other version, adding', 1),
     ...Object.entries(loads).flatMap(([title, { gain }]) =>
       compareRates(rates, `Quorate, ${title}`, `the other version, ${title}`, gain),
     ),

@@ -110,6 +110,11 @@ export class Client extends ClusterCalls {
     return this.#within(this.scope.child(prefix));
   }
 
+  /** What this client adds to names: the prefixes of all calls of `withPrefix` that have led to it. */
+  get prefix(): string {
+    return this.scope.full('', 'prefix');
+  }
+
   /** The value as text; null if there is no such key. */
   async get(key: string, options?: ReadOptions): Promise<string | null> {
     return (await this.#read('get', key, options))?.text() ?? null;

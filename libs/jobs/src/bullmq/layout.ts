@@ -19,7 +19,7 @@ import { nextMicrosecond } from '../next-microsecond.js';
 //     events/NAME-WEIGHT, events-weight  the events of one transaction, and the sum of all weights
 //     schedulers/ID, schedule/TIME/ID  a job scheduler, and the time of its next job
 //     deduplication/ID, metrics/…, limiter, meta, last-id
-//   trash/FOLDER                       the prefix of a folder whose job was removed
+//   trash/FOLDER                       the queue of a folder whose job was removed
 //   clients/QUEUE/KIND/NAME            a running Worker or QueueEvents, with a TTL
 //   batches, batches/BATCH/…           additions that need several transactions: see tasks/batches.ts
 //   receipts/LANE, reserve             see steps/

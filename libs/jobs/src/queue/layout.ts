@@ -1,4 +1,5 @@
 import type { Operation } from '@quorate/client';
+import { nextMicrosecond } from '../next-microsecond.js';
 
 // Version 1 of a queue's keys, below `queues/NAME/v1/`. They are users' data, so another layout needs another version.
 //
@@ -45,13 +46,6 @@ export type Failure = readonly [failedAt: number, attempts: number, error: strin
  */
 export function mayHaveFailed(data: { readonly version: number }): boolean {
   return data.version > 1;
-}
-
-let lastNow = 0;
-
-/** The present time, but always later than the last result. So the jobs of one process keep their order. */
-function nextMicrosecond(): number {
-  return (lastNow = Math.max(Date.now() * 1000, lastNow + 1));
 }
 
 /** A ticket for a job that is due after this time. */

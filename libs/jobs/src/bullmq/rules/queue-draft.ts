@@ -99,7 +99,7 @@ export class QueueDraft {
     draft.remove(keys.key('jobs', job.id));
     if (job.data === undefined) draft.remove(keys.key('data', job.id));
     if (job.folder !== undefined) {
-      draft.set(trash + job.folder, keys.key('attached', `${job.folder}/`));
+      draft.set(trash + job.folder, keys.name);
     }
   }
 

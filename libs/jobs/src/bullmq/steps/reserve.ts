@@ -69,15 +69,15 @@ export class Reserve {
 
   async #growthBy(write: Write, options: CallOptions): Promise<number> {
     const before = await this.db.getEntry(write.key, options);
-    const freed = before ? costOf(before) : 0;
+    const name = this.db.prefix + write.key;
+    const freed = before ? costOf(name, before) : 0;
     if (write.type === 'remove') return -freed;
-    if (write.type === 'set') return costOf(write) - freed;
-    return costOf({ key: write.key, value: String(Number(before?.value ?? 0) + write.by) }) - freed;
+    if (write.type === 'set') return costOf(name, write) - freed;
+    return costOf(name, { value: String(Number(before?.value ?? 0) + write.by) }) - freed;
   }
 }
 
-function costOf(entry: { key: string; value: string } & Lifetime): number {
-  const bytes = keyCosts.key + Buffer.byteLength(entry.key) + Buffer.byteLength(entry.value);
-  const expires = (entry.ttlMs ?? entry.lease) !== undefined;
-  return expires ? bytes + keyCosts.lifetime + keyCosts.textUnit * entry.key.length : bytes;
+function costOf(name: string, { value, ttlMs }: { value: string } & Lifetime): number {
+  const bytes = keyCosts.key + Buffer.byteLength(name) + Buffer.byteLength(value);
+  return ttlMs === undefined ? bytes : bytes + keyCosts.lifetime + keyCosts.textUnit * name.length;
 }

@@ -56,14 +56,21 @@ export async function finishBatches(access: QueueAccess, batches: Batches = {}):
   const open = Object.entries(batches).filter(
     ([, { committed, queues }]) => committed && queues.includes(access.keys.name),
   );
-  for (const [name] of open) {
-    const folder = keyOf(name, 'parts/');
-    for (const key of await access.list(folder)) {
-      await addPart(access, name, key.slice(folder.length), true);
-    }
-    await access.run(({ draft }) => setBatch(draft, name, undefined));
+  try {
+    for (const [name] of open) await finishBatch(access, name);
+  } catch (error) {
+    // A token that may only read sees the parts that others have added.
+    if (!(error instanceof QuorateError) || error.status !== 403) throw error;
   }
   return open.length > 0;
+}
+
+async function finishBatch(access: QueueAccess, name: string): Promise<void> {
+  const folder = keyOf(name, 'parts/');
+  for (const key of await access.list(folder)) {
+    await addPart(access, name, key.slice(folder.length), true);
+  }
+  await access.run(({ draft }) => setBatch(draft, name, undefined));
 }
 
 /** Finishes or removes what dead producers have left. */
@@ -90,7 +97,7 @@ async function storeAndCommit(access: QueueAccess, name: string, parts: Addition
       await access.run(({ draft }) => {
         checkProducer(draft);
         draft.set(producer, '', producerLifetime);
-        draft.set(keyOf(name, `parts/${sortable(i)}`), storedForm(part));
+        draft.set(keyOf(name, `parts/${sortable(i)}`), storedForm(part, access.store.db.prefix));
       }, 'addition');
     }
     await access.run(({ draft }) => {

@@ -21,10 +21,16 @@ export function partsOf(additions: readonly Addition[]): Addition[][] {
 }
 
 /** The part as JSON. Spaces make it as large as its jobs will be, so a part that is stored can be added even in a full store. */
-export function storedForm(part: readonly Addition[]): string {
+export function storedForm(part: readonly Addition[], clientPrefix: string): string {
   let bytes = 0;
   for (const { queue, job } of part) {
-    const names = [queue, job.id, job.parent?.queueKey, job.opts.deduplication?.id].join();
+    const names = [
+      clientPrefix,
+      queue,
+      job.id,
+      job.parent?.queueKey,
+      job.opts.deduplication?.id,
+    ].join();
     const keys = 2 + (job.parent ? 2 : 0) + (job.opts.deduplication ? 4 : 0);
     bytes += spareBytes + (keys + Number(hasOwnData(job))) * (110 + Buffer.byteLength(names));
   }

@@ -1,6 +1,6 @@
 import type { JobState } from 'bullmq';
 import { isFinished, type JobRecord } from '../job-record.js';
-import { states, trash } from '../layout.js';
+import { Layout, states, trash } from '../layout.js';
 import type { QueueAccess } from '../queue-access.js';
 import { isLocked } from '../rules/locks.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
@@ -110,8 +110,8 @@ export async function emptyTrash(access: QueueAccess): Promise<void> {
   for (let found = limit; found === limit;) {
     const folders = await access.entries(trash, { limit });
     await Promise.all(
-      folders.map(async ({ key, value: prefix }) => {
-        await access.removeAll(prefix);
+      folders.map(async ({ key, value: queue }) => {
+        await access.removeAll(new Layout(queue).key('attached', `${key.slice(trash.length)}/`));
         await access.run(({ draft }) => draft.remove(key));
       }),
     );

@@ -40,6 +40,10 @@ export class ClaimingCalls extends ChangingCalls {
     try {
       this.ended.signal.throwIfAborted();
       const access = this.access.with({ ...this.access.patience, signal });
+      if (this.lookout.nextDueTime === 0) {
+        // A new worker must list the delayed jobs to know how many are due.
+        await this.run((queue) => this.lookout.tickets.due(queue).next(), 'work', access);
+      }
       this.promoteManyDue();
       const step = (queue: QueueDraft, conflicts: number) => this.claim(queue, token, conflicts);
       const next = await this.nextJobOf(await this.run(step, 'work', access));

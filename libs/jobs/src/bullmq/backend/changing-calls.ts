@@ -54,22 +54,22 @@ export class ChangingCalls extends AddingCalls {
   }
 
   promote(id: string): Promise<void> {
-    return this.run((queue) => change.promote(queue, queue.existingJob(id, 'promote', 'delayed')));
+    return this.run((queue) => change.promoteById(queue, id));
   }
 
   async promoteJobs(): Promise<number> {
-    await sweep(this.access, 'delayed', change.promote);
+    await sweep(this.access, 'delayed', change.endDelay);
     return 0;
   }
 
   retryFinishedJob(
-    { id = '', opts }: WithId & { opts: { lifo?: boolean } },
+    { id = '' }: WithId,
     state: FinishedStatus,
     options?: RetryOptions,
   ): Promise<void> {
     return this.run((queue) => {
       const job = queue.existingJob(id, 'reprocessJob', state);
-      change.reopen(queue, job, { ...options, isFirst: opts.lifo });
+      change.retry(queue, job, options);
     }, 'work');
   }
 

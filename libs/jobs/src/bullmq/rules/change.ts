@@ -2,12 +2,24 @@ import type { JobProgress, RetryOptions } from 'bullmq';
 import type { JobRecord } from '../job-record.js';
 import { tellParentOfRetry } from './parent.js';
 import type { QueueDraft } from './queue-draft.js';
+import { refusals } from './refusals.js';
 
 // Changes of a job that need no lock.
 
+export function promoteById(queue: QueueDraft, id: string): void {
+  const job = queue.job(id);
+  if (job?.state !== 'delayed') throw refusals.otherState(id, 'delayed', 'promote');
+  promote(queue, job);
+}
+
 export function promote(queue: QueueDraft, job: JobRecord): void {
   delete job.delay;
-  queue.makeReady(job);
+  endDelay(queue, job, job.priority);
+}
+
+/** As with Redis, `promoteJobs` lets a job wait without its priority, and the job still shows its delay. */
+export function endDelay(queue: QueueDraft, job: JobRecord, priority = 0): void {
+  queue.makeReady(job, false, priority);
   queue.emit('waiting', { jobId: job.id, prev: 'delayed' });
 }
 
@@ -38,19 +50,20 @@ export function changeProgress(queue: QueueDraft, id: string, progress: string):
   queue.emit('progress', { jobId: id, data: progress });
 }
 
-/** Lets a finished job run again. As with Redis, it waits without its priority. */
-export function reopen(
-  queue: QueueDraft,
-  job: JobRecord,
-  options: RetryOptions & { isFirst?: boolean | undefined } = {},
-): void {
+/** For `Job.retry`. */
+export function retry(queue: QueueDraft, job: JobRecord, options: RetryOptions = {}): void {
+  if (options.resetAttemptsMade) delete job.attemptsMade;
+  if (options.resetAttemptsStarted) delete job.attemptsStarted;
+  reopen(queue, job, job.opts.lifo === true && !job.priority, job.priority);
+}
+
+/** Lets a finished job run again. As with Redis, `retryJobs` lets it wait without its priority. */
+export function reopen(queue: QueueDraft, job: JobRecord, isFirst = false, priority = 0): void {
   tellParentOfRetry(queue, job);
   queue.emit('waiting', { jobId: job.id, prev: job.state });
   if (job.state === 'failed') delete job.failedReason;
   else delete job.returnvalue;
   delete job.processedOn;
   delete job.finishedOn;
-  if (options.resetAttemptsMade) delete job.attemptsMade;
-  if (options.resetAttemptsStarted) delete job.attemptsStarted;
-  queue.makeReady(job, options.isFirst, 0);
+  queue.makeReady(job, isFirst, priority);
 }

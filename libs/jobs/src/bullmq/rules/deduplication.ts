@@ -40,14 +40,15 @@ export function deduplicate(queue: QueueDraft, job: NewJob): string | null {
     hold(queue, id, { jobId: job.id, until });
     return null;
   }
+  if (keepLastIfActive && former && former.state === 'active') {
+    hold(queue, id, { jobId: holder.jobId, next: job });
+  } else if (replace) return holder.jobId;
+  else if (until !== holder.until) hold(queue, id, { ...holder, until });
+  announce(holder.jobId, job.id);
   if (reschedule && former && former.state === 'delayed') {
     former.delay = delay;
     queue.delayUntil(former, job.timestamp + delay);
   }
-  if (keepLastIfActive && former && former.state === 'active') {
-    hold(queue, id, { jobId: holder.jobId, next: job });
-  } else if (!replace && until !== holder.until) hold(queue, id, { ...holder, until });
-  announce(holder.jobId, job.id);
   return holder.jobId;
 }
 

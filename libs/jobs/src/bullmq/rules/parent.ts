@@ -46,8 +46,17 @@ export class Parent {
     return true;
   }
 
+  get waitsForNothing(): boolean {
+    return this.job.state === 'waiting-children' && !this.hasPendingChildren;
+  }
+
   releaseIfDone(): void {
-    if (this.job.state === 'waiting-children' && !this.hasPendingChildren) this.release();
+    if (this.waitsForNothing) this.release();
+  }
+
+  /** As with Redis, a job whose last pending child was removed is the next to start, whatever its priority and delay. */
+  releaseIfLeft(): void {
+    if (this.waitsForNothing) this.#makeReady(0);
   }
 
   release(): void {
@@ -60,14 +69,16 @@ export class Parent {
   /** The next free worker fails the job, without running it. */
   fail(reason: string): void {
     const { job } = this;
-    if (job.state !== 'waiting-children' && job.state !== 'delayed') return;
+    if (job.state === 'failed') return;
     job.deferredFailure = reason;
+    if (job.state !== 'waiting-children' && job.state !== 'delayed') return this.queue.save(job);
     delete job.delay;
     this.#makeReady();
   }
 
-  #makeReady(): void {
-    this.queue.makeReady(this.job);
+  /** Without a priority, the job goes before the waiting jobs. */
+  #makeReady(priority = this.job.priority): void {
+    this.queue.makeReady(this.job, !priority, priority);
     this.queue.emit('waiting', { jobId: this.job.id, prev: 'waiting-children' });
   }
 

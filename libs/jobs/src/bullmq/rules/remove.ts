@@ -10,7 +10,7 @@ const maxAncestors = 10;
 /** Removes a job that is no longer kept. Its parent stops waiting for it. */
 export function discard(queue: QueueDraft, job: JobRecord): void {
   queue.erase(job);
-  leaveParent(queue, job)?.releaseIfDone();
+  leaveParent(queue, job)?.releaseIfLeft();
 }
 
 /** For `Job.remove`. */
@@ -25,8 +25,8 @@ export function purge(queue: QueueDraft, job: JobRecord, ancestors = 0): void {
   freeDeduplicationId(queue, job);
   queue.erase(job);
   const parent = leaveParent(queue, job);
-  if (parent?.job.state !== 'waiting-children' || parent.hasPendingChildren) return;
-  if (parent.queue !== queue) parent.release();
+  if (!parent?.waitsForNothing) return;
+  if (parent.queue !== queue) parent.releaseIfLeft();
   else if (ancestors < maxAncestors) purge(queue, parent.job, ancestors + 1);
 }
 
@@ -39,7 +39,7 @@ export function separateFromParent(queue: QueueDraft, id: string, parentKey?: st
   }
   const parent = leaveParent(queue, job);
   if (parent === null) return false;
-  parent.releaseIfDone();
+  parent.releaseIfLeft();
   delete job.parent;
   queue.save(job);
   return true;

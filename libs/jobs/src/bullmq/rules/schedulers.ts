@@ -32,8 +32,10 @@ export function upsertScheduler(
     if (!keepsRhythm) scheduler.next = firstTime(queue, given.repeat);
     else scheduler.next = isReplaced ? former.next : timeAfter(queue, former);
     if (isTaken()) scheduler.next += every;
-    scheduler.repeat = { ...given.repeat, offset: given.repeat.offset ?? scheduler.next % every };
   }
+  const keptOffset = isReplaced ? former.repeat.offset : undefined;
+  const offset = given.repeat.offset ?? keptOffset ?? (every ? scheduler.next % every : 0);
+  scheduler.repeat = { ...given.repeat, offset };
   if (isTaken()) throw every ? refusals.bothTimesTaken() : refusals.timeTaken();
   return [latestJobId(scheduler), schedule(queue, scheduler, jobOptions)];
 }
@@ -68,16 +70,21 @@ export function removeScheduler(queue: QueueDraft, id: string): boolean {
   return scheduler !== null;
 }
 
-function firstTime({ now }: QueueDraft, { startDate }: RepeatableOptions): number {
-  return Math.max(startDate ?? now, now);
+function firstTime({ now }: QueueDraft, repeat: RepeatableOptions): number {
+  if (repeat.startDate) return Math.max(repeat.startDate, now);
+  return repeat.offset ? timeAtOffset(now, repeat) : now;
 }
 
 /** Times that have passed are skipped. */
 function timeAfter({ now }: QueueDraft, { next, repeat }: Scheduler): number {
-  const every = Number(repeat.every);
-  if (next + every >= now) return next + every;
-  const offset = repeat.offset ?? 0;
-  return offset + (Math.floor((now - offset) / every) + 1) * every;
+  const time = next + Number(repeat.every);
+  return time >= now ? time : timeAtOffset(now, repeat);
+}
+
+/** The offset counts from the start of the present period, or else from that of the next period. */
+function timeAtOffset(now: number, { every, offset }: RepeatableOptions): number {
+  const time = now - (now % Number(every)) + (offset ?? 0);
+  return time > now ? time : time + Number(every);
 }
 
 /** Stores the scheduler with its latest job, and returns the delay of that job. */
@@ -86,6 +93,8 @@ function schedule(queue: QueueDraft, scheduler: Scheduler, given: JobSchedulerJo
   const id = latestJobId(scheduler);
   const delay = Math.max(next - queue.now, 0);
   const opts = { ...given, jobId: id, delay };
+  // BullMQ passes null for a missing offset.
+  if (opts.repeat && !opts.repeat.offset) opts.repeat = { ...opts.repeat, offset: undefined };
   const job = { id, name: repeat.name, data, opts, timestamp: queue.now };
   checkSizes(job);
   saveScheduler(queue, scheduler);

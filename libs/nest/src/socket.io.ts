@@ -25,7 +25,7 @@ export class QuorateIoAdapter extends IoAdapter {
   }
 
   override createIOServer(port: number, serverOptions?: ServerOptions): Server {
-    const { db, logger, socketServers } = this.#host;
+    const { db, logger, clientUsers } = this.#host;
     const {
       prefix,
       topic = 'socket.io',
@@ -38,7 +38,7 @@ export class QuorateIoAdapter extends IoAdapter {
       topic: this.#newTopic(topic, port, serverOptions?.path),
     });
     const server = super.createIOServer(port, { adapter, ...serverOptions } as ServerOptions);
-    socketServers.add({
+    clientUsers.add({
       disconnect: () => server.engine.close(),
       close: () => closeAdapters(server),
     });

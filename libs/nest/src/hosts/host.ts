@@ -18,10 +18,13 @@ export const nestLogger: NodeLogger = {
 
 const silence: NodeLogger = { info: ignore, warn: ignore, error: ignore };
 
-interface SocketServer {
-  /** Ends the connections of the sockets. Their long polls would count as open requests. */
-  disconnect(): void;
-  /** Sends the last messages to the other replicas. */
+/** A part of another library that uses the client. The shutdown calls these methods in this order. */
+export interface ClientUser {
+  /** Takes no more jobs, and gives running jobs `drainMs` to end. */
+  stopWorkers?(): Promise<void>;
+  /** Ends the connections of sockets. Their long polls would count as open requests. */
+  disconnect?(): void;
+  /** Makes the last calls of the client. */
   close(): Promise<void>;
 }
 
@@ -31,8 +34,8 @@ export abstract class Host {
   readonly logger: NodeLogger;
   /** This is true from the start of the application's shutdown on. */
   isStopping = false;
-  /** Nest closes gateways only after the client, so the module does it earlier. */
-  readonly socketServers = new Set<SocketServer>();
+  /** Nest closes gateways and the workers of BullMQ only after the client, so the module does it earlier. */
+  readonly clientUsers = new Set<ClientUser>();
 
   constructor({
     drainMs = 10_000,

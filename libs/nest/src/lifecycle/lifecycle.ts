@@ -62,7 +62,7 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
   /** Comes before all `onModuleDestroy` hooks of the application, which may close what a queued job uses. */
   beginShutdown(): Promise<void> {
     this.host.announceStop();
-    return (this.#workersStopped ??= this.#limit.drain(this.workers.stop()));
+    return (this.#workersStopped ??= this.#limit.drain(this.#stopWorkers()));
   }
 
   async onModuleDestroy(): Promise<void> {
@@ -75,12 +75,17 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
     if (isLaterModule) await (this.#stopped ??= this.#stop());
   }
 
+  async #stopWorkers(): Promise<void> {
+    const others = [...this.host.clientUsers].map(async (user) => user.stopWorkers?.());
+    await Promise.all([this.workers.stop(), ...others]);
+  }
+
   async #stop(): Promise<void> {
-    const socketServers = [...this.host.socketServers];
-    for (const server of socketServers) server.disconnect();
+    const users = [...this.host.clientUsers];
+    for (const user of users) user.disconnect?.();
     const limit = this.#limit;
     await limit.drain(Promise.all([this.#requests?.drain(), this.jobs.ended()]), this.host.drainMs);
-    await limit.wait(Promise.all(socketServers.map((server) => server.close())));
+    await limit.wait(Promise.all(users.map((user) => user.close())));
     await this.host.close(limit.leftMs);
   }
 }

@@ -1,0 +1,197 @@
+import { once } from 'node:events';
+import type { Server } from 'node:http';
+import { join } from 'node:path';
+import {
+  BullModule,
+  getFlowProducerToken,
+  getQueueToken,
+  InjectQueue,
+  Processor,
+  QueueEventsHost,
+  QueueEventsListener,
+  WorkerHost,
+} from '@nestjs/bullmq';
+import { Controller, Get, Inject, Injectable, type INestApplicationContext } from '@nestjs/common';
+import { Test } from '@nestjs/testing';
+import { type FlowProducer, type Job, Queue, QueueEvents, Worker } from 'bullmq';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { freePorts, temporaryFolder, until } from '../../../../tools/test-kit/index.mjs';
+import { Client, RaftModule, RaftService } from '../index.js';
+import { start } from '../test/application.js';
+import { QuorateBullModule } from './index.js';
+
+/** What an application still has from Redis. */
+const connection = { path: join(temporaryFolder(afterAll), 'no-redis') };
+
+@Processor('mail')
+class Mailer extends WorkerHost {
+  process(job: Job): Promise<string> {
+    return Promise.resolve(`sent to ${job.name}`);
+  }
+}
+
+@QueueEventsListener('mail')
+class Listener extends QueueEventsHost {}
+
+const providers = [Mailer, Listener];
+const mailModules = () => [BullModule.registerQueue({ name: 'mail' }), QuorateBullModule.forRoot()];
+const mailOf = (app: INestApplicationContext) => app.get<Queue>(getQueueToken('mail'));
+const resultOf = (app: INestApplicationContext, job: Job): Promise<unknown> =>
+  job.waitUntilFinished(app.get(Listener).queueEvents);
+
+it.each(['first', 'last'])(
+  'runs jobs and flows with the shared options, if RaftModule comes %s',
+  async (place) => {
+    class Settings {
+      createSharedConfiguration = () => ({ connection, defaultJobOptions: { attempts: 7 } });
+    }
+    const imports = [
+      RaftModule.forTest(),
+      QuorateBullModule.forRootAsync({ useClass: Settings }),
+      BullModule.registerQueueAsync({ name: 'mail', useFactory: () => ({ connection }) }),
+      BullModule.registerFlowProducer({ name: 'flows' }),
+    ];
+    if (place === 'last') imports.reverse();
+    const { app } = await start({ imports, providers });
+    const job = await mailOf(app).add('ann', {});
+    expect([await resultOf(app, job), job.opts.attempts]).toEqual(['sent to ann', 7]);
+    const flow = await app
+      .get<FlowProducer>(getFlowProducerToken('flows'))
+      .add({ name: 'all', queueName: 'mail', children: [{ name: 'bob', queueName: 'mail' }] });
+    expect(await resultOf(app, flow.job)).toBe('sent to all');
+  },
+);
+
+it('gives a named configuration only to the queues that name it', async () => {
+  const imports = [
+    RaftModule.forTest(),
+    QuorateBullModule.forRoot({ keyPrefix: 'shop/' }),
+    QuorateBullModule.forRoot('other', { keyPrefix: 'other/' }),
+    BullModule.registerQueue({ name: 'mail', configKey: 'other' }),
+  ];
+  const { app } = await start({ imports });
+  const own = new Queue('mail', { connection });
+  await Promise.all([mailOf(app).add('ann', {}), own.add('bob', {})]);
+  expect(await own.getWaiting()).toMatchObject([{ name: 'bob' }]);
+  expect(await app.get(Client).count('other/bullmq/')).toBeGreaterThan(0);
+  await own.close();
+});
+
+it.each([{}, { connection }])(
+  'keeps the applications of one process apart, case %#',
+  async (options) => {
+    const queue = BullModule.registerQueue({ name: 'mail', ...options });
+    const imports = [queue, QuorateBullModule.forRoot(), RaftModule.forTest()];
+    const compile = () => Test.createTestingModule({ imports, providers }).compile();
+    const [first, second] = [await compile(), await compile()];
+    onTestFinished(() => first.close());
+    await first.init();
+    const job = await mailOf(first).add('ann', {});
+    expect(await mailOf(second).getJob(job.id!)).toBeUndefined();
+    await second.close();
+    await until('the job to complete', () => job.isCompleted());
+  },
+);
+
+it('embedded replicas that start together share the scheduler that each adds in onModuleInit', async () => {
+  @Injectable()
+  class Digest {
+    constructor(@InjectQueue('mail') private readonly mail: Queue) {}
+
+    async onModuleInit() {
+      await this.mail.upsertJobScheduler('digest', { every: 3_600_000 });
+    }
+  }
+  const [dir, port] = [temporaryFolder(onTestFinished), await freePorts(2)];
+  const startAs = (id: string) => {
+    const variables = {
+      RAFT_NODE_ID: id,
+      RAFT_VOLUME_DIR: join(dir, id),
+      RAFT_INITIAL_MEMBERS: `n1=127.0.0.1:${port},n2=127.0.0.1:${port + 1}`,
+    };
+    const imports = [...mailModules(), RaftModule.forRoot({ store: true, variables })];
+    return start({ imports, providers: [Digest, Mailer] });
+  };
+  const [one, two] = await Promise.all([startAs('n1'), startAs('n2')]);
+  await until('the first run', () => mailOf(one.app).getCompletedCount());
+  expect(await mailOf(two.app).getJobSchedulersCount()).toBe(1);
+  await Promise.all([one.close(), two.close()]);
+});
+
+it('completes the running job of any worker before onModuleDestroy, and starts no other job', async () => {
+  @Injectable()
+  class Owner {
+    counts = {};
+
+    async onModuleDestroy() {
+      this.counts = await mailOf(app).getJobCounts();
+    }
+  }
+  const imports = [...mailModules(), RaftModule.forTest()];
+  const { app, close } = await start({ imports, providers: [Owner] });
+  const send = vi.fn(() => until('the shutdown', () => app.get(RaftService).unreadiness));
+  const worker = new Worker('mail', send, { connection });
+  for (const name of ['ann', 'bob']) await mailOf(app).add(name, {});
+  await until('the job to start', () => send.mock.lastCall);
+  await close();
+  expect(app.get(Owner).counts).toMatchObject({ completed: 1, waiting: 1 });
+  expect(worker.isRunning()).toBe(false);
+});
+
+it('keeps listeners open for the last requests, and closes them before the client', async () => {
+  @Controller()
+  class Orders {
+    isOpen = false;
+
+    constructor(@Inject(Listener) private readonly listener: Listener) {}
+
+    @Get()
+    async get() {
+      this.isOpen = true;
+      await until('the server to close', () => !(app.getHttpServer() as Server).listening);
+      const added = once(this.listener.queueEvents, 'added');
+      await mailOf(app).add('ann', {});
+      return added;
+    }
+  }
+  const imports = [...mailModules(), RaftModule.forTest()];
+  const { app, close, url } = await start({ imports, providers, controllers: [Orders] });
+  const own = new QueueEvents('mail', { connection });
+  const answer = fetch(url);
+  await until('the request', () => app.get(Orders).isOpen);
+  await close();
+  expect(await (await answer).text()).toContain('ann');
+  expect(own.closing).toBeDefined();
+});
+
+it('stops although a job never ends', async () => {
+  const hang = vi.fn(() => new Promise<never>(() => undefined));
+  const queue = BullModule.registerQueue({ name: 'mail', processors: [hang] });
+  const imports = [queue, QuorateBullModule.forRoot(), RaftModule.forTest({ drainMs: 50 })];
+  const { app, close } = await start({ imports });
+  await mailOf(app).add('ann', {});
+  await until('the job to start', () => hang.mock.lastCall);
+  await expect(close()).resolves.toBeUndefined();
+});
+
+it('starts and stops while its cluster is down', async () => {
+  const url = `http://127.0.0.1:${await freePorts(1)}`;
+  const imports = [...mailModules(), RaftModule.forRoot({ url, drainMs: 50 })];
+  const { close } = await start({ imports, providers });
+  await expect(close()).resolves.toBeUndefined();
+});
+
+it('does not start beside BullModule.forRoot', async () => {
+  const raft = RaftModule.forRoot({ url: `http://127.0.0.1:${await freePorts(1)}` });
+  const imports = [raft, ...mailModules(), BullModule.forRoot({ connection })];
+  await expect(start({ imports })).rejects.toThrow('takes the place of BullModule.forRoot');
+});
+
+it('throws where a queue would otherwise use Redis', async () => {
+  const { app, close } = await start({ imports: [...mailModules(), RaftModule.forTest()] });
+  const { opts } = mailOf(app);
+  expect(() => Object.assign({}, opts.connection)).toThrow('a client of Redis');
+  expect(JSON.stringify(opts)).toContain('Quorate');
+  await close();
+  expect(() => new Queue('late', { connection })).toThrow('no QuorateBullModule was running');
+});

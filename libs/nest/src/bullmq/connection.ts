@@ -1,0 +1,82 @@
+import { waitAtMost } from '@quorate/embed/internals';
+import { createBackend } from '@quorate/jobs/bullmq';
+// With version 5, a named import would fail before the version is checked.
+import * as bullmq from 'bullmq';
+import type { ClientUser, Host } from '../hosts/host.js';
+
+type FactoryArguments = Parameters<bullmq.BackendFactory>;
+
+/** The connections of this process. The first one serves each queue that has a `connection` of its own. */
+let open: readonly Connection[] = [];
+
+/** From now on, each new queue of this process uses a `Connection` or throws, unless its constructor gets a backend. */
+export function replaceRedis(): void {
+  if (!('setDefaultBackendFactory' in bullmq)) {
+    throw new Error('QuorateBullModule needs bullmq 6.2 or newer. Run: npm install bullmq@6');
+  }
+  // BullMQ calls the factory as a method of the new object. Nothing else reveals the workers that are not providers.
+  bullmq.setDefaultBackendFactory(function (this: unknown, ...args: FactoryArguments) {
+    const [name, options] = args;
+    const connection = options.connection instanceof Connection ? options.connection : open[0];
+    if (connection === undefined) {
+      throw new Error(
+        `The queue '${name}' was created while no QuorateBullModule was running. Replace each BullModule.forRoot by QuorateBullModule.forRoot, and call BullMQ's constructors only from onModuleInit on.`,
+      );
+    }
+    // Nest passes this option of a queue on to its workers and listeners.
+    Object.assign(options, { connection });
+    return connection.backendFor(this, args);
+  });
+}
+
+/** BullMQ's option `connection`. It binds a queue to its application, because a process has only one default backend. */
+export class Connection implements ClientUser {
+  readonly #createBackend: bullmq.BackendFactory;
+  readonly #drainMs: number;
+  readonly #readers = new Set<bullmq.Worker | bullmq.QueueEvents>();
+
+  constructor(
+    { db, drainMs, clientUsers }: Host,
+    { keyPrefix, isNamed }: { keyPrefix: string | undefined; isNamed: boolean },
+  ) {
+    this.#createBackend = createBackend(keyPrefix ? db.withPrefix(keyPrefix) : db);
+    this.#drainMs = drainMs;
+    // A client of Redis would otherwise connect to localhost.
+    Object.defineProperty(this, 'host', { enumerable: true, get: refuseRedis });
+    clientUsers.add(this);
+    open = isNamed ? [...open, this] : [this, ...open];
+  }
+
+  backendFor(owner: unknown, args: FactoryArguments): bullmq.IQueueBackend {
+    const backend = this.#createBackend(...args);
+    if (owner instanceof bullmq.Worker || owner instanceof bullmq.QueueEvents) {
+      this.#readers.add(owner);
+      backend.on('close', () => this.#readers.delete(owner));
+    }
+    return backend;
+  }
+
+  /** `worker.close()` would also wait for the jobs, but nothing could end that wait, and Nest would wait with it. */
+  async stopWorkers(): Promise<void> {
+    const workers = [...this.#readers].filter((reader) => reader instanceof bullmq.Worker);
+    await waitAtMost(this.#drainMs, Promise.allSettled(workers.map((worker) => worker.pause())));
+    await Promise.allSettled(workers.map((worker) => worker.close(true)));
+  }
+
+  /** Listeners stay until now, because an open request may wait for the result of a job. */
+  async close(): Promise<void> {
+    open = open.filter((connection) => connection !== this);
+    await Promise.allSettled([...this.#readers].map((reader) => reader.close(true)));
+  }
+
+  /** Lets a logger print the options of a queue. */
+  toJSON(): string {
+    return 'Quorate';
+  }
+}
+
+function refuseRedis(): never {
+  throw new Error(
+    'The connection of QuorateBullModule was passed to a client of Redis. Check that `npm ls bullmq` shows one copy, and that your code does not call setDefaultBackendFactory.',
+  );
+}

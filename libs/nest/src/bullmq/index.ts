@@ -1,0 +1,75 @@
+// This is an entry of its own, so that `quorate/nest` loads without BullMQ.
+
+import {
+  BullModule,
+  type BullRootModuleOptions,
+  getSharedConfigToken,
+  type SharedBullAsyncConfiguration,
+} from '@nestjs/bullmq';
+import { type DynamicModule, type FactoryProvider, Module } from '@nestjs/common';
+import { DiscoveryModule, DiscoveryService } from '@nestjs/core';
+import { Host } from '../hosts/host.js';
+import { Connection, replaceRedis } from './connection.js';
+
+/** The options of `BullModule.forRoot`. `connection` is ignored. */
+export interface QuorateBullOptions extends Partial<BullRootModuleOptions> {
+  /** Comes before all keys of the queues, for a token that is limited to this prefix. */
+  readonly keyPrefix?: string | undefined;
+}
+
+/** The options of `BullModule.forRootAsync`. */
+export interface QuorateBullAsyncOptions extends Omit<SharedBullAsyncConfiguration, 'useFactory'> {
+  readonly useFactory?: FactoryProvider<Omit<QuorateBullOptions, 'extraOptions'>>['useFactory'];
+}
+
+/** Takes the place of `BullModule.forRoot`, and stores all queues of BullMQ through the `Client` of `RaftModule`. */
+@Module({})
+export class QuorateBullModule {
+  static forRoot(
+    ...args: [options?: QuorateBullOptions] | [configKey: string, options: QuorateBullOptions]
+  ): DynamicModule {
+    const [configKey, options] = args.length === 2 ? args : [undefined, ...args];
+    const { extraOptions = {}, ...shared } = options ?? {};
+    return moduleOf(configKey, { extraOptions, useFactory: () => shared });
+  }
+
+  static forRootAsync(
+    ...args:
+      | [options: QuorateBullAsyncOptions]
+      | [configKey: string, options: QuorateBullAsyncOptions]
+  ): DynamicModule {
+    return args.length === 2 ? moduleOf(...args) : moduleOf(undefined, ...args);
+  }
+}
+
+/** Each registered queue injects the shared configuration, so Nest creates the queue only when the node is open. */
+function moduleOf(configKey: string | undefined, options: QuorateBullAsyncOptions): DynamicModule {
+  replaceRedis();
+  const token = getSharedConfigToken(configKey);
+  const givenKey = `given to Quorate for ${token}`;
+  const configuration = {
+    provide: token,
+    inject: [getSharedConfigToken(givenKey), Host, DiscoveryService],
+    useFactory(given: QuorateBullOptions, host: Host, discovery: DiscoveryService) {
+      // The order of the modules would decide which configuration a queue gets.
+      if (discovery.getProviders({ include: [BullModule] }).some((one) => one.token === token)) {
+        throw new Error(
+          'QuorateBullModule takes the place of BullModule.forRoot and forRootAsync. Move their options to it, and remove them.',
+        );
+      }
+      const { keyPrefix, ...shared } = given;
+      const connection = new Connection(host, { keyPrefix, isNamed: configKey !== undefined });
+      return { ...shared, connection };
+    },
+  };
+  return {
+    module: QuorateBullModule,
+    global: true,
+    imports: [
+      DiscoveryModule,
+      BullModule.forRootAsync(givenKey, options as SharedBullAsyncConfiguration),
+    ],
+    providers: [configuration],
+    exports: [configuration],
+  };
+}

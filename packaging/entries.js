@@ -10,6 +10,7 @@ const built = (path) => ({ code: pathOf(`${path}.js`), types: pathOf(`${path}.d.
 export const entries = {
   client: built('libs/client/dist/index'),
   queue: built('libs/jobs/dist/queue/index'),
+  bullmq: built('libs/jobs/dist/bullmq/index'),
   stores: built('libs/client/dist/stores/index'),
   topic: built('libs/client/dist/topic/index'),
   'socket.io': built('libs/client/dist/socket.io/index'),
@@ -19,6 +20,7 @@ export const entries = {
   embed: built('libs/embed/dist/index'),
   server: { code: pathOf('apps/node/dist/server.js'), types: pathOf('apps/node/server.d.ts') },
   nest: built('libs/nest/dist/index'),
+  'nest/bullmq': built('libs/nest/dist/bullmq/index'),
   'nest/socket.io': built('libs/nest/dist/socket.io'),
 };
 
@@ -28,6 +30,7 @@ export const entriesWithBrowser = { ...entries, 'raft/browser': built('libs/raft
 /** The entries whose types an entry also exports, because its signatures use them. */
 export const borrowedTypes = {
   queue: ['client'],
+  bullmq: ['client'],
   stores: ['client'],
   topic: ['client'],
   'socket.io': ['client'],

@@ -43,7 +43,7 @@ const commonJsTypes = {
 const inputOf = (modules, part) =>
   Object.fromEntries(Object.entries(modules).map(([name, files]) => [name, files[part]]));
 
-const peers = [/^@nestjs\//, /^rxjs$/, /^socket\.io(-adapter)?$/];
+const peers = [/^@nestjs\//, /^bullmq$/, /^rxjs$/, /^socket\.io(-adapter)?$/];
 
 const shared = {
   // Adds no import of Node.js to the chunks that browsers load.

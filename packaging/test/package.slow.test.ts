@@ -29,7 +29,7 @@ beforeAll(() => {
   archive = packBuiltPackage(project);
   mkdirSync(installed, { recursive: true });
   run('tar', ['-xzf', archive, '-C', installed, '--strip-components=1']);
-  for (const peer of ['@nestjs', '@types', 'rxjs', 'socket.io', 'socket.io-adapter']) {
+  for (const peer of ['@nestjs', '@types', 'bullmq', 'rxjs', 'socket.io', 'socket.io-adapter']) {
     symlinkSync(pathOf(`node_modules/${peer}`), join(project, 'node_modules', peer));
   }
   files = readdirSync(installed, { recursive: true, withFileTypes: true })

@@ -71,7 +71,7 @@ export function testInstallation(sourceOf: (dir: string) => string): void {
 
   it('each import of the docs compiles and runs with the installed package', async () => {
     // The other tests show that only the adapters need these packages.
-    for (const peer of ['socket.io', 'socket.io-adapter']) {
+    for (const peer of ['bullmq', 'socket.io', 'socket.io-adapter']) {
       await symlink(join(root, 'node_modules', peer), join(dir, 'node_modules', peer));
       onTestFinished(() => rm(join(dir, 'node_modules', peer)));
     }

@@ -25,6 +25,8 @@ describe.each([
   it('the tests of libs/nest pass with the installed module and Express', () => {
     const tests = join(project, 'module-tests');
     cpSync(join(root, 'libs/nest/src'), tests, { recursive: true });
+    const bull = ['bullmq@6', `@nestjs/bullmq@${Math.max(nest, 11)}`];
+    run('npm', ['install', '--loglevel=error', '--prefer-offline', '--no-audit', ...bull], project);
     if (nest < 12) {
       symlinkSync(join(root, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
     }
@@ -37,6 +39,7 @@ describe.each([
     };
     const files = {
       'socket.io.ts': "export * from 'quorate/nest/socket.io';",
+      'bullmq/index.ts': "export * from 'quorate/nest/bullmq';",
       'index.ts': "export * from 'quorate/nest';",
       'test/platform.ts': "export { ExpressAdapter as Adapter } from '@nestjs/platform-express';",
       'tsconfig.json':

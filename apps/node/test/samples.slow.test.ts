@@ -46,7 +46,8 @@ it('each sample of the docs is part of a file in examples, or runs as JavaScript
   for (const { page, samples } of programs) {
     const code = samples
       .join('')
-      .replaceAll(/'quorate\/(stores|queue|topic|socket\.io)'/g, "'quorate/client/$1'")
+      .replaceAll(/'quorate\/(stores|topic|socket\.io)'/g, "'quorate/client/$1'")
+      .replaceAll(/'quorate\/(queue|bullmq)'/g, "'quorate/jobs/$1'")
       .replaceAll("'quorate/", "'@quorate/")
       .replaceAll(/http:\/\/localhost:800(\d)/g, (_, i: string) => cluster.nodes[Number(i)]!.url);
     const file = `${page.replaceAll('/', '-')}.mjs`;

@@ -112,7 +112,7 @@ export class Client extends ClusterCalls {
 
   /** What this client adds to names: the prefixes of all calls of `withPrefix` that have led to it. */
   get prefix(): string {
-    return this.scope.full('', 'prefix');
+    return this.scope.prefix;
   }
 
   /** The value as text; null if there is no such key. */

@@ -2,8 +2,8 @@ import { processName } from '../layout.js';
 
 /** How long a process keeps to its share after a conflict. */
 const sharingMs = 5000;
-/** A process takes a job of another share when it has passed over that job for this time. */
-const maxPassedOverMs = 200;
+/** After each such time, a share passes to the next process. So the share of a slow or dead process does not stay behind. */
+const turnMs = 500;
 
 /**
  * If all processes want the first job, all but one conflict each time. So after a conflict, each process prefers its own share of
@@ -14,8 +14,6 @@ export class Shares {
   #count = 1;
   #own = 0;
   #sharesUntil = 0;
-  /** How far this process had come at two earlier times. */
-  #marks = { overdue: '', latest: '', at: 0 };
 
   get isSharing(): boolean {
     return this.#count > 1 && performance.now() < this.#sharesUntil;
@@ -40,22 +38,12 @@ export class Shares {
   }
 
   /** How many processes have a better right to the ticket. */
-  distanceTo(ticket: string): number {
+  distanceTo(ticket: string, now = Date.now()): number {
     if (!this.isSharing) return 0;
     let hash = 0;
     for (let i = ticket.length - 16; i < ticket.length; i++) {
       hash = Math.imul(hash ^ ticket.charCodeAt(i), 0x9e3779b1);
     }
-    return ((hash >>> 16) + this.#own) % this.#count;
-  }
-
-  prefers(ticket: string): boolean {
-    return ticket < this.#marks.overdue || this.distanceTo(ticket) === 0;
-  }
-
-  noteChoice(ticket: string): void {
-    const { latest, at } = this.#marks;
-    const now = performance.now();
-    if (now - at >= maxPassedOverMs) this.#marks = { overdue: latest, latest: ticket, at: now };
+    return ((hash >>> 16) + this.#own + Math.floor(now / turnMs)) % this.#count;
   }
 }

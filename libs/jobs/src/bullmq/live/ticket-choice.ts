@@ -47,10 +47,8 @@ export class TicketChoice implements Tickets {
     for (const ticket of freeTickets(queue, this.waiting)) {
       first ??= ticket;
       if (isStrict || !shares.isSharing || passedOver++ === maxPassedOver) break;
-      if (!shares.prefers(ticket)) continue;
-      if (keys.numberIn(ticket) !== keys.numberIn(first)) break;
-      shares.noteChoice(ticket);
-      return ticket;
+      if (shares.distanceTo(ticket, queue.now) > 0) continue;
+      return keys.numberIn(ticket) === keys.numberIn(first) ? ticket : first;
     }
     return first;
   }
@@ -59,7 +57,7 @@ export class TicketChoice implements Tickets {
     if (queue.draft.unknownKeys.size > recordsReadAhead) return;
     let count = 0;
     for (const ticket of this.waiting.known) {
-      if (ticket <= after || !this.shares.prefers(ticket)) continue;
+      if (ticket <= after || this.shares.distanceTo(ticket, queue.now) > 0) continue;
       this.#preload(queue, ticket);
       if (++count === recordsReadAhead) return;
     }

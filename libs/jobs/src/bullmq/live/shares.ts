@@ -41,7 +41,7 @@ export class Shares {
   distanceTo(ticket: string, now = Date.now()): number {
     if (!this.isSharing) return 0;
     let hash = 0;
-    for (let i = ticket.length - 16; i < ticket.length; i++) {
+    for (let i = 0; i < ticket.length; i++) {
       hash = Math.imul(hash ^ ticket.charCodeAt(i), 0x9e3779b1);
     }
     return ((hash >>> 16) + this.#own + Math.floor(now / turnMs)) % this.#count;

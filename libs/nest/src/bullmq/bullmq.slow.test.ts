@@ -174,12 +174,12 @@ it('stops although a job never ends', async () => {
   await expect(close()).resolves.toBeUndefined();
 });
 
-it('starts and stops while its cluster is down', async () => {
+it('an idle application stops without waiting for a cluster that is down', async () => {
   // BullMQ prints each error that has no listener.
   const print = vi.spyOn(console, 'error').mockReturnValue();
   onTestFinished(() => print.mockRestore());
   const url = `http://127.0.0.1:${await freePorts(1)}`;
-  const imports = [...mailModules(), RaftModule.forRoot({ url, drainMs: 50 })];
+  const imports = [...mailModules(), RaftModule.forRoot({ url, drainMs: 600_000 })];
   const { close } = await start({ imports, providers });
   await until('a report of the outage', () => print.mock.lastCall);
   await expect(close()).resolves.toBeUndefined();

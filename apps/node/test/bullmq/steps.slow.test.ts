@@ -87,6 +87,17 @@ describe('a flow that is larger than a transaction', () => {
     expect(await keys('queues/bull:q/jobs/')).toEqual([]);
   });
 
+  it('takes over completed children whose results exceed a transaction together', async () => {
+    const { queue, flows, work, hasCounts } = newProcess(newClient());
+    const children = jobs(40).map((job) => ({ ...job, opts: { jobId: `child-${job.data}` } }));
+    await queue.addBulk(children);
+    work(() => Promise.resolve('x'.repeat(50_000)));
+    await hasCounts({ completed: 40 });
+    const { job } = await flows.add({ name: 'parent', queueName: 'q', children });
+    await hasCounts({ completed: 41 });
+    expect(await job.getDependenciesCount()).toMatchObject({ processed: 40 });
+  });
+
   it('is counted whole if its producer dies after the commit', async () => {
     const { queue } = await dieAt('remove');
     expect(await queue.getJobCounts()).toMatchObject({ waiting: 200, 'waiting-children': 1 });

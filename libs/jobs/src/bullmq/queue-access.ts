@@ -54,8 +54,8 @@ export class QueueAccess {
     return this.read(keys.key('jobs', id));
   }
 
-  count(prefix: string, after?: string): Promise<number> {
-    return this.call((db, options) => db.count(prefix, { ...options, after }));
+  count(prefix: string, range?: Omit<Range, 'limit'>): Promise<number> {
+    return this.call((db, options) => db.count(prefix, { ...range, ...options }));
   }
 
   entries(prefix: string, range?: Range): Promise<Entry[]> {

@@ -33,8 +33,9 @@ export class ClaimingCalls extends ChangingCalls {
     await this.lookout.bell.until(() => this.lookout.hasStarted, startMs, interrupted);
     const hasWaited = this.#hasWaited;
     this.#hasWaited = false;
-    if (interrupted.aborted || (hasWaited && !this.#hasWork()))
+    if (interrupted.aborted || (hasWaited && !this.#hasWork())) {
       return this.nextJobOf({ type: 'empty' });
+    }
     // `getNextJob` must find a job that another process has just added, of which the watch may not have told yet.
     if (!hasWaited && waiting.known.length === 0) waiting.forget();
     try {

@@ -1,4 +1,4 @@
-import { EventEmitter } from 'node:events';
+import { EventEmitter, setMaxListeners } from 'node:events';
 import { QuorateError } from '@quorate/client';
 import { hasCode } from '@quorate/client/internals';
 import { QueueKeys, type StreamReadRaw, type WorkerOptions } from 'bullmq';
@@ -42,6 +42,8 @@ export class Connection extends EventEmitter {
     this.keys = new QueueKeys(this.prefix).getKeys(name);
     this.queue = queues.open(this.qualifiedName);
     const { signal } = this.ended;
+    // Each running job may wait on this signal.
+    setMaxListeners(0, signal);
     const patient = { timeoutMs: Infinity, signal, report: (error: unknown) => this.report(error) };
     this.access = role === 'other' ? this.queue.forOthers : this.queue.forWorkers.with(patient);
     this.#events = new EventReader(this.access);

@@ -36,11 +36,9 @@ export async function countsOf(access: QueueAccess, types: readonly string[]): P
   return types.map((type) => Number(counts.get(stateNamed(type) ?? type) ?? 0));
 }
 
-export async function countDelayedBefore(access: QueueAccess, time: number): Promise<number> {
+export function countDelayedBefore(access: QueueAccess, time: number): Promise<number> {
   const prefix = access.keys.tickets('delayed');
-  const counts = [access.count(prefix), access.count(prefix, prefix + sortable(time))] as const;
-  const [all, later] = await Promise.all(counts);
-  return Math.max(all - later, 0);
+  return access.count(prefix, { after: prefix + sortable(time), reverse: true });
 }
 
 export function countWithPriority(access: QueueAccess, priority: number): Promise<number> {

@@ -43,6 +43,11 @@ export class Draft {
     this.preparations = earlier?.preparations ?? new Set();
   }
 
+  /** About the size of the keys, values and events that are written. */
+  get characters(): number {
+    return this.#characters;
+  }
+
   /** @param guess saves the read of a key that is not in the cache. A wrong guess is a conflict. */
   get(key: string, guess?: 'probably missing'): string | null {
     const write = this.writeOf(key);

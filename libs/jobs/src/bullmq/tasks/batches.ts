@@ -2,9 +2,10 @@ import { QuorateError } from '@quorate/client';
 import { root, sortable, uniqueName } from '../layout.js';
 import type { QueueAccess } from '../queue-access.js';
 import { type Added, type Addition, addOneOfMany } from '../rules/add.js';
+import type { QueueDraft } from '../rules/queue-draft.js';
 import type { Draft } from '../steps/draft.js';
 import { isStoreFull } from '../steps/patience.js';
-import { partsOf, storedForm } from './parts.js';
+import { partsOf, storedForm, type StoredPart } from './parts.js';
 
 // Jobs that do not fit one transaction are a batch. Its producer first stores all parts, where no worker sees them. One write then
 // commits the batch. After that, each part is replaced by its jobs in a step that any process can run.
@@ -17,6 +18,8 @@ import { partsOf, storedForm } from './parts.js';
 export const batchesKey = `${root}batches`;
 const producerLifetime = { ttlMs: 60_000 };
 const resultLifetime = { ttlMs: 10 * 60_000 };
+/** A job that exists already can make a step much larger than its part. The rest of the part then gets another step. */
+const maxCharactersOfStep = 256 * 1024;
 
 interface Batch {
   readonly queues: readonly string[];
@@ -59,8 +62,9 @@ export async function finishBatches(access: QueueAccess, batches: Batches = {}):
   try {
     for (const [name] of open) await finishBatch(access, name);
   } catch (error) {
-    // A token that may only read sees the parts that others have added.
-    if (!(error instanceof QuorateError) || error.status !== 403) throw error;
+    // Counts and lists must also work in a full store, and with a token that may only read.
+    const isForbidden = error instanceof QuorateError && error.status === 403;
+    if (!isForbidden && !isStoreFull(error)) throw error;
   }
   return open.length > 0;
 }
@@ -97,7 +101,10 @@ async function storeAndCommit(access: QueueAccess, name: string, parts: Addition
       await access.run(({ draft }) => {
         checkProducer(draft);
         draft.set(producer, '', producerLifetime);
-        draft.set(keyOf(name, `parts/${sortable(i)}`), storedForm(part, access.store.db.prefix));
+        draft.set(
+          keyOf(name, `parts/${sortable(i)}`),
+          storedForm({ results: [], additions: part }, access.store.db.prefix),
+        );
       }, 'addition');
     }
     await access.run(({ draft }) => {
@@ -116,19 +123,31 @@ async function storeAndCommit(access: QueueAccess, name: string, parts: Addition
 }
 
 /** null if another process has added the part. */
-function addPart(access: QueueAccess, name: string, number: string, keepsResults: boolean) {
-  return access.run((queue) => {
+async function addPart(access: QueueAccess, name: string, number: string, keepsResults: boolean) {
+  const key = keyOf(name, `parts/${number}`);
+  const addSome = (queue: QueueDraft) => {
     const { draft } = queue;
-    const key = keyOf(name, `parts/${number}`);
-    const part = draft.getJson(key) as Addition[] | null;
+    const part = draft.getJson(key) as StoredPart | null;
     if (part === null) return null;
+    const { additions, results } = part;
+    const givenIds = additions.map(({ job }) => job.id);
+    for (let next; draft.characters < maxCharactersOfStep && (next = additions.shift());) {
+      results.push(addOneOfMany(queue, next));
+    }
+    if (additions.length > 0) {
+      draft.set(key, storedForm(part, access.store.db.prefix));
+      return 'unfinished';
+    }
     draft.remove(key);
-    const results = part.map((addition) => addOneOfMany(queue, addition));
-    if (keepsResults && part.some(({ job }, i) => job.id !== results[i])) {
+    if (keepsResults && results.some((result, i) => result !== givenIds[i])) {
       draft.setJson(keyOf(name, `results/${number}`), results, resultLifetime);
     }
     return results;
-  });
+  };
+  for (;;) {
+    const results = await access.run(addSome);
+    if (results !== 'unfinished') return results;
+  }
 }
 
 async function removeIfGivenUp(access: QueueAccess, name: string): Promise<void> {

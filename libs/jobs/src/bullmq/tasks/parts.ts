@@ -1,6 +1,6 @@
 import { keyOfParent, spareBytes } from '../job-record.js';
 import { uniqueName } from '../layout.js';
-import type { Addition } from '../rules/add.js';
+import type { Added, Addition } from '../rules/add.js';
 import { maxDataInRecord } from '../rules/queue-draft.js';
 
 const maxWrites = 118;
@@ -9,6 +9,12 @@ const maxCharacters = 128 * 1024;
 const writesForQueue = 7;
 /** Its record, tickets, hold and number of pending children. */
 const writesForParent = 5;
+
+export interface StoredPart {
+  /** Of the additions that an earlier step has taken from the part. */
+  readonly results: Added[];
+  readonly additions: Addition[];
+}
 
 /** Splits additions into parts that each fit one transaction. No parent starts before its last child is added. */
 export function partsOf(additions: readonly Addition[]): Addition[][] {
@@ -21,9 +27,9 @@ export function partsOf(additions: readonly Addition[]): Addition[][] {
 }
 
 /** The part as JSON. Spaces make it as large as its jobs will be, so a part that is stored can be added even in a full store. */
-export function storedForm(part: readonly Addition[], clientPrefix: string): string {
+export function storedForm(part: StoredPart, clientPrefix: string): string {
   let bytes = 0;
-  for (const { queue, job } of part) {
+  for (const { queue, job } of part.additions) {
     const names = [
       clientPrefix,
       queue,

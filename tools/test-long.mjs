@@ -55,9 +55,10 @@ const parts = {
   'nest-upgrades': [10, long('apps/cli', 'nest/releases')],
   nest: [8, long('apps/cli', "test/nest --exclude '**/releases.*'")],
   package: [
-    5,
+    6,
     'npm run --silent prepare',
     deep('packaging'),
+    long('packaging'),
     'npm run docs --workspace packaging -- --emit none --treatValidationWarningsAsErrors',
     deep('apps/cli'),
     long('apps/cli', "--exclude 'test/nest/**'"),

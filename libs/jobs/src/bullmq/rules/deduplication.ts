@@ -29,7 +29,7 @@ export function deduplicate(queue: QueueDraft, job: NewJob): string | null {
     return null;
   }
 
-  const until = extend ? (newUntil ?? holder.until) : holder.until;
+  const until = extend && ttl ? newUntil : holder.until;
   const former = [replace, reschedule, keepLastIfActive].some(Boolean) && queue.job(holder.jobId);
   const announce = (jobId: string, deduplicatedJobId: string) =>
     queue.emit('deduplicated', { jobId, deduplicationId: id, deduplicatedJobId });
@@ -37,7 +37,7 @@ export function deduplicate(queue: QueueDraft, job: NewJob): string | null {
     queue.erase(former);
     queue.emit('removed', { jobId: former.id, prev: 'delayed' });
     announce(job.id, former.id);
-    hold(queue, id, { jobId: job.id, until });
+    hold(queue, id, { jobId: job.id, until: newUntil === undefined ? undefined : until });
     return null;
   }
   if (keepLastIfActive && former && former.state === 'active') {

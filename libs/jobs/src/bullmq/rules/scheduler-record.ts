@@ -12,6 +12,8 @@ export interface Scheduler {
   readonly opts: JobsOptions;
   /** When its latest job is due. */
   readonly next: number;
+  /** Ends the id of its latest job, if a job that was promoted has the same time. */
+  readonly suffix?: string | undefined;
   readonly iterations: number;
 }
 
@@ -20,8 +22,8 @@ export function schedulerOf(queue: QueueDraft, id: string | undefined): Schedule
   return queue.draft.getJson(queue.keys.key('schedulers', id)) as Scheduler | null;
 }
 
-export function latestJobId({ id, next }: Pick<Scheduler, 'id' | 'next'>): string {
-  return `repeat:${id}:${next}`;
+export function latestJobId({ id, next, suffix = '' }: Scheduler): string {
+  return `repeat:${id}:${next}${suffix}`;
 }
 
 /** The start of such a job adds the next job, so its removal would end the scheduler. */

@@ -1,5 +1,6 @@
 import type { JobSchedulerJobOptions, RepeatableOptions } from 'bullmq';
 import { checkSizes } from '../job-record.js';
+import { uniqueName } from '../layout.js';
 import { store } from './add.js';
 import type { QueueDraft } from './queue-draft.js';
 import { refusals } from './refusals.js';
@@ -12,6 +13,9 @@ import {
 } from './scheduler-record.js';
 
 // BullMQ computes the times of a cron pattern, and passes them in. The times of `every` are computed here.
+
+/** How many times of `every` are passed over because they have a job already. */
+const maxSkippedTimes = 32;
 
 /** Replaces the scheduler, and its job if that has not started. Returns the id and the delay of the new job. */
 export function upsertScheduler(
@@ -31,8 +35,9 @@ export function upsertScheduler(
     const keepsRhythm = former !== null && Number(former.repeat.every) === every;
     if (!keepsRhythm) scheduler.next = firstTime(queue, given.repeat);
     else scheduler.next = isReplaced ? former.next : timeAfter(queue, former);
-    if (isTaken()) scheduler.next += every;
-  }
+    for (let skipped = 0; skipped < maxSkippedTimes && isTaken(); skipped++)
+      scheduler.next += every;
+  } else if (isReplaced && isTaken()) scheduler.suffix = `-${uniqueName()}`;
   const keptOffset = isReplaced ? former.repeat.offset : undefined;
   const offset = given.repeat.offset ?? keptOffset ?? (every ? scheduler.next % every : 0);
   scheduler.repeat = { ...given.repeat, offset };
@@ -50,7 +55,7 @@ export function advanceScheduler(
   const former = schedulerOf(queue, id);
   if (former === null || latestJobId(former) !== startedJobId) return null;
   const time = former.repeat.every ? timeAfter(queue, former) : next;
-  const scheduler = { ...former, next: time, iterations: former.iterations + 1 };
+  const scheduler = { ...former, next: time, suffix: undefined, iterations: former.iterations + 1 };
   const jobId = latestJobId(scheduler);
   if (queue.job(jobId, 'probably missing') !== null) {
     queue.emit('duplicated', { jobId });

@@ -38,7 +38,8 @@ export function claim(
 
   const job = firstJob(queue, tickets.ready(queue, (rateLimit ?? meta.concurrency) !== undefined));
   if (job === null) return { type: 'empty' };
-  if (rateLimit) countStart(queue, rateLimit);
+  // A job with a deferred failure does not run.
+  if (rateLimit && job.deferredFailure === undefined) countStart(queue, rateLimit);
   job.token = token;
   job.processedOn = queue.now;
   job.processedBy = worker.name ?? job.processedBy;

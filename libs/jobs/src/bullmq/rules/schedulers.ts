@@ -34,7 +34,10 @@ export function upsertScheduler(
   if (every) {
     const keepsRhythm = former !== null && Number(former.repeat.every) === every;
     if (!keepsRhythm) scheduler.next = firstTime(queue, given.repeat);
-    else scheduler.next = isReplaced ? former.next : timeAfter(queue, former);
+    else
+      scheduler.next = isReplaced
+        ? former.next
+        : timeAfter(queue, { ...scheduler, next: former.next });
     for (let skipped = 0; skipped < maxSkippedTimes && isTaken(); skipped++)
       scheduler.next += every;
   } else if (isReplaced && isTaken()) scheduler.suffix = `-${uniqueName()}`;

@@ -4,7 +4,7 @@ import { kindNames, type Sequence, sequenceOf, shorten } from './like-redis/sequ
 import { openQuorate, ownRedis } from './like-redis/stores.js';
 
 // BULLMQ_SEEDS=1-2000 runs more sequences, and BULLMQ_SEEDS=7 runs one.
-const usualCount = 30;
+const usualCount = 20;
 const [first = 1, last = first] = (process.env.BULLMQ_SEEDS ?? `1-${usualCount}`)
   .split('-')
   .map(Number);

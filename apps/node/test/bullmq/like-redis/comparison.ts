@@ -77,9 +77,11 @@ async function runSteps(
       outcomeOf(call, view.name, redis),
       outcomeOf(call, view.name, quorate),
     ]);
-    comparison.differences.push(
-      ...differencesOf(smoothOut(step, expected), smoothOut(step, actual), kind),
-    );
+    if (!isDeepStrictEqual(expected, actual)) {
+      comparison.differences.push(
+        ...differencesOf(smoothOut(step, expected), smoothOut(step, actual), kind),
+      );
+    }
     if (comparison.differences.length > 0) break;
 
     const events = expected.views.flatMap((each) => each.events.splice(0));

@@ -12,7 +12,7 @@ function byId(items: { id?: string }[]): object {
 function treeOf(node: JobNode | undefined): { id?: string; children?: object } {
   if (!node) return {};
   return {
-    id: node.job.toKey(node.job.id ?? ''),
+    id: `${node.job.queueName}:${node.job.id}`,
     children: byId(node.children?.map(treeOf) ?? []),
   };
 }

@@ -78,20 +78,23 @@ const ignoredDetails: Record<string, (step: Step, outcome: Outcome) => void> = {
     { kind, view },
     { views, error },
   ) => {
-    if (kind === 'obliterate' && !error)
+    if (kind === 'obliterate' && !error) {
       views.find(({ name }) => name === view.name)?.events.splice(0);
+    }
   },
   'Redis never ends the cursor of failed children with 0': ({ kind }, { result }) => {
-    if (kind === 'getChildren')
+    if (kind === 'getChildren') {
       delete (result as [{ nextFailedCursor?: number }])[0].nextFailedCursor;
+    }
   },
   'after `obliterate`, Redis stores the default of `maxLenEvents`': (_, { views }) => {
     for (const { meta } of views) meta.maxLenEvents ??= 10_000;
   },
   'Redis removes a tree from its leaves, and so releases each parent just before it removes that parent':
     ({ kind, job }, { views }) => {
-      if (!job || !isParent(job) || (kind !== 'remove' && kind !== 'removeUnprocessedChildren'))
+      if (!job || !isParent(job) || (kind !== 'remove' && kind !== 'removeUnprocessedChildren')) {
         return;
+      }
       for (const view of views) {
         view.events = view.events
           .filter(({ event, jobId = '' }) => event === 'removed' || jobId in view.jobs)
@@ -121,8 +124,9 @@ const ignoredDetails: Record<string, (step: Step, outcome: Outcome) => void> = {
   },
   'Quorate also reports `drained` if the same step has delayed a job': (_, { views }) => {
     for (const view of views) {
-      if (view.events.some(({ event }) => event === 'delayed'))
+      if (view.events.some(({ event }) => event === 'delayed')) {
         view.events = view.events.filter(({ event }) => event !== 'drained');
+      }
     }
   },
 };

@@ -28,7 +28,7 @@ export interface Sequence {
 
 export function sequenceOf(seed: number): Sequence {
   const dice = new Dice(`sequence ${seed}`);
-  const isLarge = seed % 15 === 0;
+  const isLarge = seed % 9 === 0;
   const used: Topic[] = topics.filter(
     (topic) => dice.oneIn(2) || (isLarge && ['removal', 'flows'].includes(topic)),
   );

@@ -34,12 +34,14 @@ export function upsertScheduler(
   if (every) {
     const keepsRhythm = former !== null && Number(former.repeat.every) === every;
     if (!keepsRhythm) scheduler.next = firstTime(queue, given.repeat);
-    else
+    else {
       scheduler.next = isReplaced
         ? former.next
         : timeAfter(queue, { ...scheduler, next: former.next });
-    for (let skipped = 0; skipped < maxSkippedTimes && isTaken(); skipped++)
+    }
+    for (let skipped = 0; skipped < maxSkippedTimes && isTaken(); skipped++) {
       scheduler.next += every;
+    }
   } else if (isReplaced && isTaken()) scheduler.suffix = `-${uniqueName()}`;
   const keptOffset = isReplaced ? former.repeat.offset : undefined;
   const offset = given.repeat.offset ?? keptOffset ?? (every ? scheduler.next % every : 0);
@@ -100,9 +102,9 @@ function schedule(queue: QueueDraft, scheduler: Scheduler, given: JobSchedulerJo
   const { repeat, data, next } = scheduler;
   const id = latestJobId(scheduler);
   const delay = Math.max(next - queue.now, 0);
-  const opts = { ...given, jobId: id, delay };
+  const opts = { ...given, repeat: { ...given.repeat }, jobId: id, delay };
   // BullMQ passes null for a missing offset.
-  if (opts.repeat && !opts.repeat.offset) opts.repeat = { ...opts.repeat, offset: undefined };
+  if (!opts.repeat.offset) delete opts.repeat.offset;
   const job = { id, name: repeat.name, data, opts, timestamp: queue.now };
   checkSizes(job);
   saveScheduler(queue, scheduler);

@@ -129,6 +129,13 @@ const ignoredDetails: Record<string, (step: Step, outcome: Outcome) => void> = {
       }
     }
   },
+  'Redis releases a parent in another queue without an event when it removes many jobs': (
+    { kind },
+    { views },
+  ) => {
+    if (!['clean', 'drain', 'obliterate'].includes(kind)) return;
+    for (const view of views) view.events = view.events.filter(({ event }) => event !== 'waiting');
+  },
 };
 
 export function isExcluded(step: Step): boolean {

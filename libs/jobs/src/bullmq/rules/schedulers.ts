@@ -1,6 +1,5 @@
 import type { JobSchedulerJobOptions, RepeatableOptions } from 'bullmq';
 import { checkSizes } from '../job-record.js';
-import { uniqueName } from '../layout.js';
 import { store } from './add.js';
 import type { QueueDraft } from './queue-draft.js';
 import { refusals } from './refusals.js';
@@ -42,7 +41,7 @@ export function upsertScheduler(
     for (let skipped = 0; skipped < maxSkippedTimes && isTaken(); skipped++) {
       scheduler.next += every;
     }
-  } else if (isReplaced && isTaken()) scheduler.suffix = `-${uniqueName()}`;
+  } else if (isReplaced && isTaken()) scheduler.suffix = `-${scheduler.iterations}`;
   const keptOffset = isReplaced ? former.repeat.offset : undefined;
   const offset = given.repeat.offset ?? keptOffset ?? (every ? scheduler.next % every : 0);
   scheduler.repeat = { ...given.repeat, offset };

@@ -70,6 +70,19 @@ const excludedCalls: Record<string, (step: Step) => boolean | undefined> = {
     ),
   'Redis lets a job be its own parent': ({ kind, args, job }) =>
     kind === 'addChild' && (args[0] as { opts: JobsOptions }).opts.jobId === job?.id,
+  'Redis removes waiting jobs newest first, so it releases several parents in another order': ({
+    kind,
+    view,
+    views,
+  }) => {
+    const isHere = (key: string) => key.startsWith(`bull:${view.name}:`);
+    const others = views.flatMap((other) => (other === view ? [] : Object.values(other.jobs)));
+    const parents = others.filter(isIn('waiting-children'));
+    return (
+      removesMany(kind) &&
+      parents.filter(({ children }) => children?.unprocessed?.every(isHere)).length > 1
+    );
+  },
 };
 
 /** Details that are removed from both outcomes. */
@@ -133,7 +146,7 @@ const ignoredDetails: Record<string, (step: Step, outcome: Outcome) => void> = {
     { kind },
     { views },
   ) => {
-    if (!['clean', 'drain', 'obliterate'].includes(kind)) return;
+    if (!removesMany(kind)) return;
     for (const view of views) view.events = view.events.filter(({ event }) => event !== 'waiting');
   },
 };
@@ -146,6 +159,10 @@ export function smoothOut(step: Step, outcome: Outcome): Outcome {
   const copy = structuredClone(outcome);
   for (const remove of Object.values(ignoredDetails)) remove(step, copy);
   return copy;
+}
+
+function removesMany(kind: KindName): boolean {
+  return kind === 'clean' || kind === 'drain' || kind === 'obliterate';
 }
 
 function isEnding(kind: KindName): boolean {

@@ -100,6 +100,7 @@ export const workerCalls = {
     ['details', 2],
     ({ dice }) => [dice.pick(undefined, 0, 1, 2)],
     async ({ job, id, driven }, keep) => {
+      for (const row of ['c', 'd']) await job.log(row);
       const before = await driven.queue.getJobLogs(id);
       await job.clearLogs(keep);
       return [before, await driven.queue.getJobLogs(id)];

@@ -12,7 +12,8 @@ import type { faults } from '../leader-faults.js';
 import { NodeProcess } from '../node-process.js';
 import { type Report, Reports, type Result } from './reports.js';
 
-export const lockDuration = 5000;
+/** BullMQ claims a job for each free slot in turn, and renews no lock meanwhile. On a busy machine, that takes seconds. */
+export const lockDuration = 10_000;
 const script = fileURLToPath(new URL('faults-app.mjs', import.meta.url));
 /** No event is trimmed, so a listener must get them all. */
 const options = { connection: {}, streams: { events: { maxLen: 1_000_000 } } };
@@ -117,8 +118,9 @@ export class Application {
   async #isDone(): Promise<boolean> {
     // All counts together, because a job that moves may escape the counts of the open states.
     let jobs = 0;
-    for (const queue of this.#queues)
+    for (const queue of this.#queues) {
       jobs += await queue.getJobCountByTypes(...openStates, 'completed');
+    }
     return this.reports.of('event').length >= Math.max(jobs, this.reports.promisedJobs().length);
   }
 }

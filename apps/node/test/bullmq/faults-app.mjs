@@ -69,13 +69,13 @@ function openProducer() {
   };
 }
 
-/** Calls the listener after each transaction that this process has committed, also with a prefix. */
-function afterEachWrite(listener) {
+/** Calls the listener for each operation that this process has committed, also with a prefix. */
+function afterEachOperation(listener) {
   const methods = Object.getPrototypeOf(db);
   const { txn } = methods;
   methods.txn = async function (transaction, terms) {
     const result = await txn.call(this, transaction, terms);
-    if (result.succeeded && transaction.then?.some(({ type }) => type !== 'get')) listener();
+    if (result.succeeded) transaction.then?.forEach(listener);
     return result;
   };
 }
@@ -98,18 +98,17 @@ const roles = {
     const timer = setInterval(() => {
       const kind = ['bulk', 'flow'][calls.length % 10] ?? 'job';
       calls.push(add(kind, `${name}/${calls.length}`, kind === 'job' ? 1 : 6));
-    }, 100);
+    }, 200);
     await stopped;
     clearInterval(timer);
     await Promise.all(calls);
   },
-  /** Makes a call for each line of its input. After `writes` transactions of that call, it pauses itself. */
+  /** Makes a call for each line of its input. It pauses itself after the operation that the line names. */
   async importer() {
     const add = openProducer();
     let call = {};
-    afterEachWrite(() => {
-      report('wrote', { id: call.id });
-      if (--call.writes !== 0) return;
+    afterEachOperation(({ type, key }) => {
+      if (type !== call.type || !key.includes(call.key) || --call.times !== 0) return;
       report('paused', { id: call.id });
       process.kill(process.pid, 'SIGSTOP');
     });
@@ -123,7 +122,7 @@ const roles = {
   worker() {
     const stalls = { lockDuration, stalledInterval: 1000, maxStalledCount: 100 };
     for (const queue of ['jobs', 'parents']) {
-      const worker = open(new Worker(queue, handle, { ...options, ...stalls, concurrency: 32 }));
+      const worker = open(new Worker(queue, handle, { ...options, ...stalls, concurrency: 16 }));
       worker.on('completed', (job) => report('completed', { id: job.name }));
     }
   },

@@ -13,35 +13,39 @@ const failovers = (application: Application) =>
 const whenReady = (app: App) =>
   until(`${app.name} is ready`, () => app.program.isRunning && app.hasReported);
 
-/** Counts the transactions of one large call. The returned function interrupts such calls after the first one, in the middle, and before the last one. */
-async function prepareLargeCalls(application: Application, kind: 'bulk' | 'flow') {
-  const { reports } = application;
+/** The moments of a large call, as operations of the backend. */
+const moments = {
+  'before its commit': { type: 'set', key: '/parts/', times: 10 },
+  'right after its commit': { type: 'remove', key: '/producer', times: 1 },
+  'while its jobs appear': { type: 'remove', key: '/parts/', times: 2 },
+};
+
+async function interruptLargeCalls(application: Application, kind: 'bulk' | 'flow') {
   const importer = application.startApp('importer', `importer of ${kind}s`);
   const outcomes = ['acknowledged', 'unknown', 'not-applied'];
   const reach = (id: string, types: string[]) =>
     until(`${id} is ${types.join(' or ')}`, () =>
-      types.some((type) => reports.idsOf(type).includes(id)),
+      types.find((type) => application.reports.idsOf(type).includes(id)),
     );
-  const add = async (id: string, writes?: number) => {
-    console.log(id);
-    await whenReady(importer);
-    importer.program.child.stdin!.write(`${JSON.stringify({ kind, id, size, writes })}\n`);
-    await reach(id, ['paused', ...outcomes]);
-  };
-  await add(kind);
-  expect(reports.idsOf('acknowledged')).toContain(kind);
-  const total = reports.idsOf('wrote').filter((id) => id === kind).length;
-  expect(total).toBeGreaterThan(2);
-  return async () => {
-    for (const writes of [1, Math.ceil(total / 2), total - 1]) {
-      await add(`${kind} killed after ${writes} of ${total} writes`, writes);
-      await importer.end('SIGKILL');
+  // A fault of the nodes may end a call before that moment.
+  const addUntil = async (moment: object, title: string) => {
+    for (let attempt = 1; attempt <= 10; attempt++) {
+      const id = `${kind} ${attempt} ${title}`;
+      console.log(id);
+      await whenReady(importer);
+      importer.program.child.stdin!.write(`${JSON.stringify({ kind, id, size, ...moment })}\n`);
+      if ((await reach(id, ['paused', ...outcomes])) === 'paused') return id;
     }
-    const id = `${kind} paused`;
-    await add(id, Math.ceil(total / 2));
-    await importer.pause(15_000);
-    await reach(id, outcomes);
+    throw new Error(`No ${kind} could be ${title}.`);
   };
+  for (const [name, moment] of Object.entries(moments)) {
+    await addUntil(moment, `killed ${name}`);
+    await importer.end('SIGKILL');
+  }
+  // Meanwhile the workers add the rest of its jobs.
+  const id = await addUntil(moments['right after its commit'], 'paused');
+  await importer.pause(3000);
+  await reach(id, outcomes);
 }
 
 test(`BullMQ stalls no job in failovers, and in outages of up to 30 s (seed ${seed})`, async () => {
@@ -63,7 +67,7 @@ test(`BullMQ completes each job once, and a large flow or bulk whole or not at a
     kill: (app) => app.end('SIGKILL'),
     'kill again': (app) => app.end('SIGKILL'),
     stop: (app) => app.end('SIGTERM'),
-    pause: (app) => app.pause(app === worker ? 3 * lockDuration : 1000),
+    pause: (app) => app.pause(app === worker ? 1.5 * lockDuration : 1000),
   };
   const appSteps = [producer, worker, listeners[0]!].flatMap((app) =>
     Object.entries(appFaults).map(([name, disturb]): Step => [
@@ -75,9 +79,12 @@ test(`BullMQ completes each job once, and a large flow or bulk whole or not at a
       },
     ]),
   );
-  const bulks = await prepareLargeCalls(application, 'bulk');
-  const flows = await prepareLargeCalls(application, 'flow');
-  await Promise.all([bulks(), flows(), runShuffled(appSteps), runShuffled(failovers(application))]);
+  await Promise.all([
+    interruptLargeCalls(application, 'bulk'),
+    interruptLargeCalls(application, 'flow'),
+    runShuffled(appSteps),
+    runShuffled(failovers(application)),
+  ]);
   await application.finishAndCheck();
-  for (const type of ['stalled', 'paused']) expect(reports.of(type), type).not.toEqual([]);
+  expect(reports.of('stalled'), 'jobs of the killed worker').not.toEqual([]);
 });

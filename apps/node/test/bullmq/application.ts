@@ -12,7 +12,7 @@ import type { faults } from '../leader-faults.js';
 import { NodeProcess } from '../node-process.js';
 import { type Report, Reports, type Result } from './reports.js';
 
-/** BullMQ claims a job for each free slot in turn, and renews no lock meanwhile. On a busy machine, that takes seconds. */
+/** On a busy machine, a worker needs several seconds to find a new leader. */
 export const lockDuration = 10_000;
 const script = fileURLToPath(new URL('faults-app.mjs', import.meta.url));
 /** No event is trimmed, so a listener must get them all. */

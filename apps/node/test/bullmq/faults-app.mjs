@@ -8,8 +8,8 @@ import { FlowProducer, Queue, QueueEvents, setDefaultBackendFactory, Worker } fr
 import { report } from '../report-line.mjs';
 
 const { role, name, urls, options, lockDuration, queueName, after } = JSON.parse(process.argv[2]);
-// Outages last longer than this, so some outcomes are unknown.
-const db = connect(urls, { timeoutMs: 4000 });
+// Outages last longer than the short limit, so some outcomes are unknown. A large call continues through a failover.
+const db = connect(urls, { timeoutMs: role === 'importer' ? 60_000 : 4000 });
 setDefaultBackendFactory(createBackend(db));
 const stopped = once(process, 'SIGTERM');
 

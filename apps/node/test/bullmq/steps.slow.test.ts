@@ -48,6 +48,18 @@ describe('the steps of BullMQ', () => {
     },
   );
 
+  it('end even if the keys that they read depend on the time', async () => {
+    const { db, queue } = newProcess(newClient());
+    const getEntry = db.getEntry.bind(db);
+    vi.spyOn(db, 'getEntry').mockImplementation(async (...call) => {
+      const start = Date.now();
+      await until('the time has changed', () => Date.now() > start);
+      return getEntry(...call);
+    });
+    await queue.upsertJobScheduler('report', { every: 1000 });
+    expect(await queue.count()).toBe(1);
+  });
+
   it('give each child to one of several processes, and run the parent last', async () => {
     const root = newClient();
     const { flows, hasCounts } = newProcess(root);
@@ -142,6 +154,25 @@ describe('a BullMQ worker', () => {
     work(done, { stalledInterval: 10 });
     await hasCounts({ completed: 2 });
     await expect(second!.moveToCompleted('', 'b', false)).rejects.toThrow('Missing lock');
+  });
+
+  it.each([
+    ['its end', '/completed/', 1],
+    ['the next claim', '/jobs/2', 2],
+  ])('renews the lock of a job while %s waits', async (call, heldKey, concurrency) => {
+    const { db, queue, work } = newProcess(newClient());
+    await queue.addBulk(jobs(2));
+    let renewals = 0;
+    intercept(db, (send, sent) => {
+      if (writes(sent, 'set', '/locks/1')) renewals++;
+      return writes(sent, 'set', heldKey) ? new Promise(() => undefined) : send();
+    });
+    // Without a processor, BullMQ renews no lock.
+    const worker = work(null, { lockDuration: 40, concurrency });
+    const job = await worker.getNextJob('a');
+    const waiting = call === 'its end' ? job!.moveToCompleted('', 'a') : worker.getNextJob('b');
+    waiting.catch(() => null);
+    await eventually(() => expect(renewals).toBeGreaterThan(3));
   });
 
   it('takes the most urgent of more jobs than it has listed', async () => {

@@ -7,12 +7,11 @@ import type {
   MoveToWaitingChildrenOpts,
   RetryJobOpts,
 } from 'bullmq';
-import { type Claim, defaultLockMs, promoteDue } from '../rules/claim.js';
+import { type Claim, promoteDue } from '../rules/claim.js';
 import type { Failure } from '../rules/failure.js';
 import { announceIfDrained, complete, type Ending, fail } from '../rules/finish.js';
 import * as giveBack from '../rules/give-back.js';
 import { limitedMs } from '../rules/limits.js';
-import { extendLock } from '../rules/locks.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import { advanceScheduler } from '../rules/schedulers.js';
 import { pause } from '../steps/patience.js';
@@ -115,16 +114,6 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
     );
   }
 
-  extendLock(id: string, token: string, ms: number): Promise<number> {
-    const access = this.queue.forRenewals.with(this.access.patience);
-    return access.run((queue) => Number(extendLock(queue, id, token, ms)));
-  }
-
-  async extendLocks(ids: string[], tokens: string[], ms: number): Promise<string[]> {
-    const held = await Promise.all(ids.map((id, i) => this.extendLock(id, tokens[i] ?? '', ms)));
-    return ids.filter((_, i) => held[i] === 0);
-  }
-
   updateJobSchedulerNextMillis(
     id: string,
     next: number,
@@ -171,27 +160,23 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
     return { result: next && (await this.nextJobOf(next)), finishedOn };
   }
 
-  /** Runs the step with which a worker lets go of a job. BullMQ no longer renews the lock, so a wait for room does. */
+  /** Runs the step with which a worker lets go of a job. Without room, it claims no next job. */
   #letGo<T>(
     id: string,
     token: string,
     step: (queue: QueueDraft, claimNext: () => Claim | undefined) => T,
   ): Promise<T> {
     let mayClaim = true;
-    return this.work(
+    const end = this.work(
       (queue, conflicts) =>
         step(queue, () =>
           mayClaim && conflicts <= maxConflictsWithClaim
             ? this.claim(queue, token, conflicts)
             : undefined,
         ),
-      () => {
-        mayClaim = false;
-        return this.extendLock(id, token, this.options.lockDuration ?? defaultLockMs).catch(
-          () => 0,
-        );
-      },
+      () => (mayClaim = false),
     );
+    return this.locks.duringEnd({ id, token }, end);
   }
 }
 

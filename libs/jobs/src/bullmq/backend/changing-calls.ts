@@ -172,7 +172,7 @@ export class ChangingCalls extends AddingCalls {
   }
 
   /** A step for a running job. If even the reserve of a full store is too small, a worker waits for room: an error would fail the job. */
-  protected async work<T>(step: Step<T>, whileWaiting?: () => Promise<unknown>): Promise<T> {
+  protected async work<T>(step: Step<T>, onNoRoom?: () => void): Promise<T> {
     const { access } = this;
     for (;;) {
       try {
@@ -180,7 +180,7 @@ export class ChangingCalls extends AddingCalls {
       } catch (cause) {
         if (!isStoreFull(cause) || access.patience.timeoutMs !== Infinity) throw cause;
         const message = `A job of '${this.qualifiedName}' waits for room. ${cause.message} Remove finished jobs with clean.`;
-        await whileWaiting?.();
+        onNoRoom?.();
         await this.restAfter(new QuorateError(cause.code, message, { cause }), this.ended.signal);
       }
     }

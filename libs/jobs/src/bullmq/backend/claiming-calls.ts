@@ -1,6 +1,14 @@
 import type { JobJson } from 'bullmq';
+import { LockKeeper } from '../live/lock-keeper.js';
 import { withData } from '../queries/jobs.js';
-import { claim, type Claim, maxPromotedInClaim, promoteTicket } from '../rules/claim.js';
+import {
+  claim,
+  type Claim,
+  defaultLockMs,
+  maxPromotedInClaim,
+  promoteTicket,
+} from '../rules/claim.js';
+import { extendLock } from '../rules/locks.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import { pause } from '../steps/patience.js';
 import { ChangingCalls } from './changing-calls.js';
@@ -15,9 +23,14 @@ const maxHeadStarts = 10;
 
 export type NextJob = [job: JobJson | null, id: string | null, limitedMs: number, dueTime: number];
 
-/** The methods of BullMQ's interface with which a worker waits for jobs and takes them. */
+/** The methods of BullMQ's interface with which a worker waits for jobs, takes them and keeps them. */
 export class ClaimingCalls extends ChangingCalls {
   readonly minimumBlockTimeout = 0.001;
+  protected readonly locks = new LockKeeper({
+    lockMs: this.options.lockDuration ?? defaultLockMs,
+    concurrency: this.options.concurrency ?? 1,
+    renew: (id, token) => this.#renew(id, token, this.options.lockDuration ?? defaultLockMs),
+  });
   #isWatching = false;
   #isPromoting = false;
   #hasWaited = false;
@@ -47,7 +60,9 @@ export class ClaimingCalls extends ChangingCalls {
       }
       this.promoteManyDue();
       const step = (queue: QueueDraft, conflicts: number) => this.claim(queue, token, conflicts);
-      const next = await this.nextJobOf(await this.run(step, 'work', access));
+      const next = await this.nextJobOf(
+        await this.locks.duringClaim(this.run(step, 'work', access)),
+      );
       // Without a due time, BullMQ claims jobs for all its free slots before it starts any job or renews any lock.
       if (next[0] !== null) next[3] = Date.now();
       return next;
@@ -71,6 +86,16 @@ export class ClaimingCalls extends ChangingCalls {
     this.#hasWaited = true;
     if (signal.aborted) return { member: '', score: Infinity };
     return isWoken ? { member: '', score: this.#hasWork() ? 0 : this.#dueTime() } : null;
+  }
+
+  async extendLock(id: string, token: string, ms: number): Promise<number> {
+    this.locks.started(id);
+    return Number(await this.#renew(id, token, ms));
+  }
+
+  async extendLocks(ids: string[], tokens: string[], ms: number): Promise<string[]> {
+    const held = await Promise.all(ids.map((id, i) => this.extendLock(id, tokens[i] ?? '', ms)));
+    return ids.filter((_, i) => held[i] === 0);
   }
 
   disconnectBlocking(): Promise<void> {
@@ -113,6 +138,7 @@ export class ClaimingCalls extends ChangingCalls {
   }
 
   protected async nextJobOf(result: Claim): Promise<NextJob> {
+    if (result.type === 'job') this.locks.claimed(result.job.id, result.job.token ?? '');
     const job = result.type === 'job' ? await withData(this.access, result.job) : undefined;
     if (job) return [job, job.id, 0, 0];
     if (result.type === 'limited') return [null, null, result.ms, 0];
@@ -123,12 +149,19 @@ export class ClaimingCalls extends ChangingCalls {
     return this.lookout.nextDueTime !== Infinity;
   }
 
-  /** The watch begins with the first claim. */
+  /** The watch and the renewals begin with the first claim. */
   protected get lookout() {
     const { lookout } = this.queue;
-    if (!this.#isWatching) lookout.useUntil(this.ended.signal);
+    if (this.#isWatching) return lookout;
     this.#isWatching = true;
+    lookout.useUntil(this.ended.signal);
+    if (!this.options.skipLockRenewal) void this.locks.keepUntil(this.ended.signal);
     return lookout;
+  }
+
+  #renew(id: string, token: string, ms: number): Promise<boolean> {
+    const access = this.queue.forRenewals.with(this.access.patience);
+    return access.run((queue) => extendLock(queue, id, token, ms));
   }
 
   #dueTime(): number {

@@ -34,9 +34,9 @@ export class EventReader {
     const { keys, store, patience } = this.access;
     this.#position ??= positionIn(after, await this.start());
     const [index, number] = this.#position;
-    const { signal, report: onDisconnect } = patience;
+    const { signal } = patience;
     // A reader that begins in the past loads the stored events. The history of a node may also have those that were removed.
-    const options = { after: number === Infinity ? index : undefined, signal, onDisconnect };
+    const options = { after: number === Infinity ? index : undefined, signal };
     const watch = this.#watch ?? store.db.watch(`${keys.events}/`, options);
     this.#watch = undefined;
     const { value } = await watch.next();

@@ -9,6 +9,8 @@ import type { Store } from './store.js';
 
 const maxSteps = 250_000;
 const maxConflictPauseMs = 50;
+/** A step may name a new key in each run, such as one with the time. The conditions then check that the unknown keys are missing. */
+const maxLoads = 8;
 // Fake timers replace the function later.
 const nextTurn = setImmediate;
 
@@ -100,9 +102,9 @@ export class Lane {
   async #attempt(first: Step): Promise<boolean> {
     const options = () => attemptUntil(this.#deadlineOf(first));
     if (this.#committer.isInDoubt) return this.#committer.resolveDoubt(options());
-    for (;;) {
+    for (let loads = 0; ; loads++) {
       const draft = this.#decide(first);
-      if (draft.unknownKeys.size + draft.preparations.size === 0) {
+      if (draft.unknownKeys.size + draft.preparations.size === 0 || loads === maxLoads) {
         return this.#committer.commit(draft, first.purpose, options());
       }
       await Promise.all([

@@ -122,7 +122,7 @@ const roles = {
   worker() {
     const stalls = { lockDuration, stalledInterval: 1000, maxStalledCount: 100 };
     for (const queue of ['jobs', 'parents']) {
-      const worker = open(new Worker(queue, handle, { ...options, ...stalls, concurrency: 16 }));
+      const worker = open(new Worker(queue, handle, { ...options, ...stalls, concurrency: 32 }));
       worker.on('completed', (job) => report('completed', { id: job.name }));
     }
   },

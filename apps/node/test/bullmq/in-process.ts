@@ -25,14 +25,14 @@ export function newProcess(root: Client, name = 'q') {
     queue,
     errors,
     flows: new FlowProducer(options, backend),
-    work(processor: Processor | null, more?: Partial<WorkerOptions>) {
+    work: (processor: Processor | null, more?: Partial<WorkerOptions>) => {
       const worker = new Worker(name, processor, { ...options, ...more }, backend);
       worker.on('error', (error) => errors.push(error));
       onTestFinished(() => worker.close(true));
       return worker;
     },
     /** The ids of the completed jobs, each with the id of its event. */
-    async completions(lastEventId = '$') {
+    completions: async (lastEventId = '$') => {
       const events = new QueueEvents(name, { ...options, lastEventId }, backend);
       const seen: [job: string, event: string][] = [];
       events.on('completed', ({ jobId }, id) => seen.push([jobId, id]));

@@ -150,10 +150,10 @@ describe('a BullMQ worker', () => {
     const slow = work(null, { lockDuration: 1 });
     const [first, second] = [await slow.getNextJob('a'), await slow.getNextJob('b')];
     await eventually(async () => expect(await keys('queues/bull:q/locks/')).toEqual([]));
-    await first!.moveToCompleted('', 'a', false);
+    await first.moveToCompleted('', 'a', false);
     work(done, { stalledInterval: 10 });
     await hasCounts({ completed: 2 });
-    await expect(second!.moveToCompleted('', 'b', false)).rejects.toThrow('Missing lock');
+    await expect(second.moveToCompleted('', 'b', false)).rejects.toThrow('Missing lock');
   });
 
   it.each([
@@ -170,7 +170,7 @@ describe('a BullMQ worker', () => {
     // Without a processor, BullMQ renews no lock.
     const worker = work(null, { lockDuration: 40, concurrency });
     const job = await worker.getNextJob('a');
-    const waiting = call === 'its end' ? job!.moveToCompleted('', 'a') : worker.getNextJob('b');
+    const waiting = call === 'its end' ? job.moveToCompleted('', 'a') : worker.getNextJob('b');
     waiting.catch(() => null);
     await eventually(() => expect(renewals).toBeGreaterThan(3));
   });
@@ -179,9 +179,9 @@ describe('a BullMQ worker', () => {
     const { queue, work } = newProcess(newClient());
     await queue.addBulk(jobs(1100, { priority: 5 }));
     const worker = work(null);
-    expect((await worker.getNextJob('a'))?.data).toBe(0);
+    expect((await worker.getNextJob('a')).data).toBe(0);
     await queue.add('job', 'urgent', { priority: 1 });
-    expect((await worker.getNextJob('b'))?.data).toBe('urgent');
+    expect((await worker.getNextJob('b')).data).toBe('urgent');
   });
 });
 

@@ -44,7 +44,9 @@ describe('the steps of BullMQ', () => {
       await until('three jobs have completed', () => seen.length >= 3);
       await hasCounts({ completed: 3, waiting: 0, active: 0 });
       expect(seen.map(([id]) => id)).toEqual(['1', '2', '3']);
-      expect((await queue.getCompleted()).map((job) => job.returnvalue)).toEqual([1, 1, 1]);
+      expect((await queue.getCompleted()).map((job): unknown => job.returnvalue)).toEqual([
+        1, 1, 1,
+      ]);
     },
   );
 
@@ -173,6 +175,19 @@ describe('a BullMQ worker', () => {
     const waiting = call === 'its end' ? job.moveToCompleted('', 'a') : worker.getNextJob('b');
     waiting.catch(() => null);
     await eventually(() => expect(renewals).toBeGreaterThan(3));
+  });
+
+  it('starts each job that it has claimed before it sleeps for a rate limit', async () => {
+    const { queue, work, hasCounts } = newProcess(newClient());
+    await queue.addBulk(jobs(4).map((job) => ({ ...job, data: 'x'.repeat(2000) })));
+    const both = gate();
+    const hour = 3_600_000;
+    const limits = { limiter: { max: 3, duration: hour }, maximumRateLimitDelay: hour };
+    work(() => both.opened, { concurrency: 2, skipStalledCheck: true, ...limits });
+    await hasCounts({ active: 2 });
+    await queue.getActive();
+    both.open();
+    await hasCounts({ completed: 3, waiting: 1 });
   });
 
   it('takes the most urgent of more jobs than it has listed', async () => {

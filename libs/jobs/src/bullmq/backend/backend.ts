@@ -156,8 +156,9 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
       if (isIdle) announceIfDrained(queue);
       return { next: isIdle ? undefined : claimed, finishedOn: queue.now };
     });
-    await this.queue.upkeep.afterJob(state, keep, () => text.length + sizeOf(job.data));
-    return { result: next && (await this.nextJobOf(next)), finishedOn };
+    const upkeep = this.queue.upkeep.afterJob(state, keep, () => text.length + sizeOf(job.data));
+    const [result] = await Promise.all([next && this.nextJobOf(next, upkeep), upkeep]);
+    return { result, finishedOn };
   }
 
   /** Runs the step with which a worker lets go of a job. Without room, it claims no next job. */

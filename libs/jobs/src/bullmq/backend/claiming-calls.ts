@@ -32,6 +32,8 @@ export class ClaimingCalls extends ChangingCalls {
     renew: (id, token) => this.#renew(id, token, this.options.lockDuration ?? defaultLockMs),
   });
   #isWatching = false;
+  /** The claimed jobs that BullMQ does not have yet. */
+  #undelivered = 0;
   #isPromoting = false;
   #hasWaited = false;
   /** The lookout's openings when the last claim was blocked. */
@@ -54,10 +56,6 @@ export class ClaimingCalls extends ChangingCalls {
     try {
       this.ended.signal.throwIfAborted();
       const access = this.access.with({ ...this.access.patience, signal });
-      if (this.lookout.nextDueTime === 0) {
-        // A new worker must list the delayed jobs to know how many are due.
-        await this.run((queue) => this.lookout.tickets.due(queue).next(), 'work', access);
-      }
       this.promoteManyDue();
       const step = (queue: QueueDraft, conflicts: number) => this.claim(queue, token, conflicts);
       const next = await this.nextJobOf(
@@ -137,11 +135,21 @@ export class ClaimingCalls extends ChangingCalls {
     void Promise.allSettled(steps).then(() => (this.#isPromoting = false));
   }
 
-  protected async nextJobOf(result: Claim): Promise<NextJob> {
-    if (result.type === 'job') this.locks.claimed(result.job.id, result.job.token ?? '');
-    const job = result.type === 'job' ? await withData(this.access, result.job) : undefined;
-    if (job) return [job, job.id, 0, 0];
-    if (result.type === 'limited') return [null, null, result.ms, 0];
+  /** @param before work that must end before BullMQ gets the answer */
+  protected async nextJobOf(result: Claim, before?: Promise<void>): Promise<NextJob> {
+    if (result.type === 'limited') {
+      // BullMQ sleeps when it hears of the limit. A job that it got later would wait with it, and lose its lock.
+      do await pause(1);
+      while (this.#undelivered > 0);
+      return [null, null, result.ms, 0];
+    }
+    if (result.type === 'job') {
+      this.locks.claimed(result.job.id, result.job.token ?? '');
+      this.#undelivered++;
+      const ready = Promise.all([withData(this.access, result.job), before]);
+      const [job] = await ready.finally(() => this.#undelivered--);
+      if (job) return [job, job.id, 0, 0];
+    }
     return [null, null, 0, this.#dueTime()];
   }
 

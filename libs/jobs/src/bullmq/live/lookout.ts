@@ -65,9 +65,12 @@ export class Lookout {
     const access = this.access.with({ timeoutMs: Infinity, signal });
     const { waiting, delayed, shares } = this.tickets;
     const { index } = await access.readTogether(this.#gates);
-    this.hasStarted = true;
     // What was listed before that index may lack tickets.
     this.#forget();
+    // The first claim must know how many jobs are due.
+    await access.call((_, options) => delayed.listMore(options));
+    this.hasStarted = true;
+    this.bell.ring();
     for (const key of await access.list(this.#workers)) shares.noteWorker(key, true);
     const watched = { prefix: [waiting.prefix, delayed.prefix, this.#workers], key: this.#gates };
     const events = access.store.db.watch(watched, { after: index, reset: false, signal });

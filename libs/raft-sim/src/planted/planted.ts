@@ -126,7 +126,7 @@ export interface Inside {
   readonly featureSwitch: { membersWithout(name: string): readonly NodeId[]; look(): void };
   readonly driver: {
     needsLink(): boolean;
-    persistFailed(write: number, error: unknown): void;
+    step(input: Input): void;
     readonly applier: { resumeAt(index: LogIndex): void };
     readonly clusterClock: { intervalMs(): number };
     readonly outbox: { hold(outbound: Outbound): void; release(write: number): void };

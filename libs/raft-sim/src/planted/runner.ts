@@ -15,10 +15,10 @@ export const runnerFaults: readonly Planted[] = [
     name: 'releases-after-a-failed-write',
     what: 'sends messages after the write that they depend on, even if it failed',
     product: withDriver((driver) => {
-      const persistFailed = driver.persistFailed.bind(driver);
-      driver.persistFailed = (write, error) => {
-        driver.outbox.release(write);
-        persistFailed(write, error);
+      const step = driver.step.bind(driver);
+      driver.step = (input) => {
+        if (input.type === 'persist-failed') driver.outbox.release(input.write);
+        step(input);
       };
     }),
     breaks: ['durableFirst'],

@@ -1,4 +1,3 @@
-import { messageOf } from '../any-error.js';
 import { everyMember, type Member, type PlacedConfiguration } from '../core/configuration.js';
 import type { Effects } from '../core/effects.js';
 import type { Entry, LogIndex, NodeId } from '../core/entry.js';
@@ -7,20 +6,21 @@ import type { Input } from '../core/input.js';
 import type { Message } from '../core/message.js';
 import type { Tuning } from '../core/options.js';
 import type { RaftCore } from '../core/raft-core.js';
-import type { SnapshotInfo, SnapshotMeta } from '../core/snapshot.js';
-import { StorageError, type FailedEntry, type RaftError } from '../errors.js';
+import type { SnapshotInfo } from '../core/snapshot.js';
+import type { FailedEntry, RaftError } from '../errors.js';
 import type { Applied } from '../replica/sessions/applied.js';
 import type { Replica } from '../replica/sessions/replica.js';
 import { ClusterClock } from '../replica/time/cluster-clock.js';
 import type { LogStore } from '../storage/log-store.js';
 import type { Received } from '../transport/transport.js';
 import { Calls } from './calls/calls.js';
-import { Failures } from './calls/failures.js';
+import { Failures, type ServingObstacles } from './calls/failures.js';
 import { sleep, type Scheduler } from './clock.js';
+import type { NodeContext } from './context.js';
 import { Applier, ApplyBrake } from './effects/applier.js';
 import { LogWriter } from './effects/log-writer.js';
 import { Outbox } from './effects/outbox.js';
-import type { RunnerEvent, SnapshotAttempt } from './event.js';
+import type { RunnerEvent } from './event.js';
 import type { SnapshotOptions } from './snapshots/snapshot-taker.js';
 import { Snapshots } from './snapshots/snapshots.js';
 import type { EventRing } from './watching/event-ring.js';
@@ -49,13 +49,7 @@ interface DriverOptions<Result> {
 }
 
 /** The node that a driver belongs to. */
-export interface DriverOwner {
-  /** What a blank node waits for before it joins a cluster automatically, as a sentence. null if it does not wait. */
-  awaited(): string | null;
-  /** Why the node does not serve beside a second cluster, and what to do. null if it knows no second cluster. */
-  conflict(): string | null;
-  /** Why members refuse this node's program, and what to do. null if no member refuses it. */
-  refusal?(): string | null;
+export interface DriverOwner extends ServingObstacles {
   /** The node needs connections to these peers: the members, and removed members with which it still exchanges messages. */
   configured(peers: readonly Member[]): void;
   /** The status may have changed. */
@@ -69,9 +63,8 @@ export interface DriverOwner {
  * Both are synchronous, so that nothing happens between a step and its effects. Work on the disk ends later, and its
  * result is a new input.
  */
-export class Driver<Result = unknown> {
+export class Driver<Result = unknown> implements NodeContext {
   readonly id: NodeId;
-  /** Other classes may read the state of the core. They change it only through `step`. */
   readonly core: RaftCore;
   readonly replica: Replica<Result>;
   readonly clock: Scheduler;
@@ -115,11 +108,18 @@ export class Driver<Result = unknown> {
     this.failures = new Failures(id, core, node);
     this.calls = new Calls(this, clock, Math.floor(random() * 2 ** 40));
     this.outbox = new Outbox(this, clock);
-    this.writer = new LogWriter(log, this, clock);
-    this.applier = new Applier(this, clock);
+    this.writer = new LogWriter(log, this, this.outbox, clock);
+    this.applier = new Applier(
+      { apply: (entry) => this.apply(entry), advanced: () => this.advanced() },
+      clock,
+    );
     this.brake = new ApplyBrake(this, this.applier);
-    this.snapshots = snapshots && new Snapshots(snapshots, this, this.writer, log);
-    this.clusterClock = new ClusterClock(this);
+    this.snapshots =
+      snapshots &&
+      new Snapshots(snapshots, this, this.writer, log, this.applier, (snapshot) =>
+        this.stateRestored(snapshot),
+      );
+    this.clusterClock = new ClusterClock(this, () => this.calls.newId());
   }
 
   get tuning(): Tuning {
@@ -185,7 +185,6 @@ export class Driver<Result = unknown> {
 
   // --- inputs and effects of the core --------------------------------------------------------------
 
-  /** Passes an input to the core, and performs its effects. */
   step(input: Input): void {
     if (!this.running) return;
     const { core, clock } = this;
@@ -302,80 +301,46 @@ export class Driver<Result = unknown> {
     this.peers.send(to, message);
   }
 
-  /** Reports an event. */
   tell(event: CoreEvent | RunnerEvent): void {
     this.meters.event(event, this.clock.now());
     this.events.push(event);
   }
 
-  /** Stops the node. @param what threw the error */
   fail(what: string, cause: unknown, entry?: FailedEntry): void {
     const error = this.failures.fatal(what, cause, entry);
     this.stop(error);
     this.node.failed(error);
   }
 
-  /** The leader that this node follows, or itself. */
   get leaderId(): NodeId | null {
     return this.core.leader;
   }
 
-  /** Whether this node is connected to the leader, or leads itself. */
   get isLeaderReachable(): boolean {
     const { leader } = this.core;
     return leader !== null && (leader === this.id || this.peers.isConnected(leader));
   }
 
-  /** Whether there is a leader, but no connection to it. A forwarded request would be lost without an answer. */
   get isLeaderCutOff(): boolean {
     return this.leaderId !== null && !this.isLeaderReachable;
   }
 
-  /** Whether this node is blank and will join a cluster automatically. */
   get awaitsCluster(): boolean {
     return this.node.awaited() !== null;
   }
 
-  /** Whether this node is removed, and has applied all entries that it can expect. */
   get hasLeft(): boolean {
     return this.core.isRemoved && this.appliedIndex >= this.core.commitIndex;
   }
 
-  /** The greatest possible age of this node's state, in milliseconds. */
   staleness(): number {
     const { core, clock } = this;
     return core.staleness(clock.now(), clock.wall(), this.appliedIndex);
   }
 
-  // --- from the log writer -------------------------------------------------------------------------
-
-  /** All log writes up to this id are durable. */
-  persisted(write: number): void {
-    this.outbox.release(write);
-    this.step({ type: 'persisted', write });
-  }
-
-  /** The log writes up to this id have failed. They will be repeated. */
-  persistFailed(write: number, error: unknown): void {
-    this.tell({ type: 'write-failed', error: messageOf(error) });
-    const isFull = error instanceof StorageError && error.code === 'full';
-    this.step({ type: 'persist-failed', write, fault: isFull ? 'full' : 'failed' });
-  }
-
-  /** The disk has made no progress for `ms` milliseconds. */
-  diskStalled(ms: number): void {
-    this.tell({ type: 'disk-stalled', ms });
-    this.step({ type: 'disk-stalled' });
-  }
-
-  /** The stalled write has succeeded or failed, `ms` milliseconds after its last progress. */
-  diskRecovered(ms: number): void {
-    this.tell({ type: 'disk-recovered', ms });
-  }
-
   // --- from the applier and the snapshots ----------------------------------------------------------
 
-  apply(entry: Entry): void {
+  private apply(entry: Entry): void {
     let applied: Applied<Result>;
     try {
       applied = this.replica.apply(entry);
@@ -390,8 +355,7 @@ export class Driver<Result = unknown> {
     this.clusterClock.applied(entry);
   }
 
-  /** Entries were applied. */
-  advanced(): void {
+  private advanced(): void {
     // The core keeps only two reports of the leader's commit index, so it must see each advance.
     this.staleness();
     this.calls.advanced(this.appliedIndex);
@@ -401,24 +365,7 @@ export class Driver<Result = unknown> {
     this.node.changed();
   }
 
-  /** The metadata of a snapshot of the present state. null while the state is being replaced. */
-  snapshotMeta(): SnapshotMeta | null {
-    return this.applier.isHeld ? null : this.core.snapshotMeta(this.appliedIndex);
-  }
-
-  /** This node's place among the members, in [0, 1). */
-  get snapshotTurn(): number {
-    const { members } = this.core.configuration;
-    const place = members.findIndex(({ id }) => id === this.id);
-    return place < 0 ? 0 : place / members.length;
-  }
-
-  /** The state is about to be replaced. No entries are applied until `stateRestored`. */
-  holdState(): void {
-    this.applier.hold();
-  }
-
-  stateRestored(snapshot: SnapshotInfo): void {
+  private stateRestored(snapshot: SnapshotInfo): void {
     const { index, configuration } = snapshot;
     this.replica.restored(configuration);
     this.calls.restored(index);
@@ -426,9 +373,5 @@ export class Driver<Result = unknown> {
     this.applier.resumeAt(index);
     this.tell({ type: 'snapshot-restored', index });
     this.snapshots?.taker.restored(snapshot);
-  }
-
-  snapshotFailed(attempt: SnapshotAttempt, error: unknown): void {
-    this.tell({ type: 'snapshot-failed', attempt, error: messageOf(error) });
   }
 }

@@ -34,7 +34,7 @@ interface ReadinessFacts {
   readonly committed: Configuration;
   /** The greatest possible age of the applied state, compared with the leader's commit index. */
   readonly stalenessMs: number;
-  /** See `DriverOwner.refusal`. */
+  /** See `ServingObstacles.refusal`. */
   readonly refusal: string | null;
 }
 

@@ -1,7 +1,8 @@
 import type { LogIndex, NewCommand, Term } from '../../core/entry.js';
 import type { Input } from '../../core/input.js';
 import type { Refusal } from '../../core/message.js';
-import type { Outcome } from '../../errors.js';
+import type { Outcome, RaftError } from '../../errors.js';
+import type { Applied } from '../../replica/sessions/applied.js';
 import type { Consistency, ProposeOptions } from '../options.js';
 import type { Proposed } from '../proposed.js';
 
@@ -129,6 +130,21 @@ export interface Placed {
 
 export type Write<Result> = Proposal<Result> | Single;
 export type Call<Result> = Write<Result> | Read;
+
+/** What the queue of each kind of call needs from `Calls`, which creates the queues. */
+export interface CallOwner<Result> {
+  newId(): number;
+  /** Sends later in this turn of the event loop, so that all calls of the turn go together. */
+  flushSoon(): void;
+  serve(read: Read): void;
+  /** Keeps the call for another attempt if the refusal is temporary, else rejects it. */
+  refuse(call: Call<Result>, refusal: Refusal): void;
+  refuseForGood(call: Call<Result>, refusal: Refusal): void;
+  /** The attempt failed, or its outcome is unknown: sends the call again if that is safe, else rejects it. */
+  lose(write: Write<Result>, error: RaftError): void;
+  /** The entry of this write is applied. */
+  settle(write: Write<Result>, applied: Applied<Result>): void;
+}
 
 /** The bytes of the call's command, which stay in memory while it is open. */
 export function callBytes(call: Call<unknown>): number {

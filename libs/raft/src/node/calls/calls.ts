@@ -5,9 +5,16 @@ import { RaftError } from '../../errors.js';
 import { AppliedList, type Applied } from '../../replica/sessions/applied.js';
 import { CommandFailure } from '../../replica/sessions/command-failure.js';
 import type { Scheduler } from '../clock.js';
-import type { Driver } from '../driver.js';
+import type { NodeContext } from '../context.js';
 import type { Proposed } from '../proposed.js';
-import { callBytes, type Call, type Placed, type Read, type Write } from './call.js';
+import {
+  callBytes,
+  type Call,
+  type CallOwner,
+  type Placed,
+  type Read,
+  type Write,
+} from './call.js';
 import { PlacedWrites } from './placed-writes.js';
 import { Proposals } from './proposals.js';
 import { Reads } from './reads.js';
@@ -17,7 +24,7 @@ import { Orders } from './request-queue.js';
 const sweepMs = 50;
 
 type CallsDriver = Pick<
-  Driver,
+  NodeContext,
   | 'tuning'
   | 'failures'
   | 'meters'
@@ -35,7 +42,7 @@ type CallsDriver = Pick<
  * together are sent together. A call that is refused for a temporary reason, such as an election, waits here and is
  * sent again until its deadline. Repeatable proposals are also sent again after an unknown outcome.
  */
-export class Calls<Result> {
+export class Calls<Result> implements CallOwner<Result> {
   private readonly open: OpenCalls<Result>;
   private readonly proposals: Proposals<Result>;
   private readonly orders: Orders;
@@ -170,7 +177,6 @@ export class Calls<Result> {
     return ++this.lastId;
   }
 
-  /** Sends later in this turn of the event loop, so that all calls of the turn go together. */
   flushSoon(): void {
     if (this.flushing) return;
     this.flushing = true;
@@ -208,14 +214,12 @@ export class Calls<Result> {
     this.fail(call, this.driver.failures.refused(refusal, call.outcome));
   }
 
-  /** The attempt failed, or its outcome is unknown: sends the call again if that is safe, else rejects it. */
   lose(write: Write<Result>, error: RaftError): void {
     if (write.kind === 'proposal' && write.repeatable) {
       this.proposals.sendAgain(write, error.outcome);
     } else this.fail(write, error);
   }
 
-  /** The entry of this write is applied. */
   settle(write: Write<Result>, applied: Applied<Result>): void {
     const outcome = this.outcomeOf(write, applied);
     if (outcome instanceof RaftError) this.fail(write, outcome);
@@ -351,7 +355,7 @@ export class OpenCalls<Result> {
   private readonly calls: Call<Result>[] = [];
   private bytes = 0;
 
-  constructor(private readonly driver: Pick<Driver, 'tuning'>) {}
+  constructor(private readonly driver: Pick<NodeContext, 'tuning'>) {}
 
   get size(): number {
     return this.calls.length;

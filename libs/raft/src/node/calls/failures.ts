@@ -10,7 +10,6 @@ import {
   RaftError,
   type RaftErrorCode,
 } from '../../errors.js';
-import type { DriverOwner } from '../driver.js';
 import type { SessionRefusal } from '../../replica/sessions/applied.js';
 import {
   type CommandFailure,
@@ -25,12 +24,22 @@ interface FailedCall {
   readonly outcome: Outcome;
 }
 
+/** The reasons outside of the core for which a node does not serve. */
+export interface ServingObstacles {
+  /** What a blank node waits for before it joins a cluster automatically, as a sentence. null if it does not wait. */
+  awaited(): string | null;
+  /** Why the node does not serve beside a second cluster, and what to do. null if it knows no second cluster. */
+  conflict(): string | null;
+  /** Why members refuse this node's program, and what to do. null if no member refuses it. */
+  refusal?(): string | null;
+}
+
 /** Creates the errors of this node's calls. Each says what happened, whether it may have taken effect, and what to do. */
 export class Failures {
   constructor(
     private readonly id: NodeId,
     private readonly core: Pick<RaftCore, 'configuration' | 'leader' | 'storageFault'>,
-    private readonly node: Pick<DriverOwner, 'awaited' | 'conflict' | 'refusal'>,
+    private readonly node: ServingObstacles,
   ) {}
 
   /** The leader that this node follows, or itself. */

@@ -1,10 +1,9 @@
 import { decodeConfiguration } from '../../core/configuration.js';
 import type { Entry, LogIndex, Term } from '../../core/entry.js';
-import type { Driver } from '../driver.js';
+import type { NodeContext } from '../context.js';
 import type { Proposed } from '../proposed.js';
 import { type Applied, AppliedList } from '../../replica/sessions/applied.js';
-import type { Write } from './call.js';
-import type { Calls } from './calls.js';
+import type { CallOwner, Write } from './call.js';
 
 /** The leader gives this as the term of a configuration that is committed already. Any entry at its index is the right one. */
 const committed: Term = 0;
@@ -50,8 +49,8 @@ export class PlacedWrites<Result> {
   private appliedIndex: LogIndex = 0;
 
   constructor(
-    private readonly driver: Pick<Driver, 'tuning' | 'failures'>,
-    private readonly calls: Pick<Calls<Result>, 'settle' | 'lose'>,
+    private readonly driver: Pick<NodeContext, 'tuning' | 'failures'>,
+    private readonly calls: Pick<CallOwner<Result>, 'settle' | 'lose'>,
   ) {}
 
   /** The writes that wait for an entry. */

@@ -1,9 +1,8 @@
 import type { NodeId } from '../../core/entry.js';
 import type { Refusal } from '../../core/message.js';
 import type { Outcome } from '../../errors.js';
-import type { Driver } from '../driver.js';
-import type { Proposal } from './call.js';
-import type { Calls } from './calls.js';
+import type { NodeContext } from '../context.js';
+import type { CallOwner, Proposal } from './call.js';
 import { type Handed, Unanswered } from './request-queue.js';
 
 /** A batch that was sent to the core and is not answered yet. */
@@ -33,10 +32,10 @@ export class Proposals<Result> {
 
   constructor(
     private readonly driver: Pick<
-      Driver,
+      NodeContext,
       'tuning' | 'leaderId' | 'isLeaderReachable' | 'isLeaderCutOff' | 'step'
     >,
-    private readonly calls: Pick<Calls<Result>, 'newId' | 'flushSoon' | 'refuseForGood'>,
+    private readonly calls: Pick<CallOwner<Result>, 'newId' | 'flushSoon' | 'refuseForGood'>,
   ) {}
 
   /** Whether a proposal is in flight whose index in the log is not known yet. */

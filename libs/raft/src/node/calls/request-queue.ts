@@ -1,9 +1,8 @@
 import type { NodeId } from '../../core/entry.js';
 import type { Input } from '../../core/input.js';
 import type { Refusal } from '../../core/message.js';
-import type { Driver } from '../driver.js';
-import type { Read, Single } from './call.js';
-import type { Calls } from './calls.js';
+import type { NodeContext } from '../context.js';
+import type { CallOwner, Read, Single } from './call.js';
 
 /** Calls that were sent to the core as one request. */
 export interface Handed<C> {
@@ -63,8 +62,11 @@ export abstract class RequestQueue<C extends Read | Single> {
   private readonly handed = new Unanswered<Handed<C>>();
 
   constructor(
-    protected readonly driver: Pick<Driver, 'leaderId' | 'isLeaderCutOff' | 'staleness' | 'step'>,
-    protected readonly calls: Pick<Calls<unknown>, 'newId' | 'flushSoon' | 'refuse' | 'serve'>,
+    protected readonly driver: Pick<
+      NodeContext,
+      'leaderId' | 'isLeaderCutOff' | 'staleness' | 'step'
+    >,
+    protected readonly calls: Pick<CallOwner<unknown>, 'newId' | 'flushSoon' | 'refuse' | 'serve'>,
   ) {}
 
   /** Whether the core still has to answer a call. */

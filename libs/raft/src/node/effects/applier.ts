@@ -9,7 +9,7 @@ import {
 import type { Message } from '../../core/message.js';
 import { isTimeEntry } from '../../replica/sessions/session-entry.js';
 import type { Scheduler } from '../clock.js';
-import type { Driver } from '../driver.js';
+import type { NodeContext } from '../context.js';
 
 /** Time to apply entries without a break, so that a long backlog does not delay heartbeats and votes. */
 const sliceMs = 5;
@@ -32,7 +32,11 @@ export class Applier {
   private stopped = false;
 
   constructor(
-    private readonly driver: Pick<Driver, 'apply' | 'advanced'>,
+    private readonly driver: {
+      apply(entry: Entry): void;
+      /** Entries were applied. */
+      advanced(): void;
+    },
     private readonly clock: Pick<Scheduler, 'now' | 'soon'>,
   ) {}
 
@@ -124,7 +128,7 @@ export class ApplyBrake {
   private replayedBytes = 0;
 
   constructor(
-    private readonly driver: Pick<Driver, 'tuning' | 'send'>,
+    private readonly driver: Pick<NodeContext, 'tuning' | 'send'>,
     private readonly applier: Pick<Applier, 'waitingBytes'>,
   ) {}
 

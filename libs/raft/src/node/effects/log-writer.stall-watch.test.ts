@@ -6,12 +6,15 @@ import { StallWatch } from './log-writer.js';
 function setup() {
   const told: string[] = [];
   const world = { stallMs: 1000, sleptMs: 0 };
-  const driver = {
+  const driver: ConstructorParameters<typeof StallWatch>[0] = {
     get tuning() {
       return { limits: defaultLimits, timing: { ...defaultTiming, stallMs: world.stallMs } };
     },
-    diskStalled: (ms: number) => void told.push(`stalled for ${ms}`),
-    diskRecovered: (ms: number) => void told.push(`recovered after ${ms}`),
+    step: vi.fn(),
+    tell: (event) => {
+      if (event.type === 'disk-stalled') told.push(`stalled for ${event.ms}`);
+      if (event.type === 'disk-recovered') told.push(`recovered after ${event.ms}`);
+    },
   };
   const now = () => systemClock.now() + world.sleptMs;
   const watch = new StallWatch(driver, { ...systemClock, now });

@@ -1,5 +1,4 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { messageOf } from '../../any-error.js';
 import type { LogWrite } from '../../core/effects.js';
 import { entryOf, logWrite } from '../../testing/writes.js';
 import { defaultLimits, defaultTiming } from '../../core/options.js';
@@ -32,17 +31,21 @@ function setup() {
   };
   const meters = new Meters();
   meters.written = (batch, ms) => void written.push(`${batch.length} in ${ms} ms`);
-  const driver = {
+  let lastError = '';
+  const driver: ConstructorParameters<typeof LogWriter>[1] = {
     tuning: { limits: defaultLimits, timing: { ...defaultTiming, stallMs: 1000 } },
     meters,
-    persisted: (id: number) => void told.push(`durable ${id}`),
-    persistFailed: (id: number, error: unknown) => {
-      told.push(`failed ${id}: ${messageOf(error)}`);
+    step: (input) => {
+      if (input.type === 'persisted') told.push(`durable ${input.write}`);
+      if (input.type === 'persist-failed') told.push(`failed ${input.write}: ${lastError}`);
     },
-    diskStalled: (ms: number) => void told.push(`stalled for ${ms} ms`),
-    diskRecovered: (ms: number) => void told.push(`recovered after ${ms} ms`),
+    tell: (event) => {
+      if (event.type === 'write-failed') lastError = event.error;
+      if (event.type === 'disk-stalled') told.push(`stalled for ${event.ms} ms`);
+      if (event.type === 'disk-recovered') told.push(`recovered after ${event.ms} ms`);
+    },
   };
-  const writer = new LogWriter(log, driver, systemClock);
+  const writer = new LogWriter(log, driver, { release: vi.fn() }, systemClock);
   const finish = async (error?: string) => {
     ends.shift()?.(error);
     await vi.advanceTimersByTimeAsync(0);

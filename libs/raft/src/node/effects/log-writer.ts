@@ -1,8 +1,11 @@
+import { messageOf } from '../../any-error.js';
 import type { LogWrite } from '../../core/effects.js';
 import { EntryRun } from '../../core/entry-run.js';
+import { StorageError } from '../../errors.js';
 import type { LogStore } from '../../storage/log-store.js';
-import type { Driver } from '../driver.js';
+import type { NodeContext } from '../context.js';
 import type { SteadyClock } from '../options.js';
+import type { Outbox } from './outbox.js';
 
 const firstRetryMs = 100;
 const lastRetryMs = 1000;
@@ -42,10 +45,8 @@ export class LogWriter {
 
   constructor(
     private readonly log: Pick<LogStore, 'write' | 'takesBeside'>,
-    private readonly driver: Pick<
-      Driver,
-      'tuning' | 'meters' | 'persisted' | 'persistFailed' | 'diskStalled' | 'diskRecovered'
-    >,
+    private readonly driver: Pick<NodeContext, 'tuning' | 'meters' | 'step' | 'tell'>,
+    private readonly outbox: Pick<Outbox, 'release'>,
     private readonly clock: SteadyClock,
   ) {
     this.watch = new StallWatch(driver, clock);
@@ -132,7 +133,8 @@ export class LogWriter {
     // Start the next write first, so that the disk works while the core processes the result.
     this.writeNext();
     this.durableWrite = lastId(writes);
-    this.driver.persisted(this.durableWrite);
+    this.outbox.release(this.durableWrite);
+    this.driver.step({ type: 'persisted', write: this.durableWrite });
     this.release();
   }
 
@@ -150,7 +152,9 @@ export class LogWriter {
       this.failedBeside = [];
       this.retryLater();
     }
-    this.driver.persistFailed(lastId(writes), error);
+    this.driver.tell({ type: 'write-failed', error: messageOf(error) });
+    const fault = error instanceof StorageError && error.code === 'full' ? 'full' : 'failed';
+    this.driver.step({ type: 'persist-failed', write: lastId(writes), fault });
   }
 
   private retryLater(): void {
@@ -192,7 +196,7 @@ export class StallWatch {
   private cancelTimer: (() => void) | null = null;
 
   constructor(
-    private readonly driver: Pick<Driver, 'tuning' | 'diskStalled' | 'diskRecovered'>,
+    private readonly driver: Pick<NodeContext, 'tuning' | 'step' | 'tell'>,
     private readonly clock: SteadyClock,
   ) {}
 
@@ -213,7 +217,7 @@ export class StallWatch {
     this.since = null;
     if (since === null || !this.isStalled) return;
     this.isStalled = false;
-    this.driver.diskRecovered(this.clock.now() - since);
+    this.driver.tell({ type: 'disk-recovered', ms: this.clock.now() - since });
   }
 
   /** Call this when `stallMs` has changed. */
@@ -247,6 +251,7 @@ export class StallWatch {
       return;
     }
     this.isStalled = true;
-    this.driver.diskStalled(now - this.since);
+    this.driver.tell({ type: 'disk-stalled', ms: now - this.since });
+    this.driver.step({ type: 'disk-stalled' });
   }
 }

@@ -1,6 +1,6 @@
 import type { Message, Outbound } from '../../core/message.js';
 import type { NodeId } from '../../core/entry.js';
-import type { Driver } from '../driver.js';
+import type { NodeContext } from '../context.js';
 import type { SteadyClock } from '../options.js';
 
 /** The maximum number of messages that wait for the disk, so that a stalled disk does not fill the memory. */
@@ -26,7 +26,7 @@ export class Outbox {
   private cancelTimer: (() => void) | null = null;
 
   constructor(
-    private readonly driver: Pick<Driver, 'send' | 'tell'>,
+    private readonly driver: Pick<NodeContext, 'send' | 'tell'>,
     private readonly clock: SteadyClock,
   ) {}
 

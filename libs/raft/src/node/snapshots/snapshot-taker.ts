@@ -1,10 +1,12 @@
+import { messageOf } from '../../any-error.js';
 import { firstClusterOf } from '../../core/configuration.js';
 import { type Entry, entrySize, type LogIndex } from '../../core/entry.js';
 import type { Limits } from '../../core/options.js';
 import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
 import type { Settle } from '../calls/call.js';
-import type { Driver } from '../driver.js';
+import type { NodeContext } from '../context.js';
+import type { Applier } from '../effects/applier.js';
 import type { LogWriter } from '../effects/log-writer.js';
 import type { SnapshotMachine } from '../state-machine.js';
 import { StartedChunks } from '../../replica/started-chunks.js';
@@ -41,8 +43,9 @@ export class SnapshotTaker {
 
   constructor(
     private readonly options: SnapshotOptions,
-    private readonly driver: Driver,
+    private readonly driver: NodeContext,
     private readonly writer: Pick<LogWriter, 'whenDurable'>,
+    private readonly applier: Pick<Applier, 'appliedIndex' | 'isHeld'>,
   ) {}
 
   applied(entry: Entry): void {
@@ -94,16 +97,20 @@ export class SnapshotTaker {
   // --- taking a snapshot ---------------------------------------------------------------------------
 
   private takeIfWanted(): void {
-    const { tuning, snapshotTurn } = this.driver;
+    const { id, core, tuning } = this.driver;
+    const { members } = core.configuration;
+    const place = members.findIndex((member) => member.id === id);
+    const turn = place < 0 ? 0 : place / members.length;
     const lastBytes = this.latest?.bytes ?? 0;
-    const isDue = isSnapshotDue(this.sinceSnapshot, lastBytes, tuning.limits, snapshotTurn);
+    const isDue = isSnapshotDue(this.sinceSnapshot, lastBytes, tuning.limits, turn);
     if ((isDue && this.cancelRetry === null) || this.asking.length > 0) this.take();
   }
 
   private take(): void {
     if (this.stopped.signal.aborted || this.saving !== null) return;
-    const meta = this.driver.snapshotMeta();
-    if (meta === null) return;
+    // The applier is held while the state is being replaced.
+    if (this.applier.isHeld) return;
+    const meta = this.driver.core.snapshotMeta(this.applier.appliedIndex);
     this.cancelRetry?.();
     this.cancelRetry = null;
     const requests = this.asking.splice(0);
@@ -123,7 +130,7 @@ export class SnapshotTaker {
       if (this.stopped.signal.aborted) return;
       this.saving = null;
       this.retryLater();
-      driver.snapshotFailed('take', error);
+      driver.tell({ type: 'snapshot-failed', attempt: 'take', error: messageOf(error) });
       for (const request of requests) request.reject(error);
       return;
     }
@@ -154,7 +161,7 @@ export class SnapshotTaker {
         // The store may have failed before it read any chunk.
         chunks.return();
       } catch (cause) {
-        this.driver.snapshotFailed('take', cause);
+        this.driver.tell({ type: 'snapshot-failed', attempt: 'take', error: messageOf(cause) });
       }
       throw error;
     }

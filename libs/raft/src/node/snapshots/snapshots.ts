@@ -4,7 +4,8 @@ import type { SnapshotInfo, SnapshotTask } from '../../core/snapshot.js';
 import { StorageError } from '../../errors.js';
 import type { LogStore } from '../../storage/log-store.js';
 import { sleep } from '../clock.js';
-import type { Driver } from '../driver.js';
+import type { NodeContext } from '../context.js';
+import type { Applier } from '../effects/applier.js';
 import type { LogWriter } from '../effects/log-writer.js';
 import type { SnapshotAttempt } from '../event.js';
 import type { Restoration } from '../state-machine.js';
@@ -34,11 +35,13 @@ export class Snapshots {
 
   constructor(
     private readonly options: SnapshotOptions,
-    private readonly driver: Driver,
+    private readonly driver: NodeContext,
     private readonly writer: Pick<LogWriter, 'whenDurable'>,
     private readonly log: Pick<LogStore, 'compact' | 'readEntries'>,
+    private readonly applier: Pick<Applier, 'appliedIndex' | 'isHeld' | 'hold'>,
+    private readonly stateRestored: (snapshot: SnapshotInfo) => void,
   ) {
-    this.taker = new SnapshotTaker(options, driver, writer);
+    this.taker = new SnapshotTaker(options, driver, writer, applier);
   }
 
   perform(task: SnapshotTask): void {
@@ -109,7 +112,8 @@ export class Snapshots {
    */
   private async restore(snapshot: SnapshotInfo, signal: AbortSignal): Promise<void> {
     const { driver } = this;
-    driver.holdState();
+    // No entries are applied until `stateRestored`.
+    this.applier.hold();
     try {
       while (!signal.aborted) {
         const state = this.options.machine.restore();
@@ -117,7 +121,7 @@ export class Snapshots {
           // No `await` from here on: the state and its applied index change together, and only if they are still wanted.
           signal.throwIfAborted();
           state.finish();
-          driver.stateRestored(snapshot);
+          this.stateRestored(snapshot);
           return;
         }
         await sleep(driver.clock, restoreRetryMs, signal);
@@ -150,7 +154,7 @@ export class Snapshots {
     } catch (error) {
       const isDamaged = error instanceof StorageError && error.code === 'corrupt';
       if (signal.aborted || isInStateMachine || isDamaged) throw error;
-      this.driver.snapshotFailed('restore', error);
+      this.driver.tell({ type: 'snapshot-failed', attempt: 'restore', error: messageOf(error) });
       return false;
     }
   }
@@ -173,7 +177,7 @@ export class Snapshots {
     try {
       return await work();
     } catch (error) {
-      this.driver.snapshotFailed(name, error);
+      this.driver.tell({ type: 'snapshot-failed', attempt: name, error: messageOf(error) });
       return null;
     }
   }

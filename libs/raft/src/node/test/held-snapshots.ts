@@ -2,11 +2,12 @@ import { vi } from 'vitest';
 import { messageOf } from '../../any-error.js';
 import type { Input } from '../../core/input.js';
 import { defaultLimits, defaultTiming, type Limits } from '../../core/options.js';
+import type { RaftCore } from '../../core/raft-core.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { memorySnapshots } from '../../storage/snapshots/memory-snapshots.js';
 import type { Settle } from '../calls/call.js';
 import { systemClock } from '../clock.js';
-import type { Driver } from '../driver.js';
+import type { NodeContext } from '../context.js';
 import { Snapshots } from '../snapshots/snapshots.js';
 import type { SnapshotMachine } from '../state-machine.js';
 
@@ -69,31 +70,42 @@ export function heldSnapshots(limits: Partial<Limits> = {}) {
   const log = { compact: (upTo: number) => begin<undefined>(`compact ${upTo}`) };
   const writer = { whenDurable: () => Promise.resolve(true) };
 
-  const driver: Partial<Driver> = {
+  const core: Partial<RaftCore> = {
+    configuration: snapshotAt(0).configuration,
+    snapshotMeta: snapshotAt,
+  };
+  const driver: Partial<NodeContext> = {
     tuning: { timing: defaultTiming, limits: { ...defaultLimits, snapshotPercent: 0, ...limits } },
     clock: { ...systemClock, soon: (fire) => void setTimeout(fire, 0) },
-    replica: { extensions: {} } as Driver['replica'],
-    snapshotTurn: 0,
-    snapshotMeta: () => (state.isHeld ? null : snapshotAt(state.applied)),
+    replica: { extensions: {} } as NodeContext['replica'],
+    core: core as RaftCore,
     step: (input) => void inputs.push(input),
     tell: (event) => {
       if (event.type === 'snapshot-taken') told.push(`taken ${event.index}`);
-    },
-    snapshotFailed: (attempt, error) => void told.push(`${attempt} failed: ${messageOf(error)}`),
-    holdState: () => {
-      state.isHeld = true;
-      told.push('restoring');
-    },
-    stateRestored: (snapshot) => {
-      state.isHeld = false;
-      state.applied = snapshot.index;
-      told.push(`restored ${snapshot.index}`);
-      snapshots.taker.restored(snapshot);
+      if (event.type === 'snapshot-failed') told.push(`${event.attempt} failed: ${event.error}`);
     },
     fail: (what, cause) => void told.push(`${what} failed: ${String(cause)}`),
   };
+  const applier = {
+    get appliedIndex() {
+      return state.applied;
+    },
+    get isHeld() {
+      return state.isHeld;
+    },
+    hold: () => {
+      state.isHeld = true;
+      told.push('restoring');
+    },
+  };
+  const restored = (snapshot: SnapshotInfo) => {
+    state.isHeld = false;
+    state.applied = snapshot.index;
+    told.push(`restored ${snapshot.index}`);
+    snapshots.taker.restored(snapshot);
+  };
   const options = { machine, store, identity: { clusterId: null } };
-  const snapshots = new Snapshots(options, driver as Driver, writer, log);
+  const snapshots = new Snapshots(options, driver as NodeContext, writer, log, applier, restored);
 
   return {
     snapshots,

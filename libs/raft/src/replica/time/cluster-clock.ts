@@ -1,6 +1,6 @@
 import type { Answer } from '../../core/effects.js';
 import type { Entry, LogIndex, Term } from '../../core/entry.js';
-import type { Driver } from '../../node/driver.js';
+import type { NodeContext } from '../../node/context.js';
 import { encodeSessionEntry, isTimeEntry } from '../sessions/session-entry.js';
 
 /** Deadlines that are this close together share one time entry. A deadline can wait this long to start, and again to end. */
@@ -46,7 +46,10 @@ export class ClusterClock {
   private cancelTimer: (() => void) | undefined;
   private isStopped = false;
 
-  constructor(private readonly driver: Driver) {}
+  constructor(
+    private readonly driver: NodeContext,
+    private readonly newId: () => number,
+  ) {}
 
   /** Call this after each step of the core. Time counts while there is a leader, and something can expire. */
   measure(): void {
@@ -137,7 +140,7 @@ export class ClusterClock {
       type: 'session' as const,
       data: encodeSessionEntry({ type: 'time', elapsedMs: i === 0 ? elapsedMs : 0 }),
     }));
-    const id = this.driver.calls.newId();
+    const id = this.newId();
     this.request = { id, elapsedMs, entries };
     this.driver.step({ type: 'propose', id, commands, forward: false });
   }

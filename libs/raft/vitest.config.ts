@@ -3,13 +3,13 @@ import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
 /** These tests count the timers of the process. So they run separately, and must not leave timers behind. */
 const countingTimers = [
-  'src/node/{driver,calls/calls,watching/feed}.test.ts',
-  'src/replica/sessions/session.test.ts',
-  'src/node/{snapshots/snapshot-taker,effects/log-writer.stall-watch}.test.ts',
+  'src/driver/{driver,calls/calls,watching/feed}.test.ts',
+  'src/node/sessions/session.test.ts',
+  'src/driver/{snapshots/snapshot-taker,effects/log-writer.stall-watch}.test.ts',
 ];
 /** These tests replace modules or measure the whole process. So each file runs in its own process. */
 const alone = [
-  'src/node/calls/calls.open-calls.test.ts',
+  'src/driver/calls/calls.open-calls.test.ts',
   'src/typed/named/costs.slow.test.ts',
   'src/transport/{frame,tcp-transport,versions}.test.ts',
 ];

@@ -64,14 +64,14 @@ export {
   type StorageErrorCode,
 } from './errors.js';
 export type { Autopilot, Kept, KeptBecause, Peer, Plan } from './cluster/autopilot.js';
-export type { Proposed } from './node/proposed.js';
+export type { Proposed } from './replica/proposed.js';
 export type {
   DroppedEvents,
   FoundingObstacle,
   RaftEvent,
   RunnerEvent,
   SnapshotAttempt,
-} from './node/event.js';
+} from './driver/event.js';
 export type {
   ChangeOptions,
   Membership,
@@ -86,17 +86,17 @@ export type {
   CallOptions,
   Clock,
   Consistency,
-  FailureOptions,
   ProposeOptions,
   RaftNodeOptions,
   ReadOptions,
   SteadyClock,
-} from './node/options.js';
+} from './driver/options.js';
+export type { FailureOptions } from './replica/failure-options.js';
 export { RaftNode } from './node/raft-node.js';
 export type { ResultCodec } from './replica/sessions/kept-result.js';
-export type { Session, SessionOptions, SessionPlace } from './replica/sessions/session.js';
+export type { Session, SessionOptions, SessionPlace } from './node/sessions/session.js';
 export type { SessionEvent, SessionsStatus } from './replica/sessions/session-event.js';
-export type { Reconfiguration } from './node/settings.js';
+export type { Reconfiguration } from './driver/settings.js';
 export type { ExportOptions } from './node/snapshots/own-snapshots.js';
 export type { RestoredVolume, RestoreOptions } from './node/snapshots/restore-volume.js';
 export type {
@@ -105,12 +105,12 @@ export type {
   RaftExtensions,
   Restoration,
   StateMachine,
-} from './node/state-machine.js';
+} from './replica/state-machine.js';
 export type { PeerConnection } from './cluster/peers.js';
 export type { RaftStatus } from './node/status.js';
 export type { Features, FeaturesStatus } from './cluster/features.js';
 export { Deadlines, type Urgency } from './replica/time/deadlines.js';
-export type { LaterEvents } from './node/watching/event-ring.js';
+export type { LaterEvents } from './driver/watching/event-ring.js';
 export type { LoggedEntry, LogRun, LogView } from './node/log-view.js';
 export {
   type HistogramData,
@@ -118,8 +118,8 @@ export {
   quantile,
   type RaftMetrics,
   type Tally,
-} from './node/watching/metrics.js';
-export { isSeldom, type Marks, type Tap } from './node/watching/tap.js';
+} from './driver/watching/metrics.js';
+export { isSeldom, type Marks, type Tap } from './driver/watching/tap.js';
 export { memoryLog, type MemoryLogOptions } from './storage/memory-log.js';
 export type { Acknowledged } from './core/acknowledgements.js';
 export type { Rollback } from './core/options.js';

@@ -25,9 +25,9 @@ export {
 export { isQuorum, majority, reachedByMajority, reachedByQuorum } from './core/quorum.js';
 export { RaftCore } from './core/raft-core.js';
 export type { RaftState } from './core/raft-state.js';
-export type { ReadNeeds } from './node/calls/call.js';
-export { systemClock } from './node/clock.js';
-export { type ItemsAfter, Ring } from './node/watching/ring.js';
+export type { ReadNeeds } from './driver/calls/call.js';
+export { systemClock } from './driver/clock.js';
+export { type ItemsAfter, Ring } from './driver/watching/ring.js';
 export { AddressBook } from './cluster/address-book.js';
 export { exchangeDigests } from './node/exchange-digests.js';
 export { setElectionDeadline } from './node/election-deadline.js';
@@ -86,4 +86,4 @@ export {
 export { machineOf, mapFailures, nameOf, refusalOf, releaseOnFailure } from './typed/replicated.js';
 export type { TypedMachine } from './typed/typed-machine.js';
 export type { TypedReplica } from './typed/typed-replica.js';
-export { plainOptions } from './node/mistakes.js';
+export { plainOptions } from './driver/mistakes.js';

@@ -1,6 +1,6 @@
 import type { Member } from '../core/configuration.js';
-import type { Caller } from '../node/calls/caller.js';
-import type { Driver } from '../node/driver.js';
+import type { Caller } from '../driver/calls/caller.js';
+import type { Driver } from '../driver/driver.js';
 import type { AddressBook } from './address-book.js';
 import type { ClusterIdentity } from './cluster-identity.js';
 

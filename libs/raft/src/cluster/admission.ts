@@ -1,9 +1,9 @@
 import type { LogIndex } from '../core/entry.js';
 import type { Message } from '../core/message.js';
 import type { Received } from '../transport/transport.js';
-import type { Driver } from '../node/driver.js';
+import type { Driver } from '../driver/driver.js';
 import { messageOf } from '../any-error.js';
-import type { EventRing } from '../node/watching/event-ring.js';
+import type { EventRing } from '../driver/watching/event-ring.js';
 import type { ClusterIdentity } from './cluster-identity.js';
 
 /**

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../../../tools/vitest/properties.js';
 import { majority } from '../core/quorum.js';
-import { defaultAutopilot } from '../node/options.js';
+import { defaultAutopilot } from '../driver/options.js';
 import { type AutopilotView, type Peer, plan } from './autopilot.js';
 
 const rules = { ...defaultAutopilot, removeDeadAfterMs: 60_000, minVoters: null };

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { eventsOf, failoverElections, TestCluster, type TestNode } from '../node/test/cluster.js';
 import { FakeClock } from '../node/test/fake-clock.js';
-import type { AutopilotOptions } from '../node/options.js';
+import type { AutopilotOptions } from '../driver/options.js';
 
 let clock: FakeClock;
 let cluster: TestCluster;

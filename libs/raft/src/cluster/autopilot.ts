@@ -4,9 +4,9 @@ import type { LogIndex, NodeId, Term } from '../core/entry.js';
 import { majority } from '../core/quorum.js';
 import type { RaftCore } from '../core/raft-core.js';
 import type { CoreStatus, PeerProgress } from '../core/status.js';
-import type { Driver } from '../node/driver.js';
-import type { AutopilotRules, SteadyClock } from '../node/options.js';
-import type { EventRing } from '../node/watching/event-ring.js';
+import type { Driver } from '../driver/driver.js';
+import type { AutopilotRules, SteadyClock } from '../driver/options.js';
+import type { EventRing } from '../driver/watching/event-ring.js';
 import type { Membership } from './membership.js';
 
 /** A cluster with fewer voters does not tolerate the failure of a voter. */

@@ -5,7 +5,7 @@ import { fileLog } from '../storage/disk-stores.js';
 import { memoryLog } from '../storage/memory-log.js';
 import { recoverVolume } from '../storage/recovery/recover.js';
 import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
-import type { RaftNodeOptions } from '../node/options.js';
+import type { RaftNodeOptions } from '../driver/options.js';
 import { RaftNode } from '../node/raft-node.js';
 import { listOf, quickElections, TestCluster, until, word } from '../node/test/cluster.js';
 import { Timers } from '../node/test/timers.js';

@@ -1,12 +1,12 @@
 import { everyMember, type PlacedConfiguration } from '../core/configuration.js';
 import type { NodeId } from '../core/entry.js';
 import { RaftError } from '../errors.js';
-import type { CallTerms } from '../node/calls/call.js';
-import type { Caller } from '../node/calls/caller.js';
-import { sleep } from '../node/clock.js';
-import type { Driver } from '../node/driver.js';
-import type { CallOptions } from '../node/options.js';
-import { checkedNeeds, must } from '../node/settings.js';
+import type { CallTerms } from '../driver/calls/call.js';
+import type { Caller } from '../driver/calls/caller.js';
+import { sleep } from '../driver/clock.js';
+import type { Driver } from '../driver/driver.js';
+import type { CallOptions } from '../driver/options.js';
+import { checkedNeeds, must } from '../driver/settings.js';
 import type { Peers } from './peers.js';
 import { lacking, notPostponed, type WithFeatures } from '../replica/features.js';
 

@@ -1,6 +1,6 @@
 import { voters } from '../core/configuration.js';
 import type { RaftCore } from '../core/raft-core.js';
-import type { Caller } from '../node/calls/caller.js';
+import type { Caller } from '../driver/calls/caller.js';
 import type { Peers } from './peers.js';
 
 /** Transfers the leadership before a leader closes, if another voter is connected. */

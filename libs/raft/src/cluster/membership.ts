@@ -4,11 +4,11 @@ import { refusal } from '../errors.js';
 import { type HelloRefusal, howToMove } from '../transport/handshake.js';
 import type { LocalIdentity } from '../transport/hello-parts.js';
 import type { Transport } from '../transport/transport.js';
-import type { CallTerms } from '../node/calls/call.js';
-import type { Caller } from '../node/calls/caller.js';
+import type { CallTerms } from '../driver/calls/call.js';
+import type { Caller } from '../driver/calls/caller.js';
 import type { ClusterIdentity } from './cluster-identity.js';
-import type { CallOptions } from '../node/options.js';
-import { checkAddress, checkId, checkUnique } from '../node/settings.js';
+import type { CallOptions } from '../driver/options.js';
+import { checkAddress, checkId, checkUnique } from '../driver/settings.js';
 
 /** A member to add. The node itself reports its incarnation and attributes. */
 export interface NewMember {

@@ -2,8 +2,8 @@ import { messageOf } from '../any-error.js';
 import { isDeepStrictEqual } from '../platform.js';
 import type { LogStore, VolumeNotes } from '../storage/log-store.js';
 import { noNotes } from '../storage/volume/notes.js';
-import type { RunnerEvent } from '../node/event.js';
-import type { Clock } from '../node/options.js';
+import type { RunnerEvent } from '../driver/event.js';
+import type { Clock } from '../driver/options.js';
 
 const retryMs = 1000;
 

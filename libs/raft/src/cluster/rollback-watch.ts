@@ -1,5 +1,5 @@
 import type { LocalIdentity } from '../transport/hello-parts.js';
-import type { Driver } from '../node/driver.js';
+import type { Driver } from '../driver/driver.js';
 import type { ClusterIdentity } from './cluster-identity.js';
 import type { Notes } from './notes.js';
 

@@ -2,7 +2,7 @@ import { actionFeature, changesFeature } from '../replica/features.js';
 import type { Configuration } from '../core/configuration.js';
 import type { LogIndex } from '../core/entry.js';
 import { CannotApplyError, RaftError, RefusedCommandError } from '../errors.js';
-import type { Command, Restoration } from '../node/state-machine.js';
+import type { Command, Restoration } from '../replica/state-machine.js';
 import { noEdits } from '../typed/changes/patch.js';
 import { decodeCommand, encodeCommand, own, type TypedResult } from '../typed/commands.js';
 import {

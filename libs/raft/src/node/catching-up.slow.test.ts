@@ -4,7 +4,7 @@ import { memoryLog } from '../storage/memory-log.js';
 import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
 import { defaultTiming } from '../core/options.js';
 import type { Transport } from '../transport/transport.js';
-import type { StateMachine } from './state-machine.js';
+import type { StateMachine } from '../replica/state-machine.js';
 import { TestCluster } from './test/cluster.js';
 import { FakeClock } from './test/fake-clock.js';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { CannotApplyError, type FailedEntry } from '../errors.js';
-import type { FailureOptions } from './options.js';
+import type { FailureOptions } from '../replica/failure-options.js';
 import {
   failoverElections,
   hasApplied,

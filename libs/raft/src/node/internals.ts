@@ -1,5 +1,5 @@
 import type { NodeId } from '../core/entry.js';
-import type { Failures } from './calls/failures.js';
+import type { Failures } from '../driver/calls/failures.js';
 
 /** All that typed state and an embedded node use of a `RaftNode` besides its public members. */
 export interface NodeInternals {

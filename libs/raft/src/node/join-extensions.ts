@@ -1,4 +1,4 @@
-import type { RaftExtensions } from './state-machine.js';
+import type { RaftExtensions } from '../replica/state-machine.js';
 
 /** The compiler checks that this list is complete. */
 const names = Object.keys({

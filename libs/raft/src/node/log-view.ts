@@ -2,7 +2,7 @@ import { type Configuration, decodeConfiguration } from '../core/configuration.j
 import type { Entry, EntryType, LogIndex, Term } from '../core/entry.js';
 import type { RaftLog } from '../core/log.js';
 import { decodeSessionEntry } from '../replica/sessions/session-entry.js';
-import { must } from './settings.js';
+import { must } from '../driver/settings.js';
 
 /** An entry of the log, for inspection. Its bytes are shared with the log: do not change them. */
 export interface LoggedEntry {

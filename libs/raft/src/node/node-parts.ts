@@ -22,20 +22,20 @@ import { RaftCore } from '../core/raft-core.js';
 import { RaftError } from '../errors.js';
 import { adviceBesideOldCalls, mustSupport } from '../replica/features.js';
 import { Replica } from '../replica/sessions/replica.js';
-import { Sessions } from '../replica/sessions/sessions.js';
-import { bounded } from './calls/bounded.js';
-import { Caller } from './calls/caller.js';
-import { schedulerOf, systemClock } from './clock.js';
-import { Driver } from './driver.js';
-import type { RunnerEvent } from './event.js';
-import type { Clock, RaftNodeOptions } from './options.js';
+import { Sessions } from './sessions/sessions.js';
+import { bounded } from '../driver/calls/bounded.js';
+import { Caller } from '../driver/calls/caller.js';
+import { schedulerOf, systemClock } from '../driver/clock.js';
+import { Driver } from '../driver/driver.js';
+import type { RunnerEvent } from '../driver/event.js';
+import type { Clock, RaftNodeOptions } from '../driver/options.js';
 import {
   checkedSettings,
   differences,
   reconfigured,
   type Reconfiguration,
   type Settings,
-} from './settings.js';
+} from '../driver/settings.js';
 import {
   openVolume,
   restoreState,
@@ -43,12 +43,12 @@ import {
   type OpenedVolume,
 } from './snapshots/open-volume.js';
 import { OwnSnapshots } from './snapshots/own-snapshots.js';
-import type { SnapshotOptions } from './snapshots/snapshot-taker.js';
+import type { SnapshotOptions } from '../driver/snapshots/snapshot-taker.js';
 import { unreadinessOf, type RaftStatus } from './status.js';
-import { EventRing } from './watching/event-ring.js';
-import { LatestWatch } from './watching/feed.js';
-import { RepeatFilter } from './watching/repeat-filter.js';
-import { Tapping } from './watching/tap.js';
+import { EventRing } from '../driver/watching/event-ring.js';
+import { LatestWatch } from '../driver/watching/feed.js';
+import { RepeatFilter } from '../driver/watching/repeat-filter.js';
+import { Tapping } from '../driver/watching/tap.js';
 
 /**
  * Options that only a simulation passes.

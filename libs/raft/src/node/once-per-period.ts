@@ -1,12 +1,13 @@
 import type { Features } from '../cluster/features.js';
-import { callOptions, warnOfUnknown, warnOnce } from './mistakes.js';
+import { callOptions, warnOfUnknown } from '../driver/mistakes.js';
+import { warnOnce } from '../warn-once.js';
 import type { NodeParts } from './node-parts.js';
-import type { CallOptions } from './options.js';
+import type { CallOptions } from '../driver/options.js';
 import { newClaimant, onceFeature } from '../replica/sessions/claims.js';
 import { oncePerPeriodFeature, runKey } from '../replica/sessions/jobs.js';
 import { isKey } from '../replica/sessions/session-entry.js';
 import { sessionRules } from '../replica/sessions/session-rules.js';
-import { must } from './settings.js';
+import { must } from '../driver/settings.js';
 
 /** A node from which the cluster has heard nothing for this time no longer holds back the next runs of its job. */
 const runTtlMs = 30_000;

@@ -3,11 +3,11 @@ import type { Tuning } from '../core/options.js';
 import type { SnapshotInfo } from '../core/snapshot.js';
 import type { Autopilot } from '../cluster/autopilot.js';
 import type { Membership } from '../cluster/membership.js';
-import type { DroppedEvents, RaftEvent } from './event.js';
+import type { DroppedEvents, RaftEvent } from '../driver/event.js';
 import type { Features } from '../cluster/features.js';
 import type { NodeInternals } from './internals.js';
 import { LogView } from './log-view.js';
-import { plainOptions, readOptions, warnOfUnknown } from './mistakes.js';
+import { plainOptions, readOptions, warnOfUnknown } from '../driver/mistakes.js';
 import { NodeParts } from './node-parts.js';
 import { oncePerPeriod, type Period } from './once-per-period.js';
 import type {
@@ -16,15 +16,15 @@ import type {
   ProposeOptions,
   RaftNodeOptions,
   ReadOptions,
-} from './options.js';
-import type { Proposed } from './proposed.js';
+} from '../driver/options.js';
+import type { Proposed } from '../replica/proposed.js';
 import {
   type CommandList,
   type ListOutcomes,
   listsFeature,
 } from '../replica/sessions/command-list.js';
-import type { Session, SessionOptions, SessionPlace } from '../replica/sessions/session.js';
-import { checkedNeeds, must, type Reconfiguration } from './settings.js';
+import type { Session, SessionOptions, SessionPlace } from './sessions/session.js';
+import { checkedNeeds, must, type Reconfiguration } from '../driver/settings.js';
 import type { ExportOptions } from './snapshots/own-snapshots.js';
 import {
   type RestoredVolume,
@@ -32,9 +32,9 @@ import {
   restoreVolume,
 } from './snapshots/restore-volume.js';
 import type { RaftStatus } from './status.js';
-import type { LaterEvents } from './watching/event-ring.js';
-import type { PeerTraffic, RaftMetrics } from './watching/metrics.js';
-import type { Marks, Tap } from './watching/tap.js';
+import type { LaterEvents } from '../driver/watching/event-ring.js';
+import type { PeerTraffic, RaftMetrics } from '../driver/watching/metrics.js';
+import type { Marks, Tap } from '../driver/watching/tap.js';
 import { type Leading, whileLeading } from './while-leading.js';
 
 /** The private parts of a node. The package does not export this. */

@@ -1,7 +1,7 @@
 import type { Term, LogIndex } from '../core/entry.js';
 import { RaftError } from '../errors.js';
-import type { DroppedEvents, RaftEvent } from './event.js';
-import type { CallOptions } from './options.js';
+import type { DroppedEvents, RaftEvent } from '../driver/event.js';
+import type { CallOptions } from '../driver/options.js';
 import type { RaftStatus } from './status.js';
 
 /** The argument that `whileLeading` passes to `work`, for one period in which the node leads. */

@@ -1,4 +1,4 @@
-import type { RaftNodeOptions } from '../node/options.js';
+import type { RaftNodeOptions } from '../driver/options.js';
 import { memoryLog } from '../storage/memory-log.js';
 import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
 import { memoryNetwork } from '../transport/memory-transport.js';

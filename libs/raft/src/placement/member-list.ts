@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { idPattern } from '../node/settings.js';
+import { idPattern } from '../driver/settings.js';
 import { formatAddress, isUnspecified } from '../transport/address.js';
 import type { InitialMember } from '../transport/hello-parts.js';
 

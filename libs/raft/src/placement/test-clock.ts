@@ -1,4 +1,4 @@
-import type { Clock } from '../node/options.js';
+import type { Clock } from '../driver/options.js';
 import { realTime } from '../platform.js';
 
 const { performance, setTimeout, clearTimeout, soon } = realTime;

@@ -1,6 +1,6 @@
 import type { Configuration } from '../core/configuration.js';
 import { CannotApplyError } from '../errors.js';
-import type { RaftExtensions } from '../node/state-machine.js';
+import type { RaftExtensions } from './state-machine.js';
 
 /** A program, or a configuration. */
 export type WithFeatures = Pick<Configuration, 'features'>;

@@ -1,4 +1,4 @@
-import { checkKey, checkTimeout, must } from '../node/settings.js';
+import { checkKey, checkTimeout, must } from '../driver/settings.js';
 import { isObject } from './calls.js';
 
 /** The feature with which a change can depend on locks. Older programs would apply it without them. */

@@ -1,4 +1,4 @@
-import { warnOnce } from '../node/mistakes.js';
+import { warnOnce } from '../warn-once.js';
 import { type Fields, kindOf } from '../values/kinds.js';
 import { type EncodedResult, isObject, resultAnswer } from './calls.js';
 import type { Definition } from './definition.js';

@@ -1,7 +1,7 @@
 /** Calls of actions, and their results. Both are JSON, with values as tokens. */
 import { isError, messageOf } from '../any-error.js';
 import { RaftError } from '../errors.js';
-import { must } from '../node/settings.js';
+import { must } from '../driver/settings.js';
 import { decode, encode, isLiteral, type Literal, type Token } from '../values/tokens.js';
 import { UnstorableError } from '../values/unstorable.js';
 

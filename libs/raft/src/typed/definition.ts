@@ -1,5 +1,5 @@
-import { warnOfUnknown } from '../node/mistakes.js';
-import { must } from '../node/settings.js';
+import { warnOfUnknown } from '../driver/mistakes.js';
+import { must } from '../driver/settings.js';
 import { copy } from '../values/copy.js';
 import { isScalar } from '../values/kinds.js';
 import { encode } from '../values/tokens.js';

@@ -3,7 +3,7 @@
  * application's method to `super`. An asynchronous context carries them, because the method may await, and may need its own `this`.
  */
 import { RaftError } from '../errors.js';
-import { warnOnce } from '../node/mistakes.js';
+import { warnOnce } from '../warn-once.js';
 import { asyncContext, sha256 } from '../platform.js';
 import type { ActionOptions } from './action-options.js';
 

@@ -1,7 +1,7 @@
 import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
 import { messageOf } from '../any-error.js';
 import { CannotApplyError, RaftError } from '../errors.js';
-import { Session } from '../replica/sessions/session.js';
+import { Session } from '../node/sessions/session.js';
 import { inMemory } from '../placement/in-memory.js';
 import { eventually } from '../testing/eventually.js';
 import { Replicated } from './replicated.js';

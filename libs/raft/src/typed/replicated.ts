@@ -1,11 +1,11 @@
 import type { LogIndex } from '../core/entry.js';
 import { RaftError } from '../errors.js';
-import { defaultTimeoutMs } from '../node/calls/caller.js';
-import { schedulerOf, systemClock } from '../node/clock.js';
-import { plainOptions } from '../node/mistakes.js';
-import type { RaftNodeOptions, ReadOptions } from '../node/options.js';
+import { defaultTimeoutMs } from '../driver/calls/caller.js';
+import { schedulerOf, systemClock } from '../driver/clock.js';
+import { plainOptions } from '../driver/mistakes.js';
+import type { RaftNodeOptions, ReadOptions } from '../driver/options.js';
 import { RaftNode } from '../node/raft-node.js';
-import { checkTimeout, must } from '../node/settings.js';
+import { checkTimeout, must } from '../driver/settings.js';
 import { type ActionOptions, checkedOptions } from './action-options.js';
 import { type Action, definitionOf, type ReplicatedOptions } from './definition.js';
 import type { Listener } from './listeners.js';

@@ -1,6 +1,6 @@
 import type { LogIndex } from '../core/entry.js';
 import { CannotApplyError } from '../errors.js';
-import type { Restoration } from '../node/state-machine.js';
+import type { Restoration } from '../replica/state-machine.js';
 import { copy } from '../values/copy.js';
 import { type Fields, kindOf, setField } from '../values/kinds.js';
 import { Decoder, Encoder, type Token } from '../values/tokens.js';

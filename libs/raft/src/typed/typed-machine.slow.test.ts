@@ -3,7 +3,7 @@ import * as toolkit from 'es-toolkit';
 import _ from 'lodash';
 import { expect, it } from 'vitest';
 import { fc, test } from '../../../../tools/vitest/properties.js';
-import type { Command } from '../node/state-machine.js';
+import type { Command } from '../replica/state-machine.js';
 import { plainCopy } from '../values/copy.js';
 import { encode } from '../values/tokens.js';
 import { encodeCall, resultOf } from './calls.js';

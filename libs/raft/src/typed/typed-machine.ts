@@ -5,7 +5,7 @@ import { actionFeature, changesFeature } from '../replica/features.js';
 import { onceFeature } from '../replica/sessions/claims.js';
 import { oncePerPeriodFeature } from '../replica/sessions/jobs.js';
 import type { KeyStore } from '../replica/sessions/keyed-results.js';
-import type { Command, Restoration, StateMachine } from '../node/state-machine.js';
+import type { Command, Restoration, StateMachine } from '../replica/state-machine.js';
 import { copy } from '../values/copy.js';
 import { decode } from '../values/tokens.js';
 import type { Fence } from './action-options.js';

@@ -1,4 +1,4 @@
-import type { ReadOptions } from '../node/options.js';
+import type { ReadOptions } from '../driver/options.js';
 import type { Header } from './commands.js';
 import { ActionSender } from './sending/action-sender.js';
 import { ChangeSender } from './sending/change-sender.js';

@@ -1,8 +1,8 @@
 import { everyMember, isVoter } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
-import { sleep } from '../../node/clock.js';
-import type { Driver } from '../../node/driver.js';
-import { RepeatFilter } from '../../node/watching/repeat-filter.js';
+import { sleep } from '../../driver/clock.js';
+import type { Driver } from '../../driver/driver.js';
+import { RepeatFilter } from '../../driver/watching/repeat-filter.js';
 import type { Claimant } from '../../storage/log-store.js';
 import { howToMove } from '../../transport/handshake.js';
 import type { HelloTarget, InitialMember, LocalIdentity } from '../../transport/hello-parts.js';

@@ -1,11 +1,11 @@
 import { messageOf } from '../../any-error.js';
 import type { NodeId } from '../../core/entry.js';
 import { RaftError, refusal } from '../../errors.js';
-import type { Caller } from '../../node/calls/caller.js';
-import { sleep } from '../../node/clock.js';
-import type { Driver } from '../../node/driver.js';
-import { type BootstrapOptions, quietMs } from '../../node/options.js';
-import { RepeatFilter } from '../../node/watching/repeat-filter.js';
+import type { Caller } from '../../driver/calls/caller.js';
+import { sleep } from '../../driver/clock.js';
+import type { Driver } from '../../driver/driver.js';
+import { type BootstrapOptions, quietMs } from '../../driver/options.js';
+import { RepeatFilter } from '../../driver/watching/repeat-filter.js';
 import { notPostponed } from '../../replica/features.js';
 import type {
   FoundingClaim,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { quietMs } from '../../node/options.js';
+import { quietMs } from '../../driver/options.js';
 import type { LocalIdentity, FoundingClaim, InitialMember } from '../../transport/hello-parts.js';
 import type { Obstacle } from './obstacle.js';
 import { decideFounding, type EmptyNode, type FoundingDecision, type Reply } from './rule.js';

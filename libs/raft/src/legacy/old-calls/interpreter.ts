@@ -1,6 +1,6 @@
 import type { LogIndex, NodeId } from '../../core/entry.js';
 import { CannotApplyError } from '../../errors.js';
-import type { Command } from '../../node/state-machine.js';
+import type { Command } from '../../replica/state-machine.js';
 import { sha256 } from '../../platform.js';
 import { decode, type Token } from '../../values/tokens.js';
 import {

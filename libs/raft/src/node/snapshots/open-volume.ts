@@ -7,8 +7,8 @@ import { Replica } from '../../replica/sessions/replica.js';
 import type { LogStore, StoredState } from '../../storage/log-store.js';
 import { reconcile } from '../../storage/reconcile.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
-import type { RaftNodeOptions } from '../options.js';
-import type { SnapshotMachine } from '../state-machine.js';
+import type { RaftNodeOptions } from '../../driver/options.js';
+import type { SnapshotMachine } from '../../replica/state-machine.js';
 
 /** The state from which a node starts: its log, and the latest snapshot. */
 export interface OpenedVolume {

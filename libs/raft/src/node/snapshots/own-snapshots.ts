@@ -1,10 +1,10 @@
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { RaftError } from '../../errors.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
-import type { Caller } from '../calls/caller.js';
-import type { Driver } from '../driver.js';
-import type { CallOptions } from '../options.js';
-import { exported, exportedBytes } from './snapshot-stream.js';
+import type { Caller } from '../../driver/calls/caller.js';
+import type { Driver } from '../../driver/driver.js';
+import type { CallOptions } from '../../driver/options.js';
+import { exported, exportedBytes } from '../../driver/snapshots/snapshot-stream.js';
 
 const snapshotMs = 600_000;
 

@@ -1,7 +1,7 @@
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { ImageReader } from '../../replica/sessions/session-image.js';
-import type { Restoration } from '../state-machine.js';
-import { readExport } from './snapshot-stream.js';
+import type { Restoration } from '../../replica/state-machine.js';
+import { readExport } from '../../driver/snapshots/snapshot-stream.js';
 
 /**
  * Checks the bytes from `exportSnapshot` without a node, and gives the state machine's chunks to `state`. They must

@@ -11,8 +11,8 @@ import {
 } from '../../storage/recovery/own-address.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
 import { FileSnapshots } from '../../storage/snapshots/file-snapshots.js';
-import { checkId } from '../settings.js';
-import { imported, readExport } from './snapshot-stream.js';
+import { checkId } from '../../driver/settings.js';
+import { imported, readExport } from '../../driver/snapshots/snapshot-stream.js';
 
 /** The source and the target of a restore. */
 export interface RestoreOptions extends OwnAddress {

@@ -3,8 +3,8 @@ import type { LogStore } from '../../storage/log-store.js';
 import { memoryLog } from '../../storage/memory-log.js';
 import type { InitialMember } from '../../transport/hello-parts.js';
 import { memoryNetwork } from '../../transport/memory-transport.js';
-import type { RaftEvent } from '../event.js';
-import type { RaftNodeOptions } from '../options.js';
+import type { RaftEvent } from '../../driver/event.js';
+import type { RaftNodeOptions } from '../../driver/options.js';
 import { RaftNode } from '../raft-node.js';
 import type { RaftStatus } from '../status.js';
 

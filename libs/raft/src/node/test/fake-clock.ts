@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import type { Clock } from '../options.js';
+import type { Clock } from '../../driver/options.js';
 
 /** Turns of the event loop in which nodes exchange messages before the next timer fires. */
 const turnsBetweenTimers = 5;

@@ -2,7 +2,7 @@ import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
 import type { VolumeIdentity } from '../../storage/log-store.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
 import { memorySnapshots } from '../../storage/snapshots/memory-snapshots.js';
-import type { Restoration } from '../state-machine.js';
+import type { Restoration } from '../../replica/state-machine.js';
 import { Words } from './cluster.js';
 
 /** A list of words with snapshots. Each chunk is one word. */

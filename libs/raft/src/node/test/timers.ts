@@ -1,4 +1,4 @@
-import type { Command, LogPlace } from '../state-machine.js';
+import type { Command, LogPlace } from '../../replica/state-machine.js';
 import { Deadlines } from '../../replica/time/deadlines.js';
 import { KeptWords } from './snapshots.js';
 

@@ -1,4 +1,4 @@
-import type { Proposed } from '../../node/proposed.js';
+import type { Proposed } from '../proposed.js';
 import type { CommandFailure } from './command-failure.js';
 
 /** Why the session table refused an entry (thesis §6.3). The entry changed nothing. */

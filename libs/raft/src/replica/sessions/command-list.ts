@@ -1,5 +1,5 @@
 import type { RaftError } from '../../errors.js';
-import type { Proposed } from '../../node/proposed.js';
+import type { Proposed } from '../proposed.js';
 
 /** The feature with which one entry can hold several commands. */
 export const listsFeature = 'command-lists';

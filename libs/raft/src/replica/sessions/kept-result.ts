@@ -1,5 +1,5 @@
 import { messageOf } from '../../any-error.js';
-import type { Proposed } from '../../node/proposed.js';
+import type { Proposed } from '../proposed.js';
 import { sha256 } from '../../platform.js';
 
 /** The first result of a command that may be sent again, and a fingerprint of that command. */

@@ -1,4 +1,4 @@
-import type { Proposed } from '../../node/proposed.js';
+import type { Proposed } from '../proposed.js';
 import type { CommandFailure } from './command-failure.js';
 import { withResult, type KeptResult, type LargeResults } from './kept-result.js';
 

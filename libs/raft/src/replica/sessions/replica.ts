@@ -3,9 +3,9 @@ import { mustSupport } from '../features.js';
 import { decodeConfiguration, type Configuration } from '../../core/configuration.js';
 import type { Entry } from '../../core/entry.js';
 import { CannotApplyError, RefusedCommandError } from '../../errors.js';
-import { warnOnce } from '../../node/mistakes.js';
-import type { FailureOptions } from '../../node/options.js';
-import type { Proposed } from '../../node/proposed.js';
+import { warnOnce } from '../../warn-once.js';
+import type { FailureOptions } from '../failure-options.js';
+import type { Proposed } from '../proposed.js';
 import { StartedChunks } from '../started-chunks.js';
 import type {
   Command,
@@ -13,7 +13,7 @@ import type {
   Restoration,
   SnapshotMachine,
   StateMachine,
-} from '../../node/state-machine.js';
+} from '../state-machine.js';
 import { copy } from '../../values/copy.js';
 import { isScalar, type Fields } from '../../values/kinds.js';
 import { Deadlines } from '../time/deadlines.js';

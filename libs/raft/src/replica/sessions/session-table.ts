@@ -1,6 +1,6 @@
 import type { Entry } from '../../core/entry.js';
-import type { Proposed } from '../../node/proposed.js';
-import type { Command, LogPlace, RaftExtensions } from '../../node/state-machine.js';
+import type { Proposed } from '../proposed.js';
+import type { Command, LogPlace, RaftExtensions } from '../state-machine.js';
 import { AppliedList, type Applied } from './applied.js';
 import { OnceClaims } from './claims.js';
 import { Jobs, runKey } from './jobs.js';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
 import type { Configuration } from '../../core/configuration.js';
-import type { Command } from '../../node/state-machine.js';
+import type { Command } from '../../replica/state-machine.js';
 import { leads, TestCluster, until, untilEvent, word } from '../../node/test/cluster.js';
 import { KeptWords, TestSnapshots } from '../../node/test/snapshots.js';
 import { fileLog } from '../disk-stores.js';

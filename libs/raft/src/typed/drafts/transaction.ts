@@ -1,4 +1,4 @@
-import { warnOnce } from '../../node/mistakes.js';
+import { warnOnce } from '../../warn-once.js';
 import { copy } from '../../values/copy.js';
 import { type Fields, isScalar, kindOf } from '../../values/kinds.js';
 import { isObject } from '../calls.js';

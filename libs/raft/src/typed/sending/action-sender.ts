@@ -1,7 +1,7 @@
 import type { RaftError } from '../../errors.js';
-import { bounded } from '../../node/calls/bounded.js';
-import type { CallOptions } from '../../node/options.js';
-import { must } from '../../node/settings.js';
+import { bounded } from '../../driver/calls/bounded.js';
+import type { CallOptions } from '../../driver/options.js';
+import { must } from '../../driver/settings.js';
 import { isScalar } from '../../values/kinds.js';
 import { type ActionOptions, fencesFeature } from '../action-options.js';
 import { encodeCall } from '../calls.js';

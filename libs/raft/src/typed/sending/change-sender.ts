@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/entry.js';
-import type { SteadyClock } from '../../node/options.js';
+import type { SteadyClock } from '../../driver/options.js';
 import { encodeCommand, type Header, splitIntoParts, type Verdict } from '../commands.js';
 import type { TypedMachine } from '../typed-machine.js';
 import type { Proposer } from './proposer.js';

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../core/entry.js';
 import { RaftError } from '../../errors.js';
-import type { Scheduler } from '../../node/clock.js';
-import type { CallOptions } from '../../node/options.js';
+import type { Scheduler } from '../../driver/clock.js';
+import type { CallOptions } from '../../driver/options.js';
 import type { RaftNode } from '../../node/raft-node.js';
-import type { Session } from '../../replica/sessions/session.js';
+import type { Session } from '../../node/sessions/session.js';
 import type { TypedResult } from '../commands.js';
 
 export const tryAgain = { outcome: 'not-applied', retryable: true } as const;

@@ -1,5 +1,5 @@
 import { RaftError } from '../../errors.js';
-import type { Settle } from '../../node/calls/call.js';
+import type { Settle } from '../../driver/calls/call.js';
 import type { Fence } from '../action-options.js';
 import { type EncodedResult, resultOf } from '../calls.js';
 import type { TypedResult } from '../commands.js';

@@ -2,7 +2,7 @@
  * Gives the state the fields that a release has added to its initial state, each once. For that, `StoredState.fields` also
  * holds the shape of each plain object below the top, as JSON. To version 0.2, a shape is the name of a field that it lacks.
  */
-import { warnOnce } from '../../node/mistakes.js';
+import { warnOnce } from '../../warn-once.js';
 import { copy } from '../../values/copy.js';
 import { type Fields, kindOf, setField } from '../../values/kinds.js';
 import type { Definition } from '../definition.js';

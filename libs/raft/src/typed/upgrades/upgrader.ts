@@ -8,9 +8,9 @@ import {
   switchToChanges,
   unfinishedSwitch,
 } from '../../legacy/index.js';
-import { bounded } from '../../node/calls/bounded.js';
-import { warnOnce } from '../../node/mistakes.js';
-import type { ReadOptions } from '../../node/options.js';
+import { bounded } from '../../driver/calls/bounded.js';
+import { warnOnce } from '../../warn-once.js';
+import type { ReadOptions } from '../../driver/options.js';
 import { warn } from '../../platform.js';
 import { encode } from '../../values/tokens.js';
 import { final, reasonOf } from '../calls.js';

@@ -1,7 +1,7 @@
 import type { Entry } from '../../../core/entry.js';
-import type { FailureOptions } from '../../../node/options.js';
-import type { Command } from '../../../node/state-machine.js';
-import type { SnapshotMachine } from '../../../node/state-machine.js';
+import type { FailureOptions } from '../../failure-options.js';
+import type { Command } from '../../state-machine.js';
+import type { SnapshotMachine } from '../../state-machine.js';
 import type { Applied } from '../applied.js';
 import { Replica } from '../replica.js';
 import { encodeSessionEntry, type SessionEntry } from '../session-entry.js';

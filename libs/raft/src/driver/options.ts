@@ -1,12 +1,12 @@
 import type { LogIndex, NodeId, Term } from '../core/entry.js';
 import type { Elections, Limits, Timing } from '../core/options.js';
-import type { FailedEntry } from '../errors.js';
+import type { FailureOptions } from '../replica/failure-options.js';
 import type { LogStore } from '../storage/log-store.js';
 import type { SnapshotStore } from '../storage/snapshot-store.js';
 import type { InitialMember } from '../transport/hello-parts.js';
 import type { ResultCodec } from '../replica/sessions/kept-result.js';
 import type { Transport } from '../transport/transport.js';
-import type { StateMachine } from './state-machine.js';
+import type { StateMachine } from '../replica/state-machine.js';
 
 /** A monotonic clock with timers. */
 export interface SteadyClock {
@@ -27,26 +27,6 @@ export interface Clock extends SteadyClock {
    * @internal
    */
   awaitsDeadlines?(hasDeadlines: boolean): void;
-}
-
-/** What to do with a command that the state machine cannot apply. All members need the same values. */
-export interface FailureOptions {
-  /**
-   * What the node does when `apply` throws something other than a `RefusedCommandError`:
-   *
-   * - `stop`: it stops, because its state can no longer be trusted. After a restart it stops at the same command.
-   * - `reject`: it continues, with the error as the command's result. The caller's `propose` rejects with
-   *   `command-failed`. Changes that `apply` made before it threw are kept, so it must throw at the same point on all
-   *   members. Deprecated, because an error of one machine makes the states differ: throw `RefusedCommandError`.
-   *
-   * A system error, which has `errno` or `syscall`, and a `CannotApplyError` always stop the node. Default `stop`.
-   */
-  readonly failedCommands?: 'stop' | 'reject';
-  /**
-   * Log entries whose commands are not applied, so that a cluster can continue after a command that stops every node.
-   * No member may have applied them already. Their callers get `command-failed`. Default none.
-   */
-  readonly skipCommands?: readonly FailedEntry[];
 }
 
 /** The options of a node. Only `id`, `stateMachine`, `log` and `transport` are required. */

@@ -1,10 +1,7 @@
-import { warn } from '../platform.js';
+import { warnOnce } from '../warn-once.js';
 import type { CallOptions, ProposeOptions, ReadOptions, RaftNodeOptions } from './options.js';
-import type { StateMachine } from './state-machine.js';
+import type { StateMachine } from '../replica/state-machine.js';
 import { Deadlines } from '../replica/time/deadlines.js';
-
-const maxWarnings = 100;
-const warned = new Set<string>();
 
 /** The compiler checks that such a list is complete. */
 type Names<Options> = Readonly<Record<keyof Options, true>>;
@@ -54,13 +51,6 @@ export function plainOptions<Options extends object>(options: Options): Options 
     .filter((name) => name in options && !Object.hasOwn(options, name))
     .map((name): [string, unknown] => [name, Reflect.get(options, name)]);
   return { ...options, ...Object.fromEntries(inherited) };
-}
-
-/** Names a likely mistake, once in a process. The program continues. */
-export function warnOnce(message: string): void {
-  if (warned.has(message) || warned.size >= maxWarnings) return;
-  warned.add(message);
-  warn(message);
 }
 
 export function warnOfUnknown(owner: string, given: object | undefined, known: object): void {

@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { memoryLog } from '../../storage/memory-log.js';
-import { memorySnapshots } from '../../storage/snapshots/memory-snapshots.js';
-import { TestCluster, word } from '../../node/test/cluster.js';
-import { FakeClock } from '../../node/test/fake-clock.js';
-import { Timers } from '../../node/test/timers.js';
+import { memoryLog } from '../storage/memory-log.js';
+import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
+import { TestCluster, word } from '../node/test/cluster.js';
+import { FakeClock } from '../node/test/fake-clock.js';
+import { Timers } from '../node/test/timers.js';
 import { ExpiryPace } from './cluster-clock.js';
 
 it('ends deadlines as fast as they are set, although each commit sets those of many entries', async () => {

@@ -1,4 +1,4 @@
-import type { Proposed } from '../proposed.js';
+import type { Proposed } from '../../replica/proposed.js';
 import { bounded } from './bounded.js';
 import {
   type CallTerms,
@@ -19,7 +19,7 @@ import type { CallOptions, Clock, ProposeOptions } from '../options.js';
 import type { CommandList, ListOutcomes } from '../../replica/sessions/command-list.js';
 import { encodeSessionEntry, type SessionEntry } from '../../replica/sessions/session-entry.js';
 import { checkCommand, checkCounter, checkKey, checkTimeout, must } from '../settings.js';
-import type { RaftExtensions } from '../state-machine.js';
+import type { RaftExtensions } from '../../replica/state-machine.js';
 
 export const defaultTimeoutMs = 5000;
 

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { RefusedCommandError } from '../errors.js';
 import { inMemory } from '../placement/in-memory.js';
-import { RaftNode } from './raft-node.js';
+import { RaftNode } from '../node/raft-node.js';
 import { Deadlines } from '../replica/time/deadlines.js';
 
 const command = Uint8Array.of(1);

@@ -8,7 +8,7 @@ import type { Settle } from '../calls/call.js';
 import type { NodeContext } from '../context.js';
 import type { Applier } from '../effects/applier.js';
 import type { LogWriter } from '../effects/log-writer.js';
-import type { SnapshotMachine } from '../state-machine.js';
+import type { SnapshotMachine } from '../../replica/state-machine.js';
 import { StartedChunks } from '../../replica/started-chunks.js';
 
 const firstRetryMs = 1000;

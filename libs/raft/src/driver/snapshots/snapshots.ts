@@ -8,7 +8,7 @@ import type { NodeContext } from '../context.js';
 import type { Applier } from '../effects/applier.js';
 import type { LogWriter } from '../effects/log-writer.js';
 import type { SnapshotAttempt } from '../event.js';
-import type { Restoration } from '../state-machine.js';
+import type { Restoration } from '../../replica/state-machine.js';
 import { pieceBytes } from './snapshot-stream.js';
 import { type SnapshotOptions, SnapshotTaker } from './snapshot-taker.js';
 

@@ -9,7 +9,7 @@ import type { Settle } from '../calls/call.js';
 import { systemClock } from '../clock.js';
 import type { NodeContext } from '../context.js';
 import { Snapshots } from '../snapshots/snapshots.js';
-import type { SnapshotMachine } from '../state-machine.js';
+import type { SnapshotMachine } from '../../replica/state-machine.js';
 
 export function snapshotAt(index: number): SnapshotInfo {
   const configuration = { index: 1, members: [], outgoing: null };

@@ -1,7 +1,7 @@
 import { decodeConfiguration } from '../../core/configuration.js';
 import type { Entry, LogIndex, Term } from '../../core/entry.js';
 import type { NodeContext } from '../context.js';
-import type { Proposed } from '../proposed.js';
+import type { Proposed } from '../../replica/proposed.js';
 import { type Applied, AppliedList } from '../../replica/sessions/applied.js';
 import type { CallOwner, Write } from './call.js';
 

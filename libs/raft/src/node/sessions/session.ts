@@ -1,10 +1,10 @@
 import { RaftError } from '../../errors.js';
-import type { Caller } from '../../node/calls/caller.js';
-import { maxTimerMs } from '../../node/clock.js';
-import { callOptions, warnOfUnknown } from '../../node/mistakes.js';
-import type { CallOptions, Clock } from '../../node/options.js';
-import type { Proposed } from '../../node/proposed.js';
-import { defaultTtlMs, sessionRules } from './session-rules.js';
+import type { Caller } from '../../driver/calls/caller.js';
+import { maxTimerMs } from '../../driver/clock.js';
+import { callOptions, warnOfUnknown } from '../../driver/mistakes.js';
+import type { CallOptions, Clock } from '../../driver/options.js';
+import type { Proposed } from '../../replica/proposed.js';
+import { defaultTtlMs, sessionRules } from '../../replica/sessions/session-rules.js';
 
 /** Options of a new session. */
 export interface SessionOptions extends CallOptions {

@@ -18,14 +18,14 @@ import {
   type AutopilotRules,
   type Consistency,
   defaultAutopilot,
-  type FailureOptions,
   quietMs,
   type RaftNodeOptions,
   type ReadOptions,
 } from './options.js';
+import type { FailureOptions } from '../replica/failure-options.js';
 import { isKey } from '../replica/sessions/session-entry.js';
 import { maxKeyBytes, maxTtlMs, minTtlMs } from '../replica/sessions/session-rules.js';
-import type { SnapshotMachine } from './state-machine.js';
+import type { SnapshotMachine } from '../replica/state-machine.js';
 
 export const idPattern = /^[A-Za-z0-9._-]{1,63}$/;
 const addressPattern = /^(?:\[[0-9A-Fa-f:.]+\]|[^\s:[\]]+):(\d{1,5})$/;

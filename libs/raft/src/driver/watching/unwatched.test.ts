@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { RaftCore } from '../../core/raft-core.js';
-import { hasApplied, TestCluster, until, word } from '../test/cluster.js';
+import { hasApplied, TestCluster, until, word } from '../../node/test/cluster.js';
 import { Histogram } from './meters.js';
 
 let cluster: TestCluster;

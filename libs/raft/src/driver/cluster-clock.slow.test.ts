@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { isDeep } from '../../../../../tools/vitest/properties.js';
-import { memoryLog } from '../../storage/memory-log.js';
-import { memorySnapshots } from '../../storage/snapshots/memory-snapshots.js';
-import { listOf, TestCluster, word } from '../../node/test/cluster.js';
-import { FakeClock } from '../../node/test/fake-clock.js';
-import { Timers } from '../../node/test/timers.js';
+import { isDeep } from '../../../../tools/vitest/properties.js';
+import { memoryLog } from '../storage/memory-log.js';
+import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
+import { listOf, TestCluster, word } from '../node/test/cluster.js';
+import { FakeClock } from '../node/test/fake-clock.js';
+import { Timers } from '../node/test/timers.js';
 
 /** Three nodes on one clock that the test advances. n1 leads. */
 async function start() {

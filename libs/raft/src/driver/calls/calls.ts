@@ -6,7 +6,7 @@ import { AppliedList, type Applied } from '../../replica/sessions/applied.js';
 import { CommandFailure } from '../../replica/sessions/command-failure.js';
 import type { Scheduler } from '../clock.js';
 import type { NodeContext } from '../context.js';
-import type { Proposed } from '../proposed.js';
+import type { Proposed } from '../../replica/proposed.js';
 import {
   callBytes,
   type Call,

@@ -1,7 +1,7 @@
 import type { Configuration } from '../core/configuration.js';
 import type { LogIndex, Term } from '../core/entry.js';
-import type { KeyStore } from '../replica/sessions/keyed-results.js';
-import type { Deadlines } from '../replica/time/deadlines.js';
+import type { KeyStore } from './sessions/keyed-results.js';
+import type { Deadlines } from './time/deadlines.js';
 
 /** A committed command, in the order of the log. */
 export interface Command {

@@ -4,7 +4,7 @@ import type { Refusal } from '../../core/message.js';
 import type { Outcome, RaftError } from '../../errors.js';
 import type { Applied } from '../../replica/sessions/applied.js';
 import type { Consistency, ProposeOptions } from '../options.js';
-import type { Proposed } from '../proposed.js';
+import type { Proposed } from '../../replica/proposed.js';
 
 /** The result of a call for its caller. Exactly one of these functions is called, once. */
 export interface Settle<T> {

@@ -1,14 +1,14 @@
 import { RaftError } from '../../errors.js';
-import type { CallTerms } from '../../node/calls/call.js';
-import type { Caller } from '../../node/calls/caller.js';
+import type { CallTerms } from '../../driver/calls/call.js';
+import type { Caller } from '../../driver/calls/caller.js';
 import type { Features } from '../../cluster/features.js';
-import { callOptions, warnOfUnknown } from '../../node/mistakes.js';
-import type { CallOptions, Clock } from '../../node/options.js';
-import { checkCounter, checkKey, checkTtl } from '../../node/settings.js';
-import { newClaimant, onceFeature } from './claims.js';
+import { callOptions, warnOfUnknown } from '../../driver/mistakes.js';
+import type { CallOptions, Clock } from '../../driver/options.js';
+import { checkCounter, checkKey, checkTtl } from '../../driver/settings.js';
+import { newClaimant, onceFeature } from '../../replica/sessions/claims.js';
 import { Session, type SessionOptions, type SessionPlace } from './session.js';
-import type { SessionEntry } from './session-entry.js';
-import { defaultTtlMs } from './session-rules.js';
+import type { SessionEntry } from '../../replica/sessions/session-entry.js';
+import { defaultTtlMs } from '../../replica/sessions/session-rules.js';
 
 /** The sessions that clients use through this node. */
 export class Sessions<Result> {

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { memoryLog } from '../../storage/memory-log.js';
-import { failoverElections, TestCluster, word } from '../test/cluster.js';
-import { KeptWords, TestSnapshots } from '../test/snapshots.js';
+import { failoverElections, TestCluster, word } from '../../node/test/cluster.js';
+import { KeptWords, TestSnapshots } from '../../node/test/snapshots.js';
 
 class GeneratedWords extends KeptWords {
   cleanUps = 0;

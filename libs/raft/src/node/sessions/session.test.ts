@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { noConfiguration } from '../../core/configuration.js';
 import { RaftError } from '../../errors.js';
-import { systemClock } from '../../node/clock.js';
-import type { Proposed } from '../../node/proposed.js';
-import { checkCommand } from '../../node/settings.js';
-import { Failures } from '../../node/calls/failures.js';
-import type { CallOptions } from '../../node/options.js';
+import { systemClock } from '../../driver/clock.js';
+import type { Proposed } from '../../replica/proposed.js';
+import { checkCommand } from '../../driver/settings.js';
+import { Failures } from '../../driver/calls/failures.js';
+import type { CallOptions } from '../../driver/options.js';
 import { Session } from './session.js';
-import type { SessionEntry } from './session-entry.js';
+import type { SessionEntry } from '../../replica/sessions/session-entry.js';
 
 interface Asked {
   readonly entry: SessionEntry;

@@ -10,7 +10,7 @@ import type { SnapshotInfo } from '../core/snapshot.js';
 import type { FailedEntry, RaftError } from '../errors.js';
 import type { Applied } from '../replica/sessions/applied.js';
 import type { Replica } from '../replica/sessions/replica.js';
-import { ClusterClock } from '../replica/time/cluster-clock.js';
+import { ClusterClock } from './cluster-clock.js';
 import type { LogStore } from '../storage/log-store.js';
 import type { Received } from '../transport/transport.js';
 import { Calls } from './calls/calls.js';

@@ -6,7 +6,7 @@ import {
   until,
   untilEvent,
   word,
-} from '../../node/test/cluster.js';
+} from '../test/cluster.js';
 
 /** Waits until all of these nodes have applied as much as the first. */
 async function settled(first: TestNode, ...others: readonly TestNode[]): Promise<void> {

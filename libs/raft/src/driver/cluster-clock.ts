@@ -1,7 +1,7 @@
-import type { Answer } from '../../core/effects.js';
-import type { Entry, LogIndex, Term } from '../../core/entry.js';
-import type { NodeContext } from '../../node/context.js';
-import { encodeSessionEntry, isTimeEntry } from '../sessions/session-entry.js';
+import type { Answer } from '../core/effects.js';
+import type { Entry, LogIndex, Term } from '../core/entry.js';
+import type { NodeContext } from './context.js';
+import { encodeSessionEntry, isTimeEntry } from '../replica/sessions/session-entry.js';
 
 /** Deadlines that are this close together share one time entry. A deadline can wait this long to start, and again to end. */
 const minIntervalMs = 5;

@@ -1,0 +1,186 @@
+// Oxlint finds this file only with `--config`. It would find a TypeScript file by itself, but Node.js 20 cannot load that.
+import { defineConfig } from 'oxlint';
+import { importRules } from './tools/lib/layers.mjs';
+
+const notInCore = [
+  'Promise',
+  'Date',
+  'performance',
+  'process',
+  'Buffer',
+  'crypto',
+  'setTimeout',
+  'setInterval',
+  'setImmediate',
+  'queueMicrotask',
+];
+const whyNotInCore = 'core/ is synchronous and deterministic: time and chance come in as inputs.';
+
+export default defineConfig({
+  options: { typeAware: true, denyWarnings: true, reportUnusedDisableDirectives: 'error' },
+  plugins: ['typescript', 'oxc', 'node', 'import'],
+  categories: { correctness: 'error' },
+  env: { builtin: true, node: true },
+  // Of a Svelte component, this checks the script. svelte-check and markup.test.ts check the markup.
+  // These examples need the installed package, so the tests of the package compile them.
+  ignorePatterns: ['examples/nest', 'examples/bullmq'],
+  rules: {
+    // Imports such as `worker.ts?entry-url` are made by a plugin of the bundler.
+    'import/default': 'off',
+    'import/no-cycle': ['error', { ignoreTypes: false }],
+    'no-case-declarations': 'error',
+    'no-empty': 'error',
+    'no-fallthrough': 'error',
+    'no-prototype-builtins': 'error',
+    'no-redeclare': 'error',
+    'no-regex-spaces': 'error',
+    'no-undef': 'error',
+    'no-unexpected-multiline': 'error',
+    'no-unused-vars': ['error', { argsIgnorePattern: '^_', caughtErrors: 'all' }],
+    'no-useless-assignment': 'error',
+    'preserve-caught-error': 'error',
+    'typescript/no-floating-promises': [
+      'error',
+      { allowForKnownSafeCalls: [{ from: 'package', package: 'node:test', name: 'test' }] },
+    ],
+    'typescript/require-array-sort-compare': 'off',
+    'typescript/restrict-template-expressions': 'off',
+  },
+  overrides: [
+    {
+      files: ['**/*.ts', '**/*.mts', '**/*.svelte'],
+      rules: {
+        // The compiler reports these.
+        'no-redeclare': 'off',
+        'no-undef': 'off',
+
+        curly: ['error', 'multi-line'],
+        eqeqeq: 'error',
+        'no-array-constructor': 'error',
+        'no-empty-function': 'error',
+        'no-useless-constructor': 'error',
+        'no-var': 'error',
+        'prefer-const': 'error',
+        'prefer-rest-params': 'error',
+        'prefer-spread': 'error',
+        'typescript/adjacent-overload-signatures': 'error',
+        'typescript/array-type': 'error',
+        'typescript/ban-ts-comment': ['error', { minimumDescriptionLength: 10 }],
+        'typescript/ban-tslint-comment': 'error',
+        'typescript/class-literal-property-style': 'error',
+        'typescript/consistent-generic-constructors': 'error',
+        'typescript/consistent-indexed-object-style': 'error',
+        'typescript/consistent-type-assertions': 'error',
+        'typescript/dot-notation': 'error',
+        'typescript/no-confusing-non-null-assertion': 'error',
+        'typescript/no-confusing-void-expression': [
+          'error',
+          { ignoreArrowShorthand: true, ignoreVoidReturningFunctions: true },
+        ],
+        'typescript/no-deprecated': 'error',
+        'typescript/no-dynamic-delete': 'error',
+        'typescript/no-empty-object-type': 'error',
+        'typescript/no-explicit-any': 'error',
+        'typescript/no-extraneous-class': 'error',
+        'typescript/no-generated-empty-object-type': 'error',
+        'typescript/no-inferrable-types': 'error',
+        'typescript/no-invalid-void-type': 'error',
+        'typescript/no-misused-promises': 'error',
+        'typescript/no-mixed-enums': 'error',
+        'typescript/no-namespace': 'error',
+        'typescript/no-non-null-asserted-nullish-coalescing': 'error',
+        'typescript/no-non-null-assertion': 'error',
+        'typescript/no-require-imports': 'error',
+        'typescript/no-unnecessary-boolean-literal-compare': 'error',
+        'typescript/no-unnecessary-condition': 'error',
+        'typescript/no-unnecessary-template-expression': 'error',
+        'typescript/no-unnecessary-type-arguments': 'error',
+        'typescript/no-unnecessary-type-assertion': 'error',
+        'typescript/no-unnecessary-type-constraint': 'error',
+        'typescript/no-unnecessary-type-conversion': 'error',
+        'typescript/no-unnecessary-type-parameters': 'error',
+        'typescript/no-unsafe-argument': 'error',
+        'typescript/no-unsafe-assignment': 'error',
+        'typescript/no-unsafe-call': 'error',
+        'typescript/no-unsafe-enum-comparison': 'error',
+        'typescript/no-unsafe-function-type': 'error',
+        'typescript/no-unsafe-member-access': 'error',
+        'typescript/no-unsafe-return': 'error',
+        'typescript/non-nullable-type-assertion-style': 'error',
+        'typescript/only-throw-error': 'error',
+        'typescript/prefer-find': 'error',
+        'typescript/prefer-for-of': 'error',
+        'typescript/prefer-function-type': 'error',
+        'typescript/prefer-includes': 'error',
+        'typescript/prefer-literal-enum-member': 'error',
+        'typescript/prefer-nullish-coalescing': 'error',
+        'typescript/prefer-optional-chain': 'error',
+        'typescript/prefer-promise-reject-errors': 'error',
+        'typescript/prefer-reduce-type-parameter': 'error',
+        'typescript/prefer-regexp-exec': 'error',
+        'typescript/prefer-return-this-type': 'error',
+        'typescript/prefer-string-starts-ends-with': 'error',
+        'typescript/related-getter-setter-pairs': 'error',
+        'typescript/require-await': 'error',
+        'typescript/restrict-plus-operands': [
+          'error',
+          {
+            allowAny: false,
+            allowBoolean: false,
+            allowNullish: false,
+            allowNumberAndString: false,
+            allowRegExp: false,
+          },
+        ],
+        'typescript/restrict-template-expressions': ['error', { allowNumber: true }],
+        'typescript/return-await': ['error', 'error-handling-correctness-only'],
+        'typescript/switch-exhaustiveness-check': [
+          'error',
+          { considerDefaultExhaustiveForUnions: true },
+        ],
+        'typescript/unified-signatures': 'error',
+        'typescript/use-unknown-in-catch-callback-variable': 'error',
+      },
+    },
+    {
+      // Svelte's compiler assigns the variables that the markup binds, and svelte-check finds the unused ones.
+      files: ['**/*.svelte'],
+      rules: { 'no-unassigned-vars': 'off', 'prefer-const': 'off' },
+    },
+    {
+      // Nest builds classes from decorators.
+      files: ['apps/node/**/*.ts', 'libs/nest/**/*.ts'],
+      rules: { 'typescript/no-extraneous-class': 'off' },
+    },
+    {
+      files: ['**/*.test.ts', '**/test/**/*.ts', 'e2e/**/*.ts'],
+      rules: { 'typescript/no-non-null-assertion': 'off' },
+    },
+    {
+      files: ['libs/raft/src/core/**/*.ts'],
+      excludeFiles: ['**/*.test.ts'],
+      rules: {
+        'node/no-top-level-await': 'error',
+        'no-restricted-globals': [
+          'error',
+          ...notInCore.map((name) => ({ name, message: whyNotInCore })),
+        ],
+        'no-restricted-properties': [
+          'error',
+          {
+            object: 'Math',
+            property: 'random',
+            message: whyNotInCore,
+          },
+        ],
+        'oxc/no-async-await': 'error',
+      },
+    },
+    {
+      // The module still serves the option `state`.
+      files: ['libs/nest/src/raft.module.ts', 'libs/nest/**/*.test.ts'],
+      rules: { 'typescript/no-deprecated': 'off' },
+    },
+    ...importRules,
+  ],
+});

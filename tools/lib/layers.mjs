@@ -1,0 +1,113 @@
+// What each folder may import. The linter's rules are made from the table below.
+import { readdirSync } from 'node:fs';
+
+const features = readdirSync(new URL('../../apps/dashboard/src/features', import.meta.url));
+
+const never = (group, message) => ({ group, message });
+
+/** Of this repository's projects, a folder imports only these. */
+const only = (...names) =>
+  never(
+    ['@quorate/**', ...names.flatMap((name) => [`!@quorate/${name}`, `!@quorate/${name}/**`])],
+    `Of the other projects, this folder may import ${names.length > 0 ? `only ${names.join(', ')}` : 'none'}.`,
+  );
+
+const inBrowsers = never(['node:*', 'node:*/*'], 'Browsers run this folder too.');
+
+/** Each layer is a list of folders, which import no folder of a later layer. */
+function layers(root, order) {
+  return order.slice(0, -1).flatMap((folders, position) => {
+    const later = order.slice(position + 1).flat();
+    const rule = never(
+      later.map((folder) => `../**/${folder}/**`),
+      `A layer imports only the layers before it: ${order.map((layer) => layer.join(', ')).join('; then ')}.`,
+    );
+    return folders.map((folder) => [`${root}/${folder}`, rule]);
+  });
+}
+
+const each = (root, folders, rule) => folders.map((folder) => [`${root}/${folder}`, rule]);
+
+/** Each row has a folder and its rules. They also hold for all folders inside it. */
+const table = [
+  ['libs/raft', only(), never(['**/raft-sim/**'], 'The library does not know its simulator.')],
+  ['libs/raft/src/core', never(['../**'], 'core/ imports only core/.')],
+  ...layers('libs/raft/src', [
+    ['core'],
+    ['codec', 'values', 'storage', 'transport'],
+    ['replica'],
+    ['driver'],
+    ['cluster'],
+    ['node'],
+    ['typed', 'legacy'],
+    ['placement', 'testing'],
+  ]),
+  // Browsers run only parts of storage/ and transport/. browser.test.ts checks those parts.
+  ...each(
+    'libs/raft/src',
+    ['core', 'codec', 'values', 'replica', 'driver', 'cluster', 'node', 'typed', 'legacy'],
+    inBrowsers,
+  ),
+  [
+    'libs/raft/src/typed',
+    never(['**/legacy/**', '!**/legacy/index.js'], 'Import legacy/index.ts.'),
+  ],
+  ['libs/raft-sim', only('raft')],
+  ['libs/contract', only(), inBrowsers],
+  ['libs/http', only('contract')],
+  ['libs/client', only('contract'), inBrowsers],
+  ['libs/jobs', only('client', 'contract')],
+  ['libs/jobs/src/queue', inBrowsers],
+  ['libs/kv', only('contract', 'raft'), inBrowsers],
+  ['libs/services', only('contract', 'http', 'kv', 'raft'), inBrowsers],
+  [
+    'libs/embed',
+    never(
+      ['@quorate/{nest,node}', '@nestjs/*', 'fastify', 'socket.io'],
+      'An embedded node loads no framework: the application passes the server in.',
+    ),
+  ],
+  ['libs/nest', only('client', 'embed', 'jobs', 'raft')],
+  ['apps/node', never(['@quorate/{supervisor,dashboard}'], 'A node runs without them.')],
+  ...each(
+    'apps/node/src',
+    ['access', 'config'],
+    never(['../*/**', '!../access/*'], 'The other folders import access/ and config/.'),
+  ),
+  ['apps/supervisor', never(['@quorate/raft'], 'The supervisor is outside of the cluster.')],
+  ['apps/playground/src', inBrowsers],
+  ['apps/dashboard', only('client', 'contract', 'jobs')],
+  ...layers('apps/dashboard/src', [
+    ['actions', 'api', 'history', 'state', 'ui'],
+    ['features'],
+    ['app'],
+  ]),
+  [
+    'apps/dashboard/src/features',
+    never(
+      features.map((feature) => `../**/${feature}/*/**`),
+      'Of another feature, import only the files that are directly in its folder.',
+    ),
+  ],
+];
+
+const unrestricted = [
+  '**/*.test.ts',
+  '**/test/**',
+  // A project's platform.ts wraps the functions of Node.js, and a browser replaces that file.
+  '**/src/platform.ts',
+  // These folders simulate the store, and are not in the package.
+  'libs/raft-sim/src/{store,planted}/**',
+];
+
+/** Of the entries that match a file, Oxlint uses only the last. So inner folders come last, and repeat the outer folders' rules. */
+export const importRules = [...new Set(table.map(([folder]) => folder))].sort().map((folder) => {
+  const patterns = table.flatMap(([outer, ...rules]) =>
+    `${folder}/`.startsWith(`${outer}/`) ? rules : [],
+  );
+  return {
+    files: [`${folder}/**/*.{ts,svelte}`],
+    excludeFiles: unrestricted,
+    rules: { 'no-restricted-imports': ['error', { patterns }] },
+  };
+});

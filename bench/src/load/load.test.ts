@@ -18,3 +18,10 @@ test.each(operations)(
     expect(errors).toBeGreaterThan(0);
   },
 );
+
+test('a load with a number of calls makes that many after the call that connects', async () => {
+  let made = 0;
+  const client = { set: () => Promise.resolve(made++), get: () => Promise.resolve(null) };
+  await measureCalls(client, { operation: 'writes', callers: 3, seconds: 5, calls: 10, keys: 1 });
+  expect(made).toBe(11);
+});

@@ -15,6 +15,8 @@ export interface Load {
   readonly operation: Operation;
   readonly callers: number;
   readonly seconds: number;
+  /** Ends the load before its time, after this many calls. Only the clients in Node.js know this limit. */
+  readonly calls?: number;
   /** Number of keys to choose from. */
   readonly keys: number;
 }
@@ -41,7 +43,7 @@ export interface KeyClient {
 /** All callers share the client, as in an application. A read counts only if it returns the stored value. */
 export async function measureCalls(
   client: KeyClient,
-  { operation, callers, seconds, keys }: Load,
+  { operation, callers, seconds, calls = Infinity, keys }: Load,
 ): Promise<OutcomeWithLongest> {
   const succeeds = async () => {
     const key = keyOf(Math.floor(Math.random() * keys));
@@ -58,10 +60,12 @@ export async function measureCalls(
 
   const nanoseconds = createHistogram();
   let errors = 0;
+  let started = 0;
   const startedAt = performance.now();
   const endsAt = startedAt + seconds * 1000;
   const caller = async () => {
     for (let sentAt = performance.now(); sentAt < endsAt; sentAt = performance.now()) {
+      if (++started > calls) return;
       if (await succeeds()) {
         nanoseconds.record(1 + Math.floor((performance.now() - sentAt) * 1e6));
       } else errors++;

@@ -15,6 +15,7 @@ import {
   valueBytes,
 } from '../load/load.js';
 import { clientLoad, fill } from '../load/npm-clients.js';
+import { warmUp } from '../load/warm-up.js';
 import { hasWrk, wrkLoad } from '../load/wrk.js';
 import { percent, type Row, type Run, whole } from '../part.js';
 import { medianOutcome, ratio, spread } from '../stats.js';
@@ -110,8 +111,11 @@ export async function measureRounds(
   const figures: HttpFigure[] = [];
   await sideBySide(startsWithKeys, async (clusters) => {
     if (!quick) {
-      progress('warming up all systems');
-      await forEachLoad(clusters, 1, (load, run) => warmUp(run, { ...load, keys, seconds: 1 }));
+      await forEachLoad(clusters, 1, async (load, run) => {
+        const { rates, isSteady } = await warmUp((limits) => run({ ...load, keys, ...limits }));
+        const end = isSteady ? 'steady' : 'STILL RISING';
+        progress(`warm-up: ${nameOf(load)}: ${rates.map(whole).join(', ')}/s, ${end}`);
+      });
     }
     for (let round = 1; round <= rounds; round++) {
       for (const callers of callerCounts) {
@@ -126,17 +130,6 @@ export async function measureRounds(
     }
   });
   return figures;
-}
-
-/**
- * Node.js optimizes a function after thousands of calls, and a batch calls the functions of a request only once.
- * Without this, a single caller would measure the compiler, in Quorate's nodes and in the clients of all systems.
- */
-async function warmUp(run: RunLoad, load: Load): Promise<void> {
-  let calls = 0;
-  for (let seconds = 0; seconds < 20 && calls < 5000; seconds += load.seconds) {
-    calls += (await run(load)).rate * load.seconds;
-  }
 }
 
 /** Visits writes and then reads with each client of these paused clusters that is listed for this number of callers. */

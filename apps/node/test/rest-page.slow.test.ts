@@ -1,11 +1,25 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { Replicated } from '@quorate/raft';
 import { routes } from '@quorate/services/routes';
 import { expect, it, onTestFinished } from 'vitest';
 import { samplesOf } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
 import { newLease } from './coordination-requests.js';
 import { HostedNode } from './hosted-node.js';
+
+const page = readFileSync(new URL('../../../docs/reference/rest.md', import.meta.url), 'utf8');
+
+/** The fields that the page shows of a state's history, in their order. */
+const history = new RegExp(
+  Object.entries(JSON.parse(/(?<=```json\n)[^`]+/.exec(page)![0]) as object)
+    .map(([name, value]) => `"${name}":${JSON.stringify(value)}`.replaceAll(/\W/g, '\\$&'))
+    .join('.*'),
+);
+
+class Stock extends Replicated({} as Record<string, number>, {
+  add: (state, sku: string, n: number) => (state[sku] = (state[sku] ?? 0) + n),
+}) {}
 
 /** What each sample prints, in the order of the page. */
 const outputs = [
@@ -16,12 +30,12 @@ const outputs = [
   /"token":\d+.*"value":"host-1".*"existed":true/,
   /^event: reset$/m,
   /^\{"results":\[\{"index".*"key-not-found".*"existed":false/,
+  history,
   /^\{"index":\d+,"term":\d+\}$/,
   /"effect":\{"type":"cut"\}/,
 ];
 
 it('docs/reference/rest.md names the path of each route', () => {
-  const page = readFileSync(new URL('../../../docs/reference/rest.md', import.meta.url), 'utf8');
   const paths = Object.values(routes).map(({ at }) => /\/[\w-]+/.exec(at)![0]);
   expect(paths.filter((path) => !new RegExp(`${path}(?![\\w-])`).test(page))).toEqual([]);
 });
@@ -32,9 +46,12 @@ it('each curl sample in docs/reference/rest.md gets the answer that the page des
 
   await using cluster = await Cluster.prepare(HostedNode, 3, { QUORATE_CHAOS: 'on' });
   const { nodes } = cluster;
+  const stock = new Stock();
+  nodes[0]!.states = { stock };
   await Promise.all(nodes.map((node) => node.start()));
   // A sample adds the third node.
   await cluster.form(nodes.slice(0, 2));
+  await stock.add('tea', 5);
   const lease = await newLease(nodes[0]!);
 
   for (const [at, sample] of samples.entries()) {

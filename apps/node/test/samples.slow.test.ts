@@ -10,7 +10,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 /** Another test runs all samples of each of these pages. */
 const runElsewhere = [
-  'docs/applications/first-app.md', // apps/cli/test/nest/first-app.long.test.ts
+  'docs/applications/first-app.md', // packaging/test/tutorials.slow.test.ts
   'docs/reference/stream.md', // openapi.slow.test.ts
 ];
 

@@ -1,0 +1,68 @@
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import {
+  freePorts,
+  packBuiltPackage,
+  Program,
+  samplesOf,
+  temporaryFolder,
+  userEnvironment,
+} from '../../tools/test-kit/index.mjs';
+
+const project = temporaryFolder(afterAll);
+const [install, ...tutorial] = samplesOf('docs/applications/first-app.md', 'code', 'shell');
+
+/** The package has no dependencies, so npm needs no registry. */
+const env = { ...userEnvironment, npm_config_offline: 'true' };
+const shellWith = (script: string) =>
+  new Program('bash', ['-ec', script], { cwd: project, env, detached: true });
+
+function terminalWith(script: string): Program {
+  // A step that fails must not leave its replicas behind.
+  const shell = shellWith(`trap 'kill $(jobs -p) 2> /dev/null || true; wait' EXIT\n${script}`);
+  onTestFinished(async () => void (await shell.end('SIGKILL')));
+  return shell;
+}
+
+async function outputOf(shell: Program): Promise<string> {
+  expect(await shell.exit, shell.output).toMatchObject({ code: 0 });
+  return shell.stdout;
+}
+
+async function withFreePorts(samples: string[]): Promise<string[]> {
+  const port = /\b[389]\d0\d\b/g;
+  const named = [...new Set(samples.join('').match(port))];
+  const first = await freePorts(named.length);
+  return samples.map((sample) => sample.replaceAll(port, (old) => `${first + named.indexOf(old)}`));
+}
+
+/** The command that saves a file of the tutorial under the name in its first line. */
+function asCommand(sample: string): string {
+  const [, file] = /^\/\/ (\S+)\n/.exec(sample) ?? [];
+  return file === undefined ? sample : `cat > ${file} <<'END'\n${sample}END\n`;
+}
+
+beforeAll(async () => {
+  packBuiltPackage(project);
+  await outputOf(shellWith(install!));
+});
+
+it('the tutorial works with the packed package, and each command prints what its comment says', async () => {
+  const steps = (await withFreePorts(tutorial)).map(asCommand).join('');
+  const output = await outputOf(terminalWith(steps));
+  const comments: string[] = steps.match(/(?<= # ).*/g)!;
+  const answers = output.split('\n').filter((line) => comments.includes(line));
+  expect(answers, output).toEqual(comments);
+  expect(output).toMatch(/ pass 1$/m);
+});
+
+it('three nodes in three terminals answer /join, /set, /get and /remove', async () => {
+  const [starts, calls] = await withFreePorts(samplesOf('docs/operations/by-hand.md', 'shell'));
+  await Promise.all(
+    starts!.match(/.+/g)!.map((line) => {
+      const status = `http://127.0.0.1:${/HTTP_SERVER_PORT=(\d+)/.exec(line)![1]}/status`;
+      return terminalWith(line).until('the node answers', async () => (await fetch(status)).ok);
+    }),
+  );
+  const output = await outputOf(terminalWith(calls!.replaceAll('curl', 'curl --fail-with-body')));
+  expect(output).toMatch(/\}hello\{.*"existed":true\}$/);
+});

@@ -23,7 +23,8 @@ test('fake timers let a deadline pass', async () => {
 
   vi.useFakeTimers();
   const seats = new Reservations();
-  const node = await RaftNode.open({ ...inMemory(), snapshots: undefined, stateMachine: seats });
+  const { snapshots: _, ...options } = inMemory(); // Reservations takes no snapshots.
+  const node = await RaftNode.open({ ...options, stateMachine: seats });
   await reserve(node, { seat: '7a', who: 'ann', ttlMs: 60_000 });
   await vi.advanceTimersByTimeAsync(61_000);
   expect(seats.owners.has('7a')).toBe(false);

@@ -19,7 +19,7 @@ const shellWith = (script: string) =>
 function terminalWith(script: string): Program {
   // A step that fails must not leave its replicas behind.
   const shell = shellWith(`trap 'kill $(jobs -p) 2> /dev/null || true; wait' EXIT\n${script}`);
-  onTestFinished(async () => void (await shell.end('SIGKILL')));
+  onTestFinished(() => shell.signal('SIGKILL'));
   return shell;
 }
 

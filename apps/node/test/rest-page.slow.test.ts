@@ -17,7 +17,8 @@ const history = new RegExp(
     .join('.*'),
 );
 
-class Stock extends Replicated({} as Record<string, number>, {
+const empty: Record<string, number> = {};
+class Stock extends Replicated(empty, {
   add: (state, sku: string, n: number) => (state[sku] = (state[sku] ?? 0) + n),
 }) {}
 

@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -28,4 +28,11 @@ test('refuses a write to a closed file, even if another file has its descriptor 
   onTestFinished(() => next.close());
   await expect(closed.write(Buffer.from('x'), 0)).rejects.toThrow('fd');
   expect(await next.size()).toBe(0);
+});
+
+test('nodes that start together can create their volumes below the same missing directories', async () => {
+  const parent = join(await newDirectory(), 'a', 'b', 'c');
+  const ids = ['n1', 'n2', 'n3'];
+  await Promise.all(ids.map((id) => diskFiles.makeDirectory(join(parent, id))));
+  expect((await readdir(parent)).sort()).toEqual(ids);
 });

@@ -114,7 +114,8 @@ async function makeDirectory(path: string): Promise<void> {
     if (isCode(error, 'EEXIST')) return;
     if (!isCode(error, 'ENOENT')) throw error;
     await makeDirectory(dirname(path));
-    await mkdir(path, DIRECTORY_MODE);
+    // `recursive` accepts a directory that another node has created meanwhile.
+    await mkdir(path, { mode: DIRECTORY_MODE, recursive: true });
   }
   await syncDirectory(dirname(path));
 }

@@ -75,7 +75,7 @@ test('on a phone, a solution plays, and its replay stops where the rule decides'
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto(`${server.url}?puzzle=lose-a-write`);
+  await page.goto(`${server.url}?puzzle=lose-a-write-unnoticed`);
   for (const name of ['Hint 1', 'Hint 2', 'Play the solution']) await button(page, name).click();
   await button(page, 'Replay with the rule on').click();
   await expect(panel(page)).toContainText('With it: n2 refuses to vote for n3');
@@ -83,4 +83,61 @@ test('on a phone, a solution plays, and its replay stops where the rule decides'
   await expect(page.getByText('Here the rule decides')).toBeInViewport();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   await expectAccessible(page);
+});
+
+test('a phone shows the ring and the messages together', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto(`${server.url}?puzzle=figure-8`);
+  await button(page, 'n1: Write').click();
+  await expect(button(page, 'Deliver n1 to n3')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByText('All rules are on').first()).toBeHidden();
+  await button(page, 'n1: Crash').click();
+  await expect(page.getByRole('list', { name: 'Clients' })).toContainText('may still commit');
+  await page.getByRole('link', { name: 'The lesson before' }).focus();
+  await expect(page.locator('.card.ring')).toBeInViewport({ ratio: 1 });
+});
+
+test('Back and Forward lead through the list, puzzles and lessons, and keep the moves', async ({
+  page,
+}) => {
+  await page.goto(server.url);
+  await button(page, 'Lessons').click();
+  await page.getByRole('link', { name: 'Pick the leader' }).click();
+  await button(page, 'n3: Let its timer run out').click();
+  await expect(page).toHaveURL(/replay=/);
+  await page.goBack();
+  await expect(page.getByRole('link', { name: 'Pick the leader' })).toBeVisible();
+  await page.goForward();
+  await expect(page.getByTestId('count')).toContainText('Moves: 1.');
+  await button(page, 'Undo').click();
+  await page.goBack();
+  await page.getByRole('link', { name: 'A leader that is cut off' }).click();
+  await expect(page.getByRole('heading', { name: 'A leader that is cut off' })).toBeVisible();
+  await page.goBack();
+  await expect(page.getByRole('link', { name: 'Pick the leader' })).toBeVisible();
+  await page.goBack();
+  await expect(page.getByRole('region', { name: 'Lessons' })).toBeHidden();
+  await expect(button(page, 'Lessons')).toBeVisible();
+});
+
+test('the last puzzle draws its rule into the address, and no text gives the rule away', async ({
+  page,
+}) => {
+  const texts = new Set<string>();
+  for (const number of ['', '.0', '.1', '.2', '.3']) {
+    await page.goto(`${server.url}?puzzle=find-the-rule${number}`);
+    for (const name of ['Hint 1', 'Hint 2']) await button(page, name).click();
+    await expect(button(page, 'n3: Crash')).toBeVisible();
+    await expect(page).toHaveURL(/puzzle=find-the-rule\.\d+/);
+    texts.add(await panel(page).innerText());
+  }
+  expect(texts.size).toBe(1);
+});
+
+test('a puzzle that was solved in an earlier release keeps its mark', async ({ page }) => {
+  await page.addInitScript(() =>
+    localStorage.setItem('quorate.lesson.puzzle.both-commit', 'finished'),
+  );
+  await page.goto(`${server.url}?lesson`);
+  await expect(page.getByRole('link', { name: 'finished' })).toContainText('Two leaders');
 });

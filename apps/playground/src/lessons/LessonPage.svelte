@@ -54,6 +54,7 @@
     'lesson-page',
     {
       open: lesson ?? attempt,
+      puzzle: attempt,
       values: shows.includes('values'),
       logs: shows.includes('logs'),
     },
@@ -205,6 +206,22 @@
       position: sticky;
       bottom: var(--foot);
       z-index: 1;
+    }
+
+    /* In a puzzle, everything else scrolls behind the ring. */
+    .puzzle .picture {
+      display: contents;
+    }
+
+    .puzzle .ring {
+      position: sticky;
+      top: 0;
+      z-index: 1;
+      flex: none;
+    }
+
+    :global(:root:has(.lesson-page.puzzle)) {
+      scroll-padding-top: 12.5rem;
     }
   }
 

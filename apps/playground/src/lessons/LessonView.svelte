@@ -8,7 +8,7 @@
 <script lang="ts">
   import { usePlayhead } from '@quorate/dashboard/parts';
   import { usePlayground } from '../page/context.js';
-  import { puzzles } from '../puzzles/catalogue.js';
+  import { drawId, puzzles } from '../puzzles/catalogue.js';
   import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
   import { lessonAfter, lessonBefore } from './catalogue.js';
   import { rulesId, rulesTitle } from './figure-2.js';
@@ -157,9 +157,13 @@
           {/if}
         </p>
         {@render primary(`Next: ${following?.title ?? rulesTitle}`, openFollowing)}
-        {#each puzzles.filter((puzzle) => puzzle.lesson === lesson.id) as { id, title } (id)}
-          <button type="button" class="button" onclick={() => playground.openPuzzle(id)}>
-            Puzzle: {title}
+        {#each puzzles.filter((puzzle) => puzzle.lesson === lesson.id) as puzzle (puzzle.id)}
+          <button
+            type="button"
+            class="button"
+            onclick={() => playground.openPuzzle(drawId(puzzle))}
+          >
+            Puzzle: {puzzle.title}
           </button>
         {/each}
       {/if}

@@ -1,3 +1,5 @@
+import { replaceAddress } from './address.js';
+
 /** Copies a link, or else puts it into the address bar. @returns a sentence that says which */
 export async function copyLink(link: string): Promise<string> {
   try {
@@ -5,7 +7,7 @@ export async function copyLink(link: string): Promise<string> {
     return 'The link is copied. It replays this run up to this moment.';
   } catch {
     // Without HTTPS, a browser has no clipboard.
-    history.replaceState(null, '', link);
+    replaceAddress(link);
     return 'The link is in the address bar. Copy it from there.';
   }
 }

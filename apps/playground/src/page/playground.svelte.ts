@@ -6,6 +6,7 @@ import type { LinkProblem } from '../links/link.js';
 import type { NodeChange, Moment, RecordedAction, Report, SafetyViolation } from '../protocol.js';
 import type { Attempt, Board, Move } from '../puzzles/board.js';
 import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
+import { followHistory, keepAddress, replaceAddress } from './address.js';
 import { tellWorker, worker } from './cluster-worker.js';
 import { SimulationView } from './simulation-view.svelte.js';
 import { WorkerBackend } from './worker-backend.js';
@@ -55,6 +56,7 @@ export class Playground implements Embedding {
     private readonly lessonPage: Component,
   ) {
     worker.onerror = ({ message }) => (this.problem = { type: 'failed', reason: message });
+    followHistory(() => this.openAddress());
   }
 
   /** The fault that all nodes have; null for none. */
@@ -103,10 +105,15 @@ export class Playground implements Embedding {
 
   /** Opens a lesson at the stop of a step. With any other id, the run of a lesson gives way to a new cluster. */
   async openLesson(id: string | null, step?: number): Promise<void> {
+    if (id !== this.#lesson) keepAddress();
+    await this.#showLesson(id, step);
+  }
+
+  async #showLesson(id: string | null, step?: number): Promise<void> {
     this.#lesson = id;
     this.offersLesson = false;
     this.#writeAddress(0);
-    if (id !== null && location.hash !== '') location.hash = '#/cluster';
+    if (id !== null && location.hash !== '') location.replace('#/cluster');
     const lesson = id ? (await import('../lessons/catalogue.js')).findLesson(id) : undefined;
     if (this.#lesson !== id) return;
     if (lesson !== undefined) {
@@ -123,10 +130,15 @@ export class Playground implements Embedding {
 
   /** @param id of a puzzle that exists */
   openPuzzle(id: string, moves: readonly Move[] = [], hasRule = false): void {
+    if (id !== this.attempt?.id) keepAddress();
+    this.#showPuzzle({ id, moves, hasRule });
+  }
+
+  #showPuzzle(puzzle: Attempt): void {
     this.#lesson = null;
     this.offersLesson = false;
-    history.replaceState(null, '', `?puzzle=${id}`);
-    this.open({ ...newCluster(), seed: 0, until: 0, puzzle: { id, moves, hasRule } });
+    replaceAddress(`?puzzle=${puzzle.id}`);
+    this.open({ ...newCluster(), seed: 0, until: 0, puzzle });
   }
 
   move(move: Move): void {
@@ -139,12 +151,15 @@ export class Playground implements Embedding {
     const isOldLessonLink = /[?&]lessons=/.test(location.hash);
     if (['replay', 'run', 'seed'].some((name) => query.has(name))) await this.#openLink(query);
     else if (query.has('lesson') || isOldLessonLink) {
-      await this.openLesson(query.get('lesson') ?? '', Number(query.get('step')) - 1);
+      await this.#showLesson(query.get('lesson') ?? '', Number(query.get('step')) - 1);
     } else if (query.has('puzzle')) {
       const id = query.get('puzzle') ?? '';
-      if ((await import('../puzzles/catalogue.js')).findPuzzle(id)) this.openPuzzle(id);
-      else await this.openLesson(id);
-    } else this.start();
+      const { drawId, findPuzzle } = await import('../puzzles/catalogue.js');
+      const puzzle = findPuzzle(id);
+      if (puzzle) this.#showPuzzle({ id: drawId(puzzle), moves: [], hasRule: false });
+      else await this.#showLesson(id);
+    } else if (this.#run === 0) this.start();
+    else await this.#showLesson(null);
   }
 
   /** Starts a new cluster. */
@@ -158,7 +173,7 @@ export class Playground implements Embedding {
     const run = ++this.#run;
     // The old page closes its sockets at once, before the worker begins the next run.
     void this.#closePage?.();
-    history.replaceState(null, '', location.pathname + location.search + hashWithoutTime());
+    replaceAddress(location.pathname + location.search + hashWithoutTime());
     this.#opened = { ...moment, step: undefined };
     this.#lesson = moment.script ?? this.#lesson;
     this.progress = null;
@@ -223,13 +238,14 @@ export class Playground implements Embedding {
     if (step > 0) query.set('step', String(step + 1));
     const address = new URL(location.href);
     address.search = query.toString();
-    history.replaceState(null, '', address);
+    replaceAddress(address);
   }
 
   async #openLink(query: URLSearchParams): Promise<void> {
     this.offersLesson = false;
     const { readLink } = await import('../links/link.js');
     const link = await readLink(query);
+    this.#lesson = null;
     if (link.type === 'exact') this.open(link.moment);
     else {
       this.start();

@@ -10,6 +10,8 @@
   const session = useSession();
 
   let heading = $state<HTMLElement>();
+  let list = $state<HTMLElement>();
+  const hasMessages = $derived(board.messages.length > 0);
   const count = $derived(board.count);
 
   // A button may disappear with its move. From the heading, Tab leads to the next message.
@@ -17,6 +19,10 @@
     if (count > 0 && session.isOwnMove && document.activeElement === document.body) {
       heading?.focus({ preventScroll: true });
     }
+  });
+
+  $effect(() => {
+    if (hasMessages && session.isOwnMove) list?.scrollIntoView({ block: 'nearest' });
   });
 </script>
 
@@ -33,7 +39,7 @@
   <h3 tabindex="-1" bind:this={heading}>Messages that wait for you</h3>
   {#if board.messages.length > 1}{@render button('all', 'Deliver all', 'Deliver all')}{/if}
 </header>
-<ul aria-label="Messages">
+<ul aria-label="Messages" bind:this={list}>
   {#each board.messages as { id, from, to, label, move } (id)}
     {@const name = `${from} to ${to}: ${label}`}
     <li>
@@ -46,8 +52,11 @@
     <li>
       <span>
         None.
-        {#if count > 0}A leader repeats a lost entry after a heartbeat, and a candidate asks again
-          after a timeout.{/if}
+        {#if count > 0}A candidate asks again after a timeout, and a leader repeats a lost entry
+          after
+          {session.puzzle.actions.includes('heartbeat')
+            ? 'a heartbeat'
+            : 'the follower restarts'}.{/if}
       </span>
     </li>
   {/each}
@@ -55,6 +64,7 @@
 
 <style>
   ul {
+    scroll-margin-bottom: var(--foot);
     display: grid;
     gap: var(--space-1);
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { MessageCard } from '@quorate/dashboard/cluster-parts';
+  import { replaceAddress } from '../page/address.js';
   import { usePlayground } from '../page/context.js';
   import { copyLink } from '../page/copy-link.js';
   import ProblemLine from '../page/ProblemLine.svelte';
@@ -29,7 +30,7 @@
     if (turnCount === 0) return;
     let isCurrent = true;
     note = null;
-    void playground.link(0).then((link) => isCurrent && history.replaceState(null, '', link));
+    void playground.link(0).then((link) => isCurrent && replaceAddress(link));
     return () => (isCurrent = false);
   });
 

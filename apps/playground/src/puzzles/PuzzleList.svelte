@@ -1,18 +1,20 @@
 <script lang="ts">
+  import { earlierPuzzles } from '../legacy/earlier-puzzles.js';
   import { isFinished } from '../lessons/finished.js';
   import ListLink from '../lessons/ListLink.svelte';
   import { usePlayground } from '../page/context.js';
-  import { puzzles } from './catalogue.js';
+  import { drawId, puzzles } from './catalogue.js';
 
   const playground = usePlayground();
 </script>
 
-{#each puzzles as { id, title }, position (id)}
+{#each puzzles as puzzle, position (puzzle.id)}
+  {@const earlier = earlierPuzzles.filter(({ successor }) => successor === puzzle.id)}
   <ListLink
-    href="?puzzle={id}"
-    open={() => playground.openPuzzle(id)}
+    href="?puzzle={puzzle.id}"
+    open={() => playground.openPuzzle(drawId(puzzle))}
     number={position + 1}
-    {title}
-    isFinished={isFinished(`puzzle.${id}`)}
+    title={puzzle.title}
+    isFinished={[puzzle, ...earlier].some(({ id }) => isFinished(`puzzle.${id}`))}
   />
 {/each}

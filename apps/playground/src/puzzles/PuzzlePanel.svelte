@@ -1,8 +1,9 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import { markFinished } from '../lessons/finished.js';
   import { usePlayground } from '../page/context.js';
   import { type Call, maxMoves } from './board.js';
-  import { puzzles } from './catalogue.js';
+  import { drawId, listedPuzzle, puzzles } from './catalogue.js';
   import Moves from './Moves.svelte';
   import { useSession } from './session.svelte.js';
 
@@ -12,17 +13,27 @@
   const { puzzle } = session;
   const { board, attempt } = $derived(playground);
   const { decision, plannedMove, shownHints } = $derived(session);
-  const position = puzzles.indexOf(puzzle);
+  const listed = listedPuzzle(puzzle.id) ?? puzzle;
+  const position = puzzles.indexOf(listed);
   const next = puzzles[position + 1];
-  const best = puzzle.solution.length;
+  // The length of a solution would give the variant away.
+  const best = $derived(
+    puzzle.variants && !board?.isWon ? '' : `Best known: ${puzzle.solution.length}.`,
+  );
+  const phone = new MediaQuery('width <= 47rem');
+  const isFolded = $derived(phone.current && session.turns.length > 0 && !attempt?.hasRule);
 
   $effect(() => {
-    if (board?.isWon && session.isOwnMove) markFinished(`puzzle.${puzzle.id}`);
+    if (board?.isWon && session.isOwnMove) markFinished(`puzzle.${listed.id}`);
   });
 
   function callText({ type, node, value, state }: Call): string {
-    if (type === 'write') return `Write “${value}” at ${node}: ${state}`;
-    return `Read at ${node}: ${state === 'confirmed' ? (value ?? 'no value') : state}`;
+    if (type === 'read') {
+      const result = state === 'confirmed' ? (value ?? 'no value') : state;
+      return `Read at ${node}: ${state === 'unanswered' ? 'no result' : result}`;
+    }
+    const unknown = 'no answer. For all its client knows, it may still commit';
+    return `Write “${value}” at ${node}: ${state === 'unanswered' ? unknown : state}`;
   }
 
   function focusTitle(title: HTMLElement): void {
@@ -36,15 +47,15 @@
 
 <section aria-label="Puzzle" aria-busy={playground.replaying}>
   <h2 tabindex="-1" {@attach focusTitle}>Puzzle {position + 1}: {puzzle.title}</h2>
-  <p>
+  <p hidden={isFolded}>
     {attempt?.hasRule
       ? `The rule is on again, so no moves reach the goal. ${puzzle.without?.rule ?? ''}`
       : puzzle.situation}
   </p>
-  <p class="goal">Goal: {puzzle.goal}</p>
+  <p class={['goal', { small: isFolded }]}>Goal: {puzzle.goal}</p>
   {#if board}
     <p class="row soft">
-      <span data-testid="count">Moves: {board.count}. Best known: {best}.</span>
+      <span data-testid="count">Moves: {board.count}. {best}</span>
       {#if !board.isWon}
         {#if plannedMove !== undefined}
           {@render button('Stop playing', () => session.stop())}
@@ -77,7 +88,9 @@
             {@render button('Replay with the rule on', () => session.replayWithRule())}
           {/if}
         {/if}
-        {#if next}{@render button(`Next: ${next.title}`, () => playground.openPuzzle(next.id))}{/if}
+        {#if next}{@render button(`Next: ${next.title}`, () =>
+            playground.openPuzzle(drawId(next)),
+          )}{/if}
       </div>
     {/if}
     {#if board.possible.length > 0}
@@ -93,6 +106,7 @@
     {#if board.turns.length > 0}
       <details class="soft">
         <summary>What has happened so far</summary>
+        <p hidden={!isFolded}>At the start: {puzzle.situation}</p>
         <ol>
           {#each board.turns as { story }, at (at)}<li>{story}</li>{/each}
         </ol>
@@ -126,6 +140,10 @@
   .goal {
     font-size: var(--text-l);
     font-weight: 600;
+  }
+
+  .goal.small {
+    font-size: inherit;
   }
 
   .row {

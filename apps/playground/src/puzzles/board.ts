@@ -35,7 +35,8 @@ export interface Call {
   readonly node: string;
   /** What a write sets, or a read has returned. */
   value: string | undefined;
-  state: 'waiting' | 'confirmed' | 'failed';
+  /** A write that is `unanswered` may still commit. `overwritten` is an answer of its node. */
+  state: 'waiting' | 'confirmed' | 'unanswered' | 'overwritten';
 }
 
 export interface WaitingMessage {

@@ -1,15 +1,6 @@
-import { is } from '../scripts/conditions.js';
-import { moves, type Puzzle, type PuzzleCluster } from './puzzle.js';
-
-/** n1 leads term 2, and each node knows that its no-op is committed. */
-const n1Leads = moves('timer n1, all, all, all, all, heartbeat n1, all, all');
-
-const everything = ['timer', 'heartbeat', 'write', 'crash', 'restart'] as const;
-
-const isLeader = (id: string) => is(id, { role: 'leader' });
-
-const statusesOf = (cluster: PuzzleCluster) =>
-  cluster.machines.flatMap(({ id }) => cluster.status(id) ?? []);
+import { earlierPuzzles } from '../legacy/earlier-puzzles.js';
+import { missingRules, withoutReadCheck } from './missing-rules.js';
+import { everything, isLeader, leadersOf, moves, n1Leads, type Puzzle } from './puzzle.js';
 
 /** In the order of their difficulty. */
 export const puzzles: readonly Puzzle[] = [
@@ -58,7 +49,7 @@ export const puzzles: readonly Puzzle[] = [
     situation: 'Four nodes have no leader. A candidate needs three votes.',
     goal: 'Split the vote: in one term, two nodes vote for one candidate, and two for another.',
     isWon: (cluster) => {
-      const votes = statusesOf(cluster);
+      const votes = cluster.machines.flatMap(({ id }) => cluster.status(id) ?? []);
       return votes.every(
         ({ term, votedFor }) =>
           term === votes[0]?.term &&
@@ -75,88 +66,80 @@ export const puzzles: readonly Puzzle[] = [
       'A node votes once in a term, so this term gets no leader. Random timeouts make a second tie unlikely.',
   },
   {
-    id: 'two-leaders',
+    id: 'old-and-new-leader',
     title: 'Two leaders',
     lesson: 'cut-off',
     nodes: 3,
     opening: n1Leads,
-    actions: ['timer', 'heartbeat'],
+    actions: ['timer', 'heartbeat', 'write'],
     situation: 'n1 leads term 2.',
-    goal: 'Have two nodes believe at the same time that they lead.',
-    isWon: (cluster) => statusesOf(cluster).filter(({ role }) => role === 'leader').length > 1,
+    goal: 'Get a write confirmed by a new leader, while n1 still leads term 2 and has a write that waits.',
+    isWon: (cluster) =>
+      cluster.status('n1')?.term === 2 &&
+      cluster.clients.writes.some(({ node, state }) => node === 'n1' && state === 'waiting') &&
+      cluster.clients.writes.some(({ node, state }) => node !== 'n1' && state === 'confirmed'),
     hints: [
       'A leader steps down only when a message shows it that it was replaced.',
-      'n2 and n3 are a majority. They can hold an election without n1.',
+      'n2 and n3 are a majority. They can elect a leader and commit without n1.',
     ],
-    solution: moves('timer n2, n2>n3, n3>n2'),
-    remember: 'Raft allows two leaders, but never in the same term. Can both of them commit?',
-  },
-  {
-    id: 'both-commit',
-    title: 'Can both commit?',
-    lesson: 'cut-off',
-    nodes: 3,
-    opening: [...n1Leads, ...moves('timer n2, drop n2>n1, all, all, drop n2>n1, all, all')],
-    actions: ['heartbeat', 'write'],
-    situation:
-      'n1 believes that it leads term 2, but n2 has won term 3. Find out whether both can commit. Write at n1 first: only a leader takes a write.',
-    goal: 'Send a write to each leader, and deliver until a write is confirmed and a leader steps down.',
-    isWon: (cluster) =>
-      cluster.clients.writes.some(({ node }) => node === 'n1') &&
-      cluster.clients.confirmed.length > 0 &&
-      !isLeader('n1')(cluster),
-    hints: [
-      'Each leader needs one more copy, and n3 can give it.',
-      'Deliver each entry to n3, and each answer back. If n1 has stepped down before its write, undo.',
-    ],
-    solution: moves('write n1, write n2, n1>n3, n2>n3, n3>n1, n3>n2'),
+    solution: moves('timer n2, n2>n3, n3>n2, write n1, write n2, n2>n3, n3>n2, n2>n3, n3>n2'),
     remember:
-      'No order of moves lets both commit. Each majority has a node that voted in term 3, and that node refuses the old leader.',
+      'Raft allows two leaders, but never in the same term. The old leader can commit no new write: each majority has a node that voted in a later term, and that node refuses it.',
   },
   {
-    id: 'two-of-five-down',
-    title: 'Two of five are down',
+    id: 'the-last-copy',
+    title: 'The last copy',
     lesson: 'the-leader-fails',
     nodes: 5,
-    opening: [...n1Leads, ...moves('crash n1, crash n2')],
-    actions: ['timer', 'heartbeat', 'write'],
-    situation: 'The leader n1 and its follower n2 have crashed, and stay down.',
-    goal: 'Get a write confirmed while two of the five nodes are down.',
-    isWon: ({ clients }) => clients.confirmed.length > 0,
+    opening: n1Leads,
+    actions: ['timer', 'heartbeat', 'write', 'crash'],
+    situation: 'n1 leads five nodes. A node that crashes stays down.',
+    goal: 'Have n1 confirm a write. End with three running nodes, of which only a new leader stores that write.',
+    isWon: (cluster) => {
+      const running = cluster.machines.filter(({ isUp }) => isUp).map(({ id }) => id);
+      const newLeaders = leadersOf(cluster).filter((id) => id !== 'n1');
+      return cluster.clients.writes.some(({ node, state, value = '' }) => {
+        if (running.length !== 3 || node !== 'n1' || state !== 'confirmed') return false;
+        const holders = running.filter((id) => cluster.clients.isStoredOn(id, value));
+        return holders.length === 1 && holders.every((id) => newLeaders.includes(id));
+      });
+    },
     hints: [
-      'Only a leader takes a write. So elect one first.',
-      'A majority of five is three, so each step needs all nodes that run. “Deliver all” saves clicks.',
+      'How few copies does n1 need before it confirms the write?',
+      'Deliver the entry to two followers only. When it is confirmed, crash n1 and one of them, and elect the other.',
     ],
     solution: moves(
-      'timer n3, n3>n4, n3>n5, n4>n3, n5>n3, write n3',
-      'n3>n4, n3>n5, n4>n3, n5>n3, n3>n4, n3>n5, n4>n3, n5>n3',
+      'write n1, n1>n2, n1>n3, n2>n1, n3>n1, crash n1, crash n2',
+      'timer n3, n3>n4, n3>n5, n4>n3, n5>n3',
     ),
-    remember: 'Five nodes survive two failures. Then each vote and each copy is needed.',
+    remember:
+      'At least three of five nodes store a confirmed write, so two crashes always leave a copy.',
   },
   {
-    id: 'elect-the-straggler',
+    id: 'catch-up-and-win',
     title: 'A candidate that is behind',
     lesson: 'why-nothing-is-lost',
     nodes: 3,
     opening: [...n1Leads, ...moves('write n1, n1>n2, n2>n1, crash n1')],
-    actions: ['timer', 'heartbeat'],
-    situation: '“red” is committed, but has not reached n3. n1 has crashed, and stays down.',
+    actions: ['timer', 'crash', 'restart'],
+    situation:
+      '“red” is committed, but has not reached n3. n1 has crashed, and stays down. A node gives no vote while it leads.',
     goal: 'Make n3 the leader.',
     isWon: isLeader('n3'),
     hints: [
       'n2 votes only for a log that is at least as new as its own. Who can give n3 such a log?',
-      'Elect n2, and let it repair the log of n3. A leader gives no vote, so n2 must then step down: n3 can answer its heartbeat with a higher term.',
+      'Elect n2, and let it repair the log of n3. After a crash and a restart, n2 is a follower again, and can vote.',
     ],
     solution: moves(
       'timer n2, n2>n3, n3>n2, n2>n3, n3>n2, n2>n3',
-      'timer n3, heartbeat n2, n2>n3, n3>n2#3, n3>n2#2, n2>n3',
+      'crash n2, restart n2, timer n3, n3>n2, n2>n3',
     ),
     remember: 'n3 could win only after it had “red”. Each leader has all committed entries.',
   },
   {
-    id: 'lose-a-write',
+    id: 'lose-a-write-unnoticed',
     title: 'Lose a confirmed write',
-    lesson: 'why-nothing-is-lost',
+    lesson: 'an-entry-is-removed',
     nodes: 3,
     without: {
       fault: 'votes-for-any-log',
@@ -165,30 +148,27 @@ export const puzzles: readonly Puzzle[] = [
     opening: n1Leads,
     actions: everything,
     situation: 'n1 leads. One rule is switched off: these nodes vote without comparing logs.',
-    goal: 'Lose a write: its client gets a confirmation, but a new leader deletes its entry.',
-    isWon: ({ clients }) => clients.confirmed.some((value) => clients.overwritten.includes(value)),
+    goal: 'Lose a confirmed write: a new leader deletes a copy before the old leader reaches a new term.',
+    isWon: ({ clients }) => clients.hasLostWriteUnnoticed,
     hints: [
       'A write is confirmed with two copies. The third node need not have it.',
-      'Elect the node that lacks the write, and deliver its first entry to a node that has the write.',
+      'Elect the node that lacks the write, and deliver its first entry to the follower that has the write.',
     ],
     solution: moves('write n1, n1>n2, n2>n1, timer n3, n3>n2, n2>n3, n3>n2'),
     remember: 'A leader forces its log on the others. So only a complete log may win an election.',
   },
   {
-    id: 'read-an-old-value',
+    id: 'read-at-the-old-leader',
     title: 'Read an old value',
     lesson: 'stale-read',
     nodes: 3,
-    without: {
-      fault: 'reads-without-proof',
-      rule: 'A leader answers a read only after a majority has confirmed that it still leads.',
-    },
+    without: withoutReadCheck,
     opening: [...n1Leads, ...moves('write n1, all, all')],
     actions: [...everything, 'read'],
     situation:
       'n1 leads, and the value is “red”. One rule is switched off: a leader answers a read without asking the others.',
-    goal: 'Get a new value confirmed, and then read an older one.',
-    isWon: ({ clients }) => clients.hasReadOldValue,
+    goal: 'Get a value confirmed by a new leader, and then read an older one at the old leader.',
+    isWon: ({ clients }) => clients.hasReadAtOldLeader,
     hints: [
       'A leader that was replaced, and does not know it, still answers reads.',
       'Let n2 and n3 elect a leader and commit a write. Deliver nothing to n1, and then read there.',
@@ -221,29 +201,41 @@ export const puzzles: readonly Puzzle[] = [
       'Copies alone do not commit an entry of an old term. That is why n1 never confirmed this write.',
   },
   {
-    id: 'the-missing-rule',
+    id: 'find-the-rule',
     title: 'Which rule is missing?',
-    lesson: 'an-entry-of-an-old-term',
+    lesson: 'stale-read',
     nodes: 3,
-    without: {
-      fault: 'forgets-its-vote',
-      rule: 'A node keeps its vote on disk, so that it votes only once in a term.',
-    },
+    sendsSingleEntries: true,
     opening: [],
-    actions: everything,
+    actions: [...everything, 'read'],
     situation:
-      'These nodes lack one rule. Do they compare logs before a vote? Count only granted votes? Keep a vote across a restart? Step down when an answer has a higher term? Test them.',
-    goal: 'Find the missing rule, and use it to get two leaders of one term, or to lose a committed entry.',
-    isWon: ({ violations }) => violations.length > 0,
+      'These nodes lack one of four rules, and your link decides which. Do they keep a vote across a restart? Ask a majority before a read? Commit only entries that match the leader’s log? Count copies only for entries of the leader’s term? Test them.',
+    goal: 'Use the missing rule: get two leaders of one term, a leader that lacks a committed entry, or a read that misses a write confirmed in a later term.',
+    isWon: ({ violations, clients }) => violations.length > 0 || clients.hasReadAtOldLeader,
     hints: [
-      'The nodes do nothing wrong as long as none of them crashes.',
-      'Let two candidates ask for votes in the same term. What does the voter know after a restart?',
+      'Two tests are short. Restart a node that has voted, and click it to see its vote. Read at a leader, and see whether it sends messages.',
+      'For the other two, leave an entry on its leader alone, and elect another node. Does a heartbeat commit that entry? Does a second copy, in a later term?',
     ],
-    solution: moves('timer n1, timer n2, n1>n3, n3>n1, crash n3, restart n3, n2>n3, n3>n2'),
-    remember: 'A node forgot its vote at a restart, and voted again. So one term got two leaders.',
+    ...missingRules[0],
+    variants: missingRules,
   },
 ];
 
+/** The puzzle of the list that an id belongs to: also the id of a variant, or of an earlier release. */
+export function listedPuzzle(id: string): Puzzle | undefined {
+  const listedId = earlierPuzzles.find((one) => one.id === id)?.successor ?? id.split('.')[0];
+  return puzzles.find((puzzle) => puzzle.id === listedId);
+}
+
 export function findPuzzle(id: string): Puzzle | undefined {
-  return puzzles.find((puzzle) => puzzle.id === id);
+  const listed = listedPuzzle(id);
+  if (listed === undefined || listed.id === id) return listed;
+  const variant = listed.variants?.[Number(id.split('.')[1]) % listed.variants.length];
+  const differences = variant ?? earlierPuzzles.find((one) => one.id === id);
+  return differences && { ...listed, ...differences, id };
+}
+
+/** The id under which a puzzle is opened. For a puzzle with variants, that draws one. */
+export function drawId({ id, variants }: Puzzle): string {
+  return variants && !id.includes('.') ? `${id}.${Math.floor(Math.random() * 10_000)}` : id;
 }

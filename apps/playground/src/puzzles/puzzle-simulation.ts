@@ -143,6 +143,7 @@ export class PuzzleSimulation extends ScriptedSimulation {
   }
 
   #actionsOf({ id, isUp }: Machine): NodeAction[] {
+    if (this.#hasOpened && this.puzzle.opening.includes(`crash ${id}`)) return [];
     const leads = this.status(id)?.role === 'leader';
     const actions: NodeAction[] = isUp ? ['crash', leads ? 'heartbeat' : 'timer'] : ['restart'];
     if (leads) actions.push('read');

@@ -1,3 +1,4 @@
+import { is } from '../scripts/conditions.js';
 import type { ScriptedSimulation } from '../scripts/scripted-simulation.js';
 import type { Move, NodeAction } from './board.js';
 import type { Clients } from './clients.js';
@@ -17,7 +18,7 @@ export interface Puzzle {
   readonly without?: { readonly fault: string; readonly rule: string };
   /** Whether each AppendEntries carries at most one entry. */
   readonly sendsSingleEntries?: boolean;
-  /** The moves that lead to the start. */
+  /** The moves that lead to the start. A node that they crash stays down. */
   readonly opening: readonly Move[];
   /** What the visitor can do to a node. */
   readonly actions: readonly NodeAction[];
@@ -32,7 +33,22 @@ export interface Puzzle {
   readonly solution: readonly Move[];
   /** Shown when the puzzle is won. */
   readonly remember: string;
+  /** The number in the address `?puzzle=ID.NUMBER` chooses one. Links depend on their count and order. */
+  readonly variants?: readonly Variant[] | undefined;
 }
+
+/** The page shows none of this before the puzzle is won. */
+export type Variant = Pick<Puzzle, 'without' | 'solution' | 'remember'>;
 
 /** Lets a puzzle list its moves in one line, with commas between them. */
 export const moves = (...lines: string[]): Move[] => lines.flatMap((line) => line.split(', '));
+
+/** n1 leads term 2, and each node knows that its no-op is committed. */
+export const n1Leads = moves('timer n1, all, all, all, all, heartbeat n1, all, all');
+
+export const everything = ['timer', 'heartbeat', 'write', 'crash', 'restart'] as const;
+
+export const isLeader = (id: string) => is(id, { role: 'leader' });
+
+export const leadersOf = (cluster: PuzzleCluster): string[] =>
+  cluster.machines.map(({ id }) => id).filter((id) => isLeader(id)(cluster));

@@ -89,11 +89,14 @@ class Session {
 
 let current: Session | undefined;
 
+// Otherwise a solution that was left with Back would play on at the next visit.
+addEventListener('popstate', () => current?.stop());
+
 /** The same session until another puzzle is opened. */
 export function useSession(): Session {
   const playground = usePlayground();
   const puzzle = findPuzzle(playground.attempt?.id ?? '');
   if (puzzle === undefined) throw new Error('no puzzle is open');
-  if (current?.puzzle !== puzzle) current = new Session(puzzle, playground);
+  if (current?.puzzle.id !== puzzle.id) current = new Session(puzzle, playground);
   return current;
 }

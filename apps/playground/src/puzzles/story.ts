@@ -64,16 +64,31 @@ export function storyOf({ cause, before, after, events, sent }: Step): string[] 
     );
   }
   if (cause.action === 'restart' || cause.action === 'deliver') {
-    const repeats = sent.filter(({ message }) => message.type.endsWith('-request'));
-    effects.push(...repeats.map(({ from, to }) => `${from} sends ${to} a new request.`));
+    effects.push(...sent.flatMap((request) => requestSentence(request, cause) ?? []));
   }
   if (cause.action === 'read' && effects.length === 0) {
     effects.push(`${cause.node} waits until a majority confirms that it still leads.`);
   }
-  return [causeSentence(cause), ...effects];
+  return [causeSentence(cause, after), ...effects];
 }
 
-function causeSentence(cause: Cause): string {
+function requestSentence({ from, to, message }: SentMessage, cause: Cause): string | null {
+  if (message.type === 'vote-request') return `${from} asks ${to} for its vote again.`;
+  if (message.type !== 'append-request') return null;
+  if (message.entries.length > 0) return `${from} sends ${to} ${rangeOf(message)}.`;
+  if (cause.action === 'deliver' && cause.message.type === 'append-response') {
+    return `${from} sends ${to} its commit index.`;
+  }
+  return `${from} is not sure that ${to} has entry ${message.prevIndex}, so it asks. After a no, it sends what is missing.`;
+}
+
+function rangeOf({ prevIndex, entries: { length } }: Message & { type: 'append-request' }): string {
+  return length === 1
+    ? `entry ${prevIndex + 1}`
+    : `entries ${prevIndex + 1} to ${prevIndex + length}`;
+}
+
+function causeSentence(cause: Cause, after: Snapshot): string {
   switch (cause.action) {
     case 'timer':
       return `The timer of ${cause.node} runs out.`;
@@ -90,19 +105,30 @@ function causeSentence(cause: Cause): string {
     case 'drop':
       return `The message from ${cause.from} to ${cause.to} is lost.`;
     case 'deliver':
-      return arrivalSentence(cause);
+      return arrivalSentence(cause, after.nodes[cause.to]);
   }
 }
 
 /** For a message that has changed no vote, role or log. */
-function arrivalSentence({ from, to, message }: SentMessage): string {
+function arrivalSentence(
+  { from, to, message }: SentMessage,
+  receiver: NodeState | undefined,
+): string {
   if (message.type === 'heartbeat' || message.type === 'append-request') {
     return `${to} hears from ${from}, and answers.`;
   }
   if (message.type === 'append-response' && message.match !== null) {
-    return `${to} hears that ${from} has the entries up to ${message.match}. That commits nothing new.`;
+    const reason = whyNoCommit(receiver, message.term, message.match);
+    return `${to} hears that ${from} has the entries up to ${message.match}. That commits nothing new: ${reason}.`;
   }
   return `${to} gets the answer of ${from}.`;
+}
+
+function whyNoCommit(node: NodeState | undefined, term: number, index: number): string {
+  if (node?.role !== 'leader' || node.term !== term) return `it no longer leads term ${term}`;
+  if (index <= node.commitIndex) return `entry ${index} is already committed`;
+  if (node.log[index - 1]?.term === term) return `it knows of no majority for entry ${index} yet`;
+  return `entry ${index} is from an old term, and a leader counts copies only for entries of its own term`;
 }
 
 const voteRefusals: Readonly<Record<string, string>> = {
@@ -167,7 +193,12 @@ function entryName(log: NodeState['log'], index: number): string {
 
 function callSentence({ type, node, value, state }: Call, before: Call | undefined): string | null {
   if (state === (before?.state ?? 'waiting')) return null;
-  if (state === 'failed') return `The ${type} at ${node} ends without a confirmation.`;
+  if (state === 'overwritten')
+    return `${node} reports to its client that “${value}” was overwritten.`;
+  if (state === 'unanswered') {
+    if (type === 'read') return `The read at ${node} ends without a result.`;
+    return `The client of “${value}” gets no answer. For all it knows, the write may still commit.`;
+  }
   if (type === 'write') return `${node} confirms “${value}” to its client.`;
   return `${node} answers the read with ${value ? `“${value}”` : 'no value'}.`;
 }
@@ -180,14 +211,14 @@ export function labelOf({ from, message }: SentMessage, state: Snapshot): string
 function contentOf(message: Message, log: NodeState['log']): string {
   switch (message.type) {
     case 'vote-request':
-      return 'vote for me?';
+      return `vote for me? My last entry is ${message.lastIndex}, of term ${message.lastTerm}`;
     case 'vote-response':
       return message.refusal === null ? 'yes, I vote for you' : 'no, I refuse my vote';
     case 'append-request': {
       const { prevIndex, entries } = message;
       if (entries.length === 0) return `do you have entry ${prevIndex}?`;
       if (entries.length === 1) return `store ${entryName(log, prevIndex + 1)}`;
-      return `store entries ${prevIndex + 1} to ${prevIndex + entries.length}`;
+      return `store ${rangeOf(message)}`;
     }
     case 'append-response':
       return message.match === null ? 'no, not stored' : `stored up to entry ${message.match}`;

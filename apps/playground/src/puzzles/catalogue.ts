@@ -210,7 +210,7 @@ export const puzzles: readonly Puzzle[] = [
     actions: [...everything, 'read'],
     situation:
       'These nodes lack one of four rules, and your link decides which. Do they keep a vote across a restart? Ask a majority before a read? Commit only entries that match the leader’s log? Count copies only for entries of the leader’s term? Test them.',
-    goal: 'Use the missing rule: get two leaders of one term, a leader that lacks a committed entry, or a read that misses a write confirmed in a later term.',
+    goal: 'Use the missing rule: get two leaders of one term, a leader that lacks a committed entry, or a read at an old leader that misses a new leader’s write.',
     isWon: ({ violations, clients }) => violations.length > 0 || clients.hasReadAtOldLeader,
     hints: [
       'Two tests are short. Restart a node that has voted, and click it to see its vote. Read at a leader, and see whether it sends messages.',

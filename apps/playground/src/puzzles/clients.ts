@@ -93,7 +93,7 @@ export class Clients {
         call.state = 'confirmed';
         call.value = value;
         this.hasReadOldValue ||= index < neededIndex;
-        this.hasReadAtOldLeader ||= isReplaced;
+        this.hasReadAtOldLeader ||= isReplaced && index < neededIndex;
       })
       .catch(() => (call.state = 'unanswered'));
   }

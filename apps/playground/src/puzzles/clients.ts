@@ -1,5 +1,5 @@
 import { encodeCommand } from '@quorate/kv';
-import type { RaftError } from '@quorate/raft';
+import { RaftError } from '@quorate/raft';
 import type { ScriptedSimulation } from '../scripts/scripted-simulation.js';
 import type { Call } from './board.js';
 
@@ -75,8 +75,9 @@ export class Clients {
         this.#confirmedIndex = Math.max(this.#confirmedIndex, index);
         this.#confirmedTerm = Math.max(this.#confirmedTerm, origin.term);
       })
-      .catch(({ outcome }: RaftError) => {
-        call.state = outcome === 'not-applied' ? 'overwritten' : 'unanswered';
+      .catch((error: unknown) => {
+        const isCertain = error instanceof RaftError && error.outcome === 'not-applied';
+        call.state = isCertain ? 'overwritten' : 'unanswered';
       });
   }
 
@@ -110,8 +111,9 @@ export class Clients {
         else copies.nodes.delete(node);
       }
       const { origin } = copies;
-      if (origin && (this.cluster.status(origin.node)?.term ?? 0) > origin.term)
+      if (origin && (this.cluster.status(origin.node)?.term ?? 0) > origin.term) {
         copies.origin = null;
+      }
       copies.wasOnMajority ||= this.#isMajority(copies.nodes);
     }
   }

@@ -1,3 +1,4 @@
+import { Random } from '@quorate/raft-sim/parts';
 import { expect, test } from 'vitest';
 import { isDeep } from '../../../../tools/vitest/properties.js';
 import { momentOf, withVariants } from '../../test/puzzles.js';
@@ -6,7 +7,7 @@ import type { Move } from './board.js';
 import { puzzles } from './catalogue.js';
 
 /** How many buttons of nodes the search presses. Each more takes about ten times as long. */
-const depth = isDeep ? 3 : 2;
+const depth = 2;
 
 /** A crash is not obvious: like Drop, it chooses messages that never arrive. */
 const isObvious = (move: Move) => /^(timer|heartbeat|write|read|restart) /.test(move);
@@ -29,10 +30,26 @@ async function obviousWin(id: string, presses: number, start: Move[] = []): Prom
 test.each(withVariants(puzzles.slice(3)))(
   `$id is not won by up to ${depth} obvious buttons and any number of “Deliver all”`,
   async ({ id }) => expect(await obviousWin(id, depth)).toBeNull(),
-  1_200_000,
+  300_000,
 );
 
 test.each(['two-leaders', 'both-commit', 'two-of-five-down', 'lose-a-write', 'read-an-old-value'])(
   'the search wins %s, which needs no message to be held back',
-  async (id) => expect(await obviousWin(id, 2)).not.toBeNull(),
+  async (id) => expect(await obviousWin(id, depth)).not.toBeNull(),
+);
+
+test.each(withVariants(puzzles.slice(3)))(
+  '$id is not won by 20 random obvious moves',
+  async ({ id }) => {
+    for (let seed = 1; seed <= (isDeep ? 20 : 2); seed++) {
+      const random = new Random(seed);
+      const run = await replayed(momentOf(id, []));
+      while (run.board && run.board.turns.length < 20 && run.board.possible.length > 0) {
+        const { possible } = run.board;
+        const delivers = possible.includes('all') && random.chance(0.6);
+        await run.play?.([delivers ? 'all' : random.pick(possible.filter(isObvious))]).next();
+      }
+      expect(run.board?.isWon, `seed ${seed}`).toBe(false);
+    }
+  },
 );

@@ -223,13 +223,15 @@ test('the last puzzle draws each of four rules, and an id keeps the rule that it
   const drawn = Array.from({ length: 200 }, () => findPuzzle(drawId(last)) ?? last);
   expect(new Set(drawn.map(({ without }) => without?.fault)).size).toBe(4);
   expect(drawn.map(drawId)).toEqual(drawn.map(({ id }) => id));
-  for (const id of ['find-the-rule.x', 'find-the-rule.-1', 'figure-8.1'])
+  for (const id of ['find-the-rule.x', 'find-the-rule.-1', 'figure-8.1']) {
     expect(findPuzzle(id)).toBeUndefined();
+  }
 });
 
 test('an ordinary election and write look the same, whichever rule is missing', async () => {
   const played = moves('timer n1, all, all, all, all, write n1, all, all, heartbeat n1, all, all');
   const correct = await boardAfter('find-the-rule.0', played, true);
-  for (const { id } of withVariants(puzzles.slice(-1)))
+  for (const { id } of withVariants(puzzles.slice(-1))) {
     expect(await boardAfter(id, played), id).toEqual(correct);
+  }
 });

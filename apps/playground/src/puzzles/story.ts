@@ -193,8 +193,9 @@ function entryName(log: NodeState['log'], index: number): string {
 
 function callSentence({ type, node, value, state }: Call, before: Call | undefined): string | null {
   if (state === (before?.state ?? 'waiting')) return null;
-  if (state === 'overwritten')
+  if (state === 'overwritten') {
     return `${node} reports to its client that “${value}” was overwritten.`;
+  }
   if (state === 'unanswered') {
     if (type === 'read') return `The read at ${node} ends without a result.`;
     return `The client of “${value}” gets no answer. For all it knows, the write may still commit.`;

@@ -33,8 +33,17 @@ export function beforeName(target: object, name: string, isFirst: boolean): void
   if (parent === undefined) return;
   layout = parent.get(name);
   if (layout !== undefined) return;
+  if (isIndex(name)) {
+    layout = parent;
+    return;
+  }
   if (layouts >= limit.layouts || name.length > limit.nameLength) return hashNames(target);
   layouts++;
   layout = new Map();
   parent.set(name, layout);
+}
+
+/** An engine keeps these names apart from the others, so they are no part of a layout. */
+function isIndex(name: string): boolean {
+  return /^(0|[1-9]\d*)$/.test(name) && Number(name) <= lastIndex;
 }

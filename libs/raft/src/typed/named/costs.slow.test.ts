@@ -27,6 +27,7 @@ const random = seededRandom();
 const shapes = [
   { name: 'a number as a name', make: () => ({ 231: 1 }) },
   { name: 'a name of its own', make: () => ({ [`n${Math.floor(random() * 1e9)}`]: 0.5 }) },
+  { name: 'a number of its own', make: () => ({ [Math.floor(random() * 1e6)]: 1 }) },
   { name: 'an empty Map and Set', make: () => [new Map(), new Set()] },
   { name: 'few bytes', make: () => new Uint8Array(4) },
   ...Array.from({ length: isDeep ? 216 : 3 }, (_, seed) => shapeOf(seed)),

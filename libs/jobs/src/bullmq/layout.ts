@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { checkContent } from '@quorate/client/internals';
 import type { JobState } from 'bullmq';
 import { nextMicrosecond } from '../next-microsecond.js';
@@ -43,13 +42,7 @@ export const states = [
 /** A `hold` keeps a parent waiting while more of its children are being added. */
 export type Link = 'unprocessed' | 'processed' | 'ignored' | 'failed' | 'hold';
 
-const maxNameBytes = 200;
-export const processName = randomBytes(6).toString('hex');
-
-/** No other call in any process returns the same. Later names sort after earlier names. */
-export function uniqueName(): string {
-  return nextMicrosecond().toString(36).padStart(11, '0') + processName;
-}
+export const maxNameBytes = 200;
 
 /** Text that sorts like the number. */
 export function sortable(number: number, digits = 15): string {
@@ -61,6 +54,12 @@ export function nextOrder(isFirst = false): string {
   const now = nextMicrosecond();
   const place = isFirst ? Number.MAX_SAFE_INTEGER - now : now;
   return (isFirst ? 'a' : 'b') + place.toString(36).padStart(11, '0');
+}
+
+/** When `nextOrder` has returned this, in milliseconds since 1970. */
+function timeOfOrder(order: string): number {
+  const place = parseInt(order.slice(1), 36);
+  return (order.startsWith('a') ? Number.MAX_SAFE_INTEGER - place : place) / 1000;
 }
 
 /** undefined for a name such as `paused`, which no job has. */
@@ -134,6 +133,12 @@ export class Layout {
   /** The time or the priority in a ticket; 0 for a waiting job. */
   numberIn(ticket: string): number {
     return parseInt(ticket.slice(this.#startOfPlace(ticket)), 10) || 0;
+  }
+
+  /** When a ticket was written, in milliseconds since 1970. */
+  writtenAt(ticket: string): number {
+    const [place = ''] = ticket.slice(this.#startOfPlace(ticket)).split('/');
+    return timeOfOrder(place.slice(place.indexOf('-') + 1));
   }
 
   links(folder: string, link: Link): string {

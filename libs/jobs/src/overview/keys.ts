@@ -1,10 +1,37 @@
 // Recognises the keys that the two files `layout.ts` describe. It imports nothing, so a page can load it first.
 
 const ofQuorate =
-  /queues\/([^/]+)\/v1\/(?:bell$|(?:jobs|waiting|delayed|stalled|running|failed|workers)\/)/;
-const ofBullmq = /bullmq\/v1\/(?:(?:queues|clients)\/([^/]+)\/)?/;
+  /queues\/([^/]+)\/v1\/(?=bell$|(?:jobs|waiting|delayed|stalled|running|failed|workers)\/)/;
+const ofBullmq = /bullmq\/v1\/(?:queues\/((?:[^/%]|%25|%2F)+)\/)?/;
+/** The first match counts, because the id of a job can look like a key. */
+const ofEither = new RegExp(`${ofQuorate.source}|${ofBullmq.source}`);
+
+export interface QueueAddress {
+  readonly kind: 'quorate' | 'bullmq';
+  /** The prefix of the queue's client. */
+  readonly prefix: string;
+  /** The name of a queue of BullMQ begins with BullMQ's own prefix: `bull:mail`. */
+  readonly name: string;
+}
+
+export interface FoundQueue extends QueueAddress {
+  /** The keys of the queue's jobs begin with this. */
+  readonly root: string;
+}
 
 /** Whether a key or a lock belongs to `quorate/queue` or to BullMQ, under any prefix of a client. */
 export function isQueueKey(key: string): boolean {
-  return ofQuorate.test(key) || ofBullmq.test(key);
+  return ofEither.test(key);
+}
+
+/** null also for the keys that BullMQ's queues share. */
+export function queueOfKey(key: string): FoundQueue | null {
+  const match = ofEither.exec(key);
+  if (match === null) return null;
+  const [start, name, escapedName] = match;
+  const prefix = key.slice(0, match.index);
+  const root = prefix + start;
+  if (name !== undefined) return { kind: 'quorate', prefix, name, root };
+  if (escapedName === undefined) return null;
+  return { kind: 'bullmq', prefix, name: decodeURIComponent(escapedName), root };
 }

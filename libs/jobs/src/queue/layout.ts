@@ -90,17 +90,17 @@ export function workerIn(bell: string): string | null {
 }
 
 export class Layout {
-  readonly #root: string;
+  readonly root: string;
   readonly bell: string;
 
   constructor(readonly name: string) {
-    this.#root = `queues/${name}/v1/`;
-    this.bell = `${this.#root}bell`;
+    this.root = `queues/${name}/v1/`;
+    this.bell = `${this.root}bell`;
   }
 
   /** Without a name, this is the prefix of the whole folder. */
   key(folder: Folder, name = ''): string {
-    return `${this.#root}${folder}/${name}`;
+    return `${this.root}${folder}/${name}`;
   }
 
   keyOf({ state, place, attempts, id }: Ticket): string {
@@ -108,12 +108,12 @@ export class Layout {
   }
 
   ticketIn(key: string): Ticket {
-    const [state, place = '', attempts, ...id] = key.slice(this.#root.length).split('/');
+    const [state, place = '', attempts, ...id] = key.slice(this.root.length).split('/');
     return { state: state as Ticket['state'], place, attempts: Number(attempts), id: id.join('/') };
   }
 
   folderOf(key: string): Folder {
-    return key.slice(this.#root.length, key.indexOf('/', this.#root.length)) as Folder;
+    return key.slice(this.root.length, key.indexOf('/', this.root.length)) as Folder;
   }
 
   /** The id in any key of a job. */
@@ -125,6 +125,10 @@ export class Layout {
 
   put(ticket: Ticket, lastError = ''): Operation {
     return { type: 'set', key: this.keyOf(ticket), value: lastError };
+  }
+
+  putJob(ticket: Ticket, json: string): Operation[] {
+    return [{ type: 'set', key: this.key('jobs', ticket.id), value: json }, this.put(ticket)];
   }
 
   /** Tells all workers that there are new tickets, or that this worker has claimed jobs. */

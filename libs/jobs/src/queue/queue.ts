@@ -9,14 +9,19 @@ import {
   warnOnce,
 } from '@quorate/client/internals';
 import { type AddResult, addJob, addNamedJob } from './additions.js';
-import { Layout, type Ticket, ticketAfter, ticketWithNewId } from './layout.js';
+import { changeJob, pendingFolders } from './change-job.js';
+import { Layout, ticketAfter, ticketWithNewId } from './layout.js';
 import { type AddOptions, type JobHandler, type WorkOptions, workSettings } from './options.js';
-import { type JobKeys, type JobState, type StoredJob, StoredJobs } from './stored-jobs.js';
+import {
+  type JobKeys,
+  type JobState,
+  jobStates,
+  type StoredJob,
+  StoredJobs,
+} from './stored-jobs.js';
 import { WorkerContext } from './worker/context.js';
 import { Worker } from './worker/worker.js';
 
-const states: readonly JobState[] = ['waiting', 'delayed', 'running', 'failed'];
-const pendingFolders = ['waiting', 'delayed', 'stalled'];
 const maxIdBytes = 512;
 const maxDelayMs = 100 * 365 * 24 * 60 * 60 * 1000;
 
@@ -70,7 +75,7 @@ export class Queue<T> {
     const isNamed = options.id !== undefined;
     const delayMs = delayOf(options);
     const ticket = isNamed ? ticketAfter(delayMs, idOf(options.id)) : ticketWithNewId(delayMs);
-    const writes = this.#operationsOf(ticket, jsonOf(data));
+    const writes = this.#layout.putJob(ticket, jsonOf(data));
     if (looksLikeNameAndData(data, options)) {
       warnOnce(
         `A job of the queue '${this.name}' has one word as its data, and an id. If that word is meant as a name: a job has no name, so call add(data, options).`,
@@ -87,7 +92,7 @@ export class Queue<T> {
   operationsToAdd(data: T, options: Pick<AddOptions, 'delayMs'> = {}): Operation[] {
     checkNames('operationsToAdd', options, ['delayMs']);
     const ticket = ticketWithNewId(delayOf(options));
-    return [...this.#operationsOf(ticket, jsonOf(data)), this.#layout.ring()];
+    return [...this.#layout.putJob(ticket, jsonOf(data)), this.#layout.ring()];
   }
 
   /**
@@ -102,15 +107,7 @@ export class Queue<T> {
 
   /** Each number is a read of its own, so a job that moves meanwhile may be counted twice or not at all. */
   async counts(): Promise<JobCounts> {
-    const count = (state: keyof JobCounts | 'stalled') => this.#db.count(this.#layout.key(state));
-    const [waiting, delayed, stalled, running, failed] = await Promise.all([
-      count('waiting'),
-      count('delayed'),
-      count('stalled'),
-      count('running'),
-      count('failed'),
-    ]);
-    return { waiting, delayed: delayed + stalled, running, failed };
+    return this.#stored.counts();
   }
 
   /** null if the job has finished, or was never added. */
@@ -124,7 +121,7 @@ export class Queue<T> {
     state: JobState,
     options: { readonly limit?: number | undefined } = {},
   ): AsyncGenerator<StoredJob<T>, void> {
-    must(states.includes(state), `Pass one of these states to list: ${states.join(', ')}.`);
+    must(jobStates.includes(state), `Pass one of these states to list: ${jobStates.join(', ')}.`);
     checkNames('list', options, ['limit']);
     yield* this.#stored.list(state, options.limit ?? Infinity);
   }
@@ -154,14 +151,14 @@ export class Queue<T> {
     const [ticket, json] = [ticketAfter(delayOf(options), idOf(id)), jsonOf(data)];
     return this.#change(id, pendingFolders, (keys) => {
       const { attempts } = this.#stored.describe(keys);
-      return [...this.#operationsOf({ ...ticket, attempts }, json), this.#layout.ring()];
+      return [...this.#layout.putJob({ ...ticket, attempts }, json), this.#layout.ring()];
     });
   }
 
   /** Gives a failed job all its attempts again. Returns false if no failed job has this id. */
   async retry(id: string | number): Promise<boolean> {
     return this.#change(id, ['failed'], ({ data }) => [
-      ...this.#operationsOf(ticketAfter(0, idOf(id)), data.text()),
+      ...this.#layout.putJob(ticketAfter(0, idOf(id)), data.text()),
       this.#layout.ring(),
     ]);
   }
@@ -171,33 +168,12 @@ export class Queue<T> {
     return this.#change(id, ['failed'], () => []);
   }
 
-  /** If the job is in one of the folders, one transaction removes its keys and writes the replacement. */
-  async #change(
+  #change(
     id: string | number,
     folders: readonly string[],
     replacement: (keys: JobKeys) => Operation[],
   ): Promise<boolean> {
-    return this.#db.keepOpen(async (db) => {
-      const limit = timeLimit(db.timeoutMs);
-      for (;;) {
-        const keys = await new StoredJobs(db, this.#layout).find(idOf(id), limit);
-        if (keys === null) return false;
-        const { data, status } = keys;
-        if (!folders.includes(status ? this.#layout.folderOf(status.key) : 'failed')) return false;
-        const entries = status ? [data, status] : [data];
-        const unchanged = entries.map(({ key, index }) => ({ key, index }));
-        const removals = entries.map(({ key }) => ({ type: 'remove', key }) as const);
-        const then = [...removals, ...replacement(keys)];
-        if ((await db.txn({ if: unchanged, then }, limit())).succeeded) return true;
-      }
-    });
-  }
-
-  #operationsOf(ticket: Ticket, json: string): Operation[] {
-    return [
-      { type: 'set', key: this.#layout.key('jobs', ticket.id), value: json },
-      this.#layout.put(ticket),
-    ];
+    return changeJob(this.#db, this.#layout, { id: idOf(id), folders, replacement });
   }
 }
 

@@ -1,4 +1,4 @@
-import { type Client, type Entry, QuorateError } from '@quorate/client';
+import { type Client, type Entry, QuorateError, type ReadOptions } from '@quorate/client';
 import type { TimeLimit } from '@quorate/client/internals';
 import { dueTimeOf, type Failure, firstTicketsOf, type Layout } from './layout.js';
 import { searchTicket, ticketFolders } from './ticket-search.js';
@@ -8,6 +8,8 @@ const pageSize = 32;
 
 /** A job is delayed until a worker takes it, also between its attempts. */
 export type JobState = 'waiting' | 'delayed' | 'running' | 'failed';
+
+export const jobStates: readonly JobState[] = ['waiting', 'delayed', 'running', 'failed'];
 
 export interface StoredJob<T = unknown> {
   readonly id: string;
@@ -39,9 +41,9 @@ export class StoredJobs<T> {
   ) {}
 
   /** null if the queue has no job with this id. */
-  async find(id: string, limit: TimeLimit): Promise<JobKeys | null> {
+  async find(id: string, limit: TimeLimit, lastKey?: string): Promise<JobKeys | null> {
     const { db, layout } = this;
-    let likelyKeys = firstTicketsOf(id).map((ticket) => layout.keyOf(ticket));
+    let likelyKeys = lastKey ? [lastKey] : firstTicketsOf(id).map((ticket) => layout.keyOf(ticket));
     for (let misses = 0; limit().timeoutMs > 1;) {
       const keys = [layout.key('jobs', id), layout.key('failed', id), ...likelyKeys];
       const [data, ...others] = await Promise.all(keys.map((key) => db.getEntry(key, limit())));
@@ -56,30 +58,61 @@ export class StoredJobs<T> {
     throw new QuorateError('timeout', message, { retryable: true });
   }
 
+  async counts(options?: ReadOptions): Promise<Record<JobState, number>> {
+    const count = (state: JobState | 'stalled') => this.db.count(this.layout.key(state), options);
+    const [waiting, delayed, stalled, running, failed] = await Promise.all([
+      count('waiting'),
+      count('delayed'),
+      count('stalled'),
+      count('running'),
+      count('failed'),
+    ]);
+    return { waiting, delayed: delayed + stalled, running, failed };
+  }
+
   async *list(state: JobState, limit: number): AsyncGenerator<StoredJob<T>, void> {
     const page: Entry[] = [];
-    let left = limit;
-    for (const folder of state === 'delayed' ? (['stalled', state] as const) : [state]) {
-      for await (const status of this.db.list(this.layout.key(folder), { limit: left })) {
-        left--;
-        if (page.push(status) === pageSize) yield* await this.#withData(page.splice(0));
-      }
+    for await (const status of this.statuses(state, { limit })) {
+      if (page.push(status) === pageSize) yield* await this.#withData(page.splice(0));
     }
     yield* await this.#withData(page);
   }
 
+  /** The tickets or failures of the jobs in a state. `after` is the key of one of them. */
+  async *statuses(
+    state: JobState,
+    options: ReadOptions & { readonly limit: number; readonly after?: string | undefined },
+  ): AsyncGenerator<Entry, void> {
+    const { db, layout } = this;
+    let { after, limit } = options;
+    for (const folder of state === 'delayed' ? (['stalled', state] as const) : [state]) {
+      if (after !== undefined && layout.folderOf(after) !== folder) continue;
+      for await (const status of db.list(layout.key(folder), { ...options, after, limit })) {
+        limit--;
+        yield status;
+      }
+      after = undefined;
+    }
+  }
+
   describe({ data, status }: JobKeys): StoredJob<T> {
+    return {
+      id: this.layout.idIn(data.key),
+      data: data.json() as T,
+      ...this.describeStatus(status),
+    };
+  }
+
+  describeStatus(status: Entry | null): Omit<StoredJob, 'id' | 'data'> {
     const { layout } = this;
-    const job = { id: layout.idIn(data.key), data: data.json() as T };
-    if (status === null) return { ...job, state: 'failed', attempts: 0 };
+    if (status === null) return { state: 'failed', attempts: 0 };
     if (layout.folderOf(status.key) === 'failed') {
       const [failedAt, attempts, error] = status.json() as Failure;
-      return { ...job, state: 'failed', attempts, error, failedAt };
+      return { state: 'failed', attempts, error, failedAt };
     }
     const ticket = layout.ticketIn(status.key);
     const state = ticket.state === 'stalled' ? 'delayed' : ticket.state;
     return {
-      ...job,
       state,
       attempts: ticket.attempts,
       ...(state === 'delayed' && { dueAt: Math.floor(dueTimeOf(ticket)) }),

@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
 import { hasCode } from '@quorate/client/internals';
-import { uniqueName } from '../layout.js';
+import { uniqueName } from '../unique-name.js';
 import type { QueueAccess } from '../queue-access.js';
 import { pause } from '../steps/patience.js';
 

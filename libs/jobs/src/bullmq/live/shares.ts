@@ -1,4 +1,4 @@
-import { processName } from '../layout.js';
+import { processName } from '../unique-name.js';
 
 /** How long a process keeps to its share after a conflict. */
 const sharingMs = 5000;

@@ -1,5 +1,5 @@
 import { type JobRecord, keyOfParent, type NewJob } from '../job-record.js';
-import { uniqueName } from '../layout.js';
+import { uniqueName } from '../unique-name.js';
 import { deduplicate } from './deduplication.js';
 import { asChild, Parent } from './parent.js';
 import type { QueueDraft } from './queue-draft.js';

@@ -1,5 +1,5 @@
 import type { JobRecord } from '../job-record.js';
-import { uniqueName } from '../layout.js';
+import { uniqueName } from '../unique-name.js';
 import type { QueueDraft } from './queue-draft.js';
 
 const maxRemovedRows = 100;

@@ -1,5 +1,6 @@
 import type { Child, JobRecord, NewJob } from '../job-record.js';
-import { type Link, uniqueName } from '../layout.js';
+import type { Link } from '../layout.js';
+import { uniqueName } from '../unique-name.js';
 import type { QueueDraft } from './queue-draft.js';
 
 /** A job with its links to its children. Children that complete at the same time do not conflict, because they do not write its record. */

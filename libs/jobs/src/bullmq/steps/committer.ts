@@ -1,5 +1,6 @@
 import { type CallOptions, QuorateError } from '@quorate/client';
-import { root, uniqueName } from '../layout.js';
+import { root } from '../layout.js';
+import { uniqueName } from '../unique-name.js';
 import type { Draft, Write } from './draft.js';
 import { isStoreFull } from './patience.js';
 import type { Store } from './store.js';

@@ -1,4 +1,4 @@
-import { uniqueName } from '../layout.js';
+import { uniqueName } from '../unique-name.js';
 import type { Write } from './draft.js';
 
 // A stream has one key for the events of each transaction. Their order is that of the keys' indexes, so writers need no shared

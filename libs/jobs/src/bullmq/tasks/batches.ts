@@ -1,5 +1,6 @@
 import { QuorateError } from '@quorate/client';
-import { root, sortable, uniqueName } from '../layout.js';
+import { root, sortable } from '../layout.js';
+import { uniqueName } from '../unique-name.js';
 import type { QueueAccess } from '../queue-access.js';
 import { type Added, type Addition, addOneOfMany } from '../rules/add.js';
 import type { QueueDraft } from '../rules/queue-draft.js';

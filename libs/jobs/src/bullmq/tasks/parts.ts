@@ -1,5 +1,5 @@
 import { keyOfParent, spareBytes } from '../job-record.js';
-import { uniqueName } from '../layout.js';
+import { uniqueName } from '../unique-name.js';
 import type { Added, Addition } from '../rules/add.js';
 import { maxDataInRecord } from '../rules/queue-draft.js';
 

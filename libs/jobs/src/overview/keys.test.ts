@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { isQueueKey, queueOfKey } from './keys.js';
+
+it.each([
+  ['queues/mail/v1/bell', 'quorate', '', 'mail'],
+  ['app:queues/bullmq/v1/failed/1', 'quorate', 'app:', 'bullmq'],
+  ['queues/queues/v1/v1/jobs/bullmq/v1/queues/b/meta', 'quorate', 'queues/', 'v1'],
+  ['a/bullmq/v1/queues/bull:b%2Fc/jobs/queues/d/v1/bell', 'bullmq', 'a/', 'bull:b/c'],
+])('finds the queue of the key %s', (key, kind, prefix, name) => {
+  expect(queueOfKey(key)).toMatchObject({ kind, prefix, name });
+});
+
+it("tells the keys of queues from an application's similar keys", () => {
+  const keys = ['queues/mail', 'queues/mail/v1/settings', 'bullmq/url', 'bullmq/v1/reserve'];
+  expect(keys.filter(isQueueKey)).toEqual(['bullmq/v1/reserve']);
+});

@@ -1,0 +1,33 @@
+import type { Client, Operation } from '@quorate/client';
+import { timeLimit } from '@quorate/client/internals';
+import type { Layout } from './layout.js';
+import { type JobKeys, StoredJobs } from './stored-jobs.js';
+
+export const pendingFolders = ['waiting', 'delayed', 'stalled'] as const;
+
+interface Change {
+  readonly id: string;
+  /** The key of the job's ticket when it was last seen. It saves a search. */
+  readonly lastKey?: string | undefined;
+  readonly folders: readonly string[];
+  readonly replacement: (keys: JobKeys) => Operation[];
+}
+
+/** If the job is in one of the folders, one transaction removes its keys and writes the replacement. */
+export function changeJob(client: Client, layout: Layout, change: Change): Promise<boolean> {
+  const { id, lastKey, folders, replacement } = change;
+  return client.keepOpen(async (db) => {
+    const limit = timeLimit(db.timeoutMs);
+    for (;;) {
+      const keys = await new StoredJobs(db, layout).find(id, limit, lastKey);
+      if (keys === null) return false;
+      const { data, status } = keys;
+      if (!folders.includes(status ? layout.folderOf(status.key) : 'failed')) return false;
+      const entries = status ? [data, status] : [data];
+      const unchanged = entries.map(({ key, index }) => ({ key, index }));
+      const removals = entries.map(({ key }) => ({ type: 'remove', key }) as const);
+      const then = [...removals, ...replacement(keys)];
+      if ((await db.txn({ if: unchanged, then }, limit())).succeeded) return true;
+    }
+  });
+}

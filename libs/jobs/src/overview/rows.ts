@@ -54,7 +54,7 @@ async function readFigures(db: Client, name: string, reading: Reading): Promise<
   const folders = counts.waiting + counts.delayed > 0 ? pendingFolders : [];
   const firsts = await Promise.all(folders.map((folder) => first(db, layout.key(folder), reading)));
   const times = firsts.flat().map((key) => Number(layout.ticketIn(key).place) / 1000);
-  return { ...counts, workers: locks && locks.items.length, firstDueAt: earliest(times) };
+  return { ...counts, workers: locks?.items.length ?? null, firstDueAt: earliest(times) };
 }
 
 async function readBullmqFigures(db: Client, name: string, reading: Reading): Promise<Figures> {
@@ -109,7 +109,8 @@ function earliest(times: readonly number[]): number | null {
 
 /** The client of an embedded node cannot list locks, and a token may cover only the jobs of a queue. */
 function nullIfRefused(error: unknown): null {
-  if (error instanceof QuorateError && (error.code === 'needs-server' || error.status === 403))
+  if (error instanceof QuorateError && (error.code === 'needs-server' || error.status === 403)) {
     return null;
+  }
   throw error;
 }

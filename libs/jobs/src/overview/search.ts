@@ -39,8 +39,9 @@ export async function findQueues(
       requests++;
       const { keys, next } = await readCandidates(db, { prefix, after, ...reading });
       for (const queue of keys.map(queueOfKey)) {
-        if (!queue?.root.startsWith(prefix) || found.has(queue.root) || !hasValidName(queue))
+        if (!queue?.root.startsWith(prefix) || found.has(queue.root) || !hasValidName(queue)) {
           continue;
+        }
         if (found.size === maxQueues) return false;
         found.set(queue.root, queue);
       }
@@ -106,8 +107,9 @@ async function listCandidates(db: Client, { prefix, ...options }: Range) {
   let examined = 0;
   for await (const { key } of db.list(prefix, { ...options, keysOnly: true })) {
     if (key.includes(partOfAllRoots)) keys.push(key);
-    if (keys.length === matchesInRequest || ++examined === keysInRequest)
+    if (keys.length === matchesInRequest || ++examined === keysInRequest) {
       return { keys, next: key };
+    }
   }
   return { keys, next: null };
 }

@@ -1,4 +1,5 @@
 import { Consistency } from '@quorate/contract';
+import { type JobState, jobStates } from '@quorate/jobs/overview';
 import { Argument, type Command, Option } from 'commander';
 import { snapshot } from './commands/backup.js';
 import { health, status, transfer } from './commands/cluster.js';
@@ -15,10 +16,20 @@ import {
   unlock,
 } from './commands/leases-and-locks.js';
 import { addMember, listMembers, promoteMember, removeMember } from './commands/members.js';
+import { changeFailedJobs, changeJob, listJobs, listQueues } from './commands/queues.js';
 import { increment, txn } from './commands/transactions.js';
 import { usage } from './commands/usage.js';
 import type { Context } from './context.js';
-import { fenceIn, indexIn, keepIn, topIn, ttlIn, waitIn, wholeNumberIn } from './option-values.js';
+import {
+  fenceIn,
+  indexIn,
+  keepIn,
+  limitIn,
+  topIn,
+  ttlIn,
+  waitIn,
+  wholeNumberIn,
+} from './option-values.js';
 
 /** Makes an action that runs a command with a client. The command gets its arguments, and then its options. */
 export type WithClient = <Args extends unknown[], Result>(
@@ -100,6 +111,7 @@ export function addClientCommands(program: Command, withClient: WithClient): voi
     )
     .action(withClient(snapshot, snapshotTimeoutMs));
   addCoordinationCommands(program, withClient);
+  addQueueCommands(program, withClient);
 }
 
 function addKeyCommands(program: Command, withClient: WithClient): void {
@@ -245,4 +257,54 @@ function addLockCommands(program: Command, withClient: WithClient): void {
     .description('take a lock from its holder, which may still be working')
     .option('--if-token <token>', 'only from the holder with this fencing token', wholeNumberIn)
     .action(withClient(unlock));
+}
+
+function addQueueCommands(program: Command, withClient: WithClient): void {
+  const queues = program
+    .command('queues')
+    .description('print the queues, or list, retry, remove, cancel or run their jobs')
+    .option('--prefix <prefix>', "the prefix of the queue's client")
+    .showHelpAfterError('`quorate queues --help` explains list, retry, remove, cancel and run.')
+    .action(withClient(listQueues));
+  const named = (name: string) => ({
+    name,
+    prefix: queues.opts<{ prefix?: string }>().prefix ?? '',
+  });
+  queues
+    .command('list <queue>')
+    .description('print the jobs in one state')
+    .addArgument(new Argument('<state>').choices(jobStates))
+    .option('--limit <number>', 'the most jobs to print', limitIn, 100)
+    .action(
+      withClient((context, name: string, state: JobState, { limit }: { limit: number }) =>
+        listJobs(context, named(name), state, limit),
+      ),
+    );
+  for (const [change, description] of [
+    ['retry', 'give a failed job all its attempts again'],
+    ['remove', 'remove a failed job'],
+  ] as const) {
+    queues
+      .command(`${change} <queue> [id]`)
+      .description(description)
+      .option('--all', 'all jobs that have failed until now')
+      .action(
+        withClient((context, name: string, id: string | undefined, options: { all?: true }) =>
+          changeFailedJobs(context, named(name), change, { id, ...options }),
+        ),
+      );
+  }
+  for (const [change, description] of [
+    ['cancel', 'remove a waiting or delayed job'],
+    ['run', 'make a delayed job due now'],
+  ] as const) {
+    queues
+      .command(`${change} <queue> <id>`)
+      .description(description)
+      .action(
+        withClient((context, name: string, id: string) =>
+          changeJob(context, named(name), change, id),
+        ),
+      );
+  }
 }

@@ -46,6 +46,12 @@ export function topIn(text: string): number {
   throw new InvalidArgumentError('Give a number from 1 to 100.');
 }
 
+export function limitIn(text: string): number {
+  const number = wholeNumberIn(text);
+  if (number >= 1) return number;
+  throw new InvalidArgumentError('Give a number of at least 1.');
+}
+
 export function keepIn(text: string): number {
   const number = wholeNumberIn(text);
   if (number >= 1) return number;

@@ -68,7 +68,7 @@ function write(stream: NodeJS.WriteStream, text: string | Uint8Array): Promise<v
 export function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
   const lines = [header, ...rows];
   const widths = header.map((_, column) =>
-    Math.max(...lines.map((cells) => cells[column]?.length ?? 0)),
+    lines.reduce((width, cells) => Math.max(width, cells[column]?.length ?? 0), 0),
   );
   const text = lines.map((cells) =>
     cells

@@ -22,7 +22,7 @@ export interface ProcessIo extends Omit<Context, 'client' | 'json'> {
 const exitCodesHelp = `
 Without a command, quorate starts a local cluster with its dashboard, and takes the options of \`start\`.
 
-Exit codes: 0 done, 1 failed and nothing was changed, 2 invalid arguments, 3 key, lease or member not found,
+Exit codes: 0 done, 1 failed and nothing was changed, 2 invalid arguments, 3 key, lease, member, queue or job not found,
 4 condition failed or lock held, 5 the change, or a part of it, may have been applied.`;
 
 /** How long a node of a repeated `--url` may take to name its cluster. */

@@ -8,6 +8,7 @@
   import { rootOf } from './logic/root.js';
   import { useDrafts } from './state/drafts.js';
   import { LiveStore, provideLiveStore } from './state/live-store.svelte.js';
+  import JobsTab from './components/JobsTab.svelte';
   import KeysTab from './components/KeysTab.svelte';
   import LeasesTab from './components/LeasesTab.svelte';
   import LocksTab from './components/LocksTab.svelte';
@@ -16,8 +17,8 @@
   import StatesTab from './components/StatesTab.svelte';
   import Transfers from './components/Transfers.svelte';
 
-  const tabs = ['keys', 'leases', 'locks', 'states'] as const;
-  const titles = { keys: 'Keys', leases: 'Leases', locks: 'Locks', states: 'States' };
+  const tabs = ['keys', 'jobs', 'leases', 'locks', 'states'] as const;
+  const titles = { keys: 'Keys', jobs: 'Jobs', leases: 'Leases', locks: 'Locks', states: 'States' };
 
   const access = useAccess();
   const cluster = useCluster();
@@ -52,7 +53,7 @@
     }),
   );
   // The playground runs no applications.
-  const shownTabs = isSimulated ? tabs.filter((one) => one !== 'states') : tabs;
+  const shownTabs = isSimulated ? tabs.filter((one) => one !== 'states' && one !== 'jobs') : tabs;
 
   // With a new leader, failed reads can succeed, and the times to expiry may differ.
   const leader = $derived(cluster.present.leadership.leader);
@@ -106,7 +107,7 @@
     </p>{/if}
   {#if access.limits && tab !== 'keys' && tab !== 'locks'}<p class="note">
       Your token is limited, and sees only the
-      {tab === 'leases' ? 'leases of its name' : 'states within its prefixes'}.
+      {tab === 'leases' ? 'leases of its name' : `${tab} within its prefixes`}.
     </p>{/if}
   {#if source === null}
     <p class="card pane note">
@@ -114,6 +115,8 @@
     </p>
   {:else if tab === 'keys'}
     {#key root}<KeysTab {prefix} />{/key}
+  {:else if tab === 'jobs'}
+    <JobsTab />
   {:else if tab === 'leases'}
     <LeasesTab />
   {:else if tab === 'locks'}
@@ -164,6 +167,12 @@
   @media (width < 40rem) {
     nav {
       width: 100%;
+    }
+
+    a {
+      flex: auto;
+      padding-inline: 0;
+      text-align: center;
     }
 
     .bar :global(.field) {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { sizeText } from '@quorate/contract';
   import { type CheckedImport, checkImport, itemsIn } from '@quorate/client/transfer';
+  import { isQueueKey } from '@quorate/jobs/keys';
   import { problemOf } from '../../../api/failure.js';
   import { integer } from '../../../text/notation.js';
   import { count } from '../../../text/phrases.js';
@@ -9,6 +10,7 @@
   import { importKeys } from '../state/transfers.js';
   import JobDialog from './JobDialog.svelte';
   import KeySample from './KeySample.svelte';
+  import QueueWarning from './QueueWarning.svelte';
   import { failureText } from '../../../text/failure.js';
 
   const { onclose }: { onclose: () => void } = $props();
@@ -48,6 +50,11 @@
     for (const { key } of itemsIn(text)) if (keys.push(key) === sampleSize) break;
     return keys;
   }
+
+  function hasQueue({ text }: CheckedImport): boolean {
+    for (const { key } of itemsIn(text)) if (isQueueKey(key)) return true;
+    return false;
+  }
 </script>
 
 <JobDialog
@@ -67,6 +74,7 @@
   {#if refusal !== null}<p class="problem" role="alert">{refusal}</p>{/if}
   {#if input}
     <KeySample keys={firstKeys(input)} {total} />
+    <QueueWarning hasQueue={hasQueue(input)} />
     {#each input.warnings as warning (warning)}<p class="warning" role="status">{warning}</p>{/each}
   {/if}
   <p class="note">Keys with the same names are overwritten. This cannot be undone.</p>

@@ -6,6 +6,7 @@
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
   import ConflictView from './ConflictView.svelte';
+  import QueueWarning from './QueueWarning.svelte';
   import { integer } from '../../../text/notation.js';
   import { failureText } from '../../../text/failure.js';
 
@@ -76,6 +77,7 @@
       />
     </label>
   {/if}
+  <QueueWarning key={edit.key} />
   {#if edit.conflict}
     <ConflictView
       write={edit}

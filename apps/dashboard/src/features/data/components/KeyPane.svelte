@@ -12,6 +12,7 @@
   import { useWhyNot } from '../state/why-not.js';
   import KeyFacts from './KeyFacts.svelte';
   import PaneHead from './PaneHead.svelte';
+  import QueueWarning from './QueueWarning.svelte';
   import ReadProblem from './ReadProblem.svelte';
   import ValueView from './ValueView.svelte';
 
@@ -107,6 +108,7 @@
         <ActionButton action={removal} />
       {/if}
     </div>
+    <QueueWarning {key} />
     {#if whyNot(key)}<p class="note">{whyNot(key)}</p>{/if}
     {#if confirmation.isArmed(removal.id)}<p class="problem" id="{removal.id}-impact">
         Deletes the key on every node. You can undo it until someone writes the key. Esc cancels.

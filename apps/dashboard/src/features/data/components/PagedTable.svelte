@@ -15,17 +15,19 @@
     ) => Promise<{ items: Item[]; next: string | number | null }>;
     readonly idOf: (item: Item) => string | number;
     readonly empty: string;
+    /** Whether it follows the node's log. Otherwise it reads again only after a failure. */
+    readonly isLive?: boolean;
     /** Gets the page time of the read, too. */
     readonly row: Snippet<[Item, number]>;
   }
-  /** One page of leases or locks, which follows the node's log. */
-  const { name, columns, read, idOf, empty, row }: Props = $props();
+  /** One page of leases, locks or jobs. */
+  const { name, columns, read, idOf, empty, isLive = true, row }: Props = $props();
 
   const store = useLiveStore();
   const cursors = $state<string[]>([]);
   const after = $derived(cursors.at(-1) ?? '');
   const page = new LiveRead(
-    () => `${store.logRevision} ${after}`,
+    (): string => `${isLive || problem ? store.logRevision : 0} ${after}`,
     (source) => read(source, after),
   );
   const { answer, problem } = $derived(page);

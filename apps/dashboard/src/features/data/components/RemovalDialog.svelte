@@ -6,8 +6,10 @@
   import { Job } from '../state/job.svelte.js';
   import { readJson, removePrefix, type Source } from '../state/kv-api.js';
   import { LiveRead } from '../state/live-read.svelte.js';
+  import { searchQueues } from '../state/queues.js';
   import JobDialog from './JobDialog.svelte';
   import KeySample from './KeySample.svelte';
+  import QueueWarning from './QueueWarning.svelte';
   import { failureText } from '../../../text/failure.js';
 
   const { title, prefix, onclose }: { title: string; prefix: string; onclose: () => void } =
@@ -19,10 +21,15 @@
   const job = new Job();
   // Read once: a number that keeps changing could not be typed.
   const first = new LiveRead(() => 0, readExtent);
+  const search = new LiveRead(
+    () => 0,
+    (source) => searchQueues(source, [prefix]),
+  );
+  const found = $derived(search.answer?.value);
   /** Set if the keys had changed when the user confirmed. The page asks again only once, or busy keys could not be deleted. */
   let changed = $state.raw<Awaited<ReturnType<typeof readExtent>> | null>(null);
   let isChecking = $state(false);
-  const extent = $derived(changed ?? first.answer?.value);
+  const extent = $derived(found || search.problem ? (changed ?? first.answer?.value) : undefined);
   const total = $derived(extent?.total ?? 0);
   const mustType = $derived(total > typedAbove && !isSimulated);
   let typed = $state('');
@@ -80,6 +87,11 @@
         : `${count(total, 'key')} will be deleted on every node. This cannot be undone:`}
     </p>
     <KeySample {...extent} />
+    <!-- A search that did not reach its end may have missed a queue. -->
+    <QueueWarning
+      key={extent.keys[0] ?? ''}
+      hasQueue={!found?.isComplete || found.queues.length > 0}
+    />
   {/if}
   {#if !extent || first.problem}
     <p role="status">{first.problem ? failureText(first.problem) : 'Reading…'}</p>

@@ -5,6 +5,7 @@ import {
   exportLines,
   writeImport,
 } from '@quorate/client/transfer';
+import { ManagedQueue, type QueueAddress } from '@quorate/jobs/overview';
 import { clientOptions } from '../../../api/request.js';
 import { download } from '../../../ui/download.js';
 import type { Source } from './kv-api.js';
@@ -42,6 +43,20 @@ export async function* exportKeys(source: Source, prefix: string): AsyncGenerato
   }
   yield parts.length * linesInBlob + lines.length;
   download(new Blob([...parts, ...lines]), fileName('jsonl'));
+}
+
+/** Yields the number of jobs. */
+export async function* changeFailedJobs(
+  source: Source,
+  queue: QueueAddress,
+  change: 'retry' | 'remove',
+): AsyncGenerator<number> {
+  const client = clientOf(source);
+  try {
+    yield* new ManagedQueue(client, queue).changeFailed(change);
+  } finally {
+    await client.close();
+  }
 }
 
 /** Yields the number of bytes. */

@@ -1,0 +1,43 @@
+<script lang="ts">
+  import { useAccess, useRouter } from '../../../state/context.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
+  import { liveSearch } from '../state/queues.js';
+  import QueueTable from './QueueTable.svelte';
+  import ReadProblem from './ReadProblem.svelte';
+
+  const { within }: { within: string } = $props();
+
+  const [access, router, store] = [useAccess(), useRouter(), useLiveStore()];
+  const prefixes = $derived(within ? [within] : (access.limits?.read ?? ['']));
+  const search = liveSearch(
+    () => prefixes,
+    () => store.logRevision,
+  );
+  const found = $derived(search.answer?.value);
+</script>
+
+{#if found?.isComplete === false}<p class="warning" role="status">
+    The search has reached its limit, so there may be more queues.
+  </p>{/if}
+{#if found?.isComplete === false || within}
+  <label class="field">
+    Search only under this prefix
+    <input
+      value={within}
+      onchange={({ currentTarget }) => router.set({ within: currentTarget.value })}
+    />
+  </label>
+{/if}
+{#if found?.queues.length}
+  <QueueTable queues={found.queues} />
+  <p class="note">
+    Click a number to see its jobs. A job between two attempts is delayed. For BullMQ, use Bull
+    Board.
+  </p>
+{:else if search.problem}
+  <ReadProblem problem={search.problem} />
+{:else}
+  <p class="note">
+    {found ? 'No queue was found. A queue appears here with its first job.' : 'Searching…'}
+  </p>
+{/if}

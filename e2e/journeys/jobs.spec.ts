@@ -1,0 +1,70 @@
+import { connect } from '@quorate/client';
+import { queue } from '@quorate/jobs/queue';
+import { accessibilityViolations } from '../support/accessibility.js';
+import { expect, test } from '../support/test.js';
+
+test('a user finds why a mail was not sent, and sends it', async ({ cluster, dashboard, page }) => {
+  await using db = connect(await cluster.urlOf('n1'));
+  const mail = queue<string>(db.withPrefix('shop/'), 'mail');
+  const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  for (const id of ['a', 'b', 'c', 'd', 'e']) await mail.add(`<i>${id}</i>`, { id });
+  await page.getByRole('link', { name: 'Data', exact: true }).click();
+  await page.getByRole('link', { name: 'Jobs', exact: true }).click();
+  await expect(page.getByRole('row', { name: 'shop/mail' })).toContainText('No worker');
+  await page.getByRole('link', { name: '5 waiting' }).click();
+  await click('Cancel e');
+  await click('Delete job');
+  await expect(page.getByText('Cancelled')).toBeVisible();
+
+  let isDown = true;
+  const sent: string[] = [];
+  const send = ({ id }: { id: string }) => {
+    if (isDown) throw new Error('<b>SMTP 550</b>');
+    sent.push(id);
+  };
+  void mail.work(send, { attempts: 1, onError: () => undefined });
+  await page.getByRole('link', { name: '4 failed' }).click();
+  await expect(page.getByRole('row', { name: '<i>a</i>' })).toContainText('<b>SMTP 550</b>');
+  const place = new URL(page.url()).hash.slice(2);
+  expect(await accessibilityViolations(dashboard, [place])).toEqual([]);
+
+  isDown = false;
+  const nextButton = page.getByRole('button', { name: 'Retry b' });
+  const before = await nextButton.boundingBox();
+  await click('Retry a');
+  await expect(page.getByRole('link', { name: '3 failed' })).toBeVisible();
+  expect(await nextButton.boundingBox()).toEqual(before);
+  await click('Remove b');
+  await click('Delete job');
+  await expect(page.getByText('Removed', { exact: true })).toBeVisible();
+  await click('Retry all…');
+  await click('Retry all');
+  await expect(page.getByRole('dialog')).toContainText('2 jobs retried');
+  await expect.poll(() => sent.toSorted()).toEqual(['a', 'c', 'd']);
+});
+
+test('Data warns before it changes a key of a queue', async ({ cluster, dashboard, page }) => {
+  await using db = connect(await cluster.urlOf('n1'));
+  await db.set('shop/a/1', '');
+  await queue(db.withPrefix('shop/'), 'mail').add(1, { id: 1 });
+  const key = 'shop/queues/mail/v1/jobs/1';
+  const warning = page.locator('[data-field="queue-warning"]');
+  await dashboard.goTo(`data?key=${key}`);
+  await expect(warning).toBeVisible();
+  await page.getByRole('button', { name: 'Edit' }).click();
+  await expect(page.getByTestId('editor').locator(warning)).toBeVisible();
+
+  const warnings = { 'shop/': 1, 'shop/queues/mail/v1/jobs/': 1, 'shop/a/': 0 };
+  for (const [prefix, count] of Object.entries(warnings)) {
+    await dashboard.goTo(`data?prefix=${prefix}`);
+    await page.getByRole('button', { name: `Delete all keys in ${prefix}…` }).click();
+    await expect(page.getByRole('dialog')).toContainText('will be deleted');
+    await expect(warning).toHaveCount(count);
+    await page.keyboard.press('Escape');
+  }
+
+  await page.getByRole('button', { name: 'Import…' }).click();
+  const buffer = Buffer.from(`{"key":"a","value":""}\n{"key":"${key}","value":"2"}\n`);
+  await page.getByLabel('A file').setInputFiles({ name: 'keys', mimeType: 'text/plain', buffer });
+  await expect(warning).toBeVisible();
+});

@@ -8,8 +8,9 @@ test('a user finds why a mail was not sent, and sends it', async ({ cluster, das
   const mail = queue<string>(db.withPrefix('shop/'), 'mail');
   const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
   for (const id of ['a', 'b', 'c', 'd', 'e']) await mail.add(`<i>${id}</i>`, { id });
-  await page.getByRole('link', { name: 'Data', exact: true }).click();
-  await page.getByRole('link', { name: 'Jobs', exact: true }).click();
+  await page.reload();
+  await expect(dashboard.main).toContainText('1 queue without a worker');
+  await page.getByRole('link', { name: 'Jobs in 1 queue' }).click();
   await expect(page.getByRole('row', { name: 'shop/mail' })).toContainText('No worker');
   await page.getByRole('link', { name: '5 waiting' }).click();
   await click('Cancel e');

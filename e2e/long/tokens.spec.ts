@@ -1,7 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { connectNode } from '@quorate/client';
+import { type Client, connectNode } from '@quorate/client';
+import { queue } from '@quorate/jobs/queue';
 import { eventually, freePorts, Program } from '../../tools/test-kit/index.mjs';
 import { accessibilityViolations } from '../support/accessibility.js';
 import { Dashboard } from '../support/dashboard.js';
@@ -14,6 +15,7 @@ const tokens = `operator ${operator} admin\nwriter:teams/billing/ reader:shared*
 const ids = ['n1', 'n2', 'n3'];
 const { newFolder, start } = ownPrograms();
 const nodes = new Map<string, Program>();
+let admin: Client;
 let dir: string;
 /** Of a dashboard that connects to the cluster with the team's token. */
 let url: string;
@@ -38,7 +40,7 @@ test.beforeAll(async () => {
     nodes.set(id, start([node], env));
   }
   const nodeUrl = `http://127.0.0.1:${port}`;
-  const admin = connectNode(nodeUrl, { token: operator });
+  admin = connectNode(nodeUrl, { token: operator });
   for (const key of ['teams/billing/invoices/7', 'teams/sales/secret', 'shared-motd']) {
     await eventually(() => admin.set(key, 'hello'));
   }
@@ -90,6 +92,21 @@ test('a limited token sees the cluster and its own data, and no request of the p
   });
   expect(await accessibilityViolations(dashboard)).toEqual([]);
   expect(refused).toEqual([]);
+});
+
+test('a limited token sees only its own queues, and changes only those that it may write', async ({
+  page,
+}) => {
+  for (const prefix of ['teams/billing/', 'teams/sales/', 'shared/']) {
+    await queue(admin.withPrefix(prefix), 'mail').add(1, { id: 1 });
+  }
+  await page.goto(url);
+  await page.getByRole('link', { name: 'Jobs in 2 queues' }).click();
+  for (const [name, enabled] of Object.entries({ shared: false, billing: true })) {
+    await page.getByRole('row', { name }).getByRole('link', { name: '1 waiting' }).click();
+    await expect(page.getByRole('button', { name: 'Cancel 1' })).toBeEnabled({ enabled });
+    await page.goBack();
+  }
 });
 
 test('the verdict names a member whose tokens differ, until it has the same file', async ({

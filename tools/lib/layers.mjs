@@ -57,7 +57,7 @@ const table = [
   ['libs/http', only('contract')],
   ['libs/client', only('contract'), inBrowsers],
   ['libs/jobs', only('client', 'contract')],
-  ['libs/jobs/src/queue', inBrowsers],
+  ...each('libs/jobs/src', ['queue', 'overview'], inBrowsers),
   ['libs/kv', only('contract', 'raft'), inBrowsers],
   ['libs/services', only('contract', 'http', 'kv', 'raft'), inBrowsers],
   [

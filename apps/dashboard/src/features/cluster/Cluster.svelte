@@ -36,7 +36,14 @@
 </script>
 
 <div class="cluster">
-  <div class="verdict"><Verdict /></div>
+  <div class="verdict">
+    <Verdict />
+    {#if hasControls && !simulation && playhead.isLive}
+      {#await import('../data/JobsNotice.svelte').catch(() => null) then notice}
+        {#if notice}<notice.default />{/if}
+      {/await}
+    {/if}
+  </div>
   <div class="column">
     <div class="card ring" style:--nodes={nodes.length}>
       <Ring selected={selected?.id ?? null} {draft} />

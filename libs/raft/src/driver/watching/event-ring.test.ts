@@ -4,6 +4,8 @@ import { EventRing } from './event-ring.js';
 
 const adopted = (clusterId: string) => ({ type: 'adopted', clusterId }) as const;
 
+const session = { type: 'session-opened', session: 1, open: 1 } as const;
+
 function ringOf(count: number, capacity = 8): EventRing {
   const ring = new EventRing(() => 7, capacity);
   for (let i = 1; i <= count; i++) ring.push(adopted(`c${i}`));
@@ -73,6 +75,17 @@ describe('EventRing', () => {
     expect(events.map(({ seq }) => seq)).toEqual([13, 14]);
     expect(dropped).toBe(7);
     expect(ringOf(0).after(0, 10)).toEqual({ events: [], dropped: 0 });
+  });
+
+  it('keeps the events of the cluster, however many events the clients cause', async () => {
+    const ring = ringOf(0, 2);
+    for (const clusterId of ['a', 'b', 'c']) {
+      ring.push(adopted(clusterId));
+      for (let i = 0; i < 9; i++) ring.push(session);
+    }
+    ring.close();
+    expect((await all(ring.read(1))).join()).toBe('dropped 10,11,dropped 9,21,dropped 7,29,30');
+    expect(ring.after(11, 2)).toMatchObject({ events: [{ seq: 21 }, { seq: 29 }], dropped: 16 });
   });
 
   it('delivers a new event to a waiting reader', async () => {

@@ -14,3 +14,4 @@ export { onAbort } from './routing/on-abort.js';
 export { type TimeLimit, timeLimit } from './routing/time-limit.js';
 export { waitAtMost } from './routing/wait-at-most.js';
 export { hasNodeFunctions } from './runtime.js';
+export { isTopicKey } from './topic/keys.js';

@@ -13,6 +13,11 @@ export function keysOf(name: string) {
   };
 }
 
+/** Whether a key belongs to a topic, under any prefix of a client. The adapter for socket.io adds `servers/`. */
+export function isTopicKey(key: string): boolean {
+  return /topics\/[^/]+\/v1\/(?:count$|(?:messages|publishers|servers)\/)/.test(key);
+}
+
 /** How many messages a batch has. undefined for a batch of version 0.3, whose name lacks that part. */
 export function messageCountIn(key: string): number | undefined {
   const count = /\/\d+-\d+-(\d+)$/.exec(key)?.[1];

@@ -1,5 +1,7 @@
 import { randomUUID } from 'node:crypto';
+import { isTopicKey } from '@quorate/client/internals';
 import type { NodeStatus } from '@quorate/contract';
+import { isQueueKey } from '@quorate/jobs/keys';
 import type { KvResult, KvStateMachine } from '@quorate/kv';
 import type { Faults, LocalIdentity, RaftNode } from '@quorate/raft';
 import {
@@ -52,7 +54,7 @@ export function startServices(
   const run = randomUUID();
   const budget = new NodeBudget(memory.budgetBytes);
   const services = createServices(node, store, {
-    trace: new TraceService(node, run, store, states),
+    trace: new TraceService(node, run, store, states, (key) => isQueueKey(key) || isTopicKey(key)),
     faults: new FaultsService(node.status.id, faults),
     status: () => ({ ...statusOf(node, store), ...status?.() }),
     timing,

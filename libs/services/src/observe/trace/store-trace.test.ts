@@ -2,12 +2,14 @@ import { encodeCommand, type KvCommand, KvStateMachine } from '@quorate/kv';
 import { beforeEach, expect, it } from 'vitest';
 import { StoreTrace } from './store-trace.js';
 
+const isHidden = (name: string) => name.startsWith('hidden/');
+
 let machine: KvStateMachine;
 let trace: StoreTrace;
 let index: number;
 
 beforeEach(() => {
-  [machine, trace, index] = [new KvStateMachine(), new StoreTrace(), 0];
+  [machine, trace, index] = [new KvStateMachine(), new StoreTrace(isHidden), 0];
   machine.watch(trace);
 });
 
@@ -53,4 +55,15 @@ it('a new value of a lock and the revocation of an unknown lease have no effect'
   apply({ type: 'set-lock-value', name: 'jobs', token, value: Buffer.from('busy') });
   apply({ type: 'revoke-lease', lease: 99 });
   expect(trace.take()).toEqual([]);
+});
+
+it('hidden keys, their locks and their leases take no place of other names', () => {
+  const [worker, shared] = [grant(), grant()];
+  acquire('hidden/worker', worker, '');
+  for (const key of ['hidden/1', 'hidden/2', 'hidden/3', 'own']) set(key, shared);
+  for (const lease of [worker, shared]) apply({ type: 'revoke-lease', lease });
+  expect(trace.take()).toEqual([
+    { type: 'set', names: names('own') },
+    { type: 'lease-revoked', names: names('2'), keys: names('own'), locks: names() },
+  ]);
 });

@@ -11,6 +11,9 @@ export class StoreTrace implements StoreWatcher {
   readonly #leaseKeys = new Set<string>();
   #actions: NameSample | undefined;
 
+  /** @param isHidden whether to leave out a key or lock. A page cannot do that, because it gets only a few names. */
+  constructor(private readonly isHidden: (name: string) => boolean = () => false) {}
+
   /** The actions of named states since the previous call. */
   takeActions(): NameSample | undefined {
     const actions = this.#actions;
@@ -29,7 +32,11 @@ export class StoreTrace implements StoreWatcher {
     return effects;
   }
 
-  leaseEnded({ id, hasExpired, keys, locks }: EndedLease): void {
+  leaseEnded({ id, hasExpired, ...held }: EndedLease): void {
+    const keys = held.keys.filter((key) => !this.isHidden(key));
+    const locks = held.locks.filter((name) => !this.isHidden(name));
+    const heldAny = held.keys.length + held.locks.length > 0;
+    if (heldAny && keys.length + locks.length === 0) return;
     for (const key of keys) this.#leaseKeys.add(key);
     this.#add({
       type: hasExpired ? 'lease-expired' : 'lease-revoked',
@@ -46,6 +53,7 @@ export class StoreTrace implements StoreWatcher {
       expire: [],
     };
     for (const change of changes) {
+      if (this.isHidden(change.type === 'lock' ? change.name : change.key)) continue;
       if (change.type === 'lock') this.#lockChanged(change.name, change.holder, index);
       else if (!this.#leaseKeys.delete(change.key)) keys[change.type].push(change.key);
     }

@@ -19,18 +19,23 @@ export class TraceService implements Tap {
   readonly #ring = new Ring<TraceRecord>(maxRecords);
   readonly #log: LogTrace;
   readonly #messages: MessageTrace;
-  readonly #store = new StoreTrace();
+  readonly #store: StoreTrace;
   readonly #readers = new Set<TraceReader>();
   #endTap: (() => void) | null = null;
   #endWatch: (() => void) | undefined;
 
-  /** @param run id of this run of the node */
+  /**
+   * @param run id of this run of the node
+   * @param isHidden whether to leave out the changes of a key or lock
+   */
   constructor(
     private readonly node: Pick<RaftNode<unknown>, 'marks' | 'log' | 'traffic' | 'tap'>,
     private readonly run: string,
     private readonly machine?: Pick<KvStateMachine, 'watch'>,
     private readonly states?: ActionSource,
+    isHidden?: (name: string) => boolean,
   ) {
+    this.#store = new StoreTrace(isHidden);
     this.#log = new LogTrace(node, (record) => this.#ring.push(this.#withEffects(record)));
     // Changes of the log that happened before a message come before it in the trace.
     this.#messages = new MessageTrace(node, (record) => {

@@ -1,11 +1,12 @@
 <script lang="ts">
-  import { type Snippet, untrack } from 'svelte';
+  import { onDestroy, type Snippet, untrack } from 'svelte';
   import { readLog } from '../../../api/node-api.js';
   import { useEmbedding } from '../../../embedding.js';
   import { nodeStateOf } from '../../../history/cluster/node-state.js';
   import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
   import { integer } from '../../../text/notation.js';
-  import { useCluster, useRouter } from '../../../state/context.js';
+  import { useCluster, usePlayhead, useRouter } from '../../../state/context.js';
+  import { Throttle } from '../../../state/throttle.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import { clamp } from '../ring/layout.js';
   import { describeEffects } from './effects.js';
@@ -32,6 +33,7 @@
 
   const cluster = useCluster();
   const embedding = useEmbedding();
+  const playhead = usePlayhead();
   const router = useRouter();
   const contents = new EntryContents();
 
@@ -39,13 +41,16 @@
   const widths = { name: 40, square: 92, narrowSquare: 52 };
   /** The entries before a fold are read in pages of this size, because they are likely to extend it. */
   const foldPage = 200;
-  /** Contents are read once the visible entries have stayed this long, so a busy cluster gets no requests, ms. */
-  const readAfterMs = 300;
+  const reads = new Throttle(500, () => void read());
+  /** If no read has succeeded for this long, new entries are shown without their contents, ms. */
+  const maxWaitMs = 2_000;
 
   let width = $state(0);
   /** The last visible index; null while the latest entry is followed. */
   let scrolledTo = $state<number | null>(null);
   let cursor = $state.raw<{ row: number; index: number } | null>(null);
+  /** The last index that the latest read was for, and the time of its answer. */
+  let lastRead = $state.raw({ index: 0, at: -Infinity });
 
   const { nodes, leadership, at } = $derived(cluster.view);
   const leader = $derived(
@@ -60,8 +65,16 @@
     if (detail === 'all') return Math.max(4, fitting(widths.square));
     return hasOnlyTerms ? 12 : clamp(fitting(widths.narrowSquare), 5, Math.max(end, 8));
   });
-  const last = $derived(Math.min(scrolledTo ?? end, end));
-  const columns = $derived(columnsOf(logs, last, count, foldStart));
+  const wantedLast = $derived(Math.min(scrolledTo ?? end, end));
+  const wanted = $derived(columnsOf(logs, wantedLast, count, foldStart));
+  const followsEnd = $derived(playhead.isLive && scrolledTo === null);
+  /** On a busy cluster, the latest entries are never read yet. So the columns move on with each read. */
+  const last = $derived.by(() =>
+    followsEnd && unreadNode !== null && at - lastRead.at < maxWaitMs
+      ? Math.min(lastRead.index, end)
+      : wantedLast,
+  );
+  const columns = $derived(last === wantedLast ? wanted : columnsOf(logs, last, count, foldStart));
   const first = $derived(columns[0]?.from ?? 1);
   const announcement = $derived.by(() => {
     const log = cursor && logs[cursor.row];
@@ -89,10 +102,10 @@
     return from;
   }
 
-  /** The first visible entry that a running node should be asked for. */
+  /** The first wanted entry that a running node should be asked for. */
   const { unreadNode, unreadIndex } = $derived.by(() => {
     for (const log of embedding.simulation ? [] : logs.filter(({ id }) => cluster.isLive(id))) {
-      for (const { to } of columns) {
+      for (const { to } of wanted) {
         const term = termAt(log, to);
         if (term === null || !contents.needsRead(to, term, log.applied)) continue;
         return { unreadNode: log.id, unreadIndex: to };
@@ -101,27 +114,26 @@
     return { unreadNode: null, unreadIndex: 0 };
   });
 
-  /** A single new entry must not restart the wait, or a few writes a second would prevent every read. */
-  const unreadPage = $derived(Math.floor(unreadIndex / count));
+  const isBeforeFold = $derived(wanted.some(({ from, to }) => from < to && unreadIndex < from));
 
   $effect(() => {
-    const [id] = [unreadNode, unreadPage, contents.version];
-    return id === null ? undefined : untrack(() => readAround(id, unreadIndex));
+    const [id] = [unreadNode, unreadIndex, contents.version];
+    if (id !== null) untrack(() => (isBeforeFold ? void read() : reads.request()));
   });
+  onDestroy(() => reads.cancel());
 
-  /** Returns a function that cancels the read. Without its content, an entry is drawn with its term alone. */
-  function readAround(id: string, index: number): () => void {
-    const node = cluster.addressOf(id);
-    const fold = columns.find(({ from, to }) => from < to && index <= to);
-    const before = fold && index < fold.from ? foldPage : assumedEntries;
-    const read = async () => {
-      const from = Math.max(1, index - before);
-      const applied = logs.find((log) => log.id === id)?.applied ?? 0;
-      const page = node && (await readLog(node, from, before + 2 * count).catch(() => null));
-      if (page) contents.add(page.entries, applied);
-    };
-    const timer = setTimeout(() => void read(), fold || end <= count ? 0 : readAfterMs);
-    return () => clearTimeout(timer);
+  /** Without its content, an entry is drawn with its term alone. */
+  async function read(): Promise<void> {
+    const log = logs.find(({ id }) => id === unreadNode);
+    const node = log && cluster.addressOf(log.id);
+    if (!node) return;
+    const before = isBeforeFold ? foldPage : assumedEntries;
+    const from = Math.max(1, unreadIndex - before);
+    const index = followsEnd ? end : null;
+    const page = await readLog(node, from, before + 2 * count).catch(() => null);
+    if (!page) return;
+    contents.add(page.entries, log.applied);
+    if (index !== null) lastRead = { index, at: cluster.present.at };
   }
 
   function scrollTo(index: number): void {
@@ -169,7 +181,7 @@
   <LogHeader
     {hasOnlyTerms}
     showEarlier={first > 1 ? () => scrollTo(Math.max(first - 1, Math.min(count, last - 1))) : null}
-    showLatest={last < end ? () => scrollTo(end) : null}
+    showLatest={wantedLast < end ? () => scrollTo(end) : null}
   />
   <!-- A single stop in the Tab order. The arrow keys move from entry to entry. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->

@@ -9,13 +9,14 @@
   import { useDrafts } from './state/drafts.js';
   import { KeyWrite } from './state/key-write.svelte.js';
   import { readKey } from './state/kv-api.js';
+  import QueueWarning from './components/QueueWarning.svelte';
   import SourceFields from './components/SourceFields.svelte';
   import WriteItem from './components/WriteItem.svelte';
   import { count } from '../../text/phrases.js';
   import { integer } from '../../text/notation.js';
   import { failureText } from '../../text/failure.js';
 
-  /** Writes or reads one key at a chosen node, and shows the latest result. */
+  /** Writes, reads or deletes one key at a chosen node, and shows the latest result. */
   const actions = useActions();
   const cluster = useCluster();
   const { writes } = useDrafts();
@@ -37,6 +38,7 @@
         : null),
   );
   const canRead = $derived(address !== null && key !== '');
+  const canChange = $derived(canRead && whyNot === null);
 
   /** Enter in the Key field submits the form, so this must change nothing. */
   function read(event: SubmitEvent): void {
@@ -54,11 +56,24 @@
   }
 
   function write(): void {
-    if (address === null || key === '' || whyNot !== null) return;
+    if (address === null || !canChange) return;
     reading = null;
     latest = new KeyWrite(key, writes.shown(key), writes);
     latest.draft = value;
     void latest.save(address);
+  }
+
+  /** Reads the key first, for Undo. A key that has changed since the user saw it is not deleted. */
+  async function remove(): Promise<void> {
+    const [at, name, shown] = [address, key, writes.shown(key)];
+    if (at === null) return;
+    const answer = readKey({ address: at, consistency: 'linearizable' }, name);
+    show(name, answer);
+    const found = await answer.catch(() => null);
+    if (found === null) return;
+    reading = null;
+    const replaced = shown && shown.index !== found.index ? shown : found;
+    await writes.perform(at, { verb: 'remove', key: name }, replaced);
   }
 
   /** The first page loads the comparison only when it is needed. */
@@ -89,15 +104,21 @@
       <textarea aria-label="Value" placeholder="Value" rows="1" bind:value onkeydown={writeOnEnter}
       ></textarea>
     </label>
-    <button
-      type="button"
-      class="button primary"
-      disabled={!canRead || whyNot !== null}
-      title={whyNot}
-      onclick={write}
-    >
-      Write
-    </button>
+    <div class="buttons">
+      <button
+        type="button"
+        class="button primary"
+        disabled={!canChange}
+        title={whyNot}
+        onclick={write}
+      >
+        Write
+      </button>
+      <button class="button" disabled={!canRead}>Read</button>
+      <button type="button" class="button" disabled={!canChange} title={whyNot} onclick={remove}>
+        Delete
+      </button>
+    </div>
     <SourceFields
       label="Send to"
       {node}
@@ -105,10 +126,10 @@
       onnode={(id: string) => (chosen = id)}
       onconsistency={(level: Consistency) => (consistency = level)}
     />
-    <button class="button" disabled={!canRead}>Read</button>
   </div>
   <div class="result" aria-live="polite">
     {#if whyNot !== null && key !== ''}<p data-field="note">{whyNot}</p>{/if}
+    <QueueWarning {key} />
     {#if reading}
       {#await reading}
         <p>Sent, no answer yet…</p>
@@ -142,9 +163,15 @@
 <style>
   .row {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) auto;
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
     align-items: end;
     gap: var(--space-2);
+  }
+
+  .buttons {
+    display: flex;
+    grid-column: 1 / -1;
+    gap: var(--space-1);
   }
 
   textarea {

@@ -59,3 +59,30 @@ test('a write to a key that exists and was not read asks first, also if it is se
   await eventually(() => expect(store.get('k')).toBe('second'));
   expect(store.lifetimeOf('k')).toEqual({ lease: '7' });
 });
+
+test('Delete removes a key, and Undo restores it with its lease', async () => {
+  const store = await form();
+  await fireEvent.click(screen.getByText('Delete'));
+  await screen.findByText('Deleted by entry 2.');
+  expect(store.get('k')).toBeFalsy();
+  await fireEvent.click(screen.getByText('Undo'));
+  await eventually(() => expect(store.get('k')).toBe('old'));
+  expect(store.lifetimeOf('k')).toEqual({ lease: '7' });
+});
+
+test('Delete keeps a key that has changed since it was read', async () => {
+  const store = await form();
+  await read();
+  store.set('k', 'theirs');
+  await fireEvent.click(screen.getByText('Delete'));
+  await screen.findByText(/changed in the meantime/);
+  expect(store.get('k')).toBe('theirs');
+});
+
+test('Delete says that a key does not exist, and the key of a queue has a warning', async () => {
+  await form();
+  await fireEvent.input(screen.getByLabelText('Key'), { target: { value: 'queues/a/v1/bell' } });
+  expect(screen.queryByRole('link', { name: 'Jobs' })).not.toBeNull();
+  await fireEvent.click(screen.getByText('Delete'));
+  await screen.findByText('There is no such key.');
+});

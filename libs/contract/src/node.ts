@@ -233,7 +233,7 @@ export const StatusFrame = z.object({
 });
 export type StatusFrame = z.infer<typeof StatusFrame>;
 
-/** Events in order, without gaps except for the `dropped` events that the node had already discarded. */
+/** Events in order, without gaps except for the `dropped` events that the node had already discarded, before or between them. */
 export const EventBatch = z.object({
   run: z.string(),
   dropped: z.number().int(),

@@ -114,3 +114,20 @@ test('hours of repeated pre-votes do not push out the events before them', () =>
   const kept = shape(newestFirst(log));
   expect([kept[0], kept.at(-1)]).toEqual([2 * capacity + 1, 1]);
 });
+
+test('sessions and snapshots do not push out the events before them', () => {
+  const log = new EventLog();
+  const routine = Array.from({ length: 3 * capacity }, (_, at) => ({
+    ...event(at + 2),
+    type: at % 2 === 0 ? 'session-opened' : 'snapshot-taken',
+  }));
+  log.of('n1').accept({ run: 'a', dropped: 0, events: [event(1), ...routine] });
+  const kept = shape(newestFirst(log));
+  expect([kept[0], kept.at(-1)]).toEqual([3 * capacity + 1, 1]);
+});
+
+test('events that are missing within the first batch are no gap before it', () => {
+  const log = new EventLog();
+  log.of('n1').accept(batch([1, 9], { dropped: 7 }));
+  expect(shape(newestFirst(log))).toEqual([9, -7, 1]);
+});

@@ -1,4 +1,4 @@
-import type { EventBatch, EventHead, NodeEvent, Resume } from '@quorate/contract';
+import type { EventBatch, EventHead, EventType, NodeEvent, Resume } from '@quorate/contract';
 import { Series } from './series.js';
 
 /** An event, or a gap where events are missing. */
@@ -20,6 +20,16 @@ const keptPreVoteEvents = 100;
 /** Further ones are removed after this time, ms. Otherwise they would push out the cause of the outage. */
 const repeatsKeptMs = 60_000;
 
+/** The work of clients causes any number of these events. Only those among a node's latest 1,000 events stay. */
+const routineTypes: ReadonlySet<string> = new Set<EventType>([
+  'log-compacted',
+  'session-closed',
+  'session-opened',
+  'sessions-expired',
+  'snapshot-taken',
+]);
+const routineKeptFor = 1_000;
+
 function belongsToPreVote({ type, preVote, role }: NodeEvent): boolean {
   return (
     preVote === true ||
@@ -32,7 +42,7 @@ function belongsToPreVote({ type, preVote, role }: NodeEvent): boolean {
 /** The events of one node in their order, with gaps where some are missing. */
 export class NodeEventLog {
   readonly entries = new Series<EventLogEntry>(capacity, (kept, entry, newest) =>
-    this.#repeats.has(entry) && newest.t - entry.t > repeatsKeptMs ? kept : null,
+    this.#isOutdated(entry, newest) ? kept : null,
   );
   readonly #repeats = new WeakSet<EventLogEntry>();
   #preVoteEvents = 0;
@@ -59,11 +69,18 @@ export class NodeEventLog {
     let taken = 0;
     for (const event of batch.events) {
       if (this.#seq !== null && event.seq <= this.#seq) continue;
-      const missing = this.#seq === null ? batch.dropped : event.seq - this.#seq - 1;
+      const missing =
+        this.#seq === null ? Math.min(batch.dropped, event.seq - 1) : event.seq - this.#seq - 1;
       this.#append(batch.run, event, timeOf(event), missing);
       taken += 1;
     }
     return taken;
+  }
+
+  #isOutdated(entry: EventLogEntry, newest: EventLogEntry): boolean {
+    if (this.#repeats.has(entry)) return newest.t - entry.t > repeatsKeptMs;
+    if (entry.kind === 'gap' || !routineTypes.has(entry.event.type)) return false;
+    return entry.t <= (this.entries.all().at(-routineKeptFor)?.t ?? -Infinity);
   }
 
   #append(run: string, event: EventHead, t: number, missing: number): void {

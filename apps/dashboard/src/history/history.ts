@@ -26,7 +26,11 @@ export interface NodeAddress {
 export class History implements Received {
   readonly events = new EventLog();
   readonly supervisor = new Series<Omit<TimedLink, 'problem'>>(2_000);
-  readonly processes = new Series<{ readonly t: number; readonly list: ProcessList }>(2_000);
+  readonly processes = new Series<{ readonly t: number; readonly list: ProcessList }>(
+    2_000,
+    (kept, { t, list }, newest) =>
+      newest.t - t > outputKeptMs && withoutOutput(list) === withoutOutput(kept.list) ? kept : null,
+  );
   readonly #nodes = new Map<string, NodeHistory>();
   /** The messages between the nodes, derived from their traces. */
   readonly flights = new FlightLog(this.#nodes);
@@ -62,7 +66,7 @@ export class History implements Received {
         const taken = this.events
           .of(node)
           .accept(batch, ({ at, time }) => (exact ? this.clocks.timeOf(batch.run, at) : time));
-        return taken > 0 ? 'numbers' : 'none';
+        return taken > 0 ? 'event' : 'none';
       }
       case 'trace':
         return this.#takeTrace(record);
@@ -202,7 +206,8 @@ export class History implements Received {
     for (const record of records) {
       trace.push({ t: this.clocks.timeOf(run, record.at), run, record });
     }
-    return 'numbers';
+    const hasWrites = records.some((one) => one.kind === 'mark' && (one.effects ?? one.actions));
+    return hasWrites ? 'event' : 'numbers';
   }
 }
 
@@ -211,6 +216,12 @@ export const laggingAfterMs = 1_000;
 
 /** Peers connect to a node within this time after its start, ms. */
 const reconnectsWithinMs = 3_000;
+
+/** A list of processes with no news but their output is removed after this time, or it would push out their exits, ms. */
+const outputKeptMs = 120_000;
+
+const withoutOutput = (list: ProcessList) =>
+  JSON.stringify(list, (name, value: unknown) => (name === 'log' ? undefined : value));
 
 function differ(before: NodeStatus | undefined, after: NodeStatus): boolean {
   return (

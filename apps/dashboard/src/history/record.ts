@@ -24,5 +24,5 @@ export type HistoryRecord = { readonly t: number } & (
   | { readonly kind: 'metrics'; readonly node: string; readonly sample: MetricsSample }
 );
 
-/** What a record changes: a role or state, only numbers, or nothing. */
-export type RecordEffect = 'state' | 'numbers' | 'none';
+/** What a record changes: a role or state, the list of events, only numbers, or nothing. */
+export type RecordEffect = 'state' | 'event' | 'numbers' | 'none';

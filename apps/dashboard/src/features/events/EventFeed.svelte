@@ -2,7 +2,8 @@
   import { useAccess, useCluster, usePlayhead, useRouter } from '../../state/context.js';
   import { href } from '../../state/route.js';
   import { clock } from '../../text/notation.js';
-  import { feedOf, maxLines } from './logic/feed.js';
+  import { feedOf, isOfWrites, maxLines } from './logic/feed.js';
+  import { shownAt } from './logic/shown-at.js';
 
   /** What has happened up to the playhead: one line for each event, newest first. */
   const access = useAccess();
@@ -10,35 +11,61 @@
   const playhead = usePlayhead();
   const router = useRouter();
 
+  /** More lines of writes would move the events of the cluster out of sight. */
+  const fewWrites = 3;
+  let maxWrites = $state(fewWrites);
+
   const until = $derived(playhead.isLive ? Infinity : cluster.view.at);
   // A limited token gets no trace, but the history still has what an earlier token has received.
-  const lines = $derived(feedOf(cluster.history, until, { withStore: access.limits === null }));
+  const lines = $derived(
+    feedOf(cluster.history, until, { withStore: access.limits === null, maxWrites }),
+  );
+  const writes = $derived(lines.filter(isOfWrites).length);
+  const openedAt = $derived(cluster.bounds.from);
   const second = (t: number) => clock(t).slice(0, 8);
 </script>
 
 <section class="card" aria-labelledby="events-title">
-  <h2 id="events-title">What happens</h2>
+  <header>
+    <h2 id="events-title">What happens</h2>
+    {#if writes >= fewWrites}
+      {@const hasFew = maxWrites === fewWrites}
+      <button
+        type="button"
+        class="button"
+        onclick={() => (maxWrites = hasFew ? maxLines : fewWrites)}
+      >
+        {hasFew ? 'More' : 'Fewer'} writes
+      </button>
+    {/if}
+  </header>
   <!-- Only an element that takes the focus can be scrolled by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ol tabindex="0" aria-labelledby="events-title">
-    {#each lines as { key, kind, text, since, t } (key)}
+    {#each lines as line (line.key)}
+      {@const { kind, text, since, t } = line}
       <li data-event={kind}>
         <p>
           {text}
           {#if t - since >= 1_000}<span class="eyebrow">(first at {second(since)})</span>{/if}
         </p>
-        <a
-          class="eyebrow"
-          href={href('cluster', null, { ...router.params, t: String(t) })}
-          title="Show the cluster at {clock(t)}"
-        >
-          {second(t)}
-        </a>
+        {#if t < openedAt}
+          <span class="eyebrow" title="Before this page was opened">{second(t)}</span>
+        {:else}
+          {@const at = shownAt(cluster.history, line)}
+          <a
+            class="eyebrow"
+            href={href('cluster', null, { ...router.params, t: String(at) })}
+            title="Show the cluster at {clock(at)}"
+          >
+            {second(t)}
+          </a>
+        {/if}
       </li>
     {:else}
       <li class="eyebrow">Nothing has happened yet.</li>
     {/each}
-    {#if lines.length === maxLines}
+    {#if lines.length - writes === maxLines || writes === maxLines}
       <li class="eyebrow">For older events, click an earlier time.</li>
     {/if}
   </ol>
@@ -52,9 +79,16 @@
     overflow: hidden;
   }
 
-  h2 {
+  header {
+    display: flex;
+    justify-content: space-between;
     padding: var(--space-2) var(--space-4);
     border-bottom: 1px solid var(--line);
+  }
+
+  button {
+    min-height: 1.5rem;
+    margin-block: -2px;
   }
 
   ol {

@@ -1,16 +1,18 @@
-import { screen } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { expect, test } from 'vitest';
 import { now } from '../../../test/observed.js';
+import { recordedElection } from '../../../test/recorded-election.js';
 import { Recorded } from '../../../test/recorded.js';
 import { renderWith, servicesAt } from '../../../test/services.js';
 import { nodeToken } from '../../api/node-token.js';
 import { clock } from '../../text/notation.js';
 import EventFeed from './EventFeed.svelte';
 
-/** The page has seen the key `secret` written at these times. */
+/** The page has seen the key `secret` written at these times, after a fault of a disk. */
 function show(...times: number[]): void {
-  const recorded = new Recorded(undefined, 10_000);
+  const recorded = new Recorded(undefined, 500_000);
+  recorded.event('n1', -450_000, 'write-failed', { text: 'the disk is full' });
   const effects = [{ type: 'set' as const, names: { first: ['secret'], more: 0 } }];
   for (const ms of times) {
     recorded.trace('n1', ms, { kind: 'mark', last: 9, durable: 9, commit: 9, applied: 9, effects });
@@ -21,7 +23,7 @@ function show(...times: number[]): void {
 test('a line about several events has the times of the first and the last', () => {
   show(-5_000, -4_000, -3_000);
   const [first, last] = [-5_000, -3_000].map((ms) => clock(now + ms).slice(0, 8));
-  expect(screen.getByRole('listitem').textContent.replaceAll(/\s+/g, ' ').trim()).toBe(
+  expect(screen.getAllByRole('listitem')[0]?.textContent.replaceAll(/\s+/g, ' ').trim()).toBe(
     `Key “secret” was written (first at ${first}) ${last}`,
   );
 });
@@ -32,4 +34,24 @@ test('after a change to a limited token, the feed names no key from before', () 
   nodeToken.accepted(null, { role: 'writer', limits: { read: ['own/'], write: ['own/'] } });
   flushSync();
   expect(screen.queryByText(/secret/)).toBeNull();
+});
+
+test('writes take three lines until more are asked for, and never push out an event of the cluster', async () => {
+  show(...Array.from({ length: 120 }, (_, at) => (at - 120) * 2_000));
+  expect(screen.getAllByText(/secret/)).toHaveLength(3);
+  await fireEvent.click(screen.getByText('More writes'));
+  expect(screen.getAllByText(/secret/)).toHaveLength(100);
+  expect(screen.queryByText(/the disk is full/)).not.toBeNull();
+});
+
+test.each([
+  [/^n1 was killed/, 'dead'],
+  [/^n1 started/, 'live'],
+])('the link of %s leads to the first moment at which n1 is %s', async (text, liveness) => {
+  const { history, header } = await recordedElection();
+  renderWith(servicesAt(history, header.to), EventFeed, {});
+  const link = screen.getAllByText(text)[0]!.closest('li')!.querySelector('a')!;
+  const t = Number(/t=([\d.]+)/.exec(link.href)![1]);
+  expect(history.viewAt(t).nodes[0]?.liveness).toBe(liveness);
+  expect(history.viewAt(t - 1).nodes[0]?.liveness).not.toBe(liveness);
 });

@@ -8,6 +8,8 @@ export interface ProcessEvent {
   readonly key: string;
   readonly node: string;
   readonly t: number;
+  /** When the supervisor's report arrived, if the event is known from there. */
+  readonly listedAt?: number;
   readonly what: 'started' | 'stopped' | 'killed' | 'crashed' | 'paused' | 'resumed';
   /** The signal, the exit code, or the reported error. */
   readonly how: string | null;
@@ -57,6 +59,7 @@ function seenBySupervisor(history: Received, events: readonly ReportedEvent[]): 
         key: `${node}/${what}/${t}`,
         node,
         t: Math.min(t, (effect ?? Infinity) - instantMs),
+        listedAt: t,
         what,
         how: died && how !== what && how !== 'SIGKILL' ? how : null,
       });

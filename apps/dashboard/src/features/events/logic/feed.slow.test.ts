@@ -151,3 +151,15 @@ test('warnings that take turns have one line each, and missing events have one',
     'n1: 1 event did not reach this page',
   ]);
 });
+
+test('the output of busy nodes does not push out a kill', () => {
+  const story = new Story().process(3_000, process('n3', killed));
+  for (let at = 0; at < 3_000; at++) story.process(-250 * at, process('n1', { log: [`${at}`] }));
+  expect(textsOf(story.history)).toEqual(['n3 was killed']);
+});
+
+test('events that a node had dropped before the page was opened have no line', () => {
+  const story = new Story();
+  for (const node of ['n1', 'n2', 'n1']) story.happens(90_000, node, 'stopping');
+  expect(textsOf(story.history)).toEqual([]);
+});

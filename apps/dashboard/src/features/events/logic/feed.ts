@@ -10,12 +10,20 @@ import { storeLines } from './store-lines.js';
 
 export const maxLines = 100;
 
-/** The latest lines about what has happened up to a time, newest first. */
-export function feedOf(history: History, until: number, { withStore = true } = {}): FeedLine[] {
+/** Whether the writes of clients have caused a line. */
+export const isOfWrites = ({ kind }: FeedLine): boolean => kind === 'store' || kind === 'snapshot';
+
+/** The latest lines up to a time, newest first. Lines of writes have their own limit, so they push out no others. */
+export function feedOf(
+  history: History,
+  until: number,
+  { withStore = true, maxWrites = maxLines } = {},
+): FeedLine[] {
+  let [writes, others] = [0, 0];
   return [...clusterLines(history, until), ...(withStore ? storeLines(history, until) : [])]
     .sort((one, other) => one.t - other.t)
-    .slice(-maxLines)
-    .reverse();
+    .reverse()
+    .filter((line) => (isOfWrites(line) ? writes++ < maxWrites : others++ < maxLines));
 }
 
 /** A new event makes a new timeline, so the lines are not made again for each status of a node. */
@@ -26,11 +34,13 @@ function clusterLines(history: History, until: number): FeedLine[] {
   const known = cache.get(timeline);
   if (known?.until === until) return known.lines;
   const entries = history.events.between(-Infinity, until);
+  const openedAt = history.span?.from ?? -Infinity;
   const lines = withLeaders(history, until, [
     ...processLines(timeline, until),
     ...networkLines(timeline, entries, until),
     ...memberLines(timeline, until),
-    ...nodeLines(entries),
+    // A busy node has dropped routine events between all its older events.
+    ...nodeLines(entries.filter(({ kind, t }) => kind !== 'gap' || t >= openedAt)),
   ]);
   cache.set(timeline, { until, lines });
   return lines;

@@ -18,13 +18,16 @@ export interface FeedLine {
   /** When its first and its last event happened. */
   readonly since: number;
   readonly t: number;
+  readonly events: readonly Dated[];
   /** The nodes whose leadership it can end. */
   readonly harmed: readonly string[];
 }
 
-interface Dated {
+interface Dated extends Pick<ProcessEvent, 'listedAt'> {
   readonly key: string;
   readonly t: number;
+  /** The node whose next status shows the effect. */
+  readonly node?: string;
 }
 
 /** The events of one line, oldest first. */
@@ -53,7 +56,7 @@ export function lineOf(
   harmed: readonly string[] = [],
 ): FeedLine {
   const [{ key, t: since }] = events;
-  return { key, kind, text, since, t: events.at(-1)?.t ?? since, harmed };
+  return { key, kind, text, since, t: events.at(-1)?.t ?? since, events, harmed };
 }
 
 export const nodesOf = (events: readonly { readonly node: string }[]): string[] =>

@@ -36,7 +36,10 @@ export function memberLines({ memberships }: Timeline, until: number): FeedLine[
       ...inRole(demoted, 'became', 'learner'),
       ...(removed.length === 0 ? [] : [`${list(removed)} left the cluster`]),
     ].join('; ');
-    return lineOf([{ key: step.after.key, t: after.t }], 'members', text, [...demoted, ...removed]);
+    return lineOf([{ key: step.after.key, t: after.t, node: after.node }], 'members', text, [
+      ...demoted,
+      ...removed,
+    ]);
   });
 }
 

@@ -12,6 +12,7 @@ import { burstsOf, type FeedLine, lineOf } from './line.js';
 interface LinkChange {
   readonly key: string;
   readonly t: number;
+  readonly node: string;
   readonly links: readonly Way[];
   readonly what: string;
   readonly isFailure: boolean;
@@ -45,11 +46,11 @@ const faultName = (effect: FaultEffect): string =>
 
 function faultChanges({ faults }: Timeline): LinkChange[] {
   return faults.flatMap((fault) => {
-    const { key, effect, owner, from, to } = fault;
-    const links = waysOf(fault.node, fault);
-    const begin = { key, t: from, links, what: faultName(effect), isFailure: true, owner };
+    const { key, node, effect, owner, from, to } = fault;
+    const links = waysOf(node, fault);
+    const begin = { key, node, t: from, links, what: faultName(effect), isFailure: true, owner };
     const end = { key: `${key}/end`, links, what: 'The network was healed', isFailure: false };
-    return to === null ? [begin] : [begin, { ...end, t: to }];
+    return to === null ? [begin] : [begin, { ...end, node, t: to }];
   });
 }
 
@@ -72,7 +73,7 @@ function connectionChanges(
   const events = eventsOfType(entries, ['peer-connected', 'peer-disconnected']);
   for (const { key, t, node, event } of events) {
     const link = [node, event.peer].sort().join();
-    const change = { key, t, links: waysOf(node, { peer: event.peer, direction: 'both' }) };
+    const change = { key, t, node, links: waysOf(node, { peer: event.peer, direction: 'both' }) };
     if (event.type === 'peer-connected') {
       if (states.get(link) === 'lost') {
         changes.push({ ...change, what: 'Connections are back', isFailure: false });

@@ -1,3 +1,4 @@
+import { backend } from '../api/backend.js';
 import type { Address } from '../api/node-stream.js';
 import type { SupervisorSkew } from '../api/supervisor-stream.js';
 import { ChangeTracker, type Announcement } from '../history/cluster/announcements.js';
@@ -7,6 +8,7 @@ import type { RecordEffect } from '../history/record.js';
 import type { RecordingHeader } from '../history/recording/header.js';
 import { firstView } from '../history/recording/opening.js';
 import type { Recording } from '../history/recording/read-recording.js';
+import { Attention } from './attention.svelte.js';
 import { ClusterListener } from './cluster-listener.js';
 import type { PageAddress } from './node-routes.js';
 import type { Notice } from './notices.svelte.js';
@@ -16,6 +18,7 @@ import { Throttle } from './throttle.js';
 
 /** Numbers are updated at most this often, ms. */
 const tickMs = 250;
+const restingTickMs = 2_000;
 /** Changes of role or state are shown at once, but at most this often, ms. */
 const urgentMs = 50;
 
@@ -30,6 +33,7 @@ interface Callbacks {
  * only write to the history; one throttled refresh makes a new view of it, at the playhead.
  */
 export class Cluster {
+  readonly attention = new Attention();
   readonly #listener: ClusterListener;
   readonly #changes = new ChangeTracker();
   readonly #urgent = new Throttle(urgentMs, () => this.#refresh());
@@ -123,8 +127,11 @@ export class Cluster {
   start(): () => void {
     this.#isStarted = true;
     this.#listener.start();
-    const timer = setInterval(() => this.#refresh(), tickMs);
+    const timer = setInterval(() => this.#tick(), tickMs);
+    const stopped = new AbortController();
+    this.attention.wakeOnInput(stopped.signal);
     return () => {
+      stopped.abort();
       this.#isStarted = false;
       clearInterval(timer);
       this.#urgent.cancel();
@@ -167,7 +174,17 @@ export class Cluster {
 
   #onChange(change: RecordEffect): void {
     if (change !== 'none') this.#hasNewRecords = true;
+    if (change === 'state' || change === 'event') this.attention.wake();
     if (change === 'state') this.#urgent.request();
+  }
+
+  #tick(): void {
+    // People watch a simulation or a replay without any input.
+    if (backend().isSimulated || (!this.playhead.isLive && this.playhead.playing))
+      this.attention.wake();
+    else this.attention.update();
+    const isRecent = pageTime() - this.#present.at < restingTickMs;
+    if (this.attention.level !== 'resting' || !isRecent) this.#refresh();
   }
 
   #refresh(): void {
@@ -181,6 +198,8 @@ export class Cluster {
     this.#view = this.playhead.isLive ? this.#present : history.viewAt(this.playhead.time);
     if (this.#hasNewRecords) this.#shown = { history };
     this.#hasNewRecords = false;
-    this.callbacks.announce(this.#changes.next(this.#present));
+    const news = this.#changes.next(this.#present);
+    if (news.length > 0) this.attention.wake();
+    this.callbacks.announce(news);
   }
 }

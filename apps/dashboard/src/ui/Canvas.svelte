@@ -7,8 +7,10 @@
     draw: (pen: Pen) => void;
     /** Also draws every frame while the canvas is visible. */
     moving?: boolean;
+    /** The least time between two such frames. */
+    frameMs?: number;
   }
-  const { draw, moving = false }: Props = $props();
+  const { draw, moving = false, frameMs = 0 }: Props = $props();
 
   let canvas = $state<HTMLCanvasElement>();
   let width = $state(0);
@@ -17,6 +19,7 @@
   let scale = $state(1);
   let palette = $state.raw<Palette | null>(null);
   let seen = $state(false);
+  let visibilityState = $state<DocumentVisibilityState>();
 
   const context = $derived(canvas?.getContext('2d'));
   const pen = $derived(context && palette ? { context, width, height, palette } : null);
@@ -58,20 +61,25 @@
   }
 
   $effect(() => {
-    if (!pen) return;
+    if (!pen || visibilityState === 'hidden') return;
     if (!moving) {
       paint(pen);
       return;
     }
     if (!seen) return;
-    let turn = requestAnimationFrame(function frame() {
-      paint(pen);
+    let paintedAt = -Infinity;
+    let turn = requestAnimationFrame(function frame(now) {
+      if (now - paintedAt >= frameMs) {
+        paintedAt = now;
+        paint(pen);
+      }
       turn = requestAnimationFrame(frame);
     });
     return () => cancelAnimationFrame(turn);
   });
 </script>
 
+<svelte:document bind:visibilityState />
 <canvas bind:this={canvas} aria-hidden="true"></canvas>
 
 <style>

@@ -51,7 +51,9 @@
       {#if hasControls && !draft && !whyNoTrace() && nodes.length <= 5}<p class="eyebrow">
           {simulation
             ? 'Click a message to read or drop it, or the timer around a node to let it run out.'
-            : 'Click a node to select it, or a message or entry to see its details.'}
+            : playhead.isLive && cluster.attention.level === 'resting'
+              ? 'The animation rests until the next input or event. All values are live.'
+              : 'Click a node to select it, or a message or entry to see its details.'}
         </p>{/if}
     </div>
     <div class="logs">

@@ -33,6 +33,8 @@
   const streamRate = 60;
   /** Messages of other kinds are rare, so they are drawn on a stream too. */
   const frequentKinds = new Set(['append', 'heartbeat', 'propose', 'read']);
+  /** Every third frame of a usual screen. */
+  const calmFrameMs = 45;
   const maxSprites = 600;
   const maxButtons = 50;
   /** How far from a message or timer a click still hits it, px. */
@@ -40,7 +42,8 @@
 
   const simulation = $derived(playhead.isLive ? embedding.simulation : undefined);
   const isStopped = $derived(simulation?.isStopped ?? !playhead.playing);
-  const moving = $derived(!isStopped && !appearance.reducedMotion);
+  const isResting = $derived(!isStopped && cluster.attention.level === 'resting');
+  const moving = $derived(!isStopped && !isResting && !appearance.reducedMotion);
   const traffic = $derived(trafficAt(cluster.history, cluster.view.at));
   const cut = $derived(
     new Set(links.filter(({ state }) => state === 'cut').map(({ from, to }) => linkOf(from, to))),
@@ -67,7 +70,8 @@
   }
 
   function timers(): (Point & { id: string; share: number })[] {
-    if (!hasTimers) return [];
+    // A timer that stands still would be false.
+    if (!hasTimers || isResting) return [];
     const now = time();
     return cluster.view.nodes.flatMap(({ id, liveness, status }) => {
       const at = layout.nodes.get(id);
@@ -123,7 +127,7 @@
 {/snippet}
 
 <div>
-  <Canvas {draw} {moving} />
+  <Canvas {draw} {moving} frameMs={cluster.attention.level === 'calm' ? calmFrameMs : 0} />
   {#if isStopped}
     {#each sprites().slice(-maxButtons) as { id, from, to, message, isLost, ...at } (id)}
       {@const name = `${inPaperWords(message).name} ${from} → ${to}${isLost ? ', lost' : ''}`}

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 
-const images = fileURLToPath(new URL('../../docs/images/', import.meta.url));
+export const images = fileURLToPath(new URL('../../docs/images/', import.meta.url));
 
 /** Takes a screenshot of the page from the top for the documentation, without hover effects. */
 export async function picture(page: Page, name: string): Promise<void> {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { backend } from '../../api/backend.js';
   import { useAccess, useCluster, usePlayhead, useRouter } from '../../state/context.js';
   import { href } from '../../state/route.js';
   import { clock } from '../../text/notation.js';
@@ -11,38 +12,33 @@
   const playhead = usePlayhead();
   const router = useRouter();
 
-  /** More lines of writes would move the events of the cluster out of sight. */
-  const fewWrites = 3;
-  let maxWrites = $state(fewWrites);
+  let height = $state(0);
+  let hasAllWrites = $state(false);
 
   const until = $derived(playhead.isLive ? Infinity : cluster.view.at);
   // A limited token gets no trace, but the history still has what an earlier token has received.
-  const lines = $derived(
-    feedOf(cluster.history, until, { withStore: access.limits === null, maxWrites }),
-  );
-  const writes = $derived(lines.filter(isOfWrites).length);
+  const lines = $derived(feedOf(cluster.history, until, { withStore: access.limits === null }));
+  const writes = $derived(lines.filter(isOfWrites));
+  /** These would move the events of the cluster out of sight. A line of writes is up to 90 px high. */
+  const olderWrites = $derived(writes.slice(Math.max(1, Math.floor(height / 90) - 1)));
+  const shown = $derived(lines.filter((line) => hasAllWrites || !olderWrites.includes(line)));
   const openedAt = $derived(cluster.bounds.from);
   const second = (t: number) => clock(t).slice(0, 8);
 </script>
 
-<section class="card" aria-labelledby="events-title">
+<section class="card" aria-labelledby="events-title" bind:clientHeight={height}>
   <header>
     <h2 id="events-title">What happens</h2>
-    {#if writes >= fewWrites}
-      {@const hasFew = maxWrites === fewWrites}
-      <button
-        type="button"
-        class="button"
-        onclick={() => (maxWrites = hasFew ? maxLines : fewWrites)}
-      >
-        {hasFew ? 'More' : 'Fewer'} writes
+    {#if olderWrites.length > 0}
+      <button type="button" class="button" onclick={() => (hasAllWrites = !hasAllWrites)}>
+        {hasAllWrites ? 'Fewer' : 'More'} writes
       </button>
     {/if}
   </header>
   <!-- Only an element that takes the focus can be scrolled by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ol tabindex="0" aria-labelledby="events-title">
-    {#each lines as line (line.key)}
+    {#each shown as line (line.key)}
       {@const { kind, text, since, t } = line}
       <li data-event={kind}>
         <p>
@@ -65,8 +61,13 @@
     {:else}
       <li class="eyebrow">Nothing has happened yet.</li>
     {/each}
-    {#if lines.length - writes === maxLines || writes === maxLines}
+    {#if shown.length >= maxLines}
       <li class="eyebrow">For older events, click an earlier time.</li>
+    {/if}
+    {#if !backend().isSimulated && !cluster.recording}
+      <li class="eyebrow">
+        <p>For the work of queues, see <a href={href('data', 'jobs')}>Jobs</a>.</p>
+      </li>
     {/if}
   </ol>
 </section>
@@ -117,7 +118,7 @@
     white-space: nowrap;
   }
 
-  a {
+  li > .eyebrow {
     line-height: 1.5rem;
     text-decoration-color: var(--line);
     text-underline-offset: 0.2em;

@@ -36,9 +36,9 @@ test('after a change to a limited token, the feed names no key from before', () 
   expect(screen.queryByText(/secret/)).toBeNull();
 });
 
-test('writes take three lines until more are asked for, and never push out an event of the cluster', async () => {
+test('in a low feed, writes take one line until more are asked for, and never push out an event of the cluster', async () => {
   show(...Array.from({ length: 120 }, (_, at) => (at - 120) * 2_000));
-  expect(screen.getAllByText(/secret/)).toHaveLength(3);
+  expect(screen.getAllByText(/secret/)).toHaveLength(1);
   await fireEvent.click(screen.getByText('More writes'));
   expect(screen.getAllByText(/secret/)).toHaveLength(100);
   expect(screen.queryByText(/the disk is full/)).not.toBeNull();

@@ -61,7 +61,7 @@ it('hidden keys, their locks and their leases take no place of other names', () 
   const [worker, shared] = [grant(), grant()];
   acquire('hidden/worker', worker, '');
   for (const key of ['hidden/1', 'hidden/2', 'hidden/3', 'own']) set(key, shared);
-  for (const lease of [worker, shared]) apply({ type: 'revoke-lease', lease });
+  for (const lease of [worker, shared, grant()]) apply({ type: 'revoke-lease', lease });
   expect(trace.take()).toEqual([
     { type: 'set', names: names('own') },
     { type: 'lease-revoked', names: names('2'), keys: names('own'), locks: names() },

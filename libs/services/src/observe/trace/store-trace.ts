@@ -35,8 +35,8 @@ export class StoreTrace implements StoreWatcher {
   leaseEnded({ id, hasExpired, ...held }: EndedLease): void {
     const keys = held.keys.filter((key) => !this.isHidden(key));
     const locks = held.locks.filter((name) => !this.isHidden(name));
-    const heldAny = held.keys.length + held.locks.length > 0;
-    if (heldAny && keys.length + locks.length === 0) return;
+    // Workers of queues also leave leases that hold nothing.
+    if (keys.length + locks.length === 0) return;
     for (const key of keys) this.#leaseKeys.add(key);
     this.#add({
       type: hasExpired ? 'lease-expired' : 'lease-revoked',

@@ -1,4 +1,6 @@
+import { isTopicKey } from '@quorate/client/internals';
 import type { LogEntry } from '@quorate/contract';
+import { isQueueKey } from '@quorate/jobs/keys';
 import { beginsTerm, type NodeLog, termAt } from '../../../history/logs/node-log.js';
 import { integer } from '../../../text/notation.js';
 
@@ -79,7 +81,12 @@ export type LookOf = (
 /** Characters of a key that fit into a square. Keys of one folder differ at their end. */
 const keyLength = 11;
 
-const shortened = (key: string) => (key.length > keyLength ? `…${key.slice(1 - keyLength)}` : key);
+function shortened(key: string): string {
+  // These keys end with random ids.
+  if (isQueueKey(key)) return 'queue';
+  if (isTopicKey(key)) return 'topic';
+  return key.length > keyLength ? `…${key.slice(1 - keyLength)}` : key;
+}
 
 /** The kinds of entries whose names do not say enough. */
 const verbs: Partial<Record<string, string>> = {
@@ -103,6 +110,6 @@ export function summaryOf({ type, command, text, subject }: LogEntry): string {
   }
   if (!subject) return text ?? type;
   const { kind, more } = subject;
-  const names = kind === 'state' ? subject.names : subject.names.map(shortened);
+  const names = kind === 'state' ? subject.names : [...new Set(subject.names.map(shortened))];
   return `${verbs[kind] ?? ''} ${names.join(', ')}${more ? ', …' : ''}`.trim() || kind;
 }

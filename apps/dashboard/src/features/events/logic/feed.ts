@@ -14,16 +14,12 @@ export const maxLines = 100;
 export const isOfWrites = ({ kind }: FeedLine): boolean => kind === 'store' || kind === 'snapshot';
 
 /** The latest lines up to a time, newest first. Lines of writes have their own limit, so they push out no others. */
-export function feedOf(
-  history: History,
-  until: number,
-  { withStore = true, maxWrites = maxLines } = {},
-): FeedLine[] {
+export function feedOf(history: History, until: number, { withStore = true } = {}): FeedLine[] {
   let [writes, others] = [0, 0];
   return [...clusterLines(history, until), ...(withStore ? storeLines(history, until) : [])]
     .sort((one, other) => one.t - other.t)
     .reverse()
-    .filter((line) => (isOfWrites(line) ? writes++ < maxWrites : others++ < maxLines));
+    .filter((line) => (isOfWrites(line) ? writes++ : others++) < maxLines);
 }
 
 /** A new event makes a new timeline, so the lines are not made again for each status of a node. */

@@ -61,6 +61,7 @@ function reportedStatus(history: Received, id: string, t: number): NodeStatus | 
   for (const { run, event } of eventsOfType(entries, ['role-changed', 'leader-changed'])) {
     const { term } = event;
     if (run !== frame.run || term < status.term) continue;
+    if (term > status.term) status = { ...status, votedFor: null };
     if (event.type === 'role-changed') status = { ...status, term, role: event.role };
     else if (event.leader === null) status = { ...status, term, leader: null };
     else status = { ...status, term, leader: { id: event.leader, address: '', url: null } };

@@ -14,14 +14,8 @@ const paintsIn = (page: Page, selector: string) =>
 
 const ringPaints = (page: Page) => paintsIn(page, '[data-testid="ring"]');
 
-test('an idle page rests until input or a write, and the playground never rests', async ({
-  cluster,
-  dashboard,
-  page,
-}) => {
+test('an idle page rests until input or a write', async ({ cluster, dashboard, page }) => {
   await dashboard.expectHealthy();
-  const playground = await page.context().newPage();
-  await playground.goto(`${cluster.url}/playground/?seed=1`);
   for (const wake of [() => page.mouse.move(9, 9), () => cluster.set('n1', 'colour', 'red')]) {
     await expect(page.getByText('The animation rests')).toBeVisible({ timeout: 120_000 });
     expect(await ringPaints(page)).toBeLessThan(10);
@@ -29,7 +23,12 @@ test('an idle page rests until input or a write, and the playground never rests'
     await wake();
     await expect.poll(() => ringPaints(page)).toBeGreaterThan(50);
   }
-  expect(await ringPaints(playground)).toBeGreaterThan(50);
+});
+
+test('the playground never rests', async ({ cluster, page }) => {
+  await page.goto(`${cluster.url}/playground/?seed=1`);
+  await page.waitForFunction(() => performance.now() > 80_000, null, { timeout: 120_000 });
+  expect(await ringPaints(page)).toBeGreaterThan(50);
 });
 
 test('a hidden tab paints nothing, and its title still has the verdict', async ({

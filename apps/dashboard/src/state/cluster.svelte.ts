@@ -180,8 +180,8 @@ export class Cluster {
 
   #tick(): void {
     // People watch a simulation or a replay without any input.
-    if (backend().isSimulated || (!this.playhead.isLive && this.playhead.playing))
-      this.attention.wake();
+    const isReplaying = !this.playhead.isLive && this.playhead.playing;
+    if (backend().isSimulated || isReplaying) this.attention.wake();
     else this.attention.update();
     const isRecent = pageTime() - this.#present.at < restingTickMs;
     if (this.attention.level !== 'resting' || !isRecent) this.#refresh();

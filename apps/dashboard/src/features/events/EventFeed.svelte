@@ -66,7 +66,9 @@
     {/if}
     {#if !backend().isSimulated && !cluster.recording}
       <li class="eyebrow">
-        <p>For the work of queues, see <a href={href('data', 'jobs')}>Jobs</a>.</p>
+        <p>
+          For the work of queues, see <a href={href('data', 'jobs')} style:color="inherit">Jobs</a>.
+        </p>
       </li>
     {/if}
   </ol>

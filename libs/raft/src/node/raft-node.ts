@@ -324,7 +324,8 @@ export class RaftNode<Result> implements AsyncDisposable {
 
   /**
    * Yields events, starting with the event whose `seq` is `since`. By default, starts with the next new event. The node keeps its
-   * latest 4096 events. A reader that has missed events gets one `dropped` item in their place.
+   * latest 4096 events. Events of sessions and routine snapshots push out no other events.
+   * A reader that has missed events gets one `dropped` item in their place.
    */
   events(
     options: { readonly signal?: AbortSignal; readonly since?: number } = {},

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { backend } from '../../api/backend.js';
   import { useAccess, useCluster, usePlayhead, useRouter } from '../../state/context.js';
   import { href } from '../../state/route.js';
   import { clock } from '../../text/notation.js';
@@ -63,13 +62,6 @@
     {/each}
     {#if shown.length >= maxLines}
       <li class="eyebrow">For older events, click an earlier time.</li>
-    {/if}
-    {#if !backend().isSimulated && !cluster.recording}
-      <li class="eyebrow">
-        <p>
-          For the work of queues, see <a href={href('data', 'jobs')} style:color="inherit">Jobs</a>.
-        </p>
-      </li>
     {/if}
   </ol>
 </section>

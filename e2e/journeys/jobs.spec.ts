@@ -44,6 +44,35 @@ test('a user finds why a mail was not sent, and sends it', async ({ cluster, das
   await expect.poll(() => sent.toSorted()).toEqual(['a', 'c', 'd']);
 });
 
+test('Retry all continues at another node when the leader dies', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  await using db = connect(await cluster.urlOf('n1'));
+  const mail = queue(db, 'mail');
+  await mail.add('\u202e');
+  const stop = new AbortController();
+  const options = { attempts: 1, signal: stop.signal, onError: () => stop.abort() };
+  await mail.work(() => Promise.reject(new Error('550')), options);
+  await dashboard.goTo('data/jobs?queue=mail&jobs=failed');
+  await expect(page.getByRole('row', { name: '550' })).toContainText(String.raw`"\u202e"`);
+
+  const leader = await dashboard.leader();
+  await page.getByRole('button', { name: 'Retry all…' }).click();
+  await page.route(
+    /\/(batch|txn)/,
+    async (route) => {
+      await cluster.act(leader, 'kill');
+      await route.continue();
+    },
+    { times: 1 },
+  );
+  await page.getByRole('button', { name: 'Retry all', exact: true }).click();
+  await expect(page.getByRole('dialog')).toContainText('Done. 1 job retried');
+  expect(await cluster.status(leader)).toBeNull();
+});
+
 test('Data warns before it changes a key of a queue', async ({ cluster, dashboard, page }) => {
   await using db = connect(await cluster.urlOf('n1'));
   await db.set('shop/a/1', '');

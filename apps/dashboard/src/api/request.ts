@@ -56,12 +56,14 @@ export async function withClient<T>(
   }
 }
 
+export function leadsToSupervisor(url: string): boolean {
+  return ['api/', 'nodes/'].some((folder) => url.startsWith(new URL(folder, location.href).href));
+}
+
 /** The user's token and the page's backend, for a client of this address. */
 export function clientOptions(url: string) {
   const token = nodeToken.value;
-  const toSupervisor = ['api/', 'nodes/'].some((folder) =>
-    url.startsWith(new URL(folder, location.href).href),
-  );
+  const toSupervisor = leadsToSupervisor(url);
   return {
     token: toSupervisor ? null : token,
     fetch(target: string, init: RequestInit): Promise<Response> {

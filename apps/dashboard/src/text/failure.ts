@@ -13,7 +13,8 @@ const messages: Readonly<Record<string, string>> = {
 export function failureText({ asked, code, message, outcome, retryable, leader }: Problem): string {
   const advice: string[] = [];
   // The message about a process that has ended is its outcome.
-  if (asked === 'change' && code !== 'page' && code !== 'node-exited') {
+  const hasOutcome = code === 'node-exited' || message.includes('Check before you repeat');
+  if (asked === 'change' && code !== 'page' && !hasOutcome) {
     advice.push(
       outcome === 'not-applied'
         ? 'Nothing was changed'

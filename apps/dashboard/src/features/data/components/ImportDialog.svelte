@@ -3,6 +3,7 @@
   import { type CheckedImport, checkImport, itemsIn } from '@quorate/client/transfer';
   import { isQueueKey } from '@quorate/jobs/keys';
   import { problemOf } from '../../../api/failure.js';
+  import { useCluster } from '../../../state/context.js';
   import { integer } from '../../../text/notation.js';
   import { count } from '../../../text/phrases.js';
   import { Job } from '../state/job.svelte.js';
@@ -18,6 +19,7 @@
   /** The page does not respond while it checks a file. */
   const maxBytes = 20 * 1024 ** 2;
   const sampleSize = 5;
+  const cluster = useCluster();
   const job = new Job();
   let input = $state.raw<CheckedImport | null>(null);
   let refusal = $state<string | null>(null);
@@ -27,7 +29,7 @@
     isPossible: total > 0,
     loses: true,
     async run(source: Source) {
-      if (input) await job.run(importKeys(source, input), 'change');
+      if (input) await job.run(importKeys(source, cluster, input), 'change');
     },
   });
 

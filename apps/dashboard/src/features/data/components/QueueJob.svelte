@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { jsonOf, printable } from '@quorate/client/transfer';
   import { type ListedJob, ManagedQueue, type QueueAddress } from '@quorate/jobs/overview';
   import { action } from '../../../actions/action.js';
   import { problemOf } from '../../../api/failure.js';
@@ -25,7 +26,7 @@
   };
   type Offer = (typeof offers)[ListedJob['state']][number];
   const store = useLiveStore();
-  const data = $derived(JSON.stringify(job.data));
+  const data = $derived(jsonOf(job.data));
   let result = $state<string | null>(null);
   let failure = $state<string | null>(null);
 
@@ -60,7 +61,7 @@
 </script>
 
 <tr>
-  <th scope="row" class="mono">{job.id}</th>
+  <th scope="row" class="mono">{printable(job.id)}</th>
   <td class="mono">
     {#if data.length <= previewLength}{data}{:else}
       <details><summary>{data.slice(0, previewLength)}…</summary>{data}</details>

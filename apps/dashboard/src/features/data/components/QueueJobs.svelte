@@ -6,6 +6,7 @@
     type QueueAddress,
   } from '@quorate/jobs/overview';
   import { withClient } from '../../../api/request.js';
+  import { useCluster } from '../../../state/context.js';
   import { count } from '../../../text/phrases.js';
   import { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
@@ -21,6 +22,7 @@
     { change: 'retry', label: 'Retry all', done: 'retried', effect: 'gets all its attempts again' },
     { change: 'remove', label: 'Remove all', done: 'removed', effect: 'is deleted for good' },
   ] as const;
+  const cluster = useCluster();
   const whyNot = useWhyNot();
   const unavailable = $derived(whyNot(ManagedQueue.rootOf(queue)));
   let asked = $state.raw<((typeof changes)[number] & { job: Job }) | null>(null);
@@ -57,7 +59,8 @@
 
 {#if asked}
   {@const { change, label, done, effect, job } = asked}
-  {@const run = (source: Source) => job.run(changeFailedJobs(source, queue, change), 'change')}
+  {@const run = (source: Source) =>
+    job.run(changeFailedJobs(source, cluster, queue, change), 'change')}
   <JobDialog
     title="{label} failed jobs"
     {job}

@@ -22,6 +22,7 @@
   const now = $derived(store.logRevision === readRevision ? cluster.present.at : rows.answer?.at);
 </script>
 
+{#if rows.problem}<ReadProblem problem={rows.problem} />{/if}
 <table class="rows" aria-label="Queues">
   <thead>
     <tr>
@@ -58,7 +59,6 @@
     {/each}
   </tbody>
 </table>
-{#if rows.problem}<ReadProblem problem={rows.problem} />{/if}
 
 <style>
   /* No column moves when a number changes. */

@@ -6,7 +6,8 @@ import {
   writeImport,
 } from '@quorate/client/transfer';
 import { ManagedQueue, type QueueAddress } from '@quorate/jobs/overview';
-import { clientOptions } from '../../../api/request.js';
+import { clientOptions, leadsToSupervisor } from '../../../api/request.js';
+import type { Cluster } from '../../../state/cluster.svelte.js';
 import { download } from '../../../ui/download.js';
 import type { Source } from './kv-api.js';
 
@@ -16,13 +17,29 @@ import type { Source } from './kv-api.js';
 const linesInBlob = 100;
 
 /** The page may not reach the addresses that the members publish. */
-const clientOf = ({ address: { url } }: Source) =>
-  connect(url, { ...clientOptions(url), discover: false });
+const clientOf = ({ address: { url } }: Source, others: readonly string[] = []) =>
+  connect([url, ...others], { ...clientOptions(url), discover: false });
 const fileName = (type: string) => `quorate-${new Date().toISOString().slice(0, 19)}.${type}`;
 
+/** A client that moves to another member if its node fails, so that a long series of writes survives a failover. */
+function writerOf(source: Source, cluster: Cluster) {
+  const { nodes } = cluster.present;
+  const own = nodes.find(({ id }) => id === source.address.id);
+  const others = nodes
+    .filter((node) => node !== own && node.status?.clusterId === own?.status?.clusterId)
+    .flatMap(({ id }) => cluster.addressOf(id)?.url ?? [])
+    // A client sends its token in one way, and the supervisor needs another way than a node.
+    .filter((url) => leadsToSupervisor(url) === leadsToSupervisor(source.address.url));
+  return clientOf(source, others);
+}
+
 /** Yields the number of keys. */
-export async function* importKeys(source: Source, input: CheckedImport): AsyncGenerator<number> {
-  const client = clientOf(source);
+export async function* importKeys(
+  source: Source,
+  cluster: Cluster,
+  input: CheckedImport,
+): AsyncGenerator<number> {
+  const client = writerOf(source, cluster);
   try {
     for await (const { imported, errors } of writeImport(client, input)) {
       yield imported;
@@ -48,10 +65,11 @@ export async function* exportKeys(source: Source, prefix: string): AsyncGenerato
 /** Yields the number of jobs. */
 export async function* changeFailedJobs(
   source: Source,
+  cluster: Cluster,
   queue: QueueAddress,
   change: 'retry' | 'remove',
 ): AsyncGenerator<number> {
-  const client = clientOf(source);
+  const client = writerOf(source, cluster);
   try {
     yield* new ManagedQueue(client, queue).changeFailed(change);
   } finally {

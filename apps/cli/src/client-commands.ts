@@ -266,10 +266,12 @@ function addQueueCommands(program: Command, withClient: WithClient): void {
     .option('--prefix <prefix>', "the prefix of the queue's client")
     .showHelpAfterError('`quorate queues --help` explains list, retry, remove, cancel and run.')
     .action(withClient(listQueues));
-  const named = (name: string) => ({
-    name,
-    prefix: queues.opts<{ prefix?: string }>().prefix ?? '',
-  });
+  // A name has no slash, so `shop/mail` is the queue `mail` under the prefix `shop/`.
+  const named = (path: string) => {
+    const { prefix = '' } = queues.opts<{ prefix?: string }>();
+    const start = path.lastIndexOf('/') + 1;
+    return { prefix: prefix + path.slice(0, start), name: path.slice(start) };
+  };
   queues
     .command('list <queue>')
     .description('print the jobs in one state')

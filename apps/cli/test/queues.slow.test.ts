@@ -79,6 +79,15 @@ it('`queues` cancels or runs a delayed job under a prefix, and names its worker'
   });
 });
 
+it('`queues` takes a name with its prefix, as the dashboard shows it', async () => {
+  await queue(db.withPrefix('eu/shop/'), 'bills').add(1, { id: 1 });
+  expect((await quorate('queues cancel eu/shop/bills 1')).output).toBe('cancelled 1 job\n');
+});
+
+it('`queues` says when it finds no queue', async () => {
+  expect((await quorate('queues --prefix shpo')).errors).toContain('No queue was found');
+});
+
 it('`queues` shows a limited reader only its own queues, and changes nothing for it', async () => {
   for (const prefix of ['team/', 'other/']) {
     await queue(db.withPrefix(prefix), 'q').add(1, { id: 1 });

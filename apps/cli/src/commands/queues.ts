@@ -39,6 +39,9 @@ export async function listQueues(context: Context, { prefix }: { prefix?: string
     const header = ['QUEUE', 'PREFIX', 'KIND', ...counts, 'WORKERS', 'OLDEST DUE'];
     await context.print(`${table(header, rows.map(cellsOfQueue))}\n`);
   }
+  if (rows.length === 0) {
+    context.printError('quorate: No queue was found. A queue appears with its first job.\n');
+  }
   if (isComplete) return;
   context.printError(
     'quorate: warning: The search has reached its limit, so there may be more queues. Narrow it with --prefix.\n',

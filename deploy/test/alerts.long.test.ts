@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder } from '../../tools/test-kit/index.mjs';
-import { pathOf, textOf } from './shipped.js';
+import { textOf } from './shipped.js';
 
 /** For `instance metric [labels]`: a constant, or `start+step` for each minute. */
 type Series = Readonly<Record<string, string>>;
@@ -75,24 +75,48 @@ it('each rule has a case', () => {
 });
 
 it.each(cases)('exactly the alerts %j fire after a day of %j', (alerts, changed) => {
+  const names = alerts.map((name) => `Quorate${name}`);
+  expectAlerts(textOf('prometheus-rules.yaml'), { ...healthy, ...changed }, names);
+});
+
+const busyQueue: Series = {
+  'app quorate_queue_jobs state="failed"': '0',
+  'app quorate_queue_jobs state="running"': '1',
+  'app quorate_queue_workers': '1',
+  'app quorate_queue_oldest_due_seconds': '5',
+};
+
+it.each<(typeof cases)[number]>([
+  [[], {}],
+  [['JobsHaveFailed'], { 'app quorate_queue_jobs state="failed"': '1' }],
+  [['JobsAreStuck'], { 'app quorate_queue_oldest_due_seconds': '301' }],
+  [['JobsAreStuck'], { 'app quorate_queue_workers': '0' }],
+])('of the alerts for queues in the docs, exactly %j fire with %j', (alerts, changed) => {
+  const [rules] = /(?<=```yaml\n)[^`]+/.exec(textOf('../docs/applications/queue.md'))!;
+  const file = `groups:\n- name: queues\n  rules:\n${rules.replaceAll(/^/gm, '  ')}`;
+  expectAlerts(file, { ...busyQueue, ...changed }, alerts);
+});
+
+function expectAlerts(rules: string, series: Series, alerts: string[]): void {
   const test = {
     interval: '1m',
-    input_series: Object.entries({ ...healthy, ...changed }).map(inputOf),
+    input_series: Object.entries(series).map(inputOf),
     promql_expr_test: [
       {
         expr: 'group by (alertname) (ALERTS{alertstate="firing"})',
         eval_time: '27h',
-        exp_samples: alerts.map((name) => ({ labels: `{alertname="Quorate${name}"}`, value: 1 })),
+        exp_samples: alerts.map((name) => ({ labels: `{alertname="${name}"}`, value: 1 })),
       },
     ],
   };
   const dir = temporaryFolder(onTestFinished);
   const file = join(dir, 'test.json');
-  const rule_files = [pathOf('prometheus-rules.yaml')];
+  writeFileSync(join(dir, 'rules.yaml'), rules);
+  const rule_files = ['rules.yaml'];
   writeFileSync(file, JSON.stringify({ rule_files, evaluation_interval: '30m', tests: [test] }));
   const { status, output } = spawnSync('promtool', ['test', 'rules', file], { encoding: 'utf8' });
   expect(status, output.join('')).toBe(0);
-});
+}
 
 function inputOf([name, value]: [string, string]) {
   const [instance, metric, labels = ''] = name.split(' ');

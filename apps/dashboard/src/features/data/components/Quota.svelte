@@ -38,4 +38,11 @@
     border-radius: 2px;
     background: linear-gradient(to right, currentColor var(--used), var(--line) 0);
   }
+
+  /* The text needs one or two lines as its number changes, and must not move the page. */
+  @media (max-width: 30rem) {
+    p {
+      min-height: 2lh;
+    }
+  }
 </style>

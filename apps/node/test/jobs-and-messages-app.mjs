@@ -18,14 +18,14 @@ function unlessOutage(error) {
 }
 
 /** Makes numbered calls, four at a time, without awaiting them, and reports the outcome of each. */
-async function keepCalling(call) {
+async function keepCalling(call, rest = () => pause(150)) {
   for (let n = 0; !signal.aborted; n++) {
     const id = `${name}/${n}`;
     call(id, n).then(
       () => report('acknowledged', { id }),
       (error) => report(error.outcome, { id }),
     );
-    if (n % 4 === 3) await pause(150);
+    if (n % 4 === 3) await rest();
   }
 }
 
@@ -42,6 +42,20 @@ function add(id, n) {
   const delayMs = n % 5 === 0 ? n % 3000 : 0;
   if (n % 3 === 0) return db.txn({ then: operationsToAdd(id, kind, delayMs) });
   return jobs.add(dataOf(id, kind, delayMs), { delayMs, id: n % 3 === 1 ? id : undefined });
+}
+
+let waitingJobs = 0;
+
+/** On a busy machine the workers fall behind, and the test's own jobs would wait behind thousands of others. */
+async function restWhileManyWait() {
+  do {
+    // The count is not awaited, so that calls continue during an outage.
+    void db.count('queues/jobs/v1/waiting/').then(
+      (count) => (waitingJobs = count),
+      () => undefined,
+    );
+    await pause(150);
+  } while (waitingJobs > 300 && !signal.aborted);
 }
 
 // A write of this key pauses the process at the worst moment: the end of the job is on its way.
@@ -70,7 +84,7 @@ async function handle({ data: { id, kind, dueAt }, attempt }) {
 }
 
 const roles = {
-  producer: () => keepCalling(add),
+  producer: () => keepCalling(add, restWhileManyWait),
   worker() {
     const options = { concurrency: 16, retryMs: 50, drainMs: 50, onError: () => undefined };
     return jobs.work(handle, { ...options, ttlMs, attempts, signal });

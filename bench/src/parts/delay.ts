@@ -8,5 +8,6 @@ export async function delay(run: Run): Promise<Row[]> {
   if (process.platform !== 'linux') return [{ name: 'skipped', value: 'the relay needs Linux' }];
   const network = delayedNetwork(1);
   const starts = [...nats, ...quorateAndEtcd].map((system) => () => system.start(run.dir, network));
-  return loadRows(await measureRounds(run, starts, [1]));
+  const { steadyRows, figures } = await measureRounds(run, starts, [1]);
+  return [...steadyRows, ...loadRows(figures)];
 }

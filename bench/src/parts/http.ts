@@ -15,7 +15,7 @@ import {
   valueBytes,
 } from '../load/load.js';
 import { clientLoad, fill } from '../load/npm-clients.js';
-import { warmUp } from '../load/warm-up.js';
+import { describeWarmUp, warmUp } from '../load/warm-up.js';
 import { hasWrk, wrkLoad } from '../load/wrk.js';
 import { percent, type Row, type Run, whole } from '../part.js';
 import { medianOutcome, ratio, spread } from '../stats.js';
@@ -91,15 +91,16 @@ export async function http(run: Run): Promise<Row[]> {
   // In this order, most loads run right after the load that they are compared with.
   const systems = [...nats, ...httpSystems, EmbeddedCluster, FloorCluster, LibraryCluster];
   const starts = systems.map((system) => () => system.start(run.dir));
-  return httpRows(await measureRounds(run, starts, [256, 8, 1]));
+  const { steadyRows, figures } = await measureRounds(run, starts, [256, 8, 1]);
+  return [...steadyRows, ...httpRows(figures)];
 }
 
-/** Each round measures one load on all systems before the next load. */
+/** First one caller works until its rate is steady. Then each round measures one load on all systems before the next load. */
 export async function measureRounds(
   { quick, rounds, seconds, keys, progress }: Run,
   starts: readonly (() => Promise<Compared>)[],
   callerCounts: readonly number[],
-): Promise<HttpFigure[]> {
+): Promise<{ steadyRows: Row[]; figures: HttpFigure[] }> {
   const startsWithKeys = starts.map((start) => async () => {
     const cluster = await start();
     if (cluster.name === 'library' || cluster.name === 'floor') return cluster;
@@ -108,13 +109,14 @@ export async function measureRounds(
     else await fill(cluster, keys);
     return cluster;
   });
+  const steadyRows: Row[] = [];
   const figures: HttpFigure[] = [];
   await sideBySide(startsWithKeys, async (clusters) => {
     if (!quick) {
       await forEachLoad(clusters, 1, async (load, run) => {
-        const { rates, isSteady } = await warmUp((limits) => run({ ...load, keys, ...limits }));
-        const end = isSteady ? 'steady' : 'STILL RISING';
-        progress(`warm-up: ${nameOf(load)}: ${rates.map(whole).join(', ')}/s, ${end}`);
+        progress(`warming up: ${nameOf(load)}`);
+        const steps = await warmUp((limits) => run({ ...load, keys, ...limits }));
+        steadyRows.push({ name: `${nameOf(load)}, steady`, value: describeWarmUp(steps) });
       });
     }
     for (let round = 1; round <= rounds; round++) {
@@ -129,7 +131,7 @@ export async function measureRounds(
       }
     }
   });
-  return figures;
+  return { steadyRows, figures };
 }
 
 /** Visits writes and then reads with each client of these paused clusters that is listed for this number of callers. */

@@ -10,7 +10,10 @@ import { root } from '../lib/workspace.mjs';
 const { NODE_EXTRA_CA_CERTS, QUORATE_NPM_CA_CERTS = NODE_EXTRA_CA_CERTS } = process.env;
 
 export const userEnvironment = {
-  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm|nx)_/i.test(name))),
+  // Nx also sets FORCE_COLOR, about which Node.js warns if the user has set NO_COLOR.
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !/^(npm_|nx_|FORCE_COLOR$)/i.test(name)),
+  ),
   // `npm test` takes it from the other processes.
   NODE_EXTRA_CA_CERTS: QUORATE_NPM_CA_CERTS,
 };

@@ -64,9 +64,14 @@ test('the dashboard of the installed Nest example shows how an action changes a 
 
   await addApple();
   await dashboard.goTo('cluster');
-  await page.getByTestId('logs').getByText('add', { exact: true }).last().click();
+  // The latest entry appears only when the page has read it.
+  await expect(async () => {
+    await page.getByTestId('logs').getByText('add', { exact: true }).last().click();
+    await expect(page.getByRole('complementary')).toContainText('add("apple", 1) returned 3', {
+      timeout: 3_000,
+    });
+  }).toPass();
   await expect(page.getByRole('complementary').getByText('stock: add')).toBeVisible();
-  await expect(page.getByRole('complementary')).toContainText('add("apple", 1) returned 3');
 
   await page.setViewportSize({ width: 390, height: 844 });
   await dashboard.goTo('data/states');

@@ -70,7 +70,7 @@
   }
 
   function timers(): (Point & { id: string; share: number })[] {
-    // A timer that stands still would be false.
+    // A resting page draws too rarely to show the true value of a timer.
     if (!hasTimers || isResting) return [];
     const now = time();
     return cluster.view.nodes.flatMap(({ id, liveness, status }) => {

@@ -2,9 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { connect } from '@quorate/client';
+import { watchProgressMs } from '@quorate/contract';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually, freePorts, Program, until } from '../../../tools/test-kit/index.mjs';
 import { Cluster } from './cluster.js';
+import { likeContainer } from './memory-limit.js';
 import { NodeProcess } from './node-process.js';
 
 const hasPrograms = ['nginx', 'curl'].every((name) => spawnSync(name, ['-V']).status === 0);
@@ -43,7 +45,9 @@ it.runIf(hasPrograms)(
       '*',
       `${await nginxBefore(node)}/watch?prefix=config/`,
     );
-    await until('14 times progress', () => curl.output.split('event: progress').length > 14);
+    for (let count = 1; count <= 70_000 / watchProgressMs; count++) {
+      await until(`progress ${count}`, () => curl.output.split('event: progress').length > count);
+    }
     await node.fetch('/kv/config/color', { method: 'PUT', body: 'red' });
     await curl.printed('"red"');
     expect(curl.output).toMatch(/event: reset.*event: change/s);
@@ -51,7 +55,8 @@ it.runIf(hasPrograms)(
 );
 
 it('disconnects a reader that takes nothing, while another gets every change', async () => {
-  await using cluster = await Cluster.start(NodeProcess, 1);
+  // With much memory, the backlog would outlast the connection of a client that reads nothing.
+  await using cluster = await Cluster.start(NodeProcess, 1, likeContainer);
   const node = cluster.nodes[0]!;
   const db = connect(node.url);
   const stuck = await node.fetch('/watch?key=large');

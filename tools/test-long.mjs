@@ -39,8 +39,12 @@ const parts = {
   node: [
     12,
     deep('apps/node', "--exclude '**/{jobs-*,*upgrade.*}'"),
-    long('apps/node', "--exclude '**/{full-*,budget.*,*upgrade.*,outages.*,socket-crowd.*}'"),
+    long(
+      'apps/node',
+      "--exclude '**/{*-faults,catching-up,expiry,full-*,budget,*upgrade,outages,socket-crowd}.*'",
+    ),
   ],
+  'node-faults': [11, long('apps/node', 'faults catching-up expiry')],
   jobs: [
     10,
     `SEED=2 ${deep('apps/node', 'jobs-and-messages')}`,

@@ -104,6 +104,47 @@ describe('a worker that was cut off', () => {
     end.open();
     await hasCounts(jobs);
   });
+
+  /** Two workers have a job each and lose their locks, one for good. A round of the living worker takes 500 ms, and reads one lock. */
+  async function besideDeadWorker() {
+    const { db, jobs, connect } = await withJobs(1, 2);
+    const [living, dead] = [connect(), connect()];
+    const start = async (client: Client) => {
+      const { seen } = startWorker(queue(client, 'q'), never, { attempts: 1, ttlMs: 2000 });
+      const { id } = await until('a job to start', () => seen[0]);
+      const lock = (await jobs.get(id))!.lock!;
+      return () => db.unlock(lock);
+    };
+    const [unlockLiving, unlockDead] = [await start(living), await start(dead)];
+    cutOff(dead);
+    const leases = vi.spyOn(living, 'lease').mockRejectedValue(noLeader);
+    await unlockLiving();
+    await until('the living worker to notice', () => leases.mock.calls.length > 0);
+    await unlockDead();
+    const rounds = vi.spyOn(living, 'holder').mock.calls;
+    const hasTakenJob = async () => (await jobs.counts()).failed > 0;
+    const passRounds = async (further: number) => {
+      const goal = rounds.length + further;
+      await until(`round ${goal}`, async () => rounds.length >= goal || (await hasTakenJob()));
+    };
+    return { jobs, allowLeases: () => leases.mockRestore(), unlockLiving, passRounds };
+  }
+
+  it('takes the job of a dead worker although it keeps losing its own lock', async () => {
+    const { jobs, allowLeases, unlockLiving, passRounds } = await besideDeadWorker();
+    allowLeases();
+    for (let losses = 0; losses < 8; losses++) {
+      await passRounds(8);
+      await unlockLiving();
+    }
+    expect(await jobs.counts()).toMatchObject({ running: 1, failed: 1 });
+  });
+
+  it('takes no job of another worker while it can read, but gets no lock', async () => {
+    const { jobs, passRounds } = await besideDeadWorker();
+    for (let seconds = 0; seconds < 13; seconds++) await passRounds(2);
+    expect(await jobs.counts()).toMatchObject({ running: 2, failed: 0 });
+  });
 });
 
 describe('a worker', () => {

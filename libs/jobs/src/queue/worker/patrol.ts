@@ -65,15 +65,17 @@ export class Patrol {
     const isCalm = loss === undefined || (loss === this.#lastLoss && fence !== null);
     this.#lastLoss = loss;
     this.#calmMs = isCalm ? this.#calmMs + this.#intervalMs : 0;
-    if (this.#calmMs < reconnectMs) return false;
-    context.recovered();
+    const hasRecovered = this.#calmMs >= reconnectMs;
+    if (hasRecovered) context.recovered();
+    // An overloaded worker may never recover. It waits longer, but it still takes the jobs of dead workers.
+    const graceMs = hasRecovered ? 0 : reconnectMs;
     const left = tickets.filter((ticket) => {
       // A new worker may run only briefly, so it does not wait for a job that has a further attempt.
       const waitMs = isFirst && ticket.attempts < attempts ? 0 : ttlMs / 2;
-      return (this.#absentMs.get(ticket.place) ?? -1) >= waitMs;
+      return (this.#absentMs.get(ticket.place) ?? -1) >= waitMs + graceMs;
     });
     await Promise.all(left.map((ticket) => this.endings.interrupt(ticket)));
-    return tickets.length === 0;
+    return hasRecovered && tickets.length === 0;
   }
 
   /** The workers form a ring. Each checks those after it, up to the first that lives, so the number of reads grows linearly. */
@@ -81,11 +83,13 @@ export class Patrol {
     const { db, layout, id, terms } = this.context;
     const workers = [...new Set(tickets.map(({ place }) => place))];
     const ring = [...workers.filter((one) => one > id), ...workers.filter((one) => one < id)];
+    // While this worker gets no lock, living workers may get none either.
+    const passedMs = this.presence.fence === null ? 0 : this.#intervalMs;
     const absentMs = new Map<string, number>();
     for (const worker of new Set([...ring.filter((one) => this.#absentMs.has(one)), ...ring])) {
       const before = this.#absentMs.get(worker);
       const isAlive = (await db.holder(layout.key('workers', worker), terms)) !== null;
-      if (!isAlive) absentMs.set(worker, before === undefined ? 0 : before + this.#intervalMs);
+      if (!isAlive) absentMs.set(worker, before === undefined ? 0 : before + passedMs);
       else if (before === undefined) break;
     }
     this.#absentMs = absentMs;

@@ -17,15 +17,17 @@ function unlessOutage(error) {
   if (!(error instanceof QuorateError) || error.about === 'call') throw error;
 }
 
-/** Makes numbered calls, four at a time, without awaiting them, and reports the outcome of each. */
-async function keepCalling(call, rest = () => pause(150)) {
+/** Makes numbered calls, four at a time, and reports the outcome of each. */
+async function keepCalling(call) {
   for (let n = 0; !signal.aborted; n++) {
     const id = `${name}/${n}`;
-    call(id, n).then(
+    const reported = call(id, n).then(
       () => report('acknowledged', { id }),
       (error) => report(error.outcome, { id }),
     );
-    if (n % 4 === 3) await rest();
+    if (n % 4 < 3) continue;
+    // A fixed rate would overload a busy machine. The wait has a limit, so that calls overlap in an outage.
+    await Promise.all([pause(150), Promise.race([reported, pause(ttlMs / 3)])]);
   }
 }
 
@@ -42,20 +44,6 @@ function add(id, n) {
   const delayMs = n % 5 === 0 ? n % 3000 : 0;
   if (n % 3 === 0) return db.txn({ then: operationsToAdd(id, kind, delayMs) });
   return jobs.add(dataOf(id, kind, delayMs), { delayMs, id: n % 3 === 1 ? id : undefined });
-}
-
-let waitingJobs = 0;
-
-/** On a busy machine the workers fall behind, and the test's own jobs would wait behind thousands of others. */
-async function restWhileManyWait() {
-  do {
-    // The count is not awaited, so that calls continue during an outage.
-    void db.count('queues/jobs/v1/waiting/').then(
-      (count) => (waitingJobs = count),
-      () => undefined,
-    );
-    await pause(150);
-  } while (waitingJobs > 300 && !signal.aborted);
 }
 
 // A write of this key pauses the process at the worst moment: the end of the job is on its way.
@@ -84,7 +72,7 @@ async function handle({ data: { id, kind, dueAt }, attempt }) {
 }
 
 const roles = {
-  producer: () => keepCalling(add, restWhileManyWait),
+  producer: () => keepCalling(add),
   worker() {
     const options = { concurrency: 16, retryMs: 50, drainMs: 50, onError: () => undefined };
     return jobs.work(handle, { ...options, ttlMs, attempts, signal });

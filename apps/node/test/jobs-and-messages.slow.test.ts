@@ -162,8 +162,8 @@ test(`no job or message is lost, doubled or out of order while processes and nod
       await until(
         `${id} starts again, or is done`,
         async () => reported('started').some(isRepeated) || (await db.get(`done/${id}`)),
-        // After each outage, workers wait ten seconds before they take the jobs of a dead worker.
-        { withinMs: 100_000 },
+        // Workers wait up to 16 rounds for a dead worker. Outages do not count, and on a busy machine a round takes seconds.
+        { withinMs: 300_000 },
       );
       for (const { program } of workers) program.signal('SIGCONT');
     },

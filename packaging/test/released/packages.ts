@@ -10,6 +10,7 @@ import { pathOf } from '../../entries.js';
 export const releases = [
   { version: '0.2', folder: await releasedCheckout('141a84fc') },
   { version: '0.3', folder: await releasedCheckout('a8feca17') },
+  { version: '0.4', folder: await releasedCheckout('7766f20a') },
 ];
 /** `npm run prepare` builds its package. */
 export const presentFolder = pathOf('.');

@@ -9,17 +9,23 @@ import { NodeProcess } from '../node-process.js';
 import { all, count, gate, hasCounts, never, startWorker } from './workers.js';
 
 let node: NodeProcess;
-let released: { connect: typeof connect; queue: typeof queue };
+const [release03, release04] = [await programOf('a8feca17'), await programOf('7766f20a')];
+
+async function programOf(commit: string) {
+  const built = join(await releasedCheckout(commit), 'built');
+  const load = (file: string) =>
+    import(pathToFileURL(join(built, file)).href) as Promise<{
+      connect: typeof connect;
+      queue: typeof queue;
+    }>;
+  return { ...(await load('client.js')), ...(await load('queue.js')) };
+}
 
 beforeAll(async () => {
-  const built = join(await releasedCheckout('a8feca17'), 'built');
-  const load = (file: string) =>
-    import(pathToFileURL(join(built, file)).href) as Promise<typeof released>;
-  released = { ...(await load('client.js')), ...(await load('queue.js')) };
   const cluster = await Cluster.start(NodeProcess, 1);
   node = cluster.nodes[0]!;
   return () => cluster[Symbol.asyncDispose]();
-}, 900_000);
+});
 
 function open(name: string, program = { connect, queue }, timeoutMs = 60_000) {
   const db = program.connect(node.url, { timeoutMs });
@@ -32,9 +38,13 @@ function pauseNode(): void {
   onTestFinished(() => node.signal('SIGCONT'));
 }
 
-it.each(['an upgrade', 'a rollback'])('keeps the jobs in every state through %s', async (name) => {
-  const [present, former] = [open(name), open(name, released)];
-  const [from, to] = name === 'an upgrade' ? [former, present] : [present, former];
+it.each([
+  ['an upgrade from 0.3', release03, undefined],
+  ['a rollback to 0.3', undefined, release03],
+  ['an upgrade from 0.4', release04, undefined],
+  ['a rollback to 0.4', undefined, release04],
+])('keeps the jobs in every state through %s', async (name, first, second) => {
+  const [from, to] = [open(name, first), open(name, second)];
   const fail = () => Promise.reject(new Error('no route'));
   for (const attempts of [1, 2]) {
     await from.jobs.add(attempts, { id: attempts });
@@ -60,8 +70,10 @@ it.each(['an upgrade', 'a rollback'])('keeps the jobs in every state through %s'
   ]);
 });
 
-it('runs beside workers of the release a8feca17, and loses and doubles no job when one of each ends', async () => {
-  const programs = [released, undefined, released, undefined].map((one) => open('mixed', one));
+it('runs beside workers of 0.3 and 0.4, and loses and doubles no job when one of each ends', async () => {
+  const programs = [release03, release04, undefined, release03, release04, undefined].map((one) =>
+    open('mixed', one),
+  );
   const { db } = open('mixed');
   const start = gate();
   const handle = async ({ data, attempt }: Job) => {
@@ -70,12 +82,12 @@ it('runs beside workers of the release a8feca17, and loses and doubles no job wh
     return count(`done/${String(data)}`);
   };
   const workers = programs.map(({ jobs }, i) =>
-    startWorker(jobs, i < 2 ? never : handle, { concurrency: 8 }),
+    startWorker(jobs, i < 3 ? never : handle, { concurrency: 8 }),
   );
-  await Promise.all(Array.from({ length: 600 }, (_, i) => programs[i % 4]!.jobs.add(i)));
+  await Promise.all(Array.from({ length: 600 }, (_, i) => programs[i % 6]!.jobs.add(i)));
   await until('all workers to have jobs', () => workers.every(({ seen }) => seen.length > 0));
   start.open();
-  await Promise.all(programs.slice(0, 2).map((program) => program.db.close()));
+  await Promise.all(programs.slice(0, 3).map((program) => program.db.close()));
   await until('only the bell is left', async () => (await db.count('queues/mixed/')) === 1);
   expect((await all(db.list('done/'))).map(({ value }) => value)).toEqual(Array(600).fill('1'));
   const starts = workers.flatMap(({ seen }) => seen.map(({ id, attempt }) => `${id}:${attempt}`));

@@ -16,6 +16,7 @@ import { Browser, startReplica, untilAcquainted } from './socket-servers.js';
 
 const present = { connect, createAdapter };
 const older = packageIn(await releasedCheckout('a8feca17'));
+const last = packageIn(await releasedCheckout('7766f20a'));
 
 /** A copy, because the release must find socket.io. */
 function packageIn(checkout: string): typeof present {
@@ -52,6 +53,8 @@ async function start(release: typeof present, topic: string) {
 describe.each([
   ['a deploy from release 0.3', older, present],
   ['a rollback to release 0.3', present, older],
+  ['a deploy from release 0.4', last, present],
+  ['a rollback to release 0.4', present, last],
 ])('during %s', (_, first, second) => {
   async function both(topic: string) {
     const [a, b] = [await start(first, topic), await start(second, topic)];

@@ -3,9 +3,11 @@ import {
   type Lock,
   type LockHolder,
   LockList,
+  PrefixLimitList,
   PrefixRemoved,
-  type Removed,
-  type Written,
+  Removed,
+  Usage,
+  Written,
 } from '@quorate/contract';
 import { checkOptions, warnOfUnknownFields } from './arguments/check-options.js';
 import type { CallName } from './arguments/known-options.js';
@@ -41,6 +43,13 @@ import {
 } from './keys/transaction.js';
 import { readAndWrite, type Update, UpdateQueues } from './keys/updates.js';
 import { checkKey, checkValue, encodeValue, jsonOf } from './keys/values.js';
+import { explainMissingRoute } from './legacy/no-limits.js';
+import {
+  prefixQuery,
+  removeLimitRequest,
+  setLimitRequest,
+  usageWithin,
+} from './limits/requests.js';
 import type {
   CallOptions,
   CampaignOptions,
@@ -57,6 +66,7 @@ import type {
   TouchOptions,
   UnlockOptions,
   UpdateOptions,
+  UsageOptions,
   WriteOptions,
   FollowOptions,
   WatchOptions,
@@ -211,6 +221,42 @@ export class Client extends ClusterCalls {
     };
     const request = { method: 'DELETE', path: '/kv', query } as const;
     return removePages(() => this.json(request, PrefixRemoved, options));
+  }
+
+  /** What the keys with a prefix count towards the quota, with their largest folders and keys. It visits each of these keys. */
+  async usage(prefix = '', options: UsageOptions = {}): Promise<Usage> {
+    checkOptions('usage', options);
+    const query = { ...prefixQuery(this.scope, prefix, options), limit: options.limit };
+    const answer = this.json({ path: '/usage', query }, Usage, options);
+    return usageWithin(this.scope, await answer.catch(explainMissingRoute));
+  }
+
+  /** The limits above, at and below a prefix, with their use. Each has its full prefix, also in a client of `withPrefix`. */
+  async limits(prefix = '', options: ReadOptions = {}): Promise<PrefixLimitList> {
+    checkOptions('limits', options);
+    const request = { path: '/limits', query: prefixQuery(this.scope, prefix, options) };
+    return this.json(request, PrefixLimitList, options).catch(explainMissingRoute);
+  }
+
+  /**
+   * Limits the keys with a prefix. Writes above the limit get `quota-exceeded`, and no key is removed. It needs the role `operator`.
+   * @param size a number of bytes, a size such as `'40MiB'`, or a share of the quota such as `'60%'`
+   */
+  async setLimit(
+    prefix: string,
+    size: number | string,
+    options: CallOptions = {},
+  ): Promise<Written> {
+    checkOptions('setLimit', options);
+    const request = setLimitRequest(this.scope, prefix, size);
+    return this.json(request, Written, options).catch(explainMissingRoute);
+  }
+
+  /** Removes a limit of `setLimit`. Succeeds even if there is none. It needs the role `operator`. */
+  async removeLimit(prefix: string, options: CallOptions = {}): Promise<Removed> {
+    checkOptions('removeLimit', options);
+    const request = removeLimitRequest(this.scope, prefix);
+    return this.json(request, Removed, options).catch(explainMissingRoute);
   }
 
   /** Checks the conditions and runs one branch, all at one index. A false condition is no error. */

@@ -9,7 +9,7 @@ import {
 type Details = Partial<
   Pick<
     QuorateError,
-    'about' | 'outcome' | 'retryable' | 'leader' | 'status' | 'url' | 'index' | 'cause'
+    'about' | 'outcome' | 'retryable' | 'leader' | 'status' | 'url' | 'index' | 'prefix' | 'cause'
   >
 >;
 
@@ -32,6 +32,8 @@ export class QuorateError extends Error {
   readonly url: string | null;
   /** For `condition-failed`: the index of the entry that last wrote the key; null if there is no such key. */
   readonly index: number | null | undefined;
+  /** For `quota-exceeded`: the limited prefix that is full, with the client's own prefix. undefined if the store is full. */
+  readonly prefix: string | undefined;
 
   /** @param code one of docs/reference/errors.md, or a code of a newer node */
   constructor(
@@ -46,6 +48,7 @@ export class QuorateError extends Error {
     this.status = details.status ?? null;
     this.url = details.url ?? null;
     this.index = details.index;
+    this.prefix = details.prefix;
     this.about = details.about ?? scopeOf(this);
   }
 }

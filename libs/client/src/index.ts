@@ -10,7 +10,10 @@ export type {
   MemberChange,
   MemberList,
   NodeStatus,
+  PrefixLimit,
+  PrefixLimitList,
   Removed,
+  Usage,
   Written,
 } from '@quorate/contract';
 export { Client } from './client.js';

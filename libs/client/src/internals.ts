@@ -8,6 +8,7 @@ export type { OwnNode } from './direct/direct-node.js';
 export { ownReplicaOf, setOwnReplica } from './direct/own-replica.js';
 export { closedError, hasCode, isPassing, isWholeNumber, must, needsServer } from './error.js';
 export { checkContent, jsonOf } from './keys/values.js';
+export { type RoomShortage, roomShortage } from './limits/room-shortage.js';
 export { checkPeers } from './peers.js';
 export { maxTimeoutMs } from './routing/call.js';
 export { onAbort } from './routing/on-abort.js';

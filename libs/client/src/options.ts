@@ -146,3 +146,8 @@ export interface WatchOptions extends FollowOptions {
   /** With false, the watch fails with `history-missing` instead of loading a `reset`. It needs `after`. Default true. */
   readonly reset?: boolean | undefined;
 }
+
+export interface UsageOptions extends ReadOptions {
+  /** How many of the largest folders and keys to return, from 1 to 100. Default 10. */
+  readonly limit?: number | undefined;
+}

@@ -70,7 +70,11 @@ export type BatchRequest = z.infer<typeof BatchRequest>;
 /** An operation that has failed, with the status and the error that it would have got alone. */
 export const BatchFailure = z.object({
   status: z.number().int(),
-  error: ErrorBody.extend({ index: ConditionFailed.shape.index.optional() }),
+  error: ErrorBody.extend({
+    index: ConditionFailed.shape.index.optional(),
+    /** For `quota-exceeded`: the limited prefix that is full. Missing if the store is full. */
+    prefix: z.string().optional(),
+  }),
 });
 export type BatchFailure = z.infer<typeof BatchFailure>;
 

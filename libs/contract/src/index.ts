@@ -15,6 +15,7 @@ export * from './log.js';
 export * from './members.js';
 export * from './metrics.js';
 export * from './node.js';
+export * from './prefix-limits.js';
 export * from './queries.js';
 export * from './quota-advice.js';
 export * from './request-id.js';

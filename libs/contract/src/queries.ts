@@ -3,6 +3,7 @@ import { maxSessionTtlMs, minSessionTtlMs } from './batch.js';
 import { maxTtlMs, minLeaseTtlMs } from './leases.js';
 import { maxCounter } from './numbers.js';
 import { oneOf, parameters, text, trueOrFalse, wholeNumber } from './parameters.js';
+import { limitSizeAdvice, parseLimitSize } from './prefix-limits.js';
 import { Consistency, maxKeyBytes, nodeIdPattern } from './requests.js';
 
 // The parameters of a node's routes.
@@ -149,6 +150,31 @@ export const UsageQuery = parameters({
   ...reading,
 });
 export type UsageQuery = z.infer<typeof UsageQuery>;
+
+/** `GET /limits` */
+export const LimitsQuery = parameters({
+  prefix: text().exactOptional().describe('Selects the limits above, at and below this prefix.'),
+  ...reading,
+});
+export type LimitsQuery = z.infer<typeof LimitsQuery>;
+
+const limitedPrefix = text('is empty, but the quota limits the whole store')
+  .min(1)
+  .describe('The limit is for the keys that begin with this text.');
+
+/** `PUT /limits` */
+export const SetLimitQuery = parameters({
+  prefix: limitedPrefix,
+  size: text(`is not ${limitSizeAdvice}`)
+    .refine((size) => parseLimitSize(size) !== null)
+    .describe('A size such as `40MiB`, or a share of the quota such as `60%`.'),
+  ...forwarded,
+});
+export type SetLimitQuery = z.infer<typeof SetLimitQuery>;
+
+/** `DELETE /limits` */
+export const RemoveLimitQuery = parameters({ prefix: limitedPrefix, ...forwarded });
+export type RemoveLimitQuery = z.infer<typeof RemoveLimitQuery>;
 
 /** `DELETE /kv` */
 export const RemoveKeysQuery = parameters({

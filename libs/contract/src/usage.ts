@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { TreeKey } from './kv.js';
+import { PrefixLimit } from './prefix-limits.js';
 
 /** A number of keys, and what they count towards the quota with their TTLs and bindings to leases. */
 const size = { keys: z.int(), usedBytes: z.int() };
@@ -37,6 +38,8 @@ export const Usage = z.object({
   /** The largest keys with the prefix, including those in folders. */
   largestKeys: z.array(z.object({ key: z.string(), usedBytes: z.int() })),
   quota: z.object({ usedBytes: z.int(), limitBytes: z.int().nullable(), parts: QuotaParts }),
+  /** The limits above, at and below the prefix. Missing in the answer of an older node. */
+  limits: z.array(PrefixLimit).optional(),
 });
 export type Usage = z.infer<typeof Usage>;
 

@@ -90,9 +90,19 @@ export class Call<T = unknown> {
   /** Rejects with the outcome of all attempts together. */
   reject(error: QuorateError): void {
     if (!this.#close()) return;
-    const { code, about, retryable, leader, status, url, index, cause } = error;
+    const { code, about, retryable, leader, status, url, index, prefix, cause } = error;
     const outcome = this.#mayBeApplied ? 'unknown' : 'not-applied';
-    const details = { about, outcome, retryable, leader, status, url, index, cause } as const;
+    const details = {
+      about,
+      outcome,
+      retryable,
+      leader,
+      status,
+      url,
+      index,
+      prefix,
+      cause,
+    } as const;
     this.#settle.reject(new QuorateError(code, messageOf(error, outcome), details));
   }
 

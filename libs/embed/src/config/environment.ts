@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { isIP } from 'node:net';
-import { nodeIdPattern } from '@quorate/contract';
+import { nodeIdPattern, parseSize } from '@quorate/contract';
 import {
   durationIn,
   meantPath,
@@ -74,16 +74,11 @@ const Count = z
   .regex(/^[1-9]\d{0,8}$/, 'must be a whole number above 0')
   .transform(Number);
 
-const sizePattern = /^(\d+(?:\.\d+)?)\s*(?:([kmgt])(i?b?)|b|bytes)?$/i;
-
-/** In bytes. `MB` is a power of 1000. `MiB`, `Mi` and, as in Docker and systemd, `M` are powers of 1024. */
+/** In bytes. */
 export const Size = z
   .string()
-  .regex(sizePattern, 'must be a size, for example 512MiB or 1.5GiB')
-  .transform((text) => {
-    const [, number, prefix = ' ', rest] = sizePattern.exec(text.toLowerCase()) ?? [];
-    return Math.round(Number(number) * (rest === 'b' ? 1000 : 1024) ** ' kmgt'.indexOf(prefix));
-  })
+  .transform(parseSize)
+  .pipe(z.number('must be a size, for example 512MiB or 1.5GiB'))
   .refine((bytes) => bytes >= 10_000, 'must be at least 10kB. A number without a unit means bytes')
   .refine((bytes) => bytes <= 2 ** 50, 'must be at most 1024TiB');
 

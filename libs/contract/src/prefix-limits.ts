@@ -1,0 +1,46 @@
+import { z } from 'zod';
+import { parseSize } from './size-text.js';
+
+/** How many limits operators can set. This number decides the results of commands, so a change needs a new feature. */
+export const maxPrefixLimits = 1000;
+
+/** The room for the keys with a prefix: a number of bytes, or a share of the quota. */
+export type LimitSize = { readonly bytes: number } | { readonly percent: number };
+
+export const limitSizeAdvice = 'a size such as 40MiB, or a share of the quota such as 60%';
+
+const maxLimitBytes = 2 ** 50;
+
+/** Reads `40MiB` or `60%`. null for any other text, for more than 1024 TiB, and for more than 100 %. */
+export function parseLimitSize(text: string): LimitSize | null {
+  const percent = /^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim())?.[1];
+  if (percent !== undefined) return Number(percent) <= 100 ? { percent: Number(percent) } : null;
+  const bytes = parseSize(text.trim());
+  return bytes !== null && bytes <= maxLimitBytes ? { bytes } : null;
+}
+
+/** A limit on the keys with a prefix. A write that would take them above it gets 507. */
+export const PrefixLimit = z.object({
+  prefix: z.string(),
+  /** What the keys count towards the quota, with their TTLs and bindings to leases. */
+  usedBytes: z.int(),
+  /** null for a percentage while the store has no quota. */
+  limitBytes: z.int().nullable(),
+  /** The share of the quota; null if the limit was set in bytes. */
+  percent: z.number().nullable(),
+  /** `option`: the option `limits` of an embedded member. An operator's limit on the same prefix replaces it. */
+  source: z.enum(['operator', 'option']),
+});
+export type PrefixLimit = z.infer<typeof PrefixLimit>;
+
+/** `GET /limits`: the limits in key order, and the room of the whole store. */
+export const PrefixLimitList = z.object({
+  items: z.array(PrefixLimit),
+  quota: z.object({ usedBytes: z.int(), limitBytes: z.int().nullable() }),
+});
+export type PrefixLimitList = z.infer<typeof PrefixLimitList>;
+
+/** Whether a key can have both prefixes. */
+export function overlaps(a: string, b: string): boolean {
+  return a.startsWith(b) || b.startsWith(a);
+}

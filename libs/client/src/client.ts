@@ -71,7 +71,7 @@ import type {
   FollowOptions,
   WatchOptions,
 } from './options.js';
-import { maxTimeoutMs } from './routing/call.js';
+import { maxTimeoutMs } from './time/pause.js';
 import type { Nodes } from './routing/nodes.js';
 import type { Router } from './routing/router.js';
 import { followWithin } from './scope/follow-within.js';
@@ -162,8 +162,9 @@ export class Client extends ClusterCalls {
    */
   async update<T>(key: string, change: Update<T>, options: UpdateOptions = {}): Promise<T> {
     checkOptions('update', options);
-    return this.#updates.run(this.scope.full(key), this.terms(options), (terms) =>
-      readAndWrite(this, key, change, options, terms),
+    const terms = this.terms(options);
+    return this.#updates.run(this.scope.full(key), terms, (deadline) =>
+      readAndWrite(this, key, change, options, deadline),
     );
   }
 

@@ -62,6 +62,10 @@ export function closedError(): QuorateError {
   return new QuorateError('closed', 'The client is closed. Connect again.');
 }
 
+export function abortedError(signal: AbortSignal): QuorateError {
+  return new QuorateError('aborted', 'The call was aborted.', { cause: signal.reason });
+}
+
 /** The client in the process has only the routes of its methods, and only its own node. */
 export function needsServer(what: string, leader: Leader | null = null): QuorateError {
   const message = `${what} needs HTTP, which the client in the process does not have. Use connect with the URL of a node.`;

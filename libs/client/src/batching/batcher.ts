@@ -179,6 +179,11 @@ class Batch {
       }
     } catch (error) {
       if ((error as QuorateError).status !== 413) throw error;
+      // Without its session, a write that may have arrived could be applied twice.
+      if (unsent.length === 1 && unsent[0]?.isInDoubt) {
+        unsent[0].attemptFailed(error);
+        return;
+      }
       for (const call of unsent) call.notHandled();
       // A proxy may refuse a value in base64 that it accepts as plain bytes.
       if (unsent.length === 1) return sendSingly(node, signal, unsent);

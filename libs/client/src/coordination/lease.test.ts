@@ -92,9 +92,14 @@ describe('a lease', () => {
   it('keeps Node.js running', async () => {
     await withLease();
     const timers = vi.spyOn(globalThis, 'setTimeout');
+    const clear = vi.spyOn(globalThis, 'clearTimeout');
     await pass(2500);
-    const isKept = timers.mock.results.map(({ value }) => (value as NodeJS.Timeout).hasRef());
-    timers.mockRestore();
+    const cleared = new Set(clear.mock.calls.flat());
+    const isKept = timers.mock.results
+      .map(({ value }) => value as NodeJS.Timeout)
+      .filter((timer) => !cleared.has(timer))
+      .map((timer) => timer.hasRef());
+    for (const spy of [timers, clear]) spy.mockRestore();
     expect(new Set(isKept)).toEqual(new Set([true]));
   });
 

@@ -1,12 +1,14 @@
 import { LeaseGranted, maxRenewals, maxTtlMs, minLeaseTtlMs, RenewalList } from '@quorate/contract';
 import { closedError, isWholeNumber, must, type QuorateError } from '../error.js';
+import { isTemporary } from '../failures/failure-kind.js';
+import { retry } from '../failures/retry.js';
 import { checkLocksByName, newOrOlder, renewEach } from '../legacy/older-node.js';
-import { maxTimeoutMs, type CallTerms } from '../routing/call.js';
+import type { CallTerms } from '../routing/call.js';
+import { maxTimeoutMs } from '../time/pause.js';
 import type { KnownNode } from '../routing/known-node.js';
 import { onAbort } from '../routing/on-abort.js';
 import type { Scope } from '../scope/scope.js';
 import type { Instant } from './instant.js';
-import { keepTrying } from './keep-trying.js';
 import { lostInCluster, RenewedLease, type LeasedRequest } from './renewed-lease.js';
 import type { Requests } from './requests.js';
 
@@ -33,7 +35,7 @@ export class Leases {
     const request = { method: 'POST', path: '/leases', query: { ttlMs } } as const;
     const send = (terms: CallTerms) => requests.send(request, LeaseGranted, terms);
     const { answer, sentAt } = await requests.untilClosed(given, (signal) =>
-      keepTrying({ timeoutMs, signal }, send, requests.isWorthWaiting),
+      retry(send, { timeoutMs, signal, mayRepeat: requests.isWorthWaiting }),
     );
     const lease = new RenewedLease(requests, answer, sentAt);
     if (requests.isClosed) {
@@ -143,7 +145,8 @@ class Renewals {
       held: [...lease.lockRequests].filter(({ isWorking }) => isWorking),
     }));
     const terms = { timeoutMs: 2 * this.#intervalMs, signal: this.#ended.signal };
-    const sent = await keepTrying(terms, (each) => this.#send(leases, each)).catch(() => null);
+    const send = (each: CallTerms) => this.#send(leases, each);
+    const sent = await retry(send, { ...terms, mayRepeat: isTemporary }).catch(() => null);
     if (sent === null) return;
     for (const { lease, held } of checks) {
       const renewal = sent.answer.find(({ id }) => id === lease.id);

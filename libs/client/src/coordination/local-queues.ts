@@ -26,7 +26,6 @@ export class LocalQueues {
     let leftMs = waitMs;
     if (queue.requests < maxRequestsForLock) queue.requests++;
     else {
-      const begun = performance.now();
       const call = new Call<void>({ timeoutMs: waitMs, signal });
       call.queuedFor = this.router;
       queue.waiting.add(call);
@@ -34,7 +33,7 @@ export class LocalQueues {
         queue.waiting.delete(call);
         throw hasCode(error, 'timeout') ? lockHeld(name) : error;
       });
-      leftMs = Math.max(waitMs - Math.floor(performance.now() - begun), 0);
+      leftMs = Math.ceil(call.leftMs);
     }
     try {
       return await request(leftMs);

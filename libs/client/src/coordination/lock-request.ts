@@ -1,8 +1,10 @@
 import { type Fence, isKeptResult, LockHolder, LockList, LockReleased } from '@quorate/contract';
-import { hasCode, isPassing, QuorateError } from '../error.js';
+import { hasCode, QuorateError } from '../error.js';
+import { isTemporary } from '../failures/failure-kind.js';
+import { retry } from '../failures/retry.js';
 import type { CallTerms } from '../routing/call.js';
 import { onAbort } from '../routing/on-abort.js';
-import { keepTrying } from './keep-trying.js';
+import { Deadline } from '../time/deadline.js';
 import { lockHeld } from './local-queues.js';
 import { holderRequest, lockIn, sendNamed } from './lock-names.js';
 import { lostInCluster, type RenewedLease, type LeasedRequest } from './renewed-lease.js';
@@ -102,13 +104,13 @@ export class LockRequest implements LeasedRequest {
 
   /** Waits for the lock, and returns the fencing token. */
   async #acquire(value: string, waitMs: number): Promise<number> {
-    const end = performance.now() + waitMs;
+    const wait = new Deadline(waitMs);
     let needsNumber = true;
     let refusedAt: number | null = null;
     const ask = (terms: CallTerms) => {
       if (needsNumber) this.number = ++this.lease.lastRequestNumber;
       // A wait of 0 takes no place in the queue.
-      return this.#ask(value, waitMs && Math.max(Math.ceil(end - performance.now()), 1), terms);
+      return this.#ask(value, waitMs && wait.terms().timeoutMs, terms);
     };
     const mayRepeat = (error: unknown) => {
       const now = performance.now();
@@ -119,17 +121,19 @@ export class LockRequest implements LeasedRequest {
       const isOvertaken = hasCode(error, 'request-ended');
       needsNumber = isRefused || isOvertaken;
       if (isOvertaken) return true;
-      if (now >= Math.min(end, (refusedAt ?? Infinity) + this.fullStoreMs)) return false;
-      return isPassing(error) || hasCode(error, 'lock-waiting');
+      if (wait.leftMs === 0 || now >= (refusedAt ?? Infinity) + this.fullStoreMs) return false;
+      return isTemporary(error) || hasCode(error, 'lock-waiting');
     };
     const terms = { timeoutMs: waitMs + this.terms.timeoutMs, signal: this.#control.signal };
     try {
       return await this.requests.acquisitions.run(
-        () => keepTrying(terms, ask, mayRepeat),
+        () => retry(ask, { ...terms, mayRepeat }),
         terms.signal,
       );
     } catch (error) {
       throw this.#notAcquired(error as QuorateError);
+    } finally {
+      wait.stop();
     }
   }
 
@@ -170,8 +174,8 @@ export class LockRequest implements LeasedRequest {
     try {
       return await this.requests.releases.run(() => this.#releaseAndJudge());
     } catch (cause) {
-      const terms = { timeoutMs: Infinity, signal: lease.signal };
-      keepTrying(terms, (each) => this.#sendRelease(each)).catch((error: unknown) =>
+      const options = { signal: lease.signal, mayRepeat: isTemporary };
+      retry((terms) => this.#sendRelease(terms), options).catch((error: unknown) =>
         lease.end(`was given up, because the lock '${this.name}' could not be released.`, error),
       );
       return unconfirmed(`Its release has failed (${(cause as QuorateError).code}).`, cause);
@@ -181,14 +185,15 @@ export class LockRequest implements LeasedRequest {
   async #releaseAndJudge(): Promise<QuorateError | null> {
     const { knowsEvictions } = this.lease;
     const isInQuestion = () => this.hasWorked && this.loss === null;
-    const terms = { timeoutMs: this.terms.timeoutMs, signal: undefined };
+    const options = { timeoutMs: this.terms.timeoutMs, mayRepeat: isTemporary };
     // An older cluster cannot say afterwards whether an operator or an earlier attempt has ended the grant.
     let isChecked = knowsEvictions || !isInQuestion();
-    const { existed, lastEviction = Infinity } = await keepTrying(terms, async (each) => {
-      if (!isChecked && !(await this.isHolder(each))) this.loss = grantEnded();
+    const release = async (terms: CallTerms) => {
+      if (!isChecked && !(await this.isHolder(terms))) this.loss = grantEnded();
       isChecked = true;
-      return this.#sendRelease(each);
-    });
+      return this.#sendRelease(terms);
+    };
+    const { existed, lastEviction = Infinity } = await retry(release, options);
     if (existed || !isInQuestion()) return null;
     if (this.#attempts.release === 1) return (this.loss = grantEnded());
     if (!knowsEvictions || lastEviction <= this.#heldAt) return null;

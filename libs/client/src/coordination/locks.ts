@@ -1,9 +1,11 @@
 import { maxLeaseLocks, maxLockValueBytes, Removed } from '@quorate/contract';
-import { closedError, hasCode, isPassing, must, type QuorateError } from '../error.js';
+import { closedError, hasCode, must, type QuorateError } from '../error.js';
+import { isTemporary } from '../failures/failure-kind.js';
+import { retry } from '../failures/retry.js';
 import { checkContent } from '../keys/values.js';
 import type { LockOptions } from '../options.js';
 import { Call, type CallTerms, type KnowsOutage } from '../routing/call.js';
-import { keepTrying } from './keep-trying.js';
+import { withDeadline } from '../time/deadline.js';
 import { defaultLeaseTtlMs, type Leases } from './leases.js';
 import { LocalQueues } from './local-queues.js';
 import { checkLockName, sendNamed } from './lock-names.js';
@@ -70,9 +72,9 @@ export class Locks {
     };
     // An error of the work ends the campaign, whatever it is about.
     const mayRepeat = (error: unknown) =>
-      request?.hasWorked === true ? request.loss !== null : isPassing(error);
+      request?.hasWorked === true ? request.loss !== null : isTemporary(error);
     return this.requests.untilClosed(terms.signal, (signal) =>
-      keepTrying({ timeoutMs: Infinity, signal }, takeTurn, mayRepeat),
+      retry(takeTurn, { signal, mayRepeat }),
     );
   }
 
@@ -147,19 +149,20 @@ class SharedLeases {
   ) {}
 
   /** The caller must give the lease back. */
-  async borrow(ttlMs: number, { timeoutMs, signal }: CallTerms): Promise<RenewedLease> {
-    const end = performance.now() + timeoutMs;
-    for (let leftMs = timeoutMs; ; leftMs = Math.max(Math.ceil(end - performance.now()), 1)) {
-      const lease = this.#take(ttlMs);
-      if (lease !== null) return lease;
-      const terms = { timeoutMs: leftMs, signal };
-      const waiting = this.#waiting.get(ttlMs);
-      if (waiting === undefined) return this.#grant(ttlMs, terms);
-      const call = new Call<void>(terms);
-      call.queuedFor = this.router;
-      waiting.add(call);
-      await call.result.finally(() => waiting.delete(call));
-    }
+  borrow(ttlMs: number, { timeoutMs, signal }: CallTerms): Promise<RenewedLease> {
+    return withDeadline(timeoutMs, async (deadline) => {
+      for (;;) {
+        const lease = this.#take(ttlMs);
+        if (lease !== null) return lease;
+        const terms = deadline.terms(signal);
+        const waiting = this.#waiting.get(ttlMs);
+        if (waiting === undefined) return this.#grant(ttlMs, terms);
+        const call = new Call<void>(terms);
+        call.queuedFor = this.router;
+        waiting.add(call);
+        await call.result.finally(() => waiting.delete(call));
+      }
+    });
   }
 
   async giveBack(lease: RenewedLease, isReleased: boolean): Promise<void> {

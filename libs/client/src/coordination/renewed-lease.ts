@@ -1,6 +1,7 @@
 import { type LeaseGranted, Removed } from '@quorate/contract';
 import { hasCode, QuorateError } from '../error.js';
-import { maxTimeoutMs, type CallTerms } from '../routing/call.js';
+import type { CallTerms } from '../routing/call.js';
+import { maxTimeoutMs } from '../time/pause.js';
 import { type Instant, msSince } from './instant.js';
 import type { Lease } from './lease.js';
 import type { Requests } from './requests.js';

@@ -1,4 +1,5 @@
-import { closedError, hasCode, isPassing } from '../error.js';
+import { closedError, hasCode } from '../error.js';
+import { isTemporary } from '../failures/failure-kind.js';
 import type { HttpRequest, Schema } from '../http/endpoint.js';
 import type { CallTerms, Effect } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
@@ -49,7 +50,7 @@ export class Requests {
 
   /** Whether to wait for the end of this error. Waiting would only hide wrong URLs, or the need for an upgrade. */
   readonly isWorthWaiting = (error: unknown): boolean =>
-    isPassing(error) &&
+    isTemporary(error) &&
     !hasCode(error, 'older-member') &&
     this.nodes.given.some(({ report }) => report !== null);
 

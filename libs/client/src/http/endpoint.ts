@@ -1,5 +1,6 @@
 import { acceptWithId, BatchFailure, requestIdHeader } from '@quorate/contract';
 import { QuorateError } from '../error.js';
+import { isSizeStatus } from '../failures/failure-kind.js';
 import type { NodeOptions } from '../options.js';
 import { OneAttempt } from './dispatcher.js';
 import { networkError } from './network-error.js';
@@ -29,8 +30,6 @@ export interface Connection {
   readonly fetch?: NodeOptions['fetch'];
 }
 
-/** A proxy refuses a request with these because of its size, so it would refuse it again. */
-const sizeStatuses = new Set([413, 414, 431]);
 /** A proxy answers with these, and with those from 500, while it has no node to pass the request to. */
 const passingStatuses = new Set([404, 408, 429]);
 
@@ -111,9 +110,11 @@ export class Endpoint {
   notANode(status: number, advice = adviceOn(status)): QuorateError {
     const { url } = this;
     const message = `The answer from ${url} (status ${status}) is not from a node.${advice}`;
+    // A proxy checks the size before it passes a request on.
+    const isTooLarge = isSizeStatus(status);
     return new QuorateError('not-a-node', message, {
-      about: sizeStatuses.has(status) ? 'call' : 'node',
-      outcome: 'unknown',
+      about: isTooLarge ? 'call' : 'node',
+      outcome: isTooLarge ? 'not-applied' : 'unknown',
       retryable: passingStatuses.has(status) || status >= 500,
       status,
       url,
@@ -132,7 +133,9 @@ export class Endpoint {
 
 function adviceOn(status: number): string {
   if (status >= 300 && status < 400) return ' It is a redirect: use the URL that it leads to.';
-  return status === 413 ? " A proxy limits the size of a request's body: raise that limit." : '';
+  if (!isSizeStatus(status)) return '';
+  const part = status === 413 ? 'body' : 'URL and headers';
+  return ` A proxy limits the size of a request's ${part}: raise that limit.`;
 }
 
 /** undefined if the text is not JSON. */

@@ -1,7 +1,8 @@
-import { keepTrying } from '../coordination/keep-trying.js';
 import { hasCode, must, QuorateError } from '../error.js';
+import { retry } from '../failures/retry.js';
 import type { UpdateOptions, ReadOptions, SetOptions } from '../options.js';
 import { Call, type CallTerms, type KnowsOutage } from '../routing/call.js';
+import { type Deadline, withDeadline } from '../time/deadline.js';
 import type { Entry } from './entry.js';
 
 /** Returns the new value for the present one, which is undefined if there is no such key. It may run several times. */
@@ -14,14 +15,15 @@ export class UpdateQueues {
 
   constructor(private readonly router: KnowsOutage) {}
 
-  run<T>(key: string, terms: CallTerms, update: (left: CallTerms) => Promise<T>): Promise<T> {
-    const deadline = performance.now() + terms.timeoutMs;
+  run<T>(key: string, terms: CallTerms, update: (deadline: Deadline) => Promise<T>): Promise<T> {
     const turn = new Call<null>(terms);
     const earlier = this.#ends.get(key) ?? Promise.resolve();
     turn.queuedFor = this.router;
     turn.attemptFailed(contended(key));
     void earlier.then(() => turn.resolve(null));
-    const result = turn.result.then(() => update({ ...terms, timeoutMs: msUntil(deadline) }));
+    const result = withDeadline(terms.timeoutMs, (deadline) =>
+      turn.result.then(() => update(deadline)),
+    );
     const end = Promise.allSettled([earlier, result]).then(() => {
       if (this.#ends.get(key) === end) this.#ends.delete(key);
     });
@@ -38,21 +40,26 @@ export function readAndWrite<T>(
   },
   key: string,
   change: Update<T>,
-  { ttlMs, lease, fence, keepTtl = ttlMs === undefined && lease === undefined }: UpdateOptions,
-  terms: CallTerms,
+  {
+    signal,
+    ttlMs,
+    lease,
+    fence,
+    keepTtl = ttlMs === undefined && lease === undefined,
+  }: UpdateOptions,
+  deadline: Deadline,
 ): Promise<T> {
   must(typeof change === 'function', 'Pass the change as a function that returns the new value.');
-  const deadline = performance.now() + terms.timeoutMs;
   // Not a variable: the minifier of webpack 5.114 takes that for a constant, and writes invalid code.
   const last: { conflict?: QuorateError } = {};
-  const attempt = async ({ signal, timeoutMs }: CallTerms) => {
-    const entry = await db.getEntry(key, { signal, timeoutMs });
+  const attempt = async () => {
+    const entry = await db.getEntry(key, deadline.terms(signal));
     const value = await change(entry?.json() as T | undefined);
     // A write without time for its answer would leave the outcome unknown.
-    if (performance.now() >= deadline) throw last.conflict ?? tooSlow(key);
+    if (deadline.leftMs === 0) throw last.conflict ?? tooSlow(key);
     const write = { ttlMs, lease, keepTtl, fence, ifIndex: entry?.index ?? null };
     try {
-      await db.setJson(key, value, { ...write, signal, timeoutMs: msUntil(deadline) });
+      await db.setJson(key, value, { ...write, ...deadline.terms(signal) });
       return value;
     } catch (error) {
       if (!hasCode(error, 'condition-failed')) throw error;
@@ -61,11 +68,8 @@ export function readAndWrite<T>(
     }
   };
   // An error of `change` ends the update, whatever its code.
-  return keepTrying(terms, attempt, (error) => error !== undefined && error === last.conflict);
-}
-
-function msUntil(deadline: number): number {
-  return Math.max(Math.ceil(deadline - performance.now()), 1);
+  const mayRepeat = (error: unknown) => error !== undefined && error === last.conflict;
+  return retry(attempt, { ...deadline.terms(signal), mayRepeat });
 }
 
 function tooSlow(key: string): QuorateError {

@@ -1,13 +1,9 @@
 import { isKeptResult } from '@quorate/contract';
-import { asQuorateError, QuorateError } from '../error.js';
+import { abortedError, asQuorateError, QuorateError } from '../error.js';
+import { Deadline, type Terms } from '../time/deadline.js';
 import { onAbort } from './on-abort.js';
 
-/** The longest delay of a timer. */
-export const maxTimeoutMs = 2 ** 31 - 1;
-
-export interface CallTerms {
-  readonly timeoutMs: number;
-  readonly signal: AbortSignal | undefined;
+export interface CallTerms extends Terms {
   /** How long a healthy node may hold its answer back. Default 0. */
   readonly waitMs?: number;
 }
@@ -37,7 +33,7 @@ export class Call<T = unknown> {
   #effect: Effect = 'read';
   #isWriting = false;
   #settle!: { resolve(value: T): void; reject(error: QuorateError): void };
-  readonly #timer: ReturnType<typeof setTimeout>;
+  readonly #deadline: Deadline;
   readonly #stopListening: (() => void) | undefined;
 
   constructor({ timeoutMs, signal, waitMs = 0 }: CallTerms) {
@@ -45,14 +41,18 @@ export class Call<T = unknown> {
     this.result = new Promise((resolve, reject) => {
       this.#settle = { resolve, reject };
     });
-    this.#stopListening = signal && onAbort(signal, () => this.#abort(signal));
-    this.#timer = setTimeout(() => this.#timeOut(timeoutMs), Math.min(timeoutMs, maxTimeoutMs));
-    if (signal?.aborted === true) this.#abort(signal);
+    this.#stopListening = signal && onAbort(signal, () => this.reject(abortedError(signal)));
+    this.#deadline = new Deadline(timeoutMs, () => this.#timeOut(timeoutMs));
+    if (signal?.aborted === true) this.reject(abortedError(signal));
   }
 
   /** Whether another attempt is safe, whatever becomes of the present one. */
   get isRepeatable(): boolean {
     return this.#effect !== 'write' || !this.#mayBeApplied;
+  }
+
+  get leftMs(): number {
+    return this.#deadline.leftMs;
   }
 
   get #mayBeApplied(): boolean {
@@ -124,14 +124,10 @@ export class Call<T = unknown> {
     } else this.reject(failure);
   }
 
-  #abort(signal: AbortSignal): void {
-    this.reject(new QuorateError('aborted', 'The call was aborted.', { cause: signal.reason }));
-  }
-
   #close(): boolean {
     if (!this.isOpen) return false;
     this.isOpen = false;
-    clearTimeout(this.#timer);
+    this.#deadline.stop();
     this.#stopListening?.();
     return true;
   }

@@ -1,4 +1,6 @@
 import { QuorateError } from '../error.js';
+import { backoffMs } from '../failures/retry.js';
+import { pause } from '../time/pause.js';
 import type { Call } from './call.js';
 import type { KnownNode } from './known-node.js';
 import { needsLeader, type Nodes, type Target } from './nodes.js';
@@ -16,7 +18,7 @@ const checkMs = 50;
 const lateMs = 250;
 /** A node answers within 5 s, so after this time the connection is probably lost. It doubles each time it passes. */
 const lostMs = 6000;
-const maxPauseMs = 200;
+const backoff = { firstMs: 8, maxMs: 150 };
 /** How long a call that is spread waits for the first report of a slow node. */
 const firstReportsMs = 50;
 
@@ -95,7 +97,7 @@ export class ClusterRouter implements Router {
       if (!calls.some(isOpen) || hasBetter) continue;
       delivery.avoided.clear();
       void this.#survey(urgentSurveyMs);
-      await pause(failures);
+      await pause(backoffMs(failures, backoff));
     }
     this.#deliveries.delete(delivery);
   }
@@ -250,12 +252,6 @@ function isOpen(call: Call): boolean {
   return call.isOpen;
 }
 
-/** Grows with each failure. The random part keeps many clients from returning at the same moment. */
-function pause(failures: number): Promise<void> {
-  const ms = Math.min(10 * 2 ** failures, maxPauseMs) * (0.5 + Math.random() / 2);
-  return new Promise((resolve) => setTimeout(resolve, ms));
-}
-
 interface Waiter {
   readonly calls: readonly Call[];
   readonly target: Target;
@@ -321,8 +317,7 @@ class Outage {
     if (leaders.some((leader) => this.#leaders?.includes(leader) === false)) return this.end();
     this.#leaders = leaders;
     if (now < this.#nextRoundAt) return;
-    // The random part keeps many clients from returning at the same moment.
-    this.#nextRoundAt = now + roundMs * (0.75 + Math.random() / 2);
+    this.#nextRoundAt = now + backoffMs(0, { firstMs: roundMs, maxMs: roundMs });
     const first = this.#hadAttempt ? undefined : this.#waiters.shift();
     this.#hadAttempt = first !== undefined;
     void this.nodes.survey(0, first && this.nodes.best(first.target));

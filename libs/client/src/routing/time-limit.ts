@@ -1,4 +1,4 @@
-import { maxTimeoutMs } from './call.js';
+import { maxTimeoutMs } from '../time/pause.js';
 
 /** One time limit for several calls in a row. Each use gives the options of a call, with the time that is left. */
 export type TimeLimit = () => { readonly timeoutMs: number };

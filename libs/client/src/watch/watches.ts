@@ -1,14 +1,17 @@
 import { cursorText, type Cursor } from '@quorate/contract';
-import { asQuorateError, closedError, isPassing, QuorateError } from '../error.js';
+import { asQuorateError, closedError, QuorateError } from '../error.js';
+import { isTemporary } from '../failures/failure-kind.js';
+import { backoffMs } from '../failures/retry.js';
 import type { WatchOptions } from '../options.js';
 import { onAbort } from '../routing/on-abort.js';
 import { callAlone, type Router } from '../routing/router.js';
+import { pause } from '../time/pause.js';
 import type { Watched, WatchEvent } from './events.js';
 import { type EventListener, readEvents, type Received } from './read-events.js';
 import { fitsOneStream, selectionOf, unionOf } from './selections.js';
 import { Subscription } from './subscription.js';
 
-const maxPauseMs = 1000;
+const backoff = { firstMs: 24, maxMs: 750 };
 
 /**
  * The watches of a client. New watches get their first event on a stream of their own, because a stream cannot change
@@ -166,7 +169,8 @@ class SharedStream implements EventListener {
     const { signal } = this.#closed;
     while (!signal.aborted) {
       await this.#follow(signal).catch((error: unknown) => this.#lost(asQuorateError(error, null)));
-      if (this.subscriptions.size > 0) await pause(this.#failures++);
+      if (this.subscriptions.size === 0) continue;
+      await pause(backoffMs(this.#failures++, backoff), { signal });
     }
   }
 
@@ -227,7 +231,7 @@ class SharedStream implements EventListener {
   #lost(error: QuorateError): void {
     for (const subscription of this.subscriptions) {
       // Without any answer so far, the URLs may be wrong. Waiting would only hide that.
-      if (isPassing(error) && subscription.wasConnected) {
+      if (isTemporary(error) && subscription.wasConnected) {
         subscription.disconnected(error);
         continue;
       }
@@ -243,10 +247,4 @@ class SharedStream implements EventListener {
 
 function lower(one: Cursor | null, other: Cursor | null): Cursor | null {
   return one && other && (one.index < other.index ? one : other);
-}
-
-/** The random part keeps many clients from returning at the same moment. */
-function pause(failures: number): Promise<void> {
-  const ms = Math.min(32 * 2 ** failures, maxPauseMs) * (0.5 + Math.random() / 2);
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

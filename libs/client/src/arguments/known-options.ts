@@ -103,7 +103,7 @@ export const knownOptions = {
   watchHolder: known<FollowOptions>('read', follow),
   usage: known<UsageOptions>('read', { limit: 'number', ...reading }),
   limits: read,
-  setLimit: known<CallOptions>('change', call),
+  setLimit: plainWrite,
   removeLimit: known<CallOptions>('change', call),
   status: plainRead,
   members: plainRead,

@@ -149,11 +149,15 @@ export default defineConfig({
     },
     {
       // Nest builds classes from decorators.
-      files: ['apps/node/**/*.ts', 'libs/nest/**/*.ts'],
+      files: [
+        'apps/node/**/*.ts',
+        'libs/nest/**/*.ts',
+        'libs/addons/stores/**/throttler.slow.test.ts',
+      ],
       rules: { 'typescript/no-extraneous-class': 'off' },
     },
     {
-      files: ['**/*.test.ts', '**/test/**/*.ts', 'e2e/**/*.ts'],
+      files: ['**/*.test.ts', '**/test/**/*.ts', 'e2e/**/*.ts', 'tools/test-kit/**/*.ts'],
       rules: { 'typescript/no-non-null-assertion': 'off' },
     },
     {

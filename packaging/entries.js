@@ -9,11 +9,11 @@ const built = (path) => ({ code: pathOf(`${path}.js`), types: pathOf(`${path}.d.
 /** The built module behind each of the `exports` of the root's package.json. */
 export const entries = {
   client: built('libs/client/dist/index'),
-  queue: built('libs/jobs/dist/queue/index'),
-  bullmq: built('libs/jobs/dist/bullmq/index'),
-  stores: built('libs/client/dist/stores/index'),
-  topic: built('libs/client/dist/topic/index'),
-  'socket.io': built('libs/client/dist/socket.io/index'),
+  queue: built('packaging/queue'),
+  bullmq: built('libs/addons/bullmq/dist/index'),
+  stores: built('libs/addons/stores/dist/index'),
+  topic: built('libs/addons/topic/dist/index'),
+  'socket.io': built('libs/addons/socket.io/dist/index'),
   raft: built('libs/raft/dist/index'),
   'raft/simulation': built('libs/raft-sim/dist/index'),
   'raft/testing': built('libs/raft/dist/testing/index'),

@@ -1,4 +1,4 @@
+import { sharedTestOptions } from '@quorate/test-kit/vitest';
 import { defineConfig } from 'vitest/config';
-import { sharedTestOptions } from '../tools/vitest/shared.js';
 
 export default defineConfig({ test: sharedTestOptions });

@@ -15,8 +15,13 @@ const stages = [
     { name: 'Unused code', command: `${nx} -t unused` },
   ],
   // The test of jobs under faults has eleven processes and a steady load. With too little of the processors, no worker keeps its lease.
-  [{ name: 'Slow tests of the server', command: `${slowTests} --projects=@quorate/node` }],
-  [{ name: 'Other slow tests', command: `${slowTests} --exclude=@quorate/node --parallel=3` }],
+  [
+    {
+      name: 'Slow tests of the add-ons',
+      command: `${slowTests} --projects=tag:addon --parallel=2`,
+    },
+  ],
+  [{ name: 'Other slow tests', command: `${slowTests} --exclude=tag:addon --parallel=3` }],
   [
     {
       name: 'Journeys in a browser',

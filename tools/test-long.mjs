@@ -11,7 +11,10 @@ const browser = 'npx playwright test --config e2e';
 const vitest = (project, options) => `npm exec -w ${project} -- vitest run ${options}`;
 /** The files `*.long.test.ts` of a project. */
 const long = (project, filter = '') =>
-  vitest(project, `--config ${relative(project, 'tools/vitest/long.config.ts')} ${filter}`);
+  vitest(
+    project,
+    `--config ${relative(project, 'tools/test-kit/vitest-long.config.ts')} ${filter}`,
+  );
 /** The tests of `npm test` and `test:all`, with more seeds and variants. */
 const deep = (project, filter = '', depth = 10) =>
   `PROPERTY_DEPTH=${depth} ${vitest(project, `--testTimeout=600000 ${filter}`)}`;
@@ -38,21 +41,25 @@ const parts = {
   ],
   node: [
     12,
-    deep('apps/node', "--exclude '**/{jobs-*,*upgrade.*}'"),
-    long(
-      'apps/node',
-      "--exclude '**/{*-faults,catching-up,expiry,full-*,budget,*upgrade,outages,socket-crowd}.*'",
-    ),
+    deep('apps/node', "--exclude '**/*upgrade.*'"),
+    long('apps/node', "--exclude '**/{*-faults,catching-up,expiry,full-*,budget,*upgrade}.*'"),
   ],
   'node-faults': [11, long('apps/node', 'faults catching-up expiry')],
+  addons: [
+    6,
+    deep('libs/addons/queue', "--exclude '**/jobs-and-messages.*'"),
+    ...['bullmq', 'job-admin', 'topic', 'socket.io', 'stores', 'transfer'].map((name) =>
+      deep(`libs/addons/${name}`),
+    ),
+  ],
   jobs: [
     10,
-    `SEED=2 ${deep('apps/node', 'jobs-and-messages')}`,
-    long('apps/node', 'queue/outages'),
-    long('apps/node', 'bullmq/outages'),
+    `SEED=2 ${deep('libs/addons/queue', 'jobs-and-messages')}`,
+    long('libs/addons/queue'),
+    long('libs/addons/bullmq'),
   ],
   // It needs `ulimit -n` above 10,000.
-  sockets: [3, long('apps/node', 'socket-crowd')],
+  sockets: [3, long('libs/addons/socket.io')],
   'full-store': [9, long('apps/node', 'full-store budget')],
   'full-state': [7, long('apps/node', 'full-state')],
   upgrades: [8, long('apps/node', 'upgrade')],

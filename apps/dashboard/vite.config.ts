@@ -1,8 +1,8 @@
+import { sharedTestOptions } from '@quorate/test-kit/vitest';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { svelteTesting } from '@testing-library/svelte/vite';
 import { defineConfig } from 'vitest/config';
 import { gzip } from '../../tools/rolldown/gzip.js';
-import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
 /** Tests of plain TypeScript: no Svelte, no page. */
 const plainTests = [

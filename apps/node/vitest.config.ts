@@ -1,9 +1,12 @@
+import { fileURLToPath } from 'node:url';
+import { sharedTestOptions } from '@quorate/test-kit/vitest';
 import { defineConfig } from 'vitest/config';
-import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
 export default defineConfig({
   test: {
     ...sharedTestOptions,
+    // The hosted nodes of these tests run the server's source.
+    alias: { '@quorate/node/server': fileURLToPath(new URL('src/server.ts', import.meta.url)) },
     // These tests mostly wait. With one worker, they would still run when all other projects have ended.
     maxWorkers: 2,
     // Long enough for a busy machine: only a test that hangs reaches it.

@@ -1,8 +1,8 @@
 import { createRequire } from 'node:module';
+import { sharedTestOptions } from '@quorate/test-kit/vitest';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import { gzip } from '../../tools/rolldown/gzip.js';
-import { sharedTestOptions } from '../../tools/vitest/shared.js';
 import { workerEntry } from './worker-entry.config.js';
 
 export default defineConfig({

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../tools/test-kit/index.mjs';
 import { textOf } from './shipped.js';
 
 /** For `instance metric [labels]`: a constant, or `start+step` for each minute. */

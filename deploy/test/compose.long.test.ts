@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
+import { eventually } from '@quorate/test-kit';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { eventually } from '../../tools/test-kit/index.mjs';
 import { image, installImage } from './hosts/image.js';
 import { Network } from './hosts/network.js';
 import { Commands, textOf } from './shipped.js';

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
+import { eventually } from '@quorate/test-kit';
 import { expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { eventually } from '../../tools/test-kit/index.mjs';
 import { type Host, type RunOptions } from './hosts/host.js';
 import { image, installImage } from './hosts/image.js';
 import { Network } from './hosts/network.js';

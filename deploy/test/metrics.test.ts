@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { freePorts, Program, temporaryFolder } from '@quorate/test-kit';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePorts, Program, temporaryFolder } from '../../tools/test-kit/index.mjs';
 import { pathOf, textOf } from './shipped.js';
 
 /** A folder without packages. */

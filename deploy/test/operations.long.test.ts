@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
+import { eventually } from '@quorate/test-kit';
 import { expect, it } from 'vitest';
-import { eventually } from '../../tools/test-kit/index.mjs';
 import { type Host } from './hosts/host.js';
 import { Network } from './hosts/network.js';
 import { Commands } from './shipped.js';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { samplesOf } from '../../tools/test-kit/index.mjs';
+import { samplesOf } from '@quorate/test-kit';
 
 /** @param name relative to the folder `deploy` */
 export const pathOf = (name: string) => fileURLToPath(new URL(`../${name}`, import.meta.url));

@@ -1,5 +1,5 @@
+import { eventually } from '@quorate/test-kit';
 import { expect, it } from 'vitest';
-import { eventually } from '../../tools/test-kit/index.mjs';
 import type { Host } from './hosts/host.js';
 import { Network } from './hosts/network.js';
 import { Commands } from './shipped.js';

@@ -1,6 +1,6 @@
 import { connect } from '@quorate/client';
-import { topic } from '@quorate/client/topic';
-import { queue } from '@quorate/jobs/queue';
+import { queue } from '@quorate/queue';
+import { topic } from '@quorate/topic';
 import { ClusterPage } from '../support/pages/cluster.js';
 import { expect, test } from '../support/test.js';
 import { Writer } from '../support/writer.js';

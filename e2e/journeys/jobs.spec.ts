@@ -1,5 +1,5 @@
 import { connect } from '@quorate/client';
-import { queue } from '@quorate/jobs/queue';
+import { queue } from '@quorate/queue';
 import { accessibilityViolations } from '../support/accessibility.js';
 import { expect, test } from '../support/test.js';
 

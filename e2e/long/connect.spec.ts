@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { connectNode } from '@quorate/client';
-import { eventually, freePorts } from '../../tools/test-kit/index.mjs';
+import { eventually, freePorts } from '@quorate/test-kit';
 import { Dashboard } from '../support/dashboard.js';
 import { ownPrograms, supervisor } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';

@@ -3,7 +3,7 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
-import { freePorts, until } from '../../tools/test-kit/index.mjs';
+import { freePorts, until } from '@quorate/test-kit';
 import { accessibilityViolations } from '../support/accessibility.js';
 import { Dashboard } from '../support/dashboard.js';
 import { ownPrograms } from '../support/own-programs.js';

@@ -1,4 +1,4 @@
-import { freePorts, Program } from '../../tools/test-kit/index.mjs';
+import { freePorts, Program } from '@quorate/test-kit';
 import { Dashboard } from '../support/dashboard.js';
 import { supervisor } from '../support/own-programs.js';
 import { ReverseProxy } from '../support/reverse-proxy.js';

@@ -10,8 +10,8 @@ import {
   type ProcessAction,
   ProcessList,
 } from '@quorate/contract';
+import { freePorts, Program } from '@quorate/test-kit';
 import { io } from 'socket.io-client';
-import { freePorts, Program } from '../../tools/test-kit/index.mjs';
 import { supervisor } from './own-programs.js';
 
 /** The three founders and the nodes that a test may add. */

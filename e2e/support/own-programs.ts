@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import { test } from '@playwright/test';
-import { Program, temporaryFolder } from '../../tools/test-kit/index.mjs';
+import { Program, temporaryFolder } from '@quorate/test-kit';
 
 export const supervisor = createRequire(import.meta.url).resolve('@quorate/supervisor');
 

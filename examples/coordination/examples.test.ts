@@ -1,8 +1,8 @@
 import { connect } from '@quorate/client';
+import { until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { Cluster } from '../../apps/node/test/cluster.js';
-import { NodeProcess } from '../../apps/node/test/node-process.js';
-import { until } from '../../tools/test-kit/index.mjs';
 import { publish, settings } from './configuration.js';
 import { discover, register } from './service-registry.js';
 

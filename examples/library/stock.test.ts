@@ -1,7 +1,7 @@
 import { embed } from '@quorate/embed';
 import { fromEnvironment, inMemory, replicate, Replicated } from '@quorate/raft';
+import { temporaryFolder } from '@quorate/test-kit';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { temporaryFolder } from '../../tools/test-kit/index.mjs';
 import { Stock, use, Warehouse } from './stock.js';
 
 test('the example for typed state runs as a single node', async () => {

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { memoryLog, memorySnapshots, RaftNode, tcpTransport } from '@quorate/raft';
+import { freePorts, temporaryFolder } from '@quorate/test-kit';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { freePorts, temporaryFolder } from '../../tools/test-kit/index.mjs';
 import { Authority } from '../../libs/raft/src/transport/test/certificates.js';
 import * as tour from './tour.js';
 

@@ -1,5 +1,5 @@
+import { sharedTestOptions } from '@quorate/test-kit/vitest';
 import { defineConfig } from 'vitest/config';
-import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
 export default defineConfig({
   test: {

@@ -1,5 +1,5 @@
+import { sharedTestOptions } from '@quorate/test-kit/vitest';
 import { defineConfig } from 'vitest/config';
-import { sharedTestOptions } from '../../tools/vitest/shared.js';
 
 /** These tests count the timers of the process. So they run separately, and must not leave timers behind. */
 const countingTimers = [

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../tools/test-kit/index.mjs';
 import { pathOf } from '../entries.js';
 import { brokenLinks } from './links.js';
 

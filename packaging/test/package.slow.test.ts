@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import { build } from 'rolldown';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { packBuiltPackage, temporaryFolder } from '../../tools/test-kit/index.mjs';
+import { packBuiltPackage, temporaryFolder } from '@quorate/test-kit';
 import { entries, entriesWithBrowser, pathOf } from '../entries.js';
 import { brokenLinks } from './links.js';
 import { unexportedTypes } from './used-types.js';

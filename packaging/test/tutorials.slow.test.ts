@@ -1,4 +1,3 @@
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import {
   freePorts,
   packBuiltPackage,
@@ -6,7 +5,8 @@ import {
   samplesOf,
   temporaryFolder,
   userEnvironment,
-} from '../../tools/test-kit/index.mjs';
+} from '@quorate/test-kit';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 
 const project = temporaryFolder(afterAll);
 const [install, ...tutorial] = samplesOf('docs/applications/first-app.md', 'code', 'shell');

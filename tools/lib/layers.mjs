@@ -1,6 +1,7 @@
 // What each folder may import. The linter's rules are made from the table below.
 import { readdirSync } from 'node:fs';
 
+const addons = readdirSync(new URL('../../libs/addons', import.meta.url));
 const features = readdirSync(new URL('../../apps/dashboard/src/features', import.meta.url));
 
 const never = (group, message) => ({ group, message });
@@ -56,8 +57,12 @@ const table = [
   ['libs/contract', only(), inBrowsers],
   ['libs/http', only('contract')],
   ['libs/client', only('contract'), inBrowsers],
-  ['libs/jobs', only('client', 'contract')],
-  ...each('libs/jobs/src', ['queue', 'overview'], inBrowsers),
+  [
+    'libs/addons',
+    only('client', ...addons),
+    never(['**/src/**', '**/dist/**'], 'Import an entry of the other project.'),
+  ],
+  ...each('libs/addons', ['queue', 'job-admin', 'topic', 'stores', 'transfer'], inBrowsers),
   ['libs/kv', only('contract', 'raft'), inBrowsers],
   ['libs/services', only('contract', 'http', 'kv', 'raft'), inBrowsers],
   [
@@ -67,7 +72,7 @@ const table = [
       'An embedded node loads no framework: the application passes the server in.',
     ),
   ],
-  ['libs/nest', only('client', 'embed', 'jobs', 'raft')],
+  ['libs/nest', only('client', 'embed', 'raft', 'queue', 'bullmq', 'socket.io')],
   ['apps/node', never(['@quorate/{supervisor,dashboard}'], 'A node runs without them.')],
   ...each(
     'apps/node/src',
@@ -76,7 +81,7 @@ const table = [
   ),
   ['apps/supervisor', never(['@quorate/raft'], 'The supervisor is outside of the cluster.')],
   ['apps/playground/src', inBrowsers],
-  ['apps/dashboard', only('client', 'contract', 'jobs')],
+  ['apps/dashboard', only('client', 'contract', 'job-admin', 'topic', 'transfer')],
   ...layers('apps/dashboard/src', [
     ['actions', 'api', 'history', 'state', 'ui'],
     ['features'],
@@ -94,6 +99,7 @@ const table = [
 const unrestricted = [
   '**/*.test.ts',
   '**/test/**',
+  '**/vite*.config.ts',
   // A project's platform.ts wraps the functions of Node.js, and a browser replaces that file.
   '**/src/platform.ts',
   // These folders simulate the store, and are not in the package.

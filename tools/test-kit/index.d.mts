@@ -2,6 +2,9 @@
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import type { Server } from 'node:net';
 
+/** The folder of the repository. */
+export const root: string;
+
 /** Returns the first of `count` consecutive free ports, which no other process gets from this function. */
 export function freePorts(count: number): Promise<number>;
 

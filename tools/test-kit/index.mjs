@@ -1,3 +1,4 @@
+export { root } from '../lib/workspace.mjs';
 export { freePorts, listenOnFreePort } from './free-ports.mjs';
 export { packBuiltPackage, releasedCheckout, userEnvironment } from './packages.mjs';
 export { Program } from './program.mjs';

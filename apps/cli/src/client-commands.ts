@@ -1,5 +1,5 @@
 import { Consistency } from '@quorate/contract';
-import { type JobState, jobStates } from '@quorate/jobs/overview';
+import { type JobState, jobStates } from '@quorate/job-admin';
 import { Argument, type Command, Option } from 'commander';
 import { snapshot } from './commands/backup.js';
 import { health, status, transfer } from './commands/cluster.js';

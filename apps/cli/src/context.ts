@@ -1,5 +1,5 @@
 import type { Client } from '@quorate/client';
-import { jsonOf } from '@quorate/client/transfer';
+import { jsonOf } from '@quorate/transfer';
 import { CommandError, exitCodeOf, exitCodes, messageOf } from './errors.js';
 import type { Output } from './output.js';
 

@@ -1,5 +1,5 @@
 import { QuorateError } from '@quorate/client';
-import { jsonOf, printable } from '@quorate/client/transfer';
+import { jsonOf, printable } from '@quorate/transfer';
 
 /** Scripts rely on these codes. `quorate --help` lists them. */
 export const exitCodes = {

@@ -8,10 +8,10 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from '../../node/test/cluster.js';
-import { HostedNode } from '../../node/test/hosted-node.js';
 import { containing, passOn, refuse, serving } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 

@@ -2,8 +2,8 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { Program, temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { Program, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { containing, refuse, serving } from './fixtures.js';
 import { quorateAt, script } from './quorate.js';
 

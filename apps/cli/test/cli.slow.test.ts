@@ -3,11 +3,11 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
+import { Program, temporaryFolder } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { isDeep } from '@quorate/test-kit/properties';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { Program, temporaryFolder } from '../../../tools/test-kit/index.mjs';
-import { isDeep } from '../../../tools/vitest/properties.js';
-import { Cluster } from '../../node/test/cluster.js';
-import { HostedNode } from '../../node/test/hosted-node.js';
 import { containing, listening, passOn, refuse, serving } from './fixtures.js';
 import { quorateAt, script } from './quorate.js';
 

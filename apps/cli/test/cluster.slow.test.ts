@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { temporaryFolder } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
-import { quickElections } from '../../node/test/cluster-node.js';
-import { Cluster } from '../../node/test/cluster.js';
-import { HostedNode } from '../../node/test/hosted-node.js';
 import { containing, passOn, refuse, serving } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 

@@ -1,9 +1,9 @@
 import { connectNode } from '@quorate/client';
+import { Program, samplesOf, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { isDeep } from '@quorate/test-kit/properties';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { Program, samplesOf, until } from '../../../tools/test-kit/index.mjs';
-import { isDeep } from '../../../tools/vitest/properties.js';
-import { Cluster } from '../../node/test/cluster.js';
-import { HostedNode } from '../../node/test/hosted-node.js';
 import { containing } from './fixtures.js';
 import { quorateAt, script } from './quorate.js';
 

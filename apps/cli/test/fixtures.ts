@@ -8,8 +8,8 @@ import {
 } from 'node:http';
 import { pipeline } from 'node:stream';
 import { errorBody } from '@quorate/http';
+import { listenOnFreePort } from '@quorate/test-kit';
 import { expect, onTestFinished } from 'vitest';
-import { listenOnFreePort } from '../../../tools/test-kit/index.mjs';
 
 export const containing = (text: string) => expect.stringContaining(text) as string;
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { cloneInto, run, testInstallation } from './installation.js';
 
 testInstallation((dir) => {

@@ -1,8 +1,8 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { cpSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { quorateAt } from './quorate.js';
 
 /** The folder of `quorate init` in the running test. */

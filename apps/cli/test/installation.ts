@@ -2,13 +2,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { freePorts, Program, temporaryFolder, userEnvironment } from '@quorate/test-kit';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import {
-  freePorts,
-  Program,
-  temporaryFolder,
-  userEnvironment,
-} from '../../../tools/test-kit/index.mjs';
 import { documentedImports } from './documented-imports.js';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));

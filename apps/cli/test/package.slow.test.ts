@@ -1,4 +1,4 @@
-import { packBuiltPackage } from '../../../tools/test-kit/index.mjs';
+import { packBuiltPackage } from '@quorate/test-kit';
 import { testInstallation } from './installation.js';
 
 testInstallation(packBuiltPackage);

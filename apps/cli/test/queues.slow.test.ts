@@ -1,12 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Client, connect } from '@quorate/client';
-import { queue } from '@quorate/jobs/queue';
+import { queue } from '@quorate/queue';
+import { hasCounts, startWorker } from '@quorate/queue/test/workers';
+import { eventually, temporaryFolder } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { never } from '@quorate/test-kit/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { eventually, temporaryFolder } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from '../../node/test/cluster.js';
-import { HostedNode } from '../../node/test/hosted-node.js';
-import { hasCounts, never, startWorker } from '../../node/test/queue/workers.js';
 import { containing } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 

@@ -1,8 +1,8 @@
 import { createServer } from 'node:https';
+import { eventually } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { expect, it } from 'vitest';
-import { eventually } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from '../../node/test/cluster.js';
-import { HostedNode } from '../../node/test/hosted-node.js';
 import { tokenAdvice } from '../src/commands/cluster.js';
 import { containing, listening, serving } from './fixtures.js';
 import { quorateAt } from './quorate.js';

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually, temporaryFolder } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { expect, it, onTestFinished } from 'vitest';
-import { eventually, temporaryFolder } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from '../../node/test/cluster.js';
-import { HostedNode } from '../../node/test/hosted-node.js';
 import { containing } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { connect as connectClient } from '@quorate/client';
 import { AccessRole } from '@quorate/contract';
 import { includesRole } from '@quorate/services';
+import { temporaryFolder, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { io, type Socket } from 'socket.io-client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
 import { operationsIn } from './operations.js';
 import { rawRequest } from './raw-request.js';
 

@@ -1,10 +1,10 @@
 import { cp } from 'node:fs/promises';
 import { ElectionStarted, type NodeStatus, type Written } from '@quorate/contract';
+import { freePorts, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePorts, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
 
 let cluster: Cluster<HostedNode>;
 let leader: HostedNode;

@@ -6,13 +6,13 @@ import { FastifyAdapter } from '@nestjs/platform-fastify';
 import { Cron, ScheduleModule } from '@nestjs/schedule';
 import { connect } from '@quorate/client';
 import { Client, OncePerCluster, RaftModule, Replicated } from '@quorate/nest';
+import { eventually } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
-import { eventually } from '../../../tools/test-kit/index.mjs';
 import { serve } from '../src/server.js';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { success } from './http-assertions.js';
 
 class Stock extends Replicated({ n: 0 }, { add: (state) => ++state.n }, { name: 'stock' }) {}
 

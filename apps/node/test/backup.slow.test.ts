@@ -1,11 +1,11 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Written } from '@quorate/contract';
+import { eventually, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { success } from './http-assertions.js';
 
 let leader: HostedNode;
 let follower: HostedNode;

@@ -1,12 +1,12 @@
 import { connect } from '@quorate/client';
 import { type LogPage, maxSessionTtlMs, type SessionOpened } from '@quorate/contract';
+import { eventually, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
+import { olderProgram } from '@quorate/test-kit/clusters/older-program';
 import { expect, it } from 'vitest';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
 import { batch, send } from './coordination-requests.js';
-import { success } from './http-assertions.js';
-import { NodeProcess } from './node-process.js';
-import { olderProgram } from './older-program.js';
 
 /** Without lists, each write of a batch has its own entry. */
 const releases = [

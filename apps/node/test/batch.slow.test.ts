@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   BatchAnswer,
   type BatchOperation,
@@ -5,11 +6,10 @@ import {
   maxValueBytes,
   SessionOpened,
 } from '@quorate/contract';
-import { isDeepStrictEqual } from 'node:util';
+import { until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
 
 let cluster: Cluster<HostedNode>;
 let leader: HostedNode;

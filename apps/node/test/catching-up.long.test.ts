@@ -1,15 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { sizeText } from '@quorate/contract';
+import { eventually, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
+import { olderProgram } from '@quorate/test-kit/clusters/older-program';
 import { expect, it, onTestFinished } from 'vitest';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
 import { delayingProxy, proxyHost } from './delaying-proxy.js';
-import { success } from './http-assertions.js';
 import { likeContainer } from './memory-limit.js';
-import { NodeProcess } from './node-process.js';
-import { olderProgram } from './older-program.js';
 
 const MB = 1_000_000;
 const memory = 512 * 2 ** 20;

@@ -1,7 +1,7 @@
 import { connect } from '@quorate/client';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { expect, it, onTestFinished } from 'vitest';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
 
 it.each([1, 4])(
   'transactions of %i clients that each get and remove a large value at the same time all deliver it',

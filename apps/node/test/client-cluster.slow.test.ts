@@ -1,9 +1,10 @@
 import { rm } from 'node:fs/promises';
 import { connect } from '@quorate/client';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
+import { runOffline } from './run-offline.js';
 
 let cluster: Cluster<HostedNode>;
 let node: HostedNode;
@@ -19,7 +20,7 @@ beforeAll(async () => {
 async function replace(...command: string[]): Promise<void> {
   await node.stop();
   if (command[0] !== 'recover') await rm(node.volumeDir, { recursive: true });
-  if (command.length > 0) await node.offline(command);
+  if (command.length > 0) await runOffline(node, command);
   await node.start();
   await (command.length > 0 ? cluster.settled() : cluster.form());
 }

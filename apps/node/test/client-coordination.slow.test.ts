@@ -1,12 +1,12 @@
 import { once } from 'node:events';
 import { type Client, connectNode } from '@quorate/client';
 import { maxTxnOperations, maxValueBytes } from '@quorate/contract';
+import { until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { isDeep } from '@quorate/test-kit/properties';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
-import { isDeep } from '../../../tools/vitest/properties.js';
 import { clientKinds, losingAnswers, lost } from './client-kinds.js';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
 
 let urls: string[];
 

@@ -1,13 +1,13 @@
 import { connect } from '@quorate/client';
 import type { BatchRequest } from '@quorate/contract';
+import { until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
+import { faults } from '@quorate/test-kit/clusters/leader-faults';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Channel } from '../../../libs/client/dist/http/channel.js';
 import { KnownNode } from '../../../libs/client/dist/routing/known-node.js';
-import { until } from '../../../tools/test-kit/index.mjs';
-import { quickElections } from './cluster-node.js';
-import { Cluster } from './cluster.js';
-import { faults } from './leader-faults.js';
-import { NodeProcess } from './node-process.js';
 
 const callers = 400;
 const writesEach = 250;

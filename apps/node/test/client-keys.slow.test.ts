@@ -1,8 +1,8 @@
 import { type Client, connect, connectNode, QuorateError } from '@quorate/client';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { clientKinds } from './client-kinds.js';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
 
 let url: string;
 let prefixes = 0;

@@ -1,13 +1,13 @@
 import { type Client, connect, QuorateError } from '@quorate/client';
 import { connectDirect } from '@quorate/client/internals';
 import { isCarried, LockList } from '@quorate/contract';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { beforeAll, onTestFinished } from 'vitest';
 import type { Nodes } from '../../../libs/client/dist/routing/nodes.js';
 import { ownNode } from '../../../libs/embed/src/client/direct-client.js';
 import { openCluster } from '../../../libs/embed/src/client/test/own-nodes.js';
 import type { RunningServices } from '../../../libs/embed/src/node/start-services.js';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
 
 /** Stands between a client and its nodes. To lose a request or its answer, it throws. */
 type Link = <T>(route: string, send: () => Promise<T>) => Promise<T>;

@@ -1,13 +1,13 @@
 import { createServer } from 'node:https';
 import { connect, connectNode } from '@quorate/client';
 import { Consistency, maxValueBytes } from '@quorate/contract';
+import { listenOnFreePort } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { isDeep } from '@quorate/test-kit/properties';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Authority } from '../../../libs/raft/src/transport/test/certificates.js';
-import { listenOnFreePort } from '../../../tools/test-kit/index.mjs';
-import { isDeep } from '../../../tools/vitest/properties.js';
 import { clientKinds, losingAnswers } from './client-kinds.js';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
 
 let cluster: Cluster<HostedNode>;
 let urls: string[];

@@ -1,7 +1,7 @@
 import { connect } from '@quorate/client';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it } from 'vitest';
-import { Cluster } from './cluster.js';
-import { NodeProcess } from './node-process.js';
 
 it('a client serves 250,000 open calls, and refuses one more', async () => {
   await using cluster = await Cluster.start(NodeProcess, 1);

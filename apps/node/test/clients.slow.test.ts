@@ -3,9 +3,9 @@ import { connect } from 'node:net';
 import { KeyList, MemberList, NodeVersion, type Removed, type Written } from '@quorate/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { rawRequest } from './raw-request.js';
 
 let cluster: Cluster<HostedNode>;

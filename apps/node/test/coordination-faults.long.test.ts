@@ -7,13 +7,13 @@ import {
   type HeldLock,
   QuorateError,
 } from '@quorate/client';
+import { until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
+import { faults } from '@quorate/test-kit/clusters/leader-faults';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
 import { linked, lost } from './client-kinds.js';
-import { quickElections } from './cluster-node.js';
-import { Cluster } from './cluster.js';
-import { faults } from './leader-faults.js';
-import { NodeProcess } from './node-process.js';
 
 let cluster: Cluster<NodeProcess>;
 

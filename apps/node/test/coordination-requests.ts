@@ -1,6 +1,6 @@
 import type { BatchAnswer, LeaseGranted } from '@quorate/contract';
-import type { ClusterNode } from './cluster-node.js';
-import { success } from './http-assertions.js';
+import type { ClusterNode } from '@quorate/test-kit/clusters/cluster-node';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
 
 /** @param line method and path, for example `PUT /kv/a` */
 export function send(

@@ -6,14 +6,15 @@ import {
   type SessionOpened,
   TxnAnswer,
 } from '@quorate/contract';
+import { eventually, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
+import { isDeep } from '@quorate/test-kit/properties';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
-import { isDeep } from '../../../tools/vitest/properties.js';
-import { Cluster } from './cluster.js';
-import { quickElections } from './cluster-node.js';
 import { batch, newLease, send } from './coordination-requests.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
+import { runOffline } from './run-offline.js';
 
 let cluster: Cluster<HostedNode>;
 let n1: HostedNode;
@@ -259,12 +260,12 @@ it('leases survive a restart, and end at a restore and at a recovery', async () 
   const fenced = `PUT /kv/own?ttlMs=600000&lock=job&token=${token}`;
   await success(send(old, fenced));
   await success(send(old, `PUT /kv/bound?lease=${lease}`));
-  await blank.offline(['restore', await old.saveBackup()]);
+  await runOffline(blank, ['restore', await old.saveBackup()]);
   await old.stop();
   await old.start();
   await eventually(() => success(send(old, fenced)));
   await old.stop();
-  await old.offline(['recover', '--reason', 'a test']);
+  await runOffline(old, ['recover', '--reason', 'a test']);
 
   for (const node of [blank, old]) {
     await node.start();

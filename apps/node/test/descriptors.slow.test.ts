@@ -2,9 +2,9 @@ import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it, onTestFinished } from 'vitest';
-import { Cluster } from './cluster.js';
-import { NodeProcess } from './node-process.js';
 
 it('a node with more idle clients than file descriptors still writes, takes a snapshot, reports metrics, and stops cleanly at SIGTERM', async () => {
   await using cluster = await Cluster.prepare(NodeProcess, 1);

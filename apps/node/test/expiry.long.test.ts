@@ -1,12 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { KeyCount, LockHolder } from '@quorate/contract';
+import { until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { quickElections } from './cluster-node.js';
 import { batch, newLease, send } from './coordination-requests.js';
-import { failure, success } from './http-assertions.js';
-import { NodeProcess } from './node-process.js';
 
 // Time is the subject of these tests, so some of them wait for it.
 

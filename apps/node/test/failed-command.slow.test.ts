@@ -1,10 +1,10 @@
 import { NodeMachine } from '@quorate/embed/internals';
 import { fileLog, RaftNode, tcpTransport } from '@quorate/raft';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { runToEnd } from '@quorate/test-kit/clusters/node-process';
 import { expect, it } from 'vitest';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { runToEnd } from './node-process.js';
-import { success } from './http-assertions.js';
 
 /** Commits a command that the node's program cannot decode. The node must be stopped. */
 async function commitUnreadable({ id, raftPort, volumeDir }: HostedNode): Promise<void> {

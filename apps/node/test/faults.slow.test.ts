@@ -1,11 +1,11 @@
 import type { AutopilotStatus, Fault, FaultList, FaultRequest, NodeEvent } from '@quorate/contract';
+import { eventually, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { io } from 'socket.io-client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { quickElections } from './cluster-node.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
 
 let cluster: Cluster<HostedNode>;
 let leader: HostedNode;

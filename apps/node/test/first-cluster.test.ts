@@ -1,7 +1,7 @@
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it } from 'vitest';
-import { Cluster } from './cluster.js';
-import { failure, success } from './http-assertions.js';
-import { NodeProcess } from './node-process.js';
 
 it('three processes join, and set, get and remove keys, although their leader is killed and returns', async () => {
   await using cluster = await Cluster.start(NodeProcess, 3);

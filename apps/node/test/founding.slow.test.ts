@@ -1,12 +1,13 @@
 import { cp, rename, rm } from 'node:fs/promises';
+import { eventually, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { type ClusterNode, quickElections } from '@quorate/test-kit/clusters/cluster-node';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
+import { isDeep } from '@quorate/test-kit/properties';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
-import { isDeep } from '../../../tools/vitest/properties.js';
-import { type ClusterNode, quickElections } from './cluster-node.js';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { NodeProcess } from './node-process.js';
-import { failure, success } from './http-assertions.js';
+import { runOffline } from './run-offline.js';
 
 const initialMembers = (nodes: readonly ClusterNode[]) => ({
   RAFT_INITIAL_MEMBERS: nodes.map(({ id, raftPort }) => `${id}=127.0.0.1:${raftPort}`).join(),
@@ -115,10 +116,10 @@ describe('a node with RAFT_BOOTSTRAP that has lost its volume', () => {
     await failure(founder.fetch('/health/ready'), 503);
     await founder.stop();
     const command = /stop n1, run `quorate (.+?)`/.exec(advice)![1]!.split(' ');
-    await expect(founder.offline(['forget-cluster', 'another'])).rejects.toThrow(
+    await expect(runOffline(founder, ['forget-cluster', 'another'])).rejects.toThrow(
       `Nothing was changed. Clusters that claim it: ${command[1]}`,
     );
-    await founder.offline(command);
+    await runOffline(founder, command);
     await founder.start(bootstrap);
     expect(await (await founder.fetch('/kv/a')).text()).toBe('second');
   });
@@ -146,7 +147,7 @@ it('a rolled-back or emptied member whose cluster has no majority without it ret
   await node.start(initialMembers([node]));
   await advises('recover the cluster from one of them');
   await survivor.stop();
-  await survivor.offline(['recover', '--reason', 'no majority']);
+  await runOffline(survivor, ['recover', '--reason', 'no majority']);
   await survivor.start();
   await success(survivor.fetch(`/join?nodeId=n2&raftPort=${node.raftPort}`));
   await ready(node);

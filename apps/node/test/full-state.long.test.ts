@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { sizeText } from '@quorate/contract';
+import { eventually, Program, shapeOf, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it, onTestFinished } from 'vitest';
-import { eventually, Program, shapeOf, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
-import { success } from './http-assertions.js';
 import { likeContainer } from './memory-limit.js';
-import { NodeProcess } from './node-process.js';
 
 const MIB = 2 ** 20;
 const patiently = { withinMs: 600_000 };

@@ -1,12 +1,12 @@
 import { rm } from 'node:fs/promises';
 import { type KeySearch, type PrefixRemoved, sizeText } from '@quorate/contract';
+import { eventually, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it } from 'vitest';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
-import { success } from './http-assertions.js';
 import { likeContainer, withMemoryLimit } from './memory-limit.js';
-import { NodeProcess } from './node-process.js';
 
 const MIB = 2 ** 20;
 const memory = 512 * MIB;

@@ -6,12 +6,12 @@ import {
   type Resume,
   StatusFrame,
 } from '@quorate/contract';
+import { until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { io, type Socket } from 'socket.io-client';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { success } from './http-assertions.js';
 
 const dashboard = 'http://localhost:8080';
 

@@ -1,7 +1,7 @@
 // An application with typed state. It does what each line of its input says, and prints the result.
 import { createInterface } from 'node:readline';
 import { embed, Replicated } from '@quorate/embed';
-import { shapeOf } from '../../../tools/test-kit/index.mjs';
+import { shapeOf } from '@quorate/test-kit';
 
 const shapes = new Map();
 const makerOf = (seed) => shapes.get(seed) ?? shapes.set(seed, shapeOf(seed).make).get(seed);

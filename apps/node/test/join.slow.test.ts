@@ -1,11 +1,11 @@
 import { createServer } from 'node:net';
 import type { Written } from '@quorate/contract';
 import { RaftService } from '@quorate/nest';
+import { freePorts, listenOnFreePort } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { freePorts, listenOnFreePort } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
 
 let cluster: Cluster<HostedNode>;
 let n1: HostedNode;

@@ -1,10 +1,10 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { NodeProcess } from './node-process.js';
-import { success } from './http-assertions.js';
 
 it('a snapshot is taken after 64 MiB of writes, and a killed node restores all keys from it', async () => {
   await using cluster = await Cluster.prepare(NodeProcess, 1, { RAFT_BOOTSTRAP: 'true' });

@@ -2,16 +2,16 @@ import type { StdioOptions } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { KeyList, Written } from '@quorate/contract';
+import { Program, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { type ClusterNode, quickElections } from '@quorate/test-kit/clusters/cluster-node';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
+import { isDeep } from '@quorate/test-kit/properties';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { Program, until } from '../../../tools/test-kit/index.mjs';
-import { isDeep } from '../../../tools/vitest/properties.js';
 import { main } from '../src/program.js';
-import { type ClusterNode, quickElections } from './cluster-node.js';
-import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
-import { NodeProcess } from './node-process.js';
 
 const withChannel: StdioOptions = ['ignore', 'pipe', 'pipe', 'ipc'];
 

@@ -13,17 +13,17 @@ import {
   isCarried,
 } from '@quorate/contract';
 import { Replicated } from '@quorate/raft';
+import { temporaryFolder, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
+import { runs, seededRandom } from '@quorate/test-kit/properties';
 import type { Server } from 'socket.io';
 import { io } from 'socket.io-client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
-import { runs, seededRandom } from '../../../tools/vitest/properties.js';
 import { socketChecks } from '../src/gateway/socket-access.js';
 import { NodeGateway } from '../src/gateway/node.gateway.js';
 import { serve } from '../src/server.js';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
 import { type Naming, requestTo, variantsOf } from './limited-requests.js';
 import { type Operation, operationsIn } from './operations.js';
 import { RawChannel } from './raw-channel.js';

@@ -1,9 +1,9 @@
 import { connect, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { afterAll, expect, test } from 'vitest';
-import { Cluster } from './cluster.js';
-import { NodeProcess } from './node-process.js';
-import { failure, success } from './http-assertions.js';
 
 const MIB = 1024 * 1024;
 const SECONDS = 10;

@@ -1,8 +1,8 @@
 import { LogPage, type Written } from '@quorate/contract';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
 
 let cluster: Cluster<HostedNode>;
 let leader: HostedNode;

@@ -1,10 +1,10 @@
 import { createServer } from 'node:http';
 import type { MemberChanges, NodeStatus, Probed, Written } from '@quorate/contract';
+import { freePorts, listenOnFreePort, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePorts, listenOnFreePort, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
 
 let cluster: Cluster<HostedNode>;
 let n1: HostedNode;

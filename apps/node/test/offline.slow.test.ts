@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import type { SnapshotTaken, Written } from '@quorate/contract';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { offlineCommand } from '../src/offline/command.js';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
+import { runOffline } from './run-offline.js';
 
 let cluster: Cluster<HostedNode>;
 let n1: HostedNode;
@@ -59,11 +60,11 @@ describe('a snapshot', () => {
 
   it('cannot be restored if its file is incomplete or invalid, and the attempt leaves nothing behind', async () => {
     const bad = `${file()}.bad`;
-    await expect(n2.offline(['restore', bad])).rejects.toThrow('ENOENT');
-    await expect(n2.offline(['restore', import.meta.dirname])).rejects.toThrow('is a folder');
+    await expect(runOffline(n2, ['restore', bad])).rejects.toThrow('ENOENT');
+    await expect(runOffline(n2, ['restore', import.meta.dirname])).rejects.toThrow('is a folder');
     for (const bytes of [(await readFile(file())).subarray(0, -1), 'no snapshot at all']) {
       await writeFile(bad, bytes);
-      await expect(n2.offline(['restore', bad])).rejects.toThrow(bad);
+      await expect(runOffline(n2, ['restore', bad])).rejects.toThrow(bad);
       expect(existsSync(n2.volumeDir)).toBe(false);
     }
   });
@@ -73,20 +74,20 @@ describe('a snapshot', () => {
       RAFT_VOLUME_DIR: `${n2.volumeDir}-listed`,
       RAFT_INITIAL_MEMBERS: `n2=127.0.0.1:${n2.raftPort},n3=127.0.0.1:${n1.raftPort}`,
     };
-    expect(await n2.offline(['restore', file()], env)).toMatch(
+    expect(await runOffline(n2, ['restore', file()], env)).toMatch(
       /backup: n2, n3\..*other members: n1\..*--retire.*--cluster-is-gone/s,
     );
   });
 
   it('can be restored as a new cluster with all keys of the old one, but not over data', async () => {
-    expect(await n2.offline(['restore', file()])).toContain('n2 is the first member');
+    expect(await runOffline(n2, ['restore', file()])).toContain('n2 is the first member');
     expect(n2.output).toMatch(/AUDIT n2 {2}user \d+ at .*: restore .*: done/);
     await n2.start();
     await cluster.settled([n2]);
     expect((await n2.status()).clusterId).not.toBe((await n1.status()).clusterId);
     expect(await (await n2.fetch('/get?key=kept')).text()).toBe('x');
     await n2.stop();
-    await expect(n2.offline(['restore', file()])).rejects.toThrow('already contains data');
+    await expect(runOffline(n2, ['restore', file()])).rejects.toThrow('already contains data');
   });
 });
 
@@ -111,7 +112,7 @@ describe('the command recover', () => {
   it('is refused on the volume of a running node', async () => {
     await Promise.all([n1.start(), n2.start()]);
     await cluster.form();
-    await expect(n1.offline(recover)).rejects.toThrow('RAFT_VOLUME_DIR');
+    await expect(runOffline(n1, recover)).rejects.toThrow('RAFT_VOLUME_DIR');
     await write('kept');
   });
 
@@ -119,12 +120,12 @@ describe('the command recover', () => {
     const { clusterId, lastIndex } = await n1.status();
     await n2.stop();
     await n1.stop();
-    const plan = await n1.offline(['recover']);
+    const plan = await runOffline(n1, ['recover']);
     expect(plan).toContain(`voter of the cluster ${clusterId!}`);
     expect(plan).toContain(`ends at index ${lastIndex}`);
     expect(plan).toContain(`n2 (voter, 127.0.0.1:${n2.raftPort})`);
 
-    const report = await n1.offline(recover);
+    const report = await runOffline(n1, recover);
     await n1.start();
     await cluster.settled([n1]);
     const status = await n1.status();
@@ -145,7 +146,7 @@ describe('the command recover', () => {
   it('keeps the recorded address, unless --address sets another one', async () => {
     await n1.stop();
     const recoverWith = (...args: string[]) =>
-      n1.offline([...recover, ...args], { RAFT_SERVER_PORT: '9000' });
+      runOffline(n1, [...recover, ...args], { RAFT_SERVER_PORT: '9000' });
     await expect(recoverWith('--address', 'n1.example')).rejects.toThrow('host:port');
     expect(await recoverWith()).toContain(`at 127.0.0.1:${n1.raftPort}`);
     expect(await recoverWith('--address', 'n1.example:9000')).toContain('at n1.example:9000');

@@ -1,8 +1,8 @@
 import { connect, connectNode } from '@quorate/client';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
+import { olderProgram } from '@quorate/test-kit/clusters/older-program';
 import { expect, it, onTestFinished } from 'vitest';
-import { Cluster } from './cluster.js';
-import { NodeProcess } from './node-process.js';
-import { olderProgram } from './older-program.js';
 
 const older = { code: 'older-member', outcome: 'not-applied' };
 

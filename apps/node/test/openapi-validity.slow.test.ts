@@ -1,12 +1,12 @@
 import type { OpenAPIObject } from '@nestjs/swagger';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { isDeep } from '@quorate/test-kit/properties';
 import { Ajv } from 'ajv';
 import formats from 'ajv-formats';
 import { beforeAll, expect, it } from 'vitest';
-import { isDeep } from '../../../tools/vitest/properties.js';
-import { Cluster } from './cluster.js';
 import { newLease, send } from './coordination-requests.js';
-import { HostedNode } from './hosted-node.js';
-import { success } from './http-assertions.js';
 
 let node: HostedNode;
 let document: OpenAPIObject;

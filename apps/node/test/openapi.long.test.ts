@@ -2,9 +2,9 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { Cluster } from './cluster.js';
-import { NodeProcess } from './node-process.js';
 
 // These tests need Python 3.11 or later. They install their packages from PyPI into a temporary folder.
 

@@ -1,13 +1,13 @@
 import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { BatchAnswer, LeaseGranted, SessionOpened } from '@quorate/contract';
+import { eventually } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess, runToEnd } from '@quorate/test-kit/clusters/node-process';
+import { olderProgram } from '@quorate/test-kit/clusters/older-program';
 import { expect, it } from 'vitest';
-import { eventually } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
-import { failure, success } from './http-assertions.js';
-import { NodeProcess, runToEnd } from './node-process.js';
-import { olderProgram } from './older-program.js';
 
 /** The last release without owners. */
 const release = 'c7f144bd';

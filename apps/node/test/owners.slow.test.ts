@@ -7,12 +7,12 @@ import type {
   SessionOpened,
   Written,
 } from '@quorate/contract';
+import { temporaryFolder } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
 
 /** Both teams may use the same keys, so only the names keep them apart. */
 const tokens = `

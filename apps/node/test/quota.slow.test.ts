@@ -1,12 +1,13 @@
 import { rm } from 'node:fs/promises';
 import { connect } from '@quorate/client';
 import type { LockHolder } from '@quorate/contract';
+import { eventually, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { expect, it, onTestFinished } from 'vitest';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
 import { batch, newLease, send } from './coordination-requests.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
+import { runOffline } from './run-offline.js';
 
 const hasLimit = (node: HostedNode, bytes: number) =>
   until(
@@ -90,7 +91,7 @@ it('the limit is that of the smallest member, and a volume or backup above it op
 
   await Promise.all([n1.stop(), n2.stop()]);
   await rm(n2.volumeDir, { recursive: true });
-  await n2.offline(['restore', backup]);
+  await runOffline(n2, ['restore', backup]);
   await n2.start({ QUORATE_QUOTA: '20kB' });
   await expectFull(20_000);
 });

@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
+import { freePorts, Program, samplesOf, temporaryFolder } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { expect, it, onTestFinished } from 'vitest';
-import { freePorts, Program, samplesOf, temporaryFolder } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
 
 const cwd = fileURLToPath(new URL('../../..', import.meta.url));
 

@@ -2,11 +2,11 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { Replicated } from '@quorate/raft';
 import { routes } from '@quorate/services/routes';
+import { samplesOf } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { expect, it, onTestFinished } from 'vitest';
-import { samplesOf } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
 import { newLease } from './coordination-requests.js';
-import { HostedNode } from './hosted-node.js';
 
 const page = readFileSync(new URL('../../../docs/reference/rest.md', import.meta.url), 'utf8');
 

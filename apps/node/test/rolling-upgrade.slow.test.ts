@@ -1,13 +1,13 @@
 import { connect } from '@quorate/client';
-import { queue } from '@quorate/jobs/queue';
 import type { LockHolder } from '@quorate/contract';
+import { queue } from '@quorate/queue';
+import { eventually, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
+import { olderProgram } from '@quorate/test-kit/clusters/older-program';
 import { expect, it, onTestFinished } from 'vitest';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
 import { send } from './coordination-requests.js';
-import { success } from './http-assertions.js';
-import { NodeProcess } from './node-process.js';
-import { olderProgram } from './older-program.js';
 import { Writers } from './writers.js';
 
 const releases = [

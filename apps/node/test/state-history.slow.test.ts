@@ -1,10 +1,10 @@
 import { StateHistory } from '@quorate/contract';
 import { Replicated } from '@quorate/raft';
+import { until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
 
 const initial = {
   items: new Map<string | number, { count: number }>(),

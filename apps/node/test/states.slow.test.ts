@@ -1,9 +1,9 @@
 import { LogPage, StateLevel, StateList } from '@quorate/contract';
 import { Replicated } from '@quorate/raft';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
 
 class Stock extends Replicated(
   { items: new Map<string, { count: number }>() },

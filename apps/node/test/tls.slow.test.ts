@@ -7,11 +7,11 @@ import { createConnection } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
+import { temporaryFolder, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { temporaryFolder, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
 
 const certificates = temporaryFolder(afterAll);
 

@@ -1,12 +1,12 @@
 import { cp } from 'node:fs/promises';
 import type { LockHolder } from '@quorate/contract';
+import { eventually, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
+import { olderProgram } from '@quorate/test-kit/clusters/older-program';
 import { expect, it } from 'vitest';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
 import { batch, newLease, send } from './coordination-requests.js';
-import { failure, success } from './http-assertions.js';
-import { NodeProcess } from './node-process.js';
-import { olderProgram } from './older-program.js';
 import { Writers } from './writers.js';
 
 /** The last release without transactions, leases and locks. */

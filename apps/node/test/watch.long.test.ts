@@ -3,11 +3,11 @@ import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { connect } from '@quorate/client';
 import { watchProgressMs } from '@quorate/contract';
+import { eventually, freePorts, Program, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it, onTestFinished } from 'vitest';
-import { eventually, freePorts, Program, until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
 import { likeContainer } from './memory-limit.js';
-import { NodeProcess } from './node-process.js';
 
 const hasPrograms = ['nginx', 'curl'].every((name) => spawnSync(name, ['-V']).status === 0);
 

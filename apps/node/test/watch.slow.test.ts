@@ -1,13 +1,14 @@
 import { writeFile } from 'node:fs/promises';
 import { connect } from '@quorate/client';
 import { WatchEvent } from '@quorate/contract';
+import { until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { EventSource } from 'eventsource';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { until } from '../../../tools/test-kit/index.mjs';
-import { Cluster } from './cluster.js';
-import { quickElections } from './cluster-node.js';
-import { HostedNode } from './hosted-node.js';
-import { failure, success } from './http-assertions.js';
+import { runOffline } from './run-offline.js';
 
 let cluster: Cluster<HostedNode>;
 
@@ -187,7 +188,7 @@ it('a removal before a snapshot shows as a reset after a restart, and in a resto
   await db.set('a', '');
   const query = `key=a&after=${(await db.watch('a').next()).value!.cursor}`;
   await db.remove('a');
-  await restored.offline(['restore', await old.saveBackup()]);
+  await runOffline(restored, ['restore', await old.saveBackup()]);
   await db.close();
   await old.stop();
   await Promise.all([old.start(), restored.start()]);

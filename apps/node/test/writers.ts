@@ -1,10 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { KeyList } from '@quorate/contract';
+import { eventually, until } from '@quorate/test-kit';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
+import type { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect } from 'vitest';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
 import { send } from './coordination-requests.js';
-import { success } from './http-assertions.js';
-import type { NodeProcess } from './node-process.js';
 
 /** Each writer overwrites its own key, and repeats a write at the next node until it has an answer. */
 export class Writers implements AsyncDisposable {

@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
+import { eventually, listenOnFreePort, temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { eventually, listenOnFreePort, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { serve } from './api/server.js';
 import { supervisorInfo } from './info.js';
 import { RemoteCluster } from './remote-cluster.js';

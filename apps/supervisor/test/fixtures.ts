@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
+import { freePorts, temporaryFolder } from '@quorate/test-kit';
 import { onTestFinished } from 'vitest';
-import { freePorts, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { DataDirectory } from '../src/data/data-directory.js';
 import { PidFile } from '../src/data/pid-file.js';
 import { planPlaces } from '../src/data/place.js';

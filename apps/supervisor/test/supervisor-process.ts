@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import type { NodeProcess } from '@quorate/contract';
-import { freePorts, Program } from '../../../tools/test-kit/index.mjs';
+import { freePorts, Program } from '@quorate/test-kit';
 
 const main = fileURLToPath(new URL('../dist/main.js', import.meta.url));
 const launcher = new URL('../../../tools/lib/supervise.mjs', import.meta.url).href;

@@ -1,8 +1,8 @@
 import { execFileSync, execSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually, Program, temporaryFolder } from '@quorate/test-kit';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { eventually, Program, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { listen } from './held-port.js';
 import {
   Api,

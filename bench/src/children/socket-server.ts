@@ -1,10 +1,10 @@
 import { createServer } from 'node:http';
 import { connect } from '@quorate/client';
-import { createAdapter } from '@quorate/client/socket.io';
+import { createAdapter } from '@quorate/socket.io';
+import { listenOnFreePort } from '@quorate/test-kit';
 import { createAdapter as createRedisAdapter } from '@socket.io/redis-streams-adapter';
 import { Redis } from 'ioredis';
 import { Server } from 'socket.io';
-import { listenOnFreePort } from '../../../tools/test-kit/index.mjs';
 import { value } from '../load/load.js';
 import { answerCalls } from './answer-calls.js';
 

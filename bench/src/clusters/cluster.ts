@@ -1,5 +1,5 @@
 import { rm } from 'node:fs/promises';
-import { Program } from '../../../tools/test-kit/index.mjs';
+import { Program } from '@quorate/test-kit';
 
 /** Size of each cluster. */
 export const nodes = 3;

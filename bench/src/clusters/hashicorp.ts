@@ -1,6 +1,6 @@
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePorts } from '../../../tools/test-kit/index.mjs';
+import { freePorts } from '@quorate/test-kit';
 import { nodes, startChild } from './cluster.js';
 import { HttpCluster, type MemberState } from './http-cluster.js';
 import { hashicorpProgram } from './peers.js';

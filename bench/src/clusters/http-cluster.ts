@@ -1,4 +1,4 @@
-import { type Program, until } from '../../../tools/test-kit/index.mjs';
+import { type Program, until } from '@quorate/test-kit';
 import { value } from '../load/load.js';
 import { Cluster, type Member } from './cluster.js';
 

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { freePorts, type Program, until } from '../../../tools/test-kit/index.mjs';
+import { freePorts, type Program, until } from '@quorate/test-kit';
 import type { Answer, Calls } from '../children/answer-calls.js';
 import type { EmbeddedCalls } from '../children/embedded.js';
 import type { FloorCalls } from '../children/floor.js';

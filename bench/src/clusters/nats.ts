@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { jetstream } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { connect } from '@nats-io/transport-node';
-import { eventually, type Program, until } from '../../../tools/test-kit/index.mjs';
+import { eventually, type Program, until } from '@quorate/test-kit';
 import { value } from '../load/load.js';
 import { Cluster, type Member, nodes, startChild } from './cluster.js';
 import { directNetwork } from './network.js';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { Worker } from 'node:worker_threads';
-import { freePorts } from '../../../tools/test-kit/index.mjs';
+import { freePorts } from '@quorate/test-kit';
 
 /** Members listen on 127.0.0.1. Clients and other members reach them at `host`, with the same port. */
 export interface Network {

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { chmod, chown, mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePorts, Program } from '../../../tools/test-kit/index.mjs';
+import { freePorts, Program } from '@quorate/test-kit';
 import { postgresProgram } from './peers.js';
 
 /** PostgreSQL does not run as root, so root starts it as the user `nobody`. */

@@ -4,7 +4,7 @@ import { mkdtemp } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { NodeStatus } from '@quorate/contract';
-import { eventually, until } from '../../../tools/test-kit/index.mjs';
+import { eventually, until } from '@quorate/test-kit';
 import { nodes, startChild } from './cluster.js';
 import { HttpCluster, type MemberState } from './http-cluster.js';
 import { directNetwork, type Network } from './network.js';

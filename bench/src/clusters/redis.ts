@@ -1,6 +1,6 @@
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePorts } from '../../../tools/test-kit/index.mjs';
+import { freePorts } from '@quorate/test-kit';
 import { startChild } from './cluster.js';
 
 const synced = ['--appendonly', 'yes', '--appendfsync', 'always', '--save', ''];

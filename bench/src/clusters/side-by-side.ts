@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import { eventually } from '../../../tools/test-kit/index.mjs';
+import { eventually } from '@quorate/test-kit';
 import type { Run } from '../part.js';
 import type { Cluster } from './cluster.js';
 import { EtcdCluster } from './etcd.js';

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { createBackend } from '@quorate/bullmq';
 import { connect } from '@quorate/client';
-import { createBackend } from '@quorate/jobs/bullmq';
-import { queue } from '@quorate/jobs/queue';
+import { queue } from '@quorate/queue';
 import { createPostgresBackend, Queue, setDefaultBackendFactory, Worker } from 'bullmq';
 
 export interface QueueSetup {

@@ -1,6 +1,6 @@
 import { connect } from '@quorate/client';
+import { until } from '@quorate/test-kit';
 import { Etcd3 } from 'etcd3';
-import { until } from '../../../tools/test-kit/index.mjs';
 import type { HttpCluster } from '../clusters/http-cluster.js';
 import { besideEtcd } from '../clusters/side-by-side.js';
 import { value } from '../load/load.js';

@@ -1,5 +1,5 @@
 import { NodeStatus, SnapshotTaken } from '@quorate/contract';
-import { until } from '../../../tools/test-kit/index.mjs';
+import { until } from '@quorate/test-kit';
 import { rssOf } from '../clusters/process-usage.js';
 import { directNetwork } from '../clusters/network.js';
 import { pauseMeter, QuorateCluster } from '../clusters/quorate.js';

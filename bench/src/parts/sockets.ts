@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '@quorate/test-kit';
 import { io, type Socket } from 'socket.io-client';
-import { until } from '../../../tools/test-kit/index.mjs';
 import type { SocketServerCalls } from '../children/socket-server.js';
 import { CallingMember } from '../clusters/in-process.js';
 import { versions } from '../clusters/peers.js';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/client';
-import { until } from '../../../tools/test-kit/index.mjs';
+import { until } from '@quorate/test-kit';
 import { QuorateCluster } from '../clusters/quorate.js';
 import { keyOf, keyPrefix, value } from '../load/load.js';
 import { fill } from '../load/npm-clients.js';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/client';
-import { until } from '../../../tools/test-kit/index.mjs';
+import { until } from '@quorate/test-kit';
 import { directNetwork } from '../clusters/network.js';
 import { pauseMeter, QuorateCluster } from '../clusters/quorate.js';
 import { type Row, type Run, whole } from '../part.js';

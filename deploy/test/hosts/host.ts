@@ -8,8 +8,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { eventually, Program } from '@quorate/test-kit';
 import { inject, onTestFailed } from 'vitest';
-import { eventually, Program } from '../../../tools/test-kit/index.mjs';
 import { Commands, pathOf } from '../shipped.js';
 
 /** A script for bash, or a program with its arguments. */

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, symlinkSync } from 'node:fs';
-import { Program } from '../../../tools/test-kit/index.mjs';
+import { Program } from '@quorate/test-kit';
 import { installDebian } from './debian.js';
 import { Host, nodePrefix } from './host.js';
 

@@ -1,6 +1,6 @@
 import { type ErrorCode, errorKinds, type ErrorScope } from '@quorate/contract';
+import { isDeep } from '@quorate/test-kit/properties';
 import { describe, expect, it } from 'vitest';
-import { isDeep } from '../../../tools/vitest/properties.js';
 import type { Client } from './client.js';
 import { QuorateError } from './error.js';
 import { pass, untilAborted } from './test/coordination-helpers.js';

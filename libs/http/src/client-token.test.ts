@@ -1,7 +1,7 @@
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { clientToken, followedToken } from './client-token.js';
 
 afterEach(() => void vi.unstubAllEnvs());

@@ -1,5 +1,5 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
-import { fc, test } from '../../../tools/vitest/properties.js';
 import { durationIn } from './duration.js';
 
 test.each([

@@ -3,7 +3,7 @@
 import { inspect } from 'node:util';
 import type { INestApplicationContext } from '@nestjs/common';
 import { IoAdapter } from '@nestjs/platform-socket.io';
-import { type AdapterOptions, createAdapter } from '@quorate/client/socket.io';
+import { type AdapterOptions, createAdapter } from '@quorate/socket.io';
 import type { Server, ServerOptions } from 'socket.io';
 import { Host } from './hosts/host.js';
 

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../../tools/test-kit/index.mjs';
 
 interface Packed {
   readonly filename: string;

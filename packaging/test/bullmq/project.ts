@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { freePorts, Program, userEnvironment } from '@quorate/test-kit';
 import { expect, it } from 'vitest';
-import { freePorts, Program, userEnvironment } from '../../../tools/test-kit/index.mjs';
 import { pathOf } from '../../entries.js';
 
 /** Expects a command to succeed and to end by itself, and returns all that it prints. */

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { packBuiltPackage, temporaryFolder } from '@quorate/test-kit';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { packBuiltPackage, temporaryFolder } from '../../../tools/test-kit/index.mjs';
 import { compile, run, testCompiledPrograms } from './project.js';
 
 const dir = temporaryFolder(afterAll);

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
+import { fc, runs } from '@quorate/test-kit/properties';
 import { expect, it } from 'vitest';
-import { fc, runs } from '../../../tools/vitest/properties.js';
 import { intendedActions } from './differences.js';
 import { ignoreWarnings, packageIn, presentFolder, releases } from './packages.js';
 

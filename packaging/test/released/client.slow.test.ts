@@ -1,6 +1,6 @@
+import { fc, runs } from '@quorate/test-kit/properties';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Client } from '../../../libs/client/dist/index.js';
-import { fc, runs } from '../../../tools/vitest/properties.js';
 import { intendedCalls } from './differences.js';
 import { ignoreWarnings, packageIn, presentFolder, releases } from './packages.js';
 

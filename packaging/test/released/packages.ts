@@ -1,9 +1,9 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { releasedCheckout } from '@quorate/test-kit';
 import { onTestFinished, vi } from 'vitest';
 import type * as Embed from '../../../libs/embed/dist/index.js';
 import type * as Raft from '../../../libs/raft/dist/index.js';
-import { releasedCheckout } from '../../../tools/test-kit/index.mjs';
 import { pathOf } from '../../entries.js';
 
 /** Awaited here, because the first build of a release takes longer than a test may. */

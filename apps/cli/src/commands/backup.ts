@@ -2,9 +2,9 @@ import { createReadStream, createWriteStream } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { QuorateError } from '@quorate/client';
-import { downloadBackup, jsonOf } from '@quorate/client/transfer';
 import { lastBackupKey } from '@quorate/contract';
 import { meantPath } from '@quorate/http';
+import { downloadBackup, jsonOf } from '@quorate/transfer';
 import {
   checkBackup,
   createFile,

@@ -1,3 +1,4 @@
+import { Access, isWithin } from '@quorate/contract';
 import {
   BadLine,
   type CheckedImport,
@@ -8,8 +9,7 @@ import {
   maxImportBytes,
   printable,
   writeImport,
-} from '@quorate/client/transfer';
-import { Access, isWithin } from '@quorate/contract';
+} from '@quorate/transfer';
 import { type Context, showChange } from '../context.js';
 import { CommandError, exitCodeOf, exitCodes, hasCode, messageOf } from '../errors.js';
 import { bytesOf, readAll } from '../input.js';

@@ -1,6 +1,6 @@
 import type { Change, FencedOptions, SetOptions, WatchEvent } from '@quorate/client';
-import { jsonOf, printable } from '@quorate/client/transfer';
 import { type Consistency, type KeyValue, maxValueBytes } from '@quorate/contract';
+import { jsonOf, printable } from '@quorate/transfer';
 import { type Context, show, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { readAll } from '../input.js';

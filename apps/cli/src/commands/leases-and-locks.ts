@@ -1,5 +1,4 @@
 import type { Client, HeldLock, HttpRequest, Schema } from '@quorate/client';
-import { printable } from '@quorate/client/transfer';
 import {
   LeaseDetails,
   LeaseGranted,
@@ -8,6 +7,7 @@ import {
   LockList,
   Removed,
 } from '@quorate/contract';
+import { printable } from '@quorate/transfer';
 import { type Context, show, showChange } from '../context.js';
 import { CommandError } from '../errors.js';
 import { exitCodeOfSignal, ProcessSession } from '../process-session.js';

@@ -1,4 +1,3 @@
-import { jsonOf, printable } from '@quorate/client/transfer';
 import {
   dueForMs,
   findQueues,
@@ -11,7 +10,8 @@ import {
   jobStates,
   readablePrefixes,
   readRows,
-} from '@quorate/jobs/overview';
+} from '@quorate/job-admin';
+import { jsonOf, printable } from '@quorate/transfer';
 import { type Context, show, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { table } from '../output.js';

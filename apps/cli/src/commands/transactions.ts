@@ -1,6 +1,6 @@
 import type { IncrementOptions, OperationResult, Transaction } from '@quorate/client';
-import { decodeText, printable } from '@quorate/client/transfer';
 import { maxBatchBytes } from '@quorate/contract';
+import { decodeText, printable } from '@quorate/transfer';
 import { type Context, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { bytesOf, readAll } from '../input.js';

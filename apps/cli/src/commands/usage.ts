@@ -1,5 +1,5 @@
-import { printable } from '@quorate/client/transfer';
 import { QuotaParts, sizeText, Usage } from '@quorate/contract';
+import { printable } from '@quorate/transfer';
 import { type Context, show } from '../context.js';
 import { CommandError, exitCodes, hasCode } from '../errors.js';
 import { keyCount, table } from '../output.js';

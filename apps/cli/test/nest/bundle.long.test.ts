@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { freePorts, until } from '@quorate/test-kit';
 import { build, type OutputOptions } from 'rolldown';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { freePorts, until } from '../../../../tools/test-kit/index.mjs';
 import { run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
 import { program, Replica } from './replica.js';

@@ -1,8 +1,8 @@
 import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { freePorts, until } from '@quorate/test-kit';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { freePorts, until } from '../../../../tools/test-kit/index.mjs';
 import { run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
 import { addWithKeys, Replica } from './replica.js';
@@ -34,8 +34,8 @@ describe.each([
     symlinkSync(join(root, client), join(project, client));
     const alias = {
       '@quorate/raft': 'quorate/raft',
-      '@quorate/jobs/queue': 'quorate/queue',
-      '../../../../tools': join(root, 'tools'),
+      '@quorate/queue': 'quorate/queue',
+      '@quorate/test-kit': join(root, 'tools/test-kit/index.mjs'),
     };
     const files = {
       'socket.io.ts': "export * from 'quorate/nest/socket.io';",

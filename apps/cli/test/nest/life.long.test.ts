@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { freePorts, until } from '@quorate/test-kit';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { freePorts, until } from '../../../../tools/test-kit/index.mjs';
 import { run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
 import { addWithKeys, Replica } from './replica.js';

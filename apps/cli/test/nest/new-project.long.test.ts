@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { run } from '../installation.js';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));

@@ -1,12 +1,7 @@
 import { cpSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { freePorts, releasedCheckout, temporaryFolder, until } from '@quorate/test-kit';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import {
-  freePorts,
-  releasedCheckout,
-  temporaryFolder,
-  until,
-} from '../../../../tools/test-kit/index.mjs';
 import { run } from '../installation.js';
 import { exampleInstaller } from './install-example.js';
 import { addWithKeys, Replica } from './replica.js';

@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Program, until } from '../../../../tools/test-kit/index.mjs';
+import { Program, until } from '@quorate/test-kit';
 
 /**
  * Sets the clock ahead, and marks what a job prints with the second in which its timer fired. SIGURG blocks the event loop

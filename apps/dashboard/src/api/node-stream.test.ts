@@ -1,6 +1,6 @@
 import type { EventBatch, StatusFrame } from '@quorate/contract';
+import { eventually } from '@quorate/test-kit';
 import { afterEach, expect, test } from 'vitest';
-import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { FakeNode } from '../../test/fake-node.js';
 import { frame, status } from '../../test/fixtures.js';
 import { EventLog } from '../history/event-log.js';

@@ -1,9 +1,9 @@
 import { createServer } from 'node:http';
 import type { ProcessList, SupervisorInfo, SupervisorToClient } from '@quorate/contract';
+import { eventually, listenOnFreePort } from '@quorate/test-kit';
 import { Server } from 'socket.io';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { version } from '../../../../package.json';
-import { eventually, listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
 import { listenToSupervisor, type SupervisorSkew } from './supervisor-stream.js';
 
 const info: SupervisorInfo = { pid: 1, version, startedAt: 0, dataDir: '/data', maxNodes: 9 };

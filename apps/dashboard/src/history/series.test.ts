@@ -1,6 +1,6 @@
+import { test as prop } from '@quorate/test-kit/properties';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { test as prop } from '../../../../tools/vitest/properties.js';
 import { Series } from './series.js';
 
 const items = fc.array(fc.record({ t: fc.integer({ min: 0, max: 50 }), id: fc.integer() }), {

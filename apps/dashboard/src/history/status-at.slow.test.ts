@@ -1,5 +1,5 @@
+import { fc, runs, test } from '@quorate/test-kit/properties';
 import { assert, expect } from 'vitest';
-import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { SimulatedCluster } from '../../test/simulated-cluster.js';
 import { status } from '../../test/fixtures.js';
 import { Recorded } from '../../test/recorded.js';

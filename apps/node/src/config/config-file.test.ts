@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { readNodeConfig, splitConfigOption, variablesIn } from './config-file.js';
 
 function fileWith(content: string | Buffer): string {

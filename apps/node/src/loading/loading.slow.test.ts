@@ -1,10 +1,10 @@
 import { EventEmitter, once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { readConfig } from '@quorate/embed/internals';
+import { eventually, freePorts } from '@quorate/test-kit';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { EventSource } from 'eventsource';
 import { expect, onTestFinished, test } from 'vitest';
-import { eventually, freePorts } from '../../../../tools/test-kit/index.mjs';
-import { failure, success } from '../../test/http-assertions.js';
 import { originGuardOf } from '../app.js';
 import { createAdapter } from '../http/adapter.js';
 import { answerWhileLoading } from './answer-while-loading.js';

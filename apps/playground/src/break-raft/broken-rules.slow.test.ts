@@ -1,6 +1,6 @@
 import { coreFaults } from '@quorate/raft-sim/core-faults';
+import { isDeep } from '@quorate/test-kit/properties';
 import { describe, expect, test } from 'vitest';
-import { isDeep } from '../../../../tools/vitest/properties.js';
 import type { Lesson } from '../lessons/lesson.js';
 import { faultNames } from '../protocol.js';
 import { ScriptedSimulation } from '../scripts/scripted-simulation.js';

@@ -1,5 +1,5 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import { replayed } from '../../test/replayed.js';
 import type { Moment } from '../protocol.js';
 import { linkQuery, pack, readLink } from './link.js';

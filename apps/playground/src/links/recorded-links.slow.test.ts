@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import replays from '@quorate/raft-sim/replay-version.json' with { type: 'json' };
 import { expect, test } from 'vitest';
-import { isDeep } from '../../../../tools/vitest/properties.js';
+import { isDeep } from '@quorate/test-kit/properties';
 import { replayed } from '../../test/replayed.js';
 import { sampleRuns, visits } from '../../test/sample-runs.js';
 import type { Run } from '../cluster/run.js';

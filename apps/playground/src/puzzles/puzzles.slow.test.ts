@@ -1,6 +1,6 @@
 import { Random } from '@quorate/raft-sim/parts';
+import { isDeep } from '@quorate/test-kit/properties';
 import { describe, expect, test } from 'vitest';
-import { isDeep } from '../../../../tools/vitest/properties.js';
 import { momentOf, withVariants } from '../../test/puzzles.js';
 import { replayed } from '../../test/replayed.js';
 import { course, findLesson } from '../lessons/catalogue.js';

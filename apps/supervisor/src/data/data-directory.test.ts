@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { DataDirectory } from './data-directory.js';
 
 const n1 = { id: 'n1', httpPort: 8000, raftPort: 9000, toJoin: false };

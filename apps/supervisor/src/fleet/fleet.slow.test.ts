@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually } from '@quorate/test-kit';
 import { expect, it } from 'vitest';
-import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { fakeFleet, startAll } from '../../test/fixtures.js';
 import { listen } from '../../test/held-port.js';
 

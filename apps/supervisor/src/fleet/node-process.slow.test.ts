@@ -1,7 +1,7 @@
 import { ChildProcess, execFileSync } from 'node:child_process';
 import type { ProcessState } from '@quorate/contract';
+import { eventually, freePorts, temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { eventually, freePorts, temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { fakeNode } from '../../test/fixtures.js';
 import { NodeProcess } from './node-process.js';
 

@@ -1,5 +1,5 @@
+import { freePorts } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../../../../tools/test-kit/index.mjs';
 import { listen } from '../../test/held-port.js';
 import { checkPorts } from './ports.js';
 

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import { deflateSync, gzipSync } from 'node:zlib';
+import { listenOnFreePort } from '@quorate/test-kit';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
 import type { Client } from '../client.js';
 import { connectNode } from '../connect.js';
 

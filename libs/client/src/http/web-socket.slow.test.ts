@@ -1,7 +1,7 @@
 import { finished } from 'node:stream/promises';
+import { fc, runs, test } from '@quorate/test-kit/properties';
 import { expect, it } from 'vitest';
 import * as ws from 'ws';
-import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { frameOf, MessageReader, opcodes } from './web-socket.js';
 
 /** The library exports them, but its types do not. */

@@ -1,5 +1,5 @@
+import { isDeep } from '@quorate/test-kit/properties';
 import { describe, expect, it, vi } from 'vitest';
-import { isDeep } from '../../../../tools/vitest/properties.js';
 import type { Client } from '../client.js';
 import { after, FakeCluster, type Received, refusal, systemError } from '../test/fake-cluster.js';
 import { collect, Stream } from '../test/fake-stream.js';

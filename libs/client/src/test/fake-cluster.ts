@@ -1,6 +1,6 @@
 import { BatchRequest, type ErrorBody } from '@quorate/contract';
+import { seededRandom } from '@quorate/test-kit/properties';
 import { onTestFinished, vi } from 'vitest';
-import { seededRandom } from '../../../../tools/vitest/properties.js';
 import { connect } from '../connect.js';
 import type { ConnectOptions } from '../options.js';
 import { onAbort } from '../routing/on-abort.js';

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { volumeDirOf } from './volume-dir.js';
 
 const home = '/home/ann';

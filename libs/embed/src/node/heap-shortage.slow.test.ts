@@ -1,5 +1,5 @@
+import { eventually } from '@quorate/test-kit';
 import { expect, test, vi } from 'vitest';
-import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { Cluster, makeLeader, set, Stock, untilReady } from '../states/test/cluster.js';
 import { HeapShortage } from './heap-shortage.js';
 

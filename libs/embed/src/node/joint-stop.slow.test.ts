@@ -1,13 +1,8 @@
 import { EventEmitter, once } from 'node:events';
 import { join } from 'node:path';
-import { queue } from '@quorate/jobs/queue';
+import { queue } from '@quorate/queue';
+import { eventually, freePorts, temporaryFolder, until } from '@quorate/test-kit';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import {
-  eventually,
-  freePorts,
-  temporaryFolder,
-  until,
-} from '../../../../tools/test-kit/index.mjs';
 import { embed, type Embedded, type EmbedOptions, Replicated } from '../index.js';
 import * as timers from '../real-timers.js';
 import type { OpenNode } from './open-node.js';

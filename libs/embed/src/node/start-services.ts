@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { isTopicKey } from '@quorate/client/internals';
 import type { NodeStatus } from '@quorate/contract';
-import { isQueueKey } from '@quorate/jobs/keys';
+import { isQueueKey } from '@quorate/job-admin';
 import type { KvResult, KvStateMachine } from '@quorate/kv';
 import type { Faults, LocalIdentity, RaftNode } from '@quorate/raft';
 import {
@@ -15,6 +14,7 @@ import {
   WatchService,
   watchTickMs,
 } from '@quorate/services';
+import { isTopicKey } from '@quorate/topic/internals';
 import type { Config } from '../config/config.js';
 import { watchLimits } from '../config/memory.js';
 import { clearInterval, setInterval, soon } from '../real-timers.js';

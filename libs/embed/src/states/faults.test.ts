@@ -1,6 +1,6 @@
+import { eventually } from '@quorate/test-kit';
+import { fc, runs, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
-import { eventually } from '../../../../tools/test-kit/index.mjs';
-import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import {
   Bookings,
   Cluster,

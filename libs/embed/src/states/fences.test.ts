@@ -1,7 +1,7 @@
 import { encodeCommand } from '@quorate/kv';
 import { RaftNode } from '@quorate/raft';
+import { eventually } from '@quorate/test-kit';
 import { expect, test } from 'vitest';
-import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { NodeMachine } from './node-machine.js';
 import { Cluster, contentOf, type Member, Stock } from './test/cluster.js';
 

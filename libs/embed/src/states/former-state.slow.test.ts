@@ -9,8 +9,8 @@ import {
   replicate,
 } from '@quorate/raft';
 import { machineOf } from '@quorate/raft/internals';
+import { eventually } from '@quorate/test-kit';
 import { expect, onTestFinished, test } from 'vitest';
-import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { NodeMachine } from './node-machine.js';
 import {
   Bookings,

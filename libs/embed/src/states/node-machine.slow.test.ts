@@ -2,8 +2,8 @@ import { encodeCommand, KvStateMachine, quotaAttributes } from '@quorate/kv';
 import { type RaftExtensions, RaftNode, readBackup, Replicated } from '@quorate/raft';
 import { checkStates, describeStateCommand, nameOf } from '@quorate/raft/internals';
 import { logPage, TraceService } from '@quorate/services';
+import { eventually } from '@quorate/test-kit';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { NodeMachine } from './node-machine.js';
 import {
   Bookings,

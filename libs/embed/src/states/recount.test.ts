@@ -1,7 +1,7 @@
 import { quotaAttributes } from '@quorate/kv';
 import { RaftNode, Replicated } from '@quorate/raft';
+import { eventually } from '@quorate/test-kit';
 import { expect, test } from 'vitest';
-import { eventually } from '../../../../tools/test-kit/index.mjs';
 import { NodeMachine } from './node-machine.js';
 import { Cluster } from './test/cluster.js';
 

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { Log, toLines } from '../log/log.js';
 import { Certificate } from './certificate.js';
 import { readPems } from './pem-files.js';

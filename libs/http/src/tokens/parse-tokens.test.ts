@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
+import { anyCharacter, fc, runs, test } from '@quorate/test-kit/properties';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
-import { anyCharacter, fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { readTextFile } from '../text-file.js';
 import { digestOf, digestOfAll, parseTokens, type Token } from './parse-tokens.js';
 

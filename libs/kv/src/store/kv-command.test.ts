@@ -1,5 +1,5 @@
+import { anyCharacter, fc, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
-import { anyCharacter, fc, test } from '../../../../tools/vitest/properties.js';
 import { KvCommandError } from './command-bytes.js';
 import {
   decodeCommand,

@@ -1,5 +1,5 @@
+import { fc, runs, test } from '@quorate/test-kit/properties';
 import { describe, expect, it, vi } from 'vitest';
-import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { encodeCommand, type KvCommand } from './kv-command.js';
 import { KvSnapshotError } from './kv-snapshot.js';
 import { KvStateMachine } from './kv-state-machine.js';

@@ -1,5 +1,5 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import { type CommandOf, encodeCommand } from './kv-command.js';
 import { KvStateMachine } from './kv-state-machine.js';
 import { toStored } from './stored-bytes.js';

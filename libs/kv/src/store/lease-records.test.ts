@@ -1,5 +1,5 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { expect, it } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import { encodeCommand, type KvCommand } from './kv-command.js';
 import { KvSnapshotError } from './kv-snapshot.js';
 import { KvStateMachine } from './kv-state-machine.js';

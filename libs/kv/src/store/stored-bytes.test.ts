@@ -1,4 +1,4 @@
-import { fc, test } from '../../../../tools/vitest/properties.js';
+import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect, it } from 'vitest';
 import { bytesOf, toStored, writeStored } from './stored-bytes.js';
 

@@ -1,5 +1,5 @@
-import { fc, runs, test } from '../../../../tools/vitest/properties.js';
 import { compareKeys } from '@quorate/contract';
+import { fc, runs, test } from '@quorate/test-kit/properties';
 import { expect, it, vi } from 'vitest';
 import { bytesOf } from './stored-bytes.js';
 import { type KeysView, StoredKeys, type StoredValue } from './stored-keys.js';

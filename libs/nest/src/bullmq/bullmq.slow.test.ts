@@ -13,9 +13,9 @@ import {
 } from '@nestjs/bullmq';
 import { Controller, Get, Inject, Injectable, type INestApplicationContext } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
+import { freePorts, temporaryFolder, until } from '@quorate/test-kit';
 import { type FlowProducer, type Job, Queue, QueueEvents, Worker } from 'bullmq';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
-import { freePorts, temporaryFolder, until } from '../../../../tools/test-kit/index.mjs';
 import { Client, RaftModule, RaftService } from '../index.js';
 import { start } from '../test/application.js';
 import { QuorateBullModule } from './index.js';

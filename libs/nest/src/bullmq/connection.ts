@@ -1,5 +1,5 @@
+import { createBackend } from '@quorate/bullmq';
 import { waitAtMost } from '@quorate/embed/internals';
-import { createBackend } from '@quorate/jobs/bullmq';
 // With version 5, a named import would fail before the version is checked.
 import * as bullmq from 'bullmq';
 import type { ClientUser, Host } from '../hosts/host.js';

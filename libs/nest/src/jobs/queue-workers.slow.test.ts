@@ -2,9 +2,9 @@ import { EventEmitter, once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Controller, Get, Inject, Injectable, type ModuleMetadata } from '@nestjs/common';
-import { queue } from '@quorate/jobs/queue';
+import { queue } from '@quorate/queue';
+import { eventually, freePorts, temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { eventually, freePorts, temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import {
   Client,
   QueueWorker,

@@ -1,7 +1,7 @@
 import { Inject, Injectable, Scope } from '@nestjs/common';
-import { type Job, queue } from '@quorate/jobs/queue';
+import { type Job, queue } from '@quorate/queue';
+import { eventually, until } from '@quorate/test-kit';
 import { expect, it } from 'vitest';
-import { eventually, until } from '../../../../tools/test-kit/index.mjs';
 import { Client, QueueWorker, RaftModule, RaftService } from '../index.js';
 import { start } from '../test/application.js';
 

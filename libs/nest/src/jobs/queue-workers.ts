@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { inspect } from 'node:util';
 import { Inject, Injectable } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
-import { failureHeading, workSettings } from '@quorate/jobs/internals';
-import { type JobHandler, queue, type WorkOptions } from '@quorate/jobs/queue';
+import { type JobHandler, queue, type WorkOptions } from '@quorate/queue';
+import { failureHeading, workSettings } from '@quorate/queue/internals';
 import { Host } from '../hosts/host.js';
 import { MarkedMethods } from './marked-methods.js';
 

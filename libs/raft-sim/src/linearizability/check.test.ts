@@ -1,4 +1,4 @@
-import { fc, runs, test as property } from '../../../../tools/vitest/properties.js';
+import { fc, runs, test as property } from '@quorate/test-kit/properties';
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from './check.js';
 import { type Action, after, describeOperation, type Operation, type Value } from './operation.js';

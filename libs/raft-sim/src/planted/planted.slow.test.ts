@@ -1,5 +1,5 @@
+import { isDeep } from '@quorate/test-kit/properties';
 import { describe, expect, test } from 'vitest';
-import { isDeep } from '../../../../tools/vitest/properties.js';
 import { runJob } from '../cli/job.js';
 import { findSeeds, mostSeeds, readRecords } from '../cli/planted.js';
 import { allPlanted } from './all.js';

@@ -1,5 +1,5 @@
+import { isDeep, runs } from '@quorate/test-kit/properties';
 import { expect, test } from 'vitest';
-import { isDeep, runs } from '../../../../tools/vitest/properties.js';
 import { formatReport } from '../report.js';
 import { simulate } from '../simulate.js';
 import { Random } from '../time/random.js';

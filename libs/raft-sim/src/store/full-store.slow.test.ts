@@ -1,7 +1,7 @@
 import { encodeCommand, KvStateMachine, quotaAttributes } from '@quorate/kv';
 import type { Configuration } from '@quorate/raft';
+import { isDeep } from '@quorate/test-kit/properties';
 import { expect, test } from 'vitest';
-import { isDeep } from '../../../../tools/vitest/properties.js';
 import { formatReport, simulate } from '../index.js';
 import { BatchClient } from './batch-client.js';
 import { Commands } from './commands.js';

@@ -1,5 +1,5 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import { majority } from '../core/quorum.js';
 import { defaultAutopilot } from '../driver/options.js';
 import { type AutopilotView, type Peer, plan } from './autopilot.js';

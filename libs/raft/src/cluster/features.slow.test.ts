@@ -1,5 +1,5 @@
+import { temporaryFolder } from '@quorate/test-kit';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { decodeConfiguration, encodeConfiguration } from '../core/configuration.js';
 import { fileLog } from '../storage/disk-stores.js';
 import { memoryLog } from '../storage/memory-log.js';

@@ -1,7 +1,11 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
-import { decodeConfiguration, encodeConfiguration } from '../core/configuration.js';
-import type { ChangeRequest, MembershipChange } from '../core/configuration.js';
+import {
+  type ChangeRequest,
+  decodeConfiguration,
+  encodeConfiguration,
+  type MembershipChange,
+} from '../core/configuration.js';
 import type { Entry } from '../core/entry.js';
 import type { AppendRequest, Message, MessageType, SnapshotRequest } from '../core/message.js';
 import type { SnapshotInfo } from '../core/snapshot.js';

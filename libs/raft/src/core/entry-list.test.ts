@@ -1,5 +1,5 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import { type Entry, entrySize } from './entry.js';
 import { EntryList } from './entry-list.js';
 import { EntryRun } from './entry-run.js';

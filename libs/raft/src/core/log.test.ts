@@ -1,5 +1,5 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import { decodeConfiguration, encodeConfiguration } from './configuration.js';
 import { type Entry, entrySize, type EntryType } from './entry.js';
 import { RaftLog } from './log.js';

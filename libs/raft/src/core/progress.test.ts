@@ -1,5 +1,5 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import { defaultLimits, type Limits } from './options.js';
 import { Progress } from './progress.js';
 

@@ -1,5 +1,5 @@
+import { isDeep } from '@quorate/test-kit/properties';
 import { expect, it, onTestFinished } from 'vitest';
-import { isDeep } from '../../../../tools/vitest/properties.js';
 import { memoryLog } from '../storage/memory-log.js';
 import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
 import { listOf, TestCluster, word } from '../node/test/cluster.js';

@@ -1,5 +1,5 @@
+import { temporaryFolder } from '@quorate/test-kit';
 import { expect, onTestFinished, test } from 'vitest';
-import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
 import { replicate, Replicated } from '../typed/replicated.js';
 import { fromEnvironment } from './from-environment.js';
 

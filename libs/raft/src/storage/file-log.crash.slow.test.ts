@@ -1,13 +1,12 @@
+import { runs } from '@quorate/test-kit/properties';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runs } from '../../../../tools/vitest/properties.js';
 import type { LogWrite } from '../core/effects.js';
 import type { Entry } from '../core/entry.js';
 import { StorageError } from '../errors.js';
 import { logWrite } from '../testing/writes.js';
 import type { FileLog } from './file-log.js';
-import { FaultyFiles } from './files/faulty-files.js';
-import type { Fault, FileOperation } from './files/faulty-files.js';
+import { type Fault, FaultyFiles, type FileOperation } from './files/faulty-files.js';
 import { LogImage } from './log-image.js';
 import type { StoredState } from './log-store.js';
 import { crashAt, randomFrom } from './test/faults.js';

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
+import { runs } from '@quorate/test-kit/properties';
 import fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { runs } from '../../../../tools/vitest/properties.js';
 import type { LogWrite } from '../core/effects.js';
 import { StorageError } from '../errors.js';
 import { FaultyFiles } from './files/faulty-files.js';

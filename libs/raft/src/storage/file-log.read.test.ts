@@ -1,6 +1,6 @@
+import { runs } from '@quorate/test-kit/properties';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runs } from '../../../../tools/vitest/properties.js';
 import type { LogWrite } from '../core/effects.js';
 import type { Entries } from '../core/entry.js';
 import { entryOf, logWrite } from '../testing/writes.js';

@@ -1,9 +1,9 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
+import { runs } from '@quorate/test-kit/properties';
 import fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { temporaryFolder } from '../../../../tools/test-kit/index.mjs';
-import { runs } from '../../../../tools/vitest/properties.js';
 import type { LogWrite } from '../core/effects.js';
 import type { Entries, EntryType } from '../core/entry.js';
 import { logStoreSuite } from '../testing/log-store-suite.js';

@@ -1,5 +1,5 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import { MalformedMessageError } from '../codec/malformed.js';
 import { heartbeat } from '../testing/transport/messages.js';
 import { frameOf, FrameParser, messageFrame, readMessageFrame } from './frame.js';

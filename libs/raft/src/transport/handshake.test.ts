@@ -1,8 +1,15 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import { MalformedMessageError } from '../codec/malformed.js';
-import { decodeAnswer, decodeHello, encodeAnswer, encodeHello, judgeHello } from './handshake.js';
-import type { HelloReply, Hello } from './handshake.js';
+import {
+  decodeAnswer,
+  decodeHello,
+  encodeAnswer,
+  encodeHello,
+  type Hello,
+  type HelloReply,
+  judgeHello,
+} from './handshake.js';
 import type { LocalIdentity } from './hello-parts.js';
 import type { ProtocolRange } from './protocol.js';
 

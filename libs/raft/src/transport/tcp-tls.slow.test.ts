@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:tls';
+import { listenOnFreePort } from '@quorate/test-kit';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
 import { eventually } from '../testing/eventually.js';
 import { parseAddress } from './address.js';
 import { frameOf } from './frame.js';

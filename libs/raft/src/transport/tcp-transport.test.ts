@@ -1,10 +1,9 @@
 import { createServer } from 'node:net';
+import { listenOnFreePort } from '@quorate/test-kit';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { listenOnFreePort } from '../../../../tools/test-kit/index.mjs';
 import { eventually } from '../testing/eventually.js';
 import { describeSystemError } from './system-error.js';
-import { tcpTransport } from './tcp-transport.js';
-import type { TcpTransport, TcpTransportOptions } from './tcp-transport.js';
+import { type TcpTransport, tcpTransport, type TcpTransportOptions } from './tcp-transport.js';
 import type { TransportHandler } from './transport.js';
 
 function handler(attributes: Record<string, string> = {}): TransportHandler {

@@ -1,5 +1,5 @@
+import { eventually } from '@quorate/test-kit';
 import { describe, expect, test, vi } from 'vitest';
-import { eventually } from '../../../../tools/test-kit/index.mjs';
 import type { ActionOptions } from './action-options.js';
 import { Replicated } from './replicated.js';
 import { Cluster, open } from './test/cluster.js';

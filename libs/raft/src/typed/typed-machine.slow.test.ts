@@ -1,8 +1,8 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
+import { fc, test } from '@quorate/test-kit/properties';
 import * as toolkit from 'es-toolkit';
 import _ from 'lodash';
 import { expect, it } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import type { Command } from '../replica/state-machine.js';
 import { plainCopy } from '../values/copy.js';
 import { encode } from '../values/tokens.js';

@@ -1,6 +1,6 @@
 import { runInNewContext } from 'node:vm';
+import { fc, test } from '@quorate/test-kit/properties';
 import { expect, it } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import { copy } from './copy.js';
 import { decode, Decoder, encode, Encoder, type Token } from './tokens.js';
 

@@ -1,4 +1,4 @@
-import { fc } from '../../../../tools/vitest/properties.js';
+import { fc } from '@quorate/test-kit/properties';
 import type { ChangeRequest, MembershipChange } from '../../src/core/configuration.js';
 import type { Entry } from '../../src/core/entry.js';
 import type { Input } from '../../src/core/input.js';

@@ -1,5 +1,5 @@
+import { fc, test, runs } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
-import { fc, test, runs } from '../../../../tools/vitest/properties.js';
 import type { Input } from '../../src/core/input.js';
 import type { SnapshotInfo } from '../../src/core/snapshot.js';
 import { anyInput } from '../cluster/arbitrary.js';

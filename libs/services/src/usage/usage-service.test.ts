@@ -2,8 +2,8 @@ import { compareInFolder, folderOf } from '@quorate/contract';
 import type { KvStateMachine } from '@quorate/kv';
 import { appliedTo, storeWith, text } from '@quorate/kv/test/machine';
 import { TimedStore } from '@quorate/kv/test/timed-store';
+import { fc, test } from '@quorate/test-kit/properties';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import { overloaded } from '../budget/budget.js';
 import { UsageService } from './usage-service.js';
 

@@ -1,5 +1,5 @@
-import { fc, test } from '../../../../tools/vitest/properties.js';
 import { type Selection, selects, type WatchEvent } from '@quorate/contract';
+import { fc, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
 import { WatchedStore } from './test/watched-store.js';
 

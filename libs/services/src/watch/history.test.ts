@@ -1,5 +1,5 @@
 import { type StoreChange, toStored } from '@quorate/kv';
-import { anyCharacter, fc, test } from '../../../../tools/vitest/properties.js';
+import { anyCharacter, fc, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
 import { History } from './history.js';
 

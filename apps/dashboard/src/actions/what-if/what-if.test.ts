@@ -1,6 +1,6 @@
+import { test as prop } from '@quorate/test-kit/properties';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { test as prop } from '../../../../../tools/vitest/properties.js';
 import { killed, leading, member, process, three } from '../../../test/fixtures.js';
 import { observed } from '../../../test/observed.js';
 import { gradeOf } from './grade.js';

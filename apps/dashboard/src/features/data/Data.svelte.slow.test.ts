@@ -1,6 +1,6 @@
+import { eventually } from '@quorate/test-kit';
 import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { eventually } from '../../../../../tools/test-kit/index.mjs';
 import { renderWith, servicesSeeing } from '../../../test/services.js';
 import { FakeStore } from '../../../test/fake-store.js';
 import { leading, status } from '../../../test/fixtures.js';

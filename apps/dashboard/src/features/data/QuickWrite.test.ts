@@ -1,6 +1,6 @@
+import { eventually } from '@quorate/test-kit';
 import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import { eventually } from '../../../../../tools/test-kit/index.mjs';
 import { FakeStore } from '../../../test/fake-store.js';
 import { observed } from '../../../test/observed.js';
 import { renderWith, servicesSeeing } from '../../../test/services.js';

@@ -1,6 +1,6 @@
+import { eventually } from '@quorate/test-kit';
 import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { eventually } from '../../../../../tools/test-kit/index.mjs';
 import { renderWith, servicesSeeing } from '../../../test/services.js';
 import { fault, killed, leading, process, status } from '../../../test/fixtures.js';
 import { observed, type Seen } from '../../../test/observed.js';

@@ -1,5 +1,5 @@
+import { fc, runs, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
-import { fc, runs, test } from '../../../../../tools/vitest/properties.js';
 import { verdictSaid } from '../../../test/said.js';
 import { SimulatedCluster } from '../../../test/simulated-cluster.js';
 import { ifDown, ifLinks } from '../../actions/what-if/what-if.js';

@@ -1,6 +1,6 @@
 import type { NodeStatus } from '@quorate/contract';
+import { fc, runs, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
-import { fc, runs, test } from '../../../../../tools/vitest/properties.js';
 import { frame, killed, member, process, status } from '../../../test/fixtures.js';
 import { now } from '../../../test/observed.js';
 import { verdictSaid } from '../../../test/said.js';

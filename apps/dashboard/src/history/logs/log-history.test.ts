@@ -1,6 +1,6 @@
+import { test as prop, runs } from '@quorate/test-kit/properties';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { test as prop, runs } from '../../../../../tools/vitest/properties.js';
 import { Recorded } from '../../../test/recorded.js';
 import { status } from '../../../test/fixtures.js';
 import { beginsTerm, logsOf, termAt } from './node-log.js';

@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { test as prop, runs } from '@quorate/test-kit/properties';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { test as prop, runs } from '../../../../../tools/vitest/properties.js';
 import { process, three } from '../../../test/fixtures.js';
 import { heard } from '../../../test/heard.js';
 import { now, observedHistory } from '../../../test/observed.js';

@@ -1,7 +1,7 @@
 import { encodeCommand, quotaAttributes } from '@quorate/kv';
 import { inMemory, memoryNetwork, RaftNode, Replicated } from '@quorate/raft';
+import { eventually } from '@quorate/test-kit';
 import { expect, onTestFinished } from 'vitest';
-import { eventually } from '../../../../../tools/test-kit/index.mjs';
 import { NodeMachine, type NodeMachineOptions } from '../node-machine.js';
 
 export class Stock extends Replicated(

@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { temporaryFolder } from '@quorate/test-kit';
 import { onTestFinished } from 'vitest';
-import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
 
 /**
  * A new copy of a volume that `replicate` of the last release without named states wrote, as n1 at 127.0.0.1:28001. Its

@@ -1,6 +1,6 @@
 import { compareKeys } from '@quorate/contract';
+import { fc, test } from '@quorate/test-kit/properties';
 import { expect, it } from 'vitest';
-import { fc, test } from '../../../../../tools/vitest/properties.js';
 import { appliedTo, storeWith, withVisitCount } from '../test/machine.js';
 import { countKeys, listKeys, searchKeys, type Range } from './list-keys.js';
 

@@ -1,6 +1,6 @@
 import { compareKeys, type KeyTree } from '@quorate/contract';
+import { anyCharacter, fc, test } from '@quorate/test-kit/properties';
 import { expect, it } from 'vitest';
-import { anyCharacter, fc, test } from '../../../../../tools/vitest/properties.js';
 import { storeWith, withVisitCount } from '../test/machine.js';
 import { endOfPrefix } from './list-keys.js';
 import { listTree } from './list-tree.js';

@@ -1,5 +1,5 @@
+import { fc, test, runs } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
-import { fc, test, runs } from '../../../../../tools/vitest/properties.js';
 import type { NewCommand } from '../../core/entry.js';
 import type { Input } from '../../core/input.js';
 import type { Refusal } from '../../core/message.js';

@@ -1,5 +1,5 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../../../tools/vitest/properties.js';
 import { countBounds, durationBounds, Histogram } from './meters.js';
 import { quantile } from './metrics.js';
 

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
+import { fc, runs, test } from '@quorate/test-kit/properties';
 import { expect, onTestFinished } from 'vitest';
-import { fc, runs, test } from '../../../../../tools/vitest/properties.js';
 import { memoryLog, memoryNetwork, memorySnapshots, RaftNode } from '../../index.js';
 import { readBackup } from './read-backup.js';
 

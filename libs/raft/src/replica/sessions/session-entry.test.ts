@@ -1,5 +1,5 @@
+import { anyCharacter, fc, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
-import { anyCharacter, fc, test } from '../../../../../tools/vitest/properties.js';
 import {
   decodeSessionEntry,
   encodeSessionEntry,

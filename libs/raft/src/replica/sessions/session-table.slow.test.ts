@@ -1,5 +1,5 @@
+import { fc, runs, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
-import { fc, runs, test } from '../../../../../tools/vitest/properties.js';
 import type { Applied } from './applied.js';
 import type { SessionEntry } from './session-entry.js';
 import { sessionRules } from './session-rules.js';

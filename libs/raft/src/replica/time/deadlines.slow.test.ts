@@ -1,6 +1,6 @@
+import { runs } from '@quorate/test-kit/properties';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { runs } from '../../../../../tools/vitest/properties.js';
 import type { Deadline } from './deadline-records.js';
 import { Deadlines } from './deadlines.js';
 

@@ -1,5 +1,5 @@
+import { temporaryFolder } from '@quorate/test-kit';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
 import type { Configuration } from '../../core/configuration.js';
 import type { Command } from '../../replica/state-machine.js';
 import { leads, TestCluster, until, untilEvent, word } from '../../node/test/cluster.js';

@@ -1,6 +1,6 @@
+import { runs } from '@quorate/test-kit/properties';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runs } from '../../../../../tools/vitest/properties.js';
 import { isSealed, reseal, seal, tableEnd, unseal } from './seal.js';
 import { sectorBytes } from './sectors.js';
 

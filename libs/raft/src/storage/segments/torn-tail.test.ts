@@ -1,6 +1,6 @@
+import { runs } from '@quorate/test-kit/properties';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runs } from '../../../../../tools/vitest/properties.js';
 import type { LogWrite } from '../../core/effects.js';
 import { logWrite } from '../../testing/writes.js';
 import { FrameEncoder, frameBytes, readFrame } from './frame.js';

@@ -1,10 +1,9 @@
+import { runs } from '@quorate/test-kit/properties';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runs } from '../../../../../tools/vitest/properties.js';
 import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
 import { StorageError } from '../../errors.js';
-import { FaultyFiles } from '../files/faulty-files.js';
-import type { Fault, FileOperation } from '../files/faulty-files.js';
+import { type Fault, FaultyFiles, type FileOperation } from '../files/faulty-files.js';
 import type { VolumeIdentity } from '../log-store.js';
 import { crashAt, randomFrom } from '../test/faults.js';
 import { FileSnapshots } from './file-snapshots.js';

@@ -1,10 +1,9 @@
+import { runs } from '@quorate/test-kit/properties';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { runs } from '../../../../../tools/vitest/properties.js';
 import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
 import { logWrite } from '../../testing/writes.js';
-import { FaultyFiles } from '../files/faulty-files.js';
-import type { Fault, FileOperation } from '../files/faulty-files.js';
+import { type Fault, FaultyFiles, type FileOperation } from '../files/faulty-files.js';
 import { logOn } from '../test/small-log.js';
 import { FileSnapshots } from './file-snapshots.js';
 

@@ -1,7 +1,6 @@
+import { temporaryFolder } from '@quorate/test-kit';
 import { describe, onTestFinished, test } from 'vitest';
-import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
-import { snapshotStoreSuite } from '../../testing/snapshot-store-suite.js';
-import type { BlankSnapshots } from '../../testing/snapshot-store-suite.js';
+import { type BlankSnapshots, snapshotStoreSuite } from '../../testing/snapshot-store-suite.js';
 import { FaultyFiles } from '../files/faulty-files.js';
 import { fileSnapshots } from '../disk-stores.js';
 import { FileSnapshots } from './file-snapshots.js';

@@ -1,8 +1,8 @@
 import { mkdir, readdir, realpath, symlink, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { temporaryFolder } from '../../../../../tools/test-kit/index.mjs';
 import { isPresent, showPresence } from './presence.js';
 
 const { platform } = process;

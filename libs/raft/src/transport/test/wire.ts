@@ -1,19 +1,16 @@
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
-import type { Socket } from 'node:net';
+import { connect, createServer, type Socket } from 'node:net';
+import { listenOnFreePort } from '@quorate/test-kit';
 import { onTestFinished, vi } from 'vitest';
-import { listenOnFreePort } from '../../../../../tools/test-kit/index.mjs';
 import type { AppendRequest } from '../../core/message.js';
 import { parseAddress } from '../address.js';
 import { frameOf, FrameParser } from '../frame.js';
-import { decodeHello, encodeAnswer, encodeHello } from '../handshake.js';
-import type { Hello } from '../handshake.js';
+import { decodeHello, encodeAnswer, encodeHello, type Hello } from '../handshake.js';
 import type { Lane } from '../lane.js';
 import type { TcpLimits } from '../limits.js';
 import type { LocalIdentity } from '../hello-parts.js';
 import { PROTOCOLS } from '../protocol.js';
-import { tcpTransport } from '../tcp-transport.js';
-import type { TcpTransportOptions } from '../tcp-transport.js';
+import { tcpTransport, type TcpTransportOptions } from '../tcp-transport.js';
 import type { LostMessage, TransportHandler } from '../transport.js';
 
 export { heartbeat, response } from '../../testing/transport/messages.js';

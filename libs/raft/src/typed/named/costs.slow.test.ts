@@ -1,6 +1,6 @@
+import { shapeOf } from '@quorate/test-kit';
+import { isDeep, seededRandom } from '@quorate/test-kit/properties';
 import { expect, test } from 'vitest';
-import { shapeOf } from '../../../../../tools/test-kit/index.mjs';
-import { isDeep, seededRandom } from '../../../../../tools/vitest/properties.js';
 import { decode, encode, type Token } from '../../values/tokens.js';
 import { noEdits } from '../changes/patch.js';
 import { StateSize } from './state-size.js';

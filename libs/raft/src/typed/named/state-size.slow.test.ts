@@ -1,5 +1,5 @@
+import { fc, runs, test } from '@quorate/test-kit/properties';
 import { expect, vi } from 'vitest';
-import { fc, runs, test } from '../../../../../tools/vitest/properties.js';
 import { Decoder, encode } from '../../values/tokens.js';
 import { editsOf, noEdits } from '../changes/patch.js';
 import { Workspace } from '../changes/workspace.js';

@@ -1,6 +1,6 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import _ from 'lodash';
 import { expect, it } from 'vitest';
-import { fc, test } from '../../../../../tools/vitest/properties.js';
 import { inMemory } from '../../placement/in-memory.js';
 import { eventually } from '../../testing/eventually.js';
 import { encode } from '../../values/tokens.js';

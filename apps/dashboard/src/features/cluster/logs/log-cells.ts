@@ -1,6 +1,6 @@
-import { isTopicKey } from '@quorate/client/internals';
 import type { LogEntry } from '@quorate/contract';
-import { isQueueKey } from '@quorate/jobs/keys';
+import { isQueueKey } from '@quorate/job-admin';
+import { isTopicKey } from '@quorate/topic/internals';
 import { beginsTerm, type NodeLog, termAt } from '../../../history/logs/node-log.js';
 import { integer } from '../../../text/notation.js';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { sizeText } from '@quorate/contract';
-  import { type CheckedImport, checkImport, itemsIn } from '@quorate/client/transfer';
-  import { isQueueKey } from '@quorate/jobs/keys';
+  import { type CheckedImport, checkImport, itemsIn } from '@quorate/transfer';
+  import { isQueueKey } from '@quorate/job-admin';
   import { problemOf } from '../../../api/failure.js';
   import { useCluster } from '../../../state/context.js';
   import { integer } from '../../../text/notation.js';

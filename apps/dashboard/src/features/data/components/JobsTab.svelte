@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { jobStates } from '@quorate/jobs/overview';
+  import { jobStates } from '@quorate/job-admin';
   import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import FoundQueues from './FoundQueues.svelte';

@@ -1,7 +1,7 @@
 import type { LockList } from '@quorate/contract';
+import { until } from '@quorate/test-kit';
 import { fireEvent, screen } from '@testing-library/svelte';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { until } from '../../../../../../tools/test-kit/index.mjs';
 import { FakeStore } from '../../../../test/fake-store.js';
 import { observed } from '../../../../test/observed.js';
 import { renderWith, servicesSeeing } from '../../../../test/services.js';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { jsonOf, printable } from '@quorate/client/transfer';
-  import { type ListedJob, ManagedQueue, type QueueAddress } from '@quorate/jobs/overview';
+  import { jsonOf, printable } from '@quorate/transfer';
+  import { type ListedJob, ManagedQueue, type QueueAddress } from '@quorate/job-admin';
   import { action } from '../../../actions/action.js';
   import { problemOf } from '../../../api/failure.js';
   import { withClient } from '../../../api/request.js';

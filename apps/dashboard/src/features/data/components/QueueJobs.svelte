@@ -4,7 +4,7 @@
     type ListedJob,
     ManagedQueue,
     type QueueAddress,
-  } from '@quorate/jobs/overview';
+  } from '@quorate/job-admin';
   import { withClient } from '../../../api/request.js';
   import { useCluster } from '../../../state/context.js';
   import { count } from '../../../text/phrases.js';

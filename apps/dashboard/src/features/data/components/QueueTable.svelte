@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { dueForMs, type JobState, jobStates, type QueueAddress } from '@quorate/jobs/overview';
+  import { dueForMs, type JobState, jobStates, type QueueAddress } from '@quorate/job-admin';
   import { useCluster, useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import { count } from '../../../text/phrases.js';

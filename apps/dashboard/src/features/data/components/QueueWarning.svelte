@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isQueueKey } from '@quorate/jobs/keys';
+  import { isQueueKey } from '@quorate/job-admin';
   import { href } from '../../../state/route.js';
 
   /** Shows nothing unless the key belongs to a queue, or the caller has found a queue. */

@@ -1,7 +1,7 @@
 import type { StateChild, StateHistory, StateHistoryEntry } from '@quorate/contract';
+import { eventually } from '@quorate/test-kit';
 import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { eventually } from '../../../../../../tools/test-kit/index.mjs';
 import { FakeStore } from '../../../../test/fake-store.js';
 import { observed } from '../../../../test/observed.js';
 import { renderWith, servicesSeeing } from '../../../../test/services.js';

@@ -1,5 +1,5 @@
+import { fc, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
-import { fc, test } from '../../../../../../tools/vitest/properties.js';
 import { Branch, maxItems, nameOf } from './branch.js';
 import { TreeRows } from './tree-rows.js';
 

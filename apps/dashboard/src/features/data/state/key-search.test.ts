@@ -1,5 +1,5 @@
+import { eventually } from '@quorate/test-kit';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { eventually } from '../../../../../../tools/test-kit/index.mjs';
 import { FakeStore } from '../../../../test/fake-store.js';
 import { KeySearch } from './key-search.svelte.js';
 

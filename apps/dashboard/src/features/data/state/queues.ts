@@ -1,4 +1,4 @@
-import { findQueues, type QueueAddress, readRows } from '@quorate/jobs/overview';
+import { findQueues, type QueueAddress, readRows } from '@quorate/job-admin';
 import { withClient } from '../../../api/request.js';
 import type { Source } from './kv-api.js';
 import { LiveRead } from './live-read.svelte.js';

@@ -1,11 +1,6 @@
 import { connect } from '@quorate/client';
-import {
-  type CheckedImport,
-  downloadBackup,
-  exportLines,
-  writeImport,
-} from '@quorate/client/transfer';
-import { ManagedQueue, type QueueAddress } from '@quorate/jobs/overview';
+import { ManagedQueue, type QueueAddress } from '@quorate/job-admin';
+import { type CheckedImport, downloadBackup, exportLines, writeImport } from '@quorate/transfer';
 import { clientOptions, leadsToSupervisor } from '../../../api/request.js';
 import type { Cluster } from '../../../state/cluster.svelte.js';
 import { download } from '../../../ui/download.js';

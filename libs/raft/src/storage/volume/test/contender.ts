@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { Program } from '@quorate/test-kit';
 import { build } from 'rolldown';
-import { Program } from '../../../../../../tools/test-kit/index.mjs';
 
 const bundle = await build({
   input: fileURLToPath(new URL('contender-program.ts', import.meta.url)),

@@ -1,0 +1,159 @@
+import { checkContent, nextMicrosecond } from '@quorate/client/internals';
+import type { JobState } from 'bullmq';
+
+// Version 1 of the keys, below `bullmq/v1/`. They are users' data, so another layout needs another version.
+//
+//   queues/QUEUE/                      QUEUE is BullMQ's prefix, a colon and the name
+//     jobs/ID                          a job's record: see job-record.ts
+//     data/ID                          a job's data, if it is too long for the record
+//     ready/0/ORDER/ID                 the ticket of a waiting job
+//     ready/1/PRIORITY-ORDER/ID        the ticket of a prioritized job
+//     STATE/TIME-ORDER/ID              the ticket of a job in another state. A delayed job is due at that time
+//     counts/STATE                     the number of tickets
+//     locks/ID                         exists while an active job's worker renews its TTL
+//     attached/FOLDER/logs/NUMBER      a row of the log of the job whose record names the folder
+//     attached/FOLDER/LINK/CHILD       a link from that job to a child, with the child's result or error
+//     attached/FOLDER/pending          the number of links for which that job waits
+//     events/NAME-WEIGHT, events-weight  the events of one transaction, and the sum of all weights
+//     schedulers/ID, schedule/TIME/ID  a job scheduler, and the time of its next job
+//     deduplication/ID, metrics/…, limiter, meta, last-id
+//   trash/FOLDER                       the queue of a folder whose job was removed
+//   clients/QUEUE/KIND/NAME            a running Worker or QueueEvents, with a TTL
+//   batches, batches/BATCH/…           additions that need several transactions: see tasks/batches.ts
+//   receipts/LANE, reserve             see steps/
+//
+// A job has exactly one ticket, which its record names. The key of a ticket is never used again.
+
+export const root = 'bullmq/v1/';
+
+export const trash = `${root}trash/`;
+
+export const states = [
+  'active',
+  'delayed',
+  'completed',
+  'failed',
+  'prioritized',
+  'waiting',
+  'waiting-children',
+] as const satisfies JobState[];
+
+/** A `hold` keeps a parent waiting while more of its children are being added. */
+export type Link = 'unprocessed' | 'processed' | 'ignored' | 'failed' | 'hold';
+
+export const maxNameBytes = 200;
+
+/** Text that sorts like the number. */
+export function sortable(number: number, digits = 15): string {
+  return String(Math.min(Math.max(Math.ceil(number), 0), 10 ** digits - 1)).padStart(digits, '0');
+}
+
+/** Sorts after all earlier results, or before them. */
+export function nextOrder(isFirst = false): string {
+  const now = nextMicrosecond();
+  const place = isFirst ? Number.MAX_SAFE_INTEGER - now : now;
+  return (isFirst ? 'a' : 'b') + place.toString(36).padStart(11, '0');
+}
+
+/** When `nextOrder` has returned this, in milliseconds since 1970. */
+function timeOfOrder(order: string): number {
+  const place = parseInt(order.slice(1), 36);
+  return (order.startsWith('a') ? Number.MAX_SAFE_INTEGER - place : place) / 1000;
+}
+
+/** undefined for a name such as `paused`, which no job has. */
+export function stateNamed(name: string): JobState | undefined {
+  return name === 'wait' ? 'waiting' : states.find((state) => state === name);
+}
+
+/** @throws QuorateError `payload-too-large` */
+export function escapedName(queue: string): string {
+  const escaped = queue.replace(/[%/]/g, encodeURIComponent);
+  checkContent('name of the queue, with its prefix,', escaped, maxNameBytes);
+  return escaped;
+}
+
+type Folder =
+  | 'jobs'
+  | 'data'
+  | 'ready'
+  | 'counts'
+  | 'locks'
+  | 'attached'
+  | 'schedulers'
+  | 'schedule'
+  | 'deduplication'
+  | 'metrics';
+
+/** The keys of one queue. */
+export class Layout {
+  readonly root: string;
+  readonly clients: string;
+  readonly events: string;
+  readonly lastId: string;
+  readonly limiter: string;
+  readonly meta: string;
+
+  /** @param name with BullMQ's prefix */
+  constructor(readonly name: string) {
+    const escaped = escapedName(name);
+    this.root = `${root}queues/${escaped}/`;
+    this.clients = `${root}clients/${escaped}/`;
+    this.events = `${this.root}events`;
+    this.lastId = `${this.root}last-id`;
+    this.limiter = `${this.root}limiter`;
+    this.meta = `${this.root}meta`;
+  }
+
+  /** Without a name, this is the prefix of the whole folder. */
+  key(folder: Folder, name = ''): string {
+    return `${this.root}${folder}/${name}`;
+  }
+
+  /** The name by which BullMQ refers to a job across queues. */
+  jobKey(id: string): string {
+    return `${this.name}:${id}`;
+  }
+
+  tickets(state: JobState): string {
+    if (state === 'waiting') return this.key('ready', '0/');
+    return state === 'prioritized' ? this.key('ready', '1/') : `${this.root}${state}/`;
+  }
+
+  ticket({ state, place, id }: { state: JobState; place: string; id: string }): string {
+    return `${this.tickets(state)}${place}/${id}`;
+  }
+
+  /** The id in a ticket, or in a key of the schedule. */
+  idIn(ticket: string): string {
+    return ticket.slice(ticket.indexOf('/', this.#startOfPlace(ticket)) + 1);
+  }
+
+  /** The time or the priority in a ticket; 0 for a waiting job. */
+  numberIn(ticket: string): number {
+    return parseInt(ticket.slice(this.#startOfPlace(ticket)), 10) || 0;
+  }
+
+  /** When a ticket was written, in milliseconds since 1970. */
+  writtenAt(ticket: string): number {
+    const [place = ''] = ticket.slice(this.#startOfPlace(ticket)).split('/');
+    return timeOfOrder(place.slice(place.indexOf('-') + 1));
+  }
+
+  links(folder: string, link: Link): string {
+    return this.key('attached', `${folder}/${link}/`);
+  }
+
+  pending(folder: string): string {
+    return this.key('attached', `${folder}/pending`);
+  }
+
+  logRow(folder: string, row?: number): string {
+    return this.key('attached', `${folder}/logs/${row === undefined ? '' : sortable(row, 10)}`);
+  }
+
+  #startOfPlace(ticket: string): number {
+    const start = ticket.indexOf('/', this.root.length) + 1;
+    return ticket.startsWith('ready/', this.root.length) ? start + 2 : start;
+  }
+}

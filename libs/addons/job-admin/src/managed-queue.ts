@@ -1,0 +1,150 @@
+import { type Client, type Entry, QuorateError } from '@quorate/client';
+import { type JobState, queue, type Queue, type StoredJob } from '@quorate/queue';
+import {
+  changeJob,
+  type JobKeys,
+  Layout,
+  pendingFolders,
+  StoredJobs,
+  ticketAfter,
+} from '@quorate/queue/internals';
+import type { QueueAddress } from './keys.js';
+import type { Reading } from './search.js';
+
+/** The data of each job may have 1 MiB. */
+const pageLength = 20;
+const changesAtOnce = 100;
+
+/** `retry` and `remove` are for failed jobs. `cancel` is for waiting and delayed jobs. `run` makes a delayed job due now. */
+export type JobChange = 'retry' | 'remove' | 'cancel' | 'run';
+
+export interface ListedJob extends Omit<StoredJob, 'lock'> {
+  /** Also of a waiting job. */
+  readonly dueAt?: number;
+  /** Of a running job: the host and the process. null if the worker has lost its lock. */
+  readonly worker?: string | null;
+  /** With this, a change needs no search. */
+  readonly cursor: string;
+}
+
+/** What an operator does with a queue of `quorate/queue`. */
+export class ManagedQueue {
+  readonly #db: Client;
+  readonly #queue: Queue<unknown>;
+  readonly #layout: Layout;
+  readonly #stored: StoredJobs<unknown>;
+
+  constructor(db: Client, { prefix, name }: Omit<QueueAddress, 'kind'>) {
+    this.#db = prefix ? db.withPrefix(prefix) : db;
+    this.#queue = queue(this.#db, name);
+    this.#layout = new Layout(name);
+    this.#stored = new StoredJobs(this.#db, this.#layout);
+  }
+
+  /** A token must be allowed to write this prefix to change the queue's jobs. */
+  static rootOf({ prefix, name }: QueueAddress): string {
+    return prefix + new Layout(name).root;
+  }
+
+  /** A queue exists from its first job on. */
+  async exists(): Promise<boolean> {
+    return (await this.#db.count(this.#layout.root)) > 0;
+  }
+
+  /**
+   * Leaves out the jobs that finish while it reads, so even an empty page can have a `next`.
+   * @param after `next` of the previous page; empty for the first page
+   */
+  async page(
+    state: JobState,
+    after = '',
+    reading: Reading = {},
+  ): Promise<{ items: ListedJob[]; next: string | null }> {
+    const range = { ...reading, after: after || undefined, limit: pageLength + 1 };
+    const statuses: Entry[] = [];
+    for await (const status of this.#stored.statuses(state, range)) statuses.push(status);
+    const hasMore = statuses.splice(pageLength).length > 0;
+    const jobs = await Promise.all(statuses.map((status) => this.#describe(status, reading)));
+    return { items: jobs.flat(), next: hasMore ? (statuses.at(-1)?.key ?? null) : null };
+  }
+
+  /** Returns false if no job with this id is in a state for the change. */
+  change(change: JobChange, { id, cursor }: { id: string; cursor?: string }): Promise<boolean> {
+    if (change === 'retry' || change === 'remove') return this.#queue[change](id);
+    const layout = this.#layout;
+    const dueNow = ({ data, status }: JobKeys) => {
+      const { attempts } = this.#stored.describeStatus(status);
+      return [...layout.putJob(ticketAfter(0, id, attempts), data.text()), layout.ring()];
+    };
+    const how =
+      change === 'run'
+        ? { folders: ['delayed', 'stalled'], replacement: dueNow }
+        : { folders: pendingFolders, replacement: () => [] };
+    return changeJob(this.#db, layout, { id, lastKey: cursor, ...how });
+  }
+
+  /** Changes the jobs that had failed before the call. After each step, and before an error, yields how many are changed. */
+  async *changeFailed(change: 'retry' | 'remove'): AsyncGenerator<number, void> {
+    let changed = 0;
+    for await (const ids of this.#failedIds()) {
+      const results = await Promise.allSettled(ids.map((id) => this.#queue[change](id)));
+      yield (changed += results.filter((one) => one.status === 'fulfilled' && one.value).length);
+      const errors = results.flatMap((one): unknown[] =>
+        one.status === 'rejected' ? [one.reason] : [],
+      );
+      if (errors.length > 0) throw errors.find(mayBeApplied) ?? errors[0];
+    }
+  }
+
+  /** Ends also while jobs keep failing. */
+  async *#failedIds(): AsyncGenerator<string[], void> {
+    const [db, layout] = [this.#db, this.#layout];
+    const start = await db.txn({ then: [{ type: 'get', key: layout.bell }] });
+    const ids: string[] = [];
+    for await (const { key, index } of db.list(layout.key('failed'), { keysOnly: true })) {
+      if (index <= start.index && ids.push(layout.idIn(key)) === changesAtOnce) yield ids.splice(0);
+    }
+    yield ids;
+  }
+
+  async #describe(status: Entry, reading: Reading): Promise<ListedJob[]> {
+    const [db, layout] = [this.#db, this.#layout];
+    const id = layout.idIn(status.key);
+    const data = await db.getEntry(layout.key('jobs', id), reading);
+    if (data === null) return [];
+    const { lock, ...facts } =
+      unlessDamaged(() => this.#stored.describeStatus(status)) ?? this.#stored.describeStatus(null);
+    const parsed = unlessDamaged(() => data.json());
+    const job = {
+      id,
+      data: parsed === undefined ? data.value : parsed,
+      ...facts,
+      cursor: status.key,
+    };
+    if (job.state === 'waiting') {
+      return [{ ...job, dueAt: Math.floor(Number(layout.ticketIn(status.key).place) / 1000) }];
+    }
+    if (lock === undefined) return [job];
+    const holder = await db.holder(lock, reading);
+    return [{ ...job, worker: holder && processIn(holder.value) }];
+  }
+}
+
+/** A worker in a browser names no process. */
+function processIn(value: string): string {
+  const named = unlessDamaged(() => JSON.parse(value) as { host?: string; pid: number });
+  return named ? `${named.host ?? 'an unknown host'}, process ${named.pid}` : 'an unknown host';
+}
+
+/** A job whose keys were edited by hand must still be listed, so that it can be removed. */
+function unlessDamaged<T>(parse: () => T): T | undefined {
+  try {
+    return parse();
+  } catch {
+    return undefined;
+  }
+}
+
+function mayBeApplied(error: unknown): boolean {
+  return error instanceof QuorateError && error.outcome === 'unknown';
+}

@@ -1,0 +1,114 @@
+import { maxNameBytes } from '@quorate/bullmq/internals';
+import type { Client, ReadOptions } from '@quorate/client';
+import { Access, hasCode, KeySearch } from '@quorate/client/internals';
+import { type FoundQueue, queueOfKey } from './keys.js';
+
+export type Reading = Pick<ReadOptions, 'consistency'>;
+
+const partOfAllRoots = 'queues/';
+const maxQueues = 200;
+/** For each prefix. A request ends after a large queue, or after `keysInRequest` other keys. */
+const maxRequests = 300;
+const keysInRequest = 10_000;
+const matchesInRequest = 200;
+const restMsPerRequest = 2_000;
+
+export interface FoundQueues {
+  /** In the order of their keys. */
+  readonly queues: readonly FoundQueue[];
+  /** False if the search has reached a limit, so that there may be more queues. */
+  readonly isComplete: boolean;
+  /** How long to use this result before the next search. It grows with the work of the search. */
+  readonly restMs: number;
+}
+
+/** Finds the queues that lie wholly under one of the prefixes. It skips their jobs, but examines all other keys. */
+export async function findQueues(
+  db: Client,
+  prefixes: readonly string[],
+  reading: Reading = {},
+): Promise<FoundQueues> {
+  const found = new Map<string, FoundQueue>();
+  let requests = 0;
+
+  /** Returns whether it has reached the end. */
+  async function search(prefix: string): Promise<boolean> {
+    let after: string | undefined;
+    for (let left = maxRequests; left > 0; left--) {
+      requests++;
+      const { keys, next } = await readCandidates(db, { prefix, after, ...reading });
+      for (const queue of keys.map(queueOfKey)) {
+        if (!queue?.root.startsWith(prefix) || found.has(queue.root) || !hasValidName(queue)) {
+          continue;
+        }
+        if (found.size === maxQueues) return false;
+        found.set(queue.root, queue);
+      }
+      if (next === null) return true;
+      // `0` follows the slash, so this skips the rest of a queue.
+      after = queueOfKey(next)?.root.replace(/\/$/, '0') ?? next;
+    }
+    return false;
+  }
+
+  let isComplete = true;
+  for (const prefix of prefixes) {
+    if (await search(prefix)) continue;
+    isComplete = false;
+    // The queues of a client with exactly this prefix are found among any number of other keys.
+    await search(`${prefix}bullmq/`);
+    await search(`${prefix}queues/`);
+  }
+  const queues = [...found.values()].sort((a, b) => (a.root < b.root ? -1 : 1));
+  return { queues, isComplete, restMs: requests * restMsPerRequest };
+}
+
+/** The parts of a prefix that the client's token may read. If there are none, the prefix itself, so that the node explains its refusal. */
+export async function readablePrefixes(db: Client, prefix = ''): Promise<string[]> {
+  const access = await db.request({ path: '/access' }, Access).catch((error: unknown) => {
+    if (hasCode(error, 'needs-server') || hasCode(error, 'not-found')) return null;
+    throw error;
+  });
+  const parts = access?.limits?.read.filter((part) => part.startsWith(db.prefix + prefix)) ?? [];
+  return parts.length > 0 ? parts.map((part) => part.slice(db.prefix.length)) : [prefix];
+}
+
+/** A key that was written by hand can have a name that the backend for BullMQ refuses. */
+function hasValidName({ kind, name }: FoundQueue): boolean {
+  const escaped = name.replace(/[%/]/g, encodeURIComponent);
+  return kind === 'quorate' || new TextEncoder().encode(escaped).length <= maxNameBytes;
+}
+
+type Range = Reading & { readonly prefix: string; readonly after: string | undefined };
+
+/** Keys that may belong to queues. `next` is the last examined key, or null at the end. */
+async function readCandidates(db: Client, range: Range) {
+  const relative = (key: string) => key.slice(db.prefix.length);
+  const query = {
+    ...range,
+    prefix: db.prefix + range.prefix,
+    after: range.after && db.prefix + range.after,
+    contains: partOfAllRoots,
+    limit: matchesInRequest,
+  };
+  try {
+    const { items, next } = await db.request({ path: '/kv', query }, KeySearch);
+    return { keys: items.map(({ key }) => relative(key)), next: next && relative(next) };
+  } catch (error) {
+    if (hasCode(error, 'needs-server')) return listCandidates(db, range);
+    throw error;
+  }
+}
+
+/** The client of an embedded node has no `request`. */
+async function listCandidates(db: Client, { prefix, ...options }: Range) {
+  const keys: string[] = [];
+  let examined = 0;
+  for await (const { key } of db.list(prefix, { ...options, keysOnly: true })) {
+    if (key.includes(partOfAllRoots)) keys.push(key);
+    if (keys.length === matchesInRequest || ++examined === keysInRequest) {
+      return { keys, next: key };
+    }
+  }
+  return { keys, next: null };
+}

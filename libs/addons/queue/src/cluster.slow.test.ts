@@ -1,0 +1,136 @@
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { connect, type QuorateError } from '@quorate/client';
+import { releasedCheckout, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
+import { all, gate, never } from '@quorate/test-kit/promises';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { type Job, queue } from './index.js';
+import { count, hasCounts, startWorker } from './test/workers.js';
+
+let node: NodeProcess;
+const [release03, release04] = [await programOf('a8feca17'), await programOf('7766f20a')];
+
+async function programOf(commit: string) {
+  const built = join(await releasedCheckout(commit), 'built');
+  const load = (file: string) =>
+    import(pathToFileURL(join(built, file)).href) as Promise<{
+      connect: typeof connect;
+      queue: typeof queue;
+    }>;
+  return { ...(await load('client.js')), ...(await load('queue.js')) };
+}
+
+beforeAll(async () => {
+  const cluster = await Cluster.start(NodeProcess, 1);
+  node = cluster.nodes[0]!;
+  return () => cluster[Symbol.asyncDispose]();
+});
+
+function open(name: string, program = { connect, queue }, timeoutMs = 60_000) {
+  const db = program.connect(node.url, { timeoutMs });
+  onTestFinished(() => db.close());
+  return { db, jobs: program.queue(db, name) };
+}
+
+function pauseNode(): void {
+  node.signal('SIGSTOP');
+  onTestFinished(() => node.signal('SIGCONT'));
+}
+
+it.each([
+  ['an upgrade from 0.3', release03, undefined],
+  ['a rollback to 0.3', undefined, release03],
+  ['an upgrade from 0.4', release04, undefined],
+  ['a rollback to 0.4', undefined, release04],
+])('keeps the jobs in every state through %s', async (name, first, second) => {
+  const [from, to] = [open(name, first), open(name, second)];
+  const fail = () => Promise.reject(new Error('no route'));
+  for (const attempts of [1, 2]) {
+    await from.jobs.add(attempts, { id: attempts });
+    const { errors, stop } = startWorker(from.jobs, fail, { attempts, retryMs: 3_600_000 });
+    await until('the attempt to fail', () => errors.length > 0);
+    await stop();
+  }
+  await Promise.all([from.jobs.add(3), from.jobs.add(4)]);
+  const dying = startWorker(from.jobs, never);
+  await until('a job to start', () => dying.seen.length > 0);
+  await from.db.close();
+
+  await hasCounts(to.jobs, { waiting: 1, delayed: 1, running: 1, failed: 1 });
+  expect(await all(to.jobs.failed())).toMatchObject([{ id: '1', data: 1, error: 'no route' }]);
+  expect([await to.jobs.retry(1), await open(name).jobs.replace(2, 2)]).toEqual([true, true]);
+  const { seen } = startWorker(to.jobs, () => undefined);
+  await until('only the bell is left', async () => (await to.db.count(`queues/${name}/`)) === 1);
+  expect(seen.map(({ data, attempt }) => `${String(data)}:${attempt}`).sort()).toEqual([
+    '1:1',
+    '2:2',
+    '3:2',
+    '4:1',
+  ]);
+});
+
+it('runs beside workers of 0.3 and 0.4, and loses and doubles no job when one of each ends', async () => {
+  const programs = [release03, release04, undefined, release03, release04, undefined].map((one) =>
+    open('mixed', one),
+  );
+  const { db } = open('mixed');
+  const start = gate();
+  const handle = async ({ data, attempt }: Job) => {
+    await start.opened;
+    if (Number(data) % 10 === 0 && attempt === 1) throw new Error('once');
+    return count(`done/${String(data)}`);
+  };
+  const workers = programs.map(({ jobs }, i) =>
+    startWorker(jobs, i < 3 ? never : handle, { concurrency: 8 }),
+  );
+  await Promise.all(Array.from({ length: 600 }, (_, i) => programs[i % 6]!.jobs.add(i)));
+  await until('all workers to have jobs', () => workers.every(({ seen }) => seen.length > 0));
+  start.open();
+  await Promise.all(programs.slice(0, 3).map((program) => program.db.close()));
+  await until('only the bell is left', async () => (await db.count('queues/mixed/')) === 1);
+  expect((await all(db.list('done/'))).map(({ value }) => value)).toEqual(Array(600).fill('1'));
+  const starts = workers.flatMap(({ seen }) => seen.map(({ id, attempt }) => `${id}:${attempt}`));
+  expect(new Set(starts).size).toBe(starts.length);
+});
+
+it('runs and fails jobs of the largest size among small ones', async () => {
+  const { jobs } = open('large');
+  const largest = 2 ** 20 - 2;
+  const sizes = [1, 100_000, 1, largest].flatMap((size) => Array<number>(4).fill(size));
+  for (const size of sizes) await jobs.add('x'.repeat(size));
+  const handle = ({ data }: Job) => {
+    expect(String(data).length).toBeLessThan(largest);
+  };
+  const { seen, errors } = startWorker(jobs, handle, { concurrency: 4, attempts: 1 });
+  await hasCounts(jobs, { failed: 4 });
+  expect(seen).toHaveLength(sizes.length);
+  expect(errors.filter((error) => (error as Error).name !== 'AssertionError')).toEqual([]);
+  expect(await all(jobs.failed())).toHaveLength(4);
+});
+
+it('stops an idle and a busy worker while the cluster is silent', async () => {
+  const { jobs } = open('stop', undefined, 3_600_000);
+  const idle = startWorker(open('idle').jobs, never, { ttlMs: 3_600_000, drainMs: 3_600_000 });
+  const busy = startWorker(jobs, never, { ttlMs: 3_600_000, drainMs: 10 });
+  await jobs.add(1);
+  await until('the job to start', () => busy.seen.length > 0);
+  pauseNode();
+  const stops = [busy.stop().then(() => 'busy'), idle.stop().then(() => 'idle')];
+  expect(await Promise.race(stops)).toBe('idle');
+  await Promise.all(stops);
+});
+
+it('refuses more than 100,000 open additions, and sends few of the others to a silent cluster', async () => {
+  const { db } = open('flood', undefined, 1000);
+  await until('the client has a session', () => db.set('flood', ''));
+  pauseNode();
+  const add = () =>
+    queue(db, 'flood')
+      .add(1)
+      .catch((error: unknown) => error) as Promise<QuorateError>;
+  const errors = await Promise.all(Array.from({ length: 100_002 }, add));
+  expect(errors.filter(({ code }) => code === 'overloaded')).toHaveLength(2);
+  expect(errors.filter(({ outcome }) => outcome === 'not-applied').length).toBeGreaterThan(80_000);
+});

@@ -1,0 +1,96 @@
+import type { Fence, HeldLock, Lease } from '@quorate/client';
+import { hasCode, hasNodeFunctions, isPassing } from '@quorate/client/internals';
+import { whenAborted, type WorkerContext } from './context.js';
+
+interface PresenceListener {
+  changed(): void;
+  /** The lock has been lost for so long that another worker may soon take the jobs. */
+  cutOff(reason: unknown): void;
+}
+
+/** Holds the lock that shows other workers that this worker lives, and takes it again after each loss. */
+export class Presence {
+  /** null while the lock is not held. */
+  fence: Fence | null = null;
+  /** Why the lock was lost last; undefined if it never was. */
+  loss: unknown;
+  readonly #name: string;
+  #lease: Lease | undefined;
+  #cutOffTimer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    private readonly context: WorkerContext,
+    private readonly listener: PresenceListener,
+  ) {
+    this.#name = context.layout.key('workers', context.id);
+  }
+
+  /** @throws QuorateError if the cluster refuses the lock with an error about the call */
+  async keep(): Promise<void> {
+    const { context } = this;
+    while (!context.ended.aborted) {
+      try {
+        await this.#lockWithNewLease();
+      } catch (error) {
+        if (hasCode(error, 'lock-lost') || hasCode(error, 'aborted')) continue;
+        if (!isPassing(error) && !hasCode(error, 'closed')) throw error;
+        await context.pauseAfter(error);
+      }
+    }
+  }
+
+  /** Notices the loss of the lock earlier than the next renewal would. Never rejects. */
+  async check(): Promise<void> {
+    const { fence, context } = this;
+    if (fence === null) return;
+    try {
+      const holder = await context.db.holder(this.#name, context.terms);
+      if (fence === this.fence && holder?.token !== fence.token) await this.release();
+    } catch (error) {
+      context.interrupted(error);
+    }
+  }
+
+  /** Never rejects. */
+  async release(): Promise<void> {
+    clearTimeout(this.#cutOffTimer);
+    await this.#lease?.[Symbol.asyncDispose]();
+  }
+
+  async #lockWithNewLease(): Promise<void> {
+    const { db, settings, terms } = this.context;
+    const former = this.#lease;
+    const lease = (this.#lease = await db.lease({ ttlMs: settings.ttlMs, ...terms }));
+    if (terms.signal.aborted) return this.release();
+    // A lease that the client has given up may still hold the lock. It ends only now, so that the lock is free only for a moment.
+    void former?.[Symbol.asyncDispose]();
+    await db.lock(this.#name, (lock) => this.#hold(lock), { lease, value: ownProcess(), ...terms });
+  }
+
+  async #hold({ fence, signal }: HeldLock): Promise<void> {
+    const { context, listener } = this;
+    clearTimeout(this.#cutOffTimer);
+    // A client that closes also loses the lock, which is no error. So the loss is reported only now.
+    if (this.loss !== undefined) context.interrupted(this.loss);
+    this.fence = fence;
+    listener.changed();
+    await whenAborted(signal);
+    this.fence = null;
+    if (context.ended.aborted) return this.release();
+    this.loss = signal.reason;
+    this.#cutOffTimer = setTimeout(
+      () => listener.cutOff(signal.reason),
+      context.settings.ttlMs / 2,
+    );
+    listener.changed();
+  }
+}
+
+/** An import of `node:os` would break bundles for browsers. */
+function ownProcess(): string {
+  if (!hasNodeFunctions() || typeof process !== 'object') return '';
+  // Node.js 22.2 lacks this function.
+  const { getBuiltinModule } = process as Partial<typeof process>;
+  const host = getBuiltinModule?.('node:os').hostname() ?? process.env.HOSTNAME;
+  return JSON.stringify({ host, pid: process.pid });
+}

@@ -1,0 +1,77 @@
+// These files use only the public methods of a client. They need Node.js, and the application's own socket.io.
+
+import type { Client } from '@quorate/client';
+import {
+  checkNames,
+  checkPeers,
+  maxTtlMs,
+  minLeaseTtlMs,
+  must,
+  warnOnce,
+} from '@quorate/client/internals';
+import { topic } from '@quorate/topic';
+import type { Namespace, Server } from 'socket.io';
+import type { Adapter, ClusterAdapterOptions } from 'socket.io-adapter';
+import { TopicAdapter } from './adapter.js';
+import { unnoticedMs } from './history.js';
+import { Relay } from './relay.js';
+import { reporter } from './reporter.js';
+
+export { createEmitter, type Emitter, type EmitterOptions } from './emitter.js';
+
+export interface AdapterOptions extends ClusterAdapterOptions {
+  /** Servers with the same topic share their rooms. Default `socket.io`. */
+  readonly topic?: string | undefined;
+  /** How long the cluster keeps a message for a server that is cut off or new. Default 60,000, plus `maxDisconnectionDuration` with recovery. */
+  readonly keepMs?: number | undefined;
+  /** Called when messages could not be sent or received. By default, the error goes to `console.warn`. */
+  readonly onError?: ((error: unknown) => void) | undefined;
+}
+
+const optionNames = ['topic', 'keepMs', 'onError', 'heartbeatInterval', 'heartbeatTimeout'];
+
+/**
+ * Returns the option `adapter` for a server of socket.io. Close the server before the client.
+ * @throws QuorateError `invalid-argument`
+ */
+export function createAdapter(
+  db: Client,
+  options: AdapterOptions = {},
+): (nsp: Namespace) => Adapter {
+  checkPeers('socket.io', 'socket.io-adapter');
+  checkNames('createAdapter', options, optionNames);
+  const {
+    onError = (error) => console.warn('The adapter for socket.io reports:', error),
+    heartbeatInterval = 5000,
+    heartbeatTimeout = 2 * heartbeatInterval,
+  } = options;
+  must(typeof onError === 'function', 'The option onError must be a function.');
+  const name = options.topic ?? 'socket.io';
+  // This checks the arguments before socket.io needs an adapter.
+  topic(db, name, { keepMs: options.keepMs });
+  const leaseMs = asTtl(Math.max(heartbeatTimeout, minLeaseTtlMs));
+  const relays = new WeakMap<Server, Relay>();
+
+  function newRelay(server: Server): Relay {
+    const maxAwayMs = server._opts.connectionStateRecovery?.maxDisconnectionDuration;
+    const { keepMs = asTtl(unnoticedMs + (maxAwayMs ?? 0)) } = options;
+    if (keepMs < asTtl(maxAwayMs ?? 0)) {
+      warnOnce(
+        'keepMs is below maxDisconnectionDuration, so a new server cannot recover all sockets. Leave keepMs out.',
+      );
+    }
+    const settings = { name, keepMs, maxAwayMs, leaseMs, heartbeatInterval, heartbeatTimeout };
+    return new Relay(db, settings, reporter(onError));
+  }
+
+  // socket.io calls this with `new`, so it cannot be an arrow function.
+  return function (nsp) {
+    const relay = relays.get(nsp.server) ?? newRelay(nsp.server);
+    relays.set(nsp.server, relay);
+    return new TopicAdapter(nsp, relay);
+  };
+}
+
+function asTtl(ms: number): number {
+  return Math.min(Math.ceil(ms), maxTtlMs);
+}

@@ -1,0 +1,129 @@
+import { cpSync, symlinkSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { connect } from '@quorate/client';
+import { eventually, releasedCheckout, root, temporaryFolder } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { topic as topicOf } from '@quorate/topic';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { createAdapter, createEmitter } from './index.js';
+import { Browser, startReplica, untilAcquainted } from './test/servers.js';
+
+const present = { connect, createAdapter };
+const older = packageIn(await releasedCheckout('a8feca17'));
+const last = packageIn(await releasedCheckout('7766f20a'));
+
+/** A copy, because the release must find socket.io. */
+function packageIn(checkout: string): typeof present {
+  const folder = temporaryFolder(afterAll);
+  for (const name of ['package.json', 'built']) {
+    cpSync(join(checkout, name), join(folder, name), { recursive: true });
+  }
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+  const load = createRequire(join(folder, 'package.json'));
+  return { ...load('quorate/client'), ...load('quorate/socket.io') } as typeof present;
+}
+
+let url: string;
+beforeAll(async () => {
+  const cluster = await Cluster.start(HostedNode, 1);
+  ({ url } = cluster.nodes[0]!);
+  return () => cluster[Symbol.asyncDispose]();
+});
+
+async function start(release: typeof present, topic: string) {
+  const db = release.connect(url);
+  onTestFinished(() => db.close());
+  const options = { topic, heartbeatInterval: 200, heartbeatTimeout: 60_000 };
+  const replica = await startReplica(
+    db,
+    { connectionStateRecovery: {} },
+    options,
+    release.createAdapter,
+  );
+  replica.io.of('/shop').on('double', (n: number, answer: (n: number) => void) => answer(2 * n));
+  return replica;
+}
+
+describe.each([
+  ['a deploy from release 0.3', older, present],
+  ['a rollback to release 0.3', present, older],
+  ['a deploy from release 0.4', last, present],
+  ['a rollback to release 0.4', present, last],
+])('during %s', (_, first, second) => {
+  async function both(topic: string) {
+    const [a, b] = [await start(first, topic), await start(second, topic)];
+    await untilAcquainted([a, b], '/shop');
+    return [
+      [a, b],
+      [b, a],
+    ] as const;
+  }
+
+  it('servers answer each other, hear an emitter, and forget a closed server', async ({ task }) => {
+    const [[a, b]] = await both(task.id);
+    const browsers = [await Browser.at(a, '/shop'), await Browser.at(b, '/shop')];
+    for (const { socket } of browsers) socket.on('ask', (answer: (n: number) => void) => answer(1));
+    await using db = connect(url);
+    await createEmitter(db, { topic: task.id }).of('/shop').emit('news');
+    for (const browser of browsers) await browser.gets('news');
+    for (const shop of [a.io.of('/shop'), b.io.of('/shop')]) {
+      expect(await shop.fetchSockets()).toHaveLength(2);
+      expect(await shop.timeout(30_000).emitWithAck('ask')).toEqual([1, 1]);
+      expect(await shop.serverSideEmitWithAck('double', 21)).toEqual([42]);
+    }
+    await a.io.close();
+    await untilAcquainted([b], '/shop');
+    expect([a.errors, b.errors]).toEqual([[], []]);
+  });
+
+  it('a socket recovers at the other server, and back again', async ({ task }) => {
+    const moves = await both(task.id);
+    const browser = await Browser.at(moves[0][0], '/shop');
+    const names: string[] = [];
+    for (const [from, to] of moves) {
+      to.io.of('/shop').emit('seen');
+      await browser.gets(...names, 'seen');
+      await browser.loseConnection(from);
+      from.io.of('/shop').emit('missed');
+      await from.io.of('/shop').fetchSockets();
+      expect(await browser.returnTo(to)).toBe(true);
+      names.push('seen', 'missed');
+    }
+    await browser.gets(...names);
+  });
+});
+
+it('a socket of release 0.3 recovers at a server that starts after its own has closed', async ({
+  task,
+}) => {
+  const a = await start(older, task.id);
+  const b = await start(older, task.id);
+  await untilAcquainted([a, b]);
+  const browser = await Browser.at(a);
+  await a.io.fetchSockets();
+  b.io.emit('seen');
+  await browser.gets('seen');
+  await a.io.close();
+  await eventually(() => expect(browser.socket.connected).toBe(false));
+  b.io.emit('missed');
+  await b.io.close();
+  expect(await browser.returnTo(await start(present, task.id))).toBe(true);
+  await browser.gets('seen', 'missed');
+});
+
+it('a server of release 0.3 keeps getting heartbeats, and closes its connections after a lost event', async ({
+  task,
+}) => {
+  const [a, b] = [await start(present, task.id), await start(older, task.id)];
+  await untilAcquainted([a, b]);
+  let heartbeats = 0;
+  for await (const event of topicOf<string>(a.db, task.id).subscribe()) {
+    // Only the present release sends its time.
+    if (event.type === 'message' && event.data.includes('"time"') && ++heartbeats === 12) break;
+  }
+  const browser = await Browser.at(b);
+  a.io.emit('large', 'x'.repeat(32 * 2 ** 20));
+  await eventually(() => expect(browser.socket.connected).toBe(false));
+});

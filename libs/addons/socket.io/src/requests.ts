@@ -1,0 +1,73 @@
+import { QuorateError } from '@quorate/client';
+import { randomId } from './messages.js';
+import { Waiters } from './waiting.js';
+
+/** The default of socket.io's own adapters. */
+const defaultTimeoutMs = 5000;
+
+interface Open {
+  readonly answers: Map<string, readonly unknown[]>;
+  readonly waiters: Waiters;
+}
+
+/** Collects an answer from each other server, except those that leave meanwhile. */
+export class Requests {
+  readonly #open = new Map<string, Open>();
+  readonly #counting = new Waiters();
+
+  /** @param othersIn returns the ids of the servers that answer for a namespace; null while they are not known */
+  constructor(private readonly othersIn: (nsp: string) => readonly string[] | null) {}
+
+  /** Never rejects, because socket.io would not catch it. */
+  async serverCount(nsp: string): Promise<number> {
+    await this.#counting.until(() => this.othersIn(nsp) !== null, defaultTimeoutMs);
+    return 1 + (this.othersIn(nsp)?.length ?? 0);
+  }
+
+  async ask(
+    nsp: string,
+    send: (requestId: string) => void,
+    timeoutMs = defaultTimeoutMs,
+  ): Promise<{ error: Error | null; values: unknown[] }> {
+    const deadline = performance.now() + timeoutMs;
+    // A server that starts after the request does not answer, so the list must come first.
+    if (this.othersIn(nsp) === null) {
+      await this.#counting.until(() => this.othersIn(nsp) !== null, timeoutMs);
+    }
+    const asked = this.othersIn(nsp);
+    if (asked === null) {
+      const problem = 'timeout reached: the cluster has not named the other servers yet';
+      return { error: new QuorateError('timeout', problem, { retryable: true }), values: [] };
+    }
+
+    const requestId = randomId();
+    const open: Open = { answers: new Map(), waiters: new Waiters() };
+    const missing = () => {
+      const present = this.othersIn(nsp);
+      return asked.filter((id) => !open.answers.has(id) && present?.includes(id)).length;
+    };
+    this.#open.set(requestId, open);
+    if (asked.length > 0) send(requestId);
+    const leftMs = Math.max(deadline - performance.now(), 0);
+    const isComplete = await open.waiters.until(() => missing() === 0, leftMs);
+    this.#open.delete(requestId);
+    const values = [...open.answers.values()].flat();
+    if (isComplete) return { error: null, values };
+    const problem = `timeout reached: missing ${missing()} responses`;
+    return {
+      error: new QuorateError('timeout', problem, { outcome: 'unknown', retryable: true }),
+      values,
+    };
+  }
+
+  onAnswer(from: string, requestId: string, values: readonly unknown[]): void {
+    const open = this.#open.get(requestId);
+    open?.answers.set(from, values);
+    open?.waiters.check();
+  }
+
+  onServersChanged(): void {
+    this.#counting.check();
+    for (const { waiters } of this.#open.values()) waiters.check();
+  }
+}

@@ -1,0 +1,57 @@
+import { promisify } from 'node:util';
+import type { Client } from '@quorate/client';
+import { oneNode } from '@quorate/test-kit/clusters/one-node';
+import { hourMs, hoursOf } from '@quorate/test-kit/hours';
+import session from 'express-session';
+import { Keyv } from 'keyv';
+import { beforeAll, expect, it } from 'vitest';
+import { keyvStore, rateLimitStore, sessionStore, throttlerStorage } from './index.js';
+
+/** The names of the text `#a` and of the number 7. */
+const textHash = '#ccc66411293a794f77ee325d4baf638dd351a0fd7c6f1fc747e6eb701d1fd9a7';
+const numberHash = '#7902699be42c8a8e46fbbb4501726517e86b22c56a189f7625a6da49081b2451';
+
+/** What the stores of 0.2.0 wrote. Requests have renewed the session beyond the expiry in its value. */
+const written = {
+  'keyv/keyv/keyv:a': String.raw`{"value":"{\"value\":1}"}`,
+  [`keyv/a%2Fb/${textHash}`]: String.raw`{"key":"#a","value":"{\"value\":2}"}`,
+  'rate-limit/5-per-3600000/ip': '1',
+  [`rate-limit/5-per-3600000/${numberHash}`]: '1',
+  [`sessions/${textHash}`]:
+    '{"cookie":{"originalMaxAge":3600000,"expires":"2020-01-01T00:00:00.000Z","httpOnly":true,"path":"/"},"changes":1}',
+  'throttler/default/counted': '1',
+  'throttler/default/blocked': '3',
+};
+
+const newClient = oneNode();
+let db: Client;
+
+beforeAll(async () => {
+  db = newClient();
+  for (const [key, value] of Object.entries(written)) await db.set(key, value, { ttlMs: hourMs });
+});
+
+it('Keyv reads the values of 0.2.0', async () => {
+  const odd = new Keyv(keyvStore(db), { namespace: 'a/b', useKeyPrefix: false });
+  expect([await new Keyv(keyvStore(db)).get('a'), await odd.get('#a')]).toEqual([1, 2]);
+  expect((await odd.iterator!(undefined).next()).value).toEqual(['#a', 2]);
+});
+
+it('both limiters continue the counters of 0.2.0', async () => {
+  const [store, storage] = [rateLimitStore(db), throttlerStorage(db)];
+  store.init({ windowMs: hourMs, limit: 5 });
+  const hit = (key: string) => storage.increment(key, hourMs, 2, hourMs, 'default');
+  expect(await store.increment('ip')).toMatchObject({ totalHits: 2 });
+  expect(await store.increment(7 as never)).toMatchObject({ totalHits: 2 });
+  expect(await hit('counted')).toMatchObject({ totalHits: 2, isBlocked: false });
+  expect(await hit('blocked')).toMatchObject({ isBlocked: true });
+});
+
+it('save() keeps a login of 0.2.0 whose user has only read for longer than maxAge', async () => {
+  const store = sessionStore(db, session);
+  const load = promisify(store.load.bind(store));
+  const login = (await load('#a')) as session.Session;
+  await promisify(login.save.bind(login))();
+  const saved = await load('#a');
+  expect([saved?.changes, hoursOf(saved!.cookie.maxAge!)]).toEqual([1, 1]);
+});

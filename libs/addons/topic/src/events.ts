@@ -1,0 +1,83 @@
+import type { Entry, WatchEvent } from '@quorate/client';
+import { parseCursor } from '@quorate/client/internals';
+import type { TopicKeys } from './keys.js';
+import type { Position } from './position.js';
+
+/** To continue after an event, pass its `cursor` as `after`. */
+export type TopicEvent<T> =
+  | { readonly type: 'message'; readonly data: T; readonly cursor: string }
+  /** Messages have expired before they were read. Or that is uncertain, because keys were removed or the cluster was restored. */
+  | { readonly type: 'missed'; readonly cursor: string };
+
+/** An event, with the position after it. */
+export type Step = { readonly position: Position } & (
+  | { readonly type: 'message'; readonly data: unknown }
+  | { readonly type: 'missed' }
+);
+
+/** The position after all messages up to a log index. */
+export interface End extends Position {
+  /** The index of the topic's first message; Infinity if it has none. */
+  readonly firstIndex: number;
+}
+
+export function endOf(event: WatchEvent, keys: TopicKeys): End {
+  const clusterId = parseCursor(event.cursor)?.clusterId ?? null;
+  const counter = counterIn(event, keys);
+  const [count, firstIndex] = [Number(counter?.value) || 0, counter?.createdIndex ?? Infinity];
+  return { clusterId, index: event.index + 1, offset: 0, count, firstIndex };
+}
+
+/** What a change of the topic's keys means for a subscriber at a position. */
+export function stepsIn(event: WatchEvent, keys: TopicKeys, from: Position): Step[] {
+  if (counterIn(event, keys) === undefined) return [];
+  const end = endOf(event, keys);
+  const messages = entriesIn(event)
+    .filter(({ key }) => key.startsWith(keys.batches))
+    .flatMap(messagesIn);
+  const gap = gapBefore(messages.length - readOf(event.index, from), from, end);
+  const steps = messageSteps(event.index, messages, gap?.position ?? from);
+  return gap === null ? steps : [gap, ...steps];
+}
+
+/** The step `missed`, unless this number of kept messages is all that lies between the two positions. */
+export function gapBefore(kept: number, from: Position, end: End): Step | null {
+  const count = Math.max(end.count - kept, 0);
+  const wasRemoved = from.count > 0 && end.firstIndex > from.index;
+  if (count === from.count && !wasRemoved) return null;
+  return { type: 'missed', position: kept <= 0 ? end : { ...from, count } };
+}
+
+/** How many messages of the batch with this index come before the position. */
+export function readOf(index: number, position: Position): number {
+  return index === position.index ? position.offset : 0;
+}
+
+/** The steps for those messages of a batch that come after the position. */
+export function messageSteps(index: number, messages: readonly unknown[], from: Position): Step[] {
+  const read = readOf(index, from);
+  return messages.slice(read).map((data, i) => {
+    const position = { ...from, index, offset: read + i + 1, count: from.count + i + 1 };
+    return { type: 'message', data, position };
+  });
+}
+
+function entriesIn(event: WatchEvent): readonly Entry[] {
+  if (event.type === 'progress') return [];
+  if (event.type === 'reset') return event.items;
+  return event.changes.flatMap((change) => (change.type === 'set' ? [change.entry] : []));
+}
+
+function counterIn(event: WatchEvent, keys: TopicKeys): Entry | undefined {
+  return entriesIn(event).findLast(({ key }) => key === keys.count);
+}
+
+/** A damaged batch must not stop all subscribers. The counter shows that its messages are missing. */
+export function messagesIn(batch: Entry | null): unknown[] {
+  try {
+    const messages = batch?.json();
+    return Array.isArray(messages) ? messages : [];
+  } catch {
+    return [];
+  }
+}

@@ -1,4 +1,0 @@
-// These files use only the public methods of a client.
-
-export type { TopicEvent } from './events.js';
-export { type SubscribeOptions, type Topic, topic, type TopicOptions } from './topic.js';

@@ -1,7 +1,0 @@
-// These files reach the cluster only through the public methods of a client.
-
-export { queueMetrics } from '../overview/metrics.js';
-export type { AddResult } from './additions.js';
-export type { AddOptions, Job, JobHandler, JobResult, WorkOptions } from './options.js';
-export { type FailedJob, type JobCounts, type Queue, queue } from './queue.js';
-export type { JobState, StoredJob } from './stored-jobs.js';

@@ -1,0 +1,2 @@
+export { queueMetrics } from '@quorate/job-admin';
+export * from '@quorate/queue';

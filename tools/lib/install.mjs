@@ -25,9 +25,9 @@ export function isInstalled(folder = root) {
   const installed = packagesOf(installedList);
   return Object.entries(packagesOf(join(folder, 'package-lock.json')))
     .filter(([path, { optional }]) => path.includes('node_modules/') && !optional)
-    .every(([path, { version, integrity }]) => {
+    .every(([path, { version, integrity, link }]) => {
       const found = installed[path];
-      return found?.version === version && found?.integrity === integrity;
+      return found?.version === version && found?.integrity === integrity && found?.link === link;
     });
 }
 

@@ -13,10 +13,10 @@ const lockedPackages = {
 };
 
 /** Whether a checkout with these packages in node_modules counts as installed; null for no node_modules. */
-function isInstalledWith(installedPackages) {
+function isInstalledWith(installedPackages, locked = lockedPackages) {
   const folder = temporaryFolder(after);
   const write = (path, packages) => writeFileSync(join(folder, path), JSON.stringify({ packages }));
-  write('package-lock.json', lockedPackages);
+  write('package-lock.json', locked);
   if (installedPackages) {
     mkdirSync(join(folder, 'node_modules'));
     write('node_modules/.package-lock.json', installedPackages);
@@ -35,4 +35,10 @@ test('a missing package, a different version or a missing node_modules requires 
     false,
   );
   assert.equal(isInstalledWith(null), false);
+});
+
+test('the dependencies are not installed while the link to a new workspace is missing', () => {
+  const links = { 'node_modules/@quorate/raft': { resolved: 'libs/raft', link: true } };
+  assert.equal(isInstalledWith({}, links), false);
+  assert.equal(isInstalledWith(links, links), true);
 });

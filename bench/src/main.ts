@@ -19,16 +19,13 @@ import { library } from './parts/library.js';
 import { locks } from './parts/locks.js';
 import { log } from './parts/log.js';
 import { million } from './parts/million.js';
-import { outage } from './parts/outage.js';
 import { queue } from './parts/queue.js';
 import { quiet } from './parts/quiet.js';
 import { restart } from './parts/restart.js';
-import { soak } from './parts/soak.js';
 import { sockets } from './parts/sockets.js';
 import { streams } from './parts/streams.js';
 import { ttl } from './parts/ttl.js';
 import { typed } from './parts/typed.js';
-import { watched } from './parts/watched.js';
 import { type PartResult, report } from './report.js';
 
 /** In the order of their execution. */
@@ -42,7 +39,6 @@ const parts: Record<string, Part> = {
   delay,
   quiet,
   failover,
-  outage,
   fanout,
   locks,
   queue,
@@ -52,15 +48,12 @@ const parts: Record<string, Part> = {
   idle,
   streams,
   ttl,
-  watched,
   restart,
   million,
   large,
-  soak,
 };
 const partNames = Object.keys(parts);
 const quickParts = ['http', 'library', 'log', 'failover'];
-const partsOfWrk = ['watched', 'soak'];
 
 const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV and a service on hashicorp/raft, if they are at hand.
 
@@ -133,11 +126,11 @@ async function measure(run: Run): Promise<string> {
     if (version === null) run.progress(`without ${name}; --help says how to get it`);
   }
   if (!hasEtcdLoad) run.progress(`without etcd's Go client; --help says how to get it`);
-  if (!hasWrk) run.progress(`without wrk, and so without the parts ${partsOfWrk.join(' and ')}`);
+  if (!hasWrk) run.progress('without wrk; --help says how to get it');
 
   const results: PartResult[] = [];
   for (const [name, part] of Object.entries(parts)) {
-    if (!selected.includes(name) || (!hasWrk && partsOfWrk.includes(name))) continue;
+    if (!selected.includes(name)) continue;
     const before = processorTime();
     const rows = await part({ ...run, progress: (text) => run.progress(`${name}: ${text}`) });
     results.push({ part: name, withheld: withheldSince(before), rows });

@@ -3,9 +3,7 @@ import type { Row } from '../part.js';
 import { failoverRow } from './failover.js';
 import { type HttpFigure, httpRows, type Setup } from './http.js';
 import { lockRows } from './locks.js';
-import { outageRows } from './outage.js';
 import { idleMemoryRow } from './quiet.js';
-import { soakRow } from './soak.js';
 import { typedRows } from './typed.js';
 
 function http(setup: Setup, rate: number, rest: Partial<HttpFigure> = {}): HttpFigure {
@@ -79,22 +77,9 @@ test('an idle node may take 95 MiB', () => {
   expect([at(95), at(96)]).toEqual([[true], [false]]);
 });
 
-test('clients wait after a failure for at most a third of the time of etcd', () => {
-  expect(passed(outageRows({ quorate: [500], etcd: [1500] }))).toEqual([true]);
-  expect(passed(outageRows({ quorate: [501], etcd: [1500] }))).toEqual([false]);
-  expect(passed(outageRows({ quorate: [500] }))).toEqual([]);
-});
-
 test('one very slow failover misses the target for failover', () => {
   const withLongest = (ms: number) => passed(failoverRow('quorate', 'SIGKILL', [100, 100, ms]));
   expect([withLongest(600), withLongest(601)]).toEqual([[true], [false]]);
-});
-
-test('growing memory or one election misses the target for the soak', () => {
-  const memory = (last: number) => [100, 200, 200, 200, last, last];
-  expect(passed(soakRow(memory(215), 0))).toEqual([true]);
-  expect(passed(soakRow(memory(260), 0))).toEqual([false]);
-  expect(passed(soakRow(memory(200), 1))).toEqual([false]);
 });
 
 test('hand-overs are compared with the faster way of etcd3, and not at all without etcd', () => {

@@ -86,6 +86,11 @@ export function rethrowWithStatus(error: unknown): never {
 /** Recognises an HTTP exception by its fields, because an idempotency key keeps only those. */
 function thrownAnswerOf({ code, cause }: RaftError): { status: number; response: object } | null {
   const { status, response } = (cause ?? {}) as { status?: unknown; response?: object };
-  const isHttp = code === 'command-failed' && typeof status === 'number' && response !== undefined;
+  const isHttp = code === 'command-failed' && isFinalStatus(status) && response !== undefined;
   return isHttp ? { status, response } : null;
+}
+
+/** Whether Node.js can end an answer with this status. */
+function isFinalStatus(status: unknown): status is number {
+  return typeof status === 'number' && Number.isInteger(status) && status >= 200 && status <= 999;
 }

@@ -10,7 +10,7 @@ import {
 import { APP_FILTER, BaseExceptionFilter } from '@nestjs/core';
 import { RaftError } from '@quorate/raft';
 import { expect, test, vi } from 'vitest';
-import { RaftModule } from './index.js';
+import { httpExceptionOf, RaftModule } from './index.js';
 import { Counter, members, start } from './test/application.js';
 
 @Controller()
@@ -47,6 +47,15 @@ test('an HttpException of an action keeps its status and body', async () => {
   const answer = await fetch((await start({ imports, controllers })).url);
   expect([answer.status, await answer.json()]).toMatchObject([409, { message: 'sold out' }]);
 });
+
+test.each([0, 2, 404.5, 4040])(
+  "an action's own error with a response and the status %s is an ordinary error",
+  (status) => {
+    const cause = Object.assign(new Error('declined'), { status, response: 'no' });
+    const error = new RaftError('command-failed', 'declined', { outcome: 'not-applied', cause });
+    expect(httpExceptionOf(error).getStatus()).toBe(422);
+  },
+);
 
 test("the application's own filter comes first", async () => {
   @Catch()

@@ -8,7 +8,7 @@ import {
   Module,
   Param,
 } from '@nestjs/common';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Client, RaftModule, RaftService, Replicated } from '../index.js';
 import { Counter, members, start } from '../test/application.js';
 
@@ -95,16 +95,22 @@ test('errors of Client and of named states get a status, and show no key', async
   expect(bodies.join()).not.toContain('secret');
 });
 
-class Injecting extends counter('injecting') {
-  constructor(readonly db: Client) {
-    super();
+test('a state whose constructor has a parameter works, with a warning', async () => {
+  class Labelled extends counter('labelled') {
+    constructor(readonly label?: string) {
+      super();
+    }
   }
-}
+  const logger = { log: vi.fn(), warn: vi.fn(), error: vi.fn() };
+  const imports = [RaftModule.forTest(), RaftModule.forFeature([Labelled])];
+  const { app } = await start({ imports }, logger);
+  expect(await app.get(Labelled).next()).toBe(1);
+  expect(logger.warn).toHaveBeenCalledWith(expect.stringContaining('has parameters'), 'Raft');
+});
 
 test.each([
   ['needs a name', inMemory, [Counter]],
   ['Two states are named stock', inMemory, [Stock, counter('stock')]],
-  ['has parameters', inMemory, [Injecting]],
   ['needs a node in this process', { url: 'http://localhost:1' }, [Stock]],
   ['needs a node in this process', members('n1')[0], [Stock]],
   ['takes no state', { ...inMemory, state: Counter }, []],

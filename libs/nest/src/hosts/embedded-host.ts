@@ -1,3 +1,4 @@
+import { Logger } from '@nestjs/common';
 import type { Client } from '@quorate/client';
 import { embed, type Embedded } from '@quorate/embed';
 import type { Period, RaftNode } from '@quorate/raft';
@@ -76,8 +77,8 @@ export class EmbeddedHost extends Host {
 
 function instanceOf(State: StateClass): State {
   if (State.length > 0) {
-    throw new TypeError(
-      `The constructor of ${State.name} has parameters, but a state exists before all providers. Inject them into a service that also injects ${State.name}.`,
+    new Logger('Raft').warn(
+      `The constructor of ${State.name} has parameters, but gets no arguments, because a state exists before all providers. Inject providers into a service that also injects ${State.name}.`,
     );
   }
   const state = new State();

@@ -51,7 +51,7 @@ export abstract class Host {
 
   /** An earlier process of this application keeps the volume for its `StopLimit`, and then while its node closes. */
   protected get volumeWaitMs(): number {
-    return this.drainMs + 5000;
+    return 2 * this.drainMs + 5000;
   }
 
   abstract readonly db: Client;

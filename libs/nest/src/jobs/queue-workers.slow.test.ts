@@ -76,9 +76,9 @@ it('a replica that a migration has stopped takes no jobs', async () => {
   await Promise.all([older.close(), newer.close()]);
 });
 
-it('a request does not get drainMs anew after a job has used that time', async () => {
+it('a request gets drainMs anew after a job has used that time', async () => {
   const events = new EventEmitter();
-  const drainMs = 3000;
+  const drainMs = 4000;
   @Controller()
   class Slow {
     constructor(@Inject(Client) private readonly db: Client) {}
@@ -93,8 +93,8 @@ it('a request does not get drainMs anew after a job has used that time', async (
     async get() {
       await queue(this.db, 'slow').add(1);
       await once(events, 'jobs ended');
-      await sleep(drainMs - 100);
-      return this.db.get('a');
+      await sleep(drainMs / 2);
+      return this.db.set('last', 'write');
     }
 
     onModuleDestroy() {
@@ -108,7 +108,7 @@ it('a request does not get drainMs anew after a job has used that time', async (
   const answer = fetch(url);
   await once(events, 'begun');
   await close();
-  expect((await answer).status).toBe(503);
+  expect((await answer).status).toBe(200);
 });
 
 it('a stop does not wait beyond its limit for the client of a cluster elsewhere', async () => {

@@ -21,7 +21,7 @@ import { ClusterJobs } from '../jobs/cluster-jobs.js';
 import { QueueWorkers } from '../jobs/queue-workers.js';
 import { RAFT_OPTIONS, type Options } from '../options.js';
 import { orderHooks, type HookOrder, type PlacedModules } from './hook-order.js';
-import { StopLimit } from './stop-limit.js';
+import { giveBackMs, StopLimit } from './stop-limit.js';
 
 const PLACED_MODULES = Symbol('PlacedModules');
 
@@ -62,7 +62,7 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
   /** Comes before all `onModuleDestroy` hooks of the application, which may close what a queued job uses. */
   beginShutdown(): Promise<void> {
     this.host.announceStop();
-    return (this.#workersStopped ??= this.#limit.drain(this.#stopWorkers()));
+    return (this.#workersStopped ??= this.#stopWorkers());
   }
 
   async onModuleDestroy(): Promise<void> {
@@ -77,14 +77,15 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
 
   async #stopWorkers(): Promise<void> {
     const others = [...this.host.clientUsers].map(async (user) => user.stopWorkers?.());
-    await Promise.all([this.workers.stop(), ...others]);
+    const stopped = Promise.all([this.workers.stop(), ...others]);
+    await this.#limit.wait(stopped, this.host.drainMs + giveBackMs);
   }
 
   async #stop(): Promise<void> {
     const users = [...this.host.clientUsers];
     for (const user of users) user.disconnect?.();
     const limit = this.#limit;
-    await limit.drain(Promise.all([this.#requests?.drain(), this.jobs.ended()]), this.host.drainMs);
+    await limit.wait(Promise.all([this.#requests?.drain(), this.jobs.ended()]), this.host.drainMs);
     await limit.wait(Promise.all(users.map((user) => user.close())));
     await this.host.close(limit.leftMs);
   }

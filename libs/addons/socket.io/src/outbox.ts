@@ -169,7 +169,7 @@ export class Outbox {
       one.status === 'rejected' ? [asQuorateError(one.reason, null)] : [],
     );
     if (errors.length === 0) return [];
-    this.report(errors[0]);
+    if (errors[0]?.code !== 'aborted') this.report(errors[0]);
     await pauseBeforeRetry(this.ended);
     const isInDoubt =
       errors.length < group.length || errors.some(({ outcome }) => outcome === 'unknown');

@@ -1,5 +1,5 @@
 import type { Client } from '@quorate/client';
-import { topic } from '@quorate/topic';
+import { abortableTopic } from '@quorate/topic/internals';
 import { type ClusterMessage, type ClusterResponse, MessageType } from 'socket.io-adapter';
 import { OlderServers } from './legacy/heartbeats.js';
 import { History } from './history.js';
@@ -51,6 +51,8 @@ export class Relay implements Reader {
   /** The sockets that wait until their `resume` comes back, by its number. */
   readonly #resuming = new Map<number, (session: SavedSession | null) => void>();
   readonly #ended = new AbortController();
+  /** Aborts the last messages if no socket needs them. In an outage, they would delay the end of the client. */
+  readonly #closed = new AbortController();
   readonly #startTime = Date.now();
   readonly #outbox: Outbox;
   readonly #presence: Presence;
@@ -64,7 +66,7 @@ export class Relay implements Reader {
   ) {
     const { id } = this;
     const { name, keepMs, maxAwayMs, leaseMs } = settings;
-    const messages = topic<string>(db, name, { keepMs });
+    const messages = abortableTopic<string>(db, name, { keepMs }, this.#closed.signal);
     const onChange = () => this.requests.onServersChanged();
     const own = { id, prefix: `topics/${name}/v1/servers/`, ttlMs: leaseMs };
     this.history = maxAwayMs === undefined ? null : new History(id, maxAwayMs);
@@ -94,6 +96,7 @@ export class Relay implements Reader {
     if (this.#receivers.size > 0) return;
     await this.#outbox.flush();
     if (this.#outbox.hasWaitingEvents) await this.#presence.announceLoss();
+    else this.#closed.abort();
     this.#ended.abort();
     await this.#present;
   }

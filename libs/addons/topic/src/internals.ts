@@ -2,3 +2,4 @@
 export { isTopicKey } from './keys.js';
 export { type Position, positionOf } from './position.js';
 export { maxMessageBytes } from './publisher.js';
+export { abortableTopic } from './topic.js';

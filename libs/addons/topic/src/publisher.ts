@@ -19,9 +19,13 @@ const cancelTtlMs = 24 * 60 * 60 * 1000;
 /** A message waits a little longer than its transaction, whose error names the cause. */
 const causeWaitMs = 100;
 
-interface Waiting {
-  readonly json: string;
+interface Terms {
   readonly keepMs: number;
+  readonly signal: AbortSignal | undefined;
+}
+
+interface Waiting extends Terms {
+  readonly json: string;
   readonly limit: TimeLimit;
   /** Has its own timer, because a batch takes messages of any age, and has the time limit of the last. */
   readonly call: Call<void>;
@@ -44,14 +48,14 @@ class Publisher {
     private readonly onDone: () => void,
   ) {}
 
-  publish(json: string, keepMs: number): Promise<void> {
+  publish(json: string, { keepMs, signal }: Terms): Promise<void> {
     if (this.#waiting.length >= maxWaitingMessages || this.#waitingLength >= maxWaitingLength) {
       const message = `Too many messages wait for the cluster (${this.#waiting.length}). This one was not published. Await earlier calls of publish.`;
       throw new QuorateError('overloaded', message, { retryable: true });
     }
     const { timeoutMs } = this.db;
-    const call = new Call<void>({ timeoutMs: timeoutMs + causeWaitMs, signal: undefined });
-    this.#waiting.push({ json, keepMs, limit: timeLimit(timeoutMs), call });
+    const call = new Call<void>({ timeoutMs: timeoutMs + causeWaitMs, signal });
+    this.#waiting.push({ json, keepMs, limit: timeLimit(timeoutMs), signal, call });
     this.#waitingLength += json.length;
     // Fake timers may replace `queueMicrotask`, but not promises.
     if (!this.#isSending) void Promise.resolve().then(() => this.#sendAll());
@@ -100,9 +104,11 @@ class Publisher {
     if (this.#isInDoubt) {
       writes.push({ type: 'set', key: latest, value: String(number), ttlMs: cancelTtlMs });
     }
+    const signals = new Set(batch.map(({ signal }) => signal));
+    const [signal] = signals.size === 1 ? signals : [];
     await this.db.txn(
       { if: [{ key: latest, atLeast: number }], else: writes },
-      batch.at(-1)?.limit(),
+      { ...batch.at(-1)?.limit(), signal },
     );
   }
 }
@@ -110,12 +116,12 @@ class Publisher {
 const publishersByClient = new WeakMap<Client, Map<string, Publisher>>();
 
 /** All objects of a client for one topic share a publisher, and so an order. */
-export function publish(db: Client, keys: TopicKeys, json: string, keepMs: number): Promise<void> {
+export function publish(db: Client, keys: TopicKeys, json: string, terms: Terms): Promise<void> {
   checkContent('message', json, maxMessageBytes);
   const publishers = publishersByClient.get(db) ?? new Map<string, Publisher>();
   publishersByClient.set(db, publishers);
   const publisher =
     publishers.get(keys.count) ?? new Publisher(db, keys, () => publishers.delete(keys.count));
   publishers.set(keys.count, publisher);
-  return publisher.publish(json, keepMs);
+  return publisher.publish(json, terms);
 }

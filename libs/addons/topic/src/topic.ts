@@ -38,6 +38,16 @@ export interface Topic<T> {
 
 /** @throws QuorateError `invalid-argument` */
 export function topic<T = unknown>(db: Client, name: string, options: TopicOptions = {}): Topic<T> {
+  return abortableTopic(db, name, options);
+}
+
+/** @param abandoned aborts the open calls of `publish`, for which `close` of the client would wait */
+export function abortableTopic<T>(
+  db: Client,
+  name: string,
+  options: TopicOptions,
+  abandoned?: AbortSignal,
+): Topic<T> {
   must(isObject(db) && 'watch' in db, 'The first argument of topic must be a client.');
   must(
     typeof name === 'string' && /^[^/]{1,200}$/.test(name),
@@ -77,7 +87,9 @@ export function topic<T = unknown>(db: Client, name: string, options: TopicOptio
     async publish(data) {
       // `list.map(news.publish)` passes three arguments.
       must(arguments.length !== 2, 'publish takes only the message. Pass keepMs to topic.');
-      return db.keepOpen((open) => publish(open, keys, jsonOf(data), keepMs));
+      return db.keepOpen((open) =>
+        publish(open, keys, jsonOf(data), { keepMs, signal: abandoned }),
+      );
     },
 
     subscribe(subscription = {}) {

@@ -52,7 +52,11 @@ test.each([0, 2, 404.5, 4040])(
   "an action's own error with a response and the status %s is an ordinary error",
   (status) => {
     const cause = Object.assign(new Error('declined'), { status, response: 'no' });
-    const error = new RaftError('command-failed', 'declined', { outcome: 'not-applied', cause });
+    const error = new RaftError('command-failed', 'declined', {
+      outcome: 'not-applied',
+      retryable: false,
+      cause,
+    });
     expect(httpExceptionOf(error).getStatus()).toBe(422);
   },
 );

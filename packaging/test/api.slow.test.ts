@@ -1,5 +1,5 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
 import { Extractor, ExtractorConfig, ExtractorLogLevel } from '@microsoft/api-extractor';
 import { expect, it } from 'vitest';
 import { entriesWithBrowser, pathOf } from '../entries.js';
@@ -10,7 +10,7 @@ const dir = pathOf('packaging/dist');
 interface Report {
   readonly name: string;
   readonly entries: RegExp;
-  /** The workspaces whose types the report has. It only imports other types, such as those of zod. */
+  /** The folders in `libs` whose types the report has. It only imports other types, such as those of zod. */
   readonly libraries: readonly string[];
   /** Whether the report also has the base classes and types that an export names, but that no entry exports. */
   readonly includeForgottenExports: boolean;
@@ -22,7 +22,12 @@ const reports: Report[] = [
   {
     name: 'applications',
     entries: /^(?!raft)/,
-    libraries: ['client', 'contract', 'embed', 'jobs'],
+    libraries: [
+      'client',
+      'contract',
+      'embed',
+      ...readdirSync(pathOf('libs/addons')).map((name) => `addons/${name}`),
+    ],
     includeForgottenExports: true,
   },
 ];
@@ -36,9 +41,9 @@ function textOf({ name, entries, libraries, includeForgottenExports }: Report): 
   const file = writeModuleOf(entries);
   const paths = Object.fromEntries(
     libraries.flatMap((library) => [
-      [`@quorate/${library}`, [pathOf(`libs/${library}/dist/index.d.ts`)]],
+      [`@quorate/${basename(library)}`, [pathOf(`libs/${library}/dist/index.d.ts`)]],
       [
-        `@quorate/${library}/*`,
+        `@quorate/${basename(library)}/*`,
         ['*', '*/index'].map((path) => pathOf(`libs/${library}/dist/${path}.d.ts`)),
       ],
     ]),

@@ -8,7 +8,10 @@ import type { Entry } from './entry.js';
 /** Returns the new value for the present one, which is undefined if there is no such key. It may run several times. */
 export type Update<T> = (value: T | undefined) => T | Promise<T>;
 
-/** Runs a client's updates of one key one after the other, because all but one of those that run together would fail. */
+/**
+ * Runs a client's updates of one key one after the other, because all but one of those that run together would fail. A slow
+ * update keeps its turn until its time limit: if another passed it, it would have to start again, and could run out of time.
+ */
 export class UpdateQueues {
   /** The promise of a key resolves when its latest update and all before it have ended. */
   readonly #ends = new Map<string, Promise<void>>();
@@ -54,9 +57,11 @@ export function readAndWrite<T>(
   const last: { conflict?: QuorateError } = {};
   const attempt = async () => {
     const entry = await db.getEntry(key, deadline.terms(signal));
-    const value = await change(entry?.json() as T | undefined);
+    const whyLate = () => last.conflict ?? tooSlow(key);
+    const changing = change(entry?.json() as T | undefined);
+    const value = await inTime(changing, deadline.terms(signal), whyLate);
     // A write without time for its answer would leave the outcome unknown.
-    if (deadline.leftMs === 0) throw last.conflict ?? tooSlow(key);
+    if (deadline.leftMs === 0) throw whyLate();
     const write = { ttlMs, lease, keepTtl, fence, ifIndex: entry?.index ?? null };
     try {
       await db.setJson(key, value, { ...write, ...deadline.terms(signal) });
@@ -70,6 +75,22 @@ export function readAndWrite<T>(
   // An error of `change` ends the update, whatever its code.
   const mayRepeat = (error: unknown) => error !== undefined && error === last.conflict;
   return retry(attempt, { ...deadline.terms(signal), mayRepeat });
+}
+
+/** Waits for the result of a user's function, but ends at the time limit or the signal. A later result is ignored. */
+async function inTime<T>(
+  result: T | Promise<T>,
+  terms: CallTerms,
+  whyLate: () => QuorateError,
+): Promise<T> {
+  const settled = Promise.resolve(result);
+  const wait = new Call<void>(terms);
+  const end = () => wait.resolve();
+  settled.then(end, end);
+  await wait.result.catch((error: unknown) => {
+    throw hasCode(error, 'timeout') ? whyLate() : error;
+  });
+  return settled;
 }
 
 function tooSlow(key: string): QuorateError {

@@ -1,36 +1,19 @@
 import { spawnSync } from 'node:child_process';
-import { writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
 import { connect } from '@quorate/client';
 import { watchProgressMs } from '@quorate/contract';
-import { eventually, freePorts, Program, until } from '@quorate/test-kit';
+import { Program, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it, onTestFinished } from 'vitest';
 import { likeContainer } from './memory-limit.js';
+import { hasNginx, nginxBefore } from './nginx.js';
 
-const hasPrograms = ['nginx', 'curl'].every((name) => spawnSync(name, ['-V']).status === 0);
+const hasPrograms = hasNginx && spawnSync('curl', ['-V']).status === 0;
 
 function started(program: string, ...args: string[]) {
   const running = new Program(program, args);
   onTestFinished(() => running[Symbol.asyncDispose]());
   return running;
-}
-
-/** It has no settings but its addresses and files. */
-async function nginxBefore({ url, volumeDir }: NodeProcess): Promise<string> {
-  const [dir, address] = [dirname(volumeDir), `127.0.0.1:${await freePorts(1)}`];
-  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
-    (kind) => `${kind}_temp_path temp;`,
-  );
-  await writeFile(
-    join(dir, 'nginx.conf'),
-    `daemon off; master_process off; pid nginx.pid; events {}
-     http { access_log off; ${paths.join(' ')} server { listen ${address}; location / { proxy_pass ${url}; } } }`,
-  );
-  started('nginx', '-p', dir, '-c', 'nginx.conf', '-e', 'stderr');
-  await eventually(() => fetch(`http://${address}/status`));
-  return address;
 }
 
 it.runIf(hasPrograms)(
@@ -43,7 +26,7 @@ it.runIf(hasPrograms)(
       '-sN',
       '--noproxy',
       '*',
-      `${await nginxBefore(node)}/watch?prefix=config/`,
+      `${await nginxBefore(node.url)}/watch?prefix=config/`,
     );
     for (let count = 1; count <= 70_000 / watchProgressMs; count++) {
       await until(`progress ${count}`, () => curl.output.split('event: progress').length > count);

@@ -143,7 +143,7 @@ export interface WatchOptions extends FollowOptions {
   readonly after?: string | number | undefined;
   /** Whether to also yield `progress` events. They give you a newer `cursor` to store while nothing that you watch changes. */
   readonly progress?: boolean | undefined;
-  /** With false, the watch fails with `history-missing` instead of loading a `reset`. It needs `after`. Default true. */
+  /** With false, the watch fails with `history-missing` instead of loading a `reset`. It is ignored without `after`. Default true. */
   readonly reset?: boolean | undefined;
 }
 

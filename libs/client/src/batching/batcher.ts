@@ -7,10 +7,18 @@ import {
   TxnAnswer,
   Written,
 } from '@quorate/contract';
-import { QuorateError } from '../error.js';
+import { hasCode, QuorateError } from '../error.js';
+import { kindOf } from '../failures/failure-kind.js';
 import type { Endpoint, Schema } from '../http/endpoint.js';
 import { queryText, type Query } from '../http/urls.js';
-import { isRead, sizeOf, targetOf, type KeyCall, type KeySender } from '../keys/key-call.js';
+import {
+  isRead,
+  sizeOf,
+  targetOf,
+  type KeyCall,
+  type KeyOperation,
+  type KeySender,
+} from '../keys/key-call.js';
 import { sendSingly } from '../keys/single-requests.js';
 import { batchFailed } from '../legacy/older-node.js';
 import type { Effect } from '../routing/call.js';
@@ -197,26 +205,25 @@ class Batch {
 
   /** Gives a session and a sequence number to each write that lacks them. */
   async #number(node: Endpoint, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
-    let session: Session | null = null;
+    let session: Session | undefined;
     let numbered = 0;
-    for (const { operation, isOpen } of calls) {
-      if (!isOpen || operation.type === 'get' || operation.session !== undefined) continue;
-      if (isRead(operation)) continue;
-      if (numbered++ % maxSessionWrites === 0) session = await this.#takeSession(node, signal);
-      if (session === null) return;
-      operation.session = { id: session.id, sequence: session.nextSequence++ };
-    }
-  }
-
-  /** null if the cluster has no room for a session, or the token may not write. The batch is then sent without a session. */
-  async #takeSession(node: Endpoint, signal: AbortSignal): Promise<Session | null> {
     try {
-      const session = await this.pool.take(node, signal);
-      this.#sessions.set(session.id, session);
-      return session;
+      for (const { operation, isOpen } of calls) {
+        if (!isOpen || !needsSession(operation)) continue;
+        if (session === undefined || numbered % maxSessionWrites === 0) {
+          session = await this.pool.take(node, signal);
+          this.#sessions.set(session.id, session);
+        }
+        numbered++;
+        operation.session = { id: session.id, sequence: session.nextSequence++ };
+      }
     } catch (error) {
-      if (['overloaded', 'needs-writer'].includes((error as QuorateError).code)) return null;
-      throw error;
+      // The cluster has no room for a session, or the token may not write. The batch is then sent without a session.
+      if (hasCode(error, 'overloaded') || hasCode(error, 'needs-writer')) return;
+      if (kindOf(error) !== 'refused-for-now') throw error;
+      // The reads need no session.
+      const writes = calls.filter(({ operation }) => needsSession(operation));
+      for (const call of writes) call.reject(error as QuorateError);
     }
   }
 
@@ -262,6 +269,12 @@ class Batch {
     call.notHandled();
     return 'again';
   }
+}
+
+function needsSession(
+  operation: KeyOperation,
+): operation is Exclude<KeyOperation, { type: 'get' }> {
+  return operation.type !== 'get' && operation.session === undefined && !isRead(operation);
 }
 
 function hadNoRoom({ isRepeatable, failure }: KeyCall): boolean {

@@ -25,6 +25,23 @@ describe('calls at the same time', () => {
     expect(sizes(cluster)).toEqual([4]);
   });
 
+  it.each([
+    [503, 'older-member'],
+    [409, 'limit-reached'],
+  ])(
+    'include a read that succeeds although a session is refused with %i %s',
+    async (status, code) => {
+      const cluster = new FakeCluster();
+      cluster.intercept = ({ route }) =>
+        route === 'POST /sessions' ? refusal(status, code) : undefined;
+      const db = cluster.connect();
+      expect(await after(100, Promise.allSettled([db.set('a', '1'), db.get('b')]))).toMatchObject([
+        { reason: { code, outcome: 'not-applied' } },
+        { value: 'b' },
+      ]);
+    },
+  );
+
   it('are split by their number and by their size', async () => {
     const cluster = new FakeCluster();
     const db = cluster.connect();

@@ -5,7 +5,7 @@ import { checkKey } from '../keys/values.js';
 import type { Watched } from './events.js';
 
 /** By default, nginx refuses a URL of 8 KiB. */
-const maxQueryLength = 7000;
+export const maxQueryLength = 7000;
 
 /**
  * A node checks the names, too. These checks keep one wrong watch from failing a shared stream.
@@ -39,8 +39,6 @@ export function unionOf(parts: readonly { readonly selection: Selection }[]): Se
   return { prefix: all('prefix'), key: all('key'), lock: all('lock') };
 }
 
-export function fitsOneStream(selection: Selection): boolean {
-  return (
-    namesOf(selection).length <= maxWatchNames && queryText(selection).length <= maxQueryLength
-  );
+export function fitsOneStream(selection: Selection, maxLength = maxQueryLength): boolean {
+  return namesOf(selection).length <= maxWatchNames && queryText(selection).length <= maxLength;
 }

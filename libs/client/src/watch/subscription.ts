@@ -6,6 +6,7 @@ import {
   selects,
   type WatchedChange,
 } from '@quorate/contract';
+import { warnOnce } from '../arguments/warn-once.js';
 import { must, type QuorateError } from '../error.js';
 import { Entry } from '../keys/entry.js';
 import type { WatchOptions } from '../options.js';
@@ -35,17 +36,16 @@ export class Subscription {
     private readonly options: WatchOptions,
   ) {
     const { after } = options;
-    must(
-      after !== undefined || this.takesResets,
-      'A watch with reset: false needs the option after.',
-    );
+    if (after === undefined && options.reset === false) {
+      warnOnce('A watch without the option after ignores reset: false, and begins with a reset.');
+    }
     if (after === undefined) return;
     this.cursor = parseCursor(String(after));
     must(this.cursor !== null, `'${after}' is neither the cursor of an event nor a log index.`);
   }
 
   get takesResets(): boolean {
-    return this.options.reset !== false;
+    return this.options.reset !== false || this.options.after === undefined;
   }
 
   get isFull(): boolean {

@@ -293,3 +293,26 @@ it('refuses a wrong selection or cursor without a request', async () => {
   }
   expect(cluster.received).toEqual([]);
 });
+
+it('watches that a proxy finds too large for one stream get several, and only a watch that is too large alone fails', async () => {
+  const { cluster, db, open } = setUp();
+  const { intercept } = cluster;
+  cluster.intercept = (request) =>
+    request.query.length > 1000 ? new Response('', { status: 414 }) : intercept(request);
+  const names = ['a'.repeat(400), 'b'.repeat(400), 'c'.repeat(400), 'd'.repeat(1000)];
+  const loops = await Promise.all(names.map((name) => collect(db.watch(name))));
+  const endings = [];
+  for (const { ended } of loops) endings.push(await after(100, ended));
+  expect(endings).toMatchObject(['open', 'open', 'open', { code: 'not-a-node', status: 414 }]);
+  expect(open().flatMap(({ query }) => query.getAll('prefix'))).toEqual(names.slice(0, 3));
+});
+
+it('a watch without a cursor begins with a reset, also with reset: false', async () => {
+  const { db, last } = setUp();
+  const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+  onTestFinished(() => warned.mockRestore());
+  const { seen } = await collect(db.watch('a', { reset: false }));
+  await last().send(reset(1));
+  expect(seen).toMatchObject([{ type: 'reset' }]);
+  expect(warned).toHaveBeenCalledOnce();
+});

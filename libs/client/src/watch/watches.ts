@@ -1,14 +1,15 @@
-import { cursorText, type Cursor } from '@quorate/contract';
+import { cursorText, type Cursor, type Selection } from '@quorate/contract';
 import { asQuorateError, closedError, QuorateError } from '../error.js';
-import { isTemporary } from '../failures/failure-kind.js';
+import { isSizeStatus, isTemporary } from '../failures/failure-kind.js';
 import { backoffMs } from '../failures/retry.js';
+import { queryText } from '../http/urls.js';
 import type { WatchOptions } from '../options.js';
 import { onAbort } from '../routing/on-abort.js';
 import { callAlone, type Router } from '../routing/router.js';
 import { pause } from '../time/pause.js';
 import type { Watched, WatchEvent } from './events.js';
 import { type EventListener, readEvents, type Received } from './read-events.js';
-import { fitsOneStream, selectionOf, unionOf } from './selections.js';
+import { fitsOneStream, maxQueryLength, selectionOf, unionOf } from './selections.js';
 import { Subscription } from './subscription.js';
 
 const backoff = { firstMs: 24, maxMs: 750 };
@@ -23,6 +24,8 @@ export class Watches implements StreamOwner {
   readonly #all = new Set<Subscription>();
   readonly #waiting = new Set<Subscription>();
   #streams: SharedStream[] = [];
+  /** The longest query of a stream for several watches. */
+  #maxSharedLength = maxQueryLength;
   #isScheduled = false;
   #isClosed = false;
 
@@ -77,6 +80,10 @@ export class Watches implements StreamOwner {
     this.changed();
   }
 
+  foundTooLarge(selection: Selection): void {
+    this.#maxSharedLength = Math.min(this.#maxSharedLength, queryText(selection).length / 2);
+  }
+
   #end(subscription: Subscription): void {
     subscription.end();
     this.#all.delete(subscription);
@@ -101,7 +108,7 @@ export class Watches implements StreamOwner {
       if (startOf(next) !== startOf(first)) continue;
       if (next !== first && (first.startsAlone || next.startsAlone)) continue;
       selection = unionOf([{ selection }, next]);
-      if (!fitsOneStream(selection)) break;
+      if (next !== first && !fitsOneStream(selection, this.#maxSharedLength)) break;
       group.push(next);
       this.#waiting.delete(next);
     }
@@ -115,7 +122,7 @@ export class Watches implements StreamOwner {
       .sort((a, b) => a.subscriptions.size - b.subscriptions.size);
     if (one === undefined || one.clusterId !== other?.clusterId) return false;
     const both = [...one.subscriptions, ...other.subscriptions];
-    if (!fitsOneStream(unionOf(both))) return false;
+    if (!fitsOneStream(unionOf(both), this.#maxSharedLength)) return false;
     one.close();
     other.close();
     this.#streams.push(new SharedStream(this, both, one.clusterId));
@@ -131,6 +138,8 @@ interface StreamOwner {
   changed(): void;
   /** Gives a subscription that has left its stream a new stream. */
   attach(subscription: Subscription): void;
+  /** A proxy has refused the size of this selection, so later streams must have fewer subscriptions. */
+  foundTooLarge(selection: Selection): void;
 }
 
 /**
@@ -229,6 +238,8 @@ class SharedStream implements EventListener {
   }
 
   #lost(error: QuorateError): void {
+    const isTooLarge = this.#wasShared && isSizeStatus(error.status);
+    if (isTooLarge) this.owner.foundTooLarge(unionOf([...this.subscriptions]));
     for (const subscription of this.subscriptions) {
       // Without any answer so far, the URLs may be wrong. Waiting would only hide that.
       if (isTemporary(error) && subscription.wasConnected) {
@@ -237,8 +248,10 @@ class SharedStream implements EventListener {
       }
       this.remove(subscription);
       // A node refuses the whole stream for one name, which must not end the other watches.
-      if (error.code === 'outside-limits' && this.#wasShared) {
-        subscription.startsAlone = subscription.isDetached = true;
+      const isForOneName = this.#wasShared && error.code === 'outside-limits';
+      if (isForOneName || isTooLarge) {
+        subscription.startsAlone ||= isForOneName;
+        subscription.isDetached = true;
         this.owner.attach(subscription);
       } else subscription.fail(error);
     }

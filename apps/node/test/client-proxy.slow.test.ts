@@ -1,0 +1,54 @@
+import { connect } from '@quorate/client';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { linked } from './client-kinds.js';
+import { hasNginx, nginxBefore } from './nginx.js';
+
+let url: string;
+
+beforeAll(async () => {
+  const cluster = await Cluster.start(HostedNode, 1);
+  ({ url } = await cluster.settled());
+  return () => cluster[Symbol.asyncDispose]();
+});
+
+const passingChannels = () => `location = /channel {
+  proxy_pass ${url}; proxy_http_version 1.1; proxy_set_header Host $host;
+  proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade;
+}`;
+
+it.runIf(hasNginx).each([
+  ['over HTTP', false],
+  ['with a channel', true],
+])(
+  "behind nginx's limit of 1 MB, a refusal fails only the call that caused it, %s",
+  async (name, waitsForChannel) => {
+    const address = await nginxBefore(url, waitsForChannel ? passingChannels() : '');
+    const root = connect(`http://${address}`, { discover: false });
+    onTestFinished(() => root.close());
+    const db = linked(root, undefined, { waitsForChannel }).withPrefix(name);
+    const setAll = (value: string, ...keys: string[]) =>
+      db.txn({ then: keys.map((key) => ({ type: 'set', key, value })) });
+    const tooLarge = { code: 'not-a-node', status: 413, outcome: 'not-applied' };
+    // In JSON, each of these characters takes six bytes. So such calls begin in a batch with others.
+    const escaped = '\u0001'.repeat(200_000);
+    const others: [() => Promise<unknown>, object][] = [
+      [() => setAll('x'.repeat(600_000), 'refused/a', 'refused/b'), { reason: tooLarge }],
+      [() => setAll(escaped, 'refused/c'), { reason: tooLarge }],
+      [() => db.set('escaped', escaped), { status: 'fulfilled' }],
+      [() => db.set('bytes', new Uint8Array(900_000).fill(255)), { status: 'fulfilled' }],
+      [() => db.set('refused/d', '', { ifIndex: 1 }), { reason: { code: 'condition-failed' } }],
+      [() => db.set('refused/e', '', { lease: 1 }), { reason: { code: 'lease-not-found' } }],
+    ];
+    const small = () => Array.from({ length: 20 }, () => db.increment('counter'));
+    const counts = [];
+    for (const [other, ending] of others) {
+      const [before, settled, after] = [small(), Promise.allSettled([other()]), small()];
+      counts.push(...(await Promise.all([...before, ...after])));
+      expect(await settled).toMatchObject([ending]);
+    }
+    expect(counts.toSorted((a, b) => a - b)).toEqual(counts.map((_, i) => i + 1));
+    expect(await db.count('refused/')).toBe(0);
+  },
+);

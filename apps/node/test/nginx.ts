@@ -1,0 +1,30 @@
+import { spawnSync } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { eventually, freePorts, Program, temporaryFolder } from '@quorate/test-kit';
+import { onTestFinished } from 'vitest';
+
+export const hasNginx = spawnSync('nginx', ['-V']).status === 0;
+
+/**
+ * Runs nginx until the end of the test, and returns its address. It has no settings but its addresses and files.
+ * @param locations further blocks for its server
+ */
+export async function nginxBefore(url: string, locations = ''): Promise<string> {
+  const [dir, address] = [temporaryFolder(onTestFinished), `127.0.0.1:${await freePorts(1)}`];
+  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
+    (kind) => `${kind}_temp_path temp;`,
+  );
+  await writeFile(
+    join(dir, 'nginx.conf'),
+    `daemon off; master_process off; pid nginx.pid; events {}
+     http {
+       access_log off; ${paths.join(' ')}
+       server { listen ${address}; location / { proxy_pass ${url}; } ${locations} }
+     }`,
+  );
+  const nginx = new Program('nginx', ['-p', dir, '-c', 'nginx.conf', '-e', 'stderr']);
+  onTestFinished(() => nginx[Symbol.asyncDispose]());
+  await eventually(() => fetch(`http://${address}/status`));
+  return address;
+}

@@ -177,7 +177,7 @@ export class Client extends ClusterCalls {
 
   /** Succeeds even if there is no such key. */
   async remove(key: string, options: WriteOptions = {}): Promise<Removed> {
-    checkOptions('remove', options, { isCallback: arguments.length > 2 });
+    checkOptions('remove', options);
     return this.#perform(
       { type: 'remove', key, ...conditionOf(options), ...fenceOf(options) },
       options,
@@ -210,7 +210,7 @@ export class Client extends ClusterCalls {
     prefix: string,
     options: RemovePrefixOptions = {},
   ): Promise<{ removed: number }> {
-    checkOptions('removePrefix', options, { isCallback: arguments.length > 2 });
+    checkOptions('removePrefix', options);
     const full = this.scope.full(prefix, 'prefix');
     must(
       prefix !== '' || options.all === true,
@@ -280,11 +280,11 @@ export class Client extends ClusterCalls {
    * the other calls return false while that key exists.
    */
   async once(key: string, options: OnceOptions = {}): Promise<boolean> {
-    checkOptions('once', options, { isCallback: arguments.length > 2 });
+    checkOptions('once', options);
     checkKey(key);
-    const { ttlMs = defaultClaimTtlMs } = options;
+    const { ttlMs = defaultClaimTtlMs, fence, signal, timeoutMs } = options;
     try {
-      await this.#set(`once/${key}`, '', { ...options, ttlMs, ifAbsent: true });
+      await this.#set(`once/${key}`, '', { ttlMs, fence, signal, timeoutMs, ifAbsent: true });
       return true;
     } catch (error) {
       if (hasCode(error, 'condition-failed')) return false;
@@ -347,7 +347,7 @@ export class Client extends ClusterCalls {
   /** Takes a lock from its holder, which may still be working. It needs the role `operator`. */
   async unlock(name: string, options: UnlockOptions = {}): Promise<Removed> {
     checkOptions('unlock', options);
-    if ('ifToken' in options && options.ifToken === undefined) {
+    if (Object.hasOwn(options, 'ifToken') && options.ifToken === undefined) {
       warnOnce('unlock with ifToken: undefined takes the lock from any holder.');
     }
     return this.#locks.unlock(this.#lockName(name), options.ifToken, this.terms(options));

@@ -106,7 +106,7 @@ export abstract class ClusterCalls {
 
   /** Calls any other route that answers with JSON. A change is sent again only if it was surely not applied. */
   async request<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions = {}): Promise<T> {
-    checkOptions('request', options, { isRead: effectOf({ ...request }) === 'read' });
+    checkOptions('request', options);
     if (!this.nodes.isRemote) throw needsServer('request()');
     checkRequest(request);
     must(
@@ -124,7 +124,7 @@ export abstract class ClusterCalls {
    * answer.
    */
   async download(request: HttpRequest, options: CallOptions = {}): Promise<Download> {
-    checkOptions('download', options, { isRead: effectOf({ ...request }) === 'read' });
+    checkOptions('download', options);
     if (!this.nodes.isRemote) throw needsServer('download()');
     checkRequest(request);
     return this.#download(request, options, ({ headers }) => ({ headers }));

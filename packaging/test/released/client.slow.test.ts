@@ -1,7 +1,6 @@
 import { fc, runs } from '@quorate/test-kit/properties';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Client } from '../../../libs/client/dist/index.js';
-import { intendedCalls } from './differences.js';
 import { ignoreWarnings, packageIn, presentFolder, releases } from './packages.js';
 
 const ttlMs = 600_000;
@@ -68,6 +67,8 @@ const option = fc.constantFrom<object>(
     { requestId: 1 },
     { version: 2 },
     { ifabsent: true },
+    { ttl: 60 },
+    { reset: false },
   ],
 );
 const anyCall = fc.record({
@@ -102,7 +103,6 @@ it.each(releases)(
     const property = fc.asyncProperty(fc.array(anyCall, { minLength: 1 }), async (all) => {
       for (const db of [earlier, present]) await db.removePrefix('', { all: true });
       for (const call of all) {
-        if (Object.values(intendedCalls).some((applies) => applies(call.options))) continue;
         const run = async (db: Client) =>
           comparable([await calls[call.name]!(db, call), await itemsOf(db.list())]) as object;
         // A call that is refused changes nothing, so the two stores stay equal.

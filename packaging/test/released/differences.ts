@@ -36,8 +36,3 @@ export const intendedActions: Record<string, (action: ActionCase) => boolean> = 
     (steps.includes('readPrototype') ||
       (steps.includes('instanceOf') && steps.includes('walkPrototypes'))),
 };
-
-export const intendedCalls: Record<string, (options: object) => boolean> = {
-  'a write is refused if it would lose a misspelt condition, which 0.2 ignored': (options) =>
-    'ifabsent' in options,
-};

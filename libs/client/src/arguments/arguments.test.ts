@@ -85,16 +85,21 @@ it('each method of the client has a list of its options', () => {
 });
 
 describe.each(Object.keys(calls) as CallName[])('%s', (name) => {
-  const writes = /^(set|update|touch|txn|increment|once|lease|lock|campaign)/.test(name);
-  const changes = writes || /^(remove|unlock|changeMembers|transferLeadership)/.test(name);
-
-  it('refuses an expiry or a condition that it would lose, before it sends anything', async () => {
-    const { cluster, call } = setUp();
-    if (writes) expect(await call(name, { ttl: 60 })).toMatchObject(refused('ttlMs'));
-    const conditions = [{ ifMatch: 7 }, { version: 7 }, 60, 'NX', [], new AbortController().signal];
-    for (const options of changes ? [...conditions, null] : [null]) {
-      expect(await call(name, options)).toMatchObject({ code: 'invalid-argument' });
+  it('ignores what looks like an expiry or a condition, with a warning', async () => {
+    const { db, call, warnings } = setUp();
+    const ignored = [{ ttlSeconds: 60 }, { ifVersion: 7 }, { revision: 7 }];
+    // These two need an object for their own options.
+    const others = /^(touch|increment)$/.test(name) ? [] : [true, 'NX', [], AbortSignal.abort()];
+    for (const options of [...ignored, ...others]) {
+      expect(await call(name, options)).not.toMatchObject({ code: 'invalid-argument' });
     }
+    expect(warnings).toHaveLength(ignored.length + others.length);
+    await after(0, db.close());
+  });
+
+  it('refuses null in place of its options, before it sends anything', async () => {
+    const { cluster, call } = setUp();
+    expect(await call(name, null)).toMatchObject({ code: 'invalid-argument' });
     expect(cluster.received).toEqual([]);
   });
 
@@ -108,17 +113,20 @@ describe.each(Object.keys(calls) as CallName[])('%s', (name) => {
 });
 
 it.each([
-  ['ttlMs', 'ttl TTL ttlSeconds ttl_ms EX px EXAT PXAT expiration expireIn expiresAt maxAge'],
+  ['ttlMs', 'ttl TTL ttlSec ttl_ms EX px EXAT PXAT expiration expireIn expiresAt maxAge'],
   ['lease', 'leaseId'],
   ['keepTtl', 'KEEPTTL keepTTL ignoreLease'],
   ['ifAbsent', 'NX nx ifabsent ifNoneMatch If-None-Match ifNotExists onlyIfAbsent overwrite'],
   ['ifIndex', 'ifMatch if-match etag cas versionstamp version index mod_revision prevIndex'],
   ['fence', 'lock fencingToken'],
   ['txn', 'XX IFEQ condition if ifExists ifValue prevValue check compare expected'],
-])('set names %s as the right spelling of %s', async (ours, theirs) => {
-  const { call } = setUp();
+])('set warns that its name is %s, and ignores %s', async (ours, theirs) => {
+  const { cluster, call, warnings } = setUp();
   for (const name of theirs.split(' ')) {
-    expect(await call('set', { [name]: 1 }), name).toMatchObject(refused(ours));
+    await call('set', { [name]: 1 });
+    expect(warnings.pop(), name).toContain(ours);
+    const [sent] = cluster.to('POST /batch').at(-1)!.operations;
+    expect(Object.keys(sent!).sort()).toEqual(['encoding', 'key', 'session', 'type', 'value']);
   }
 });
 
@@ -134,6 +142,14 @@ it.each<[CallName, object, string]>([
   ['unlock', { token: 7 }, 'ifToken'],
   ['changeMembers', { ifIndex: 7 }, 'expectedIndex'],
   ['set', { headers: { 'If-Match': '"7"' } }, 'ifIndex'],
+])('%s warns of %j, and says %j', async (name, options, advice) => {
+  const { db, call, warnings } = setUp();
+  expect(await call(name, options)).not.toMatchObject({ code: 'invalid-argument' });
+  expect(warnings).toEqual([expect.stringContaining(advice)]);
+  await after(0, db.close());
+});
+
+it.each<[CallName, object, string]>([
   ['set', { ifAbsent: 'false' }, 'boolean'],
   ['get', { timeoutMs: '5s' }, 'number'],
   ['get', { signal: new AbortController() }, 'AbortSignal'],
@@ -145,7 +161,6 @@ it.each<[CallName, object, string]>([
 it.each<[string, (db: Client) => unknown]>([
   ['Promise', (db) => db.setJson('a', Promise.resolve(1))],
   ['Map', (db) => db.setJson('a', new Map([['b', 1]]))],
-  ['set or increment', (db) => db.download({ method: 'PUT', path: '/kv/a' }, { ttl: 1 } as never)],
   ['first argument', () => connect({ hosts: 'http://n1' } as never)],
   ['list', (db) => db.changeMembers({ type: 'remove', id: 'n1' } as never)],
   ['id', (db) => db.transferLeadership({ to: 'n1' } as never)],
@@ -163,6 +178,7 @@ it.each<[string, (db: Client) => unknown]>([
 it.each<[string, (db: Client) => unknown]>([
   ['no option fence', (db) => db.get('a', { fence } as never)],
   ['lock has no option fence', (db) => db.lock('b', work, { fence } as never)],
+  ['set or increment', (db) => db.download({ method: 'PUT', path: '/kv/a' }, { ttl: 1 } as never)],
   ['any holder', (db) => db.unlock('a', { ifToken: undefined })],
   ['discover of connect', () => connect('http://n1', { discover: 'false' } as never)],
   ['maxStaleMs', (db) => db.get('a', { consistency: 'local', maxStaleMs: 10 })],

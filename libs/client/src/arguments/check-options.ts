@@ -1,9 +1,7 @@
 import { must, QuorateError } from '../error.js';
 import { type Habit, habitOf } from './habits.js';
-import { type CallName, type Kind, knownOptions, type OptionType } from './known-options.js';
+import { type CallName, knownOptions, type OptionType } from './known-options.js';
 import { warnOnce } from './warn-once.js';
-
-const takesNoFence = new Set<CallName>(['lock', 'campaign', 'lease']);
 
 const keepTtl = [/^(keep_?ttl|ignore_?lease)$/i, 'keepTtl: true'] as const;
 
@@ -16,31 +14,23 @@ const otherNames: Partial<Record<CallName, readonly (readonly [RegExp, usage: st
 };
 
 /**
- * Makes sure that a call ignores no option without a warning. A change is refused if it would lose what looks like an
- * expiry or a condition.
- * @param use `isCallback`: the method has got more arguments than it takes, as from `keys.map(db.remove, db)`
- * @throws QuorateError `invalid-argument`
+ * Makes sure that a call ignores no option without a warning. What an unknown option looks like decides only the advice.
+ * @throws QuorateError `invalid-argument` for null, and for a known option of the wrong type
  */
-export function checkOptions(
-  call: CallName,
-  options: unknown,
-  use?: { readonly isCallback?: boolean; readonly isRead?: boolean },
-): void {
-  const { types } = knownOptions[call];
-  const kind = use?.isRead ? 'read' : knownOptions[call].kind;
+export function checkOptions(call: CallName, options: unknown): void {
   if (!isOptions(options)) {
     const message = `The options of ${call} must be an object with ${namesOf(call)}, not ${tagOf(options)}.`;
-    // In `set(key, value, 60)` and `remove(key, 7)`, the number is meant as an expiry or a condition.
-    const isHarmless = kind === 'read' || use?.isCallback === true;
-    if (!isHarmless || options === null || options === undefined) refuse(message);
+    if (options === null || options === undefined) refuse(message);
+    // `keys.map(db.remove, db)` passes a number here.
     return warnOnce(`${message} The argument is ignored.`);
   }
   for (const name in options) {
     const value = options[name];
     if (value === undefined) continue;
-    const type = types.get(name);
-    if (type === undefined) reportUnknown(call, kind, name, value);
-    else if (value !== null && !hasType(value, type)) reportType(call, name, value, type);
+    const type = knownOptions[call].types.get(name);
+    if (type === undefined) {
+      warnOnce(`${call} has no option ${name}, and ignores it. ${adviceFor(call, name, value)}`);
+    } else if (value !== null && !hasType(value, type)) reportType(call, name, value, type);
   }
 }
 
@@ -93,22 +83,14 @@ function reportType(call: CallName, name: string, value: unknown, type: OptionTy
   } else refuse(message);
 }
 
-function reportUnknown(call: CallName, kind: Kind, name: string, value: unknown): void {
+function adviceFor(call: CallName, name: string, value: unknown): string {
   const meant = otherNames[call]?.find(([pattern]) => pattern.test(name));
-  if (meant !== undefined) refuse(`${call} has no option ${name}. Use ${meant[1]}.`);
-  const habits = (name === 'headers' ? namesIn(value) : [name]).flatMap(
+  if (meant !== undefined) return `Use ${meant[1]}.`;
+  const [habit] = (name === 'headers' ? namesIn(value) : [name]).flatMap(
     (one) => habitOf(one) ?? [],
   );
-  const lost = habits.find((habit) => wouldLose(call, kind, habit));
-  if (lost !== undefined) refuse(`${call} has no option ${name}. ${adviceOn(call, lost)}`);
-  warnOnce(`${call} has no option ${name}, and ignores it. Its options are ${namesOf(call)}.`);
-}
-
-/** Programs pass one object of options to all their calls, so an option that means nothing to a call is harmless. */
-function wouldLose(call: CallName, kind: Kind, habit: Habit): boolean {
-  // Programs also pass a grant on for its signal, and its fence means nothing to a further lock.
-  if (habit.option === 'fence' && takesNoFence.has(call)) return false;
-  return kind === 'write' || (kind === 'change' && !isLifetime(habit));
+  if (habit !== undefined && knownOptions[call].kind === 'write') return adviceOn(call, habit);
+  return `Its options are ${namesOf(call)}.`;
 }
 
 function isLifetime({ option }: Habit): boolean {

@@ -27,8 +27,8 @@ import type {
 /** `numeric`: a number, which also works as text. `other`: the code that uses the option checks its value. */
 export type OptionType = 'boolean' | 'number' | 'numeric' | 'function' | 'AbortSignal' | 'other';
 
-/** A `write` can lose an expiry or a condition, and a `change` only a condition. A `read` or a `connect` loses neither. */
-export type Kind = 'read' | 'change' | 'write';
+/** Only a `write` can lose an expiry or a condition. `connect` counts as a `read`. */
+type Kind = 'read' | 'write';
 
 export interface KnownOptions {
   readonly kind: Kind;
@@ -84,15 +84,15 @@ export const knownOptions = {
   setJson: set,
   update: known<UpdateOptions>('write', { ...lifetime, keepTtl: 'boolean', ...fenced }),
   touch: known<TouchOptions>('write', { ...lifetime, ...fenced }),
-  remove: known<WriteOptions>('change', write),
-  removePrefix: known<RemovePrefixOptions>('change', { all: 'boolean', ...fenced }),
+  remove: known<WriteOptions>('write', write),
+  removePrefix: known<RemovePrefixOptions>('write', { all: 'boolean', ...fenced }),
   txn: plainWrite,
   increment: known<IncrementOptions>('write', { by: 'number', ...lifetime, ...fenced }),
   once: known<OnceOptions>('write', { ttlMs: 'number', ...fenced }),
   lease: known<LeaseOptions>('write', lease),
   lock: known<LockOptions>('write', { lease: 'other', waitMs: 'number', ...campaign }),
   campaign: known<CampaignOptions>('write', campaign),
-  unlock: known<UnlockOptions>('change', { ifToken: 'number', ...call }),
+  unlock: known<UnlockOptions>('write', { ifToken: 'number', ...call }),
   watch: known<WatchOptions>('read', {
     after: 'other',
     progress: 'boolean',
@@ -104,12 +104,12 @@ export const knownOptions = {
   usage: known<UsageOptions>('read', { limit: 'number', ...reading }),
   limits: read,
   setLimit: plainWrite,
-  removeLimit: known<CallOptions>('change', call),
+  removeLimit: plainWrite,
   status: plainRead,
   members: plainRead,
   memberStatuses: plainRead,
-  changeMembers: known<ChangeMembersOptions>('change', { expectedIndex: 'number', ...call }),
-  transferLeadership: known<CallOptions>('change', call),
+  changeMembers: known<ChangeMembersOptions>('write', { expectedIndex: 'number', ...call }),
+  transferLeadership: plainWrite,
   request: plainWrite,
   download: plainWrite,
 };

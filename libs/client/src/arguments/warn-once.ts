@@ -1,12 +1,17 @@
 import { hasNodeFunctions } from '../runtime.js';
 
-const maxWarnings = 100;
+const maxWarnings = 1000;
 const warned = new Set<string>();
 
 /** Names a likely mistake, once in a process. The call continues. */
 export function warnOnce(message: string): void {
   if (warned.has(message) || warned.size >= maxWarnings) return;
   warned.add(message);
+  warn(message);
+  if (warned.size === maxWarnings) warn(`After ${maxWarnings} warnings, no more are shown.`);
+}
+
+function warn(message: string): void {
   // A browser has no process, and a bundler may add one without this method.
   if (
     hasNodeFunctions() &&

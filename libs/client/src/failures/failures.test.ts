@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { QuorateError } from '../error.js';
-import { after, FakeCluster, systemError } from '../test/fake-cluster.js';
+import { after, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
 import type { Terms } from '../time/deadline.js';
 import { isRefusal, kindOf } from './failure-kind.js';
 import { retry } from './retry.js';
@@ -67,8 +67,8 @@ describe('retry', () => {
   });
 
   it('does not repeat a refusal', async () => {
-    const refusal = failure('quota-exceeded');
-    expect(await after(0, retry(failing(refusal)))).toBe(refusal);
+    const full = failure('quota-exceeded');
+    expect(await after(0, retry(failing(full)))).toBe(full);
   });
 
   it('keeps the doubt of an earlier call', async () => {
@@ -85,5 +85,26 @@ describe('retry', () => {
     await after(5000, ending);
     control.abort();
     expect(await after(0, ending)).toMatchObject({ code: 'aborted' });
+  });
+});
+
+describe("the words of an error's message", () => {
+  it.each(['bad port', 'other'])(
+    'such as %j do not decide the outcome of a write',
+    async (words) => {
+      const cluster = new FakeCluster();
+      cluster.answer('DELETE /kv', new Error(words));
+      const error = await after(100, cluster.connect().removePrefix('a'));
+      expect(error).toMatchObject({ code: 'unreachable', outcome: 'unknown' });
+    },
+  );
+
+  it("do not make a node older if they come from the user's request", async () => {
+    const cluster = new FakeCluster();
+    const message = "This route has no parameter 'no parameter 'reverse''.";
+    cluster.answer('GET /kv', refusal(400, 'bad-request', { message }));
+    const request = { path: '/kv', query: { "no parameter 'reverse'": 1 } };
+    const error = await after(100, cluster.connect().download(request));
+    expect(error).toMatchObject({ code: 'bad-request' });
   });
 });

@@ -22,8 +22,7 @@ export function networkError(url: string, cause: unknown, isSent = false): Quora
   if (!isSent && speaksNoTls.test(code)) {
     return new QuorateError('tls', `${url} does not use TLS. Try http://.`, { url, cause });
   }
-  // `fetch` refuses the ports of some other protocols, with this message and no code.
-  const isUnsent = neverSent.test(code) || syscall === 'connect' || message === 'bad port';
+  const isUnsent = neverSent.test(code) || syscall === 'connect';
   const reason = /^E[A-Z_]+$/.test(code) ? code : message;
   return new QuorateError('unreachable', `No answer from ${url} (${reason}).`, {
     outcome: isUnsent && !isSent ? 'not-applied' : 'unknown',

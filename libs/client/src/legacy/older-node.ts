@@ -15,6 +15,8 @@ import type { Call, CallTerms } from '../routing/call.js';
 export const upgradeMs = 5000;
 /** Older nodes refuse these on `/kv`. */
 const newerParameters = ['ttlMs', 'lease', 'lock'];
+/** How older nodes begin this refusal. A text of the user's can only come later in a message. */
+const reverseIsUnknown = /^(This route|GET \S+) has no parameter 'reverse'\./;
 /** The parts of a lock's name that a proxy may alter in a path. */
 const alterable = /(^|\/)(\/|\.\.?(\/|$))/;
 
@@ -34,8 +36,7 @@ export function mayLackParameter({ path, query }: HttpRequest, error: unknown): 
 
 /** Returns `older-member` if the node has refused the parameter `reverse`, and any other error as it is. */
 export function explainMissingReverse(cause: QuorateError): QuorateError {
-  const isUnknown =
-    cause.code === 'bad-request' && cause.message.includes("no parameter 'reverse'");
+  const isUnknown = cause.code === 'bad-request' && reverseIsUnknown.test(cause.message);
   return isUnknown ? lacksReverse(cause.url) : cause;
 }
 

@@ -1,4 +1,5 @@
 import { QuorateError } from '../error.js';
+import { Deadline } from '../time/deadline.js';
 
 export interface Download {
   readonly headers: Headers;
@@ -40,7 +41,7 @@ export function wholeBody(
       const abort = () => stop(failure('aborted', 'was aborted', signal?.reason));
       const silent = () => stop(failure('timeout', `was silent for ${silenceMs} ms`));
       if (signal?.aborted === true) abort();
-      const timer = setTimeout(silent, silenceMs);
+      const silence = new Deadline(silenceMs, silent);
       signal?.addEventListener('abort', abort);
       try {
         const { done, value } = await reader.read();
@@ -51,7 +52,7 @@ export function wholeBody(
       } catch (cause) {
         stop(failure('incomplete', 'ended early', cause));
       } finally {
-        clearTimeout(timer);
+        silence.stop();
         signal?.removeEventListener('abort', abort);
       }
     },

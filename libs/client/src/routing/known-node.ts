@@ -11,6 +11,7 @@ import {
   refuseIfOlder,
   upgradeMs,
 } from '../legacy/older-node.js';
+import { Deadline } from '../time/deadline.js';
 import { type OwnCluster, Report } from './own-cluster.js';
 
 /** A node that does not report its status in this time counts as unreachable. */
@@ -157,10 +158,8 @@ export class KnownNode extends Endpoint {
   }
 
   async #askStatus(control: AbortController): Promise<void> {
-    const timer = setTimeout(
-      () => control.abort(`silent for ${probeTimeoutMs} ms`),
-      probeTimeoutMs,
-    );
+    const giveUp = () => control.abort(`silent for ${probeTimeoutMs} ms`);
+    const deadline = new Deadline(probeTimeoutMs, giveUp);
     try {
       this.report = await this.json({ path: '/status' }, Report, control.signal);
       this.clusterId = this.report.clusterId ?? this.clusterId;
@@ -173,7 +172,7 @@ export class KnownNode extends Endpoint {
       this.reportedAt = null;
       this.failure = asQuorateError(error, this.url);
     } finally {
-      clearTimeout(timer);
+      deadline.stop();
       this.#probe = null;
     }
   }

@@ -2,6 +2,7 @@ import { QuorateError } from '../error.js';
 import type { Connection } from '../http/endpoint.js';
 import { baseUrl, isEncrypted, isLoopback } from '../http/urls.js';
 import type { ConnectOptions } from '../options.js';
+import { waitAtMost } from '../time/pause.js';
 import { KnownNode } from './known-node.js';
 import { onAbort } from './on-abort.js';
 import { OwnCluster } from './own-cluster.js';
@@ -85,13 +86,7 @@ export class Nodes {
   async firstReports(maxMs: number): Promise<void> {
     const unknown = this.given.filter(({ report, failure }) => report === null && failure === null);
     const probes = unknown.filter(({ isProbed }) => isProbed).map((node) => node.probe());
-    if (probes.length === 0) return;
-    await new Promise<unknown>((resolve) => {
-      const timer = setTimeout(resolve, maxMs);
-      void Promise.all(probes)
-        .then(resolve)
-        .then(() => clearTimeout(timer));
-    });
+    if (probes.length > 0) await waitAtMost(maxMs, Promise.all(probes));
   }
 
   hasBetter(present: KnownNode, target: Target, avoided: ReadonlySet<KnownNode>): boolean {

@@ -1,15 +1,22 @@
+import { join } from 'node:path';
 import {
   freePorts,
   packBuiltPackage,
   Program,
+  releasedCheckout,
   samplesOf,
   temporaryFolder,
   userEnvironment,
 } from '@quorate/test-kit';
+import { tutorialPage } from '@quorate/test-kit/page-programs';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 
 const project = temporaryFolder(afterAll);
-const [install, ...tutorial] = samplesOf('docs/applications/first-app.md', 'code', 'shell');
+const [install] = samplesOf(tutorialPage, 'shell');
+const tutorials = [
+  { name: 'the tutorial', page: tutorialPage },
+  { name: 'the tutorial of 0.4', page: join(await releasedCheckout('7766f20a'), tutorialPage) },
+];
 
 /** The package has no dependencies, so npm needs no registry. */
 const env = { ...userEnvironment, npm_config_offline: 'true' };
@@ -46,14 +53,18 @@ beforeAll(async () => {
   await outputOf(shellWith(install!));
 });
 
-it('the tutorial works with the packed package, and each command prints what its comment says', async () => {
-  const steps = (await withFreePorts(tutorial)).map(asCommand).join('');
-  const output = await outputOf(terminalWith(steps));
-  const comments: string[] = steps.match(/(?<= # ).*/g)!;
-  const answers = output.split('\n').filter((line) => comments.includes(line));
-  expect(answers, output).toEqual(comments);
-  expect(output).toMatch(/ pass 1$/m);
-});
+it.each(tutorials)(
+  '$name works with the packed package, and each command prints what its comment says',
+  async ({ page }) => {
+    const [, ...tutorial] = samplesOf(page, 'code', 'shell');
+    const steps = (await withFreePorts(tutorial)).map(asCommand).join('');
+    const output = await outputOf(terminalWith(`cd "$(mktemp -d -p .)"\n${steps}`));
+    const comments: string[] = steps.match(/(?<= # ).*/g)!;
+    const answers = output.split('\n').filter((line) => comments.includes(line));
+    expect(answers, output).toEqual(comments);
+    expect(output).toMatch(/ pass 1$/m);
+  },
+);
 
 it('three nodes in three terminals answer /join, /set, /get and /remove', async () => {
   const [starts, calls] = await withFreePorts(samplesOf('docs/operations/by-hand.md', 'shell'));

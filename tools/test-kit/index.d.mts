@@ -16,7 +16,7 @@ export function temporaryFolder(atEnd: (remove: () => Promise<void>) => unknown)
 
 /**
  * The fenced blocks of a Markdown page, in their order. `code` is TypeScript and JavaScript.
- * @param page relative to the root of the repository
+ * @param page absolute, or relative to the root of the repository
  */
 export function samplesOf(page: string, ...kinds: ('code' | 'shell')[]): string[];
 

@@ -23,7 +23,7 @@ export interface JobResult {
   readonly writes: readonly Operation[];
 }
 
-/** Does a job, and may return a `JobResult`. Any other result is ignored. If it throws, the job is tried again later. */
+/** Does a job, and may return a `JobResult`. A result without a list `writes` is ignored. If it throws, the job is tried again later. */
 export type JobHandler<T> = (job: Job<T>) => unknown;
 
 export interface WorkOptions {

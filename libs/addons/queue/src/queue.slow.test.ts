@@ -171,7 +171,7 @@ describe('a worker', () => {
     await hasCounts(jobs);
   });
 
-  it('fails only the job whose writes are refused or misplaced', async () => {
+  it('fails only the job whose writes are refused or invalid', async () => {
     const db = newClient();
     const jobs = queue<object>(db, 'q');
     await db.set('text', 'no number');
@@ -179,16 +179,37 @@ describe('a worker', () => {
       count('n'),
       count('text'),
       { writes: [null] },
-      { writes: 'n' },
+      { writes: Array(127).fill(count('n').writes[0]) },
       count('n'),
       [1],
-      count('n').writes,
-      { write: count('n').writes },
     ];
     await Promise.all(results.map((result) => jobs.add(result)));
     startWorker(jobs, ({ data }) => data, { concurrency: 8, attempts: 1 });
-    await hasCounts(jobs, { failed: 5 });
+    await hasCounts(jobs, { failed: 3 });
     expect(await db.get('n')).toBe('2');
+  });
+
+  const removal = { type: 'remove', key: 'photos/1.jpg' };
+
+  it.each([
+    ['a number as writes', { reads: 10, writes: 3 }, 'is not a list'],
+    ['text as writes', { writes: JSON.stringify([removal]) }, 'is not a list'],
+    ['a set as writes', { writes: new Set([removal]) }, 'is not a list'],
+    ['an operation as writes', { writes: removal }, 'looks like operations'],
+    ['an operation', removal, 'looks like operations'],
+    ['a list of operations', [removal], 'looks like operations'],
+    ['operations under another name', { write: [removal] }, 'looks like operations'],
+    ['other data', { type: 'photo', key: 'photos/1.jpg', writes: null }, null],
+  ])('finishes a job that returns %s at once, and at most warns', async (name, result, words) => {
+    const [db, warned] = [newClient(), warnings()];
+    const jobs = queue(db, name);
+    await Promise.all([db.set(removal.key, 'photo'), jobs.add(1), jobs.add(2)]);
+    const { seen, errors } = startWorker(jobs, () => result, { attempts: 2 });
+    await eventually(async () =>
+      expect(await jobs.counts()).toMatchObject({ waiting: 0, running: 0 }),
+    );
+    expect([seen.length, errors, await db.get(removal.key)]).toEqual([2, [], 'photo']);
+    expect(warned).toEqual(words === null ? [] : [expect.stringContaining(words)]);
   });
 
   it('runs interrupted jobs one at a time before they fail, so that a killer takes no other job with it', async () => {

@@ -41,7 +41,7 @@ export class Attempt {
       this.#end(
         this.#hasReadSignal && this.#control.signal.aborted ? { type: 'interrupted' } : outcome,
       );
-    this.#call(handler).then(
+    this.#call(handler, layout.name).then(
       (writes) => settle({ type: 'returned', writes }),
       (error: unknown) => settle({ type: 'threw', error }),
     );
@@ -58,7 +58,7 @@ export class Attempt {
     this.#end({ type: 'interrupted' });
   }
 
-  async #call<T>(handler: JobHandler<T>): Promise<Operation[]> {
+  async #call<T>(handler: JobHandler<T>, queue: string): Promise<Operation[]> {
     const { data, running } = this.job;
     if (data === null) return [];
     const readSignal = () => {
@@ -73,7 +73,7 @@ export class Attempt {
         return readSignal();
       },
     });
-    return writesOf(result);
+    return writesOf(result, queue);
   }
 
   #timeOut(timeoutMs: number): void {

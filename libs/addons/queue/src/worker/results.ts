@@ -1,5 +1,5 @@
 import type { Operation } from '@quorate/client';
-import { isObject, maxTxnOperations, must, tagOf } from '@quorate/client/internals';
+import { isObject, maxTxnOperations, must, tagOf, warnOnce } from '@quorate/client/internals';
 
 // A handler may return and throw anything.
 
@@ -7,18 +7,27 @@ import { isObject, maxTxnOperations, must, tagOf } from '@quorate/client/interna
 const maxWrites = maxTxnOperations - 2;
 const maxErrorLength = 1000;
 
-/** @throws QuorateError `invalid-argument`, also for writes that would be ignored */
-export function writesOf(result: unknown): Operation[] {
-  const { writes = [], write } = isObject(result) ? result : {};
-  must(
-    ![result, write].flat().some(looksLikeWrite),
-    'A handler must return its operations as { writes: [...] }. They were not applied.',
-  );
-  must(
-    Array.isArray(writes) && writes.length <= maxWrites,
-    `The writes of a job must be a list of at most ${maxWrites} operations.`,
-  );
-  return writes as Operation[];
+/**
+ * One rule decides: a list in the field `writes` is the job's writes, and any other result is ignored. A result that may have been
+ * meant as writes gives a warning.
+ * @throws QuorateError `invalid-argument` if the list is too long
+ */
+export function writesOf(result: unknown, queue: string): Operation[] {
+  const { writes, write } = isObject(result) ? result : {};
+  if (Array.isArray(writes)) {
+    must(
+      writes.length <= maxWrites,
+      `The writes of a job must be a list of at most ${maxWrites} operations.`,
+    );
+    return writes as Operation[];
+  }
+  const warn = (what: string) =>
+    warnOnce(
+      `A handler of the queue '${queue}' has returned ${what}. The job has finished, and nothing was written. To write keys, return { writes: [...] }.`,
+    );
+  if ([result, writes, write].flat().some(looksLikeWrite)) warn('data that looks like operations');
+  else if (writes !== undefined && writes !== null) warn('a field writes that is not a list');
+  return [];
 }
 
 function looksLikeWrite(part: unknown): boolean {

@@ -1,8 +1,9 @@
 import type { Client, Condition, Operation } from '@quorate/client';
-import { timeLimit, warnOnce } from '@quorate/client/internals';
+import { type Deadline, warnOnce } from '@quorate/client/internals';
 import { Groups } from './groups.js';
 import { type Layout, mayHaveFailed } from './layout.js';
 import { StoredJobs } from './stored-jobs.js';
+import { withinTimeLimit } from './time-limit.js';
 
 export interface AddResult {
   readonly id: string;
@@ -34,27 +35,39 @@ export async function addJob(
 
 /** Adds nothing if a job has the id. A failed job whose key `failed/ID` was deleted does not count. */
 export async function addNamedJob(db: Client, job: NewJob): Promise<AddResult> {
-  const { layout, id, writes } = job;
-  const key = layout.key('jobs', id);
-  const limit = timeLimit(db.timeoutMs);
+  const key = job.layout.key('jobs', job.id);
   const result = await addJob(db, job, [{ key, exists: false }]);
-  if (result.added) return result;
+  return result.added
+    ? result
+    : withinTimeLimit(db, (deadline) => addUnlessIdIsUsed(db, job, deadline));
+}
+
+/** The key of the job's data exists. It belongs to a job, or is left over from a failed job whose key `failed/ID` was deleted. */
+async function addUnlessIdIsUsed(
+  db: Client,
+  { layout, id, writes }: NewJob,
+  deadline: Deadline,
+): Promise<AddResult> {
+  const key = layout.key('jobs', id);
   const [failure, data] = await Promise.all([
-    db.getEntry(layout.key('failed', id), limit()),
-    db.getEntry(key, limit()),
+    db.getEntry(layout.key('failed', id), deadline.terms()),
+    db.getEntry(key, deadline.terms()),
   ]);
   if (failure !== null) {
     warnOnce(
       `A job was not added to the queue '${layout.name}', because a failed job has its id. Retry or remove the failed jobs.`,
     );
-    return { ...result, hasFailed: true };
+    return { id, added: false, hasFailed: true };
   }
   const found =
-    data && mayHaveFailed(data) ? await new StoredJobs(db, layout).find(id, limit) : null;
+    data && mayHaveFailed(data) ? await new StoredJobs(db, layout).find(id, deadline) : null;
   if (found?.status === null) {
     const then = [{ type: 'remove', key } as const, ...writes, layout.ring()];
-    const { succeeded } = await db.txn({ if: [{ key, index: found.data.index }], then }, limit());
+    const { succeeded } = await db.txn(
+      { if: [{ key, index: found.data.index }], then },
+      deadline.terms(),
+    );
     if (succeeded) return { id, added: true };
   }
-  return { ...result, hasFailed: false };
+  return { id, added: false, hasFailed: false };
 }

@@ -1,7 +1,7 @@
 import type { Client, Operation } from '@quorate/client';
-import { timeLimit } from '@quorate/client/internals';
 import type { Layout } from './layout.js';
 import { type JobKeys, StoredJobs } from './stored-jobs.js';
+import { withinTimeLimit } from './time-limit.js';
 
 export const pendingFolders = ['waiting', 'delayed', 'stalled'] as const;
 
@@ -16,18 +16,19 @@ interface Change {
 /** If the job is in one of the folders, one transaction removes its keys and writes the replacement. */
 export function changeJob(client: Client, layout: Layout, change: Change): Promise<boolean> {
   const { id, lastKey, folders, replacement } = change;
-  return client.keepOpen(async (db) => {
-    const limit = timeLimit(db.timeoutMs);
-    for (;;) {
-      const keys = await new StoredJobs(db, layout).find(id, limit, lastKey);
-      if (keys === null) return false;
-      const { data, status } = keys;
-      if (!folders.includes(status ? layout.folderOf(status.key) : 'failed')) return false;
-      const entries = status ? [data, status] : [data];
-      const unchanged = entries.map(({ key, index }) => ({ key, index }));
-      const removals = entries.map(({ key }) => ({ type: 'remove', key }) as const);
-      const then = [...removals, ...replacement(keys)];
-      if ((await db.txn({ if: unchanged, then }, limit())).succeeded) return true;
-    }
-  });
+  return client.keepOpen((db) =>
+    withinTimeLimit(db, async (deadline) => {
+      for (;;) {
+        const keys = await new StoredJobs(db, layout).find(id, deadline, lastKey);
+        if (keys === null) return false;
+        const { data, status } = keys;
+        if (!folders.includes(status ? layout.folderOf(status.key) : 'failed')) return false;
+        const entries = status ? [data, status] : [data];
+        const unchanged = entries.map(({ key, index }) => ({ key, index }));
+        const removals = entries.map(({ key }) => ({ type: 'remove', key }) as const);
+        const then = [...removals, ...replacement(keys)];
+        if ((await db.txn({ if: unchanged, then }, deadline.terms())).succeeded) return true;
+      }
+    }),
+  );
 }

@@ -7,6 +7,7 @@ import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { all, gate, never } from '@quorate/test-kit/promises';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { type Job, queue } from './index.js';
+import { smallProxy } from './test/small-proxy.js';
 import { count, hasCounts, startWorker } from './test/workers.js';
 
 let node: NodeProcess;
@@ -110,6 +111,37 @@ it('runs and fails jobs of the largest size among small ones', async () => {
   expect(await all(jobs.failed())).toHaveLength(4);
 });
 
+async function openBehindProxy(name: string, maxBytes: number) {
+  const db = connect(await smallProxy(node.url, maxBytes));
+  onTestFinished(() => db.close());
+  return queue(db, name);
+}
+
+it('uses the attempts of a job whose writes a proxy refuses, and finishes the other jobs', async () => {
+  const { db, jobs } = open('large-writes');
+  await Promise.all([1, 600_000, 1, 1].map((size) => jobs.add(size)));
+  const handle = ({ data }: Job) => {
+    const value = 'x'.repeat(Number(data));
+    const sets = ['a', 'b'].map((key) => ({ type: 'set', key, value }));
+    return { writes: [...sets, ...count('small-writes').writes] };
+  };
+  const proxied = await openBehindProxy('large-writes', 2 ** 20);
+  const { seen } = startWorker(proxied, handle, { concurrency: 2, attempts: 2 });
+  await hasCounts(jobs, { failed: 1 });
+  expect(await all(jobs.failed())).toMatchObject([{ data: 600_000, attempts: 2 }]);
+  expect([seen.length, await db.get('small-writes')]).toEqual([5, '3']);
+});
+
+it('fails a job whose data is too large for the proxy of its worker', async () => {
+  const { jobs } = open('large-data');
+  await jobs.add('x'.repeat(200_000));
+  const fail = () => Promise.reject(new Error('no route'));
+  const { seen } = startWorker(await openBehindProxy('large-data', 100_000), fail, { attempts: 1 });
+  await hasCounts(jobs, { failed: 1 });
+  expect(await all(jobs.failed())).toMatchObject([{ error: 'no route' }]);
+  expect(seen).toHaveLength(1);
+});
+
 it('stops an idle and a busy worker while the cluster is silent', async () => {
   const { jobs } = open('stop', undefined, 3_600_000);
   const idle = startWorker(open('idle').jobs, never, { ttlMs: 3_600_000, drainMs: 3_600_000 });
@@ -122,7 +154,7 @@ it('stops an idle and a busy worker while the cluster is silent', async () => {
   await Promise.all(stops);
 });
 
-it('refuses more than 100,000 open additions, and sends few of the others to a silent cluster', async () => {
+it('takes 120,000 simultaneous additions, sends few of them to a silent cluster, and settles all', async () => {
   const { db } = open('flood', undefined, 1000);
   await until('the client has a session', () => db.set('flood', ''));
   pauseNode();
@@ -130,7 +162,7 @@ it('refuses more than 100,000 open additions, and sends few of the others to a s
     queue(db, 'flood')
       .add(1)
       .catch((error: unknown) => error) as Promise<QuorateError>;
-  const errors = await Promise.all(Array.from({ length: 100_002 }, add));
-  expect(errors.filter(({ code }) => code === 'overloaded')).toHaveLength(2);
-  expect(errors.filter(({ outcome }) => outcome === 'not-applied').length).toBeGreaterThan(80_000);
+  const errors = await Promise.all(Array.from({ length: 120_000 }, add));
+  expect(errors.filter(({ code }) => code === 'overloaded')).toHaveLength(0);
+  expect(errors.filter(({ outcome }) => outcome === 'not-applied').length).toBeGreaterThan(100_000);
 });

@@ -1,11 +1,11 @@
 import { type Client, type Condition, type Operation, QuorateError } from '@quorate/client';
 import {
+  Deadline,
+  isRefusal,
+  kindOf,
   maxTimeoutMs,
   maxTxnOperations,
-  type TimeLimit,
-  timeLimit,
 } from '@quorate/client/internals';
-import { isRefusal } from './causes.js';
 
 /** With the names of its fields, a group with this many characters of keys and values usually fits a channel. */
 const maxCharacters = 32 * 1024;
@@ -13,7 +13,7 @@ const maxCharacters = 32 * 1024;
 const fewOpenGroups = 2;
 /** More would only wait in the client, where a time limit leaves their outcome unknown. */
 const maxOpenGroups = 16;
-const maxSteps = 100_000;
+const maxSteps = 1_000_000;
 /** The steps of a group share the time limit of the first, so no step joins a group after this time. */
 const joinMs = 100;
 
@@ -25,6 +25,8 @@ export interface Step {
   readonly then: readonly Operation[];
   /** A group rings each bell once. */
   readonly ring?: Operation | undefined;
+  /** True if the step's writes make its conditions false, and the caller does not mind which of two attempts was applied. */
+  readonly isRepeatable?: boolean;
 }
 
 interface Waiting {
@@ -41,7 +43,7 @@ class Group {
   #operations = 0;
   #characters = 0;
 
-  constructor(readonly limit: TimeLimit) {}
+  constructor(readonly deadline: Deadline) {}
 
   /** Returns false if the step does not fit. The first step always fits. */
   take(waiting: Waiting): boolean {
@@ -61,18 +63,25 @@ class Group {
 }
 
 /**
- * Joins the steps that begin at the same time into few transactions. Each step has the result that it would have had alone. A waiting
- * group needs no timer, because the time limits of the groups before it end earlier than its own.
+ * Joins the steps that begin at the same time into few transactions. Each step has the result that it would have had alone.
+ *
+ * The time limit of a step starts anew with each answer of the cluster, so a long line times out only if it stops moving. A waiting
+ * group needs no alarm for that: the time limits of the groups before it end no later than its own, and then it gets its turn.
  */
 export class Groups {
   readonly #waiting: Group[] = [];
+  readonly #timeoutMs: number;
   #openGroups = 0;
   #steps = 0;
+  /** Starts with each answer of the cluster. It is undefined while the line is empty. */
+  #sinceAnswer: Deadline | undefined;
 
   constructor(
     private readonly db: Client,
     private readonly terms: { readonly timeoutMs: number; readonly signal?: AbortSignal },
-  ) {}
+  ) {
+    this.#timeoutMs = Math.min(terms.timeoutMs, maxTimeoutMs);
+  }
 
   /** Resolves with whether the conditions were true. */
   run(step: Step): Promise<boolean> {
@@ -84,7 +93,7 @@ export class Groups {
       this.#steps++;
       const waiting = { step, resolve, reject };
       if (this.#waiting.at(-1)?.take(waiting) === true) return;
-      const group = new Group(timeLimit(this.terms.timeoutMs));
+      const group = new Group(new Deadline(this.#timeoutMs));
       group.take(waiting);
       this.#waiting.push(group);
       // Jest's fake timers also hold `queueMicrotask` back.
@@ -97,46 +106,59 @@ export class Groups {
       const group = this.#waiting.shift();
       if (group === undefined) return;
       this.#openGroups++;
-      void this.#settle([...group.members.values()], group.limit).then(() => {
-        this.#openGroups--;
-        this.#steps -= group.members.size;
-        this.#flush();
-      });
+      void this.#settle([...group.members.values()], group.deadline).then(() => this.#close(group));
     }
   }
 
+  #close(group: Group): void {
+    group.deadline.stop();
+    this.#openGroups--;
+    this.#steps -= group.members.size;
+    if (this.#steps > 0) return this.#flush();
+    this.#sinceAnswer?.stop();
+    this.#sinceAnswer = undefined;
+  }
+
   /** A false condition or a refusal may be about one step only, so each step is then sent alone. An outage is about all. */
-  async #settle(members: readonly Waiting[], limit: TimeLimit): Promise<void> {
+  async #settle(members: readonly Waiting[], deadline: Deadline): Promise<void> {
+    const steps = members.map(({ step }) => step);
     const isAlone = members.length === 1;
     try {
-      const succeeded = await this.#send(
-        members.map(({ step }) => step),
-        limit().timeoutMs,
-      );
+      const succeeded = await this.#send(steps, deadline);
+      this.#noteAnswer();
       if (succeeded || isAlone) {
         for (const { resolve } of members) resolve(succeeded);
         return;
       }
     } catch (error) {
-      if (isAlone || !isRefusal(error)) {
+      const isAboutAll = kindOf(error) === 'outage' || kindOf(error) === 'ended';
+      // An error without a status comes from the client's own checks.
+      if (!isAboutAll && error instanceof QuorateError && error.status !== null) this.#noteAnswer();
+      const maySendAgain = isRefusal(error) || steps.every((step) => step.isRepeatable);
+      if (isAlone || isAboutAll || !maySendAgain) {
         for (const { reject } of members) reject(error);
         return;
       }
     }
-    await Promise.all(members.map((member) => this.#settle([member], limit)));
+    await Promise.all(members.map((member) => this.#settle([member], deadline)));
   }
 
-  async #send(steps: readonly Step[], timeoutMs: number): Promise<boolean> {
-    const { db, terms } = this;
+  #noteAnswer(): void {
+    this.#sinceAnswer?.stop();
+    this.#sinceAnswer = new Deadline(this.#timeoutMs);
+  }
+
+  async #send(steps: readonly Step[], deadline: Deadline): Promise<boolean> {
+    const timeoutMs = Math.round(Math.max(deadline.leftMs, this.#sinceAnswer?.leftMs ?? 0));
     // With so little time, the outcome would probably be unknown.
-    if (timeoutMs < Math.min(terms.timeoutMs, maxTimeoutMs) / 10) {
-      const message = `The job has waited behind other jobs for most of its ${terms.timeoutMs} ms. Nothing was changed. Try again.`;
+    if (timeoutMs < this.#timeoutMs / 10) {
+      const message = `The job has waited for most of its ${this.#timeoutMs} ms behind jobs that got no answer. Nothing was changed. Try again.`;
       throw new QuorateError('timeout', message, { retryable: true });
     }
     const rings = new Map(steps.flatMap(({ ring }) => (ring ? [[ring.key, ring] as const] : [])));
     const then = [...steps.flatMap((step) => step.then), ...rings.values()];
     const transaction = { if: steps.flatMap((step) => step.if), then };
-    return (await db.txn(transaction, { ...terms, timeoutMs })).succeeded;
+    return (await this.db.txn(transaction, { ...this.terms, timeoutMs })).succeeded;
   }
 }
 

@@ -5,7 +5,6 @@ import {
   isObject,
   jsonOf,
   must,
-  timeLimit,
   warnOnce,
 } from '@quorate/client/internals';
 import { type AddResult, addJob, addNamedJob } from './additions.js';
@@ -19,6 +18,7 @@ import {
   type StoredJob,
   StoredJobs,
 } from './stored-jobs.js';
+import { withinTimeLimit } from './time-limit.js';
 import { WorkerContext } from './worker/context.js';
 import { Worker } from './worker/worker.js';
 
@@ -112,7 +112,9 @@ export class Queue<T> {
 
   /** null if the job has finished, or was never added. */
   async get(id: string | number): Promise<StoredJob<T> | null> {
-    const keys = await this.#stored.find(idOf(id), timeLimit(this.#db.timeoutMs));
+    const keys = await withinTimeLimit(this.#db, (deadline) =>
+      this.#stored.find(idOf(id), deadline),
+    );
     return keys && this.#stored.describe(keys);
   }
 

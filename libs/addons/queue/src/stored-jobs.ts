@@ -1,5 +1,5 @@
 import { type Client, type Entry, QuorateError, type ReadOptions } from '@quorate/client';
-import type { TimeLimit } from '@quorate/client/internals';
+import type { Deadline } from '@quorate/client/internals';
 import { dueTimeOf, type Failure, firstTicketsOf, type Layout } from './layout.js';
 import { searchTicket, ticketFolders } from './ticket-search.js';
 
@@ -41,17 +41,21 @@ export class StoredJobs<T> {
   ) {}
 
   /** null if the queue has no job with this id. */
-  async find(id: string, limit: TimeLimit, lastKey?: string): Promise<JobKeys | null> {
+  async find(id: string, deadline: Deadline, lastKey?: string): Promise<JobKeys | null> {
     const { db, layout } = this;
     let likelyKeys = lastKey ? [lastKey] : firstTicketsOf(id).map((ticket) => layout.keyOf(ticket));
-    for (let misses = 0; limit().timeoutMs > 1;) {
+    for (let misses = 0; deadline.leftMs > 1;) {
       const keys = [layout.key('jobs', id), layout.key('failed', id), ...likelyKeys];
-      const [data, ...others] = await Promise.all(keys.map((key) => db.getEntry(key, limit())));
+      const [data, ...others] = await Promise.all(
+        keys.map((key) => db.getEntry(key, deadline.terms())),
+      );
       if (!data) return null;
       const status = others.find((entry) => entry !== null);
       if (status) return { data, status };
-      if (misses >= 2 && (await this.#hasOnlyData(id, data, limit))) return { data, status: null };
-      likelyKeys = await searchTicket(db, layout, id, limit);
+      if (misses >= 2 && (await this.#hasOnlyData(id, data, deadline))) {
+        return { data, status: null };
+      }
+      likelyKeys = await searchTicket(db, layout, id, deadline);
       if (likelyKeys.length === 0) misses++;
     }
     const message = `The job '${id}' was not found within the client's time limit. Nothing was changed. Try again.`;
@@ -131,11 +135,11 @@ export class StoredJobs<T> {
   }
 
   /** Only the first event of a watch has all tickets of one moment, and so proves that a job has none. */
-  async #hasOnlyData(id: string, data: Entry, limit: TimeLimit): Promise<boolean> {
+  async #hasOnlyData(id: string, data: Entry, deadline: Deadline): Promise<boolean> {
     const { db, layout } = this;
     const prefix = ticketFolders.map((folder) => layout.key(folder));
     const watched = { prefix, key: [data.key, layout.key('failed', id)] };
-    const signal = AbortSignal.timeout(limit().timeoutMs);
+    const signal = AbortSignal.timeout(deadline.terms().timeoutMs);
     for await (const event of db.watch(watched, { signal })) {
       if (event.type !== 'reset') continue;
       const own = event.items.filter(({ key }) => layout.idIn(key) === id);

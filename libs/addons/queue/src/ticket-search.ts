@@ -1,5 +1,5 @@
 import type { Client } from '@quorate/client';
-import type { TimeLimit } from '@quorate/client/internals';
+import type { Deadline } from '@quorate/client/internals';
 import type { Layout } from './layout.js';
 
 /** The folders that are usually short come first. */
@@ -20,7 +20,7 @@ export async function searchTicket(
   db: Client,
   layout: Layout,
   id: string,
-  limit: TimeLimit,
+  deadline: Deadline,
 ): Promise<string[]> {
   const searches = searchesByClient.get(db) ?? new Map<string, Search>();
   searchesByClient.set(db, searches);
@@ -29,7 +29,7 @@ export async function searchTicket(
     await Promise.allSettled([latest?.found]);
     search.hasBegun = true;
     try {
-      return await findTickets(db, layout, search.ids, limit);
+      return await findTickets(db, layout, search.ids, deadline);
     } finally {
       if (searches.get(layout.name) === search) searches.delete(layout.name);
     }
@@ -42,13 +42,21 @@ export async function searchTicket(
   return key === undefined ? [] : [key];
 }
 
-async function findTickets(db: Client, layout: Layout, ids: ReadonlySet<string>, limit: TimeLimit) {
+async function findTickets(
+  db: Client,
+  layout: Layout,
+  ids: ReadonlySet<string>,
+  deadline: Deadline,
+) {
   const found = new Map<string, string>();
   for (const folder of ticketFolders) {
-    for await (const { key } of db.list(layout.key(folder), { ...limit(), keysOnly: true })) {
+    for await (const { key } of db.list(layout.key(folder), {
+      ...deadline.terms(),
+      keysOnly: true,
+    })) {
       const { id } = layout.ticketIn(key);
       if (ids.has(id)) found.set(id, key);
-      if (found.size === ids.size || limit().timeoutMs === 1) return found;
+      if (found.size === ids.size || deadline.leftMs <= 1) return found;
     }
   }
   return found;

@@ -1,14 +1,11 @@
 import { type Fence, QuorateError } from '@quorate/client';
-import { ownReplicaOf } from '@quorate/client/internals';
+import { isObject, isOutage, ownReplicaOf } from '@quorate/client/internals';
 import type { Failed } from './attempt.js';
-import { codesOf, isOutageCode } from '../causes.js';
 import type { WorkerContext } from './context.js';
 import type { Presence } from './presence.js';
 
 /** A cluster that answers no read in this time counts as away. */
 const probeMs = 1000;
-/** An outage also ends the locks and leases of a handler. */
-const lossCodes = ['lock-lost', 'lease-lost'];
 
 /** Decides whether a handler has failed because of its job. Only then does the attempt count. */
 export class Blame {
@@ -40,7 +37,7 @@ export class Blame {
       this.#outdated = error;
       return false;
     }
-    if (!codes.some((code) => isOutageCode(code) || lossCodes.includes(code))) return true;
+    if (!codes.some(mayComeFromOutage)) return true;
     if (this.context.settings.signal.aborted || codes.includes('leadership-lost')) return false;
     // The handler may use another cluster, or too short a time limit. So the worker must see the outage, too.
     return fence === this.presence.fence && this.#clusterAnswers();
@@ -56,4 +53,16 @@ export class Blame {
       return false;
     }
   }
+}
+
+/** The codes in anything that a handler has thrown. An application often wraps an error. */
+function codesOf(error: unknown): string[] {
+  return [error, isObject(error) ? error.cause : null].flatMap((each) =>
+    isObject(each) && typeof each.code === 'string' ? [each.code] : [],
+  );
+}
+
+/** An outage also ends the locks of a handler, and a node that stops closes its client. */
+function mayComeFromOutage(code: string): boolean {
+  return isOutage(new QuorateError(code, '')) || code === 'lock-lost' || code === 'closed';
 }

@@ -1,9 +1,10 @@
 import type { Client } from '@quorate/client';
-import { hasCode, onAbort, pauseUntil } from '@quorate/client/internals';
+import { backoffMs, hasCode, onAbort, pause, retry } from '@quorate/client/internals';
 import { type Layout, newWorkerId } from '../layout.js';
 import type { WorkSettings } from '../options.js';
 
-const retryMs = 1000;
+/** After an error, a worker waits for about a second. */
+const backoff = { firstMs: 1000, maxMs: 1000 };
 
 /** What all parts of one worker share. */
 export class WorkerContext {
@@ -42,12 +43,21 @@ export class WorkerContext {
   /** Like `interrupted`, and resolves when the next call is due. */
   pauseAfter(error: unknown): Promise<void> {
     this.interrupted(error);
-    return this.pause(retryMs);
+    return this.pause(backoffMs(0, backoff));
   }
 
   /** Ends early if the worker ends. */
   pause(ms: number): Promise<void> {
-    return pauseUntil(performance.now() + ms, this.ended);
+    return pause(ms, { signal: this.ended });
+  }
+
+  /** Repeats the call through outages, until the worker ends. */
+  retry<T>(call: () => Promise<T>): Promise<T> {
+    return retry(call, {
+      ...backoff,
+      signal: this.ended,
+      onRetry: (error) => this.interrupted(error),
+    });
   }
 }
 

@@ -1,5 +1,5 @@
 import { type Operation, QuorateError } from '@quorate/client';
-import { isRefusal } from '../causes.js';
+import { kindOf } from '@quorate/client/internals';
 import type { WorkerContext } from './context.js';
 import { Groups } from '../groups.js';
 import { type Failure, placeAt, type RunningTicket, type Ticket, ticketAfter } from '../layout.js';
@@ -23,7 +23,7 @@ export class Endings {
     try {
       await this.#end(running, [...writes, { type: 'remove', key }]);
     } catch (error) {
-      if (this.context.ended.aborted) throw error;
+      if (kindOf(error) === 'ended') throw error;
       await this.fail(running, error);
     }
   }
@@ -65,8 +65,8 @@ export class Endings {
     try {
       return await record(textOf(error));
     } catch (refusal) {
-      if (isRefusal(refusal)) return record('');
-      throw refusal;
+      if (kindOf(refusal) === 'ended') throw refusal;
+      return record('');
     }
   }
 
@@ -83,15 +83,22 @@ export class Endings {
   /** Writes the data again, for the reason that `mayHaveFailed` gives. */
   async #giveUp(running: RunningTicket, error: string): Promise<boolean> {
     const { db, layout, terms } = this.context;
-    const data = await this.#untilAnswered(() =>
-      db.getEntry(layout.key('jobs', running.id), terms),
-    );
+    const data = await this.context.retry(() => db.getEntry(layout.key('jobs', running.id), terms));
     if (data === null) return this.#end(running, []);
     const failure: Failure = [Date.now(), running.attempts, error];
-    return this.#end(running, [
-      { type: 'set', key: data.key, value: data.value, encoding: data.encoding },
-      { type: 'set', key: layout.key('failed', running.id), value: JSON.stringify(failure) },
-    ]);
+    const record = {
+      type: 'set',
+      key: layout.key('failed', running.id),
+      value: JSON.stringify(failure),
+    } as const;
+    const { key, value, encoding } = data;
+    try {
+      return await this.#end(running, [{ type: 'set', key, value, encoding }, record]);
+    } catch (refusal) {
+      // A proxy may refuse the size of the data. The job must fail all the same.
+      if (kindOf(refusal) !== 'too-large') throw refusal;
+      return this.#end(running, [record]);
+    }
   }
 
   #end(
@@ -102,20 +109,7 @@ export class Endings {
     const { layout } = this.context;
     const [job, key] = [layout.key('jobs', running.id), layout.keyOf(running)];
     const then = [...operations, { type: 'remove', key } as const];
-    const step = { job, if: [{ key, index: running.index }], then, ring };
-    return this.#untilAnswered(() => this.#groups.run(step));
-  }
-
-  /** Repeats the call through outages, until the worker ends. */
-  async #untilAnswered<T>(call: () => Promise<T>): Promise<T> {
-    for (;;) {
-      try {
-        return await call();
-      } catch (error) {
-        if (!(error instanceof QuorateError) || isRefusal(error)) throw error;
-        await this.context.pauseAfter(error);
-        this.context.ended.throwIfAborted();
-      }
-    }
+    const step = { job, if: [{ key, index: running.index }], then, ring, isRepeatable: true };
+    return this.context.retry(() => this.#groups.run(step));
   }
 }

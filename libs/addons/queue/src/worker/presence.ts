@@ -1,5 +1,5 @@
 import type { Fence, HeldLock, Lease } from '@quorate/client';
-import { hasCode, hasNodeFunctions, isPassing } from '@quorate/client/internals';
+import { hasCode, hasNodeFunctions, isTemporary } from '@quorate/client/internals';
 import { whenAborted, type WorkerContext } from './context.js';
 
 interface PresenceListener {
@@ -33,7 +33,7 @@ export class Presence {
         await this.#lockWithNewLease();
       } catch (error) {
         if (hasCode(error, 'lock-lost') || hasCode(error, 'aborted')) continue;
-        if (!isPassing(error) && !hasCode(error, 'closed')) throw error;
+        if (!isTemporary(error) && !hasCode(error, 'closed')) throw error;
         await context.pauseAfter(error);
       }
     }

@@ -1,7 +1,7 @@
 import type { Client, QuorateError } from '@quorate/client';
-import { warnOnce } from '@quorate/client/internals';
-import { isHash, longestTtlMs, nameOf, ttlOf } from './limits.js';
-import { checkStoreOptions, type StoreOptions } from './options.js';
+import { closestTtl, hasCode, isRefusal, maxTtlMs, warnOnce } from '@quorate/client/internals';
+import { isHash, nameOf } from './limits.js';
+import { checkStoreOptions, type StoreOptions, type TimeLeft, withTimeout } from './options.js';
 
 interface Stored {
   /** Only if the name in the cluster is its hash. */
@@ -12,18 +12,21 @@ interface Stored {
 interface Write {
   readonly key: string;
   readonly value: unknown;
-  readonly ttl?: number;
+  readonly ttl?: number | undefined;
 }
 
 export interface KeyvStoreOptions extends StoreOptions {
-  /** Whether a refused write removes the old entry, if both have a TTL. Default true. */
+  /**
+   * With true, a refused write removes the old entry if both have a TTL, so that no read returns a stale value.
+   * Otherwise the old entry stays. Without this option, the process then gets a warning.
+   */
   readonly cache?: boolean | undefined;
 }
 
 /** A store for `new Keyv({ store })`. Call this function once for each Keyv instance. The default prefix is `keyv/`. */
 export function keyvStore(db: Client, options: KeyvStoreOptions = {}): KeyvStore {
-  checkStoreOptions('keyvStore', options, ['prefix', 'cache']);
-  return new KeyvStore(db.withPrefix(options.prefix ?? 'keyv/'), options.cache);
+  checkStoreOptions('keyvStore', options, 'cache');
+  return new KeyvStore(db.withPrefix(options.prefix ?? 'keyv/'), options.cache, options.timeoutMs);
 }
 
 /**
@@ -31,21 +34,31 @@ export function keyvStore(db: Client, options: KeyvStoreOptions = {}): KeyvStore
  * expiry in it to the millisecond.
  */
 export class KeyvStore {
-  /** Keyv 5 offers `iterator` only for a fixed list of dialects. */
+  /** Keyv 5 offers `iterator` only if `dialect` is in its fixed list of databases. */
   readonly opts = { dialect: 'etcd' };
   readonly #allNamespaces: Client;
-  readonly #isCache: boolean;
+  readonly #isCache: boolean | undefined;
+  readonly #timeoutMs: number | undefined;
   #namespace: string | undefined;
-  #keyvCount = 0;
-  #isNewKeyv = false;
+  /** Whether the latest assignment of `namespace` has changed its value. */
+  #hasNewNamespace = false;
+  #keyv5Count = 0;
+  #hasKeyv6 = false;
+  /** Whether several instances of Keyv 5 use this store with different namespaces. */
   #isShared = false;
-  #hasSetMany: boolean | undefined;
 
-  constructor(db: Client, isCache = true) {
+  constructor(db: Client, isCache?: boolean, timeoutMs?: number) {
     this.#allNamespaces = db;
     this.#isCache = isCache;
-    // Not in the type, because the type of Keyv 5 does not allow a `setMany` that is undefined.
-    Object.defineProperty(this, 'setMany', { get: () => this.#offerSetMany() });
+    this.#timeoutMs = timeoutMs;
+    // Keyv does not tell a store its version. But when it gets a store, Keyv 5 reads `opts.dialect`, and Keyv 6 looks for `hasMany`.
+    // These getters are not enumerable, so logging or copying the store does not run them.
+    Object.defineProperty(this.opts, 'dialect', { enumerable: false, get: () => this.#addKeyv5() });
+    Object.defineProperties(this, {
+      hasMany: { get: () => void (this.#hasKeyv6 ||= this.#keyv5Count === 0) },
+      // Not in the type, because the type of Keyv 5 does not allow a `setMany` that is undefined.
+      setMany: { get: () => this.#offerSetMany() },
+    });
   }
 
   /** Set by Keyv 5. If several Keyv instances share a store, they all use the namespace that was set last. */
@@ -54,16 +67,16 @@ export class KeyvStore {
   }
 
   set namespace(namespace: string | undefined) {
-    if (this.#isNewKeyv) this.#keyvCount++;
-    this.#isNewKeyv = false;
-    this.#isShared ||= this.#keyvCount > 1 && namespace !== this.#namespace;
+    this.#hasNewNamespace = namespace !== this.#namespace;
     this.#namespace = namespace;
-    if (this.#isShared) warnOnce(sharedStore(namespace));
+    this.#warnIfShared();
   }
 
   async get<Value>(key: string): Promise<Value | undefined> {
     const db = await this.#ownNamespace();
-    return (await db.getJson<Stored>(await nameOf(key)))?.value as Value | undefined;
+    return (await db.getJson<Stored>(await nameOf(key), { timeoutMs: this.#timeoutMs }))?.value as
+      | Value
+      | undefined;
   }
 
   /** The reads travel in one batch. */
@@ -72,65 +85,87 @@ export class KeyvStore {
   }
 
   async set(key: string, value: unknown, ttl?: number): Promise<boolean> {
-    const [db, name] = await Promise.all([this.#ownNamespace(), nameOf(key)]);
-    const stored: Stored = isHash(name) ? { key, value } : { value };
-    // A value must not end early. Keyv removes one with a longer TTL when it finds it expired.
-    const ttlMs = ttl && ttl <= longestTtlMs ? ttlOf(ttl) : undefined;
-    try {
-      await db.setJson(name, stored, { ttlMs });
-    } catch (error) {
-      if (this.#isCache && ttlMs !== undefined && isRefusal(error)) await removeStale(db, name);
-      throw error;
-    }
+    await withTimeout(this.#timeoutMs, (timeLeft) => this.#write({ key, value, ttl }, timeLeft));
     return true;
   }
 
   async delete(key: string): Promise<boolean> {
     const db = await this.#ownNamespace();
-    return (await db.remove(await nameOf(key))).existed;
+    return (await db.remove(await nameOf(key), { timeoutMs: this.#timeoutMs })).existed;
   }
 
   async clear(): Promise<void> {
     if (this.#isShared) throw new TypeError(sharedStore(this.#namespace));
     const db = await this.#ownNamespace();
-    await db.removePrefix('', { all: true });
+    await db.removePrefix('', { all: true, timeoutMs: this.#timeoutMs });
   }
 
   async *iterator<Value>(): AsyncGenerator<[string, Awaited<Value>], void> {
     const db = await this.#ownNamespace();
-    for await (const entry of db.list()) {
+    for await (const entry of db.list('', { timeoutMs: this.#timeoutMs })) {
       const { key, value } = entry.json() as Required<Stored>;
       yield [isHash(entry.key) ? key : entry.key, value as Awaited<Value>];
     }
   }
 
-  /** Each error is the rejection of a call, so there are no events. Each new Keyv calls this before it sets the namespace. */
+  /** The store emits no events, because each of its errors is the rejection of a call. Keyv's types demand this method. */
   on(): this {
-    this.#isNewKeyv = true;
     return this;
   }
 
-  /**
-   * Without `setMany`, Keyv 6 stops at the first refusal, which leaves the later entries stale. With it, Keyv 5 skips its hooks.
-   * Only Keyv 6 asks before it has set a namespace, and it relies on the first answer.
-   */
-  #offerSetMany() {
-    this.#hasSetMany ??= this.#keyvCount === 0;
-    return this.#hasSetMany ? (writes: Write[]) => this.#setMany(writes) : undefined;
+  /** A new Keyv 5 has already set its namespace when this runs. Returns the dialect. */
+  #addKeyv5(): string {
+    this.#keyv5Count++;
+    this.#warnIfShared();
+    return 'etcd';
   }
 
-  async #setMany(writes: Write[]): Promise<boolean[]> {
+  #warnIfShared(): void {
+    this.#isShared ||= this.#keyv5Count > 1 && this.#hasNewNamespace;
+    if (this.#isShared) warnOnce(sharedStore(this.#namespace));
+  }
+
+  /**
+   * Keyv 5 must not find `setMany`, or it skips its hooks. Keyv 6 needs it, or it stops at the first refusal and leaves the later
+   * entries stale. Keyv 6 checks only once, so the method must stay after that.
+   */
+  #offerSetMany() {
+    if (this.#keyv5Count > 0 && !this.#hasKeyv6) return undefined;
+    return (writes: Write[]) =>
+      withTimeout(this.#timeoutMs, (timeLeft) => this.#writeAll(writes, timeLeft));
+  }
+
+  /** Continues after a refusal, and throws the first refusal at the end. */
+  async #writeAll(writes: Write[], timeLeft: TimeLeft): Promise<boolean[]> {
     let refusal: QuorateError | undefined;
-    for (const { key, value, ttl } of writes) {
+    for (const write of writes) {
       try {
-        await this.set(key, value, ttl);
+        await this.#write(write, timeLeft);
       } catch (error) {
-        if (!isRefusal(error)) throw error;
+        if (!isRefusedWrite(error)) throw error;
         refusal ??= error;
       }
     }
     if (refusal !== undefined) throw refusal;
     return writes.map(() => true);
+  }
+
+  async #write({ key, value, ttl }: Write, timeLeft: TimeLeft): Promise<void> {
+    const [db, name] = await Promise.all([this.#ownNamespace(), nameOf(key)]);
+    const stored: Stored = isHash(name) ? { key, value } : { value };
+    // A value must not expire early, so one with more than the longest TTL gets none. Keyv removes it when it finds it expired.
+    const ttlMs = ttl && ttl <= maxTtlMs ? closestTtl(ttl) : undefined;
+    try {
+      await db.setJson(name, stored, { ttlMs, ...timeLeft() });
+    } catch (error) {
+      if (!isRefusedWrite(error)) throw error;
+      const { prefix } = this.#allNamespaces;
+      if (this.#isCache === true) {
+        const isGone = ttlMs !== undefined && (await removeIfExpiring(db, name, timeLeft));
+        if (!isGone) warnOnce(keptWithoutTtl(prefix));
+      } else if (this.#isCache !== false && ttlMs !== undefined) warnOnce(keptByDefault(prefix));
+      throw error;
+    }
   }
 
   /** The name of a namespace has no slash, so that none contains another. */
@@ -140,20 +175,36 @@ export class KeyvStore {
   }
 }
 
-/** In an outage, a removal would fail too. After an unknown outcome, the entry may be the new one. */
-function isRefusal(error: unknown): error is QuorateError {
-  const { outcome, about, code } = error as Partial<QuorateError>;
-  const lacksRoom = code === 'quota-exceeded' || code === 'overloaded';
-  return outcome === 'not-applied' && (about === 'call' || lacksRoom);
+/** Whether the old entry is certainly still there, and a removal can succeed. A node that is short of memory still accepts removals. */
+function isRefusedWrite(error: unknown): error is QuorateError {
+  if (isRefusal(error)) return true;
+  return hasCode(error, 'overloaded') && (error as QuorateError).outcome === 'not-applied';
 }
 
-/** An entry without a TTL is no part of a cache, and stays. */
-async function removeStale(db: Client, name: string): Promise<void> {
-  const entry = await db.getEntry(name);
-  if (entry?.ttlMs === undefined) return;
-  await db.remove(name, { ifIndex: entry.index }).catch((error: unknown) => {
-    if ((error as QuorateError).code !== 'condition-failed') throw error;
+/** Returns false if the entry stays because it has no TTL. Such an entry may be data that cannot be computed again. */
+async function removeIfExpiring(db: Client, name: string, timeLeft: TimeLeft): Promise<boolean> {
+  const entry = await db.getEntry(name, timeLeft());
+  if (entry === null) return true;
+  if (entry.ttlMs === undefined) return false;
+  await db.remove(name, { ifIndex: entry.index, ...timeLeft() }).catch((error: unknown) => {
+    // Another call has already replaced or removed the stale entry.
+    if (!hasCode(error, 'condition-failed')) throw error;
   });
+  return true;
+}
+
+function keptByDefault(prefix: string): string {
+  return (
+    `A write of Keyv under '${prefix}' was refused, so reads still return the old value, if there is one. ` +
+    'For a cache, use keyvStore(db, { cache: true }), which removes the old value. To keep it without this warning, pass cache: false.'
+  );
+}
+
+function keptWithoutTtl(prefix: string): string {
+  return (
+    `A write of the cache under '${prefix}' was refused. Reads still return the old value, if there is one, ` +
+    'because that value or the new one has no TTL. Set ttl for each entry of a cache.'
+  );
 }
 
 function sharedStore(namespace = ''): string {

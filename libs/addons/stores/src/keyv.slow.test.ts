@@ -144,6 +144,16 @@ it('warns of one store for two namespaces of Keyv 5, and refuses to clear them',
   expect(await other.get('key')).toBe(1);
 });
 
+it('clears a Keyv 5 that has changed its namespace after a listener was added to its store', async () => {
+  const [store, warned] = [keyvStore(newClient()), warnings()];
+  const keyv = new Keyv(store, { throwOnErrors: true });
+  store.on();
+  keyv.namespace = 'renamed';
+  await keyv.set('key', 1);
+  await keyv.clear();
+  expect([await keyv.get('key'), warned]).toEqual([undefined, []]);
+});
+
 it('shows the keys of Keyv 5 to Keyv 6 only with the adapter that the docs describe', async () => {
   const db = newClient();
   const [old, value] = [new Keyv(keyvStore(db)), [':text', Buffer.of(255)]];

@@ -1,16 +1,8 @@
 // Other packages know nothing of the limits on keys and TTLs.
 
-/** The longest TTL of a key: one year. */
-export const longestTtlMs = 365 * 24 * 60 * 60 * 1000;
-
 /** At three bytes for each character, a name leaves most of a key's 1024 bytes for its prefixes. */
 const maxNameLength = 128;
 const hashMark = '#';
-
-/** The closest TTL that a key can have. */
-export function ttlOf(ms: number): number {
-  return Math.min(Math.max(Math.ceil(ms), 1), longestTtlMs);
-}
 
 /**
  * The key itself if it can be part of a key in the cluster, otherwise its hash. Different keys have different names.

@@ -1,4 +1,4 @@
-import type { Client, QuorateError } from '@quorate/client';
+import type { CallOptions, Client, QuorateError } from '@quorate/client';
 import { warnOnce } from '@quorate/client/internals';
 import { countHit, hitsAfter } from './hits.js';
 import { nameOf } from './limits.js';
@@ -19,7 +19,7 @@ const maxUsedPrefixes = 1000;
  */
 export function rateLimitStore(db: Client, options: StoreOptions = {}): RateLimitStore {
   checkStoreOptions('rateLimitStore', options);
-  return new RateLimitStore(db, options.prefix ?? 'rate-limit/');
+  return new RateLimitStore(db, options.prefix ?? 'rate-limit/', options.timeoutMs);
 }
 
 /** The `Store` of `express-rate-limit`. */
@@ -28,10 +28,12 @@ export class RateLimitStore {
   prefix: string;
   readonly #prefix: string;
   readonly #client: Client;
+  readonly #callOptions: CallOptions;
   #db: Client;
   #windowMs = 60_000;
 
-  constructor(db: Client, prefix: string) {
+  constructor(db: Client, prefix: string, timeoutMs?: number) {
+    this.#callOptions = { timeoutMs };
     this.prefix = this.#prefix = prefix;
     this.#client = db;
     this.#db = db.withPrefix(prefix);
@@ -47,13 +49,13 @@ export class RateLimitStore {
   }
 
   async get(key: string): Promise<Hits | undefined> {
-    const counter = await this.#db.getEntry(await nameOf(key));
+    const counter = await this.#db.getEntry(await nameOf(key), this.#callOptions);
     return counter === null ? undefined : hitsOf(Number(counter.value), counter.ttlMs ?? 0);
   }
 
   async increment(key: string): Promise<Hits> {
     const then = countHit(await nameOf(key), this.#windowMs);
-    const { hits, leftMs } = await hitsAfter(this.#db, { then });
+    const { hits, leftMs } = await hitsAfter(this.#db, { then }, this.#callOptions);
     return hitsOf(hits, leftMs);
   }
 
@@ -65,21 +67,24 @@ export class RateLimitStore {
   async decrement(key: string): Promise<void> {
     const name = await nameOf(key);
     await this.#db
-      .txn({ if: [{ key: name, atLeast: 1 }], then: [{ type: 'increment', key: name, by: -1 }] })
+      .txn(
+        { if: [{ key: name, atLeast: 1 }], then: [{ type: 'increment', key: name, by: -1 }] },
+        this.#callOptions,
+      )
       .catch(warnOfKeptHits);
   }
 
   /** The middleware declares this without a result, so a caller need not handle the rejection. */
   resetKey(key: string): Promise<void> {
     const reset = nameOf(key).then(async (name) => {
-      await this.#db.remove(name);
+      await this.#db.remove(name, this.#callOptions);
     });
     reset.catch(warnOfKeptHits);
     return reset;
   }
 
   async resetAll(): Promise<void> {
-    await this.#db.removePrefix('', { all: true });
+    await this.#db.removePrefix('', { all: true, ...this.#callOptions });
   }
 }
 

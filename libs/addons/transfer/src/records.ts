@@ -1,8 +1,8 @@
 import {
+  closestTtl,
   decodeValue,
   encodeValue,
   maxKeyBytes,
-  maxTtlMs,
   maxValueBytes,
 } from '@quorate/client/internals';
 import { z } from 'zod';
@@ -41,7 +41,7 @@ const valueIn = (bytes: z.ZodType<Uint8Array>) =>
 const TimeLeft = z
   .int('must be a whole number of milliseconds')
   .min(0, 'must not be negative')
-  .transform((ms) => Math.min(Math.max(ms, 1), maxTtlMs));
+  .transform(closestTtl);
 
 const ignored = z.unknown().optional();
 const ownFields = {

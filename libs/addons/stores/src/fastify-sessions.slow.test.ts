@@ -1,0 +1,159 @@
+import cookie from '@fastify/cookie';
+import session, { type FastifySessionOptions } from '@fastify/session';
+import type { Client } from '@quorate/client';
+import { oneNode } from '@quorate/test-kit/clusters/one-node';
+import { hourMs, hoursOf } from '@quorate/test-kit/hours';
+import fastify, { type FastifyRequest } from 'fastify';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { sessionStore } from './index.js';
+
+declare module 'fastify' {
+  interface Session {
+    visits?: number;
+    id?: string;
+  }
+}
+
+type Handler = (request: FastifyRequest) => unknown;
+
+const newClient = oneNode();
+const visit: Handler = (request) => (request.session.visits = (request.session.visits ?? 0) + 1);
+const visits: Handler = (request) => request.session.visits ?? 0;
+const logOut: Handler = (request) => request.session.destroy();
+const regenerate: Handler = (request) => request.session.regenerate();
+
+/** Starts a replica. The result sends a request, and returns the handler's result with the cookie that the browser has afterwards. */
+async function replica(db: Client, options: Partial<FastifySessionOptions> = {}) {
+  const app = fastify();
+  const handlers: Handler[] = [];
+  onTestFinished(() => app.close());
+  await app.register(cookie);
+  await app.register(session, {
+    secret: 's'.repeat(32),
+    saveUninitialized: false,
+    cookie: { secure: false, maxAge: 2 * hourMs },
+    store: sessionStore(db, session),
+    ...options,
+  });
+  app.get('/*', async (request) => ({
+    result: await handlers[Number(request.url.slice(1))]!(request),
+  }));
+  return async (handler: Handler, sessionId = '') => {
+    const url = `/${handlers.push(handler) - 1}`;
+    const answer = await app.inject({ url, cookies: { sessionId } });
+    expect(answer.statusCode, answer.body).toBe(200);
+    const { result } = answer.json<{ result?: unknown }>();
+    return { result, cookie: answer.cookies[0]?.value ?? sessionId };
+  };
+}
+
+async function onlySession(db: Client) {
+  expect(await db.count('sessions/')).toBe(1);
+  return (await db.list('sessions/').next()).value!;
+}
+
+it('stores each change of a session, and shows it to another replica', async () => {
+  const db = newClient();
+  const [one, other] = [await replica(db), await replica(db)];
+  const { cookie } = await one(visit);
+  expect(await other(visit, cookie)).toEqual({ result: 2, cookie });
+  expect(await one(visit, cookie)).toEqual({ result: 3, cookie });
+});
+
+it('after regenerate, only the new cookie finds the session', async () => {
+  const db = newClient();
+  const send = await replica(db);
+  const old = await send(visit);
+  const { cookie } = await send(async (request) => {
+    await request.session.regenerate(['visits']);
+    visit(request);
+  }, old.cookie);
+  expect((await send(visits, old.cookie)).result).toBe(0);
+  expect((await send(visits, cookie)).result).toBe(2);
+  expect(await db.count()).toBe(1);
+});
+
+it('destroy removes the session', async () => {
+  const db = newClient();
+  const send = await replica(db);
+  const { cookie } = await send(visit);
+  await send(logOut, cookie);
+  expect([(await send(visits, cookie)).result, await db.count()]).toEqual([0, 0]);
+});
+
+it.each([
+  [true, 2],
+  [false, 1],
+])('with rolling: %s, a read in the last hour leaves %i hours', async (rolling, hours) => {
+  const db = newClient();
+  const send = await replica(db, { rolling });
+  const { cookie } = await send(visit);
+  await db.touch((await onlySession(db)).key, { ttlMs: hourMs });
+  expect(await send(visits, cookie)).toEqual({ result: 1, cookie });
+  expect(hoursOf((await onlySession(db)).ttlMs!)).toBe(hours);
+});
+
+it('never moves a fixed expiry', async () => {
+  const [db, expires] = [newClient(), new Date(Date.now() + hourMs)];
+  const send = await replica(db, { cookie: { secure: false, expires } });
+  const { cookie } = await send(visit);
+  // The TTL of a key can be a little longer than the time until its expiry.
+  await db.touch((await onlySession(db)).key, { ttlMs: hourMs + 500 });
+  const { result } = await send((request) => request.session.cookie.expires, cookie);
+  expect(result).toBe(expires.toISOString());
+});
+
+it('ends a session whose cookie a request lets expire', async () => {
+  const db = newClient();
+  const send = await replica(db);
+  const { cookie } = await send(visit);
+  await send((request) => request.session.options({ maxAge: -hourMs }), cookie);
+  expect(await db.count()).toBe(0);
+});
+
+it.each([
+  ['a logout', logOut],
+  ['regenerate', regenerate],
+])('a request that began before %s does not bring the old session back', async (_, end) => {
+  const db = newClient();
+  const [one, other] = [await replica(db), await replica(db)];
+  const { cookie } = await one(visit);
+  const slow = await one(async (request) => {
+    await other(end, cookie);
+    return visit(request);
+  }, cookie);
+  expect(slow).toEqual({ result: 2, cookie: '' });
+  expect((await one(visits, cookie)).result).toBe(0);
+});
+
+it('a logout between the read and the write of a save is not undone', async () => {
+  const db = newClient();
+  const send = await replica(db);
+  const { cookie } = await send(visit);
+  const prototype = Object.getPrototypeOf(db) as Client;
+  const spy = vi.spyOn(prototype, 'setJson').mockImplementationOnce(async function (
+    this: Client,
+    ...write
+  ) {
+    await send(logOut, cookie);
+    return this.setJson(...write);
+  });
+  onTestFinished(() => spy.mockRestore());
+  expect(await send(visit, cookie)).toEqual({ result: 2, cookie: '' });
+  expect([spy.mock.calls.length > 0, await db.count()]).toEqual([true, 0]);
+});
+
+it('simultaneous requests of a browser all keep its cookie', async () => {
+  const db = newClient();
+  const send = await replica(db);
+  const { cookie } = await send(visit);
+  const answers = await Promise.all(Array.from({ length: 30 }, () => send(visit, cookie)));
+  expect(new Set(answers.map((answer) => answer.cookie))).toEqual(new Set([cookie]));
+});
+
+it("keeps an application's field id in a session whose id is stored as a hash", async () => {
+  const send = await replica(newClient(), { idGenerator: () => 'x'.repeat(200) });
+  const { cookie } = await send((request) => (request.session.id = 'ann'));
+  expect((await send((request) => request.session.id, cookie)).result).toBe('ann');
+  expect((await send((request) => request.session.id, cookie)).result).toBe('ann');
+});

@@ -13,6 +13,7 @@ import {
   KvService,
   LeadershipService,
   LeaseService,
+  LimitService,
   LockService,
   MembershipService,
   NodeBudget,
@@ -34,6 +35,7 @@ import { HealthController } from './controllers/health.controller.js';
 import { KeysController } from './controllers/keys.controller.js';
 import { LeadershipController } from './controllers/leadership.controller.js';
 import { LeasesController } from './controllers/leases.controller.js';
+import { LimitsController } from './controllers/limits.controller.js';
 import { LocksController } from './controllers/locks.controller.js';
 import { LogController } from './controllers/log.controller.js';
 import { MembershipController } from './controllers/membership.controller.js';
@@ -63,6 +65,7 @@ import { ApiDocument } from './openapi/api-document.js';
     KeysController,
     FormsController,
     UsageController,
+    LimitsController,
     BatchController,
     TxnController,
     LeasesController,
@@ -115,6 +118,7 @@ export class AppModule {
         { provide: KvService, useValue: open.kv },
         { provide: BatchService, useValue: open.batch },
         { provide: UsageService, useValue: open.usage },
+        { provide: LimitService, useValue: open.limits },
         { provide: LeaseService, useValue: open.leases },
         { provide: LockService, useValue: open.locks },
         { provide: WatchService, useValue: open.watches },

@@ -203,7 +203,9 @@ describe('every route', () => {
 
   /** Sends each request with own names, and then with a foreign one at each place in turn. */
   async function tryRoute(user: User, operation: Operation, lease: number, fencingToken: number) {
-    const takesPrefix = operation.parameters.some(({ name }) => name === 'prefix');
+    // Without a prefix, the list of limits has those on the token's own keys.
+    const needsPrefix =
+      operation.route !== '/limits' && operation.parameters.some(({ name }) => name === 'prefix');
     const ownStatuses: number[] = [];
     for (const parameters of variantsOf(operation, random)) {
       let places = 0;
@@ -215,7 +217,7 @@ describe('every route', () => {
       const own = withForeignAt(null);
       const statuses = await statusesOf(user, own);
       // With `all`, a name is that of a fence, and selects nothing.
-      if (takesPrefix && (places === 0 || parameters.includes('all'))) {
+      if (needsPrefix && (places === 0 || parameters.includes('all'))) {
         expect(statuses[0], `${own.method} ${own.path}`).toBeOneOf([400, 403]);
       } else ownStatuses.push(...statuses);
       if (statuses[0] === 400 || statuses.includes(403)) continue;

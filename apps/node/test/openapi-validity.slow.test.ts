@@ -71,7 +71,7 @@ it('the answers and errors of a node fit the document', async () => {
     ['POST /txn', 200, { then: reads }],
     ['POST /batch', 200, { operations: [...reads, { type: 'remove', key: 'a', ifMatch: 1 }] }],
     [`POST /locks?name=a&lease=${lease}`, 200],
-    ...['locks', 'leases', 'usage', 'status', 'members', 'access', 'log', 'faults'].map(
+    ...['locks', 'leases', 'usage', 'limits', 'status', 'members', 'access', 'log', 'faults'].map(
       (route): [string, number] => [`GET /${route}`, 200],
     ),
   ];

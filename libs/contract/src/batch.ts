@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { ErrorBody } from './error.js';
 import { ConditionFailed, FoundValue, KeyValue, Removed, Written } from './kv.js';
 import { Lifetime, WrittenLifetime } from './leases.js';
 import { Fence } from './locks.js';
 import { Counter, maxCounter } from './numbers.js';
 import { wholeNumber } from './parameters.js';
+import { QuotaExceededBody } from './prefix-limits.js';
 import { TxnAnswer, TxnRequest } from './txn.js';
 
 export const maxBatchOperations = 1000;
@@ -70,11 +70,7 @@ export type BatchRequest = z.infer<typeof BatchRequest>;
 /** An operation that has failed, with the status and the error that it would have got alone. */
 export const BatchFailure = z.object({
   status: z.number().int(),
-  error: ErrorBody.extend({
-    index: ConditionFailed.shape.index.optional(),
-    /** For `quota-exceeded`: the limited prefix that is full. Missing if the store is full. */
-    prefix: z.string().optional(),
-  }),
+  error: QuotaExceededBody.extend({ index: ConditionFailed.shape.index.optional() }),
 });
 export type BatchFailure = z.infer<typeof BatchFailure>;
 

@@ -24,6 +24,7 @@ it.each([
   ['waiters of a lock', count(contract.maxLockWaiters)],
   ['holders and waiters of all locks', count(contract.maxLockRequests)],
   ['writes of a client session in one batch', count(contract.maxSessionWrites)],
+  ['prefixes that operators limit', count(contract.maxPrefixLimits)],
   ['prefixes, keys and locks of a watch', count(contract.maxWatchNames)],
   ['URL and headers together, also of a watch', size(maxHeaderSize)],
 ])('the page of limits has the figure of the code in the row "%s"', (what, limit) => {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { ErrorBody } from './error.js';
 import { parseSize } from './size-text.js';
 
 /** How many limits operators can set. This number decides the results of commands, so a change needs a new feature. */
@@ -30,6 +31,8 @@ export const PrefixLimit = z.object({
   percent: z.number().nullable(),
   /** `option`: the option `limits` of an embedded member. An operator's limit on the same prefix replaces it. */
   source: z.enum(['operator', 'option']),
+  /** Present while the store counts the keys of a new limit. Until then, `usedBytes` is too low. */
+  isCounting: z.literal(true).optional(),
 });
 export type PrefixLimit = z.infer<typeof PrefixLimit>;
 
@@ -39,6 +42,13 @@ export const PrefixLimitList = z.object({
   quota: z.object({ usedBytes: z.int(), limitBytes: z.int().nullable() }),
 });
 export type PrefixLimitList = z.infer<typeof PrefixLimitList>;
+
+/** The body of the answer 507. */
+export const QuotaExceededBody = ErrorBody.extend({
+  /** The limited prefix that is full. Missing if the store is full. */
+  prefix: z.string().optional(),
+});
+export type QuotaExceededBody = z.infer<typeof QuotaExceededBody>;
 
 /** Whether a key can have both prefixes. */
 export function overlaps(a: string, b: string): boolean {

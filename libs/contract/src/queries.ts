@@ -1,4 +1,4 @@
-import type { z } from 'zod';
+import { z } from 'zod';
 import { maxSessionTtlMs, minSessionTtlMs } from './batch.js';
 import { maxTtlMs, minLeaseTtlMs } from './leases.js';
 import { maxCounter } from './numbers.js';
@@ -167,6 +167,7 @@ export const SetLimitQuery = parameters({
   prefix: limitedPrefix,
   size: text(`is not ${limitSizeAdvice}`)
     .refine((size) => parseLimitSize(size) !== null)
+    .transform((size) => parseLimitSize(size) ?? z.NEVER)
     .describe('A size such as `40MiB`, or a share of the quota such as `60%`.'),
   ...forwarded,
 });

@@ -1,6 +1,6 @@
 import type { QuotaCause } from './node.js';
 
-/** The share of the quota from which a store counts as almost full. */
+/** The share of the quota or of a limit from which a store or a prefix counts as almost full. */
 export const almostFullFrom = 0.8;
 
 /** Names the members that set the quota, and says how to raise it. Older nodes report no cause. */
@@ -9,6 +9,13 @@ export function quotaAdvice(cause: QuotaCause | undefined): string {
   return cause?.kind === 'heap'
     ? `The quota is lowered, because too little heap is free on ${members}. Free or enlarge the heap there, and start any voter that is down.`
     : `For a larger quota, give ${members} more memory or a higher QUORATE_QUOTA.`;
+}
+
+/** Says how to make room in a limited prefix. The command can be pasted into a shell. */
+export function prefixAdvice(prefix: string): string {
+  const word = /^[\w./:@-]+$/.test(prefix) ? prefix : `'${prefix.replaceAll("'", "'\\''")}'`;
+  const command = `quorate limit set ${prefix.startsWith('-') ? '-- ' : ''}${word} SIZE`;
+  return `Remove keys with this prefix, or raise its limit: ${command}.`;
 }
 
 export function shortMemberAdvice(id: string): string {

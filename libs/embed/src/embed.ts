@@ -143,6 +143,10 @@ const rules: Readonly<Record<keyof EmbedOptions, Rule>> = {
     'instances by their names, such as { stock: new Stock() }',
   ],
   formerState: [(name) => typeof name === 'string', 'the name of a state'],
+  limits: [
+    (limits) => isObject(limits) && !(Symbol.iterator in limits),
+    "sizes by their prefixes, such as { 'cache/': '40MiB' }",
+  ],
   server: [(server) => hasMethods(server, 'start'), 'the result of serve(), from quorate/server'],
   variables: [isObject, "an object, such as { RAFT_NODE_ID: 'n1' }"],
   inMemory: [(value) => typeof value === 'boolean', 'true or false'],

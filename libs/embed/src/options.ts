@@ -41,6 +41,11 @@ export interface EmbedOptions {
    * which of your named states takes over that data.
    */
   readonly formerState?: string | undefined;
+  /**
+   * Limits on the keys with a prefix, such as `{ 'bullmq/': '40%', 'cache/': '16MiB' }`. A prefix is limited while any member names
+   * it, by the smallest size. An operator's limit on the same prefix replaces it.
+   */
+  readonly limits?: Readonly<Record<string, string | undefined>> | undefined;
   /** REST and the gateway on a port of their own, for the command line, the dashboard and metrics. */
   readonly server?: Server | undefined;
   /** Values that override the environment variables with the same names. `quorate node --help` lists the variables. */

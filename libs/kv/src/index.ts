@@ -28,6 +28,7 @@ export {
 export { SnapshotReader } from './store/kv-snapshot.js';
 export { KvStateMachine } from './store/kv-state-machine.js';
 export { type Lease, Leases } from './store/leases.js';
+export { limitAttributes } from './store/limits/option-limits.js';
 export type { HeldLock, LockRequest } from './store/locks.js';
 export { PackedEntries, type PastEntry } from './store/memory/packed-entries.js';
 export { leaseContents } from './store/queries/lease-contents.js';

@@ -56,6 +56,7 @@ export { type WriteOptions, writeOptions } from './requests/request-options.js';
 export { WriteLists } from './requests/write-lists.js';
 export { route, type Sender } from './router/router.js';
 export { createServices, type Services } from './services.js';
+export { LimitService, visibleLimits } from './usage/limit-service.js';
 export { UsageService } from './usage/usage-service.js';
 export { endText, retryText } from './watch/event-text.js';
 export type { WatchSink } from './watch/sender.js';

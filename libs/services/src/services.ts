@@ -10,6 +10,7 @@ import { LeaseService } from './coordination/lease-service.js';
 import { LockService } from './coordination/lock-service.js';
 import type { TraceService } from './observe/trace/trace-service.js';
 import { KvService } from './requests/kv-service.js';
+import { LimitService } from './usage/limit-service.js';
 import { UsageService } from './usage/usage-service.js';
 
 /** What the program around a node provides. */
@@ -41,6 +42,7 @@ export function createServices(node: RaftNode<KvResult>, store: KvStateMachine, 
     kv,
     batch: new BatchService(node, kv),
     usage: new UsageService(kv, store),
+    limits: new LimitService(kv, store),
     leases: new LeaseService(kv, store, budget),
     locks: new LockService(node, kv, store, budget?.streams),
     membership: new MembershipService(node, host.findPeer),

@@ -30,11 +30,13 @@ export class MetricsController {
   @Endpoint(routes.getMetrics, 'Read the metrics for Prometheus', { answer: content('text/plain') })
   @Header('content-type', contentType)
   async getMetrics(
-    @Req() { server: { connections } }: FastifyRequest,
+    @Req() { server: { connections }, token: caller }: FastifyRequest,
     @WithoutQuery() _query: unknown,
   ): Promise<string> {
     const space = await this.#volume.read();
     const { open, cluster, certificates, requests } = this;
-    return exposition(metricsOf({ open, cluster, certificates, requests, connections, space }));
+    return exposition(
+      metricsOf({ open, cluster, certificates, requests, connections, space, caller }),
+    );
   }
 }

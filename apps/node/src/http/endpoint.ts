@@ -1,7 +1,7 @@
 import { applyDecorators, HttpCode, Query, UseGuards, UseInterceptors } from '@nestjs/common';
 import { RouteConfig } from '@nestjs/platform-fastify';
 import { ApiBearerAuth, ApiExtension, ApiOperation, ApiResponse } from '@nestjs/swagger';
-import { ConditionFailedBody, ErrorBody, NoQuery } from '@quorate/contract';
+import { ConditionFailedBody, ErrorBody, NoQuery, QuotaExceededBody } from '@quorate/contract';
 import type { Route } from '@quorate/services/routes';
 import type { z } from 'zod';
 import { isChanging, NeedsRole } from '../access/access.guard.js';
@@ -113,10 +113,15 @@ const errorDescriptions = {
   431: 'The URL or the headers are too long.',
   503: 'The node cannot serve now, for example because there is no leader. See `outcome`.',
   504: 'There was no answer in time. See `outcome`.',
-  507: 'The store is full. The message has its use and its quota. Nothing was changed.',
+  507: 'The store is full, or the limited prefix that `prefix` names. The message has its use and its limit. Nothing was changed.',
 };
 
 type ErrorStatus = keyof typeof errorDescriptions;
+
+const errorBodies: Partial<Record<ErrorStatus, z.ZodType>> = {
+  412: ConditionFailedBody,
+  507: QuotaExceededBody,
+};
 
 /** The error statuses of every call that may need the leader. */
 export const clusterErrors = [409, 421, 503, 504] as const;
@@ -128,7 +133,7 @@ export function ApiErrors(...statuses: readonly ErrorStatus[]): MethodDecorator 
       ApiResponse({
         status,
         description: errorDescriptions[status],
-        standardSchema: status === 412 ? ConditionFailedBody : ErrorBody,
+        standardSchema: errorBodies[status] ?? ErrorBody,
       }),
     ),
   );

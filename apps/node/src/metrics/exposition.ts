@@ -1,7 +1,6 @@
 import type { HistogramData } from '@quorate/raft';
 
-// The text format of Prometheus, version 0.0.4. Nothing is escaped: names and label values are constants of this program
-// or node ids, which have no special characters.
+// The text format of Prometheus, version 0.0.4.
 
 export const contentType = 'text/plain; version=0.0.4; charset=utf-8';
 
@@ -58,8 +57,12 @@ export function durations(name: string, help: string, data: HistogramData): Metr
 }
 
 export function labelled(labels: Readonly<Record<string, string>>, value: number): Sample {
-  const pairs = Object.entries(labels).map(([label, text]) => `${label}="${text}"`);
+  const pairs = Object.entries(labels).map(([label, text]) => `${label}="${escaped(text)}"`);
   return [`{${pairs.join(',')}}`, value];
+}
+
+function escaped(text: string): string {
+  return text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n');
 }
 
 /** One sample for each value of a label. */

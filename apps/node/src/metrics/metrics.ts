@@ -1,4 +1,4 @@
-import { lastBackupKey, type TokenCheck } from '@quorate/contract';
+import { lastBackupKey, type PrefixLimit, type TokenCheck } from '@quorate/contract';
 import type { Certificates, OpenNode } from '@quorate/embed/internals';
 import { bytesOf, type KvStateMachine } from '@quorate/kv';
 import type {
@@ -8,6 +8,7 @@ import type {
   StepDownReason,
   Tally,
 } from '@quorate/raft';
+import { type Caller, visibleLimits } from '@quorate/services';
 import type { ClusterService } from '../cluster/cluster.service.js';
 import type { ConnectionLimit } from '../http/connection-limit.js';
 import { versions } from '../version.js';
@@ -67,6 +68,8 @@ interface Sources {
   readonly connections: ConnectionLimit;
   /** null if the disk does not answer. */
   readonly space: Space | null;
+  /** A token with limits must not learn the prefixes of others. */
+  readonly caller: Caller | undefined;
 }
 
 /** All metrics of a node with their present values, in the order of `/metrics`. */
@@ -79,6 +82,12 @@ export function metricsOf(sources: Sources): Metric[] {
   const { messages, elections, replication, transport } = rest;
   const { counts, quota, deadlines } = store;
   const { leases, locks } = store.store;
+  const limits = visibleLimits(store, sources.caller);
+  const byPrefix = (valueOf: (limit: PrefixLimit) => number | null) =>
+    limits.flatMap((limit) => {
+      const value = valueOf(limit);
+      return value === null ? [] : [labelled({ prefix: limit.prefix }, value)];
+    });
   const cpu = process.cpuUsage();
   const watches = open.watches.hub.metrics;
   const { tokenChecks = [], isTokensFileInvalid = false, ignoredTokenLines = [] } = cluster.status;
@@ -280,6 +289,21 @@ export function metricsOf(sources: Sources): Metric[] {
       open.quota.bytes,
     ),
     counter('quorate_quota_refusals_total', 'Writes that did not fit.', counts.quotaRefusals),
+    gauge(
+      'quorate_prefix_used_bytes',
+      'What the keys of a limited prefix count towards the quota.',
+      byPrefix(({ usedBytes }) => usedBytes),
+    ),
+    gauge(
+      'quorate_prefix_limit_bytes',
+      'The limit on a prefix.',
+      byPrefix(({ limitBytes }) => limitBytes),
+    ),
+    counter(
+      'quorate_prefix_refusals_total',
+      'Writes that did not fit into a limited prefix.',
+      byPrefix(({ prefix }) => store.store.limits.refusalsOf(prefix)),
+    ),
     gauge(
       'quorate_last_backup_seconds',
       'Time of the last backup that was verified and recorded, in seconds since 1970; 0 for none.',

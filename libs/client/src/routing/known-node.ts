@@ -1,4 +1,4 @@
-import { BatchFailure, clusterHeader, isCarried } from '@quorate/contract';
+import { BatchFailure, clusterHeader, isCarried, isKeptResult } from '@quorate/contract';
 import { asQuorateError, hasCode, QuorateError } from '../error.js';
 import { Channels } from '../http/channel.js';
 import { type Connection, Endpoint, type HttpRequest, type Schema } from '../http/endpoint.js';
@@ -97,7 +97,9 @@ export class KnownNode extends Endpoint {
   /** Behind a load balancer, a channel would keep the client at a node that cannot serve. */
   override refusal(failure: BatchFailure): QuorateError {
     const error = super.refusal(failure);
-    if (error.about !== 'call' && failure.status >= 421) this.#channels?.end();
+    // Each node refuses the writes to a full prefix, and the client's other calls need the channel.
+    const isOfStore = isKeptResult(error.code);
+    if (error.about !== 'call' && failure.status >= 421 && !isOfStore) this.#channels?.end();
     return explainMissingReverse(error);
   }
 

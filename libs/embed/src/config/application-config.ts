@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { plainValue } from '@quorate/http';
 import type { EmbedOptions } from '../options.js';
 import { type Config, readConfig } from './config.js';
+import { readPrefixLimits } from './prefix-limits.js';
 
 /** An application may use these names for itself. */
 const ofLog = /^LOG_(LEVEL|FORMAT)$/;
@@ -24,7 +25,8 @@ export function readApplicationConfig(options: EmbedOptions): Config {
   const isAlone = !Object.keys(variables).some((name) => ofCluster.test(name));
   // Not `.quorate`, where `quorate start` keeps the volumes of its nodes.
   const RAFT_VOLUME_DIR = join('.quorate-state', plainValue(variables.RAFT_NODE_ID ?? 'n1'));
-  const config = readConfig({ RAFT_VOLUME_DIR, ...variables }, false);
+  const prefixLimits = readPrefixLimits(options.limits);
+  const config = { ...readConfig({ RAFT_VOLUME_DIR, ...variables }, false), prefixLimits };
   if (options.inMemory === true) return { ...config, placement: 'memory' };
   if (isAlone) return { ...config, placement: 'alone' };
   const canFound = config.bootstrap || config.initialMembers.length > 0;

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { LimitSize } from '@quorate/contract';
 import { plainValue, withoutFinalDot } from '@quorate/http';
 import type { AutopilotOptions, FailedEntry, InitialMember } from '@quorate/raft';
 import {
@@ -32,6 +33,8 @@ export interface Config {
   readonly placement: 'cluster' | 'alone' | 'memory';
   readonly volumeDir: string;
   readonly memory: MemoryPlan;
+  /** The option `limits`, which only an embedded node has. */
+  readonly prefixLimits?: ReadonlyMap<string, LimitSize>;
   /** Warnings to log at the start. */
   readonly warnings: readonly string[];
   /** Whether to create a cluster of this node alone if the volume is empty. */

@@ -7,6 +7,7 @@ import type { Config } from '../config/config.js';
 import { logEvents } from '../log/log-events.js';
 import { logWarnings } from '../log/log-warnings.js';
 import type { Log } from '../log/log.js';
+import { RoomWarnings } from '../log/room-warnings.js';
 import type { EmbedOptions } from '../options.js';
 import * as realTimers from '../real-timers.js';
 import type { NodeMachine } from '../states/node-machine.js';
@@ -74,7 +75,13 @@ export async function openNode(
       loweredBytes: quota.bytes < config.memory.quotaBytes ? quota.bytes : null,
       clientBytes: services.budget.usedBytes,
     });
-  const timer = realTimers.setInterval(look, shortageIntervalMs).unref();
+  const rooms = new RoomWarnings(machine.store, services.usage, log);
+  const lookAtAll = () => {
+    look();
+    // A node that is catching up passes through the states of the past.
+    if (node.unreadiness === null) void rooms.look();
+  };
+  const timer = realTimers.setInterval(lookAtAll, shortageIntervalMs).unref();
   node.internals.onClosing(() => realTimers.clearInterval(timer));
   const changed = (reading: Reading) => {
     look();

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { quotaAttributes } from '@quorate/kv';
+import { limitAttributes, quotaAttributes } from '@quorate/kv';
 import {
   type Faults,
   faultyTransport,
@@ -39,6 +39,7 @@ export function settingsOf(config: Config, hasServer: boolean) {
     attributes: {
       ...(hasServer && attributesOf(config)),
       ...quotaAttributes(config.memory.quotaBytes),
+      ...limitAttributes(config.prefixLimits ?? new Map()),
     },
     timing: config.timing,
     elections: { priority: config.priority },

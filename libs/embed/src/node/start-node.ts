@@ -26,7 +26,7 @@ export interface RunningNode extends OpenNode {
   readonly close: () => Promise<void>;
 }
 
-type StartOptions = Omit<EmbedOptions, 'variables' | 'inMemory' | 'logger'>;
+type StartOptions = Omit<EmbedOptions, 'variables' | 'inMemory' | 'logger' | 'limits'>;
 
 /** Starts a whole node, for `quorate node` or in an application. If a part fails, all parts are closed again. */
 export async function startNode(

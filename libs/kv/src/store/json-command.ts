@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-// The commands of versions 3, 4 and 6, as they are in the log. They do not use the contract's schemas, which may change:
+// The commands of versions 3, 4, 6 and 7, as they are in the log. They do not use the contract's schemas, which may change:
 // every later program must read these the same way. Encoding puts the fields in this order, so a repeated command has
 // the same bytes.
 
@@ -26,6 +26,11 @@ const Condition = z.union([
   z.strictObject({ match: Tags.optional(), noneMatch: Tags.optional() }),
 ]);
 export type Condition = z.infer<typeof Condition>;
+
+export const StoredLimitSize = z.union([
+  z.strictObject({ bytes: z.int().nonnegative() }),
+  z.strictObject({ percent: z.number().min(0).max(100) }),
+]);
 
 const guards = { condition: Condition.optional(), fence: Fence.optional() };
 const lockRequest = { name, lease: positive, request: z.int().nonnegative() };
@@ -66,5 +71,7 @@ export const JsonCommand = z.discriminatedUnion('type', [
   kind('release', lockRequest),
   kind('evict', { name, token: positive.optional() }),
   kind('set-lock-value', { name, token: positive, value: Base64 }),
+  kind('set-limit', { prefix: key.min(1), size: StoredLimitSize }),
+  kind('remove-limit', { prefix: key }),
 ]);
 export type JsonCommand = z.infer<typeof JsonCommand>;

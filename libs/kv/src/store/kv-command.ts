@@ -18,6 +18,9 @@ export const keyUpdates = 'key-updates';
 /** The feature with which leases and sessions have an owner. Commands of version 6 need it. */
 export const ownersFeature = 'owners';
 
+/** The feature with which prefixes can have limits. Commands of version 7 need it. */
+export const limitsFeature = 'prefix-limits';
+
 /**
  * The first byte of a command is its version. Versions 1 and 2 are written whenever they can express a command, because
  * they are the shortest, and every program reads them.
@@ -33,6 +36,8 @@ const WITH_KEY_UPDATES = 4;
 const BINARY = 5;
 /** The JSON of a grant with an owner. */
 const WITH_OWNER = 6;
+/** The JSON of a command that sets or removes a limit. */
+const OF_LIMIT = 7;
 const HEADER_BYTES = 4;
 const NUMBER_BYTES = 6;
 
@@ -112,6 +117,7 @@ function encodeParts({ operation, key, number, value }: Parts): Uint8Array {
 
 /** The feature that must be on before this command is proposed; null if every program can apply it. */
 export function featureOf(encoded: Uint8Array): string | null {
+  if (encoded[0] === OF_LIMIT) return limitsFeature;
   if (encoded[0] === WITH_OWNER) return ownersFeature;
   if (encoded[0] === BINARY) return listsFeature;
   if (encoded[0] === WITH_KEY_UPDATES) return keyUpdates;
@@ -119,6 +125,7 @@ export function featureOf(encoded: Uint8Array): string | null {
 }
 
 function jsonVersionOf(command: KvCommand): number {
+  if (command.type === 'set-limit' || command.type === 'remove-limit') return OF_LIMIT;
   if (hasOwner(command)) return WITH_OWNER;
   return hasKeyUpdates(command) ? WITH_KEY_UPDATES : IN_JSON;
 }
@@ -155,7 +162,7 @@ function partsOf(command: KvCommand): Parts | null {
 
 /**
  * Decodes a command. Its value may be a view of `data`, not a copy.
- * @throws KvCommandError if the bytes are not a command of version 1 to 6
+ * @throws KvCommandError if the bytes are not a command of version 1 to 7
  */
 export function decodeCommand(data: Uint8Array): KvCommand {
   const reader = new CommandReader(data);
@@ -167,6 +174,7 @@ export function decodeCommand(data: Uint8Array): KvCommand {
     case IN_JSON:
     case WITH_KEY_UPDATES:
     case WITH_OWNER:
+    case OF_LIMIT:
       return decodeJson(reader);
     case BINARY: {
       const command = readKeyCommand(reader);
@@ -175,7 +183,7 @@ export function decodeCommand(data: Uint8Array): KvCommand {
     }
     default:
       throw new KvCommandError(
-        `a command of version ${version}, but this program can only read versions 1 to ${WITH_OWNER}`,
+        `a command of version ${version}, but this program can only read versions 1 to ${OF_LIMIT}`,
       );
   }
 }

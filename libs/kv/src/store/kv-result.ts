@@ -11,7 +11,7 @@ export type KvResult =
   | Refusal;
 
 export interface KeyChanged {
-  /** Whether the key, lease or request for a lock existed before. */
+  /** Whether the key, lease, limit or request for a lock existed before. */
   readonly existed: boolean;
 }
 
@@ -67,10 +67,11 @@ export interface Refusal {
     | 'too-many-lease-keys'
     | 'too-many-lease-locks'
     | 'too-many-waiters'
-    | 'too-many-lock-requests';
-  /** The key, lock or lease that is the reason. */
+    | 'too-many-lock-requests'
+    | 'too-many-limits';
+  /** The key, lock, lease or limited prefix that is the reason. Empty if that is the whole store. */
   readonly subject: string;
-  /** For `quota-exceeded`: the store at that moment, and what the command would have added. */
+  /** For `quota-exceeded`: the store or the prefix at that moment, and what the command would have added. */
   readonly quota?: { readonly used: number; readonly limit: number; readonly added: number };
 }
 

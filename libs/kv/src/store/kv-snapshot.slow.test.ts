@@ -160,7 +160,7 @@ describe('an invalid snapshot', () => {
     [
       'one of a later version',
       write(header(0, 9)),
-      'of version 9, but this program can only read version 2',
+      'of version 9, but this program can only read versions 2 to 4',
     ],
     ['a header with a wrong length', write(Buffer.concat([header(0), header(0)])), 'wrong length'],
     ['too few keys', write(header(2), record('a')), 'it has 1 keys instead of 2'],

@@ -1,6 +1,6 @@
 import { compareKeys } from '@quorate/contract';
 import { isUtf8 } from '../platform.js';
-import { LeaseRecord } from './lease-records.js';
+import { StoreRecord } from './store-records.js';
 import { HEADER_BYTES, readKey, recordEnd, valueStart } from './memory/key-record.js';
 import type { Store } from './store.js';
 import type { KeysClone } from './stored-keys.js';
@@ -16,6 +16,8 @@ export class KvSnapshotError extends Error {
 /** The first byte of a snapshot without leases. Members with an older program can read it. */
 const KEYS_ONLY = 2;
 const WITH_LEASES = 3;
+/** Only written while a limit exists. */
+const WITH_LIMITS = 4;
 const COUNT_BYTES = 6;
 /**
  * A chunk ends with the record with which it reaches this size, so a large value makes it longer. A node saves one chunk
@@ -30,18 +32,21 @@ const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
  * version u8, number of keys u48. The others contain the records of memory/key-record.ts, in key order. Integers are
  * little-endian.
  *
- * In version 3, the header ends with the number of `LeaseRecord`s, u48. They follow the keys, each chunk a JSON array.
+ * In version 3, the header ends with the number of `StoreRecord`s, u48. They follow the keys, each chunk a JSON array.
+ * Version 4 is the same, but its records include limits.
  *
  * Takes constant time: clones share the nodes of the trees, and later writes copy the nodes that they change.
  */
 export function encodeSnapshot(
-  { keys, leases, locks }: Store,
+  { keys, leases, locks, limits }: Store,
   chunkBytes = CHUNK_BYTES,
 ): Iterable<Uint8Array> {
+  const otherRecords = leases.recordCount + locks.requests + limits.size;
+  const records = concatenated<StoreRecord>([leases.records(), locks.records(), limits.records()]);
   return concatenated([
-    [encodeHeader(keys.size, leases.recordCount + locks.requests)],
+    [encodeHeader({ keys: keys.size, otherRecords }, limits.size > 0)],
     keyChunks(keys.clone(), chunkBytes),
-    leaseChunks(concatenated([leases.records(), locks.records()]), chunkBytes),
+    recordChunks(records, chunkBytes),
   ]);
 }
 
@@ -49,18 +54,19 @@ function* concatenated<T>(parts: readonly Iterable<T>[]): Generator<T> {
   for (const part of parts) yield* part;
 }
 
-function encodeHeader(keys: number, leaseRecords: number): Uint8Array {
-  const counts = leaseRecords === 0 ? [keys] : [keys, leaseRecords];
+function encodeHeader({ keys, otherRecords }: Header, hasLimits: boolean): Uint8Array {
+  const counts = otherRecords === 0 ? [keys] : [keys, otherRecords];
   const header = Buffer.allocUnsafe(1 + COUNT_BYTES * counts.length);
-  header[0] = leaseRecords === 0 ? KEYS_ONLY : WITH_LEASES;
+  if (hasLimits) header[0] = WITH_LIMITS;
+  else header[0] = otherRecords === 0 ? KEYS_ONLY : WITH_LEASES;
   counts.forEach((count, i) => header.writeUIntLE(count, 1 + COUNT_BYTES * i, COUNT_BYTES));
   return header;
 }
 
-function* leaseChunks(records: Iterable<LeaseRecord>, chunkBytes: number): Generator<Uint8Array> {
+function* recordChunks(records: Iterable<StoreRecord>, chunkBytes: number): Generator<Uint8Array> {
   let json = '';
   for (const record of records) {
-    json += (json === '' ? '[' : ',') + JSON.stringify(LeaseRecord.encode(record));
+    json += (json === '' ? '[' : ',') + JSON.stringify(StoreRecord.encode(record));
     if (json.length < chunkBytes) continue;
     yield Buffer.from(`${json}]`);
     json = '';
@@ -88,10 +94,10 @@ export class SnapshotReader {
   #header: Header | null = null;
   #read = 0;
   #lastKey: string | null = null;
-  #leaseRecords = 0;
+  #otherRecords = 0;
   readonly #leases = new Set<number>();
 
-  constructor(private readonly onLeaseRecord?: (record: LeaseRecord) => void) {}
+  constructor(private readonly onRecord?: (record: StoreRecord) => void) {}
 
   /** Returns the records of the keys in the next chunk, as views of it. @throws KvSnapshotError */
   *read(chunk: Uint8Array): Generator<Buffer, void, undefined> {
@@ -100,8 +106,8 @@ export class SnapshotReader {
       this.#header = readHeader(view);
       return;
     }
-    if (this.#read === this.#header.keys && this.#header.leaseRecords > 0) {
-      this.#readLeases(view);
+    if (this.#read === this.#header.keys && this.#header.otherRecords > 0) {
+      this.#readRecords(view);
       return;
     }
     for (let at = 0; at < view.length;) {
@@ -115,24 +121,24 @@ export class SnapshotReader {
   /** @throws KvSnapshotError if records are missing */
   finish(): void {
     if (this.#header === null) throw new KvSnapshotError('it is empty');
-    const { keys, leaseRecords } = this.#header;
+    const { keys, otherRecords } = this.#header;
     if (this.#read !== keys) {
       throw new KvSnapshotError(`it has ${this.#read} keys instead of ${keys}`);
     }
-    if (this.#leaseRecords === leaseRecords) return;
+    if (this.#otherRecords === otherRecords) return;
     throw new KvSnapshotError(
-      `it has ${this.#leaseRecords} records of leases instead of ${leaseRecords}`,
+      `it has ${this.#otherRecords} records of leases and limits instead of ${otherRecords}`,
     );
   }
 
-  #readLeases(chunk: Buffer): void {
-    for (const record of decodeLeaseRecords(chunk)) {
+  #readRecords(chunk: Buffer): void {
+    for (const record of decodeRecords(chunk)) {
       if (record.type === 'lease') this.#leases.add(record.id);
-      else if (!this.#leases.has(record.lease)) {
+      else if (record.type !== 'limit' && !this.#leases.has(record.lease)) {
         throw new KvSnapshotError(`the lease ${record.lease} of a ${record.type} is missing`);
       }
-      this.#leaseRecords++;
-      this.onLeaseRecord?.(record);
+      this.#otherRecords++;
+      this.onRecord?.(record);
     }
   }
 
@@ -148,31 +154,31 @@ export class SnapshotReader {
 /** The numbers of the records that follow. */
 interface Header {
   readonly keys: number;
-  readonly leaseRecords: number;
+  readonly otherRecords: number;
 }
 
 function readHeader(view: Buffer): Header {
   const version = view[0];
-  if (version !== KEYS_ONLY && version !== WITH_LEASES) {
+  if (version !== KEYS_ONLY && version !== WITH_LEASES && version !== WITH_LIMITS) {
     throw new KvSnapshotError(
-      `it is of version ${version ?? 'none'}, but this program can only read version ${KEYS_ONLY} or ${WITH_LEASES}`,
+      `it is of version ${version ?? 'none'}, but this program can only read versions ${KEYS_ONLY} to ${WITH_LIMITS}`,
     );
   }
-  const hasLeases = version === WITH_LEASES;
-  if (view.length !== 1 + COUNT_BYTES * (hasLeases ? 2 : 1)) {
+  const hasOthers = version !== KEYS_ONLY;
+  if (view.length !== 1 + COUNT_BYTES * (hasOthers ? 2 : 1)) {
     throw new KvSnapshotError('its header has a wrong length');
   }
   return {
     keys: view.readUIntLE(1, COUNT_BYTES),
-    leaseRecords: hasLeases ? view.readUIntLE(1 + COUNT_BYTES, COUNT_BYTES) : 0,
+    otherRecords: hasOthers ? view.readUIntLE(1 + COUNT_BYTES, COUNT_BYTES) : 0,
   };
 }
 
-function decodeLeaseRecords(chunk: Buffer): LeaseRecord[] {
+function decodeRecords(chunk: Buffer): StoreRecord[] {
   try {
-    return LeaseRecord.array().parse(JSON.parse(utf8.decode(chunk)));
+    return StoreRecord.array().parse(JSON.parse(utf8.decode(chunk)));
   } catch {
-    throw new KvSnapshotError('a record of a lease has an unknown form');
+    throw new KvSnapshotError('a record of a lease or limit has an unknown form');
   }
 }
 

@@ -17,11 +17,12 @@ import {
 } from './cluster-quota.js';
 import { isMet } from './condition.js';
 import { leaseCost } from './costs.js';
-import { isLeaseDeadline, ownerOfDeadline } from './deadline-names.js';
+import { countingDeadline, isLeaseDeadline, ownerOfDeadline } from './deadline-names.js';
 import {
   coordination,
   decodeCommand,
   keyUpdates,
+  limitsFeature,
   otherEncoding,
   ownersFeature,
   type CommandOf,
@@ -31,6 +32,7 @@ import {
 import { refusal, type KvResult, type LockReleased } from './kv-result.js';
 import { encodeSnapshot, SnapshotReader } from './kv-snapshot.js';
 import { evictionsFeature, leasesFirstFeature } from './leases.js';
+import { optionLimitsOf } from './limits/option-limits.js';
 import { LockWaits } from './lock-waits.js';
 import { listKeys } from './queries/list-keys.js';
 import { Quota, reserveFeature } from './quota.js';
@@ -57,6 +59,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     ownersFeature,
     keyOwnersFeature,
     majorityQuotaFeature,
+    limitsFeature,
   ];
   readonly otherEncoding = otherEncoding;
   readonly deadlines = new Deadlines({
@@ -125,7 +128,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     const command = decodeCommand(data);
     if (command.type === 'txn') this.counts.transactions++;
     const result = applyCommand(this.#store, command, index);
-    if ('quota' in result) this.counts.quotaRefusals++;
+    if ('quota' in result) this.#countRefusal(result.subject);
     this.recentEffects.add(index, effectOf(command, result));
     if (isInList !== true) this.#report(index);
     return result;
@@ -142,9 +145,8 @@ export class KvStateMachine implements StateMachine<KvResult> {
 
   expired(names: Iterable<string>, { index }: LogPlace): void {
     for (const name of names) {
-      const owner = ownerOfDeadline(name);
-      if ('key' in owner) this.#store.remove(owner.key, 'expire');
-      else this.#expireLeases([owner.lease], index);
+      if (name === countingDeadline) this.#store.limits.count();
+      else this.#expire(ownerOfDeadline(name), index);
       if (this.#changes.length >= MAX_EXPIRY_CHANGES) break;
     }
     this.#report(index);
@@ -161,6 +163,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     this.clusterQuota = clusterQuotaOf(configuration);
     this.#quota.limitBytes = this.clusterQuota.bytes;
     this.#enabledFeatures = configuration.features ?? [];
+    this.#store.limits.setOptions(optionLimitsOf(configuration, this.clusterQuota.bytes));
   }
 
   keptResultsCounted(bytes: number): void {
@@ -216,6 +219,17 @@ export class KvStateMachine implements StateMachine<KvResult> {
     );
   }
 
+  /** @param prefix empty if the whole store is full */
+  #countRefusal(prefix: string): void {
+    if (prefix === '') this.counts.quotaRefusals++;
+    else this.#store.limits.countRefusal(prefix);
+  }
+
+  #expire(owner: ReturnType<typeof ownerOfDeadline>, index: number): void {
+    if ('key' in owner) this.#store.remove(owner.key, 'expire');
+    else this.#expireLeases([owner.lease], index);
+  }
+
   #expireLeases(ids: readonly number[], index: number): void {
     this.counts.expiredLeases += ids.length;
     this.#store.endLeases(ids, 'expire', index);
@@ -264,6 +278,10 @@ function applyCommand(store: Store, command: KvCommand, index: number): KvResult
     }
     case 'set-lock-value':
       return store.locks.setValue(command);
+    case 'set-limit':
+      return store.limits.set(command.prefix, command.size);
+    case 'remove-limit':
+      return store.limits.remove(command.prefix);
   }
 }
 

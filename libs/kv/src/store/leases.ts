@@ -4,7 +4,7 @@ import sortedBTree from 'sorted-btree';
 import { leaseCost, lifetimeCost } from './costs.js';
 import { leaseDeadline } from './deadline-names.js';
 import { type Evictions, type LeaseExtended, type Refusal, refusal } from './kv-result.js';
-import type { LeaseRecord } from './lease-records.js';
+import type { LeaseRecord } from './store-records.js';
 
 /** The feature with which a lease records that an operator has taken one of its locks. */
 export const evictionsFeature = 'evictions';
@@ -146,14 +146,16 @@ export class Leases {
     this.#keysOfLease.set(id, (this.#keysOfLease.get(id) ?? new Set<string>()).add(key));
   }
 
-  unbind(key: string): void {
+  /** Returns whether the key was bound. */
+  unbind(key: string): boolean {
     const id = this.#leaseOfKey.get(key);
-    if (id === undefined) return;
+    if (id === undefined) return false;
     this.#leaseOfKey.delete(key);
     this.#keyLength -= key.length;
     const keys = this.#keysOfLease.get(id);
     keys?.delete(key);
     if (keys?.size === 0) this.#keysOfLease.delete(id);
+    return true;
   }
 
   get recordCount(): number {

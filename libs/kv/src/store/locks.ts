@@ -10,7 +10,7 @@ import type { StoreChange, EndedLease, Holder } from './changes.js';
 import { lockRequestCost } from './costs.js';
 import type { CommandOf } from './kv-command.js';
 import { type KeyChanged, type LockReleased, type Refusal, refusal } from './kv-result.js';
-import type { LeaseRecord } from './lease-records.js';
+import type { LeaseRecord } from './store-records.js';
 import type { Leases } from './leases.js';
 import { bytesOf, toStored } from './stored-bytes.js';
 

@@ -42,7 +42,7 @@ export const noEffect = (reason: string): CommandEffect => ({ changed: false, re
 export function effectOf({ type }: KvCommand, result: KvResult): CommandEffect {
   if ('refused' in result) return noEffect(result.refused);
   if ('found' in result) return noEffect('condition-failed');
-  if (type === 'set') return changed;
+  if (type === 'set' || type === 'set-limit') return changed;
   if ('succeeded' in result) return effectOfTxn(result);
   if ('removed' in result) return result.removed > 0 ? changed : noEffect('not-found');
   if (!('existed' in result)) return changed;

@@ -1,24 +1,26 @@
 import type { Lifetime, QuotaParts } from '@quorate/contract';
 import type { Deadlines } from '@quorate/raft';
 import { KEY_OVERHEAD, keyCost, lifetimeCost } from './costs.js';
-import { keyDeadline } from './deadline-names.js';
+import { countingDeadline, keyDeadline } from './deadline-names.js';
 import type { CommandOf, EndingCommand } from './kv-command.js';
 import type { Refusal } from './kv-result.js';
-import type { LeaseRecord } from './lease-records.js';
 import { evictionsFeature, Leases } from './leases.js';
+import { PrefixLimits } from './limits/prefix-limits.js';
 import { Locks, type StoreEffects } from './locks.js';
 import { type Quota, reserveFeature } from './quota.js';
+import type { StoreRecord } from './store-records.js';
 import type { StoredBytes } from './stored-bytes.js';
 import { StoredKeys, type StoredValue } from './stored-keys.js';
 
 /** A value with its lease and the time that it has left, if it expires. */
 export type TimedValue = StoredValue & Lifetime;
 
-/** Keys, leases and locks, and the changes that concern more than one of them. */
+/** Keys, leases, locks and limits, and the changes that concern more than one of them. */
 export class Store {
   readonly keys = new StoredKeys();
   readonly leases: Leases;
   readonly locks: Locks;
+  readonly limits: PrefixLimits;
 
   constructor(
     private readonly deadlines: Deadlines,
@@ -29,14 +31,17 @@ export class Store {
   ) {
     this.leases = new Leases(deadlines, () => hasFeature(evictionsFeature));
     this.locks = new Locks(this.leases, effects, (added) => this.refusalOfCoordination(added));
+    this.limits = new PrefixLimits(deadlines, quota, (first) => this.costs(first));
   }
 
   /** What counts towards the quota. */
   get usedBytes(): number {
     const { keys, leases, locks, deadlines, quota } = this;
+    const counts = Number(this.limits.isCounting);
     // All other deadlines belong to keys. Their names are one letter longer than the key.
-    const ttls = deadlines.size - leases.size;
-    const ttlBytes = lifetimeCost(ttls, deadlines.nameLength - leases.deadlineNameLength - ttls);
+    const ttls = deadlines.size - leases.size - counts;
+    const otherNames = leases.deadlineNameLength + counts * countingDeadline.length;
+    const ttlBytes = lifetimeCost(ttls, deadlines.nameLength - otherNames - ttls);
     const keyBytes = keys.bytes + KEY_OVERHEAD * keys.size;
     const otherBytes = quota.countedResultBytes + quota.stateBytes;
     return keyBytes + ttlBytes + leases.bytes + locks.bytes + otherBytes;
@@ -48,6 +53,13 @@ export class Store {
     const { stateBytes: states, countedResultBytes: results } = this.quota;
     const keys = this.usedBytes - leases - locks - states - results;
     return { keys, leases, locks, states, results };
+  }
+
+  /** Each key from `first` on, with what it counts towards the quota. */
+  *costs(first: string): Generator<readonly [key: string, bytes: number], void, undefined> {
+    for (const [key, bytes] of this.keys.sizes(first)) {
+      yield [key, KEY_OVERHEAD + bytes + (this.#expires(key) ? lifetimeCost(1, key.length) : 0)];
+    }
   }
 
   /** null if the store has room. A change that adds nothing is allowed even above the limit. */
@@ -71,18 +83,13 @@ export class Store {
   refusalOfSet(command: CommandOf<'set'>): Refusal | null {
     const { key } = command;
     const cost = keyCost(key, command);
-    return this.refusalOfGrowth(cost) && this.refusalOfGrowth(cost - keyCost(key, this.get(key)));
+    const refusalOf = (added: number) => this.#refusalOfKey(key, added);
+    return refusalOf(cost) && refusalOf(cost - keyCost(key, this.get(key)));
   }
 
   get(key: string): TimedValue | undefined {
     const stored = this.keys.get(key);
     return stored && this.withLifetime(key, stored);
-  }
-
-  /** Whether a key has a TTL or a lease. */
-  expires(key: string): boolean {
-    if (this.deadlines.size === 0) return false;
-    return this.deadlines.has(keyDeadline(key)) || this.leases.leaseOf(key) !== undefined;
   }
 
   withLifetime<Value extends object>(key: string, stored: Value): Value & Lifetime {
@@ -98,26 +105,33 @@ export class Store {
    * @param lifetime replaces the key's TTL and lease; null keeps them. The caller has checked the lease.
    */
   set(key: string, value: StoredBytes, lifetime: Lifetime | null, index: number): boolean {
+    const bytesBefore = this.keys.bytes;
     const stored = this.keys.write(key, value, index);
     const existed = stored.version > 1;
+    let added = this.keys.bytes - bytesBefore + (existed ? 0 : KEY_OVERHEAD);
     if (lifetime !== null) {
-      if (existed) this.#clearLifetime(key);
-      this.#startLifetime(key, lifetime);
+      if (existed) added -= this.#clearLifetime(key);
+      added += this.#startLifetime(key, lifetime);
     }
+    this.limits.changed(key, added);
     this.effects.changed({ type: 'set', key, stored });
     return existed;
   }
 
   /** Replaces the TTL or lease of a key that exists. Watchers see no change. The caller has checked the lease. */
   touch(key: string, lifetime: Lifetime): void {
-    this.#clearLifetime(key);
-    this.#startLifetime(key, lifetime);
+    const freed = this.#clearLifetime(key);
+    this.limits.changed(key, this.#startLifetime(key, lifetime) - freed);
   }
 
   /** Returns whether the key existed. */
   remove(key: string, type: 'remove' | 'expire'): boolean {
+    const bytesBefore = this.keys.bytes;
     if (!this.keys.delete(key)) return false;
-    this.#clearLifetime(key);
+    const cleared = this.#clearLifetime(key);
+    // A deadline that has passed is already gone.
+    const lifetimeBytes = type === 'expire' ? lifetimeCost(1, key.length) : cleared;
+    this.limits.changed(key, this.keys.bytes - bytesBefore - KEY_OVERHEAD - lifetimeBytes);
     this.effects.changed({ type, key });
     return true;
   }
@@ -145,19 +159,40 @@ export class Store {
   }
 
   /** Adds a record of a snapshot. The Raft library restores the deadlines. */
-  load(record: LeaseRecord): void {
-    if (record.type === 'lease') this.leases.add(record);
+  load(record: StoreRecord): void {
+    if (record.type === 'limit') this.limits.load(record);
+    else if (record.type === 'lease') this.leases.add(record);
     else if (record.type === 'key') this.leases.bind(record.key, record.lease);
     else this.locks.add(record, record.token);
   }
 
-  #startLifetime(key: string, { ttlMs, lease }: Lifetime): void {
-    if (lease !== undefined) this.leases.bind(key, lease);
-    else if (ttlMs !== undefined) this.deadlines.set(keyDeadline(key), ttlMs);
+  /** Names the longest prefix that has no room, or else the store. */
+  #refusalOfKey(key: string, added: number): Refusal | null {
+    let refused = this.refusalOfGrowth(added);
+    for (const limit of this.limits.covering(key)) {
+      refused = this.limits.refusalOfGrowth(limit, added) ?? refused;
+    }
+    return refused;
   }
 
-  #clearLifetime(key: string): void {
-    this.leases.unbind(key);
-    if (this.deadlines.size > 0) this.deadlines.delete(keyDeadline(key));
+  /** Whether a key has a TTL or a lease. */
+  #expires(key: string): boolean {
+    if (this.deadlines.size === 0) return false;
+    return this.deadlines.has(keyDeadline(key)) || this.leases.leaseOf(key) !== undefined;
+  }
+
+  /** Returns what that counts towards the quota. */
+  #startLifetime(key: string, { ttlMs, lease }: Lifetime): number {
+    if (lease !== undefined) this.leases.bind(key, lease);
+    else if (ttlMs === undefined) return 0;
+    else this.deadlines.set(keyDeadline(key), ttlMs);
+    return lifetimeCost(1, key.length);
+  }
+
+  /** Returns what the lifetime has counted towards the quota. */
+  #clearLifetime(key: string): number {
+    const wasBound = this.leases.unbind(key);
+    const hadTtl = this.deadlines.size > 0 && this.deadlines.delete(keyDeadline(key));
+    return wasBound || hadTtl ? lifetimeCost(1, key.length) : 0;
   }
 }

@@ -3,6 +3,7 @@ import { keyCost } from './costs.js';
 import type { Check, Operation } from './json-command.js';
 import type { CommandOf } from './kv-command.js';
 import { type KeyChanged, type Refusal, refusal, type TxnDone } from './kv-result.js';
+import type { Limit } from './limits/prefix-limits.js';
 import type { Store, TimedValue } from './store.js';
 import { bytesOf, encodingOf, type StoredBytes, toJson, toStored } from './stored-bytes.js';
 
@@ -55,6 +56,8 @@ class Draft {
   readBytes = 0;
   /** The bytes that the operations add to the used quota. Negative if the operations make room. */
   #addedBytes = 0;
+  /** The same for each limited prefix. */
+  readonly #addedByLimit = new Map<Limit, number>();
   readonly #values = new Map<string, TimedValue | undefined>();
   /** The number of added keys for each lease. */
   readonly #addedKeys = new Map<number, number>();
@@ -94,9 +97,13 @@ class Draft {
     }
   }
 
-  /** Writes nothing if the store has no room. */
+  /** Writes nothing if a limited prefix or the store has no room. The refusal names the longest such prefix. */
   commit(): Refusal | null {
-    const refused = this.store.refusalOfGrowth(this.#addedBytes);
+    let refused = this.store.refusalOfGrowth(this.#addedBytes);
+    for (const [limit, added] of this.#addedByLimit) {
+      const isLonger = limit.prefix.length > (refused?.subject.length ?? 0);
+      if (isLonger) refused = this.store.limits.refusalOfGrowth(limit, added) ?? refused;
+    }
     if (refused === null) for (const write of this.#writes) write();
     return refused;
   }
@@ -141,7 +148,11 @@ class Draft {
 
   #replace(key: string, before: TimedValue | undefined, after: TimedValue | undefined): void {
     this.#values.set(key, after);
-    this.#addedBytes += keyCost(key, after) - keyCost(key, before);
+    const added = keyCost(key, after) - keyCost(key, before);
+    this.#addedBytes += added;
+    for (const limit of this.store.limits.covering(key)) {
+      this.#addedByLimit.set(limit, (this.#addedByLimit.get(limit) ?? 0) + added);
+    }
   }
 
   /** Returns how many more keys the lease has than before the transaction. */

@@ -47,6 +47,13 @@ test('modules that name the same state share it, and each state has its own data
   expect(app.get(RaftService).unreadiness).toBeNull();
 });
 
+test('the option limits keeps a prefix from filling the store', async () => {
+  const root = RaftModule.forRoot({ ...inMemory, limits: { 'cache/': '1KiB' } });
+  const { app } = await start({ imports: [root] });
+  const write = app.get(Client).set('cache/a', 'x'.repeat(1024));
+  await expect(write).rejects.toMatchObject({ code: 'quota-exceeded', prefix: 'cache/' });
+});
+
 test('Client works from the factories of providers to the last hook before shutdown', async () => {
   const counts: number[] = [];
   @Injectable()

@@ -11,7 +11,7 @@ the rules of Raft after each step. The same seed always leads to the same run.
   --steps N      ends the faults after this many steps of all nodes together
                  (default: after 20 virtual seconds)
   --store        the nodes run the key-value store, for 10 virtual seconds: checks transactions, watches,
-                 expiry and locks
+                 expiry, locks and limits
   --no-faults    all runs have planned changes instead of faults, and nothing may wait for a timeout
                  (default: every eighth seed, and none with --store)
   --seed N       one seed only

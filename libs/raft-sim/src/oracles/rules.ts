@@ -78,6 +78,7 @@ export const rules = {
   expiresInTime: rule('with a stable leader, expiry is at most one second late', guarantees),
   leases: rule('a lease ends once, with all its keys and locks', guarantees),
   locks: rule('a lock has one holder, in log order, and only its token is accepted', guarantees),
+  limits: rule('a limited prefix counts its keys, and never grows above its limit', guarantees),
   liveness: rule('a cluster works again after all faults are healed', 'paper §5.6'),
 } as const;
 

@@ -3,7 +3,7 @@ import { type Command, Deadlines } from '@quorate/raft';
 import { SimStore } from '../store/sim-store.js';
 import { type Planted, withDriver } from './planted.js';
 
-/** Faults in transactions, watches, expiry and locks. */
+/** Faults in transactions, watches, expiry, locks and limits. */
 export const storeFaults: readonly Planted[] = [
   {
     name: 'applies-half-a-transaction',
@@ -75,5 +75,38 @@ export const storeFaults: readonly Planted[] = [
       }
     },
     breaks: ['locks'],
+  },
+  {
+    name: 'counts-expired-keys',
+    what: 'does not take the TTL of an expired key from the sum of its prefix',
+    store: class extends SimStore {
+      constructor() {
+        super();
+        this.watch({
+          applied: (_index, changes) => {
+            for (const change of changes) {
+              if (change.type === 'expire') this.store.limits.changed(change.key, 256);
+            }
+          },
+          replaced: () => undefined,
+        });
+      }
+    },
+    breaks: ['limits'],
+  },
+  {
+    name: 'ignores-limits-in-transactions',
+    what: 'checks only single writes against the limits',
+    store: class extends SimStore {
+      override apply(command: Command): KvResult {
+        if (decodeCommand(command.data).type !== 'txn') return super.apply(command);
+        const { limits } = this.store;
+        limits.refusalOfGrowth = () => null;
+        const result = super.apply(command);
+        Reflect.deleteProperty(limits, 'refusalOfGrowth');
+        return result;
+      }
+    },
+    breaks: ['limits'],
   },
 ];

@@ -9,6 +9,8 @@ export type Condition = CommandOf<'set'>['condition'] & object;
 /** Few, so that commands affect each other. */
 const keys = ['a/1', 'a/2', 'b/1', 'b/2'];
 export const lockNames = ['x', 'y'];
+/** Some of them nest. */
+const limitedPrefixes = ['a/', 'a/1', 'b', 'c/', 'c/1'];
 const owners = [undefined, 'ann', 'bob'];
 const ttlMs: Span = [100, 3000];
 const recentCount = 4;
@@ -30,6 +32,7 @@ export class Commands {
       const ms = this.random.integer(ttlMs);
       return { type: 'grant-lease', ttlMs: ms, owner: owners[ms % owners.length] };
     }
+    if (this.random.chance(0.04)) return this.onLimits();
     return this.random.chance(0.5) ? this.onKeys() : this.onLeases();
   }
 
@@ -79,6 +82,15 @@ export class Commands {
       success: branch(),
       failure: branch(),
     };
+  }
+
+  /** A key takes about 50 bytes, and about 300 with a TTL or lease. */
+  private onLimits(): KvCommand {
+    const { random } = this;
+    const prefix = random.pick(limitedPrefixes);
+    if (random.chance(0.4)) return { type: 'remove-limit', prefix };
+    const bytes = random.integer([0, prefix === 'c/' ? 3000 : 700]);
+    return { type: 'set-limit', prefix, size: random.chance(0.9) ? { bytes } : { percent: 20 } };
   }
 
   private onLeases(): KvCommand {

@@ -26,13 +26,15 @@ interface Request {
 /** The fields of the store's result that the guarantees determine. */
 type Expected = Readonly<Record<string, unknown>>;
 
-/** The guarantees of docs/applications/guarantees.md as a program that shares no code with the store. It has no limits and no clock. */
+/** The guarantees of docs/applications/guarantees.md as a program that shares no code with the store. It has no quota and no clock. */
 export class Model {
   keys = new Map<string, Key>();
   readonly leases = new Map<
     number,
     { ttl: Ttl; endedRequest: number; owner: string | undefined }
   >();
+  /** The bytes that each limited prefix may use. */
+  private readonly limits = new Map<string, number>();
   /** The effects of the present entry. */
   effects: Effect[] = [];
   /** The first request of each queue holds the lock. */
@@ -44,7 +46,21 @@ export class Model {
     this.effects = [];
   }
 
+  /** A command that is refused changes no key. */
   apply(command: KvCommand): Expected {
+    const before = { keys: new Map(this.keys), effects: [...this.effects] };
+    let result = this.perform(command);
+    if (!('refused' in result)) result = this.refusalOfLimits(before.keys) ?? result;
+    if ('refused' in result) Object.assign(this, before);
+    return result;
+  }
+
+  /** What each limited prefix uses. */
+  get limitUses(): Record<string, number> {
+    return Object.fromEntries([...this.limits.keys()].map((one) => [one, useOf(this.keys, one)]));
+  }
+
+  private perform(command: KvCommand): Expected {
     if ('fence' in command && command.fence && !this.holds({ type: 'fence', ...command.fence })) {
       return { refused: 'lock-lost' };
     }
@@ -101,7 +117,28 @@ export class Model {
         this.effects.push(lockChanged(command.name, holder));
         return { existed: true };
       }
+      case 'set-limit': {
+        const { prefix, size } = command;
+        const existed = this.limits.has(prefix);
+        // A share of a store without a quota limits nothing.
+        this.limits.set(prefix, 'bytes' in size ? size.bytes : Infinity);
+        return { existed };
+      }
+      case 'remove-limit':
+        return { existed: this.limits.delete(command.prefix) };
     }
+  }
+
+  /** Null unless a prefix has grown and is above its limit. Any of the longest such prefixes may be named. */
+  private refusalOfLimits(before: ReadonlyMap<string, Key>): Expected | null {
+    const [subject, other] = [...this.limits]
+      .filter(
+        ([prefix, bytes]) => useOf(this.keys, prefix) > Math.max(bytes, useOf(before, prefix)),
+      )
+      .map(([prefix]) => prefix)
+      .sort((a, b) => b.length - a.length);
+    if (subject === undefined) return null;
+    return { refused: 'quota-exceeded', ...(subject.length !== other?.length && { subject }) };
   }
 
   remove(key: string, type: 'remove' | 'expire'): boolean {
@@ -121,14 +158,9 @@ export class Model {
   }
 
   private transact({ checks, success, failure }: CommandOf<'txn'>): Expected {
-    const before = { keys: new Map(this.keys), effects: [...this.effects] };
     const succeeded = checks.every((check) => this.holds(check));
     const results = (succeeded ? success : failure).map((operation) => this.run(operation));
-    const refusal = results.find((result) => 'refused' in result);
-    if (refusal === undefined) return { succeeded, results };
-    this.keys = before.keys;
-    this.effects = before.effects;
-    return refusal;
+    return results.find((result) => 'refused' in result) ?? { succeeded, results };
   }
 
   private holds(check: Check): boolean {
@@ -229,6 +261,17 @@ export class Model {
     const holder = this.queues.get(name)?.[0];
     return holder?.token === token ? holder : undefined;
   }
+}
+
+/** Adds up the keys with a prefix as the docs on memory say. Keys and values of the simulator are ASCII. */
+function useOf(keys: ReadonlyMap<string, Key>, prefix: string): number {
+  let bytes = 0;
+  for (const [key, { value, ttl, lease }] of keys) {
+    if (!key.startsWith(prefix)) continue;
+    bytes += 48 + key.length + value.length;
+    if (ttl !== undefined || lease !== undefined) bytes += 256 + 2 * key.length;
+  }
+  return bytes;
 }
 
 function passes(condition: Condition, found: number | null): boolean {

@@ -17,6 +17,7 @@ import { Watcher } from './watcher.js';
 
 /** The time after the recovery in which everything must expire, and the watchers must see that. */
 const finishMs = 30_000;
+const noRoom = { refused: 'quota-exceeded' };
 
 /** Compares the results and changes of each committed entry with those of the model. */
 export class StoreInspector implements Inspector {
@@ -55,6 +56,7 @@ export class StoreInspector implements Inspector {
     journal.counts.lockChanges += effects.filter(({ type }) => type === 'lock').length;
     const problem = mismatch(this.reported.splice(0), effects);
     if (problem !== null) journal.violate(rule, `entry ${index} ${problem}`);
+    this.checkLimits(index);
   }
 
   async finish(): Promise<void> {
@@ -66,6 +68,17 @@ export class StoreInspector implements Inspector {
     await this.cluster.wait(finishMs, isDone);
     if (!hasExpired()) journal.violate(rules.expiresInTime, 'a key or lease never expires');
     else if (!isDone()) journal.violate(rules.watches, 'a watcher never gets the last changes');
+  }
+
+  private checkLimits(index: number): void {
+    const { limits } = this.machine.store;
+    const uses = Object.fromEntries(limits.list().map((one) => [one.prefix, one.usedBytes]));
+    const expected = this.model.limitUses;
+    if (includes(uses, expected) && includes(expected, uses)) return;
+    this.cluster.world.journal.violate(
+      rules.limits,
+      `after entry ${index}, the limited prefixes use ${textOf(uses)} instead of ${textOf(expected)}`,
+    );
   }
 
   private checkList(index: number, commands: readonly AppliedCommand[]): void {
@@ -89,8 +102,9 @@ export class StoreInspector implements Inspector {
     this.times.committed(index, sentAt);
     const expected = this.model.apply(command);
     if (!includes(result, expected)) {
+      const isOfLimit = includes(result, noRoom) !== includes(expected, noRoom);
       journal.violate(
-        rule,
+        isOfLimit ? rules.limits : rule,
         `entry ${index} has the result ${textOf(result)} instead of ${textOf(expected)}`,
       );
     }
@@ -116,6 +130,7 @@ export class StoreInspector implements Inspector {
 }
 
 function ruleFor(command: KvCommand): Rule {
+  if (command.type.endsWith('-limit')) return rules.limits;
   if ('name' in command || 'fence' in command) return rules.locks;
   return command.type.endsWith('-lease') ? rules.leases : rules.transactions;
 }

@@ -3,9 +3,9 @@ import { addCounts, noCounts } from '../journal.js';
 import { formatReport, simulate } from '../index.js';
 import { storeRun } from './store-run.js';
 
-test('the store keeps its guarantees for transactions, expiry, locks and watches under faults', async () => {
+test('the store keeps its guarantees for transactions, expiry, locks, limits and watches under faults', async () => {
   const counts = noCounts();
-  for (const seed of [1, 2, 3, 4]) {
+  for (const seed of [1, 2, 3, 4, 5]) {
     const report = await simulate({ seed, ...storeRun() });
     if (report.violation !== null) expect.fail(formatReport(report));
     addCounts(counts, report.counts);

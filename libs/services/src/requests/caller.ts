@@ -88,6 +88,8 @@ function namesIn(command: KvCommand): Use[] {
     case 'touch':
       return [['write', command.key], ...fence];
     case 'remove-prefix':
+    case 'set-limit':
+    case 'remove-limit':
       return [['write', command.prefix], ...fence];
     case 'txn':
       return [

@@ -6,8 +6,11 @@ import {
   maxLeases,
   maxLockRequests,
   maxLockWaiters,
+  maxPrefixLimits,
   maxTxnReadBytes,
+  prefixAdvice,
   quotaAdvice,
+  type QuotaExceededBody,
   sizeText,
 } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
@@ -49,12 +52,18 @@ export function refusalError(
       );
     case 'quota-exceeded': {
       const { used = 0, limit: allowed = 0, added = 0 } = quota ?? {};
+      const use = `it uses ${sizeText(used)} of ${sizeText(allowed)}, and this write needs ${sizeText(added)} more`;
+      const again = 'Then send the write again, with a new idempotency key if it had one';
+      if (subject !== '') {
+        const reason = `The prefix '${subject}' is full: ${use}`;
+        return error(refused, reason, `${prefixAdvice(subject)} ${again}`, { prefix: subject });
+      }
       // A kept result can be older than the present quota.
       const cause = present?.bytes === allowed ? present.cause : undefined;
       return error(
         refused,
-        `The store is full: it uses ${sizeText(used)} of ${sizeText(allowed)}, and this write needs ${sizeText(added)} more`,
-        `Remove keys to make room. ${quotaAdvice(cause)} Then send the write again, with a new idempotency key if it had one`,
+        `The store is full: ${use}`,
+        `Remove keys to make room. ${quotaAdvice(cause)} ${again}`,
       );
     }
     case 'too-many-leases':
@@ -67,6 +76,8 @@ export function refusalError(
       return limit(`The lock '${subject}' has ${maxLockWaiters} waiters`, 'Try again later');
     case 'too-many-lock-requests':
       return limit(`The locks have ${maxLockRequests} holders and waiters`, 'Release some');
+    case 'too-many-limits':
+      return limit(`Operators have limited ${maxPrefixLimits} prefixes`, 'Remove a limit first');
   }
 }
 
@@ -74,9 +85,10 @@ function error(
   code: ErrorCode & (Refusal['refused'] | 'limit-reached'),
   reason: string,
   advice: string,
+  fields?: Pick<QuotaExceededBody, 'prefix'>,
 ): HttpError {
   const body = errorBody(code, `${reason}. Nothing was changed. ${advice}.`);
-  return new HttpError(errorKinds[code].status, body);
+  return new HttpError(errorKinds[code].status, { ...body, ...fields });
 }
 
 function limit(reason: string, advice: string): HttpError {

@@ -130,6 +130,9 @@ const handlers: { readonly [Name in keyof Routes]?: Handler<Routes[Name]> } = {
     kv.touch(query.key, writeOptions(query, request.headers)),
   getUsage: ({ usage }, { query }) => usage.usage(query),
   listFolders: ({ usage }, { query }) => usage.folder(query),
+  listLimits: ({ limits }, { query }) => limits.list(query),
+  setLimit: ({ limits }, { query }) => limits.set(query),
+  removeLimit: ({ limits }, { query }) => limits.remove(query),
 
   async runBatch({ batch }, { body: { operations }, query, sender }) {
     const { checkWriter = () => checkRole(query.caller, 'writer') } = sender;

@@ -62,6 +62,21 @@ export const routes = {
   },
   watch: { at: 'GET /watch', users: readers, query: api.WatchQuery },
 
+  // Limits on prefixes
+  listLimits: {
+    at: 'GET /limits',
+    users: readers,
+    query: api.LimitsQuery,
+    answer: api.PrefixLimitList,
+  },
+  setLimit: { at: 'PUT /limits', users: operators, query: api.SetLimitQuery, answer: api.Written },
+  removeLimit: {
+    at: 'DELETE /limits',
+    users: operators,
+    query: api.RemoveLimitQuery,
+    answer: api.Removed,
+  },
+
   // Short forms
   setByPost: { at: 'POST /set', users: writers, query: api.SetQuery, answer: api.Written },
   setByGet: { at: 'GET /set', users: writers, query: api.SetQuery, answer: api.Written },

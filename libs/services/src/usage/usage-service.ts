@@ -16,6 +16,7 @@ import {
 import { reserve } from '../budget/budget.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
 import { checkRead } from '../requests/caller.js';
+import { visibleLimits } from './limit-service.js';
 
 const DEFAULT_LARGEST = 10;
 /** A walk keeps one folder and one key for each item of its limit. */
@@ -34,7 +35,9 @@ export class UsageService {
   async usage(query: UsageQuery & ReadOptions): Promise<Usage> {
     const { prefix = '', limit = DEFAULT_LARGEST } = query;
     const largest = await findLargest(await this.#startWalk(prefix, limit, query), prefix, limit);
-    return { ...largest, quota: { ...this.machine.quota, parts: this.machine.store.usedParts } };
+    const { machine } = this;
+    const quota = { ...machine.quota, parts: machine.store.usedParts };
+    return { ...largest, quota, limits: visibleLimits(machine, query.caller, prefix) };
   }
 
   async folder(query: FoldersQuery & ReadOptions): Promise<FolderPage> {

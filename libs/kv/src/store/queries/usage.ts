@@ -1,5 +1,4 @@
 import { compareInFolder, folderOf, type Folder, type Usage } from '@quorate/contract';
-import { KEY_OVERHEAD, lifetimeCost } from '../costs.js';
 import type { Store } from '../store.js';
 import type { Range } from './list-keys.js';
 
@@ -29,11 +28,10 @@ export function walkOf(machine: { readonly store: Store }, pause: () => Promise<
       const { store } = machine;
       const end = performance.now() + sliceMs;
       let visited = 0;
-      for (const [key, bytes] of store.keys.sizes(from)) {
+      for (const [key, usedBytes] of store.costs(from)) {
         if (!key.startsWith(prefix)) break;
         if (++visited % KEYS_PER_CHECK === 0 && performance.now() >= end) return key;
-        const lifetimeBytes = store.expires(key) ? lifetimeCost(1, key.length) : 0;
-        if (!visit(key, KEY_OVERHEAD + bytes + lifetimeBytes)) break;
+        if (!visit(key, usedBytes)) break;
       }
       return null;
     }

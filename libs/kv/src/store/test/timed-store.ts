@@ -64,16 +64,24 @@ export class TimedStore {
     return this.#replica.apply({ index: ++this.index, term: 1, type: 'session', data });
   }
 
-  limitTo(bytes: number, features = this.machine.features): void {
-    const member = {
-      id: 'n1',
-      incarnation: 'a',
-      address: 'n1:1',
-      role: 'voter',
-      promote: false,
-      attributes: quotaAttributes(bytes),
-    } as const;
-    this.#configuration = { members: [member], outgoing: null, features };
+  /** @param published the further attributes of each member */
+  limitTo(
+    bytes: number,
+    features = this.machine.features,
+    published: Record<string, string>[] = [{}],
+  ): void {
+    const members = published.map(
+      (attributes, i) =>
+        ({
+          id: `n${i + 1}`,
+          incarnation: 'a',
+          address: `n${i + 1}:1`,
+          role: 'voter',
+          promote: false,
+          attributes: { ...quotaAttributes(bytes), ...attributes },
+        }) as const,
+    );
+    this.#configuration = { members, outgoing: null, features };
     const data = encodeConfiguration(this.#configuration);
     this.#replica.apply({ index: ++this.index, term: 1, type: 'configuration', data });
   }

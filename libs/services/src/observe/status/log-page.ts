@@ -1,4 +1,4 @@
-import type { CommandEffect, LogEntry, LogPage } from '@quorate/contract';
+import { type CommandEffect, type LogEntry, type LogPage, sizeText } from '@quorate/contract';
 import { decodeCommand, KvCommandError, type KvCommand, type KvStateMachine } from '@quorate/kv';
 import type { LoggedEntry, RaftNode } from '@quorate/raft';
 import { describeMembers } from '../events/describe-members.js';
@@ -148,6 +148,12 @@ function describeCommand(command: KvCommand): string | null {
       return `take the lock '${command.name}' from its holder`;
     case 'set-lock-value':
       return `change the value of the lock '${command.name}'`;
+    case 'set-limit': {
+      const { prefix, size } = command;
+      return `limit '${prefix}' to ${'bytes' in size ? sizeText(size.bytes) : `${size.percent} % of the quota`}`;
+    }
+    case 'remove-limit':
+      return `remove the limit on '${command.prefix}'`;
   }
 }
 
@@ -181,5 +187,6 @@ function namesOf(command: KvCommand | null): string[] {
   if (command === null) return [];
   if (command.type === 'txn') return [...command.success, ...command.failure].map(({ key }) => key);
   if ('key' in command) return [command.key];
+  if (command.type === 'set-limit' || command.type === 'remove-limit') return [command.prefix];
   return 'name' in command ? [command.name] : [];
 }

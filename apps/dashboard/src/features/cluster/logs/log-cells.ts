@@ -98,6 +98,8 @@ const verbs: Partial<Record<string, string>> = {
   'grant-lease': 'lease',
   'renew-lease': 'lease',
   'revoke-lease': 'revoke',
+  'set-limit': 'limit',
+  'remove-limit': 'no limit',
 };
 
 /** What fits into the square of a command: its keys and value, or what it is about. */

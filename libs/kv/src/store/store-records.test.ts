@@ -59,7 +59,7 @@ it('a snapshot of version 3 gets the field of an eviction only after its feature
 });
 
 it.each([
-  ['2 records of leases instead of 3', records.slice(0, 2)],
+  ['2 records of leases and limits instead of 3', records.slice(0, 2)],
   ['the lease 1 of a key is missing', records.slice(1)],
   ['an unknown form', ['{"type":"later"}']],
 ])('a damaged snapshot is refused: %s', (message, some) => {

@@ -38,6 +38,12 @@ export class ClusterIdentity {
     return this.current === null && this.storing === null;
   }
 
+  /** What a blank node waits for after a leader has added it, as a sentence. Otherwise null. */
+  get awaitedLog(): string | null {
+    if (this.current === null || this.current === this.incarnation) return null;
+    return `It was added to the cluster ${this.current}, and waits for the leader's data. Try again.`;
+  }
+
   /**
    * Makes this node the founder of a cluster. The cluster id is the random id of the founder's volume. So a founder
    * that crashed before it wrote its first entry can found the same cluster again, and a node that joined another

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { memoryLog } from '../storage/memory-log.js';
 import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
 import type { RaftStatus } from '../node/status.js';
@@ -39,6 +39,29 @@ describe('adding a member', () => {
     });
     expect(clusterId).toBe(first.node.status.clusterId);
     expect(await second.node.read(() => second.words.list)).toEqual(['before']);
+  });
+
+  it('a new member serves the first read and write after `add` has resolved', async () => {
+    const [first] = await cluster.form(1);
+    await first.node.propose(word('before'));
+    const { node, words } = await cluster.open('n2');
+    await first.node.membership.add({ id: 'n2', address: 'n2:1' });
+    const [seen] = await Promise.all([node.read(() => words.list[0]), node.propose(word('after'))]);
+    expect([seen, words.list]).toEqual(['before', ['before', 'after']]);
+  });
+
+  it('`add` succeeds if the new member stops answering after it was probed', async () => {
+    const transport = cluster.network.transport('n1:1');
+    const { node } = await cluster.open('n1', { transport });
+    await node.bootstrap();
+    const second = await cluster.open('n2');
+    const identity = await node.membership.probe('n2:1');
+    await second.node.close();
+    vi.spyOn(transport, 'probe')
+      .mockResolvedValueOnce(identity)
+      .mockReturnValue(new Promise(() => undefined));
+    await node.membership.add({ id: 'n2', address: 'n2:1' }, { timeoutMs: 500 });
+    expect(roles(node.status)).toEqual(['n1 voter', 'n2 learner']);
   });
 
   it('a member that was added with the option `learner` stays a learner until it is promoted', async () => {

@@ -7,8 +7,12 @@ import type { Transport } from '../transport/transport.js';
 import type { CallTerms } from '../driver/calls/call.js';
 import type { Caller } from '../driver/calls/caller.js';
 import type { ClusterIdentity } from './cluster-identity.js';
-import type { CallOptions } from '../driver/options.js';
+import { sleep } from '../driver/clock.js';
+import type { CallOptions, Clock } from '../driver/options.js';
 import { checkAddress, checkId, checkUnique } from '../driver/settings.js';
+
+/** How long a change waits for a new member to hear from the leader, and the time between two probes. */
+const adoption = { limitMs: 2000, probeMs: 10 };
 
 /** A member to add. The node itself reports its incarnation and attributes. */
 export interface NewMember {
@@ -61,6 +65,7 @@ export class Membership {
     private readonly caller: Pick<Caller<never>, 'begin' | 'prepare' | 'order'>,
     private readonly identity: ClusterIdentity,
     private readonly peers: MembershipPeers,
+    private readonly clock: Clock,
   ) {}
 
   /**
@@ -97,13 +102,15 @@ export class Membership {
     const { forward } = terms;
     const placed = await this.caller.order({ type: 'change-membership', change, forward }, terms);
     if (placed === null) throw new Error('the core returned no log entry for a membership change');
+    await Promise.all(add.map(({ address }) => this.untilAdopted(address, terms)));
     return { index: placed.index, term: placed.term };
   }
 
   /**
    * Adds a learner, which becomes a voter automatically when it has caught up. If the member exists, changes its
    * address. The node at the address is probed first. A member that returns with an emptied volume starts again as a
-   * learner. If nothing has to change, the call resolves with the current configuration.
+   * learner. If nothing has to change, the call resolves with the current configuration. Afterwards the new
+   * member accepts calls, unless the leader could not reach it within two seconds.
    * @throws RaftError `peer-unreachable`, `peer-mismatch`, `cluster-mismatch`, `address-in-use`, `older-member`: nothing
    * was changed; `not-bootstrapped` if this node belongs to no cluster, but the peer could be added to one
    */
@@ -145,6 +152,22 @@ export class Membership {
     if (copy !== null) throw refusal('peer-mismatch', `${copy.message}.`);
     const { incarnation, attributes } = peer;
     return { type: 'add', member: { id, address, incarnation, attributes, promote: !learner } };
+  }
+
+  /**
+   * Waits until a new member knows its cluster. From then on, its calls wait for the log instead of failing. Never rejects,
+   * because the change is committed.
+   */
+  private async untilAdopted(address: string, call: CallTerms): Promise<void> {
+    const { clock } = this;
+    const terms = { ...call, deadline: Math.min(call.deadline, clock.now() + adoption.limitMs) };
+    try {
+      while ((await this.ask(address, terms)).clusterId === null && clock.now() < terms.deadline) {
+        await this.caller.prepare(sleep(clock, adoption.probeMs), terms);
+      }
+    } catch {
+      // The member has stopped or is slow. The leader keeps trying to reach it.
+    }
   }
 
   private ask(address: string, terms: CallTerms): Promise<LocalIdentity> {

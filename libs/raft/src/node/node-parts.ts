@@ -183,7 +183,7 @@ export class NodeParts<Result> {
       peers,
       events: this.ring,
       node: {
-        awaited: () => this.founder.awaited,
+        awaited: () => this.founder.awaited ?? (core.isBlank ? identity.awaitedLog : null),
         conflict: () => this.claims.conflict,
         refusal: () => this.refusal,
         configured: (members) => {
@@ -212,11 +212,16 @@ export class NodeParts<Result> {
     this.featureSwitch = new FeatureSwitch(settings, driver, caller, peers);
     this.recorder = new AddressRecorder(driver, caller, identity, book);
     this.addresses = new PeerAddresses(driver, book, peers, this.recorder, this.rollbacks);
-    this.membership = new Membership(caller, identity, {
-      probe: (address) => transport.probe(address),
-      refusalOf: (server) => this.addresses.copyRefusalOf(server),
-      whyTooOld: (server) => this.addresses.whyTooOld(server),
-    });
+    this.membership = new Membership(
+      caller,
+      identity,
+      {
+        probe: (address) => transport.probe(address),
+        refusalOf: (server) => this.addresses.copyRefusalOf(server),
+        whyTooOld: (server) => this.addresses.whyTooOld(server),
+      },
+      clock,
+    );
     this.claims = new FoundingClaims(initialMembers, driver, identity, peers, notes);
     this.founder = new Founder(settings, driver, caller, identity, peers, this.claims);
     this.readmission = new Readmission(driver, identity, peers, this.membership);

@@ -16,6 +16,7 @@ export interface ActionCase {
   readonly version: string;
   /** Whether the steps use an object that the action has just stored. */
   readonly isNew: boolean;
+  readonly place: string;
   readonly steps: readonly string[];
   readonly word: string;
 }
@@ -27,12 +28,22 @@ export const intendedActions: Record<string, (action: ActionCase) => boolean> = 
     steps,
     word,
   }) => version === '0.2' && isNew && word in {} && steps.some((step) => step.endsWith('Key')),
-  'a new object has the class Object, which it lacked in 0.3': ({ version, isNew, steps }) =>
-    version === '0.3' && isNew && steps.some((step) => /instanceOf|readClass/.test(step)),
-  'a new object has no constructor if that is also an argument': ({ isNew, steps, word }) =>
-    isNew && word === 'constructor' && steps.includes('readClass'),
-  'a new object that may get the key __proto__ has another prototype': ({ isNew, steps }) =>
+  'a new empty object is an instance of Object, which it was not in 0.3': (action) =>
+    action.version === '0.3' && action.isNew && action.steps.includes('instanceOf'),
+  'a new empty object has no constructor, as in 0.3': ({ version, isNew, place, steps, word }) =>
+    version !== '0.3' &&
     isNew &&
-    (steps.includes('readPrototype') ||
-      (steps.includes('instanceOf') && steps.includes('walkPrototypes'))),
+    place !== 'newFilled' &&
+    (steps.includes('readClass') || (word === 'constructor' && steps.includes('readKey'))),
+  'a new empty object has another prototype than in 0.2': ({ version, isNew, place, steps }) =>
+    version === '0.2' && isNew && place !== 'newFilled' && steps.includes('readPrototype'),
+  'an action that walks the prototypes of a new empty object finds no Object': (action) =>
+    action.isNew &&
+    action.place !== 'newFilled' &&
+    action.steps.includes('instanceOf') &&
+    action.steps.includes('walkPrototypes'),
+  'a word in the arguments does not change what a new object with fields inherits': (action) =>
+    action.place === 'newFilled' &&
+    /constructor|valueOf|__proto__/.test(action.word) &&
+    action.steps.some((step) => /readKey|findKey|readClass|Prototype/.test(step)),
 };

@@ -96,7 +96,7 @@ test.each(words)('the argument %s is a safe key in a new object that has fields'
 const texts = ['tea', 'the constructor of a class', 'hasOwnProperty', 'valueOf'];
 
 test.each([...texts, '__proto__'])(
-  'objects that an action has just stored have their methods and their class beside the argument %j',
+  'objects that an action has just stored have their methods beside the argument %j',
   async (text) => {
     const { act } = await start<Record<string, object>>({}, (s) =>
       [(s.empty = {}), (s.filled = { a: 1 })].map((object) => [
@@ -108,7 +108,61 @@ test.each([...texts, '__proto__'])(
         object.constructor === Object,
       ]),
     );
-    expect(await act(text)).toEqual([false, true].map((hasField) => [hasField, true, true, true]));
+    expect(await act(text)).toEqual([
+      [false, true, true, false],
+      [true, true, true, true],
+    ]);
+  },
+);
+
+test.each(words)('a new empty object lacks the word %s of a sentence', async (word) => {
+  const { act } = await start<Tree>({}, (s, text) => {
+    const banned = (s.page ??= {});
+    return text.split(' ').some((each) => banned[each]);
+  });
+  expect(await act(`the ${word} is late`)).toBe(false);
+});
+
+test.each(['Constructors', 'a constructor', ...words])(
+  'a note with the title %j equals its copy, also if the title is a key of a new index',
+  async (text) => {
+    const { act, read } = await start<Record<string, Record<string, unknown>>>({}, (s, title) => {
+      const note = (s.note = { title });
+      (s.index = {} as Record<string, unknown>)[title] = 1;
+      return [isDeepStrictEqual(note, { title }), note.constructor.name];
+    });
+    expect(await act(text)).toEqual([true, 'Object']);
+    expect(await read((s) => Object.keys(s.index!))).toEqual([text]);
+  },
+);
+
+test.each(words)(
+  'the argument %s leads from a new object with fields to no built-in object',
+  async (word) => {
+    const { act, read } = await start<Tree>({}, (s, text) => {
+      const page: Tree = (s.page = { title: {} });
+      (page[text] ??= {}).seen = {};
+    });
+    await act(word);
+    expect(await read((s) => Object.keys(s.page!))).toEqual(['title', word]);
+    expect('seen' in Reflect.get(Object.prototype, word === '__proto__' ? 'valueOf' : word)).toBe(
+      false,
+    );
+  },
+);
+
+test.each(['Constructors', 'a constructor', ...words])(
+  'the title %j changes nothing in what an action sees of its new objects',
+  async (title) => {
+    const { act } = await start<Record<string, object>>({}, (s, text) =>
+      [(s.empty = {}), (s.note = { text })].map((object) => [
+        _.isEqual(object, _.cloneDeep(object)),
+        object.constructor === Object,
+        object instanceof Object,
+        Object.getPrototypeOf(object) === Object.prototype,
+      ]),
+    );
+    expect(await act(title)).toEqual(await act('Tea'));
   },
 );
 
@@ -166,7 +220,7 @@ test.each(['a.b.__proto__', 'a.valueOf.__proto__.__proto__'])(
   async (path) => {
     const { act, read } = await start<Tree>({}, (s) => {
       let object = (s.root ??= {});
-      if (object.constructor !== Object) return;
+      if (!(object instanceof Object)) return;
       for (const name of path.split('.')) object = object[name] ??= {};
       object.seen = {};
     });

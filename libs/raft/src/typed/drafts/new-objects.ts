@@ -1,7 +1,8 @@
 import { type Fields, kindOf, kinds } from '../../values/kinds.js';
 import { isObject } from '../calls.js';
+import type { Dictionaries } from './dictionaries.js';
 import type { Run } from './draft.js';
-import type { Inheritance } from './inheritance.js';
+import { isInherited } from './inherited-part.js';
 
 /** The instance whose action is running. One prototype serves all, because V8 is slow with many. */
 let active: NewObjects | null = null;
@@ -17,34 +18,32 @@ const guardTarget = Object.create(null, {
 /** Lies between the guard and `Object.prototype`, and shows how a chain of prototypes is read. */
 const link: object = new Proxy(Object.create(null) as object, {
   getPrototypeOf() {
-    active?.inheritance.passedLink();
+    active?.dictionaries.inherited.passedLink();
     return Object.prototype;
   },
 });
 
-/** A prototype that passes on what `Inheritance` allows, and reports new fields. An object that the action freezes keeps it. */
+/** The prototype of a new dictionary. It passes on only its `InheritedPart`, and reports new fields. An object that the action freezes keeps it. */
 const guard: object = new Proxy(guardTarget, {
   ownKeys(target) {
     isListing = true;
     return Reflect.ownKeys(target);
   },
   getPrototypeOf() {
-    const continues = !isListing && active?.inheritance.continuesChain() === true;
+    const continues = !isListing && active?.dictionaries.inherited.continuesChain() === true;
     isListing = false;
     return continues ? link : null;
   },
-  has(_target, name) {
-    active?.inheritance.usedAsKey(name);
-    return false;
-  },
-  get(_target, name, receiver): unknown {
+  has: () => false,
+  get(_target, name, receiver: object): unknown {
     if (receiver === guard || active === null) return Reflect.get(Object.prototype, name);
     missingName = name;
-    return active.inheritance.get(name);
+    if (name === '__proto__') active.usedUnsafeKey(receiver);
+    return active.dictionaries.inherited.get(name);
   },
   set(target, name, value, receiver: object) {
     if (name === missingName) active?.run.filled(receiver, name, value);
-    active?.inheritance.usedAsKey(name);
+    if (isInherited(name)) active?.usedUnsafeKey(receiver);
     if (isObject(value)) active?.add(value);
     return Reflect.set(target, name, value, receiver);
   },
@@ -62,7 +61,7 @@ export class NewObjects {
 
   constructor(
     private readonly views: ReadonlyMap<unknown, object>,
-    readonly inheritance: Inheritance,
+    readonly dictionaries: Dictionaries,
     readonly run: Run,
   ) {
     [active, missingName, isListing] = [this, null, false];
@@ -78,8 +77,12 @@ export class NewObjects {
       const items = kinds[kind].itemsOf(object);
       this.items.set(object, items);
       for (const item of items) if (isObject(item)) open.push(item);
-      if (kind === 'Object' && this.inheritance.needsGuard(items.length === 0)) this.guard(object);
+      if (kind === 'Object' && this.dictionaries.includes(items.length > 0)) this.guard(object);
     }
+  }
+
+  usedUnsafeKey(object: object): void {
+    if (this.items.get(object)?.length !== 0) this.dictionaries.usedUnsafeKey();
   }
 
   restore(): void {

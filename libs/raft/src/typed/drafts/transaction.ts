@@ -5,9 +5,9 @@ import { isObject } from '../calls.js';
 import { ArrayDraft } from './array-draft.js';
 import { mapDraft, setDraft } from './collection-drafts.js';
 import { type Contents, type Edit, type Leaf, ownContents } from './content.js';
+import { Dictionaries } from './dictionaries.js';
 import type { Draft, Run, Views } from './draft.js';
 import { HeapGuard } from './heap-guard.js';
-import { Inheritance } from './inheritance.js';
 import { NewObjects } from './new-objects.js';
 import { ObjectDraft } from './object-draft.js';
 
@@ -15,7 +15,7 @@ const largeCount = 4096;
 const startAgain = new Error('this action or query starts again, with real Maps and Sets');
 
 /**
- * Calls `work` with a view of the root. It calls it again if a library inspects a Map or a Set, or if `Inheritance` asks for it.
+ * Calls `work` with a view of the root. It calls it again if a library inspects a Map or a Set, or if `Dictionaries` asks for it.
  * @param call the text of an action's arguments
  */
 export function transact<T>(
@@ -24,7 +24,7 @@ export function transact<T>(
   contents: Contents = ownContents,
   call = '',
 ): T {
-  const attempts: Attempts = { call, hasRealCollections: false, inheritance: null };
+  const attempts: Attempts = { call, hasRealCollections: false, dictionaries: null };
   for (;;) {
     const transaction = new Transaction(contents);
     const run = transaction.begin(root, attempts);
@@ -45,7 +45,7 @@ export function transact<T>(
 interface Attempts {
   readonly call: string;
   hasRealCollections: boolean;
-  inheritance: Inheritance | null;
+  dictionaries: Dictionaries | null;
 }
 
 class ActiveRun implements Run {
@@ -65,8 +65,8 @@ class ActiveRun implements Run {
 
   /** Does not depend on `startAgain`, because the application may catch that error. */
   startsAgain(): boolean {
-    const { hasRealCollections, inheritance } = this.attempts;
-    return hasRealCollections !== this.hasRealCollections || inheritance?.revise() === true;
+    const { hasRealCollections, dictionaries } = this.attempts;
+    return hasRealCollections !== this.hasRealCollections || dictionaries?.revise() === true;
   }
 
   needsRealCollections(): void {
@@ -77,8 +77,8 @@ class ActiveRun implements Run {
 
   wrote(value: unknown): void {
     if (!isObject(value)) return;
-    const inheritance = (this.attempts.inheritance ??= new Inheritance(this.attempts.call));
-    (this.newObjects ??= new NewObjects(this.views, inheritance, this)).add(value);
+    const dictionaries = (this.attempts.dictionaries ??= new Dictionaries(this.attempts.call));
+    (this.newObjects ??= new NewObjects(this.views, dictionaries, this)).add(value);
   }
 
   filled(object: object, name: string | symbol, value: unknown): void {

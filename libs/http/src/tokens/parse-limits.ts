@@ -1,5 +1,4 @@
 import { compareKeys, type Limits, maxKeyBytes } from '@quorate/contract';
-import { looksLikeLimit } from './token-doubts.js';
 
 // Limits take the place of the role, so that a release without them refuses the line.
 // No message has a word of the line, which could be the token.
@@ -53,15 +52,6 @@ export function takeLimits(
   }
   const limits = read.length === 0 ? null : { read: shortest(read), write: shortest(write) };
   return { limits, rest };
-}
-
-/** @param words those after the limits */
-export function checkLimitedLine(words: readonly string[], number: number): void {
-  if (words.some(looksLikeLimit)) {
-    throw new Error(
-      `line ${number} has a name that looks like a prefix. Write each prefix with its role before the token, and one with spaces in double quotes. ${example}`,
-    );
-  }
 }
 
 function prefixOf(written: string, where: string): string {

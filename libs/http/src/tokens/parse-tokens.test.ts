@@ -199,11 +199,21 @@ describe('a line with limits', () => {
     ['writer:${TEAM}/', 'a variable'],
     ['writer:my%20team/', 'an escape'],
     ['writer:B\uFFFDro/', 'UTF-8'],
-    [`writer:a/ ${second} reader:b/`, 'looks like a prefix'],
-    [`writer:a/ ${second}`, 'in the place of the name'],
   ])('%s is refused with the cause, and without the token', (limits, cause) => {
     expect(() => lineWith(limits)).toThrow(cause);
     expect(() => lineWith(limits)).not.toThrow(/3f9c3f9c|a71b/);
+  });
+
+  it.each([
+    ['reader:b/ team-a', 'limits nothing'],
+    ['billing-7f3a9c2d1e4b', 'in the place of the name'],
+  ])('stays valid with the name %s, and gets a warning', (name, cause) => {
+    const { tokens, warnings } = withWarnings(`writer:a/ ${first} ${name}`);
+    expect(tokens).toMatchObject([
+      { limits: { read: ['a/'] }, owner: expect.any(String) as unknown },
+    ]);
+    expect(warnings).toEqual([expect.stringContaining(cause)]);
+    expect(JSON.stringify([tokens, warnings])).not.toMatch(/EVERY KEY|7f3a9c2d1e4b/);
   });
 
   it.each([

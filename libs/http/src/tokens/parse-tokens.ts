@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { AccessRole, type Limits } from '@quorate/contract';
-import { checkLimitedLine, takeLimits } from './parse-limits.js';
+import { takeLimits } from './parse-limits.js';
 import { doubtAbout, hidesLine, slipIn } from './token-doubts.js';
 
 const roles = AccessRole.options;
@@ -60,8 +60,12 @@ export function parseTokens(text: string, warn?: Warn): readonly Token[] {
   return parseTokenLines(text, warn).map(({ number, role, token, name, limits, isNameSafe }) => ({
     role,
     name: isNameSafe ? name : `line ${number}`,
-    // A line gets another number when the file changes, so that number must own nothing.
-    owner: isNameSafe ? ownerOf(name) : undefined,
+    // A line gets another number when the file changes, so that number must own nothing. A limited token needs an owner for its leases.
+    owner: isNameSafe
+      ? ownerOf(name)
+      : limits === null
+        ? undefined
+        : hash('sha256', name).slice(0, 32),
     limits,
     digest: digestOf(token),
   }));
@@ -88,7 +92,6 @@ export function parseTokenLines(text: string, warn?: Warn): TokenLine[] {
       warn?.(`line ${number} gives no access, because ${slip}`, number);
       continue;
     }
-    if (limits !== null) checkLimitedLine(words, number);
     const line = { number, role, rights, limits, ...parseWords(words, number) };
     const earlier = lines.get(line.token);
     if (earlier !== undefined) {
@@ -101,15 +104,8 @@ export function parseTokenLines(text: string, warn?: Warn): TokenLine[] {
 
   const tokens = new Set(lines.keys());
   return [...lines.values()].map((line) => {
-    const { number, token, name, limits } = line;
-    const doubt = doubtAbout(token, name, tokens);
-    // The name of a limited token owns leases, so the number of its line cannot replace it.
-    if (limits !== null && doubt?.nameMayBeSecret) {
-      throw new Error(
-        `line ${number} ${doubt.text}. Use a random token, and a name of short words such as billing-prod-1`,
-      );
-    }
-    if (doubt !== null) warn?.(`line ${number} ${doubt.text}`);
+    const doubt = doubtAbout(line, tokens);
+    if (doubt !== null) warn?.(`line ${line.number} ${doubt.text}`);
     return { ...line, isNameSafe: doubt?.nameMayBeSecret !== true };
   });
 }

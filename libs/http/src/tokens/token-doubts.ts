@@ -30,9 +30,12 @@ export function slipIn(rights: string, [token = '', ...name]: readonly string[])
 }
 
 /** @param tokens all tokens of the file */
-export function doubtAbout(token: string, name: string, tokens: ReadonlySet<string>): Doubt | null {
+export function doubtAbout(
+  { token, name, limits }: { token: string; name: string; limits: object | null },
+  tokens: ReadonlySet<string>,
+): Doubt | null {
   const text = doubtAboutName(token, name, tokens);
-  const texts = [doubtAboutLimits(name), text, doubtAboutToken(token)].filter(
+  const texts = [doubtAboutLimits(name, limits !== null), text, doubtAboutToken(token)].filter(
     (each) => each !== null,
   );
   return texts.length === 0
@@ -46,7 +49,7 @@ export function hidesLine(comment: string): boolean {
 }
 
 /** Whether a word of a token or a name was probably meant to limit the token. */
-export function looksLikeLimit(word: string): boolean {
+function looksLikeLimit(word: string): boolean {
   const isNamed = /^\W*(read(er)?|writer?|prefix(es)?|limits?)[:=]|^:/i.test(word);
   // A random token in base64 can end with a slash.
   return isNamed || (/[/:*]["',)\]]*$/.test(word) && !looksRandom(word));
@@ -62,10 +65,10 @@ function isPrefix(token: string, name: readonly string[]): boolean {
   return secretAt < name.length - 1 || /\/|[._-]["']?$/.test(token);
 }
 
-function doubtAboutLimits(name: string): string | null {
-  return name.split(' ').some(looksLikeLimit)
-    ? 'seems to have a prefix after its token, where it limits nothing: THIS TOKEN CAN USE EVERY KEY. Join role and prefix with a colon, as in: writer:team-a/ 3f9c0a… team-a'
-    : null;
+function doubtAboutLimits(name: string, hasLimits: boolean): string | null {
+  if (!name.split(' ').some(looksLikeLimit)) return null;
+  const effect = hasLimits ? ' and allows nothing' : ': THIS TOKEN CAN USE EVERY KEY';
+  return `seems to have a prefix after its token, where it limits nothing${effect}. Join role and prefix with a colon, as in: writer:team-a/ 3f9c0a… team-a`;
 }
 
 function doubtAboutName(token: string, name: string, tokens: ReadonlySet<string>): string | null {

@@ -41,7 +41,7 @@ export class ClusterIdentity {
   /** What a blank node waits for after a leader has added it, as a sentence. Otherwise null. */
   get awaitedLog(): string | null {
     if (this.current === null || this.current === this.incarnation) return null;
-    return `It was added to the cluster ${this.current}, and waits for the leader's data. Try again.`;
+    return `It waits for the data of the cluster ${this.current}, which has contacted it. Try again.`;
   }
 
   /**

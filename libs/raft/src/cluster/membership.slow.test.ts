@@ -50,6 +50,34 @@ describe('adding a member', () => {
     expect([seen, words.list]).toEqual(['before', ['before', 'after']]);
   });
 
+  it('calls at a node that knows its cluster wait for the log, also local reads', async () => {
+    const [first] = await cluster.form(1);
+    const log = memoryLog();
+    const blank = await cluster.open('n2', { log });
+    await log.adopt(first.node.status.clusterId!);
+    await blank.node.close();
+    const { node, words } = await cluster.open('n2', { log });
+    const calls = Promise.all([
+      node.read(() => 'local', { consistency: 'local' }),
+      node.read(() => 'bounded', { consistency: 'bounded', maxStaleMs: 60_000 }),
+      node.propose(word('a')).then(() => words.list),
+    ]);
+    const [answers] = await Promise.all([
+      calls,
+      first.node.membership.add({ id: 'n2', address: 'n2:1' }),
+    ]);
+    expect(answers).toEqual(['local', 'bounded', ['a']]);
+  });
+
+  it('a removed member serves the first write after it has been added again', async () => {
+    const [first, second] = await cluster.form(2);
+    await first.node.membership.remove('n2');
+    await until(second!, ({ removed }) => removed);
+    await first.node.membership.add({ id: 'n2', address: 'n2:1' });
+    await second!.node.propose(word('again'));
+    expect(second!.words.list).toEqual(['again']);
+  });
+
   it('`add` succeeds if the new member stops answering after it was probed', async () => {
     const transport = cluster.network.transport('n1:1');
     const { node } = await cluster.open('n1', { transport });

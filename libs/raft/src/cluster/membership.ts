@@ -155,14 +155,14 @@ export class Membership {
   }
 
   /**
-   * Waits until a new member knows its cluster. From then on, its calls wait for the log instead of failing. Never rejects,
+   * Waits until a new member knows that it was added. From then on, its calls wait for the log instead of failing. Never rejects,
    * because the change is committed.
    */
   private async untilAdopted(address: string, call: CallTerms): Promise<void> {
     const { clock } = this;
     const terms = { ...call, deadline: Math.min(call.deadline, clock.now() + adoption.limitMs) };
     try {
-      while ((await this.ask(address, terms)).clusterId === null && clock.now() < terms.deadline) {
+      while (refusesCalls(await this.ask(address, terms)) && clock.now() < terms.deadline) {
         await this.caller.prepare(sleep(clock, adoption.probeMs), terms);
       }
     } catch {
@@ -196,6 +196,10 @@ export class Membership {
       throw refusal('cluster-mismatch', message);
     }
   }
+}
+
+function refusesCalls({ clusterId, isRemoved }: LocalIdentity): boolean {
+  return clusterId === null || isRemoved === true;
 }
 
 /** @throws RaftError `invalid-argument` */

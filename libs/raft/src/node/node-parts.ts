@@ -321,6 +321,7 @@ export class NodeParts<Result> {
         ...this.identity.local(),
         ...this.founder.report,
         ...this.rollbacks.report,
+        ...(this.core.isRemoved && { isRemoved: true }),
       }),
       greeted: (from, to) => {
         this.rollbacks.greeted(from);

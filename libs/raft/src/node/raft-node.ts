@@ -238,10 +238,16 @@ export class RaftNode<Result> implements AsyncDisposable {
     return new Promise((resolve, reject) => {
       const terms = caller.begin(options);
       warnOfUnknown('read', options, readOptions);
-      const needs = checkedNeeds(options);
+      const checked = checkedNeeds(options);
+      // A member that was just added has no state until it has applied an entry.
+      const awaitsLog = core.lastIndex === 0 && this.parts.identity.awaitedLog !== null;
+      const needs = awaitsLog ? { ...checked, minIndex: Math.max(checked.minIndex, 1) } : checked;
       const { consistency, minIndex } = needs;
       const isOwn = consistency === 'local' || consistency === 'bounded';
-      if (isOwn && (core.lastIndex === 0 || this.parts.claims.otherCluster !== null)) {
+      if (
+        isOwn &&
+        ((core.lastIndex === 0 && !awaitsLog) || this.parts.claims.otherCluster !== null)
+      ) {
         throw driver.failures.refused(core.isBlank ? 'not-bootstrapped' : 'removed');
       }
       if (consistency === 'local' && minIndex <= driver.appliedIndex) {

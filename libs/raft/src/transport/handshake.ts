@@ -217,6 +217,7 @@ function identityOf(value: unknown, name: string): LocalIdentity {
     ...(acknowledged === undefined
       ? {}
       : { acknowledged: listOf(acknowledged, 'acknowledged').map(acknowledgedOf) }),
+    ...(identity.isRemoved === true && { isRemoved: true }),
     ...(isRolledBack === undefined
       ? {}
       : { isRolledBack: booleanOf(isRolledBack, 'isRolledBack') }),

@@ -21,6 +21,11 @@ export interface LocalIdentity {
   readonly acknowledged?: readonly Acknowledged[];
   /** Whether the node has less than it acknowledged. Missing from nodes of older versions. */
   readonly isRolledBack?: boolean;
+  /**
+   * Only present while the node takes itself for removed. Missing from nodes of older versions.
+   * @internal
+   */
+  readonly isRemoved?: true;
   /** Whether the node knows a leader of its cluster. Missing from nodes of older versions. */
   readonly hasLeader?: boolean;
   /** See `RaftExtensions.features`. Missing if the node has none. */

@@ -30,11 +30,8 @@ export const intendedActions: Record<string, (action: ActionCase) => boolean> = 
   }) => version === '0.2' && isNew && word in {} && steps.some((step) => step.endsWith('Key')),
   'a new empty object is an instance of Object, which it was not in 0.3': (action) =>
     action.version === '0.3' && action.isNew && action.steps.includes('instanceOf'),
-  'a new empty object has no constructor, as in 0.3': ({ version, isNew, place, steps, word }) =>
-    version !== '0.3' &&
-    isNew &&
-    place !== 'newFilled' &&
-    (steps.includes('readClass') || (word === 'constructor' && steps.includes('readKey'))),
+  'a new empty object has no constructor, as in 0.3': ({ version, isNew, place, steps }) =>
+    version !== '0.3' && isNew && place !== 'newFilled' && steps.includes('readClass'),
   'a new empty object has another prototype than in 0.2': ({ version, isNew, place, steps }) =>
     version === '0.2' && isNew && place !== 'newFilled' && steps.includes('readPrototype'),
   'an action that walks the prototypes of a new empty object finds no Object': (action) =>
@@ -42,8 +39,13 @@ export const intendedActions: Record<string, (action: ActionCase) => boolean> = 
     action.place !== 'newFilled' &&
     action.steps.includes('instanceOf') &&
     action.steps.includes('walkPrototypes'),
-  'a word in the arguments does not change what a new object with fields inherits': (action) =>
+  'a word in the arguments does not change the class of a new object with fields': (action) =>
     action.place === 'newFilled' &&
     /constructor|valueOf|__proto__/.test(action.word) &&
-    action.steps.some((step) => /readKey|findKey|readClass|Prototype/.test(step)),
+    action.steps.some((step) => /readClass|Prototype/.test(step)),
+  'a new object with fields inherits a name that the action does not write': (action) =>
+    action.place === 'newFilled' &&
+    action.word in {} &&
+    action.steps.some((step) => /readKey|findKey/.test(step)) &&
+    !action.steps.some((step) => /setKey|countKey|incrementKey|assignKey/.test(step)),
 };

@@ -1,0 +1,63 @@
+import { join } from 'node:path';
+import { inspect } from 'node:util';
+import { freePorts, temporaryFolder } from '@quorate/test-kit';
+import { expect, it, onTestFinished } from 'vitest';
+import { ignoreWarnings, packageIn, presentFolder, releases } from './packages.js';
+
+type Fields = Record<string, unknown>;
+
+const actions = {
+  /** Stores what it sees of its new objects, which differs between the releases. */
+  look(state: Record<string, Fields>, name: string, word: string) {
+    const objects: Fields[] = [(state[`${name} empty`] = {}), (state[`${name} filled`] = { n: 1 })];
+    for (const object of objects) {
+      object.seen = [typeof object[word], object instanceof Object, object.constructor === Object];
+    }
+  },
+  count(state: Record<string, Fields>, name: string, word: string) {
+    const counts: Fields = (state[`${name} counts`] = { total: 1 });
+    counts[word] = Number(counts[word] ?? 0) + 1;
+  },
+};
+const words = ['tea', 'Constructors', 'the constructor is late', 'constructor', '__proto__'];
+
+it('replicas of two releases and of this one agree, and this one replays their logs and snapshots', async () => {
+  ignoreWarnings();
+  const dir = temporaryFolder(onTestFinished);
+  const folders = [...releases.slice(-2).map(({ folder }) => folder), presentFolder];
+  const port = await freePorts(folders.length);
+  const start = async (folder: string, n: number) => {
+    const { Replicated, replicate, fromEnvironment } = packageIn(folder);
+    const state = new (Replicated({}, actions))();
+    const placement = fromEnvironment({
+      RAFT_NODE_ID: `n${n}`,
+      RAFT_INITIAL_MEMBERS: folders.map((_, at) => `n${at}=127.0.0.1:${port + at}`).join(),
+      RAFT_VOLUME_DIR: join(dir, `n${n}`),
+    });
+    const node = await replicate(state, { ...placement, timeoutMs: 100_000 });
+    onTestFinished(() => node.close());
+    // As text, which also shows the order of keys.
+    const text = async () => inspect(await state.read((all) => all), { depth: null });
+    return { state, node, text };
+  };
+
+  const mixed = await Promise.all(folders.map(start));
+  const write = async (round: string) => {
+    for (const [n, { state }] of mixed.entries()) {
+      for (const word of words) {
+        await state.look(`${round} ${n} ${word}`, word);
+        await state.count(`${round} ${n} ${word}`, word);
+      }
+    }
+  };
+  await write('snapshot');
+  await Promise.all(mixed.map(({ text, node }) => text().then(() => node.snapshot())));
+  await write('log');
+  const [expected, ...others] = await Promise.all(mixed.map(({ text }) => text()));
+  expect(expected).toContain("'log 2 constructor counts': { total: 1, constructor: 1 }");
+  expect(others).toEqual([expected, expected]);
+
+  await Promise.all(mixed.map(({ node }) => node.close()));
+  const upgraded = await Promise.all(folders.map((_, n) => start(presentFolder, n)));
+  for (const { text } of upgraded) expect(await text()).toBe(expected);
+});

@@ -3,6 +3,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
+import { connect } from '@quorate/client';
 import { Program, temporaryFolder } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
@@ -401,6 +402,19 @@ describe('`import`', () => {
     });
     const outcome = await quorate(['import'], { urls, input: linesFor('part/', 1).repeat(2) });
     expect(outcome).toMatchObject({ code: 5, errors: containing('at least 1 of 2 keys') });
+  });
+
+  it('stops at a full prefix, names it, and completes after its limit is raised', async () => {
+    await using db = connect(url);
+    await db.setLimit('small/', '4KiB');
+    const input = `${linesFor('small/', 1000)}${linesFor('after-small/', 1)}`;
+    const { code, errors } = await quorate(['import'], { input });
+    expect(errors).toContain(`at least ${await db.count('small/')} of 1001 keys. Make room`);
+    expect(errors).toMatch(/The prefix 'small\/' is full.*quorate limit set small\/ SIZE/);
+    expect([code, await db.count('after-small/')]).toEqual([5, 0]);
+    await db.setLimit('small/', '1MiB');
+    expect(await quorate(['import'], { input })).toMatchObject({ output: 'imported 1001 keys\n' });
+    await db.removeLimit('small/');
   });
 });
 

@@ -93,6 +93,16 @@ it.each([
   expect(hoursOf((await onlySession(db)).ttlMs!)).toBe(hours);
 });
 
+it('renews and ends a session in a full prefix', async () => {
+  const db = newClient();
+  const send = await replica(db);
+  const { cookie } = await send(visit);
+  await db.setLimit('sessions/', 0);
+  expect(await send(visits, cookie)).toEqual({ result: 1, cookie });
+  await send(logOut, cookie);
+  expect(await db.count()).toBe(0);
+});
+
 it('never moves a fixed expiry', async () => {
   const [db, expires] = [newClient(), new Date(Date.now() + hourMs)];
   const send = await replica(db, { cookie: { secure: false, expires } });

@@ -8,6 +8,7 @@ export interface Session {
   id?: unknown;
   readonly cookie?: {
     expires?: Date | string | null | undefined;
+    originalExpires?: unknown;
     readonly originalMaxAge?: number | null | undefined;
   };
   /** `@fastify/session` keeps the key at `regenerate`, and changes this generation. */
@@ -56,7 +57,10 @@ export class Sessions {
     const key = await nameOf(id);
     const replace = (stored: Stored | undefined): Stored => {
       if (stored === undefined || generationOf(stored, id) !== generation) throw endedError();
-      return isHash(key) ? withId(json, id) : (JSON.parse(json) as Stored);
+      const next = isHash(key) ? withId(json, id) : (JSON.parse(json) as Stored);
+      // Each load computes this field from `expires`. With it, the first renewal would need more room, and fail in a full prefix.
+      delete next.cookie?.originalExpires;
+      return next;
     };
     await withTimeout(this.timeoutMs, async (timeLeft) => {
       await this.db.update(key, replace, { ttlMs: closestTtl(leftMs), ...timeLeft() });

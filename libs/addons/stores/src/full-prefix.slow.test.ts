@@ -23,7 +23,9 @@ const cookie = Object.assign(new session.Cookie(), { maxAge: hourMs });
 /** The tests share one quota, so each removes its keys. */
 function ownClient(): Client {
   const db = newClient();
-  onTestFinished(async () => void (await db.removePrefix('', { all: true })));
+  onTestFinished(async () => {
+    await db.removePrefix('', { all: true });
+  });
   return db;
 }
 

@@ -1,7 +1,7 @@
 import type { CallOptions, Client, Operation, Transaction } from '@quorate/client';
 import { closestTtl } from '@quorate/client/internals';
 
-/** The operations that count a hit. The first one of a window creates the key, which ends with the window. */
+/** Returns the operations that count a hit. The first hit of a window creates the counter, which expires with the window. */
 export function countHit(key: string, windowMs: number): Operation[] {
   return [
     { type: 'increment', key, ttlMs: closestTtl(windowMs) },
@@ -9,8 +9,8 @@ export function countHit(key: string, windowMs: number): Operation[] {
   ];
 }
 
-/** Runs a transaction whose branches end with a read of the counter. */
-export async function hitsAfter(
+/** Runs a transaction and returns the counter. The last operation of each branch must read the counter. */
+export async function counterAfter(
   db: Client,
   transaction: Transaction,
   options: CallOptions,

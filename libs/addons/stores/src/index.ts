@@ -1,4 +1,4 @@
-// These files use only the public methods of a client, and import nothing from the packages that they serve.
+// The stores import nothing from the packages that they serve, so an application installs only the packages that it uses.
 
 export { type KeyvStore, keyvStore, type KeyvStoreOptions } from './keyv-store.js';
 export type { StoreOptions } from './options.js';

@@ -1,10 +1,10 @@
 import type { Client, QuorateError } from '@quorate/client';
 import { closestTtl, hasCode, isRefusal, maxTtlMs, warnOnce } from '@quorate/client/internals';
-import { isHash, nameOf } from './limits.js';
+import { isHash, storedNameOf } from './key-names.js';
 import { checkStoreOptions, type StoreOptions, type TimeLeft, withTimeout } from './options.js';
 
 interface Stored {
-  /** Only if the name in the cluster is its hash. */
+  /** The application's key, for `iterator`. It is stored only if the key in the cluster is a hash. */
   readonly key?: string;
   readonly value: unknown;
 }
@@ -74,12 +74,11 @@ export class KeyvStore {
 
   async get<Value>(key: string): Promise<Value | undefined> {
     const db = await this.#ownNamespace();
-    return (await db.getJson<Stored>(await nameOf(key), { timeoutMs: this.#timeoutMs }))?.value as
-      | Value
-      | undefined;
+    return (await db.getJson<Stored>(await storedNameOf(key), { timeoutMs: this.#timeoutMs }))
+      ?.value as Value | undefined;
   }
 
-  /** The reads travel in one batch. */
+  /** The client sends simultaneous reads in one batch. */
   async getMany<Value>(keys: string[]): Promise<(Value | undefined)[]> {
     return Promise.all(keys.map((key) => this.get<Value>(key)));
   }
@@ -91,11 +90,11 @@ export class KeyvStore {
 
   async delete(key: string): Promise<boolean> {
     const db = await this.#ownNamespace();
-    return (await db.remove(await nameOf(key), { timeoutMs: this.#timeoutMs })).existed;
+    return (await db.remove(await storedNameOf(key), { timeoutMs: this.#timeoutMs })).existed;
   }
 
   async clear(): Promise<void> {
-    if (this.#isShared) throw new TypeError(sharedStore(this.#namespace));
+    if (this.#isShared) throw new TypeError(sharedStoreMessage(this.#namespace));
     const db = await this.#ownNamespace();
     await db.removePrefix('', { all: true, timeoutMs: this.#timeoutMs });
   }
@@ -122,7 +121,7 @@ export class KeyvStore {
 
   #warnIfShared(): void {
     this.#isShared ||= this.#keyv5Count > 1 && this.#hasNewNamespace;
-    if (this.#isShared) warnOnce(sharedStore(this.#namespace));
+    if (this.#isShared) warnOnce(sharedStoreMessage(this.#namespace));
   }
 
   /**
@@ -151,7 +150,7 @@ export class KeyvStore {
   }
 
   async #write({ key, value, ttl }: Write, timeLeft: TimeLeft): Promise<void> {
-    const [db, name] = await Promise.all([this.#ownNamespace(), nameOf(key)]);
+    const [db, name] = await Promise.all([this.#ownNamespace(), storedNameOf(key)]);
     const stored: Stored = isHash(name) ? { key, value } : { value };
     // A value must not expire early, so one with more than the longest TTL gets none. Keyv removes it when it finds it expired.
     const ttlMs = ttl && ttl <= maxTtlMs ? closestTtl(ttl) : undefined;
@@ -162,15 +161,17 @@ export class KeyvStore {
       const { prefix } = this.#allNamespaces;
       if (this.#isCache === true) {
         const isGone = ttlMs !== undefined && (await removeIfExpiring(db, name, timeLeft));
-        if (!isGone) warnOnce(keptWithoutTtl(prefix));
-      } else if (this.#isCache !== false && ttlMs !== undefined) warnOnce(keptByDefault(prefix));
+        if (!isGone) warnOnce(keptWithoutTtlMessage(prefix));
+      } else if (this.#isCache !== false && ttlMs !== undefined) {
+        warnOnce(keptByDefaultMessage(prefix));
+      }
       throw error;
     }
   }
 
-  /** The name of a namespace has no slash, so that none contains another. */
+  /** Slashes in the namespace are escaped, so that the prefix of one namespace never contains the keys of another. */
   async #ownNamespace(): Promise<Client> {
-    const name = await nameOf((this.namespace ?? '').replace(/[%/]/g, encodeURIComponent));
+    const name = await storedNameOf((this.namespace ?? '').replace(/[%/]/g, encodeURIComponent));
     return this.#allNamespaces.withPrefix(`${name}/`);
   }
 }
@@ -193,21 +194,21 @@ async function removeIfExpiring(db: Client, name: string, timeLeft: TimeLeft): P
   return true;
 }
 
-function keptByDefault(prefix: string): string {
+function keptByDefaultMessage(prefix: string): string {
   return (
     `A write of Keyv under '${prefix}' was refused, so reads still return the old value, if there is one. ` +
     'For a cache, use keyvStore(db, { cache: true }), which removes the old value. To keep it without this warning, pass cache: false.'
   );
 }
 
-function keptWithoutTtl(prefix: string): string {
+function keptWithoutTtlMessage(prefix: string): string {
   return (
     `A write of the cache under '${prefix}' was refused. Reads still return the old value, if there is one, ` +
     'because that value or the new one has no TTL. Set ttl for each entry of a cache.'
   );
 }
 
-function sharedStore(namespace = ''): string {
+function sharedStoreMessage(namespace = ''): string {
   return (
     `One keyvStore serves several Keyv namespaces, and keeps the keys of all in the namespace '${namespace}'. ` +
     'So clear() fails and removes nothing. Call keyvStore(db) once for each Keyv.'

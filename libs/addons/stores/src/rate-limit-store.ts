@@ -1,7 +1,7 @@
 import type { CallOptions, Client, QuorateError } from '@quorate/client';
 import { warnOnce } from '@quorate/client/internals';
-import { countHit, hitsAfter } from './hits.js';
-import { nameOf } from './limits.js';
+import { countHit, counterAfter } from './hits.js';
+import { storedNameOf } from './key-names.js';
 import { checkStoreOptions, type StoreOptions } from './options.js';
 
 export interface Hits {
@@ -9,7 +9,7 @@ export interface Hits {
   resetTime: Date;
 }
 
-/** The prefixes of the counters of each client's limiters. An application may make limiters without end. */
+/** The prefixes that the limiters of each client use, to warn of duplicates. Each set is bounded, because an application may keep creating limiters. */
 const usedPrefixes = new WeakMap<Client, Set<string>>();
 const maxUsedPrefixes = 1000;
 
@@ -24,7 +24,7 @@ export function rateLimitStore(db: Client, options: StoreOptions = {}): RateLimi
 
 /** The `Store` of `express-rate-limit`. */
 export class RateLimitStore {
-  /** The middleware warns if one request is counted twice under the same prefix. */
+  /** `express-rate-limit` reads this, and warns if two stores with the same prefix count one request. */
   prefix: string;
   readonly #prefix: string;
   readonly #client: Client;
@@ -45,17 +45,17 @@ export class RateLimitStore {
     this.prefix = this.#prefix + settings;
     this.#db = this.#client.withPrefix(this.prefix);
     this.#windowMs = windowMs;
-    warnIfUsed(this.#client, this.prefix);
+    warnIfPrefixIsUsed(this.#client, this.prefix);
   }
 
   async get(key: string): Promise<Hits | undefined> {
-    const counter = await this.#db.getEntry(await nameOf(key), this.#callOptions);
+    const counter = await this.#db.getEntry(await storedNameOf(key), this.#callOptions);
     return counter === null ? undefined : hitsOf(Number(counter.value), counter.ttlMs ?? 0);
   }
 
   async increment(key: string): Promise<Hits> {
-    const then = countHit(await nameOf(key), this.#windowMs);
-    const { hits, leftMs } = await hitsAfter(this.#db, { then }, this.#callOptions);
+    const then = countHit(await storedNameOf(key), this.#windowMs);
+    const { hits, leftMs } = await counterAfter(this.#db, { then }, this.#callOptions);
     return hitsOf(hits, leftMs);
   }
 
@@ -65,21 +65,21 @@ export class RateLimitStore {
    * Never rejects: some versions of the middleware would not handle the rejection, and that ends the process.
    */
   async decrement(key: string): Promise<void> {
-    const name = await nameOf(key);
+    const name = await storedNameOf(key);
     await this.#db
       .txn(
         { if: [{ key: name, atLeast: 1 }], then: [{ type: 'increment', key: name, by: -1 }] },
         this.#callOptions,
       )
-      .catch(warnOfKeptHits);
+      .catch(warnOfFailedDecrease);
   }
 
-  /** The middleware declares this without a result, so a caller need not handle the rejection. */
+  /** The middleware's types say that this returns nothing, so callers may ignore the promise. A failure then gives a warning, and no unhandled rejection. */
   resetKey(key: string): Promise<void> {
-    const reset = nameOf(key).then(async (name) => {
+    const reset = storedNameOf(key).then(async (name) => {
       await this.#db.remove(name, this.#callOptions);
     });
-    reset.catch(warnOfKeptHits);
+    reset.catch(warnOfFailedDecrease);
     return reset;
   }
 
@@ -88,7 +88,7 @@ export class RateLimitStore {
   }
 }
 
-function warnIfUsed(client: Client, prefix: string): void {
+function warnIfPrefixIsUsed(client: Client, prefix: string): void {
   const used = usedPrefixes.get(client) ?? new Set();
   if (used.has(prefix)) {
     warnOnce(
@@ -98,7 +98,7 @@ function warnIfUsed(client: Client, prefix: string): void {
   } else if (used.size < maxUsedPrefixes) usedPrefixes.set(client, used.add(prefix));
 }
 
-function warnOfKeptHits({ code }: QuorateError): void {
+function warnOfFailedDecrease({ code }: QuorateError): void {
   warnOnce(
     `A rate limiter could not take back hits (${code}). They may count until their window ends.`,
   );

@@ -9,7 +9,7 @@ export interface SessionStoreOptions extends StoreOptions {
 
 type Callback<T = void> = (error: unknown, result?: T) => void;
 
-/** What this file uses of the class `Store` of `express-session`. */
+/** The part that this file uses of the class `Store` of `express-session`. */
 export interface BaseStore {
   createSession(request: object, session: object): object;
 }
@@ -65,36 +65,36 @@ export function sessionStore(
     }
 
     get(id: string, callback: Callback<Session | null>): void {
-      report(sessions.get(id), callback);
+      toCallback(sessions.get(id), callback);
     }
 
     set(id: string, data: Session, callback?: Callback): void {
-      report(sessions.set(id, data, loaded.get(data) === id), callback);
+      toCallback(sessions.set(id, data, loaded.get(data) === id), callback);
     }
 
     /** Only `@fastify/session` calls this, from version 11.2. It saves each session that is already stored with this method. */
     compareAndSet(id: string, generation: string, data: Session, callback?: Callback): void {
-      report(sessions.replaceGeneration(id, generation, data), callback);
+      toCallback(sessions.replaceGeneration(id, generation, data), callback);
     }
 
     touch(id: string, data: Session, callback?: Callback): void {
-      report(sessions.touch(id, data), callback);
+      toCallback(sessions.touch(id, data), callback);
     }
 
     destroy(id: string, callback?: Callback): void {
-      report(sessions.destroy(id), callback);
+      toCallback(sessions.destroy(id), callback);
     }
 
     all(callback: Callback<Record<string, unknown>>): void {
-      report(sessions.all(), callback);
+      toCallback(sessions.all(), callback);
     }
 
     length(callback: Callback<number>): void {
-      report(sessions.count(), callback);
+      toCallback(sessions.count(), callback);
     }
 
     clear(callback?: Callback): void {
-      report(sessions.clear(), callback);
+      toCallback(sessions.clear(), callback);
     }
   }
   return new QuorateStore();
@@ -107,8 +107,8 @@ function storeClassOf(module: { readonly Store: unknown } | undefined): new () =
   );
 }
 
-/** A caller without a callback would never learn of an error, so that becomes a warning. */
-function report<T>(result: Promise<T>, callback: Callback<T> = warnOfError): void {
+/** Passes the result to a callback in the style of Node.js. Without a callback, an error becomes a warning of the process. */
+function toCallback<T>(result: Promise<T>, callback: Callback<T> = warnOfError): void {
   result.then((value) => callback(null, value), callback);
 }
 

@@ -1,6 +1,6 @@
 import type { Client, Entry } from '@quorate/client';
 import { closestTtl } from '@quorate/client/internals';
-import { isHash, nameOf } from './limits.js';
+import { isHash, storedNameOf } from './key-names.js';
 import { withTimeout } from './options.js';
 
 /** The fields of a login session that the store reads. */
@@ -27,7 +27,7 @@ export class Sessions {
   ) {}
 
   async get(id: string): Promise<Session | null> {
-    const entry = await this.db.getEntry(await nameOf(id), { timeoutMs: this.timeoutMs });
+    const entry = await this.db.getEntry(await storedNameOf(id), { timeoutMs: this.timeoutMs });
     return entry && sessionIn(entry);
   }
 
@@ -36,7 +36,7 @@ export class Sessions {
     const json = JSON.stringify(session);
     const leftMs = this.#leftMs(session);
     if (leftMs <= 0) return this.destroy(id);
-    const key = await nameOf(id);
+    const key = await storedNameOf(id);
     const value = isHash(key) ? JSON.stringify(withId(json, id)) : json;
     await this.db.txn(
       {
@@ -54,7 +54,7 @@ export class Sessions {
   async replaceGeneration(id: string, generation: string, session: Session): Promise<void> {
     const json = JSON.stringify(session);
     const leftMs = this.#leftMs(session);
-    const key = await nameOf(id);
+    const key = await storedNameOf(id);
     const replace = (stored: Stored | undefined): Stored => {
       if (stored === undefined || generationOf(stored, id) !== generation) throw endedError();
       const next = isHash(key) ? withId(json, id) : (JSON.parse(json) as Stored);
@@ -72,7 +72,7 @@ export class Sessions {
   async touch(id: string, session: Session): Promise<void> {
     const leftMs = this.#leftMs(session);
     if (leftMs <= 0) return this.destroy(id);
-    const [key, ttlMs] = [await nameOf(id), closestTtl(leftMs)];
+    const [key, ttlMs] = [await storedNameOf(id), closestTtl(leftMs)];
     await withTimeout(this.timeoutMs, async (timeLeft) => {
       const then = [
         { type: 'touch', key, ttlMs },
@@ -93,7 +93,7 @@ export class Sessions {
   }
 
   async destroy(id: string): Promise<void> {
-    await this.db.remove(await nameOf(id), { timeoutMs: this.timeoutMs });
+    await this.db.remove(await storedNameOf(id), { timeoutMs: this.timeoutMs });
   }
 
   async all(): Promise<Record<string, unknown>> {

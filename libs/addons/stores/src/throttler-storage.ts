@@ -1,7 +1,7 @@
 import type { Client, Operation } from '@quorate/client';
 import { closestTtl } from '@quorate/client/internals';
-import { countHit, hitsAfter } from './hits.js';
-import { nameOf } from './limits.js';
+import { countHit, counterAfter } from './hits.js';
+import { storedNameOf } from './key-names.js';
 import { checkStoreOptions, type StoreOptions, withTimeout } from './options.js';
 
 /** The `storage` of `@nestjs/throttler`. It takes milliseconds, and returns seconds. */
@@ -20,8 +20,8 @@ export interface ThrottlerStorage {
   }>;
 }
 
-/** The value of a blocked counter. It is above every limit, because the limit may differ between requests. */
-const blockMark = 10 ** 15;
+/** A counter has this value while its key is blocked. The value is above every limit, because the limit may differ between requests. */
+const blockedCount = 10 ** 15;
 
 /** For `ThrottlerModule.forRoot({ storage })`. The default prefix is `throttler/`. */
 export function throttlerStorage(client: Client, options: StoreOptions = {}): ThrottlerStorage {
@@ -30,20 +30,20 @@ export function throttlerStorage(client: Client, options: StoreOptions = {}): Th
   return {
     increment: (tracked, ttl, limit, blockDuration, throttlerName) =>
       withTimeout(options.timeoutMs, async (timeLeft) => {
-        const key = await nameOf(`${throttlerName}/${tracked}`);
-        const allowed = Math.min(Math.floor(limit), blockMark - 1);
-        const unlessAtLeast = (atLeast: number, write: Operation[]) =>
-          hitsAfter(
+        const key = await storedNameOf(`${throttlerName}/${tracked}`);
+        const allowed = Math.min(Math.floor(limit), blockedCount - 1);
+        const writeUnlessAtLeast = (atLeast: number, write: Operation[]) =>
+          counterAfter(
             db,
             { if: [{ key, atLeast }], then: [{ type: 'get', key }], else: write },
             timeLeft(),
           );
-        let counter = await unlessAtLeast(allowed, countHit(key, ttl));
+        let counter = await writeUnlessAtLeast(allowed, countHit(key, ttl));
         const isBlocked = counter.succeeded || counter.hits > allowed;
-        if (isBlocked && blockDuration > 0 && counter.hits < blockMark) {
-          // The counter now ends with the block, so that the count starts again after it.
-          counter = await unlessAtLeast(blockMark, [
-            { type: 'set', key, value: String(blockMark), ttlMs: closestTtl(blockDuration) },
+        if (isBlocked && blockDuration > 0 && counter.hits < blockedCount) {
+          // The counter now expires when the block ends, so that the count then starts again.
+          counter = await writeUnlessAtLeast(blockedCount, [
+            { type: 'set', key, value: String(blockedCount), ttlMs: closestTtl(blockDuration) },
             { type: 'get', key },
           ]);
         }

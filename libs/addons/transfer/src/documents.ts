@@ -5,14 +5,14 @@ import { BadLine } from './bad-line.js';
 /** One JSON value of the input. */
 export interface JsonDocument {
   readonly value: unknown;
-  /** The line of the input on which a part of the value begins. Slow, so only for errors. */
+  /** The line of the input on which a part of the value begins. This parses the value again, so use it only for errors. */
   lineOf(path: JSONPath): number;
 }
 
-/** The first line opens an array or object, and does not close it. */
+/** Matches an input whose first line opens an array or object and does not close it. Such an input is one JSON value, not JSON Lines. */
 const spansLines = /^\s*(\{[ \t]*|\[([^\r\n]*[^\]\s])?[ \t]*)[\r\n]/;
 
-/** The values of JSON Lines, or the one value of JSON that spans lines. @throws BadLine */
+/** Yields each value of JSON Lines, or the single value of a JSON text with several lines. @throws BadLine */
 export function* documentsIn(text: string): Generator<JsonDocument> {
   if (spansLines.test(text)) {
     yield parse(text, 1);
@@ -35,7 +35,7 @@ function parse(text: string, firstLine: number): JsonDocument {
   }
 }
 
-/** `JSON.parse` does not always report a position. */
+/** Finds the error with a second parser, because `JSON.parse` does not always report a position. */
 function syntaxError(text: string, firstLine: number): BadLine {
   let first: { line: number; offset: number } | undefined;
   scan(text, { onError: (_error, offset, _length, line) => (first ??= { line, offset }) });

@@ -3,17 +3,17 @@ import { hasCode, SnapshotTaken } from '@quorate/client/internals';
 
 export interface BackupDownload {
   readonly body: ReadableStream<Uint8Array>;
-  /** null if the node does not announce it. */
+  /** The size of the backup, or null if the node does not announce it. */
   readonly bytes: number | null;
 }
 
-/** A page without TLS has no `randomUUID`. */
-const noKey = `quorate-backup-${crypto.getRandomValues(new Uint32Array(4)).join('-')}`;
+/** A key that does not exist. It avoids `randomUUID`, which browsers offer only to pages with TLS. */
+const unusedKey = `quorate-backup-${crypto.getRandomValues(new Uint32Array(4)).join('-')}`;
 
-/** Enough for a balancer that takes turns among this many nodes. */
+/** With this many attempts, the download succeeds behind a round-robin load balancer with as many nodes. */
 const maxAttempts = 7;
 
-/** Begins to download every write that was acknowledged before, or with `stale` whatever a node has. */
+/** Begins to download a backup with every write that was acknowledged before this call. With `stale`, the backup may lack recent writes. */
 export async function downloadBackup(client: Client, stale: boolean): Promise<BackupDownload> {
   try {
     return await client.backup({ consistency: stale ? 'local' : 'linearizable' });
@@ -29,9 +29,9 @@ export async function downloadBackup(client: Client, stale: boolean): Promise<Ba
  */
 async function downloadSnapshot(client: Client, stale: boolean): Promise<BackupDownload> {
   const takeSnapshot = () => client.request({ method: 'POST', path: '/snapshot' }, SnapshotTaken);
-  const { index: minIndex } = await (stale ? takeSnapshot() : barrier(client));
+  const { index: minIndex } = await (stale ? takeSnapshot() : currentIndex(client));
   for (let attempt = 1; attempt <= maxAttempts; attempt++) {
-    if (!stale) await client.getEntry(noKey, { minIndex });
+    if (!stale) await client.getEntry(unusedKey, { minIndex });
     for (let node = 0; node < attempt; node++) await takeSnapshot();
     const { headers, body } = await client.download({ path: '/snapshot' });
     if (Number(headers.get('quorate-index')) >= minIndex) return { body, bytes: null };
@@ -42,9 +42,9 @@ async function downloadSnapshot(client: Client, stale: boolean): Promise<BackupD
   );
 }
 
-/** Reads of these nodes name no index. Removing a key that does not exist names one, and changes no data. */
-async function barrier(client: Client): Promise<Written> {
-  // Without a quorum, this fails first, so the error does not speak of a write.
-  await client.getEntry(noKey);
-  return client.remove(noKey);
+/** Returns an index after all acknowledged writes. Older nodes return no index for a read, so this removes a key that does not exist. */
+async function currentIndex(client: Client): Promise<Written> {
+  // Without a quorum, this read fails first, so the user gets no error about a write that may have been applied.
+  await client.getEntry(unusedKey);
+  return client.remove(unusedKey);
 }

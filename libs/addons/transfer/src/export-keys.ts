@@ -1,7 +1,7 @@
 import type { Client, ReadOptions } from '@quorate/client';
 import { jsonOf } from './text.js';
 
-/** The keys with the prefix as JSON Lines, for an import. A lease means nothing in another cluster, but its time left does. */
+/** Yields the keys with the prefix as JSON Lines, for an import. A lease does not exist in another cluster, so its keys get its remaining time as a TTL. */
 export async function* exportLines(
   client: Client,
   prefix: string,

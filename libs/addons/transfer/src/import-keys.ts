@@ -2,12 +2,12 @@ import type { Client } from '@quorate/client';
 import { BadLine } from './bad-line.js';
 import { itemsIn, type Item } from './items.js';
 
-/** The input is held as one string, and V8 has no string of 512 MiB. */
+/** The input is held as one string, and a string in V8 must be shorter than 512 MiB. */
 export const maxImportBytes = 500 * 2 ** 20;
 const maxGroupKeys = 1000;
 const maxGroupBytes = 4 * 2 ** 20;
 
-/** Files that are taken for an export, each with the bytes that show it. */
+/** Kinds of files that users mistake for an export. Each kind has the bytes `mark` at the offset `at`. */
 const snapshots = [
   { at: 0, mark: 'QSNAPSH\n', problem: 'it is a backup of Quorate. Use `quorate restore`' },
   {
@@ -26,9 +26,9 @@ const snapshots = [
 
 export interface CheckedImport {
   readonly text: string;
-  /** The number of its keys. */
+  /** The number of keys in the input. */
   readonly total: number;
-  /** What the import will lack. */
+  /** Messages for the user, such as which parts of the input are not imported. */
   readonly warnings: readonly string[];
 }
 
@@ -62,7 +62,7 @@ export async function* writeImport(
   }
 }
 
-/** The items to write at the same time. A repeated key begins a new group, so that its last value stays. */
+/** Yields groups of items that can be written at the same time. A repeated key begins a new group, so that its last value stays. */
 function* groupsOf(items: Iterable<Item>): Generator<Map<string, Item>> {
   let group = new Map<string, Item>();
   let bytes = 0;
@@ -79,7 +79,7 @@ function* groupsOf(items: Iterable<Item>): Generator<Map<string, Item>> {
   yield group;
 }
 
-/** @throws BadLine that says how to get at the keys */
+/** @throws BadLine for a snapshot or a compressed file. Its message says how to get the keys out of that file. */
 function refuseSnapshot(bytes: Uint8Array): void {
   const head = String.fromCodePoint(...bytes.subarray(0, 20));
   const found = snapshots.find(({ at, mark }) => head.startsWith(mark, at));

@@ -6,10 +6,10 @@ import { ConsulAnswerRecord, ConsulRecord, EtcdRecord, OwnRecord, type Fields } 
 import { jsonOf } from './text.js';
 
 const base64 = /^[A-Za-z\d+/]*={0,2}$/;
-/** Enough of a long text to judge it. A multiple of 4. */
+/** Only this many characters of a text are decoded to see whether it is base64. Base64 needs a multiple of 4. */
 const sampleLength = 64;
 
-const cutFromEtcd =
+const etcdKeysAdvice =
   'the keys look like base64, as in records that were cut from an etcd export. To decode them, keep their field "mod_revision", as `jq -c .kvs[]` does';
 
 export interface Item {
@@ -18,12 +18,12 @@ export interface Item {
   readonly ttlMs?: number | undefined;
 }
 
-type Located = readonly [record: unknown, path: (string | number)[]];
+type RecordWithPath = readonly [record: unknown, path: (string | number)[]];
 
 /**
  * The keys and values in the output of `quorate export`, `consul kv export` or `etcdctl get -w json`, or in
  * the HTTP answers of Consul and etcd.
- * @param warnings receives what the import will lack
+ * @param warnings receives messages for the user, such as which parts of the input are not imported
  * @throws BadLine
  */
 export function* itemsIn(text: string, warnings = new Set<string>()): Generator<Item> {
@@ -51,7 +51,7 @@ export function* itemsIn(text: string, warnings = new Set<string>()): Generator<
   if (hints.warning !== null) warnings.add(hints.warning);
 }
 
-function recordsIn(document: JsonDocument, warnings: Set<string>): Located[] {
+function recordsIn(document: JsonDocument, warnings: Set<string>): RecordWithPath[] {
   const { value } = document;
   if (Array.isArray(value)) return value.map((record, at) => [record, [at]]);
   const isOfEtcd = isObject(value) && !('key' in value) && ('header' in value || 'kvs' in value);
@@ -69,8 +69,8 @@ function recordsIn(document: JsonDocument, warnings: Set<string>): Located[] {
 }
 
 /**
- * The fields decide, so that records which `jq` has selected or rearranged keep their meaning. null if they do not:
- * Consul reads an array of only keys and values as base64, but its author may mean text.
+ * A record's own fields decide its format, so it keeps its meaning after `jq` has selected or rearranged the records.
+ * Returns null if the fields allow two formats: Consul reads an array of only keys and values as base64, but its author may mean text.
  */
 function formatOf(record: Fields, isInArray: boolean): z.ZodType<Item> | null {
   if ('encoding' in record) return OwnRecord;
@@ -86,7 +86,7 @@ function whyUnclear(record: Fields): string {
   }
   if (!('key' in record)) return '"key" is missing';
   const advice = 'the value may be text or base64. Add "encoding":"utf8" or "encoding":"base64"';
-  return isEncodedText(record.key) ? `${cutFromEtcd}. Otherwise, ${advice}` : advice;
+  return isEncodedText(record.key) ? `${etcdKeysAdvice}. Otherwise, ${advice}` : advice;
 }
 
 function describe(issue: z.core.$ZodIssue): string {
@@ -99,8 +99,8 @@ function describe(issue: z.core.$ZodIssue): string {
  * One line proves little, because a short word can be base64 by chance.
  */
 class Base64Hints {
-  readonly #keys = new Tally();
-  readonly #values = new Tally();
+  readonly #keys = new Base64Counter();
+  readonly #values = new Base64Counter();
 
   add({ key, value }: Fields): void {
     this.#keys.add(key);
@@ -110,26 +110,27 @@ class Base64Hints {
   get warning(): string | null {
     if (!this.#values.mayBeBase64) return null;
     if (this.#keys.isEncodedText) {
-      return `Keys and values are imported as they are, but ${cutFromEtcd}.`;
+      return `Keys and values are imported as they are, but ${etcdKeysAdvice}.`;
     }
     if (!this.#values.isEncodedText) return null;
     return 'The values are imported as they are, but look like base64, as in an export of Consul. Add "encoding":"base64" to decode them, or "encoding":"utf8" to keep them.';
   }
 }
 
-class Tally {
+/** Counts how many texts of one field look like base64 of readable text. */
+class Base64Counter {
   mayBeBase64 = true;
   /** The number of encoded texts minus the number of other texts. */
-  #lead = 0;
+  #balance = 0;
 
   add(text: unknown): void {
     if (!this.mayBeBase64 || text === '') return;
     this.mayBeBase64 = isBase64(text);
-    this.#lead += isEncodedText(text) ? 1 : -1;
+    this.#balance += isEncodedText(text) ? 1 : -1;
   }
 
   get isEncodedText(): boolean {
-    return this.mayBeBase64 && this.#lead > 0;
+    return this.mayBeBase64 && this.#balance > 0;
   }
 }
 

@@ -7,7 +7,7 @@ import {
 } from '@quorate/client/internals';
 import { z } from 'zod';
 
-// One key with its value, in each format that can be imported. A message continues the name of its field.
+// The schemas of one key with its value, for each format that can be imported. Each error message is shown after the name of its field.
 
 export type Fields = Readonly<Record<string, unknown>>;
 

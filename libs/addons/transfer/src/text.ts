@@ -9,7 +9,7 @@ export function jsonOf(value: unknown): string {
   );
 }
 
-/** The text itself or, if it has control characters, a JSON string. */
+/** Returns text that is safe to print in a terminal: the text itself or, if it has control characters, a JSON string. */
 export function printable(text: string): string {
   return text.search(controls) === -1 ? text : jsonOf(text);
 }

@@ -3,10 +3,10 @@ import { hourMs, hoursOf } from '@quorate/test-kit/hours';
 import { fc, runs } from '@quorate/test-kit/properties';
 import { vi } from 'vitest';
 
-/** Texts that cannot be part of a key as they are, or that resemble the name of one that cannot. */
+/** Texts that cannot be part of a key as they are, or that look like the hash of such a text. */
 export const oddTexts = ['', '#a', '../\0?%', 'ü'.repeat(600), `${'ü'.repeat(600)}!`];
 
-/** The keys of one sequence. They are few, so that its calls meet. An application may pass keys that are no strings. */
+/** The keys of one sequence. There are few, so that several calls use the same key. An application may pass keys that are no strings. */
 export const someKeys = fc
   .tuple(
     fc.shuffledSubarray(['1', ...oddTexts, '\ud800', '\ud801'], { minLength: 2, maxLength: 2 }),
@@ -53,14 +53,14 @@ export async function answersOf<Call>(
   const answers: unknown[] = [];
   const paused: (() => Promise<unknown>)[] = [];
   const begin = (call: Call, isSlow: boolean) =>
-    new Promise((goOn, fail) => {
+    new Promise((startNextStep, fail) => {
       const pause = () =>
         new Promise<void>((resume) => {
           if (!isSlow) return resume();
-          goOn(paused.push(() => (resume(), answered)));
+          startNextStep(paused.push(() => (resume(), answered)));
         });
       const answered = application(call, pause).then((answer) => answers.push({ call, answer }));
-      answered.then(goOn, fail);
+      answered.then(startNextStep, fail);
     });
   // This stops only Date. Timers keep real time.
   vi.setSystemTime('2030-01-01');

@@ -1,17 +1,18 @@
-// Other packages know nothing of the limits on keys and TTLs.
+// Other packages pass keys of any length and type, but a key in the cluster is valid Unicode of at most 1024 bytes.
 
-/** At three bytes for each character, a name leaves most of a key's 1024 bytes for its prefixes. */
+/** A character takes at most three bytes, so a name of this length leaves most of a key's 1024 bytes for prefixes. */
 const maxNameLength = 128;
 const hashMark = '#';
 
 /**
- * The key itself if it can be part of a key in the cluster, otherwise its hash. Different keys have different names.
+ * Returns the last part of the key in the cluster: the application's key if it fits, and otherwise its hash.
+ * Different keys get different names.
  * @param key an application may pass a number, or undefined for a missing header
  */
-export async function nameOf(key: unknown): Promise<string> {
+export async function storedNameOf(key: unknown): Promise<string> {
   const isShortText = typeof key === 'string' && key.length <= maxNameLength;
   if (isShortText && !isHash(key) && !/\p{Surrogate}/u.test(key)) return key;
-  // JSON escapes half of a surrogate pair, which UTF-8 would replace.
+  // UTF-8 would replace half of a surrogate pair, so that two keys had one hash. JSON escapes it first.
   const bytes = new TextEncoder().encode(typeof key === 'bigint' ? `${key}n` : JSON.stringify(key));
   const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
   return hashMark + Array.from(hash, (byte) => byte.toString(16).padStart(2, '0')).join('');

@@ -1,10 +1,10 @@
-import type { CallOptions, Client, Entry, ListOptions } from '@quorate/client';
+import type { CallOptions, Client, Entry, ListedKey, ListOptions } from '@quorate/client';
 import type { JobRecord } from './job-record.js';
 import type { Layout } from './layout.js';
 import { QueueDraft } from './rules/queue-draft.js';
 import type { Purpose } from './steps/committer.js';
 import type { Lane } from './steps/lane.js';
-import { type Patience, persist } from './steps/patience.js';
+import { callWithRetries, type Patience } from './steps/patience.js';
 import type { Store } from './steps/store.js';
 
 export type Step<T> = (queue: QueueDraft, conflicts: number) => T;
@@ -35,7 +35,7 @@ export class QueueAccess {
 
   /** The call must be harmless if it happens twice. */
   call<T>(call: (db: Client, options: CallOptions) => Promise<T>): Promise<T> {
-    return persist(this.patience, (options) => call(this.store.db, options));
+    return callWithRetries(this.patience, (options) => call(this.store.db, options));
   }
 
   /** undefined if there is no such key. */
@@ -64,6 +64,12 @@ export class QueueAccess {
 
   list(prefix: string, range?: Range): Promise<string[]> {
     return this.call((db, options) => listKeys(db, prefix, { ...range, ...options }));
+  }
+
+  listWithIndexes(prefix: string, range?: Range): Promise<ListedKey[]> {
+    return this.call((db, options) =>
+      arrayOf(db.list(prefix, { ...range, ...options, keysOnly: true })),
+    );
   }
 
   async *pages(prefix: string): AsyncGenerator<string[], void> {

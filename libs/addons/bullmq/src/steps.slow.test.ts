@@ -1,7 +1,11 @@
+import { QuorateError } from '@quorate/client';
+import { embed } from '@quorate/embed';
 import { eventually, until } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { gate } from '@quorate/test-kit/promises';
-import { describe, expect, it, vi } from 'vitest';
+import { Queue } from 'bullmq';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { createBackend } from './index.js';
 import { intercept, jobs, newProcess, noAnswer, writes } from './test/in-process.js';
 
 const newClient = oneNode();
@@ -22,6 +26,80 @@ describe('the steps of BullMQ', () => {
     const calls = [job.log('a'), queue.removeDeduplicationKey('x'.repeat(2000)), queue.pause()];
     const results = await Promise.allSettled(calls);
     expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'rejected', 'fulfilled']);
+  });
+
+  it('do not fail for the read of a step that did not fit their transaction', async () => {
+    const { db, queue } = newProcess(newClient());
+    await queue.add('job', 0);
+    vi.spyOn(db, 'getEntry').mockRejectedValue(new QuorateError('payload-too-large', 'Too large.'));
+    const backend = queue.getBackend();
+    const large = backend.publishEvent({ event: 'a'.repeat(50_000) }, 100);
+    const calls = [large, backend.removeJobScheduler('report')];
+    const results = await Promise.allSettled(calls);
+    expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'rejected']);
+  });
+
+  it.each(['not-applied', 'unknown'] as const)(
+    'fail only the job whose result a proxy refuses, with the outcome %s',
+    async (outcome) => {
+      const { db, queue, work, hasCounts } = newProcess(newClient());
+      await queue.addBulk(jobs(21));
+      const tooLarge = new QuorateError('payload-too-large', 'Too large.', { outcome });
+      intercept(db, (send, sent) =>
+        JSON.stringify(sent).length > 200_000 ? Promise.reject(tooLarge) : send(),
+      );
+      const allStarted = gate();
+      const run = async ({ data }: { data: number }) => {
+        if (data === 20) allStarted.open();
+        await allStarted.opened;
+        return data === 0 ? 'x'.repeat(150_000) : 'small';
+      };
+      work(run, { concurrency: 21 });
+      await hasCounts({ waiting: 0, active: 0 });
+      expect((await queue.getFailed()).map(({ data }): unknown => data)).toEqual([0]);
+    },
+  );
+
+  it('succeed behind a proxy that refuses the size of the reserve', async () => {
+    const { db, queue } = newProcess(newClient());
+    vi.spyOn(db, 'set').mockRejectedValue(new QuorateError('payload-too-large', 'Too large.'));
+    await queue.add('job', 0);
+    expect(await queue.count()).toBe(1);
+  });
+
+  it('fail only the doubted group if its outcome cannot be read', async () => {
+    const { db, queue } = newProcess(newClient());
+    const job = await queue.add('job', 0);
+    const failures = [noAnswer, new QuorateError('invalid-argument', 'Refused.')];
+    intercept(db, (send) => (failures.length > 0 ? Promise.reject(failures.shift()!) : send()));
+    const results = await Promise.allSettled([job.log('a'.repeat(50_000)), queue.pause()]);
+    expect(results).toMatchObject([{ reason: { outcome: 'unknown' } }, { status: 'fulfilled' }]);
+  });
+
+  it('get a real attempt after the process was blocked for longer than their time limit', async () => {
+    // The jump of the clock would delay the TTLs of the shared node.
+    const node = await embed({ inMemory: true });
+    onTestFinished(() => node.close());
+    const { db, queue } = newProcess(node.db);
+    await queue.add('job', 0);
+    const txn = vi.spyOn(db, 'txn');
+    const paused = queue.getBackend().pause(true);
+    const now = performance.now.bind(performance);
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + 2 * db.timeoutMs);
+    await paused.finally(() => clock.mockRestore());
+    expect(txn.mock.calls[0]?.[1]?.timeoutMs).toBeGreaterThan(1000);
+  });
+
+  it('fail in an outage when the time limit of the client ends, each with its own outcome', async () => {
+    const db = Object.defineProperty(newClient(), 'timeoutMs', { value: 1000 });
+    const queue = new Queue('q', { connection: {} }, createBackend(db));
+    onTestFinished(() => queue.close());
+    const job = await queue.add('job', 0);
+    intercept(db, () => Promise.reject(noAnswer));
+    expect(await Promise.allSettled([job.log('a'.repeat(50_000)), queue.pause()])).toMatchObject([
+      { reason: { code: 'timeout', outcome: 'unknown' } },
+      { reason: { code: 'timeout', outcome: 'not-applied' } },
+    ]);
   });
 
   it.each(['is applied', 'is lost', 'arrives late'])(

@@ -1,3 +1,4 @@
+import { pause } from '@quorate/client/internals';
 import type {
   FinishedStatus,
   IQueueBackend,
@@ -14,7 +15,6 @@ import * as giveBack from '../rules/give-back.js';
 import { limitedMs } from '../rules/limits.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import { advanceScheduler } from '../rules/schedulers.js';
-import { pause } from '../steps/patience.js';
 import { tidyBatches } from '../tasks/batches.js';
 import { keepOf } from '../tasks/retention.js';
 import { changeEach } from '../tasks/sweeps.js';
@@ -134,7 +134,10 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
     const unlocked = active.filter((ticket) => !locks.has(keys.key('locks', keys.idIn(ticket))));
     void this.queues.emptying.request();
     await tidyBatches(access).catch((error: unknown) => this.report(error));
-    if (unlocked.length > 0) await pause(Math.min(stalledInterval, returnMs), this.ended.signal);
+    if (unlocked.length > 0) {
+      const { signal } = this.ended;
+      await pause(Math.min(stalledInterval, returnMs), { signal, realTime: true });
+    }
     return changeEach(access, unlocked, (queue, job) =>
       giveBack.recoverIfStalled(queue, job, maxStalledCount),
     );

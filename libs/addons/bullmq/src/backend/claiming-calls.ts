@@ -1,3 +1,4 @@
+import { pause } from '@quorate/client/internals';
 import type { JobJson } from 'bullmq';
 import { LockKeeper } from '../live/lock-keeper.js';
 import { withData } from '../queries/jobs.js';
@@ -10,7 +11,6 @@ import {
 } from '../rules/claim.js';
 import { extendLock } from '../rules/locks.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
-import { pause } from '../steps/patience.js';
 import { ChangingCalls } from './changing-calls.js';
 
 /** A claim that is given up may still be applied, and its job would stall. So a worker that stops waits this long for the answer. */
@@ -45,7 +45,7 @@ export class ClaimingCalls extends ChangingCalls {
     const { signal } = this.#claims;
     const interrupted = this.#waits.signal;
     const { waiting } = this.lookout.tickets;
-    await this.lookout.bell.until(() => this.lookout.hasStarted, startMs, interrupted);
+    await this.lookout.waiters.until(() => this.lookout.hasStarted, startMs, interrupted);
     const hasWaited = this.#hasWaited;
     this.#hasWaited = false;
     if (interrupted.aborted || (hasWaited && !this.#hasWork())) {
@@ -76,11 +76,11 @@ export class ClaimingCalls extends ChangingCalls {
     const lookout = this.lookout;
     const end = Date.now() + Math.round(seconds * 1000);
     const hasNews = () => this.#hasWork() || lookout.nextDueTime < end;
-    const isWoken = await lookout.bell.until(hasNews, seconds * 1000, signal);
+    const isWoken = await lookout.waiters.until(hasNews, seconds * 1000, signal);
     const { waiting, shares } = lookout.tickets;
     const distances = waiting.known.slice(0, 100).map((ticket) => shares.distanceTo(ticket));
     const headStarts = distances.length > 0 ? Math.min(...distances, maxHeadStarts) : 0;
-    if (headStarts > 0) await pause(headStarts * headStartMs, signal);
+    if (headStarts > 0) await pause(headStarts * headStartMs, { signal, realTime: true });
     this.#hasWaited = true;
     if (signal.aborted) return { member: '', score: Infinity };
     return isWoken ? { member: '', score: this.#hasWork() ? 0 : this.#dueTime() } : null;
@@ -101,7 +101,8 @@ export class ClaimingCalls extends ChangingCalls {
     this.#waits.abort();
     this.#waits = new AbortController();
     this.#claims = new AbortController();
-    void pause(lastClaimMs, this.ended.signal, false).then(() => claims.abort());
+    const { signal } = this.ended;
+    void pause(lastClaimMs, { signal, unref: true, realTime: true }).then(() => claims.abort());
     return Promise.resolve();
   }
 
@@ -139,7 +140,7 @@ export class ClaimingCalls extends ChangingCalls {
   protected async nextJobOf(result: Claim, before?: Promise<void>): Promise<NextJob> {
     if (result.type === 'limited') {
       // BullMQ sleeps when it hears of the limit. A job that it got later would wait with it, and lose its lock.
-      do await pause(1);
+      do await pause(1, { realTime: true });
       while (this.#undelivered > 0);
       return [null, null, result.ms, 0];
     }

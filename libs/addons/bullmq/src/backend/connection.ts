@@ -1,13 +1,12 @@
 import { EventEmitter, setMaxListeners } from 'node:events';
 import { QuorateError } from '@quorate/client';
-import { hasCode } from '@quorate/client/internals';
+import { hasCode, pause, waitAtMost } from '@quorate/client/internals';
 import { QueueKeys, type StreamReadRaw, type WorkerOptions } from 'bullmq';
 import { EventReader } from '../live/event-reader.js';
 import { Presence } from '../live/presence.js';
 import type { OpenQueue, OpenQueues } from '../open-queues.js';
 import type { QueueAccess, Step } from '../queue-access.js';
 import type { Purpose } from '../steps/committer.js';
-import { pause } from '../steps/patience.js';
 
 const reportMs = 10_000;
 /** How long `close` waits for work in the background. */
@@ -44,7 +43,11 @@ export class Connection extends EventEmitter {
     const { signal } = this.ended;
     // Each running job may wait on this signal.
     setMaxListeners(0, signal);
-    const patient = { timeoutMs: Infinity, signal, report: (error: unknown) => this.report(error) };
+    const patient = {
+      timeoutMs: Infinity,
+      signal,
+      onRetry: (error: unknown) => this.report(error),
+    };
     this.access = role === 'other' ? this.queue.forOthers : this.queue.forWorkers.with(patient);
     this.#events = new EventReader(this.access);
     if (role === 'worker') {
@@ -122,9 +125,9 @@ export class Connection extends EventEmitter {
 
   /** BullMQ repeats its waiting calls at once. A closed client never works again, so that wait keeps no process alive. */
   protected async restAfter(error: unknown, signal: AbortSignal): Promise<void> {
-    if (signal.aborted) return pause(1);
+    if (signal.aborted) return pause(1, { realTime: true });
     this.report(error);
-    await pause(1000, signal, !hasCode(error, 'closed'));
+    await pause(1000, { signal, unref: hasCode(error, 'closed'), realTime: true });
   }
 
   async #close(force: boolean): Promise<void> {
@@ -135,6 +138,6 @@ export class Connection extends EventEmitter {
       this.queue.upkeep.done,
       this.queues.emptying.done,
     ]);
-    await Promise.race([tidy, pause(tidyMs, undefined, false)]);
+    await waitAtMost(tidyMs, tidy, { unref: true, realTime: true });
   }
 }

@@ -1,4 +1,4 @@
-import { pause } from '../steps/patience.js';
+import { pause } from '@quorate/client/internals';
 
 interface Terms {
   readonly lockMs: number;
@@ -27,7 +27,7 @@ export class LockKeeper {
         ...unstarted.map(([id, { token }]) => renew(id, token)),
         ...[...this.#ending].map(({ id, token }) => renew(id, token)),
       ]);
-      await pause(Math.min(lockMs / 4, 10_000), signal, false);
+      await pause(Math.min(lockMs / 4, 10_000), { signal, unref: true, realTime: true });
     }
   }
 

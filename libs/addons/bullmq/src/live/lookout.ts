@@ -1,13 +1,12 @@
+import { pause, Waiters } from '@quorate/client/internals';
 import type { QueueAccess } from '../queue-access.js';
-import { pause } from '../steps/patience.js';
-import { Bell } from './bell.js';
 import { TicketChoice } from './ticket-choice.js';
 
 const restartMs = 1000;
 
 /** Watches a queue for all workers of this process, so that none has to poll. */
 export class Lookout {
-  readonly bell = new Bell();
+  readonly waiters = new Waiters();
   readonly tickets: TicketChoice;
   /** Grows with each change that may end a pause, or free a place within the global concurrency. */
   openings = 0;
@@ -57,7 +56,7 @@ export class Lookout {
     while (!signal.aborted) {
       this.#forget();
       await this.#watch(signal).catch(() => (this.hasStarted ||= !signal.aborted));
-      await pause(restartMs, signal, false);
+      await pause(restartMs, { signal, unref: true, realTime: true });
     }
   }
 
@@ -70,7 +69,7 @@ export class Lookout {
     // The first claim must know how many jobs are due.
     await access.call((_, options) => delayed.listMore(options));
     this.hasStarted = true;
-    this.bell.ring();
+    this.waiters.check();
     for (const key of await access.list(this.#workers)) shares.noteWorker(key, true);
     const watched = { prefix: [waiting.prefix, delayed.prefix, this.#workers], key: this.#gates };
     const events = access.store.db.watch(watched, { after: index, reset: false, signal });
@@ -81,7 +80,7 @@ export class Lookout {
     const { waiting, delayed, shares } = this.tickets;
     for (const knowledge of [waiting, delayed, shares]) knowledge.forget();
     this.openings++;
-    this.bell.ring();
+    this.waiters.check();
   }
 
   readonly #note = (changes: readonly { type: string; key?: string }[]): void => {
@@ -92,6 +91,6 @@ export class Lookout {
       if (key.startsWith(this.#workers)) shares.noteWorker(key, type === 'set');
       if (this.#gates.includes(key)) this.openings++;
     }
-    this.bell.ring();
+    this.waiters.check();
   };
 }

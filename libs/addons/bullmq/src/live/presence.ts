@@ -1,8 +1,7 @@
 import { hostname } from 'node:os';
-import { hasCode } from '@quorate/client/internals';
+import { hasCode, pause } from '@quorate/client/internals';
 import { uniqueName } from '../unique-name.js';
 import type { QueueAccess } from '../queue-access.js';
-import { pause } from '../steps/patience.js';
 
 const ttlMs = 30_000;
 
@@ -30,7 +29,7 @@ export class Presence {
   async #keep(): Promise<void> {
     let error = await this.listed;
     while (!this.until.aborted && !hasCode(error, 'closed')) {
-      await pause(ttlMs / 3, this.until, false);
+      await pause(ttlMs / 3, { signal: this.until, unref: true, realTime: true });
       error = await this.#write();
     }
     await this.access.store.db.remove(this.#key, { timeoutMs: 1000 }).catch(() => null);

@@ -1,5 +1,5 @@
+import { closestTtl } from '@quorate/client/internals';
 import { type JobRecord, type NewJob, numberOf } from '../job-record.js';
-import { lifetimeOf } from './locks.js';
 import type { QueueDraft } from './queue-draft.js';
 
 /** The value of `deduplication/ID`. */
@@ -70,6 +70,7 @@ export function release(queue: QueueDraft, id: string, jobId?: string): boolean 
 }
 
 function hold(queue: QueueDraft, id: string, holder: Holder): void {
-  const lifetime = holder.until === undefined ? {} : lifetimeOf(holder.until - queue.now);
+  const lifetime =
+    holder.until === undefined ? {} : { ttlMs: closestTtl(holder.until - queue.now) };
   queue.draft.setJson(queue.keys.key('deduplication', id), holder, lifetime);
 }

@@ -1,3 +1,4 @@
+import { closestTtl } from '@quorate/client/internals';
 import type { RateLimiterOptions } from 'bullmq';
 import { numberOf } from '../job-record.js';
 import type { Meta, QueueDraft } from './queue-draft.js';
@@ -10,6 +11,8 @@ interface Period {
 
 /** What Redis reports as the TTL of a missing key. */
 const noPeriod = -2;
+/** How long the key outlives its period. Within this time, its expiry causes no conflict. */
+const ttlMarginMs = 60_000;
 
 /** The queue's own limit replaces that of a worker. */
 export function rateLimitOf(meta: Meta, own?: RateLimiterOptions): RateLimiterOptions | undefined {
@@ -24,13 +27,14 @@ export function limitedMs(queue: QueueDraft, max?: number): number {
 }
 
 export function countStart(queue: QueueDraft, { duration }: RateLimiterOptions): void {
-  const { started = 0, until = queue.now + Math.floor(Math.abs(duration)) } = periodOf(queue) ?? {};
-  queue.draft.setJson(queue.keys.limiter, { started: started + 1, until });
+  const ms = Math.floor(Math.abs(duration));
+  const { started = 0, until = queue.now + ms } = periodOf(queue) ?? {};
+  savePeriod(queue, { started: started + 1, until }, ms);
 }
 
 export function limitFor(queue: QueueDraft, ms: number): void {
   const period: Period = { started: Number.MAX_SAFE_INTEGER, until: queue.now + numberOf(ms) };
-  queue.draft.setJson(queue.keys.limiter, period);
+  savePeriod(queue, period, numberOf(ms));
 }
 
 export function endLimit(queue: QueueDraft): boolean {
@@ -42,6 +46,12 @@ export function endLimit(queue: QueueDraft): boolean {
 /** Whether as many jobs are active as the global concurrency allows. */
 export function isMaxed(queue: QueueDraft, { concurrency }: Meta): boolean {
   return concurrency !== undefined && queue.count('active') >= Number(concurrency);
+}
+
+/** The TTL ends a period whose end was computed on a clock that was far ahead. */
+function savePeriod(queue: QueueDraft, period: Period, durationMs: number): void {
+  const ttlMs = closestTtl((durationMs || 0) + ttlMarginMs);
+  queue.draft.setJson(queue.keys.limiter, period, { ttlMs });
 }
 
 function periodOf(queue: QueueDraft): Period | null {

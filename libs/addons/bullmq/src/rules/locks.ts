@@ -1,5 +1,4 @@
-import type { Lifetime } from '@quorate/client';
-import { maxTtlMs } from '@quorate/client/internals';
+import { closestTtl } from '@quorate/client/internals';
 import type { JobRecord } from '../job-record.js';
 import type { QueueDraft } from './queue-draft.js';
 import { refusals } from './refusals.js';
@@ -10,12 +9,8 @@ import { refusals } from './refusals.js';
 /** With this token, BullMQ moves an active job whichever worker has it. */
 const anyToken = '0';
 
-export function lifetimeOf(ms: number): Lifetime {
-  return { ttlMs: Math.min(Math.max(Math.ceil(ms), 1), maxTtlMs) };
-}
-
 export function lock(queue: QueueDraft, id: string, ms: number): void {
-  queue.draft.set(queue.keys.key('locks', id), '', lifetimeOf(ms));
+  queue.draft.set(queue.keys.key('locks', id), '', { ttlMs: closestTtl(ms) });
 }
 
 export function extendLock(queue: QueueDraft, id: string, token: string, ms: number): boolean {

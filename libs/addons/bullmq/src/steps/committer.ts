@@ -57,6 +57,11 @@ export class Committer {
     return result.succeeded;
   }
 
+  /** For a transaction whose callers were told that its outcome is unknown. The next transaction has a condition on the receipt. */
+  forgetDoubt(): void {
+    this.#doubted = null;
+  }
+
   /** Whether the doubted transaction was applied. If not, a new receipt makes sure that a late copy fails. */
   async resolveDoubt(options: CallOptions): Promise<boolean> {
     const key = this.#receipt;

@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
-import { QuorateError } from '@quorate/client';
-import { maxTxnOperations, onAbort } from '@quorate/client/internals';
+import { type CallOptions, QuorateError } from '@quorate/client';
+import { backoffMs, Deadline, maxTxnOperations, onAbort, pause } from '@quorate/client/internals';
 import { Committer, type Purpose } from './committer.js';
 import { Draft } from './draft.js';
-import { attemptUntil, isOutage, type Patience, pause, retryMs } from './patience.js';
+import { attemptWithin, backoff, mayRepeat, type Patience } from './patience.js';
 import type { Store } from './store.js';
 
 const maxSteps = 250_000;
@@ -20,7 +20,7 @@ interface Step {
   readonly decide: Decide<unknown>;
   readonly purpose: Purpose;
   readonly patience: Patience;
-  readonly startedAt: number;
+  readonly deadline: Deadline;
   readonly end: (outcome: Outcome) => void;
   /** Of the last decision. The caller gets it after the commit. */
   outcome: Outcome;
@@ -41,7 +41,12 @@ export class Lane {
   /** The first waiting steps, which are in the present transaction. */
   #group: Step[] = [];
   #isRunning = false;
-  #committedAt = 0;
+  /** Whether other steps than the first had a part in the last attempt, also only with their reads. */
+  #isShared = false;
+  /** The error of the doubted transaction, if a repetition would fail too. A proxy may refuse a request whose earlier copy has arrived. */
+  #doubtedRefusal: QuorateError | undefined;
+  /** The client's time limit, which each commit starts again. */
+  #sinceCommit: Deadline | undefined;
 
   constructor(private readonly store: Store) {
     this.#committer = new Committer(store);
@@ -61,9 +66,10 @@ export class Lane {
         decide,
         purpose,
         patience,
-        startedAt: performance.now(),
+        deadline: new Deadline(patience.timeoutMs),
         end: (last) => {
           step.hasEnded = true;
+          step.deadline.stop();
           stopListening?.();
           resolve(last);
         },
@@ -92,15 +98,19 @@ export class Lane {
         if (await this.#attempt(first)) this.#committed();
         else await this.#afterConflict(first);
       } catch (error) {
-        await this.#afterFailure(error);
+        if (mayRepeat(error)) await this.#afterOutage(error);
+        else if (this.#committer.isInDoubt) this.#doubtedRefusal = error as QuorateError;
+        else this.#afterRefusal(error);
       }
     }
+    this.#sinceCommit?.stop();
+    this.#sinceCommit = undefined;
     this.#isRunning = false;
   }
 
   async #attempt(first: Step): Promise<boolean> {
-    const options = () => attemptUntil(this.#deadlineOf(first));
-    if (this.#committer.isInDoubt) return this.#committer.resolveDoubt(options());
+    const options = () => attemptWithin(this.#leftMs(first));
+    if (this.#committer.isInDoubt) return this.#resolveDoubt(options());
     for (let loads = 0; ; loads++) {
       const draft = this.#decide(first);
       if (draft.unknownKeys.size + draft.preparations.size === 0 || loads === maxLoads) {
@@ -117,9 +127,11 @@ export class Lane {
   #decide(first: Step): Draft {
     const all = new Draft(this.store.cache, this.store.reserve.isLow);
     this.#group = [];
+    this.#isShared = false;
     for (const step of this.#waiting.slice(0, first.isAlone ? 1 : maxTxnOperations)) {
       if (step.hasEnded) continue;
       if (step.purpose !== first.purpose) break;
+      this.#isShared = step !== first;
       const own = all.forNextStep();
       try {
         step.outcome = { value: step.decide(own, step.conflicts) };
@@ -135,29 +147,45 @@ export class Lane {
   }
 
   #committed(): void {
-    this.#committedAt = performance.now();
+    this.#sinceCommit?.stop();
+    this.#sinceCommit = new Deadline(this.store.db.timeoutMs);
     for (const step of this.#group.splice(0)) step.end(step.outcome);
   }
 
   async #afterConflict(first: Step): Promise<void> {
     for (const step of this.#group) step.conflicts++;
     if (first.conflicts < 3) return;
-    await pause(Math.random() * Math.min(first.conflicts, maxConflictPauseMs));
+    await pause(Math.random() * Math.min(first.conflicts, maxConflictPauseMs), { realTime: true });
   }
 
-  async #afterFailure(error: unknown): Promise<void> {
-    if (isOutage(error)) {
-      for (const step of this.#waiting) {
-        if (performance.now() + retryMs >= this.#deadlineOf(step)) this.#fail(step, error);
-      }
-      this.#waiting.find(({ hasEnded }) => !hasEnded)?.patience.report?.(error);
-      await pause(retryMs);
-    } else if (this.#committer.isInDoubt) {
-      for (const step of this.#waiting) this.#fail(step, error);
-    } else if (this.#group.length > 1) {
-      // The refusal may be about one step only.
-      for (const step of this.#group) step.isAlone = true;
-    } else this.#group[0]?.end({ error });
+  /** Fails the steps whose time would end before the next attempt. */
+  async #afterOutage(error: unknown): Promise<void> {
+    const pauseMs = backoffMs(0, backoff);
+    for (const step of this.#waiting) if (this.#leftMs(step) <= pauseMs) this.#fail(step, error);
+    this.#waiting.find(({ hasEnded }) => !hasEnded)?.patience.onRetry?.(error);
+    await pause(pauseMs, { realTime: true });
+  }
+
+  /** Only the step that has caused the error may fail. So the steps of a refused group are tried again, one by one. */
+  #afterRefusal(error: unknown): void {
+    if (this.#isShared) for (const step of this.#group) step.isAlone = true;
+    else this.#group[0]?.end({ error });
+  }
+
+  /** Returns whether the doubted group was committed. If the cluster refuses to tell, only that group fails. */
+  async #resolveDoubt(options: CallOptions): Promise<boolean> {
+    const refusal = this.#doubtedRefusal;
+    let isCommitted = false;
+    try {
+      isCommitted = await this.#committer.resolveDoubt(options);
+      if (!isCommitted && refusal) this.#afterRefusal(withOutcome(refusal, 'not-applied'));
+    } catch (error) {
+      if (mayRepeat(error)) throw error;
+      for (const step of this.#group) this.#fail(step, refusal ?? error);
+      this.#committer.forgetDoubt();
+    }
+    this.#doubtedRefusal = undefined;
+    return isCommitted;
   }
 
   /** The error may come from a call that did not carry this step, so it gets the step's own outcome. */
@@ -167,18 +195,18 @@ export class Lane {
     step.end({ error: withOutcome(cause, isInDoubt ? 'unknown' : 'not-applied') });
   }
 
-  #deadlineOf({ startedAt, patience }: Step): number {
-    return Math.max(startedAt, this.#committedAt) + patience.timeoutMs;
+  #leftMs({ deadline }: Step): number {
+    return Math.max(deadline.leftMs, this.#sinceCommit?.leftMs ?? 0);
   }
 }
 
 export function withOutcome(cause: QuorateError, outcome: QuorateError['outcome']): QuorateError {
   if (cause.outcome === outcome) return cause;
-  const { code, retryable, about } = cause;
+  const { code, retryable, about, status, prefix } = cause;
   const advice =
     outcome === 'unknown'
       ? 'It may have been applied. Check before you repeat it.'
-      : 'Nothing was changed. Try again.';
+      : `Nothing was changed.${mayRepeat(cause) ? ' Try again.' : ''}`;
   const message = `The change of the queue has failed with '${code}'. ${advice}`;
-  return new QuorateError(code, message, { outcome, retryable, about, cause });
+  return new QuorateError(code, message, { outcome, retryable, about, status, prefix, cause });
 }

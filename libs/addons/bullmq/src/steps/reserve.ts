@@ -1,5 +1,5 @@
 import type { CallOptions, Client, Condition, Lifetime } from '@quorate/client';
-import { keyCosts } from '@quorate/client/internals';
+import { isRefusal, keyCosts } from '@quorate/client/internals';
 import { root } from '../layout.js';
 import type { Write } from './draft.js';
 import { isStoreFull } from './patience.js';
@@ -9,6 +9,7 @@ const fullBytes = 64 * 1024;
 /** Workers leave this much, so that jobs can always be removed. */
 const bytesForCleaning = 8 * 1024;
 const refillMs = 1000;
+const refillAfterRefusalMs = 60_000;
 
 /**
  * A key that only takes up room. A full store accepts a transaction that does not grow it. So there, each transaction makes this
@@ -42,8 +43,10 @@ export class Reserve {
       this.#bytes = fullBytes;
       this.#refillsAt = Infinity;
     } catch (error) {
-      if (!isStoreFull(error)) throw error;
-      this.use();
+      if (isStoreFull(error)) this.use();
+      // A proxy may refuse a value of this size. The steps then run without a reserve.
+      else if (isRefusal(error)) this.#refillsAt = performance.now() + refillAfterRefusalMs;
+      else throw error;
     }
   }
 

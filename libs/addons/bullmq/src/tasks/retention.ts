@@ -46,6 +46,8 @@ export class Retention {
 
   /** Call this after a job has finished. Never rejects. */
   async apply(keep: Keep): Promise<void> {
+    // A clock may have been set back, so this job can be older than all that were listed.
+    this.#oldest = Math.min(this.#oldest, Date.now());
     if (keep.count === 0 || !this.#exceeds(keep, 1)) return;
     this.#keep = keep;
     const run = this.chore.request();

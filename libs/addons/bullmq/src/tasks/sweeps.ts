@@ -7,6 +7,7 @@ import type { QueueDraft } from '../rules/queue-draft.js';
 import { purge } from '../rules/remove.js';
 import { isLatestOfScheduler } from '../rules/scheduler-record.js';
 import { weightIn, weightKeyOf } from '../steps/streams.js';
+import { oldestEvents } from './oldest-events.js';
 
 // Changes of many jobs. Each job is a step of its own, so workers continue meanwhile, and an interrupted call can be repeated.
 
@@ -95,9 +96,9 @@ export async function trimEvents(access: QueueAccess, keptWeight: number): Promi
   };
   let removed = 0;
   let surplus = ((await access.read<number>(weightKey)) ?? 0) - keptWeight;
-  for await (const page of access.pages(`${stream}/`)) {
-    const old = page.filter((key) => (surplus -= weightIn(key)) >= 0);
-    const steps = old.map((key) => access.run((queue) => removeIfSurplus(queue, key)));
+  for await (const events of oldestEvents(access, [stream])) {
+    const old = events.filter(({ key }) => (surplus -= weightIn(key)) >= 0);
+    const steps = old.map(({ key }) => access.run((queue) => removeIfSurplus(queue, key)));
     for (const weight of await Promise.all(steps)) removed += weight;
     if (surplus <= 0) break;
   }

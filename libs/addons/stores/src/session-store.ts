@@ -27,15 +27,6 @@ interface FastifyStore {
 const dayMs = 24 * 60 * 60 * 1000;
 
 /**
- * For the option `store` of `@fastify/session`. The default prefix is `sessions/`.
- * @param session the module `@fastify/session`
- */
-export function sessionStore<Store extends FastifyStore>(
-  client: Client,
-  session: { readonly Store: Store },
-  options?: SessionStoreOptions,
-): Store;
-/**
  * For `session({ store })`. The default prefix is `sessions/`.
  * @param session the module `express-session`, whose class `Store` every store must extend
  */
@@ -44,6 +35,15 @@ export function sessionStore<Store extends BaseStore>(
   session: { readonly Store: abstract new () => Store },
   options?: SessionStoreOptions,
 ): WithAllMethods<Store>;
+/**
+ * For the option `store` of `@fastify/session`. The default prefix is `sessions/`.
+ * @param session the module `@fastify/session`
+ */
+export function sessionStore<Store extends FastifyStore>(
+  client: Client,
+  session: { readonly Store: Store },
+  options?: SessionStoreOptions,
+): Store;
 export function sessionStore(
   client: Client,
   session: { readonly Store: unknown },

@@ -5,7 +5,7 @@ import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import type { ServerOptions } from 'socket.io';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createAdapter, createEmitter } from './index.js';
-import { Browser, startReplica, untilAcquainted } from './test/servers.js';
+import { Browser, holdWrites, startReplica, untilAcquainted } from './test/servers.js';
 
 const newClient = oneNode();
 const countKey = 'topics/socket.io/v1/count';
@@ -17,15 +17,6 @@ async function twoReplicas(options?: Partial<ServerOptions>) {
   const [a, b] = [await start(), await start()];
   await untilAcquainted([a, b]);
   return { a, b, start };
-}
-
-/** Holds the client's messages back until the result is called. */
-function holdWrites(db: Client): () => void {
-  let release!: () => void;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  const keepOpen = db.keepOpen.bind(db);
-  vi.spyOn(db, 'keepOpen').mockImplementation((task) => released.then(() => keepOpen(task)));
-  return release;
 }
 
 /** The next message of the client gets an unknown outcome. */
@@ -150,7 +141,7 @@ describe('two servers', () => {
     for (let i = 0; i < 300; i++) for (const { io } of [a, b]) io.of(`/${i}`);
     vi.advanceTimersByTime(20_000);
     await a.io.fetchSockets();
-    expect(Number(await a.db.get(countKey))).toBe(before + 2);
+    expect(Number(await a.db.get(countKey))).toBe(before + 1);
   });
 
   it('obey an emitter, which does not count as a server', async () => {

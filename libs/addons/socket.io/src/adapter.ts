@@ -165,8 +165,9 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     return Promise.resolve('');
   }
 
-  protected async doPublishResponse(_requester: string, response: ClusterResponse): Promise<void> {
-    await this.doPublish(response);
+  protected doPublishResponse(askerId: string, response: ClusterResponse): Promise<void> {
+    this.#relay.answer(askerId, { ...response, uid: this.#relay.id });
+    return Promise.resolve();
   }
 
   #onConnect({ id, conn, client }: Socket): void {

@@ -1,8 +1,10 @@
-import type { Client } from '@quorate/client';
+import { type Client, QuorateError } from '@quorate/client';
 import { checkNames, must } from '@quorate/client/internals';
-import { type Topic, topic } from '@quorate/topic';
+import type { Topic } from '@quorate/topic';
+import { adapterTopic, maxListedBytes } from '@quorate/topic/internals';
 import { type ClusterMessage, MessageType } from 'socket.io-adapter';
 import { allSockets, type Audience, encode, eventType, randomId } from './messages.js';
+import { fits } from './parts.js';
 
 export interface EmitterOptions {
   /** The topic of the servers. Default `socket.io`. */
@@ -40,7 +42,7 @@ const reservedEvents = new Set([
 export function createEmitter(db: Client, options: EmitterOptions = {}): Emitter {
   checkNames('createEmitter', options, ['topic', 'keepMs']);
   const { topic: name = 'socket.io', keepMs = 180_000 } = options;
-  return emitterFor(topic(db, name, { keepMs }), '/', allSockets);
+  return emitterFor(adapterTopic(db, name, keepMs), '/', allSockets);
 }
 
 function emitterFor(messages: Topic<string>, nsp: string, audience: Audience): Emitter {
@@ -52,7 +54,10 @@ function emitterFor(messages: Topic<string>, nsp: string, audience: Audience): E
   async function send(type: MessageType, data: object): Promise<void> {
     // socket.io does not count a sender with this `uid` as a server.
     const message = { type, nsp, uid: 'emitter', data } as ClusterMessage;
-    return messages.publish(encode({ from: randomId(), number: 0, time: Date.now(), message }));
+    const text = encode({ from: randomId(), number: 0, time: Date.now(), message });
+    if (fits(text)) return messages.publish(text);
+    const problem = `A message of an emitter has more than ${maxListedBytes} bytes. Nothing was sent. Send less at once.`;
+    throw new QuorateError('payload-too-large', problem);
   }
 
   return {

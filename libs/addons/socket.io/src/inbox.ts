@@ -1,13 +1,12 @@
-import { hasCode } from '@quorate/client/internals';
+import { hasCode, retry, Waiters } from '@quorate/client/internals';
 import type { Topic } from '@quorate/topic';
 import { type Position, positionOf } from '@quorate/topic/internals';
 import { decode, type Envelope } from './messages.js';
 import { Joiner } from './parts.js';
 import type { Report } from './reporter.js';
-import { pauseBeforeRetry } from './waiting.js';
 
 /** Each restart of a server adds a sender. */
-const maxSenders = 10_000;
+export const maxSenders = 10_000;
 
 export interface Arrival {
   readonly envelope: Envelope;
@@ -29,10 +28,15 @@ export interface Reader {
 /** Reads the topic, joins parts, and finds gaps. */
 export class Inbox {
   readonly #joiner = new Joiner();
+  readonly #waiters = new Waiters();
   readonly #lastNumbers = new Map<string, number>();
   /** The end of the topic when the server reached the cluster. */
   #start: Position | undefined;
   #isPast = true;
+  /** The cursor after which a new subscription continues. */
+  #after: string | undefined;
+  /** The number of the topic's messages up to the last one that was read. */
+  #readCount = 0;
 
   constructor(
     private readonly name: string,
@@ -43,26 +47,31 @@ export class Inbox {
 
   /** Resolves when the signal aborts or the client closes. */
   async run(signal: AbortSignal): Promise<void> {
-    let after: string | undefined;
-    while (!signal.aborted) {
-      try {
-        if (this.#start === undefined) {
-          const end = await this.topic.cursor({ signal });
-          this.#start = positionOf(this.name, end);
-          if (!this.reader.needsPast()) after = end;
-          this.reader.onSubscribed();
-        }
-        const start = after === undefined ? ({ from: 'oldest' } as const) : { after };
-        for await (const event of this.topic.subscribe({ ...start, signal })) {
-          after = event.cursor;
-          this.#handle(event.type === 'message' ? event.data : null, positionOf(this.name, after));
-        }
-        return;
-      } catch (error) {
-        if (hasCode(error, 'closed')) return;
-        this.report(error);
-        await pauseBeforeRetry(signal);
-      }
+    const mayRepeat = (error: unknown) => !hasCode(error, 'closed');
+    const options = { signal, firstMs: 500, mayRepeat, onRetry: this.report };
+    await retry(() => this.#follow(signal), options).catch(() => undefined);
+  }
+
+  /** Waits until this server has read the topic's first `count` messages, or until the time has passed. */
+  async untilRead(count: number, timeoutMs: number, signal: AbortSignal): Promise<void> {
+    await this.#waiters.until(() => this.#readCount >= count, timeoutMs, signal);
+  }
+
+  async #follow(signal: AbortSignal): Promise<void> {
+    if (this.#start === undefined) {
+      const end = await this.topic.cursor({ signal });
+      this.#start = positionOf(this.name, end);
+      if (!this.reader.needsPast()) this.#after = end;
+      this.reader.onSubscribed();
+    }
+    const start =
+      this.#after === undefined ? ({ from: 'oldest' } as const) : { after: this.#after };
+    for await (const event of this.topic.subscribe({ ...start, signal })) {
+      this.#after = event.cursor;
+      const position = positionOf(this.name, event.cursor);
+      this.#handle(event.type === 'message' ? event.data : null, position);
+      this.#readCount = position.count;
+      this.#waiters.check();
     }
   }
 

@@ -4,7 +4,7 @@ import type { Client } from '@quorate/client';
 import {
   checkNames,
   checkPeers,
-  maxTtlMs,
+  closestTtl,
   minLeaseTtlMs,
   must,
   warnOnce,
@@ -49,13 +49,13 @@ export function createAdapter(
   const name = options.topic ?? 'socket.io';
   // This checks the arguments before socket.io needs an adapter.
   topic(db, name, { keepMs: options.keepMs });
-  const leaseMs = asTtl(Math.max(heartbeatTimeout, minLeaseTtlMs));
+  const leaseMs = closestTtl(Math.max(heartbeatTimeout, minLeaseTtlMs));
   const relays = new WeakMap<Server, Relay>();
 
   function newRelay(server: Server): Relay {
     const maxAwayMs = server._opts.connectionStateRecovery?.maxDisconnectionDuration;
-    const { keepMs = asTtl(unnoticedMs + (maxAwayMs ?? 0)) } = options;
-    if (keepMs < asTtl(maxAwayMs ?? 0)) {
+    const { keepMs = closestTtl(unnoticedMs + (maxAwayMs ?? 0)) } = options;
+    if (keepMs < closestTtl(maxAwayMs ?? 0)) {
       warnOnce(
         'keepMs is below maxDisconnectionDuration, so a new server cannot recover all sockets. Leave keepMs out.',
       );
@@ -70,8 +70,4 @@ export function createAdapter(
     relays.set(nsp.server, relay);
     return new TopicAdapter(nsp, relay);
   };
-}
-
-function asTtl(ms: number): number {
-  return Math.min(Math.ceil(ms), maxTtlMs);
 }

@@ -66,7 +66,14 @@ export interface Envelope {
   readonly message: Message;
   /** The number before this one is unused, because only a gap makes older servers close their connections. */
   readonly skips?: true;
-  readonly part?: { readonly index: number; readonly count: number; readonly text: string };
+  readonly part?: Part;
+}
+
+/** A piece of a long text that was compressed and written in base64. */
+export interface Part {
+  readonly index: number;
+  readonly count: number;
+  readonly text: string;
 }
 
 export function randomId(): string {

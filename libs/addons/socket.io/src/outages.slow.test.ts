@@ -4,7 +4,7 @@ import { connect } from '@quorate/client';
 import { eventually, temporaryFolder, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { Browser, type Replica, startReplica, untilAcquainted } from './test/servers.js';
 
 const serverKeys = 'topics/socket.io/v1/servers/';
@@ -89,4 +89,21 @@ it('a server that closes in an outage reports its waiting events', async () => {
   a.io.emit('lost');
   await Promise.all([a.io.close(), b.io.close()]);
   expect(a.errors).toContainEqual(expect.objectContaining({ code: 'closed', outcome: 'unknown' }));
+});
+
+it('an idle server closes within about a second of an outage, and reports no lost message', async () => {
+  const { node, start } = await twoReplicas();
+  const idle = await start();
+  await eventually(async () => expect(await idle.io.sockets.adapter.serverCount()).toBe(3));
+  await node.stop();
+  // With fake timers, a busy machine does not change the result.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  let isClosed = false;
+  void Promise.resolve(idle.io.sockets.adapter.close()).then(() => (isClosed = true));
+  await vi.advanceTimersByTimeAsync(1200);
+  const wasClosedInTime = isClosed;
+  await vi.advanceTimersByTimeAsync(10_000);
+  vi.useRealTimers();
+  expect(wasClosedInTime).toBe(true);
+  expect(idle.errors).not.toContainEqual(expect.objectContaining({ code: 'closed' }));
 });

@@ -1,6 +1,7 @@
 import { QuorateError } from '@quorate/client';
-import { asQuorateError } from '@quorate/client/internals';
+import { asQuorateError, backoffMs, kindOf, pause, Waiters } from '@quorate/client/internals';
 import type { Topic } from '@quorate/topic';
+import { isHeartbeat } from './legacy/heartbeats.js';
 import {
   allSockets,
   encode,
@@ -11,19 +12,17 @@ import {
   omitted,
   randomId,
 } from './messages.js';
-import { fits, maxWholeBytes, partsOf } from './parts.js';
+import { checkSize, fits, partsOf, takeGroup } from './parts.js';
 import type { Report } from './reporter.js';
-import { pauseBeforeRetry, Waiters } from './waiting.js';
 
 /** Beyond this memory, a notice of the loss takes the place of each message. */
 const maxBytes = 64 * 1024 * 1024;
 /** Beyond this memory, one notice for all sockets takes the place of all further messages. */
 const maxBytesWithNotices = 80 * 1024 * 1024;
-/** The topic stores this much in one transaction, so no message of a group overtakes one that fails. */
-const maxGroupLength = 160 * 1024;
 /** A notice must leave room for a part. */
 const maxAudienceLength = 100_000;
-const patienceMs = 3000;
+/** How long the outbox waits for a probe before it sends another. */
+const probeMs = 3000;
 
 interface Waiting {
   readonly number: number;
@@ -40,13 +39,16 @@ export interface Sent {
 
 /** Stores the messages of a server in the topic, each once and in order. They wait while the cluster is away or full. */
 export class Outbox {
+  /** The number of the last message that `send` has accepted. */
+  lastNumber = 0;
   readonly #waiting: Waiting[] = [];
   readonly #waiters = new Waiters();
   #bytes = 0;
-  #lastNumber = 0;
   #storedNumber = 0;
   /** The number of the last message that sockets need. */
   #neededNumber = 0;
+  /** The number of the last message that is more than a heartbeat. */
+  #contentNumber = 0;
   #readNumber = 0;
   #state: 'held' | 'idle' | 'storing' = 'held';
   /** The sender's id of the probe that has yet to come back. */
@@ -60,8 +62,11 @@ export class Outbox {
     private readonly topic: Topic<string>,
     private readonly report: Report,
     private readonly ended: AbortSignal,
-  ) {
-    ended.addEventListener('abort', () => this.#waiters.check());
+  ) {}
+
+  /** Whether only heartbeats wait, which only servers of release 0.3 need. */
+  get isIdle(): boolean {
+    return this.#storedNumber >= this.#contentNumber;
   }
 
   get hasWaitingEvents(): boolean {
@@ -75,7 +80,13 @@ export class Outbox {
 
   /** @throws TypeError if the message has no JSON */
   send(message: Message): Sent {
-    const envelope = this.#envelope(this.#lastNumber + 1, message);
+    const sent = this.#enqueue(message);
+    if (!isHeartbeat(message)) this.#contentNumber = this.lastNumber;
+    return sent;
+  }
+
+  #enqueue(message: Message): Sent {
+    const envelope = this.#envelope(this.lastNumber + 1, message);
     const text = encode(envelope);
     const isWhole = fits(text);
     const notice = noticeFor(message, text);
@@ -84,16 +95,17 @@ export class Outbox {
       this.report(new QuorateError('overloaded', problem));
       return this.#sendNotice(notice);
     }
-    if (!isWhole && Buffer.byteLength(text) > maxWholeBytes) {
-      const problem = `A message has more than ${maxWholeBytes} bytes, and has not reached the other servers. Send less at once.`;
-      this.report(new QuorateError('payload-too-large', problem));
+    try {
+      if (!isWhole) checkSize(text);
+    } catch (error) {
+      this.report(error);
       return this.#sendNotice(notice);
     }
     if (isWhole) this.#add(text, notice);
     for (const part of isWhole ? [] : partsOf(text)) {
-      this.#add(encode({ ...this.#envelope(this.#lastNumber + 1, notice), part }), notice);
+      this.#add(encode({ ...this.#envelope(this.lastNumber + 1, notice), part }), notice);
     }
-    return { envelope: { ...envelope, number: this.#lastNumber }, text };
+    return { envelope: { ...envelope, number: this.lastNumber }, text };
   }
 
   onRead({ from, number }: Envelope): void {
@@ -107,17 +119,25 @@ export class Outbox {
     this.#hasMissed = true;
   }
 
-  /** Waits until the messages so far are stored, but only while the cluster makes progress. */
-  async flush(): Promise<void> {
-    const last = this.#lastNumber;
-    while (this.#storedNumber < last && !this.ended.aborted) {
+  /** Waits until the messages up to this number are stored, or until the server has ended. */
+  async untilStored(number: number): Promise<void> {
+    await this.#waiters.until(() => this.#storedNumber >= number, Infinity, this.ended);
+  }
+
+  /** Waits until the messages so far are stored. Resolves with false if the cluster has stored none of them for `stallMs`. */
+  async flush(stallMs: number): Promise<boolean> {
+    const last = this.lastNumber;
+    while (this.#storedNumber < last) {
       const before = this.#storedNumber;
-      const hasChanged = () => this.#storedNumber > before || this.ended.aborted;
-      if (await this.#waiters.until(hasChanged, patienceMs)) continue;
+      if (await this.#waiters.until(() => this.#storedNumber > before, stallMs, this.ended)) {
+        continue;
+      }
+      if (this.ended.aborted) return false;
       const problem = `The server has closed before the cluster confirmed its last ${last - before} messages. They may not reach the other servers.`;
-      this.report(new QuorateError('closed', problem, { outcome: 'unknown' }));
-      return;
+      if (!this.isIdle) this.report(new QuorateError('closed', problem, { outcome: 'unknown' }));
+      return false;
     }
+    return true;
   }
 
   #envelope(number: number, message: Message): Envelope {
@@ -130,7 +150,7 @@ export class Outbox {
       this.#bytes -= bytesOf(this.#waiting.splice(-1));
     }
     const notice: Omitted = isFull ? { ...given, audience: 'all' } : given;
-    const envelope: Envelope = { ...this.#envelope(++this.#lastNumber + 1, notice), skips: true };
+    const envelope: Envelope = { ...this.#envelope(++this.lastNumber + 1, notice), skips: true };
     const text = encode(envelope);
     this.#add(text, notice);
     return { envelope, text };
@@ -139,8 +159,8 @@ export class Outbox {
   #add(text: string, notice: Omitted): void {
     const { rooms, except } = typeof notice.audience === 'object' ? notice.audience : allSockets;
     const bytes = memoryOf(text, [...rooms, ...except]);
-    this.#waiting.push({ number: ++this.#lastNumber, text, bytes, notice });
-    if (notice.audience !== 'none') this.#neededNumber = this.#lastNumber;
+    this.#waiting.push({ number: ++this.lastNumber, text, bytes, notice });
+    if (notice.audience !== 'none') this.#neededNumber = this.lastNumber;
     this.#bytes += bytes;
     if (this.#state === 'idle') void this.#storeAll();
   }
@@ -150,10 +170,9 @@ export class Outbox {
     // The messages of this turn go together.
     await Promise.resolve();
     while (this.#waiting.length > 0) {
-      let length = 0;
-      const end = this.#waiting.findIndex(({ text }) => (length += text.length) > maxGroupLength);
-      const group = this.#waiting.splice(0, end === -1 ? Infinity : Math.max(end, 1));
-      for (let rest = group; rest.length > 0;) rest = await this.#store(rest);
+      // A group is one transaction, so none of its messages overtakes one that fails.
+      const group = takeGroup(this.#waiting);
+      await this.#storeGroup(group);
       this.#bytes -= bytesOf(group);
       this.#storedNumber = group.at(-1)?.number ?? 0;
       this.#waiters.check();
@@ -161,30 +180,47 @@ export class Outbox {
     this.#state = 'idle';
   }
 
-  /** Returns what must be sent again. */
-  async #store(group: Waiting[]): Promise<Waiting[]> {
+  /** Repeats the messages until each is stored or replaced by a notice, or until the server has ended. */
+  async #storeGroup(group: Waiting[]): Promise<void> {
+    for (let rest = [...group], failures = 0; rest.length > 0; failures++) {
+      const errors = await this.#publish(rest);
+      const [error] = errors;
+      if (error === undefined) return;
+      const isTooLarge = kindOf(error) === 'too-large';
+      const isInDoubt =
+        errors.length < rest.length || errors.some(({ outcome }) => outcome === 'unknown');
+      if (!isTooLarge || rest.length === 1) this.report(error);
+      await pause(backoffMs(failures, { firstMs: isTooLarge ? 1 : 100 }), { signal: this.ended });
+      if (isInDoubt) await this.#readToEnd();
+      if (this.ended.aborted) {
+        this.#bytes -= bytesOf(this.#waiting.splice(0));
+        return;
+      }
+      rest = rest.filter(({ number }) => number > this.#readNumber);
+      // A message that has expired unread could arrive twice.
+      if (isInDoubt && this.#hasMissed) rest = this.#giveUp(rest);
+      else if (isTooLarge && rest.length === 1) rest = this.#giveUp(rest);
+      else if (isTooLarge) await this.#storeGroup(rest.splice(0, rest.length >> 1));
+    }
+  }
+
+  /** Resolves with the error of each message that has failed. */
+  async #publish(messages: readonly Waiting[]): Promise<QuorateError[]> {
     this.#hasMissed = false;
-    const results = await Promise.allSettled(group.map(({ text }) => this.topic.publish(text)));
-    const errors = results.flatMap((one) =>
+    const results = await Promise.allSettled(messages.map(({ text }) => this.topic.publish(text)));
+    return results.flatMap((one) =>
       one.status === 'rejected' ? [asQuorateError(one.reason, null)] : [],
     );
-    if (errors.length === 0) return [];
-    if (errors[0]?.code !== 'aborted') this.report(errors[0]);
-    await pauseBeforeRetry(this.ended);
-    const isInDoubt =
-      errors.length < group.length || errors.some(({ outcome }) => outcome === 'unknown');
-    if (isInDoubt) await this.#readToEnd();
-    if (this.ended.aborted) {
-      this.#bytes -= bytesOf(this.#waiting.splice(0));
-      return [];
-    }
-    const rest = group.filter(({ number }) => number > this.#readNumber);
-    // A message that has expired unread could arrive twice. One that a proxy finds too large would hold up all others.
-    const isLost = (isInDoubt && this.#hasMissed) || errors[0]?.status === 413;
-    if (!isLost) return rest;
-    // For the gap that older servers need.
+  }
+
+  /** Returns the notices that take the place of these messages. */
+  #giveUp(messages: readonly Waiting[]): Waiting[] {
+    // This notice skips a number. Servers of release 0.3 close their connections only after such a gap.
     this.#sendNotice({ type: 'omitted', nsp: '', audience: 'none' });
-    return rest.map((one) => ({ ...one, text: encode(this.#envelope(one.number, one.notice)) }));
+    return messages.map((one) => ({
+      ...one,
+      text: encode(this.#envelope(one.number, one.notice)),
+    }));
   }
 
   /** A message with an unknown outcome never arrives after a later one. So it has come back before the probe, or never will. */
@@ -195,7 +231,7 @@ export class Outbox {
     for (let number = 0; !isDone(); number--) {
       const probe = { ...this.#envelope(number, { type: 'probe', nsp: '' }), from };
       await this.topic.publish(encode(probe)).catch(this.report);
-      await this.#waiters.until(isDone, patienceMs);
+      await this.#waiters.until(isDone, probeMs, this.ended);
     }
   }
 }

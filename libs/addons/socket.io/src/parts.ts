@@ -1,21 +1,36 @@
+// The adapter splits large messages itself, because servers of release 0.4 cannot read the large messages of a topic.
+
 import { deflateSync, inflateSync } from 'node:zlib';
-import { maxMessageBytes } from '@quorate/topic/internals';
-import type { Envelope } from './messages.js';
+import { QuorateError } from '@quorate/client';
+import { maxListedBytes, maxMessageBytes } from '@quorate/topic/internals';
+import type { Part } from './messages.js';
 
-type Part = NonNullable<Envelope['part']>;
-
-/** The greatest size of a message's JSON. */
-export const maxWholeBytes = 32 * 1024 * 1024;
 const partLength = 256 * 1024;
-/** A sender that dies may leave a message unfinished. */
-const maxUnfinishedLength = 4 * maxWholeBytes;
+/** A topic stores messages of this length in one transaction. */
+const maxGroupLength = 160 * 1024;
+/** Limits the parts of unfinished messages in memory. A sender that dies never sends the remaining parts. */
+const maxUnfinishedLength = 4 * maxMessageBytes;
 
-/** The topic stores the text as JSON, in which a character takes at most six bytes. */
+/** @throws QuorateError `payload-too-large` if the text is too large even for parts */
+export function checkSize(text: string): void {
+  if (Buffer.byteLength(text) <= maxMessageBytes) return;
+  const problem = `A message has more than ${maxMessageBytes} bytes, and has not reached the other servers. Send less at once.`;
+  throw new QuorateError('payload-too-large', problem);
+}
+
+/** Whether a text needs no parts. The topic stores it as JSON, in which a character takes at most six bytes. */
 export function fits(text: string): boolean {
-  if (text.length > maxMessageBytes) return false;
+  if (text.length > maxListedBytes) return false;
   return (
-    6 * text.length < maxMessageBytes || Buffer.byteLength(JSON.stringify(text)) <= maxMessageBytes
+    6 * text.length < maxListedBytes || Buffer.byteLength(JSON.stringify(text)) <= maxListedBytes
   );
+}
+
+/** Removes and returns the first items of a list that fit one transaction, and at least one item. */
+export function takeGroup<Item extends { readonly text: string }>(waiting: Item[]): Item[] {
+  let length = 0;
+  const end = waiting.findIndex(({ text }) => (length += text.length) > maxGroupLength);
+  return waiting.splice(0, end === -1 ? Infinity : Math.max(end, 1));
 }
 
 /** Compresses, because the usual large message is a list of similar handshakes, and uses the quota until it expires. */
@@ -38,7 +53,7 @@ export class Joiner {
     if (texts?.length !== index) return null;
     if (texts.push(text) === count) {
       const packed = Buffer.from(texts.join(''), 'base64');
-      return inflateSync(packed, { maxOutputLength: maxWholeBytes }).toString();
+      return inflateSync(packed, { maxOutputLength: maxMessageBytes }).toString();
     }
     this.#bySender.set(from, texts);
     if ([...this.#bySender.values()].flat().length * partLength > maxUnfinishedLength) {

@@ -1,82 +1,106 @@
-import type { Client, Lease, WatchEvent } from '@quorate/client';
-import { hasCode } from '@quorate/client/internals';
+import type { Client, Entry, Lease, WatchEvent } from '@quorate/client';
+import { hasCode, retry } from '@quorate/client/internals';
+import { keysOf, writtenIn } from '@quorate/topic/internals';
+import { answersPrefix } from './answers/format.js';
 import type { Report } from './reporter.js';
-import { pauseBeforeRetry } from './waiting.js';
 
-/** The values of a server's key. They have one length, so that a full store takes the change. */
+/** The values of a server's key. Both have the same length, so even a full store accepts the change. */
 const [live, lost] = ['live', 'lost'];
 const announceMs = 500;
 
-interface Listener {
-  onChange(): void;
-  /** This server closes with events that it could not store. */
-  onLoss(id: string): void;
+interface OwnServer {
+  readonly topicName: string;
+  readonly id: string;
+  readonly leaseMs: number;
 }
 
-/** Each server has one key under a lease, and watches the keys of the others. */
+interface Listener {
+  /** Called when the list of servers may have changed. */
+  onChange(): void;
+  /** Called when a server closes with events that it could not store. */
+  onLoss(id: string): void;
+  /** Gets the new keys with answers to this server's requests. */
+  onAnswers(entries: readonly Entry[], signal: AbortSignal): Promise<void>;
+}
+
+/**
+ * Each server has one key under a lease, and watches the keys of the others.
+ * The same watch brings the answers to its requests, so it gets a server's last answer before it learns that the server has left.
+ */
 export class Presence {
-  /** The ids of the other servers; null until the cluster has answered. An outage leaves the list as it was. */
+  /** The ids of the other servers; null until this server has joined them. An outage leaves the list as it was. */
   others: readonly string[] | null = null;
   readonly #ids = new Set<string>();
+  readonly #serversPrefix: string;
+  readonly #answersPrefix: string;
   #lease: Lease | undefined;
 
   constructor(
     private readonly db: Client,
-    private readonly own: { readonly prefix: string; readonly id: string; readonly ttlMs: number },
+    private readonly own: OwnServer,
     private readonly listener: Listener,
     private readonly report: Report,
-  ) {}
+  ) {
+    this.#serversPrefix = `${keysOf(own.topicName).prefix}servers/`;
+    this.#answersPrefix = answersPrefix(own.topicName, own.id);
+  }
 
-  /** Resolves when the signal has aborted, and the key is removed or left to expire. */
+  /** Resolves when the signal has aborted or the client has closed. The key is then removed, or left to expire. */
   async run(ended: AbortSignal): Promise<void> {
+    const mayRepeat = (error: unknown) => !hasCode(error, 'closed');
+    const options = { signal: ended, firstMs: 500, mayRepeat, onRetry: this.report };
+    // Each lease that is lost starts a new round.
     while (!ended.aborted) {
       try {
-        await this.#holdKey(ended);
-      } catch (error) {
-        if (hasCode(error, 'closed')) return;
-        this.report(error);
+        await retry(() => this.#holdKey(ended), options);
+      } catch {
+        return;
       }
-      await pauseBeforeRetry(ended);
     }
   }
 
-  /** Never rejects. In an outage, the other servers learn nothing. */
+  /** Tells the other servers that events of this server are lost. It never rejects, so in an outage they learn nothing. */
   async announceLoss(): Promise<void> {
     if (this.#lease === undefined) return;
     const options = { lease: this.#lease, timeoutMs: announceMs };
-    await this.db.set(this.own.prefix + this.own.id, lost, options).catch(this.report);
-  }
-
-  #onEvent(event: WatchEvent): void {
-    const idIn = (key: string) => key.slice(this.own.prefix.length);
-    if (event.type === 'reset') {
-      this.#ids.clear();
-      for (const { key } of event.items) this.#ids.add(idIn(key));
-    }
-    for (const change of event.type === 'change' ? event.changes : []) {
-      if (change.type === 'set') {
-        this.#ids.add(idIn(change.key));
-        if (change.entry.value === lost) this.listener.onLoss(idIn(change.key));
-      } else if (change.type !== 'lock') this.#ids.delete(idIn(change.key));
-    }
-    this.others = [...this.#ids].filter((id) => id !== this.own.id);
-    this.listener.onChange();
+    await this.db.set(this.#serversPrefix + this.own.id, lost, options).catch(this.report);
   }
 
   async #holdKey(ended: AbortSignal): Promise<void> {
-    const { prefix, id, ttlMs } = this.own;
-    const lease = (this.#lease = await this.db.lease({ ttlMs, signal: ended }));
+    const { id, leaseMs } = this.own;
+    const lease = (this.#lease = await this.db.lease({ ttlMs: leaseMs, signal: ended }));
     const signal = AbortSignal.any([ended, lease.signal]);
-    const write = () => this.db.set(prefix + id, live, { lease, signal });
+    const write = () => this.db.set(this.#serversPrefix + id, live, { lease, signal });
+    const watched = { prefix: [this.#serversPrefix, this.#answersPrefix] };
     try {
       await write();
-      for await (const event of this.db.watch(prefix, { signal })) {
-        this.#onEvent(event);
+      for await (const event of this.db.watch(watched, { signal })) {
+        const answers = writtenIn(event).filter(({ key }) => key.startsWith(this.#answersPrefix));
+        if (answers.length > 0) await this.listener.onAnswers(answers, ended);
+        this.#updateServers(event);
         if (!this.#ids.has(id)) await write();
       }
     } finally {
       // A lease that could not be renewed may still hold the key, until the next lease takes the key over.
       if (!lease.signal.aborted) await lease[Symbol.asyncDispose]();
     }
+  }
+
+  #updateServers(event: WatchEvent): void {
+    const isServer = (key: string) => key.startsWith(this.#serversPrefix);
+    const idIn = (key: string) => key.slice(this.#serversPrefix.length);
+    if (event.type === 'reset') {
+      this.#ids.clear();
+      for (const { key } of event.items) if (isServer(key)) this.#ids.add(idIn(key));
+    }
+    for (const change of event.type === 'change' ? event.changes : []) {
+      if (change.type === 'lock' || !isServer(change.key)) continue;
+      if (change.type === 'set') {
+        this.#ids.add(idIn(change.key));
+        if (change.entry.value === lost) this.listener.onLoss(idIn(change.key));
+      } else this.#ids.delete(idIn(change.key));
+    }
+    this.others = [...this.#ids].filter((id) => id !== this.own.id);
+    this.listener.onChange();
   }
 }

@@ -1,7 +1,11 @@
 import type { Client } from '@quorate/client';
-import { abortableTopic } from '@quorate/topic/internals';
+import { kindOf, waitAtMost } from '@quorate/client/internals';
+import { type AdapterTopic, adapterTopic } from '@quorate/topic/internals';
 import { type ClusterMessage, type ClusterResponse, MessageType } from 'socket.io-adapter';
+import { AnswerReader } from './answers/reader.js';
+import { AnswerSender } from './answers/sender.js';
 import { OlderServers } from './legacy/heartbeats.js';
+import { newServerId, readsAnswersFromTopic } from './legacy/server-ids.js';
 import { History } from './history.js';
 import { type Arrival, Inbox, type Reader } from './inbox.js';
 import {
@@ -9,7 +13,6 @@ import {
   type Audience,
   type Envelope,
   type Message,
-  randomId,
   type SavedSession,
 } from './messages.js';
 import { Outbox } from './outbox.js';
@@ -19,7 +22,10 @@ import { Requests } from './requests.js';
 
 /** How long a returning socket waits for the cluster. A new server must first read the kept messages. */
 const resumeMs = 10_000;
-const dropOldMs = 1000;
+/** How often a server removes old messages from its history, and checks whether the topic must give way. */
+const cleanUpMs = 1000;
+/** A closing server gives up when the cluster has stored nothing for this time. */
+const closeMs = { withMessages: 3000, idle: 500 };
 
 export interface Settings {
   readonly name: string;
@@ -41,11 +47,11 @@ export interface Receiver {
 
 /** Connects all namespaces of one server to the other servers, with one subscription and one lease. */
 export class Relay implements Reader {
-  readonly id = randomId();
+  readonly id = newServerId();
   /** null without connection state recovery */
   readonly history: History | null;
-  readonly requests = new Requests(
-    (nsp) => this.#presence.others?.concat(this.#older.idsIn(nsp)) ?? null,
+  readonly requests = new Requests((nsp) =>
+    this.#isAlone ? [] : (this.#presence.others?.concat(this.#older.idsIn(nsp)) ?? null),
   );
   readonly #receivers = new Map<string, Receiver>();
   /** The sockets that wait until their `resume` comes back, by its number. */
@@ -55,9 +61,11 @@ export class Relay implements Reader {
   readonly #closed = new AbortController();
   readonly #startTime = Date.now();
   readonly #outbox: Outbox;
+  readonly #answers: AnswerSender;
   readonly #presence: Presence;
   readonly #older: OlderServers;
   #present: Promise<void> = Promise.resolve();
+  #wasRefusedRoom = false;
 
   constructor(
     db: Client,
@@ -66,20 +74,35 @@ export class Relay implements Reader {
   ) {
     const { id } = this;
     const { name, keepMs, maxAwayMs, leaseMs } = settings;
-    const messages = abortableTopic<string>(db, name, { keepMs }, this.#closed.signal);
+    const ended = this.#ended.signal;
+    const terms = { signal: this.#closed.signal, failsAsBatch: true };
+    const messages = adapterTopic<string>(db, name, keepMs, terms);
+    const own = { topicName: name, id, leaseMs };
     const onChange = () => this.requests.onServersChanged();
-    const own = { id, prefix: `topics/${name}/v1/servers/`, ttlMs: leaseMs };
+    const onWriteFailed = (error: unknown) => this.#onWriteFailed(error);
+    const inbox = new Inbox(name, messages, this, report);
+    const onAnswer = (envelope: Envelope) => this.#dispatch(envelope, undefined);
+    const answerReader = new AnswerReader(db, name, inbox, onAnswer, report);
     this.history = maxAwayMs === undefined ? null : new History(id, maxAwayMs);
-    this.#outbox = new Outbox(id, messages, report, this.#ended.signal);
-    const onLoss = (from: string) => this.onMissed(from, false);
-    this.#presence = new Presence(db, own, { onChange, onLoss }, report);
+    this.#outbox = new Outbox(id, messages, onWriteFailed, ended);
+    this.#answers = new AnswerSender(db, own, this.#outbox, report, ended);
+    this.#presence = new Presence(
+      db,
+      own,
+      {
+        onChange,
+        onLoss: (from) => this.onMissed(from, false),
+        onAnswers: (entries, signal) => answerReader.read(entries, signal),
+      },
+      onWriteFailed,
+    );
     this.#older = new OlderServers({
       ...settings,
       namespaces: this.#receivers,
       send: (type, nsp) => this.send({ type, nsp, uid: id }),
       onChange,
     });
-    void this.#run(new Inbox(name, messages, this, report));
+    void this.#run(inbox, messages);
   }
 
   add(nsp: string, receiver: Receiver): void {
@@ -94,11 +117,15 @@ export class Relay implements Reader {
     this.#receivers.delete(nsp);
     this.#older.onRemoved(nsp);
     if (this.#receivers.size > 0) return;
-    await this.#outbox.flush();
+    const [isFlushed] = await Promise.all([
+      this.#outbox.flush(this.#outbox.isIdle ? closeMs.idle : closeMs.withMessages),
+      this.#answers.flush(closeMs.withMessages),
+    ]);
     if (this.#outbox.hasWaitingEvents) await this.#presence.announceLoss();
     else this.#closed.abort();
     this.#ended.abort();
-    await this.#present;
+    // If the cluster does not answer, the lease expires by itself.
+    await (isFlushed ? this.#present : waitAtMost(closeMs.idle, this.#present));
   }
 
   /** Returns the number of the message. Never throws, because socket.io has no way to tell the caller of `emit`. */
@@ -113,9 +140,19 @@ export class Relay implements Reader {
     }
   }
 
+  /** Sends an answer to the server that has asked. Never throws. */
+  answer(askerId: string, message: Message): void {
+    if (readsAnswersFromTopic(askerId)) return void this.send(message);
+    try {
+      this.#answers.send(askerId, message);
+    } catch (error) {
+      this.report(error);
+    }
+  }
+
   /** Takes a session over. When the message comes back, all that the socket's last server has stored is here too. */
   resume(nsp: string, pid: string): Promise<SavedSession | null> {
-    const number = this.send({ type: 'resume', nsp, pid });
+    const number = this.#isAlone ? null : this.send({ type: 'resume', nsp, pid });
     if (number === null) return Promise.resolve(null);
     return new Promise((resolve) => {
       const end = (session: SavedSession | null) => {
@@ -134,7 +171,9 @@ export class Relay implements Reader {
 
   onSubscribed(): void {
     this.#outbox.open();
-    this.#present = this.#presence.run(this.#ended.signal);
+    // A server whose messages do not fit cannot ask the others, so it joins them only when its first messages are stored.
+    const stored = this.#outbox.untilStored(this.#outbox.lastNumber);
+    this.#present = stored.then(() => this.#presence.run(this.#ended.signal));
   }
 
   onArrival(arrival: Arrival): void {
@@ -161,8 +200,23 @@ export class Relay implements Reader {
     if (from !== this.id && !isPast) this.#closeConnections();
   }
 
-  async #run(inbox: Inbox): Promise<void> {
-    const timer = setInterval(() => this.history?.dropOld(), dropOldMs).unref();
+  /** Whether the server has started in a full store, and has not joined the others yet. It then serves only its own sockets. */
+  get #isAlone(): boolean {
+    return this.#wasRefusedRoom && this.#presence.others === null;
+  }
+
+  #onWriteFailed(error: unknown): void {
+    this.report(error);
+    if (kindOf(error) !== 'refused-for-now') return;
+    this.#wasRefusedRoom = true;
+    this.requests.onServersChanged();
+  }
+
+  async #run(inbox: Inbox, messages: AdapterTopic<string>): Promise<void> {
+    const timer = setInterval(() => {
+      this.history?.dropOld();
+      messages.giveWay(this.#ended.signal);
+    }, cleanUpMs).unref();
     await inbox.run(this.#ended.signal);
     this.#ended.abort();
     // Messages that still wait get one attempt, whose failure is reported.
@@ -197,7 +251,9 @@ export class Relay implements Reader {
       case MessageType.FETCH_SOCKETS:
       case MessageType.SERVER_SIDE_EMIT: {
         const { requestId } = message.data;
-        if (!receiver && requestId !== undefined) this.send({ type: 'absent', nsp, requestId });
+        if (!receiver && requestId !== undefined) {
+          this.answer(from, { type: 'absent', nsp, requestId });
+        }
         return receiver?.receive(message, before);
       }
       default:

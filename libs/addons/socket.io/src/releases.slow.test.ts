@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { cpSync, symlinkSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -93,6 +94,21 @@ describe.each([
     }
     await browser.gets(...names);
   });
+});
+
+it('servers of release 0.4 and of this release exchange events and answers above 1 MiB', async ({
+  task,
+}) => {
+  const replicas = [await start(last, task.id), await start(present, task.id)];
+  await untilAcquainted(replicas);
+  const text = randomBytes(2 ** 20).toString('base64');
+  for (const { io } of replicas) {
+    io.on('echo', (value: string, answer: (value: string) => void) => answer(value));
+  }
+  for (const { io } of replicas) {
+    const [echo] = (await io.serverSideEmitWithAck('echo', text)) as string[];
+    expect(echo === text).toBe(true);
+  }
 });
 
 it('a socket of release 0.3 recovers at a server that starts after its own has closed', async ({

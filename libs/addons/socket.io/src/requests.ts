@@ -1,9 +1,14 @@
 import { QuorateError } from '@quorate/client';
+import { type Deadline, Waiters, withDeadline } from '@quorate/client/internals';
 import { randomId } from './messages.js';
-import { Waiters } from './waiting.js';
 
 /** The default of socket.io's own adapters. */
 const defaultTimeoutMs = 5000;
+
+interface Answers {
+  readonly error: Error | null;
+  readonly values: unknown[];
+}
 
 interface Open {
   readonly answers: Map<string, readonly unknown[]>;
@@ -24,15 +29,18 @@ export class Requests {
     return 1 + (this.othersIn(nsp)?.length ?? 0);
   }
 
-  async ask(
+  ask(
     nsp: string,
     send: (requestId: string) => void,
     timeoutMs = defaultTimeoutMs,
-  ): Promise<{ error: Error | null; values: unknown[] }> {
-    const deadline = performance.now() + timeoutMs;
+  ): Promise<Answers> {
+    return withDeadline(timeoutMs, (deadline) => this.#ask(nsp, send, deadline));
+  }
+
+  async #ask(nsp: string, send: (requestId: string) => void, deadline: Deadline): Promise<Answers> {
     // A server that starts after the request does not answer, so the list must come first.
     if (this.othersIn(nsp) === null) {
-      await this.#counting.until(() => this.othersIn(nsp) !== null, timeoutMs);
+      await this.#counting.until(() => this.othersIn(nsp) !== null, deadline.leftMs);
     }
     const asked = this.othersIn(nsp);
     if (asked === null) {
@@ -48,8 +56,7 @@ export class Requests {
     };
     this.#open.set(requestId, open);
     if (asked.length > 0) send(requestId);
-    const leftMs = Math.max(deadline - performance.now(), 0);
-    const isComplete = await open.waiters.until(() => missing() === 0, leftMs);
+    const isComplete = await open.waiters.until(() => missing() === 0, deadline.leftMs);
     this.#open.delete(requestId);
     const values = [...open.answers.values()].flat();
     if (isComplete) return { error: null, values };

@@ -1,5 +1,6 @@
 import type { Entry, WatchEvent } from '@quorate/client';
 import { parseCursor } from '@quorate/client/internals';
+import { messagesIn } from './batches.js';
 import type { TopicKeys } from './keys.js';
 import type { Position } from './position.js';
 
@@ -32,7 +33,7 @@ export function endOf(event: WatchEvent, keys: TopicKeys): End {
 export function stepsIn(event: WatchEvent, keys: TopicKeys, from: Position): Step[] {
   if (counterIn(event, keys) === undefined) return [];
   const end = endOf(event, keys);
-  const messages = entriesIn(event)
+  const messages = writtenIn(event)
     .filter(({ key }) => key.startsWith(keys.batches))
     .flatMap(messagesIn);
   const gap = gapBefore(messages.length - readOf(event.index, from), from, end);
@@ -62,22 +63,13 @@ export function messageSteps(index: number, messages: readonly unknown[], from: 
   });
 }
 
-function entriesIn(event: WatchEvent): readonly Entry[] {
+/** The entries that an event of a watch has written or listed. */
+export function writtenIn(event: WatchEvent): readonly Entry[] {
   if (event.type === 'progress') return [];
   if (event.type === 'reset') return event.items;
   return event.changes.flatMap((change) => (change.type === 'set' ? [change.entry] : []));
 }
 
 function counterIn(event: WatchEvent, keys: TopicKeys): Entry | undefined {
-  return entriesIn(event).findLast(({ key }) => key === keys.count);
-}
-
-/** A damaged batch must not stop all subscribers. The counter shows that its messages are missing. */
-export function messagesIn(batch: Entry | null): unknown[] {
-  try {
-    const messages = batch?.json();
-    return Array.isArray(messages) ? messages : [];
-  } catch {
-    return [];
-  }
+  return writtenIn(event).findLast(({ key }) => key === keys.count);
 }

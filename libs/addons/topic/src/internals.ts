@@ -1,5 +1,7 @@
 // What the adapter for socket.io, the dashboard and an embedded node need besides the public API.
-export { isTopicKey } from './keys.js';
+export { maxListedBytes } from './batches.js';
+export { writtenIn } from './events.js';
+export { isTopicKey, keysOf } from './keys.js';
 export { type Position, positionOf } from './position.js';
-export { maxMessageBytes } from './publisher.js';
-export { abortableTopic } from './topic.js';
+export { maxMessageBytes } from './parts.js';
+export { type AdapterTopic, adapterTopic } from './topic.js';

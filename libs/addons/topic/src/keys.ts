@@ -1,25 +1,46 @@
+import { keyCosts } from '@quorate/client/internals';
+
 export type TopicKeys = ReturnType<typeof keysOf>;
 
-/** The keys are users' data, so another layout needs another version. */
+/** The names of a topic's keys. They are a stored format, which docs/formats.md lists. */
 export function keysOf(name: string) {
   const prefix = `topics/${name}/v1/`;
   return {
-    /** The number of all messages so far. */
+    prefix,
+    /** The key that counts all messages that were ever published to the topic. */
     count: `${prefix}count`,
-    /** The prefix of the batches. Each is a JSON list of messages, and expires. Its name is PUBLISHER-NUMBER-MESSAGES. */
+    /**
+     * The prefix of the batches. A batch is a key with the messages of one transaction, and has a TTL.
+     * Its name is PUBLISHER-NUMBER-MESSAGES. `batches.ts` describes its value.
+     */
     batches: `${prefix}messages/`,
-    /** The prefix of the keys with which publishers cancel their late batches. */
+    /** The prefix of the parts of large messages. The name of a part is BATCH/NUMBER. */
+    parts: `${prefix}parts/`,
+    /** The prefix of the keys with which a publisher cancels its batches that are still under way. */
     publishers: `${prefix}publishers/`,
   };
 }
 
-/** Whether a key belongs to a topic, under any prefix of a client. The adapter for socket.io adds `servers/`. */
+/**
+ * Whether a key belongs to a topic, under any prefix of a client.
+ * The folders `servers/` and `answers/` belong to the adapter for socket.io.
+ */
 export function isTopicKey(key: string): boolean {
-  return /topics\/[^/]+\/v1\/(?:count$|(?:messages|publishers|servers)\/)/.test(key);
+  return /topics\/[^/]+\/v1\/(?:count$|(?:messages|parts|publishers|servers|answers)\/)/.test(key);
 }
 
-/** How many messages a batch has. undefined for a batch of version 0.3, whose name lacks that part. */
+/** Reads the number of messages from a batch's name. Returns undefined for a batch of release 0.3, whose name lacks it. */
 export function messageCountIn(key: string): number | undefined {
   const count = /\/\d+-\d+-(\d+)$/.exec(key)?.[1];
   return count === undefined ? undefined : Number(count);
+}
+
+/** The prefix of the parts that belong to a batch. */
+export function partsPrefixOf(keys: TopicKeys, batchKey: string): string {
+  return `${keys.parts}${batchKey.slice(keys.batches.length)}/`;
+}
+
+/** What a key with a TTL counts towards the quota. It counts one byte for each character of the key's name. */
+export function costOf(fullKey: string, valueBytes: number): number {
+  return keyCosts.key + keyCosts.lifetime + (1 + keyCosts.textUnit) * fullKey.length + valueBytes;
 }

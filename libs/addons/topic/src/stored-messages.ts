@@ -1,5 +1,6 @@
 import type { Client, ListedKey } from '@quorate/client';
-import { type End, gapBefore, messagesIn, messageSteps, readOf, type Step } from './events.js';
+import { messagesIn } from './batches.js';
+import { type End, gapBefore, messageSteps, readOf, type Step } from './events.js';
 import { messageCountIn, type TopicKeys } from './keys.js';
 import type { Position } from './position.js';
 

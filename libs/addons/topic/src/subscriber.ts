@@ -1,11 +1,10 @@
 import type { Client, FollowOptions, QuorateError } from '@quorate/client';
-import { cursorText, hasCode, isPassing, pauseUntil } from '@quorate/client/internals';
+import { backoffMs, cursorText, hasCode, isTemporary, pause } from '@quorate/client/internals';
 import { type End, endOf, type Step, stepsIn } from './events.js';
 import type { TopicKeys } from './keys.js';
+import { LargeMessage } from './parts.js';
 import type { Position } from './position.js';
 import { StoredMessages } from './stored-messages.js';
-
-const retryMs = 500;
 
 /** Follows a topic by a watch. If the node no longer has the changes for that, catches up from the keys first. */
 export class Subscriber {
@@ -39,9 +38,12 @@ export class Subscriber {
     }
   }
 
-  /** @param isBehind whether to begin with the keys. It stays true, and then also shows that the cluster has answered once. */
+  /** @param isBehind whether to read the stored batches before the watch starts */
   async *after(position: Position, isBehind = false): AsyncGenerator<Step, void> {
     const { signal, onDisconnect } = this.options;
+    // As in a watch, an outage ends the subscription only if the cluster has never answered.
+    let hasConnected = isBehind;
+    let failures = 0;
     for (;;) {
       try {
         if (isBehind) {
@@ -49,27 +51,38 @@ export class Subscriber {
           if (end === null) return;
           const stored = new StoredMessages(this.db, this.keys, signal);
           for await (const step of stored.between(position, end)) {
+            yield this.#withParts(step);
             position = step.position;
-            yield step;
           }
           position = end;
         }
         for await (const event of this.#changesAfter(position)) {
+          hasConnected = true;
           for (const step of stepsIn(event, this.keys, position)) {
+            yield this.#withParts(step);
             position = step.position;
-            yield step;
           }
+          failures = 0;
         }
         return;
       } catch (error) {
-        if (signal?.aborted === true || (isBehind && hasCode(error, 'closed'))) return;
-        if (hasCode(error, 'history-missing')) isBehind = true;
-        else if (isBehind && isPassing(error)) {
+        if (signal?.aborted === true || (hasConnected && hasCode(error, 'closed'))) return;
+        if (hasCode(error, 'history-missing')) isBehind = hasConnected = true;
+        else if (hasConnected && isTemporary(error)) {
           onDisconnect?.(error as QuorateError);
-          await pauseUntil(performance.now() + retryMs, signal);
+          await pause(backoffMs(failures++, { firstMs: 500 }), { signal });
         } else throw error;
       }
     }
+  }
+
+  /** Reads the parts of a large message. If one of them is gone, the message is missed. */
+  #withParts(step: Step): Step | Promise<Step> {
+    if (step.type !== 'message' || !(step.data instanceof LargeMessage)) return step;
+    const { position } = step;
+    return step.data
+      .read(this.db, this.keys, this.options.signal)
+      .then((data) => (data === undefined ? { type: 'missed', position } : { ...step, data }));
   }
 
   #changesAfter({ clusterId, index }: Position) {

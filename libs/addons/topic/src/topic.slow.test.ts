@@ -3,31 +3,10 @@ import { embed } from '@quorate/embed';
 import { eventually } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type Topic, topic, type TopicEvent } from './index.js';
+import { topic } from './index.js';
+import { codeOf, contentOf, loseHistory, numbers, read, take } from './test/reading.js';
 
 const newClient = oneNode();
-const numbers = (length: number) => Array.from({ length }, (_, i) => i);
-const codeOf = (error: unknown) => (error as QuorateError).code;
-const contentOf = (event: TopicEvent<unknown>) =>
-  event.type === 'message' ? event.data : 'missed';
-
-async function take(from: Topic<unknown>, after: string, count: number) {
-  const events: TopicEvent<unknown>[] = [];
-  for await (const event of from.subscribe({ after })) if (events.push(event) === count) break;
-  return events;
-}
-
-const read = async (...args: Parameters<typeof take>) => (await take(...args)).map(contentOf);
-
-/** Answers a watch from any earlier cursor with a reset, as a node does that has lost its history. */
-async function loseHistory(db: Client): Promise<void> {
-  const { index } = await db.set('history', 'lost');
-  const watch = db.watch.bind(db);
-  vi.spyOn(db, 'watch').mockImplementation((watched, options) => {
-    const isLost = Number(String(options?.after).split(':')[1]) < index;
-    return watch(watched, { ...options, ...(isLost && { after: 'lost:1' }) });
-  });
-}
 
 function spyOnTransactions() {
   const txn = vi.spyOn(Client.prototype, 'txn');
@@ -238,7 +217,7 @@ describe('publish', () => {
     const news = topic(newClient(), 'news');
     const start = await news.cursor();
     const largest = 'x'.repeat(2 ** 20 - 4);
-    const messages = ['a', `${largest}x`, undefined, 1n, new Map([[1, 2]]), largest, null];
+    const messages = ['a', 'x'.repeat(2 ** 25), undefined, 1n, new Map([[1, 2]]), largest, null];
     const codes = messages.map((one) => news.publish(one).catch(codeOf));
     expect((await Promise.all(codes)).filter(Boolean)).toEqual([
       'payload-too-large',

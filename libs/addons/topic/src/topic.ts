@@ -4,19 +4,27 @@ import {
   closedError,
   isObject,
   isWholeNumber,
-  jsonOf,
   maxTtlMs,
   must,
 } from '@quorate/client/internals';
+import { encodeMessage } from './batches.js';
 import type { Step, TopicEvent } from './events.js';
 import { keysOf } from './keys.js';
 import { cursorOf, positionOf } from './position.js';
 import { publish } from './publisher.js';
 import { Subscriber } from './subscriber.js';
+import { type SizeLimit, trimmerOf } from './trimmer.js';
+
+const defaultKeepMs = 60_000;
 
 export interface TopicOptions {
   /** How long the cluster keeps the messages that this object publishes. Default 60,000. */
   readonly keepMs?: number | undefined;
+  /**
+   * About how much of the quota the topic's messages may use. When this object publishes, it removes the oldest messages beyond
+   * that size. By default there is no limit.
+   */
+  readonly maxBytes?: number | undefined;
 }
 
 export interface SubscribeOptions extends FollowOptions {
@@ -26,7 +34,7 @@ export interface SubscribeOptions extends FollowOptions {
   readonly from?: 'now' | 'oldest' | undefined;
 }
 
-/** Messages in JSON, which all subscribers get in one order. `T` is not checked. */
+/** Messages that all subscribers get in one order. Each is JSON or a Uint8Array. `T` is not checked. */
 export interface Topic<T> {
   /** Resolves when the message is committed. The messages of one client keep the order of its calls, even if it awaits none. */
   publish(data: T): Promise<void>;
@@ -36,30 +44,81 @@ export interface Topic<T> {
   cursor(options?: Pick<CallOptions, 'signal'>): Promise<string>;
 }
 
-/** @throws QuorateError `invalid-argument` */
-export function topic<T = unknown>(db: Client, name: string, options: TopicOptions = {}): Topic<T> {
-  return abortableTopic(db, name, options);
+/** What the adapter for socket.io needs besides the public options. */
+export interface AdapterTerms {
+  /** Aborts the open calls of `publish`, for which `close` of the client would wait. */
+  readonly signal?: AbortSignal;
+  /** Whether messages that are published in one turn of the event loop fail together, if they fit one batch. */
+  readonly failsAsBatch?: boolean;
 }
 
-/** @param abandoned aborts the open calls of `publish`, for which `close` of the client would wait */
-export function abortableTopic<T>(
+export interface AdapterTopic<T> extends Topic<T> {
+  /** Removes the oldest messages if room is short. `publish` does so too, but other keys may grow while the topic is idle. */
+  giveWay(signal: AbortSignal): void;
+}
+
+/** @throws QuorateError `invalid-argument` */
+export function topic<T = unknown>(db: Client, name: string, options: TopicOptions = {}): Topic<T> {
+  checkArguments(db, name, options);
+  return topicOf(db, name, options.keepMs, options.maxBytes, {});
+}
+
+/**
+ * A topic whose oldest messages are removed when the store or its prefix is more than two thirds full.
+ * @throws QuorateError `invalid-argument`
+ */
+export function adapterTopic<T>(
   db: Client,
   name: string,
-  options: TopicOptions,
-  abandoned?: AbortSignal,
-): Topic<T> {
+  keepMs: number | undefined,
+  terms: AdapterTerms = {},
+): AdapterTopic<T> {
+  checkArguments(db, name, { keepMs });
+  return {
+    ...topicOf<T>(db, name, keepMs, 'give-way', terms),
+    giveWay(signal) {
+      // The task gets the same client as `publish`, and so the same trimmer. `close` does not wait for the check.
+      const check = (open: Client) => {
+        trimmerOf(open, keysOf(name), 'give-way').checkIfDue(signal);
+        return Promise.resolve();
+      };
+      db.keepOpen(check).catch(() => undefined);
+    },
+  };
+}
+
+function checkArguments(db: Client, name: string, options: TopicOptions): void {
   must(isObject(db) && 'watch' in db, 'The first argument of topic must be a client.');
   must(
     typeof name === 'string' && /^[^/]{1,200}$/.test(name),
     'The name of a topic must be text of 1 to 200 characters, without a slash.',
   );
-  checkNames('topic', options, ['keepMs']);
-  const { keepMs = 60_000 } = options;
+  checkNames('topic', options, ['keepMs', 'maxBytes']);
+  const { keepMs = defaultKeepMs, maxBytes = 1 } = options;
   must(
     isWholeNumber(keepMs, 1, maxTtlMs),
     'keepMs must be a whole number of milliseconds, from 1 to one year.',
   );
+  must(isWholeNumber(maxBytes, 1), 'maxBytes must be a whole number of bytes, from 1.');
+}
+
+function topicOf<T>(
+  db: Client,
+  name: string,
+  keepMs = defaultKeepMs,
+  sizeLimit: SizeLimit | undefined,
+  { signal: abandoned, failsAsBatch = false }: AdapterTerms,
+): Topic<T> {
   const keys = keysOf(name);
+
+  function publishAndTrim(open: Client, data: T): Promise<void> {
+    const trimmer = sizeLimit === undefined ? undefined : trimmerOf(open, keys, sizeLimit);
+    const terms = { keepMs, trimmer, signal: abandoned, failsAsBatch };
+    const published = publish(open, keys, encodeMessage(data), terms);
+    // Without this wait, a program that closes its client after each message would never remove an old one.
+    if (trimmer) open.keepOpen(() => published.then(() => trimmer.running)).catch(() => undefined);
+    return published;
+  }
 
   function stepsOf({
     after,
@@ -87,9 +146,7 @@ export function abortableTopic<T>(
     async publish(data) {
       // `list.map(news.publish)` passes three arguments.
       must(arguments.length !== 2, 'publish takes only the message. Pass keepMs to topic.');
-      return db.keepOpen((open) =>
-        publish(open, keys, jsonOf(data), { keepMs, signal: abandoned }),
-      );
+      return db.keepOpen((open) => publishAndTrim(open, data));
     },
 
     subscribe(subscription = {}) {

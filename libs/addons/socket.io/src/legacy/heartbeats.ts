@@ -1,7 +1,15 @@
 import { MessageType } from 'socket.io-adapter';
-import type { Envelope } from '../messages.js';
+import type { Envelope, Message } from '../messages.js';
 
 type Signal = MessageType.INITIAL_HEARTBEAT | MessageType.HEARTBEAT | MessageType.ADAPTER_CLOSE;
+
+export function isHeartbeat({ type }: Message): boolean {
+  return (
+    type === MessageType.INITIAL_HEARTBEAT ||
+    type === MessageType.HEARTBEAT ||
+    type === MessageType.ADAPTER_CLOSE
+  );
+}
 
 interface OwnServer {
   readonly heartbeatInterval: number;

@@ -3,7 +3,7 @@ import type { Client } from '@quorate/client';
 import { eventually, listenOnFreePort } from '@quorate/test-kit';
 import { Server, type ServerOptions } from 'socket.io';
 import { io as connectSocket, type Socket } from 'socket.io-client';
-import { expect, onTestFinished } from 'vitest';
+import { expect, onTestFinished, vi } from 'vitest';
 import { type AdapterOptions, createAdapter } from '../index.js';
 
 export interface Replica {
@@ -34,6 +34,15 @@ export async function untilAcquainted(replicas: readonly Replica[], nsp = '/'): 
       expect(await io.of(nsp).adapter.serverCount()).toBe(replicas.length),
     );
   }
+}
+
+/** Holds the client's messages back until the result is called. */
+export function holdWrites(db: Client): () => void {
+  let release!: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  const keepOpen = db.keepOpen.bind(db);
+  vi.spyOn(db, 'keepOpen').mockImplementation((task) => released.then(() => keepOpen(task)));
+  return release;
 }
 
 /** A client that records its events, and never connects again by itself. */

@@ -1,0 +1,74 @@
+// The value of a batch has one of three forms:
+// - `[MESSAGE, ...]` holds messages in JSON.
+// - `{"bytes":[BASE64, ...]}` holds messages that are bytes.
+// - `{"kind":KIND,"parts":COUNT}` stands for one large message, whose content is in keys of its own.
+// Subscribers before release 0.5 read only the first form. For the other forms they report `missed`.
+
+import type { Entry } from '@quorate/client';
+import { checkContent, decodeValue, jsonOf, maxValueBytes } from '@quorate/client/internals';
+import { bufferFromJson, isBatchOfBuffers, isBuffer } from './legacy/buffers.js';
+import { type Kind, LargeMessage, maxMessageBytes, partBytes } from './parts.js';
+
+/** The largest JSON that fits the list of a batch. A larger message is stored in parts. */
+export const maxListedBytes = maxValueBytes - '[]'.length;
+
+/** A message in the form in which it is stored: as an item of a batch's list, or as bytes for its parts. */
+export interface Encoded {
+  readonly kind: Kind;
+  readonly content: string | Uint8Array;
+}
+
+/**
+ * The result is a copy, so the caller may change its data afterwards.
+ * @throws QuorateError `invalid-argument`, `payload-too-large`
+ */
+export function encodeMessage(data: unknown): Encoded {
+  if (!(data instanceof Uint8Array)) return encodeJson(data);
+  checkContent('message', data, maxMessageBytes);
+  const kind = isBuffer(data) ? 'buffer' : 'bytes';
+  if (data.length <= partBytes) {
+    const json = kind === 'buffer' ? JSON.stringify(data) : `"${base64Of(data)}"`;
+    if (json.length <= maxListedBytes) return { kind, content: json };
+  }
+  return { kind, content: new Uint8Array(data) };
+}
+
+function encodeJson(data: unknown): Encoded {
+  const json = jsonOf(data);
+  // A character takes at most three bytes.
+  if (3 * json.length <= maxListedBytes) return { kind: 'json', content: json };
+  const bytes = new TextEncoder().encode(json);
+  checkContent('message', bytes, maxMessageBytes);
+  return { kind: 'json', content: bytes.length <= maxListedBytes ? json : bytes };
+}
+
+function base64Of(bytes: Uint8Array): string {
+  let binary = '';
+  for (const byte of bytes) binary += String.fromCharCode(byte);
+  return btoa(binary);
+}
+
+/** The value of a batch whose messages are all of one kind. */
+export function listOf(kind: Kind, items: readonly string[]): string {
+  const list = `[${items.join(',')}]`;
+  return kind === 'bytes' ? `{"bytes":${list}}` : list;
+}
+
+/**
+ * Returns the messages of a batch. A damaged batch has none, so that it stops no subscriber.
+ * The topic's counter then shows that messages are missing.
+ */
+export function messagesIn(batch: Entry | null): unknown[] {
+  if (batch === null) return [];
+  try {
+    const value = batch.json();
+    if (Array.isArray(value)) {
+      return isBatchOfBuffers(batch.key) ? value.map(bufferFromJson) : value;
+    }
+    const { bytes, kind, parts } = value as { bytes?: string[]; kind: Kind; parts: number };
+    if (bytes !== undefined) return bytes.map((base64) => decodeValue(base64, 'base64'));
+    return parts > 0 ? [new LargeMessage(batch.key, kind, parts)] : [];
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,26 @@
+// Releases before 0.5 store a Buffer as its JSON, `{ type: 'Buffer', data: [1, 2] }`, and give that object to subscribers.
+// A Buffer that fits a batch is still stored so, because subscribers of those releases must be able to read it.
+
+/** The folder, among the batches, of those whose messages are Buffers. */
+export const buffersFolder = 'buffers/';
+
+/** Browsers have no Buffer. */
+const runtime: { Buffer?: typeof Buffer } = globalThis;
+
+export function isBuffer(data: unknown): boolean {
+  return runtime.Buffer?.isBuffer(data) === true;
+}
+
+export function asBuffer(bytes: Uint8Array): Uint8Array {
+  return runtime.Buffer?.from(bytes.buffer, bytes.byteOffset, bytes.length) ?? bytes;
+}
+
+export function isBatchOfBuffers(key: string): boolean {
+  return key.endsWith(`/${buffersFolder}`, key.lastIndexOf('/') + 1);
+}
+
+/** The result also has the two fields of the JSON, which programs for earlier releases may read. */
+export function bufferFromJson({ data }: { data: number[] }): Uint8Array {
+  const fields = { type: { value: 'Buffer' }, data: { value: data } };
+  return Object.defineProperties(asBuffer(Uint8Array.from(data)), fields);
+}

@@ -1,0 +1,212 @@
+import { randomBytes } from 'node:crypto';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { Client, connect, QuorateError } from '@quorate/client';
+import { embed } from '@quorate/embed';
+import { eventually, releasedCheckout } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { oneNode } from '@quorate/test-kit/clusters/one-node';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { topic } from './index.js';
+import { codeOf, contentOf, loseHistory, numbers, read, take } from './test/reading.js';
+
+const newClient = oneNode();
+const releases = [
+  ['0.3', await releasedCheckout('a8feca17')],
+  ['0.4', await releasedCheckout('7766f20a')],
+];
+const parts = 'topics/news/v1/parts/';
+const usedBy = async (db: Client) => (await db.usage('topics/news/')).usedBytes;
+
+/** Comparing large lists item by item would take seconds. */
+const shown = (data: unknown) =>
+  data instanceof Uint8Array
+    ? `${data.constructor.name} ${Buffer.from(data).toString('base64')}`
+    : data;
+
+describe.each([
+  ['changes', () => Promise.resolve()],
+  ['the keys', loseHistory],
+])('a subscriber that reads %s', (_, prepare) => {
+  it('gets bytes, Buffers and large messages as they were published, in order', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    const start = await news.cursor();
+    const messages = [
+      new Uint8Array([0, 255]),
+      new Uint8Array(),
+      { bytes: ['AP8='], parts: 1 },
+      Buffer.from([1, 2]),
+      { type: 'Buffer', data: [3] },
+      new Uint8Array(randomBytes(880_000)),
+      randomBytes(400_000),
+      { text: '€'.repeat(700_000) },
+      'last',
+    ];
+    await Promise.all(messages.map((message) => news.publish(message)));
+    await prepare(db);
+    const events = await take(news, start, messages.length);
+    expect(events.map(contentOf).map(shown)).toEqual(messages.map(shown));
+    expect(await read(news, events.at(-2)!.cursor, 1)).toEqual(['last']);
+  });
+
+  it('gets `missed` for a large message that has lost a part, and continues', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    const start = await news.cursor();
+    await news.publish(new Uint8Array(600_000));
+    await news.publish('next');
+    for await (const { key } of db.list(parts, { limit: 1 })) await db.remove(key);
+    await prepare(db);
+    expect(await read(news, start, 2)).toEqual(['missed', 'next']);
+  });
+});
+
+describe('a large message', () => {
+  it('may have 32 MiB, and gets no small message after it refused', async () => {
+    const news = topic(newClient(), 'news');
+    const start = await news.cursor();
+    await Promise.all([news.publish(new Uint8Array(2 ** 25).fill(65)), news.publish('small')]);
+    const lengths = (await read(news, start, 2)).map((data) => (data as string).length);
+    expect(lengths).toEqual([2 ** 25, 5]);
+  });
+
+  it('is read again after an outage between its parts', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    const start = await news.cursor();
+    await news.publish('x'.repeat(2 ** 20));
+    vi.spyOn(db, 'getBytes').mockRejectedValueOnce(new QuorateError('timeout', 'No answer.'));
+    expect(await read(news, start, 1)).toEqual(['x'.repeat(2 ** 20)]);
+  });
+
+  it('that does not fit the store leaves no part and no gap', async () => {
+    await using node = await embed({ inMemory: true, variables: { QUORATE_QUOTA: '1MiB' } });
+    const news = topic(node.db, 'news');
+    const start = await news.cursor();
+    await expect(news.publish(new Uint8Array(2 ** 21))).rejects.toMatchObject({
+      code: 'quota-exceeded',
+      outcome: 'not-applied',
+    });
+    expect(await node.db.count(parts)).toBe(0);
+    await news.publish('small');
+    expect(await read(news, start, 1)).toEqual(['small']);
+  });
+});
+
+it('bytes that change after the call of publish arrive unchanged', async () => {
+  const news = topic(newClient(), 'news');
+  const start = await news.cursor();
+  const messages = [new Uint8Array(1), Buffer.alloc(600_000)];
+  const calls = messages.map((bytes) => news.publish(bytes));
+  for (const bytes of messages) bytes[0] = 1;
+  await Promise.all(calls);
+  expect((await read(news, start, 2)).map((bytes) => (bytes as Uint8Array)[0])).toEqual([0, 0]);
+});
+
+describe('a refusal fails only the message that caused it', () => {
+  const messages = ['a', 'x'.repeat(200_000), 'b'];
+
+  it('when the store has no room for that message', async () => {
+    await using node = await embed({ inMemory: true, variables: { QUORATE_QUOTA: '128KiB' } });
+    const news = topic(node.db, 'news');
+    const start = await news.cursor();
+    const codes = await Promise.all(messages.map((one) => news.publish(one).catch(codeOf)));
+    expect(codes).toEqual([undefined, 'quota-exceeded', undefined]);
+    expect(await read(news, start, 2)).toEqual(['a', 'b']);
+  });
+
+  it('when a proxy finds that message too large', async () => {
+    const news = topic(newClient(), 'news');
+    const start = await news.cursor();
+    const { txn } = Object.getOwnPropertyDescriptors(Client.prototype);
+    const proxy = vi.spyOn(Client.prototype, 'txn').mockImplementation(function (
+      this: Client,
+      ...args
+    ) {
+      if (JSON.stringify(args[0]).length < 100_000) return txn.value!.apply(this, args);
+      return Promise.reject(new QuorateError('payload-too-large', 'A proxy.', { status: 413 }));
+    });
+    onTestFinished(() => proxy.mockRestore());
+    const codes = await Promise.all(messages.map((one) => news.publish(one).catch(codeOf)));
+    expect(codes).toEqual([undefined, 'payload-too-large', undefined]);
+    expect(await read(news, start, 2)).toEqual(['a', 'b']);
+  });
+});
+
+describe('maxBytes', () => {
+  const maxBytes = 100_000;
+  const message = (i: number) => String(i).padEnd(5000);
+
+  it('removes the oldest messages of all publishers, and a late subscriber learns that', async () => {
+    const parent = newClient();
+    const db = parent.withPrefix('app/');
+    const start = await topic(db, 'news').cursor();
+    const clients = numbers(2).map(() => parent.withPrefix('app/'));
+    for (const i of numbers(100)) {
+      await topic(clients[i % 2]!, 'news', { maxBytes }).publish(message(i));
+      expect(await usedBy(db)).toBeLessThan(1.5 * maxBytes);
+    }
+    await Promise.all(clients.map((client) => client.close()));
+    expect(await usedBy(db)).toBeGreaterThan(0.9 * maxBytes);
+    await loseHistory(db);
+    const kept = await db.count('topics/news/v1/messages/');
+    const newest = numbers(100).slice(-kept).map(message);
+    expect(await read(topic(db, 'news'), start, kept + 1)).toEqual(['missed', ...newest]);
+  });
+
+  it('holds for programs that close their client after one message', async () => {
+    const parent = newClient();
+    for (const i of numbers(30)) {
+      const db = parent.withPrefix('app/');
+      await Promise.all([topic(db, 'news', { maxBytes }).publish(message(i)), db.close()]);
+    }
+    expect(await usedBy(parent.withPrefix('app/'))).toBeLessThan(maxBytes + 1000);
+  });
+
+  it('keeps the newest message even if it is larger, and removes it with its parts later', async () => {
+    const db = newClient();
+    const news = topic(db, 'news', { maxBytes });
+    await news.publish('old');
+    const start = await news.cursor();
+    await news.publish(new Uint8Array(600_000));
+    await eventually(async () => expect(await db.count('topics/news/v1/messages/')).toBe(1));
+    expect((await read(news, start, 1))[0]).toHaveLength(600_000);
+    await news.publish(message(0).repeat(3));
+    await eventually(async () => expect(await db.count(parts)).toBe(0));
+  });
+
+  it('must be a whole number from 1', () => {
+    for (const wrong of [0, 1.5, '1MiB', null]) {
+      const options = { maxBytes: wrong as number };
+      expect(() => topic(newClient(), 'news', options)).toThrow('maxBytes must be');
+    }
+  });
+});
+
+it.each(releases)(
+  'a subscriber of release %s reads JSON and Buffers as before, and gets `missed` for the new kinds',
+  async (_, checkout) => {
+    const load = createRequire(join(checkout, 'package.json'));
+    const older = { ...load('quorate/client'), ...load('quorate/topic') } as {
+      connect: typeof connect;
+      topic: typeof topic;
+    };
+    const cluster = await Cluster.start(HostedNode, 1);
+    onTestFinished(() => cluster[Symbol.asyncDispose]());
+    const { url } = cluster.nodes[0]!;
+    await using db = connect(url);
+    await using olderDb = older.connect(url);
+    const news = topic(db, 'news');
+    const start = await news.cursor();
+    const largest = 'x'.repeat(2 ** 20 - 4);
+    const messages = [Buffer.from([7]), new Uint8Array(1), largest, `${largest}x`, 'last'];
+    await Promise.all(messages.map((message) => news.publish(message)));
+    const json = { type: 'Buffer', data: [7] };
+    const expected = [json, 'missed', largest, 'missed', 'last'];
+    expect(await read(older.topic(olderDb, 'news'), start, 5)).toEqual(expected);
+    const [{ type, data }] = (await read(news, start, 1)) as [typeof json];
+    expect({ type, data }).toEqual(json);
+  },
+);

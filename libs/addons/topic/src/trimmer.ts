@@ -1,0 +1,190 @@
+import type { Client } from '@quorate/client';
+import {
+  isTemporary,
+  kindOf,
+  maxTxnOperations,
+  type RoomShortage,
+  roomShortage,
+  warnOnce,
+} from '@quorate/client/internals';
+import { costOf, partsPrefixOf, type TopicKeys } from './keys.js';
+
+/** A number of bytes that the topic may keep, or `give-way`: it keeps less when the store or its prefix is short of room. */
+export type SizeLimit = number | 'give-way';
+
+/** The next check is due after a client has stored this many bytes, or after this time. */
+const usualInterval = { bytes: 32 * 1024, ms: 1000 };
+/** A trimmer that is dropped only costs an early check. */
+const maxTrimmers = 1000;
+
+/** A batch with its parts. */
+interface Stored {
+  readonly index: number;
+  readonly keys: string[];
+  bytes: number;
+}
+
+type Signal = AbortSignal | undefined;
+
+/**
+ * Removes a topic's oldest batches. The names of batches do not show their age, so it must list all of them.
+ * It therefore checks in the background and at intervals, and slows the publisher only if a check falls behind.
+ */
+export class Trimmer {
+  /** The check that is running. It never rejects. */
+  running: Promise<void> | null = null;
+  #interval = usualInterval;
+  #checkedAt = -Infinity;
+  /** What this client has stored since the last check began. */
+  #uncheckedBytes = 0;
+
+  constructor(
+    private readonly db: Client,
+    private readonly keys: TopicKeys,
+    private readonly limit: SizeLimit,
+  ) {}
+
+  /** Returns the check for which a batch of this size must wait, or null if the batch may be stored at once. */
+  checkBefore(bytes: number): Promise<void> | null {
+    return this.#uncheckedBytes + bytes > this.#interval.bytes ? this.running : null;
+  }
+
+  onStored(bytes: number, signal: Signal): void {
+    this.#uncheckedBytes += bytes;
+    this.checkIfDue(signal);
+  }
+
+  /** Makes room for the next attempt of a batch that the quota or a limit has refused. */
+  onRefused(bytes: number, signal: Signal): void {
+    if (this.limit === 'give-way') this.running ??= this.#check(bytes, signal);
+  }
+
+  checkIfDue(signal: Signal): void {
+    const { bytes, ms } = this.#interval;
+    if (this.#uncheckedBytes < bytes && performance.now() < this.#checkedAt + ms) return;
+    this.running ??= this.#check(0, signal);
+  }
+
+  async #check(refusedBytes: number, signal: Signal): Promise<void> {
+    try {
+      do {
+        this.#uncheckedBytes = 0;
+        this.#checkedAt = performance.now();
+        if (this.limit === 'give-way') await this.#giveWay(refusedBytes, signal);
+        else await this.#trimTo(this.limit, signal);
+        refusedBytes = 0;
+      } while (this.#uncheckedBytes >= this.#interval.bytes);
+    } catch (error) {
+      this.#checkedAt = -Infinity;
+      if (!isTemporary(error) && kindOf(error) !== 'ended') {
+        warnOnce(`The oldest messages in ${this.keys.prefix} were not removed: ${String(error)}`);
+      }
+    }
+    this.running = null;
+  }
+
+  /** The newest batch stays even if it is larger than the limit, because subscribers may have yet to read its parts. */
+  async #trimTo(maxBytes: number, signal: Signal): Promise<void> {
+    this.#interval = intervalAtLimit(maxBytes, 0);
+    const stored = await this.#list(signal);
+    const oldest = oldestOf(stored.slice(0, -1), bytesOf(stored) - maxBytes);
+    await this.#remove(oldest, signal);
+    this.#interval = intervalAtLimit(maxBytes, stored.length - oldest.length);
+  }
+
+  async #giveWay(refusedBytes: number, signal: Signal): Promise<void> {
+    const readShortage = async () =>
+      (await roomShortage(this.db, this.keys.batches, { signal })) ?? shortageFor(refusedBytes);
+    const first = await readShortage();
+    this.#interval = first === null ? usualInterval : intervalAtLimit(first.keepBytes, 0);
+    if (first === null) return;
+    const stored = await this.#list(signal);
+    // Other clients may have added or removed messages meanwhile.
+    const shortage = await readShortage();
+    if (shortage === null) {
+      this.#interval = usualInterval;
+      return;
+    }
+    const { excessBytes, keepBytes } = shortage;
+    // Freeing more than the excess delays the next listing.
+    const wantedBytes = excessBytes + keepBytes;
+    const spareBytes = bytesOf(stored) - keepBytes;
+    const oldest = oldestOf(stored, Math.min(wantedBytes, spareBytes));
+    await this.#remove(oldest, signal);
+    this.#interval =
+      wantedBytes < spareBytes
+        ? usualInterval
+        : intervalAtLimit(keepBytes, stored.length - oldest.length);
+  }
+
+  /** Returns the batches, oldest first. Parts without a batch are left out: they are being written, or expire soon. */
+  async #list(signal: Signal): Promise<Stored[]> {
+    const { db, keys } = this;
+    const byPartsPrefix = new Map<string, Stored>();
+    for await (const { key, index, bytes } of db.list(keys.batches, { keysOnly: true, signal })) {
+      const stored = { index, keys: [key], bytes: costOf(db.prefix + key, bytes) };
+      byPartsPrefix.set(partsPrefixOf(keys, key), stored);
+    }
+    for await (const { key, bytes } of db.list(keys.parts, { keysOnly: true, signal })) {
+      const stored = byPartsPrefix.get(key.slice(0, key.lastIndexOf('/') + 1));
+      if (stored === undefined) continue;
+      stored.keys.push(key);
+      stored.bytes += costOf(db.prefix + key, bytes);
+    }
+    return [...byPartsPrefix.values()].sort((one, other) => one.index - other.index);
+  }
+
+  async #remove(batches: readonly Stored[], signal: Signal): Promise<void> {
+    const removals = batches.flatMap(({ keys }) =>
+      keys.map((key) => ({ type: 'remove', key }) as const),
+    );
+    for (let i = 0; i < removals.length; i += maxTxnOperations) {
+      await this.db.txn({ then: removals.slice(i, i + maxTxnOperations) }, { signal });
+    }
+  }
+}
+
+/** If a batch was refused in a room with a free third, that room has less than three times the batch's size. */
+function shortageFor(refusedBytes: number): RoomShortage | null {
+  if (refusedBytes === 0) return null;
+  return { excessBytes: refusedBytes, keepBytes: (3 * refusedBytes) / 20 };
+}
+
+/**
+ * At its limit, each check lists the topic. So a check is due when the topic may have grown by an eighth,
+ * or after a time in which listing costs at most 1,000 keys a second.
+ */
+function intervalAtLimit(limitBytes: number, batches: number): typeof usualInterval {
+  return { bytes: Math.max(limitBytes / 8, 1), ms: Math.max(usualInterval.ms, batches) };
+}
+
+/** The first batches that together have at least this size, or all batches. */
+function oldestOf(batches: readonly Stored[], bytes: number): Stored[] {
+  const oldest: Stored[] = [];
+  let missingBytes = bytes;
+  for (const batch of batches) {
+    if (missingBytes <= 0) break;
+    oldest.push(batch);
+    missingBytes -= batch.bytes;
+  }
+  return oldest;
+}
+
+function bytesOf(batches: readonly Stored[]): number {
+  return batches.reduce((sum, { bytes }) => sum + bytes, 0);
+}
+
+const trimmersByClient = new WeakMap<Client, Map<string, Trimmer>>();
+
+/** The objects of a client share one trimmer for a topic and a limit, so a new object causes no new listing. */
+export function trimmerOf(db: Client, keys: TopicKeys, limit: SizeLimit): Trimmer {
+  const trimmers = trimmersByClient.get(db) ?? new Map<string, Trimmer>();
+  trimmersByClient.set(db, trimmers);
+  const name = `${keys.prefix}${limit}`;
+  const trimmer = trimmers.get(name) ?? new Trimmer(db, keys, limit);
+  trimmers.delete(name);
+  trimmers.set(name, trimmer);
+  const [longestUnused = ''] = trimmers.keys();
+  if (trimmers.size > maxTrimmers) trimmers.delete(longestUnused);
+  return trimmer;
+}

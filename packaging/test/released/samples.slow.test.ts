@@ -94,6 +94,8 @@ describe.each(releases.filter(({ version }) => version !== '0.2'))(
         write(join(project, 'pages', `${page}.mjs`), code);
       }
       write(join(project, 'package.json'), JSON.stringify({ type: 'module' }));
+      // Vitest reads the settings for decorators from this file.
+      write(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
     });
 
     it('have no type errors in TypeScript', async () => {

@@ -57,6 +57,15 @@ const table = [
   ['libs/contract', only(), inBrowsers],
   ['libs/http', only('contract')],
   ['libs/client', only('contract'), inBrowsers],
+  ...layers('libs/client/src', [
+    ['time'],
+    ['arguments', 'failures'],
+    ['http'],
+    ['routing', 'legacy'],
+    ['keys', 'scope', 'watch'],
+    ['batching', 'coordination', 'limits'],
+    ['direct'],
+  ]),
   [
     'libs/addons',
     only('client', ...addons),

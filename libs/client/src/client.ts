@@ -71,11 +71,11 @@ import type {
   FollowOptions,
   WatchOptions,
 } from './options.js';
-import { maxTimeoutMs } from './time/pause.js';
 import type { Nodes } from './routing/nodes.js';
 import type { Router } from './routing/router.js';
 import { followWithin } from './scope/follow-within.js';
 import { Scope } from './scope/scope.js';
+import { maxTimeoutMs } from './time/pause.js';
 import type { Watched, WatchEvent } from './watch/events.js';
 import { holderStates, keyStates } from './watch/states.js';
 import { Watches } from './watch/watches.js';

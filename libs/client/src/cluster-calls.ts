@@ -7,11 +7,11 @@ import type { Endpoint, HttpRequest, Schema } from './http/endpoint.js';
 import { readQuery, targetOf } from './keys/key-call.js';
 import type { CallOptions, ChangeMembersOptions } from './options.js';
 import type { CallTerms, Effect } from './routing/call.js';
-import { maxTimeoutMs } from './time/pause.js';
 import type { KnownNode } from './routing/known-node.js';
 import type { Nodes } from './routing/nodes.js';
 import { callAlone, nodeRouter, type Router } from './routing/router.js';
 import type { Scope } from './scope/scope.js';
+import { maxTimeoutMs } from './time/pause.js';
 
 /** The short forms, which change something although they are sent with GET. */
 const changingPaths = /^\/(set|remove|join)\b/;

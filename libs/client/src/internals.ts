@@ -50,11 +50,11 @@ export {
 export { type RoomShortage, roomShortage } from './limits/room-shortage.js';
 export { checkPeers } from './peers.js';
 export { Call } from './routing/call.js';
-export { onAbort } from './routing/on-abort.js';
 export { type TimeLimit, timeLimit } from './routing/time-limit.js';
 export { hasNodeFunctions } from './runtime.js';
 export { Deadline, type Terms, withDeadline } from './time/deadline.js';
 export { nextMicrosecond } from './time/next-microsecond.js';
+export { onAbort } from './time/on-abort.js';
 export { maxTimeoutMs, pause, type PauseOptions, waitAtMost } from './time/pause.js';
 export { closestTtl } from './time/ttl.js';
 export { Waiters } from './time/waiters.js';

@@ -4,8 +4,8 @@ import type { HttpRequest, Schema } from '../http/endpoint.js';
 import type { CallTerms, Effect } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Nodes } from '../routing/nodes.js';
-import { onAbort } from '../routing/on-abort.js';
 import { callAlone, type Router } from '../routing/router.js';
+import { onAbort } from '../time/on-abort.js';
 import { now, type Instant } from './instant.js';
 
 const maxStarting = 64;

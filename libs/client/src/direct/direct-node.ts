@@ -2,8 +2,8 @@ import type { BatchFailure, Consistency, FoundValue } from '@quorate/contract';
 import { asQuorateError, QuorateError } from '../error.js';
 import type { Connection, HttpRequest, Schema } from '../http/endpoint.js';
 import { KnownNode } from '../routing/known-node.js';
-import { onAbort } from '../routing/on-abort.js';
 import type { OwnCluster } from '../routing/own-cluster.js';
+import { onAbort } from '../time/on-abort.js';
 
 /** The node in this process. It takes the requests of REST as objects. Their signal aborts when no call waits. */
 export interface OwnNode {

@@ -5,7 +5,7 @@ import {
   maxChannelAgeMs,
   maxChannelRequestBytes,
 } from '@quorate/contract';
-import { onAbort } from '../routing/on-abort.js';
+import { onAbort } from '../time/on-abort.js';
 import { channelDispatcher, type Dispatcher } from './dispatcher.js';
 import type { Tokens } from './tokens.js';
 import { frameOf, MessageReader, opcodes, type Socket, upgrade } from './web-socket.js';

@@ -1,6 +1,6 @@
 import { must, QuorateError } from '../error.js';
 import type { NodeOptions } from '../options.js';
-import { onAbort } from '../routing/on-abort.js';
+import { onAbort } from '../time/on-abort.js';
 
 /** The nodes and the client do not get a new token at the same moment. A refusal that lasts longer is final. */
 const rotationMs = 60_000;

@@ -1,7 +1,7 @@
 // The client's side of a WebSocket (RFC 6455), for text. Neither ready-made client fits: the `WebSocket` of Node.js
 // keeps a process running, and `ws` imports modules of Node.js, which bundles for browsers and edge runtimes refuse.
 
-import { onAbort } from '../routing/on-abort.js';
+import { onAbort } from '../time/on-abort.js';
 import type { Dispatcher } from './dispatcher.js';
 
 /** The members of a `net.Socket` that are used here. */

@@ -1,7 +1,7 @@
 import { isKeptResult } from '@quorate/contract';
 import { abortedError, asQuorateError, QuorateError } from '../error.js';
 import { Deadline, type Terms } from '../time/deadline.js';
-import { onAbort } from './on-abort.js';
+import { onAbort } from '../time/on-abort.js';
 
 export interface CallTerms extends Terms {
   /** How long a healthy node may hold its answer back. Default 0. */

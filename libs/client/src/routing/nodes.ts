@@ -2,9 +2,9 @@ import { QuorateError } from '../error.js';
 import type { Connection } from '../http/endpoint.js';
 import { baseUrl, isEncrypted, isLoopback } from '../http/urls.js';
 import type { ConnectOptions } from '../options.js';
+import { onAbort } from '../time/on-abort.js';
 import { waitAtMost } from '../time/pause.js';
 import { KnownNode } from './known-node.js';
-import { onAbort } from './on-abort.js';
 import { OwnCluster } from './own-cluster.js';
 
 /**

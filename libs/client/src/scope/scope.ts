@@ -3,7 +3,7 @@ import { closedError, hasCode, must } from '../error.js';
 import type { KeyOperation } from '../keys/key-call.js';
 import { checkKey } from '../keys/values.js';
 import type { CallTerms } from '../routing/call.js';
-import { onAbort } from '../routing/on-abort.js';
+import { onAbort } from '../time/on-abort.js';
 import { waitAtMost } from '../time/pause.js';
 
 /** Ends something that a client has started, or waits for its end. */

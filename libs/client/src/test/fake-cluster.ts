@@ -3,7 +3,7 @@ import { seededRandom } from '@quorate/test-kit/properties';
 import { onTestFinished, vi } from 'vitest';
 import { connect } from '../connect.js';
 import type { ConnectOptions } from '../options.js';
-import { onAbort } from '../routing/on-abort.js';
+import { onAbort } from '../time/on-abort.js';
 import { FakeLocks } from './fake-locks.js';
 
 export interface Received {

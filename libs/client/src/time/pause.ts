@@ -1,4 +1,4 @@
-import { onAbort } from '../routing/on-abort.js';
+import { onAbort } from './on-abort.js';
 import { hasNodeFunctions } from '../runtime.js';
 
 /** The longest delay of a timer. */

@@ -1,4 +1,4 @@
-import { onAbort } from '../routing/on-abort.js';
+import { onAbort } from './on-abort.js';
 import { maxTimeoutMs } from './pause.js';
 
 /** Callers that wait for a condition, each with a time limit. Fake timers move that time. */

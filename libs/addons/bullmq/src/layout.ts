@@ -17,6 +17,7 @@ import type { JobState } from 'bullmq';
 //     events/NAME-WEIGHT, events-weight  the events of one transaction, and the sum of all weights
 //     schedulers/ID, schedule/TIME/ID  a job scheduler, and the time of its next job
 //     deduplication/ID, metrics/…, limiter, meta, last-id
+//   PREFIX%reserve                     the reserve of a limited prefix, such as a queue's folder: see steps/reserve.ts
 //   trash/FOLDER                       the queue of a folder whose job was removed
 //   clients/QUEUE/KIND/NAME            a running Worker or QueueEvents, with a TTL
 //   batches, batches/BATCH/…           additions that need several transactions: see tasks/batches.ts
@@ -25,6 +26,11 @@ import type { JobState } from 'bullmq';
 // A job has exactly one ticket, which its record names. The key of a ticket is never used again.
 
 export const root = 'bullmq/v1/';
+
+export const queuesRoot = `${root}queues/`;
+
+/** Follows a limited prefix in the key of its reserve. No escaped name of a queue contains it. */
+export const reserveSuffix = '%reserve';
 
 export const trash = `${root}trash/`;
 
@@ -73,6 +79,23 @@ export function escapedName(queue: string): string {
   return escaped;
 }
 
+/** The folder of the queue that a key belongs to, or undefined. */
+export function queueRootOf(key: string): string | undefined {
+  const end = key.indexOf('/', queuesRoot.length);
+  return key.startsWith(queuesRoot) && end !== -1 ? key.slice(0, end + 1) : undefined;
+}
+
+/** Whether a prefix contains whole queues, but not the keys that all queues share. */
+export function isPrefixOfQueues(prefix: string): boolean {
+  if (queuesRoot.startsWith(prefix)) return prefix.length > root.length;
+  return prefix.startsWith(queuesRoot) && (queueRootOf(prefix) ?? prefix) === prefix;
+}
+
+/** The stream of events in a queue's folder. */
+export function streamIn(queueRoot: string): string {
+  return `${queueRoot}events`;
+}
+
 type Folder =
   | 'jobs'
   | 'data'
@@ -97,9 +120,9 @@ export class Layout {
   /** @param name with BullMQ's prefix */
   constructor(readonly name: string) {
     const escaped = escapedName(name);
-    this.root = `${root}queues/${escaped}/`;
+    this.root = `${queuesRoot}${escaped}/`;
     this.clients = `${root}clients/${escaped}/`;
-    this.events = `${this.root}events`;
+    this.events = streamIn(this.root);
     this.lastId = `${this.root}last-id`;
     this.limiter = `${this.root}limiter`;
     this.meta = `${this.root}meta`;

@@ -1,10 +1,12 @@
 import type { Client } from '@quorate/client';
 import { Layout, trash } from './layout.js';
+import type { EventReader } from './live/event-reader.js';
 import { Lookout } from './live/lookout.js';
 import { QueueAccess } from './queue-access.js';
 import { Lane } from './steps/lane.js';
 import { Store } from './steps/store.js';
 import { Chore } from './tasks/chore.js';
+import { EventEviction } from './tasks/event-eviction.js';
 import { JobNumbers } from './tasks/job-numbers.js';
 import { emptyTrash } from './tasks/sweeps.js';
 import { Upkeep } from './tasks/upkeep.js';
@@ -18,11 +20,14 @@ export interface OpenQueue {
   readonly numbers: JobNumbers;
   readonly lookout: Lookout;
   readonly upkeep: Upkeep;
+  /** The readers of the open instances of QueueEvents. */
+  readonly eventReaders: Set<EventReader>;
 }
 
 /** The queues that a process uses through one client. A queue is forgotten with its last backend. */
 export class OpenQueues {
   readonly emptying: Chore;
+  readonly eviction: EventEviction;
   readonly #store: Store;
   readonly #queues = new Map<string, WeakRef<OpenQueue>>();
   readonly #forgotten = new FinalizationRegistry<string>((name) => {
@@ -33,6 +38,7 @@ export class OpenQueues {
     this.#store = new Store(db);
     const access = this.#newAccess(new Layout(''));
     this.emptying = new Chore(() => emptyTrash(access));
+    this.eviction = new EventEviction(this.#newAccess(new Layout('')));
     this.#store.observers.add((writes) => {
       const isFilled = writes.some(({ type, key }) => type === 'set' && key.startsWith(trash));
       if (isFilled) void this.emptying.request();
@@ -51,6 +57,7 @@ export class OpenQueues {
       numbers: new JobNumbers(background),
       lookout: new Lookout(background),
       upkeep: new Upkeep(background),
+      eventReaders: new Set<EventReader>(),
     };
     this.#queues.set(name, new WeakRef(queue));
     this.#forgotten.register(queue, name);

@@ -1,27 +1,11 @@
-import type { Client } from '@quorate/client';
-import { embed } from '@quorate/embed';
 import { eventually, until } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { warnings } from '@quorate/test-kit/warnings';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { jobs, newProcess } from './test/in-process.js';
+import { fill, smallStore } from './test/small-store.js';
 
 const newClient = oneNode();
-
-async function smallStore(): Promise<Client> {
-  const node = await embed({ inMemory: true, variables: { QUORATE_QUOTA: '1MiB' } });
-  onTestFinished(() => node.close());
-  return node.db;
-}
-
-let fillers = 0;
-
-/** Takes all the room that is left, as logins would. */
-async function fill(db: Client, largest = 256 * 1024): Promise<void> {
-  for (let bytes = largest; bytes >= 1; bytes /= 4) {
-    while (await db.set(`filler/${fillers++}`, ' '.repeat(bytes)).catch(() => null));
-  }
-}
 
 describe('BullMQ in a full store', () => {
   it('refuses add and addBulk whole, and names the queue and the remedy', async () => {
@@ -57,6 +41,26 @@ describe('BullMQ in a full store', () => {
     expect(await newProcess(db).queue.clean(0, 0, 'failed')).toHaveLength(300);
     await queue.add('job', 0);
     await hasCounts({ completed: 301 });
+  });
+
+  it('lets an application upsert its unchanged schedulers when the reserve is used up too', async () => {
+    const db = await smallStore();
+    const schedulers = [{ every: 60_000 }, { pattern: '0 0 1 1 *', tz: 'UTC' }];
+    const upsertAll = (data: string, { queue } = newProcess(db)) =>
+      Promise.all(
+        schedulers.map(async (repeat, i) => {
+          const job = await queue.upsertJobScheduler(`s${i}`, repeat, {
+            data,
+            opts: { attempts: 2 },
+          });
+          return job.id;
+        }),
+      );
+    const ids = await upsertAll('same');
+    await db.set('app/bullmq/v1/reserve', '');
+    await fill(db);
+    expect(await upsertAll('same')).toEqual(ids);
+    await expect(upsertAll('changed')).rejects.toMatchObject({ code: 'quota-exceeded' });
   });
 
   it('keeps a result that does not fit until there is room', async () => {

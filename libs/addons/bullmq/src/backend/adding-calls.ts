@@ -2,9 +2,9 @@ import { QuorateError } from '@quorate/client';
 import type { IQueueBackend, JobJson, JobsOptions, RepeatableOptions } from 'bullmq';
 import { checkSizes, keyOfParent } from '../job-record.js';
 import { Layout } from '../layout.js';
-import { add, type Addition } from '../rules/add.js';
+import { add, type Added, type Addition } from '../rules/add.js';
 import { Refusal, refusals } from '../rules/refusals.js';
-import { upsertScheduler } from '../rules/schedulers.js';
+import { jobOfUnchanged, upsertScheduler } from '../rules/schedulers.js';
 import { isStoreFull } from '../steps/patience.js';
 import { addTogether } from '../tasks/batches.js';
 import { ReadingCalls } from './reading-calls.js';
@@ -25,7 +25,7 @@ export class AddingCalls extends ReadingCalls {
     const additions = entries.map(({ job, jobId }) => additionOf(this.qualifiedName, job, jobId));
     const results = await this.#add(additions, async () => {
       if (additions.some(({ job }) => job.parent)) await this.#checkParents(additions);
-      return addTogether(this.access, additions);
+      return this.#addTogether(additions);
     });
     this.queue.upkeep.afterEvents();
     for (const [i, result] of results.entries()) {
@@ -42,15 +42,15 @@ export class AddingCalls extends ReadingCalls {
       ...additionOf(`${prefix}:${queueName}`, jobData, jobId),
       waitsForChildren: parentKeyOpts.addToWaitingChildren,
     }));
-    const results = await this.#add(additions, () => addTogether(this.access, additions));
+    const results = await this.#add(additions, () => this.#addTogether(additions));
     return results.map((result): [null, string | number] => [
       null,
       typeof result === 'string' ? result : result.code,
     ]);
   }
 
-  /** Applications call this at each start, so it may use the reserve of a full store. */
-  addJobScheduler(
+  /** Applications call this at each start, so it may use a reserve. If even that is too small, an unchanged scheduler keeps its job. */
+  async addJobScheduler(
     id: string,
     next: number,
     data: string,
@@ -59,7 +59,14 @@ export class AddingCalls extends ReadingCalls {
     jobOptions: JobsOptions,
   ): Promise<[string, number]> {
     const scheduler = { id, next, data, opts, repeat };
-    return this.run((queue) => upsertScheduler(queue, scheduler, jobOptions), 'work');
+    try {
+      return await this.run((queue) => upsertScheduler(queue, scheduler, jobOptions), 'work');
+    } catch (error) {
+      const job =
+        isStoreFull(error) && (await this.run((queue) => jobOfUnchanged(queue, scheduler)));
+      if (!job) throw error;
+      return job;
+    }
   }
 
   /** Waits for the jobs that are being added. */
@@ -67,20 +74,26 @@ export class AddingCalls extends ReadingCalls {
     await Promise.all([super.close(force), force || Promise.allSettled(this.#open)]);
   }
 
+  #addTogether(additions: Addition[]): Promise<Added[]> {
+    return this.queues.eviction.withRoom(() => addTogether(this.access, additions));
+  }
+
   async #add<T>(additions: Addition[], store: () => Promise<T>): Promise<T> {
     const numbered = additions.filter(({ isNumbered }) => isNumbered);
-    const result = this.queue.numbers.take(numbered.length).then((first) => {
-      for (const [i, { job }] of numbered.entries()) job.id = String(first + i);
-      return store();
-    });
+    const result = this.queues.eviction
+      .withRoom(() => this.queue.numbers.take(numbered.length))
+      .then((first) => {
+        for (const [i, { job }] of numbered.entries()) job.id = String(first + i);
+        return store();
+      });
     this.#open.add(result);
     try {
       return await result;
     } catch (cause) {
       if (!isStoreFull(cause) || cause.outcome === 'unknown') throw cause;
       const message = `No job was added to '${additions[0]?.queue ?? ''}'. ${cause.message} BullMQ keeps finished jobs until removeOnComplete, removeOnFail or clean removes them.`;
-      const { code, about, retryable, status } = cause;
-      throw new QuorateError(code, message, { about, retryable, status, cause });
+      const { code, about, retryable, status, prefix } = cause;
+      throw new QuorateError(code, message, { about, retryable, status, prefix, cause });
     } finally {
       this.#open.delete(result);
     }

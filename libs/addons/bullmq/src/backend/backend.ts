@@ -45,7 +45,8 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
   forQueue(name: string, prefix = this.prefix): IQueueBackend {
     const key = `${prefix}:${name}`;
     if (this.#siblings.size > 100) this.#siblings.clear();
-    const sibling = this.#siblings.get(key) ?? new Backend(this.queues, name, { prefix }, 'other');
+    const sibling =
+      this.#siblings.get(key) ?? new Backend(this.queues, name, { prefix }, 'sibling');
     this.#siblings.set(key, sibling);
     return sibling;
   }

@@ -14,7 +14,8 @@ import { isStoreFull } from '../steps/patience.js';
 import { weightKeyOf } from '../steps/streams.js';
 import { tidyBatches } from '../tasks/batches.js';
 import { removeTree, removeUnprocessedChildren } from '../tasks/remove-tree.js';
-import { emptyTrash, obliterate, purgeOlder, sweep, trimEvents } from '../tasks/sweeps.js';
+import { emptyTrash, obliterate, purgeOlder, sweep } from '../tasks/sweeps.js';
+import { trimEvents } from '../tasks/trim-events.js';
 import { AddingCalls } from './adding-calls.js';
 
 export interface WithId {
@@ -102,6 +103,7 @@ export class ChangingCalls extends AddingCalls {
     const ids = state ? await purgeOlder(this.access, state, time, limit || Infinity) : [];
     await this.run((queue) => queue.emit('cleaned', { count: ids.length }));
     await this.queues.emptying.done;
+    await this.queues.eviction.evictNow();
     return ids;
   }
 
@@ -181,7 +183,10 @@ export class ChangingCalls extends AddingCalls {
         if (!isStoreFull(cause) || access.patience.timeoutMs !== Infinity) throw cause;
         const message = `A job of '${this.qualifiedName}' waits for room. ${cause.message} Remove finished jobs with clean.`;
         onNoRoom?.();
-        await this.restAfter(new QuorateError(cause.code, message, { cause }), this.ended.signal);
+        await this.restAfter(
+          new QuorateError(cause.code, message, { prefix: cause.prefix, cause }),
+          this.ended.signal,
+        );
       }
     }
   }

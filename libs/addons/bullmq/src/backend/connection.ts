@@ -12,7 +12,8 @@ const reportMs = 10_000;
 /** How long `close` waits for work in the background. */
 const tidyMs = 1000;
 
-export type Role = 'worker' | 'events' | 'other';
+/** A `sibling` serves a flow's jobs in another queue. BullMQ never closes it. */
+export type Role = 'worker' | 'events' | 'other' | 'sibling';
 
 /** The names and the life of a backend. It shares the application's client, which it never closes. */
 export class Connection extends EventEmitter {
@@ -48,8 +49,11 @@ export class Connection extends EventEmitter {
       signal,
       onRetry: (error: unknown) => this.report(error),
     };
-    this.access = role === 'other' ? this.queue.forOthers : this.queue.forWorkers.with(patient);
-    this.#events = new EventReader(this.access);
+    const waits = role === 'worker' || role === 'events';
+    this.access = waits ? this.queue.forWorkers.with(patient) : this.queue.forOthers;
+    this.#events = new EventReader(this.access, (error) => this.report(error));
+    if (role === 'events') this.queue.eventReaders.add(this.#events);
+    if (role !== 'sibling') queues.eviction.useUntil(signal);
     if (role === 'worker') {
       const clientName = this.clientName(options.name ? `:w:${options.name}` : '');
       this.#presence = new Presence(this.access, role, clientName, signal);
@@ -105,13 +109,14 @@ export class Connection extends EventEmitter {
       // By this message, BullMQ knows that the error is no failure of a job.
       this.ended.abort(new QuorateError('closed', 'Connection is closed.', { outcome: 'unknown' }));
       this.access = this.queue.forOthers;
+      this.queue.eventReaders.delete(this.#events);
       this.emit('close');
     }
     return Promise.resolve();
   }
 
   protected async run<T>(step: Step<T>, purpose?: Purpose, access = this.access): Promise<T> {
-    const result = await access.run(step, purpose);
+    const result = await this.queues.eviction.withRoom(() => access.run(step, purpose));
     this.queue.upkeep.afterEvents();
     return result;
   }

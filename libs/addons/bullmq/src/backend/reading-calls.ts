@@ -31,6 +31,8 @@ export class ReadingCalls extends Connection {
     if (job === undefined) answer = [-1, refusals.noJob(this.toKey(id), 'isFinished').message];
     else if (job.state === 'completed') answer = [1, job.returnvalue ?? 'null'];
     else if (job.state === 'failed') answer = [2, job.failedReason ?? ''];
+    // Only `waitUntilFinished` asks for the outcome. If there is none yet, it waits for an event.
+    else if (withOutcome) for (const reader of this.queue.eventReaders) reader.noteWaiter(id);
     return withOutcome ? answer : answer[0];
   }
 

@@ -1,19 +1,38 @@
-import type { Entry, WatchEvent } from '@quorate/client';
+import { type Entry, QuorateError, type WatchEvent } from '@quorate/client';
 import { closedError } from '@quorate/client/internals';
+import { isFinished } from '../job-record.js';
 import type { QueueAccess } from '../queue-access.js';
+import { weightKeyOf } from '../steps/streams.js';
 
 /** An id, and the names and values of the fields in turn. */
 type Event = [id: string, fields: string[]];
+type Fields = Partial<Record<string, unknown>>;
 /** The index of a transaction, and the number of an event in that transaction. An id is both, with a dash between them. */
 type Position = readonly [index: number, number: number];
 
-/** Gives the events of a queue once and in order. After a long outage, it continues with those that are still stored. */
+/** A job that never finishes leaves its id behind, so only this many are remembered. */
+const maxAwaitedJobs = 100_000;
+
+/**
+ * Gives the events of a queue once and in order. After a long outage, it continues with those that are still stored. It then
+ * reports that some may be lost, and ends each `waitUntilFinished` whose event it has missed.
+ */
 export class EventReader {
   #start: Promise<number> | undefined;
   #position: Position | undefined;
   #watch: AsyncGenerator<WatchEvent, void> | undefined;
+  readonly #awaitedJobs = new Set<string>();
 
-  constructor(private readonly access: QueueAccess) {}
+  constructor(
+    private readonly access: QueueAccess,
+    private readonly report: (error: unknown) => void,
+  ) {}
+
+  /** Call this when `waitUntilFinished` begins to wait for the event of a job. */
+  noteWaiter(jobId: string): void {
+    const awaited = this.#awaitedJobs.add(jobId);
+    if (awaited.size > maxAwaitedJobs) awaited.delete(awaited.values().next().value ?? '');
+  }
 
   /** Fixes the index after which events count as new. */
   start(): Promise<number> {
@@ -41,11 +60,61 @@ export class EventReader {
     this.#watch = undefined;
     const { value } = await watch.next();
     if (value === undefined) throw closedError();
-    this.#watch = watch;
-    this.#position = [value.index, Infinity];
-    return entriesIn(value)
+    const entries = entriesIn(value);
+    const events = entries
       .filter((entry) => entry.index >= index)
       .flatMap((entry) => eventsIn(entry).slice(entry.index === index ? number + 1 : 0));
+    for (const [, { event, jobId }] of events) {
+      if (event === 'completed' || event === 'failed') this.#awaitedJobs.delete(String(jobId));
+    }
+    const result = events.map(([id, fields]): Event => [
+      id,
+      Object.entries(fields).flat().map(String),
+    ]);
+    if (value.type === 'reset') {
+      try {
+        await this.#reportIfLost(index, entries[0]);
+        for (const fields of await this.#missedEnds()) result.push([`${value.index}-0`, fields]);
+      } catch (error) {
+        void watch.return();
+        throw error;
+      }
+    }
+    this.#watch = watch;
+    this.#position = [value.index, Infinity];
+    return result;
+  }
+
+  /** Events are removed oldest first. So none is missing if one that was read is still stored, or if the stream has not changed. */
+  async #reportIfLost(readIndex: number, oldestStored: Entry | undefined): Promise<void> {
+    if (readIndex === 0 || (oldestStored?.index ?? Infinity) <= readIndex) return;
+    const { keys } = this.access;
+    const weight = await this.access.call((db, options) =>
+      db.getEntry(weightKeyOf(keys.events), options),
+    );
+    if (weight === null || weight.index <= readIndex) return;
+    const message = `QueueEvents of '${keys.name}' may have missed events, because old events were removed before it read them. It continues with the stored events. Read the jobs for their present state.`;
+    this.report(new QuorateError('history-missing', message));
+  }
+
+  /**
+   * Makes an event for each awaited job that has ended. Its name, such as `completed:ID`, reaches only the listeners of that job.
+   * BullMQ passes the fields of such an event on without parsing them.
+   */
+  async #missedEnds(): Promise<string[][]> {
+    const ids = [...this.#awaitedJobs];
+    const jobs = await Promise.all(ids.map((id) => this.access.job(id)));
+    return ids.flatMap((id, i) => {
+      const job = jobs[i];
+      if (job && !isFinished(job)) return [];
+      this.#awaitedJobs.delete(id);
+      if (job?.state === 'completed') {
+        const result = JSON.parse(job.returnvalue ?? 'null') as string;
+        return [['event', `completed:${id}`, 'returnvalue', result]];
+      }
+      const lost = `Job ${id} was removed, and QueueEvents has missed the event with its outcome. The job may have completed.`;
+      return [['event', `failed:${id}`, 'failedReason', job ? (job.failedReason ?? '') : lost]];
+    });
   }
 }
 
@@ -61,9 +130,6 @@ function entriesIn(event: WatchEvent): Entry[] {
   return event.changes.flatMap((change) => (change.type === 'set' ? [change.entry] : []));
 }
 
-function eventsIn(entry: Entry): Event[] {
-  return (entry.json() as object[]).map((fields, number) => [
-    `${entry.index}-${number}`,
-    Object.entries(fields).flat().map(String),
-  ]);
+function eventsIn(entry: Entry): [id: string, fields: Fields][] {
+  return (entry.json() as Fields[]).map((fields, number) => [`${entry.index}-${number}`, fields]);
 }

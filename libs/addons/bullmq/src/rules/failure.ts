@@ -13,13 +13,14 @@ export interface Failure {
 }
 
 /** A failure must always be stored, so its texts are cut where they would not fit. */
-export function noteFailure({ draft }: QueueDraft, job: JobRecord, failure: Failure = {}): void {
+export function noteFailure(queue: QueueDraft, job: JobRecord, failure: Failure = {}): void {
   const { failedReason, stacktrace } = failure;
+  const isShortOfRoom = queue.draft.isShortOfRoom(queue.keys.root);
   if (failedReason !== undefined) {
     const reason = typeof failedReason === 'string' ? failedReason : JSON.stringify(failedReason);
-    job.failedReason = cut(reason, draft.isShortOfRoom ? shortReasonLength : maxReasonLength);
+    job.failedReason = cut(reason, isShortOfRoom ? shortReasonLength : maxReasonLength);
   }
-  if (stacktrace !== undefined && !draft.isShortOfRoom) job.stacktrace = latestOf(stacktrace);
+  if (stacktrace !== undefined && !isShortOfRoom) job.stacktrace = latestOf(stacktrace);
 }
 
 function latestOf(json: string): string {

@@ -1,5 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { JobSchedulerJobOptions, RepeatableOptions } from 'bullmq';
-import { checkSizes } from '../job-record.js';
+import { checkSizes, isFinished } from '../job-record.js';
 import { store } from './add.js';
 import type { QueueDraft } from './queue-draft.js';
 import { refusals } from './refusals.js';
@@ -47,6 +48,23 @@ export function upsertScheduler(
   scheduler.repeat = { ...given.repeat, offset };
   if (isTaken()) throw every ? refusals.bothTimesTaken() : refusals.timeTaken();
   return [latestJobId(scheduler), schedule(queue, scheduler, jobOptions)];
+}
+
+/** Returns the id and the delay of the scheduler's present job, if it is stored with the given settings and that job has not finished. */
+export function jobOfUnchanged(
+  queue: QueueDraft,
+  given: Omit<Scheduler, 'iterations'>,
+): [string, number] | null {
+  const stored = schedulerOf(queue, given.id);
+  const job = stored && queue.job(latestJobId(stored));
+  if (!job || isFinished(job)) return null;
+  const offset = given.repeat.offset ?? stored.repeat.offset;
+  // JSON drops the fields that are undefined, as it has done for the stored settings.
+  const settings = JSON.stringify([{ ...given.repeat, offset }, given.data, given.opts]);
+  if (!isDeepStrictEqual(JSON.parse(settings), [stored.repeat, stored.data, stored.opts])) {
+    return null;
+  }
+  return [job.id, Math.max(stored.next - queue.now, 0)];
 }
 
 /** Adds the next job when the latest has started. Returns its id; null if another call has done that, or the scheduler is gone. */

@@ -3,14 +3,21 @@ import { root } from '../layout.js';
 import { uniqueName } from '../unique-name.js';
 import type { Draft, Write } from './draft.js';
 import { isStoreFull } from './patience.js';
+import type { Reserve } from './reserve.js';
 import type { Store } from './store.js';
 import { writesOfEvents } from './streams.js';
 
 /** An outage stops this time. A worker that is cut off for longer has lost its jobs anyway. */
 const receiptLifetime = { ttlMs: 10 * 60_000 };
 
-/** An addition never uses the reserve. */
-export type Purpose = 'addition' | 'work' | 'other';
+/**
+ * The purpose of a step says which reserves it may use.
+ * - `addition`: none, so a full store or prefix refuses new jobs.
+ * - `batch`: only the shared reserve. The step turns a stored part into jobs, which must not take the reserve of their queue.
+ * - `work`: all, but it leaves a part of each for cleaning.
+ * - `other`: all.
+ */
+export type Purpose = 'addition' | 'batch' | 'work' | 'other';
 
 /**
  * Sends one transaction at a time. Each transaction replaces a receipt, so its outcome can be found out after an outage of
@@ -29,18 +36,17 @@ export class Committer {
 
   /** Returns false after a conflict. The cache then has the present values. */
   async commit(draft: Draft, purpose: Purpose, options: CallOptions): Promise<boolean> {
-    const { db, cache, reserve } = this.store;
+    const { db, cache } = this.store;
     const isWrite = draft.writes.size + draft.events.size > 0;
     if (!isWrite && draft.conditions.size === 0) return true;
     const receipt = uniqueName();
+    const reserves = isWrite ? await this.#reservesInUse(draft, purpose, options) : [];
     if (isWrite) {
-      if (reserve.needsRefill) await reserve.refill(options);
       draft.get(this.#receipt, 'probably missing');
       draft.set(this.#receipt, receipt, receiptLifetime);
     }
-    const usesReserve = isWrite && reserve.isInUse && purpose !== 'addition';
-    const transaction = { if: [...draft.conditions.values()], then: writesOf(draft, !usesReserve) };
-    if (usesReserve) await reserve.payFor(transaction, purpose === 'work', options);
+    const transaction = { if: [...draft.conditions.values()], then: writesOf(draft, reserves) };
+    for (const reserve of reserves) await reserve.payFor(transaction, purpose === 'work', options);
 
     let result;
     try {
@@ -48,7 +54,10 @@ export class Committer {
     } catch (error) {
       const isUnknown = error instanceof QuorateError && error.outcome === 'unknown';
       if (isWrite && isUnknown) this.#doubted = receipt;
-      if (!isStoreFull(error) || usesReserve || purpose === 'addition') throw error;
+      const reserve = isStoreFull(error) && this.store.reserves.forRefusal(error.prefix);
+      if (!reserve || reserves.includes(reserve) || !mayUse(reserve, purpose)) throw error;
+      // A new reserve must first learn its size.
+      if (reserve.needsRefill) await reserve.refill(options);
       reserve.use();
       return false;
     }
@@ -77,12 +86,25 @@ export class Committer {
     this.#doubted = null;
     return succeeded;
   }
+
+  /** Refills the reserves of a transaction if that is due, and returns those from which it must pay. */
+  async #reservesInUse(draft: Draft, purpose: Purpose, options: CallOptions): Promise<Reserve[]> {
+    const all = this.store.reserves.covering([...draft.writes.keys(), ...draft.events.keys()]);
+    for (const reserve of all) if (reserve.needsRefill) await reserve.refill(options);
+    return all.filter((reserve) => reserve.isInUse && mayUse(reserve, purpose));
+  }
 }
 
-function writesOf(draft: Draft, keepsEvents: boolean): Write[] {
+function mayUse({ prefix }: Reserve, purpose: Purpose): boolean {
+  return purpose === 'batch' ? prefix === '' : purpose !== 'addition';
+}
+
+/** Events are not kept where a reserve is in use. */
+function writesOf(draft: Draft, reservesInUse: readonly Reserve[]): Write[] {
   const writes = [...draft.writes.values()].filter((one) => !('by' in one) || one.by !== 0);
   for (const [stream, events] of draft.events) {
-    writes.push(...writesOfEvents(stream, events, keepsEvents));
+    const isKept = !reservesInUse.some(({ prefix }) => stream.startsWith(prefix));
+    writes.push(...writesOfEvents(stream, events, isKept));
   }
   return writes;
 }

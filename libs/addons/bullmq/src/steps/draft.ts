@@ -8,8 +8,8 @@ export type Write = { readonly key: string } & (
   | { readonly type: 'increment'; readonly by: number }
 );
 
-/** The receipt and the reserve need the rest. */
-const maxParts = maxTxnOperations - 2;
+/** The receipt, the shared reserve and the reserve of a queue need the rest. */
+const maxParts = maxTxnOperations - 3;
 const writesForEachStream = 3;
 /** With the names of its fields, a transaction with this many characters usually fits a channel. */
 const maxSharedCharacters = 40 * 1024;
@@ -31,12 +31,12 @@ export class Draft {
   #characters = 0;
 
   /**
-   * @param isShortOfRoom whether a step should leave out what only helps to debug
+   * @param isShortOfRoom tells whether a step should leave out what only helps to debug, under a prefix
    * @param earlier the earlier steps of the same transaction
    */
   constructor(
     private readonly cache: Cache,
-    readonly isShortOfRoom: boolean,
+    readonly isShortOfRoom: (prefix: string) => boolean,
     private readonly earlier?: Draft,
   ) {
     this.unknownKeys = earlier?.unknownKeys ?? new Set();

@@ -125,7 +125,7 @@ export class Lane {
 
   /** Makes a group of as many steps as fit. */
   #decide(first: Step): Draft {
-    const all = new Draft(this.store.cache, this.store.reserve.isLow);
+    const all = new Draft(this.store.cache, this.store.reserves.isLowFor);
     this.#group = [];
     this.#isShared = false;
     for (const step of this.#waiting.slice(0, first.isAlone ? 1 : maxTxnOperations)) {

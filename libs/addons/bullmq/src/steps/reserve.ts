@@ -1,29 +1,48 @@
 import type { CallOptions, Client, Condition, Lifetime } from '@quorate/client';
 import { isRefusal, keyCosts } from '@quorate/client/internals';
-import { root } from '../layout.js';
+import { readLimits } from '../prefix-limits.js';
 import type { Write } from './draft.js';
 import { isStoreFull } from './patience.js';
 
-const key = `${root}reserve`;
-const fullBytes = 64 * 1024;
-/** Workers leave this much, so that jobs can always be removed. */
-const bytesForCleaning = 8 * 1024;
+const maxBytes = 64 * 1024;
+const minBytes = 8 * 1024;
+/** The reserve of a limited prefix takes this share of the limit, within the two sizes above. */
+const shareOfLimit = 1 / 16;
+/** Workers leave this share of a reserve, so that jobs can always be removed. */
+const shareForCleaning = 1 / 8;
 const refillMs = 1000;
 const refillAfterRefusalMs = 60_000;
 
+export interface PlannedTransaction {
+  readonly if: Condition[];
+  readonly then: Write[];
+}
+
 /**
- * A key that only takes up room. A full store accepts a transaction that does not grow it. So there, each transaction makes this
- * key as much shorter as it needs, or as much longer as it frees. No other writer can take that room in between.
+ * A key that only takes up room. A full store or prefix accepts a transaction that does not grow it. So there, each transaction
+ * shortens this key by the bytes that it needs, or lengthens it by those that it frees. No other writer can take that room
+ * in between.
  */
 export class Reserve {
+  /** Whether transactions must pay from this reserve, because the store or the prefix was full at the last attempt. */
   isInUse = false;
-  #bytes = fullBytes;
+  #fullBytes = maxBytes;
+  #bytes = maxBytes;
   #refillsAt = 0;
 
-  constructor(private readonly db: Client) {}
+  /** @param prefix the limited prefix that contains the key, or '' for the reserve of the whole store */
+  constructor(
+    private readonly db: Client,
+    readonly prefix: string,
+    private readonly key: string,
+  ) {}
+
+  get fullBytes(): number {
+    return this.#fullBytes;
+  }
 
   get isLow(): boolean {
-    return this.isInUse && this.#bytes < fullBytes / 2;
+    return this.isInUse && this.#bytes < this.#fullBytes / 2;
   }
 
   get needsRefill(): boolean {
@@ -35,12 +54,19 @@ export class Reserve {
     this.#refillsAt = performance.now() + refillMs;
   }
 
+  /** Gives the key its full size. If there is no room for that, the reserve is in use afterwards. */
   async refill(options: CallOptions): Promise<void> {
+    const { db, key } = this;
     try {
-      const { value } = await this.db.list(key, { ...options, keysOnly: true }).next();
-      if (value?.bytes !== fullBytes) await this.db.set(key, ' '.repeat(fullBytes), options);
+      if (this.prefix !== '') this.#fullBytes = await this.#sizeForLimit(options);
+      const { value } = await db.list(key, { ...options, keysOnly: true, limit: 1 }).next();
+      this.#bytes = value?.key === key ? value.bytes : 0;
+      if (this.#fullBytes === 0) await db.remove(key, options);
+      else if (this.#bytes !== this.#fullBytes) {
+        await db.set(key, ' '.repeat(this.#fullBytes), options);
+      }
       this.isInUse = false;
-      this.#bytes = fullBytes;
+      this.#bytes = this.#fullBytes;
       this.#refillsAt = Infinity;
     } catch (error) {
       if (isStoreFull(error)) this.use();
@@ -52,22 +78,35 @@ export class Reserve {
 
   /** Adds the change of the reserve to a transaction, unless the reserve is too small. */
   async payFor(
-    transaction: { if: Condition[]; then: Write[] },
+    transaction: PlannedTransaction,
     isForWorker: boolean,
     options: CallOptions,
   ): Promise<void> {
-    const lastWrites = new Map(transaction.then.map((write) => [write.key, write]));
-    const [reserve, ...growths] = await Promise.all([
+    const { key } = this;
+    const writes = transaction.then.filter((write) => write.key.startsWith(this.prefix));
+    const lastWrites = new Map(writes.map((write) => [write.key, write]));
+    // `obliterate` removes the reserve of the queue's folder.
+    if (lastWrites.has(key)) return;
+    const [stored, ...growths] = await Promise.all([
       this.db.getEntry(key, options),
       ...[...lastWrites.values()].map((write) => this.#growthBy(write, options)),
     ]);
-    this.#bytes = reserve?.value.length ?? 0;
+    this.#bytes = stored?.value.length ?? 0;
+    const costOfKey = stored ? 0 : costOf(this.db.prefix + key, { value: '' });
     const growth = growths.reduce((sum, bytes) => sum + bytes, 0);
-    const left = Math.min(this.#bytes - growth, fullBytes);
-    const isTooSmall = growth > 0 && left < (isForWorker ? bytesForCleaning : 0);
-    if (reserve === null || isTooSmall || left === this.#bytes) return;
-    transaction.if.push({ key, index: reserve.index });
+    const left = Math.min(this.#bytes - costOfKey - growth, this.#fullBytes);
+    const least = isForWorker && growth > 0 ? this.#fullBytes * shareForCleaning : 0;
+    if (left < least || left === this.#bytes) return;
+    transaction.if.push(stored ? { key, index: stored.index } : { key, exists: false });
     transaction.then.push({ type: 'set', key, value: ' '.repeat(left) });
+  }
+
+  /** Returns 0 if the limit was removed. */
+  async #sizeForLimit(options: CallOptions): Promise<number> {
+    const { ofQueues } = await readLimits(this.db, options);
+    const limit = ofQueues.find(({ prefix }) => prefix === this.prefix);
+    if (limit === undefined) return 0;
+    return Math.min(Math.max(Math.floor(limit.limitBytes * shareOfLimit), minBytes), maxBytes);
   }
 
   async #growthBy(write: Write, options: CallOptions): Promise<number> {
@@ -80,7 +119,8 @@ export class Reserve {
   }
 }
 
-function costOf(name: string, { value, ttlMs }: { value: string } & Lifetime): number {
+/** The bytes that a key counts towards the quota. */
+export function costOf(name: string, { value, ttlMs }: { value: string } & Lifetime): number {
   const bytes = keyCosts.key + Buffer.byteLength(name) + Buffer.byteLength(value);
   return ttlMs === undefined ? bytes : bytes + keyCosts.lifetime + keyCosts.textUnit * name.length;
 }

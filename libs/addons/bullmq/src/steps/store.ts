@@ -1,18 +1,18 @@
 import type { Client, TransactionResult } from '@quorate/client';
 import { Cache } from './cache.js';
 import type { Write } from './draft.js';
-import { Reserve } from './reserve.js';
+import { Reserves } from './reserves.js';
 
 /** What all lanes on one client share. */
 export class Store {
   readonly cache: Cache;
-  readonly reserve: Reserve;
+  readonly reserves: Reserves;
   /** They hear of a commit before its steps resolve, which a watch does not promise. */
   readonly observers = new Set<(writes: readonly Write[]) => void>();
 
   constructor(readonly db: Client) {
     this.cache = new Cache(db);
-    this.reserve = new Reserve(db);
+    this.reserves = new Reserves(db);
   }
 
   committed(writes: readonly Write[], { index, results }: TransactionResult): void {

@@ -11,6 +11,10 @@ export function weightKeyOf(stream: string): string {
   return `${stream}-weight`;
 }
 
+export function streamOf(key: string): string {
+  return key.slice(0, key.lastIndexOf('/'));
+}
+
 export function weightIn(key: string): number {
   return Number(key.slice(key.lastIndexOf('-') + 1));
 }

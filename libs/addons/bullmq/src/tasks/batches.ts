@@ -1,12 +1,13 @@
 import { QuorateError } from '@quorate/client';
-import { root, sortable } from '../layout.js';
+import { Layout, root, sortable } from '../layout.js';
+import { type QueueLimit, readLimits } from '../prefix-limits.js';
 import { uniqueName } from '../unique-name.js';
 import type { QueueAccess } from '../queue-access.js';
 import { type Added, type Addition, addOneOfMany } from '../rules/add.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import type { Draft } from '../steps/draft.js';
 import { isStoreFull } from '../steps/patience.js';
-import { partsOf, storedForm, type StoredPart } from './parts.js';
+import { bytesOfJobs, partsOf, storedForm, type StoredPart } from './parts.js';
 
 // Jobs that do not fit one transaction are a batch. Its producer first stores all parts, where no worker sees them. One write then
 // commits the batch. After that, each part is replaced by its jobs in a step that any process can run.
@@ -26,6 +27,8 @@ interface Batch {
   readonly queues: readonly string[];
   /** 0 or 1, so that the commit needs no room. */
   readonly committed: number;
+  /** About the room that its jobs need. It is missing if the folders of its queues have no limit. */
+  readonly bytes?: number | undefined;
 }
 
 export type Batches = Record<string, Batch>;
@@ -88,16 +91,27 @@ export async function tidyBatches(access: QueueAccess): Promise<void> {
 async function storeAndCommit(access: QueueAccess, name: string, parts: Addition[][]) {
   const producer = keyOf(name, 'producer');
   const queues = [...new Set(parts.flat().map(({ queue }) => queue))];
+  const { db } = access.store;
+  const { ofQueues } = await access.call(readLimits);
+  const limits = ofQueues.filter(({ prefix }) => queues.some((queue) => isUnder(prefix, queue)));
+  const needs = limits.map((limit) => {
+    const additions = parts.flat().filter(({ queue }) => isUnder(limit.prefix, queue));
+    return { limit, bytes: bytesOfJobs(additions, db.prefix) };
+  });
+  const bytes = needs.length > 0 ? Math.max(...needs.map((need) => need.bytes)) : undefined;
   const checkProducer = (draft: Draft) => {
     if (draft.get(producer) !== null) return;
     const message = 'Storing the jobs has paused for over a minute. No job was added. Try again.';
     throw new QuorateError('timeout', message, { retryable: true });
   };
+  let isBegun = false;
   try {
     await access.run(({ draft }) => {
+      for (const need of needs) checkRoom(draft, need.limit, need.bytes, db.prefix);
       draft.set(producer, '', producerLifetime);
-      setBatch(draft, name, { queues, committed: 0 });
+      setBatch(draft, name, { queues, committed: 0, bytes });
     }, 'addition');
+    isBegun = true;
     for (const [i, part] of parts.entries()) {
       await access.run(({ draft }) => {
         checkProducer(draft);
@@ -111,16 +125,32 @@ async function storeAndCommit(access: QueueAccess, name: string, parts: Addition
     await access.run(({ draft }) => {
       checkProducer(draft);
       draft.remove(producer);
-      setBatch(draft, name, { queues, committed: 1 });
+      setBatch(draft, name, { queues, committed: 1, bytes });
     });
   } catch (error) {
     // The parts may be what has filled the store. After another error, a worker removes them.
-    if (isStoreFull(error)) {
+    if (isStoreFull(error) && isBegun) {
       await access.run(({ draft }) => draft.remove(producer));
       await removeIfGivenUp(access, name);
     }
     throw error;
   }
+}
+
+/** Parts are stored outside the queues' folders, where a limit on these folders cannot refuse them. So this refuses in its place. */
+function checkRoom(draft: Draft, limit: QueueLimit, bytes: number, clientPrefix: string): void {
+  const promisedBytes = Object.values(batchesIn(draft))
+    .filter(({ queues }) => queues.some((queue) => isUnder(limit.prefix, queue)))
+    .reduce((sum, batch) => sum + (batch.bytes ?? 0), 0);
+  const freeBytes = Math.max(limit.limitBytes - limit.usedBytes - promisedBytes, 0);
+  if (bytes <= freeBytes) return;
+  const prefix = clientPrefix + limit.prefix;
+  const message = `The prefix '${prefix}' has ${freeBytes} bytes free, and these jobs need about ${bytes}. Nothing was changed. Remove jobs, or raise the limit: quorate limit set ${prefix} SIZE.`;
+  throw new QuorateError('quota-exceeded', message, { status: 507, prefix });
+}
+
+function isUnder(prefix: string, queue: string): boolean {
+  return new Layout(queue).root.startsWith(prefix);
 }
 
 /** null if another process has added the part. */
@@ -146,7 +176,7 @@ async function addPart(access: QueueAccess, name: string, number: string, keepsR
     return results;
   };
   for (;;) {
-    const results = await access.run(addSome);
+    const results = await access.run(addSome, 'batch');
     if (results !== 'unfinished') return results;
   }
 }

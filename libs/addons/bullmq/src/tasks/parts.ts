@@ -10,6 +10,9 @@ const writesForQueue = 7;
 /** Its record, tickets, hold and number of pending children. */
 const writesForParent = 5;
 
+/** About the size of the events `added` and `waiting`. */
+const bytesOfEvents = 128;
+
 export interface StoredPart {
   /** Of the additions that an earlier step has taken from the part. */
   readonly results: Added[];
@@ -41,6 +44,12 @@ export function storedForm(part: StoredPart, clientPrefix: string): string {
     bytes += spareBytes + (keys + Number(hasOwnData(job))) * (110 + Buffer.byteLength(names));
   }
   return JSON.stringify(part) + ' '.repeat(bytes);
+}
+
+/** At least about the bytes that these jobs and their events take in their queues. */
+export function bytesOfJobs(additions: Addition[], clientPrefix: string): number {
+  const stored = storedForm({ results: [], additions }, clientPrefix);
+  return Buffer.byteLength(stored) + additions.length * bytesOfEvents;
 }
 
 function hasOwnData({ data }: Addition['job']): boolean {

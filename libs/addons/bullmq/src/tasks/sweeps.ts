@@ -1,13 +1,13 @@
 import type { JobState } from 'bullmq';
 import { isFinished, type JobRecord } from '../job-record.js';
-import { Layout, states, trash } from '../layout.js';
+import { Layout, reserveSuffix, states, trash } from '../layout.js';
 import type { QueueAccess } from '../queue-access.js';
 import { isLocked } from '../rules/locks.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import { purge } from '../rules/remove.js';
 import { isLatestOfScheduler } from '../rules/scheduler-record.js';
-import { weightIn, weightKeyOf } from '../steps/streams.js';
-import { oldestEvents } from './oldest-events.js';
+import { weightKeyOf } from '../steps/streams.js';
+import { trimEvents } from './trim-events.js';
 
 // Changes of many jobs. Each job is a step of its own, so workers continue meanwhile, and an interrupted call can be repeated.
 
@@ -76,33 +76,13 @@ export async function obliterate(access: QueueAccess, force: boolean): Promise<v
   for (const state of states) await sweep(access, state, purge);
   await trimEvents(access, 0);
   await access.run(({ draft }) => {
-    for (const key of [keys.meta, keys.limiter, keys.lastId]) draft.remove(key);
+    for (const key of [keys.meta, keys.limiter, keys.lastId, keys.root + reserveSuffix]) {
+      draft.remove(key);
+    }
     for (const key of [weightKeyOf(keys.events), ...states.map((one) => keys.key('counts', one))]) {
       if (draft.get(key) === '0') draft.remove(key);
     }
   });
-}
-
-/** Removes the oldest events, and leaves at least this weight. Returns the removed weight. */
-export async function trimEvents(access: QueueAccess, keptWeight: number): Promise<number> {
-  const stream = access.keys.events;
-  const weightKey = weightKeyOf(stream);
-  const removeIfSurplus = ({ draft }: QueueDraft, key: string) => {
-    const weight = weightIn(key);
-    if (draft.get(key) === null || !draft.isAtLeast(weightKey, keptWeight + weight)) return 0;
-    draft.remove(key);
-    draft.increment(weightKey, -weight);
-    return weight;
-  };
-  let removed = 0;
-  let surplus = ((await access.read<number>(weightKey)) ?? 0) - keptWeight;
-  for await (const events of oldestEvents(access, [stream])) {
-    const old = events.filter(({ key }) => (surplus -= weightIn(key)) >= 0);
-    const steps = old.map(({ key }) => access.run((queue) => removeIfSurplus(queue, key)));
-    for (const weight of await Promise.all(steps)) removed += weight;
-    if (surplus <= 0) break;
-  }
-  return removed;
 }
 
 /** Removes the logs and links of removed jobs. */

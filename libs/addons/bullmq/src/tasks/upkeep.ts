@@ -5,7 +5,7 @@ import type { Meta } from '../rules/queue-draft.js';
 import { weightKeyOf } from '../steps/streams.js';
 import { Chore } from './chore.js';
 import { type Keep, Retention } from './retention.js';
-import { trimEvents } from './sweeps.js';
+import { trimEvents } from './trim-events.js';
 
 const defaultMaxEvents = 10_000;
 /** Jobs that are kept for ever get a warning when they take about this part of the quota. */

@@ -15,16 +15,22 @@ import { createBackend } from '../index.js';
 const options = { connection: {} };
 
 /** BullMQ's classes for one queue, on a client and a cache of their own, as another process would have them. */
-export function newProcess(root: Client, name = 'q') {
+export function newProcess(root: Client, name = 'q', backendFor = createBackend) {
   const db = root.withPrefix('app/');
-  const backend = createBackend(db);
+  const backend = backendFor(db);
   const errors: Error[] = [];
   const queue = new Queue(name, options, backend);
+  const flows = new FlowProducer(options, backend);
+  // A test may leave a call open for ever, and `close` would wait for it.
+  onTestFinished(async () => {
+    await Promise.all([queue, flows].map((one) => one.getBackend().disconnect()));
+  });
   return {
     db,
     queue,
     errors,
-    flows: new FlowProducer(options, backend),
+    flows,
+    backend,
     work: (processor: Processor | null, more?: Partial<WorkerOptions>) => {
       const worker = new Worker(name, processor, { ...options, ...more }, backend);
       worker.on('error', (error) => errors.push(error));

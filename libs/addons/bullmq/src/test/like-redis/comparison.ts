@@ -31,7 +31,8 @@ export async function compare(
   const options = someWorkerOptions(choices);
   const stores = await Promise.all([openRedis(), openQuorate()]);
   // This stops only Date. Timers keep real time.
-  vi.setSystemTime('2030-01-01');
+  // The time is in the past, because times in the future would change the order of jobs in later tests of this process.
+  vi.setSystemTime('2020-01-01');
   const [redis = [], quorate = []] = stores.map((store) =>
     names.map((name) => new DrivenQueue(store, name, options)),
   );

@@ -1,0 +1,36 @@
+import type { CallOptions, Client, PrefixLimitList } from '@quorate/client';
+import { hasCode } from '@quorate/client/internals';
+import { isPrefixOfQueues, queuesRoot } from './layout.js';
+
+/** A limit on a prefix that contains some of the queues. */
+export interface QueueLimit {
+  /** The prefix without that of the client. */
+  readonly prefix: string;
+  readonly usedBytes: number;
+  readonly limitBytes: number;
+}
+
+export interface Limits {
+  readonly ofQueues: QueueLimit[];
+  /** The smallest of the quota and of all limits that affect a queue. undefined if the nodes report none. */
+  readonly smallestBytes: number | undefined;
+}
+
+/** Costs one read that visits no key. */
+export async function readLimits(db: Client, options: CallOptions): Promise<Limits> {
+  let list: PrefixLimitList;
+  try {
+    list = await db.limits(queuesRoot, options);
+  } catch (error) {
+    if (hasCode(error, 'older-member')) return { ofQueues: [], smallestBytes: undefined };
+    throw error;
+  }
+  const ofQueues = list.items.flatMap(({ prefix: fullPrefix, usedBytes, limitBytes }) => {
+    const prefix = fullPrefix.slice(db.prefix.length);
+    return limitBytes !== null && isPrefixOfQueues(prefix)
+      ? [{ prefix, usedBytes, limitBytes }]
+      : [];
+  });
+  const sizes = [list.quota, ...list.items].flatMap(({ limitBytes }) => limitBytes ?? []);
+  return { ofQueues, smallestBytes: sizes.length > 0 ? Math.min(...sizes) : undefined };
+}

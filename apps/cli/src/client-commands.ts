@@ -15,6 +15,7 @@ import {
   showLease,
   unlock,
 } from './commands/leases-and-locks.js';
+import { limitExample, listLimits, removeLimit, setLimit } from './commands/limits.js';
 import { addMember, listMembers, promoteMember, removeMember } from './commands/members.js';
 import { changeFailedJobs, changeJob, listJobs, listQueues } from './commands/queues.js';
 import { increment, txn } from './commands/transactions.js';
@@ -62,6 +63,10 @@ The lock is held until the command and its child processes have ended. The exit 
 --wait has passed. If the lock is lost, these processes get SIGTERM and soon SIGKILL, and the exit code is 5. The command
 receives QUORATE_FENCING_TOKEN, and QUORATE_FENCE for the option --fence of writes.`;
 
+const limitHelp = `
+A size is written like 40MiB, 40MB or 60%. A percentage is a share of the quota. A number alone means bytes.
+Writes that would take the keys above the limit are refused. No key is removed.`;
+
 const ttlOption = new Option(
   '--ttl <time>',
   'remove the key after this time, such as 30s or 7d',
@@ -79,6 +84,7 @@ const fenceOption = new Option(
 /** Adds the commands that send requests to a cluster. */
 export function addClientCommands(program: Command, withClient: WithClient): void {
   addKeyCommands(program, withClient);
+  addLimitCommands(program, withClient);
   addMemberCommands(program, withClient);
   program
     .command('status')
@@ -146,7 +152,7 @@ function addKeyCommands(program: Command, withClient: WithClient): void {
     .action(withClient(list));
   program
     .command('usage [prefix]')
-    .description('print what fills the store: the largest folders and keys')
+    .description('print what fills the store: the largest folders and keys, and the limits')
     .option('--top <number>', 'how many of each, up to 100 (default: 10)', topIn)
     .action(withClient(usage));
   program
@@ -167,6 +173,28 @@ function addKeyCommands(program: Command, withClient: WithClient): void {
     )
     .addHelpText('after', importHelp)
     .action(withClient(importKeys));
+}
+
+function addLimitCommands(program: Command, withClient: WithClient): void {
+  const limit = program
+    .command('limit')
+    .description('set, list or remove the limits on the size of prefixes')
+    .showHelpAfterError('`quorate limit --help` explains set, list and remove.');
+  limit
+    // A shell passes `40 MiB` as two arguments.
+    .command('set <prefix> <size...>')
+    .description('limit the keys with a prefix, or change their limit; needs the role operator')
+    .addHelpText('after', limitHelp)
+    .showHelpAfterError(limitExample)
+    .action(withClient(setLimit));
+  limit
+    .command('list [prefix]')
+    .description('print the limits and their use: all, or those above, at and below a prefix')
+    .action(withClient(listLimits));
+  limit
+    .command('remove <prefix>')
+    .description('remove a limit, and keep its keys; needs the role operator')
+    .action(withClient(removeLimit));
 }
 
 function addMemberCommands(program: Command, withClient: WithClient): void {

@@ -19,6 +19,7 @@ it.each([
   ['quorate snapshot --s', '--stale'],
   ['quorate set a --if', '--if-index --if-absent'],
   ['quorate leases ', 'grant renew revoke show'],
+  ['quorate limit ', 'set list remove'],
   ['quorate lock a --w', '--wait'],
   ['quorate members ', 'add remove promote'],
   ['quorate members add n4 --l', '--learner'],

@@ -85,3 +85,15 @@ it('`status` names the member that sets the quota of an almost full store', asyn
   await quorateAt(url, ['set', 'a', 'x'.repeat(8000)]);
   expect((await quorateAt(url, ['status'])).errors).toContain('give n1 more memory');
 });
+
+it('`status` names the largest folder of an almost full store, also without a quorum', async () => {
+  await using cluster = await Cluster.start(HostedNode, 2, { QUORATE_QUOTA: '10kB' });
+  const [n1, n2] = cluster.nodes as [HostedNode, HostedNode];
+  await quorateAt(n1.url, ['set', 'logins/a', 'x']);
+  await quorateAt(n1.url, ['set', 'jobs/a', 'x'.repeat(8000)]);
+  await quorateAt(n1.url, ['get', 'jobs/a']);
+  await n2.stop();
+  expect((await quorateAt(n1.url, ['status', '--timeout=1s'])).errors).toContain(
+    "of 9.8 KiB. Its largest folder is 'jobs/', with 7.9 KiB.",
+  );
+});

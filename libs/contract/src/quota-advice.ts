@@ -1,7 +1,19 @@
-import type { QuotaCause } from './node.js';
+import type { QuotaCause, QuotaStatus } from './node.js';
+import { sizeText } from './size-text.js';
+import type { Folder } from './usage.js';
 
 /** The share of the quota or of a limit from which a store or a prefix counts as almost full. */
 export const almostFullFrom = 0.8;
+
+/** The used share of the quota or of a limit. Infinity if there are keys under a limit of 0. */
+export function usedShare({ usedBytes, limitBytes }: QuotaStatus): number {
+  return limitBytes === null || usedBytes === 0 ? 0 : usedBytes / limitBytes;
+}
+
+/** Follows a warning about the store. */
+export function largestFolderText({ prefix, usedBytes }: Folder): string {
+  return `Its largest folder is '${prefix}', with ${sizeText(usedBytes)}.`;
+}
 
 /** Names the members that set the quota, and says how to raise it. Older nodes report no cause. */
 export function quotaAdvice(cause: QuotaCause | undefined): string {

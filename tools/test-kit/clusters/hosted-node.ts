@@ -18,14 +18,16 @@ import { ClusterNode } from './cluster-node.js';
 export class HostedNode extends ClusterNode {
   /** The states for the next start. */
   states: NonNullable<EmbedOptions['states']> = {};
+  /** The option `limits` for the next start. */
+  prefixLimits: NonNullable<Config['prefixLimits']> = new Map();
   server = serve();
   #running: RunningNode | null = null;
   #output: string[] = [];
 
   async start(env: NodeJS.ProcessEnv = {}): Promise<void> {
-    const { server, states } = this;
+    const { server, states, prefixLimits } = this;
     this.#running = await this.run(env, (config, log) =>
-      startNode(config, log, { server, states }),
+      startNode({ ...config, prefixLimits }, log, { server, states }),
     );
   }
 

@@ -1,18 +1,24 @@
-import { QuorateError } from '@quorate/client';
+import { type Client, QuorateError } from '@quorate/client';
 import {
   almostFullFrom,
+  largestFolderText,
   quotaAdvice,
   shortMemberAdvice,
   sizeText,
   StateList,
+  usedShare,
   type Member,
   type NodeStatus,
+  type QuotaStatus,
   type TokenCheck,
 } from '@quorate/contract';
 import { show, showChange, type Context } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { olderNodeExplainsWait } from '../legacy/index.js';
 import { table } from '../output.js';
+
+/** The status is complete without the largest folder, so it does not wait long for it. */
+const folderTimeoutMs = 5000;
 
 /** A member with its status, or with the error if it does not answer. */
 type Report = { readonly member: Member } & (
@@ -33,7 +39,7 @@ export async function status(context: Context): Promise<void> {
   const statuses = reports.flatMap((report) => ('status' in report ? [report.status] : []));
   const advice = new Set([
     ...reports.flatMap(adviceOn),
-    ...memoryAdvice(statuses),
+    ...(await memoryAdvice(context.client, statuses)),
     ...tokenAdvice(statuses),
   ]);
   for (const text of advice) context.printError(`${text}\n`);
@@ -72,11 +78,28 @@ function adviceOn(report: Report): readonly string[] {
 }
 
 /** As the member that has applied the most reports it. */
-function memoryAdvice(statuses: readonly NodeStatus[]): string[] {
+async function memoryAdvice(client: Client, statuses: readonly NodeStatus[]): Promise<string[]> {
   const [newest] = statuses.toSorted((one, other) => other.appliedIndex - one.appliedIndex);
-  const { usedBytes = 0, limitBytes, cause, shortMembers = [] } = newest?.quota ?? {};
-  const matters = cause?.kind === 'heap' || usedBytes >= almostFullFrom * (limitBytes ?? Infinity);
-  return [...(matters ? [quotaAdvice(cause)] : []), ...shortMembers.map(shortMemberAdvice)];
+  const quota = newest?.quota;
+  if (!quota) return [];
+  const { cause, shortMembers = [] } = quota;
+  const isAlmostFull = usedShare(quota) >= almostFullFrom;
+  return [
+    ...(isAlmostFull ? [await storeWarning(client, quota)] : []),
+    ...(isAlmostFull || cause?.kind === 'heap' ? [quotaAdvice(cause)] : []),
+    ...shortMembers.map(shortMemberAdvice),
+  ];
+}
+
+/** Names no folder if the token is limited or the node is too old. A local read needs no quorum. */
+async function storeWarning(client: Client, quota: QuotaStatus): Promise<string> {
+  const options = { limit: 1, consistency: 'local', timeoutMs: folderTimeoutMs } as const;
+  const folder = (await client.usage('', options).catch(() => null))?.largestFolders[0];
+  return [
+    `The store uses ${sizeText(quota.usedBytes)} of ${sizeText(quota.limitBytes ?? 0)}.`,
+    ...(folder ? [largestFolderText(folder)] : []),
+    'A full store refuses writes that add data. Remove keys, or limit a prefix with `quorate limit set`.',
+  ].join(' ');
 }
 
 function row(report: Report): readonly string[] {

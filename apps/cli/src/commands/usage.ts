@@ -3,6 +3,7 @@ import { printable } from '@quorate/transfer';
 import { type Context, show } from '../context.js';
 import { CommandError, exitCodes, hasCode } from '../errors.js';
 import { keyCount, table } from '../output.js';
+import { limitTable } from './limits.js';
 
 const partNames: Readonly<Record<keyof QuotaParts, string>> = {
   keys: 'keys',
@@ -26,6 +27,7 @@ export async function usage(
   });
   const total = `${printable(prefix)}: ${sizeText(found.usedBytes)} in ${keyCount(found.keys)}`;
   const sections = [prefix === '' ? quotaTable(found) : total];
+  if (found.limits?.length) sections.push(limitTable(found.limits));
   if (found.largestFolders.length > 0) sections.push(folderTable(found));
   if (found.largestKeys.length > 0) sections.push(keyTable(found));
   await show(context, found, sections.join('\n\n'));

@@ -1,9 +1,10 @@
 import {
   almostFullFrom,
+  largestFolderText,
   prefixAdvice,
   quotaAdvice,
-  type QuotaStatus,
   sizeText,
+  usedShare,
 } from '@quorate/contract';
 import type { KvStateMachine } from '@quorate/kv';
 import type { UsageService } from '@quorate/services';
@@ -31,7 +32,9 @@ export class RoomWarnings {
     const almostFull = [
       ...store.store.limits.list(),
       { prefix: wholeStore, ...store.quota },
-    ].filter((room) => shareOf(room) >= (before.has(room.prefix) ? relievedBelow : almostFullFrom));
+    ].filter(
+      (room) => usedShare(room) >= (before.has(room.prefix) ? relievedBelow : almostFullFrom),
+    );
     this.#warned = new Set(almostFull.map(({ prefix }) => prefix));
     for (const room of almostFull.filter(({ prefix }) => !before.has(prefix))) {
       const { prefix, usedBytes, limitBytes } = room;
@@ -48,11 +51,6 @@ export class RoomWarnings {
   async #largestFolder(): Promise<string> {
     const query = { limit: 1, consistency: 'local', forward: false } as const;
     const folder = (await this.usage.usage(query).catch(() => null))?.largestFolders[0];
-    if (folder === undefined) return '';
-    return `Its largest folder is '${folder.prefix}', with ${sizeText(folder.usedBytes)}. `;
+    return folder === undefined ? '' : `${largestFolderText(folder)} `;
   }
-}
-
-function shareOf({ usedBytes, limitBytes }: QuotaStatus): number {
-  return limitBytes === null || usedBytes === 0 ? 0 : usedBytes / limitBytes;
 }

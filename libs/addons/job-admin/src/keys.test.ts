@@ -1,3 +1,5 @@
+import { Layout as BullmqLayout } from '@quorate/bullmq/internals';
+import { Layout, pendingFolders } from '@quorate/queue/internals';
 import { expect, it } from 'vitest';
 import { isQueueKey, queueOfKey } from './keys.js';
 
@@ -13,4 +15,19 @@ it.each([
 it("tells the keys of queues from an application's similar keys", () => {
   const keys = ['queues/mail', 'queues/mail/v1/settings', 'bullmq/url', 'bullmq/v1/reserve'];
   expect(keys.filter(isQueueKey)).toEqual(['bullmq/v1/reserve']);
+});
+
+it('finds the queue of the keys that both layouts make', () => {
+  const [own, bullmq] = [new Layout('mail'), new BullmqLayout('bull:a/b%')];
+  const folders = [...pendingFolders, 'running', 'jobs', 'failed', 'workers'] as const;
+  for (const key of [own.notificationKey, ...folders.map((folder) => own.key(folder, '1'))]) {
+    expect(queueOfKey(key)).toEqual({
+      kind: 'quorate',
+      prefix: '',
+      name: own.name,
+      root: own.root,
+    });
+  }
+  const { name, root } = bullmq;
+  expect(queueOfKey(bullmq.key('jobs', '1'))).toEqual({ kind: 'bullmq', prefix: '', name, root });
 });

@@ -1,10 +1,11 @@
-// Recognises the keys that the two files `layout.ts` describe. It imports nothing, so a page can load it first.
+// Recognises the keys that the two files `layout.ts` describe. It does not import those files, because the first script of the
+// dashboard needs this one and must stay small. A test compares the patterns with the layouts.
 
-const ofQuorate =
+const quoratePattern =
   /queues\/([^/]+)\/v1\/(?=bell$|(?:jobs|waiting|delayed|stalled|running|failed|workers)\/)/;
-const ofBullmq = /bullmq\/v1\/(?:queues\/((?:[^/%]|%25|%2F)+)\/)?/;
+const bullmqPattern = /bullmq\/v1\/(?:queues\/((?:[^/%]|%25|%2F)+)\/)?/;
 /** The first match counts, because the id of a job can look like a key. */
-const ofEither = new RegExp(`${ofQuorate.source}|${ofBullmq.source}`);
+const eitherPattern = new RegExp(`${quoratePattern.source}|${bullmqPattern.source}`);
 
 export interface QueueAddress {
   readonly kind: 'quorate' | 'bullmq';
@@ -21,12 +22,12 @@ export interface FoundQueue extends QueueAddress {
 
 /** Whether a key or a lock belongs to `quorate/queue` or to BullMQ, under any prefix of a client. */
 export function isQueueKey(key: string): boolean {
-  return ofEither.test(key);
+  return eitherPattern.test(key);
 }
 
-/** null also for the keys that BullMQ's queues share. */
+/** Returns the queue to which a key belongs. Returns null for other keys, and for those that all of BullMQ's queues share. */
 export function queueOfKey(key: string): FoundQueue | null {
-  const match = ofEither.exec(key);
+  const match = eitherPattern.exec(key);
   if (match === null) return null;
   const [start, name, escapedName] = match;
   const prefix = key.slice(0, match.index);

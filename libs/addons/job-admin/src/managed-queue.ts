@@ -11,7 +11,7 @@ import {
 import type { QueueAddress } from './keys.js';
 import type { Reading } from './search.js';
 
-/** The data of each job may have 1 MiB. */
+/** A page is short, because the data of each job may have 1 MiB. */
 const pageLength = 20;
 const changesAtOnce = 100;
 
@@ -19,11 +19,11 @@ const changesAtOnce = 100;
 export type JobChange = 'retry' | 'remove' | 'cancel' | 'run';
 
 export interface ListedJob extends Omit<StoredJob, 'lock'> {
-  /** Also of a waiting job. */
+  /** When a delayed job is due, or when a waiting job was added, in milliseconds since 1970. */
   readonly dueAt?: number;
-  /** Of a running job: the host and the process. null if the worker has lost its lock. */
+  /** For a running job, the host and the process of its worker. It is null if the worker has lost its lock. */
   readonly worker?: string | null;
-  /** With this, a change needs no search. */
+  /** The key of the job's ticket or failure. Pass it to `change`, which then needs no search for the job. */
   readonly cursor: string;
 }
 
@@ -74,7 +74,7 @@ export class ManagedQueue {
     const layout = this.#layout;
     const dueNow = ({ data, status }: JobKeys) => {
       const { attempts } = this.#stored.describeStatus(status);
-      return [...layout.putJob(ticketAfter(0, id, attempts), data.text()), layout.ring()];
+      return [...layout.putJob(ticketAfter(0, id, attempts), data.text()), layout.notify()];
     };
     const how =
       change === 'run'
@@ -83,7 +83,7 @@ export class ManagedQueue {
     return changeJob(this.#db, layout, { id, lastKey: cursor, ...how });
   }
 
-  /** Changes the jobs that had failed before the call. After each step, and before an error, yields how many are changed. */
+  /** Changes the jobs that had failed before the call. Yields the total so far after each portion, also before it throws an error. */
   async *changeFailed(change: 'retry' | 'remove'): AsyncGenerator<number, void> {
     let changed = 0;
     for await (const ids of this.#failedIds()) {
@@ -96,10 +96,10 @@ export class ManagedQueue {
     }
   }
 
-  /** Ends also while jobs keep failing. */
+  /** Yields the ids in portions. It leaves out jobs that fail after its start, so it ends even while jobs keep failing. */
   async *#failedIds(): AsyncGenerator<string[], void> {
     const [db, layout] = [this.#db, this.#layout];
-    const start = await db.txn({ then: [{ type: 'get', key: layout.bell }] });
+    const start = await db.txn({ then: [{ type: 'get', key: layout.notificationKey }] });
     const ids: string[] = [];
     for await (const { key, index } of db.list(layout.key('failed'), { keysOnly: true })) {
       if (index <= start.index && ids.push(layout.idIn(key)) === changesAtOnce) yield ids.splice(0);
@@ -122,7 +122,9 @@ export class ManagedQueue {
       cursor: status.key,
     };
     if (job.state === 'waiting') {
-      return [{ ...job, dueAt: Math.floor(Number(layout.ticketIn(status.key).place) / 1000) }];
+      return [
+        { ...job, dueAt: Math.floor(Number(layout.ticketIn(status.key).timeOrWorker) / 1000) },
+      ];
     }
     if (lock === undefined) return [job];
     const holder = await db.holder(lock, reading);
@@ -130,7 +132,7 @@ export class ManagedQueue {
   }
 }
 
-/** A worker in a browser names no process. */
+/** Describes the process that the value of a worker's lock names. A worker in a browser names none. */
 function processIn(value: string): string {
   const named = unlessDamaged(() => JSON.parse(value) as { host?: string; pid: number });
   return named ? `${named.host ?? 'an unknown host'}, process ${named.pid}` : 'an unknown host';

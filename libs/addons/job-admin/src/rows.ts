@@ -6,12 +6,12 @@ import { Layout, pendingFolders, StoredJobs } from '@quorate/queue/internals';
 import type { QueueAddress } from './keys.js';
 import type { Reading } from './search.js';
 
-/** The first job of each priority costs a request. */
+/** The search for the oldest job examines only this many priorities, because each costs a request. */
 const maxPriorities = 10;
 const maxWorkers = 1000;
 
 interface Figures extends Readonly<Record<JobState, number>> {
-  /** null if the client cannot read them. */
+  /** The number of running workers; null if the client cannot read it. */
   readonly workers: number | null;
   /** The earliest time at which a waiting or delayed job was or will be due, in milliseconds since 1970; null without such a job. */
   readonly firstDueAt: number | null;
@@ -52,7 +52,7 @@ async function readFigures(db: Client, name: string, reading: Reading): Promise<
   ]);
   const folders = counts.waiting + counts.delayed > 0 ? pendingFolders : [];
   const firsts = await Promise.all(folders.map((folder) => first(db, layout.key(folder), reading)));
-  const times = firsts.flat().map((key) => Number(layout.ticketIn(key).place) / 1000);
+  const times = firsts.flat().map((key) => Number(layout.ticketIn(key).timeOrWorker) / 1000);
   return { ...counts, workers: locks?.items.length ?? null, firstDueAt: earliest(times) };
 }
 
@@ -76,7 +76,7 @@ async function readBullmqFigures(db: Client, name: string, reading: Reading): Pr
   return { waiting, delayed: delayed + parents, running, failed, workers, firstDueAt };
 }
 
-/** The oldest of the jobs that were put in front, the oldest of those that were put behind, and the first of each priority. */
+/** The tickets that may be the oldest: that of the jobs added with `lifo`, that of the other waiting jobs, and one for each priority. */
 async function oldestReadyTickets(db: Client, layout: BullmqLayout, reading: Reading) {
   const [waiting, prioritized] = [layout.tickets('waiting'), layout.tickets('prioritized')];
   const tickets = [
@@ -88,13 +88,13 @@ async function oldestReadyTickets(db: Client, layout: BullmqLayout, reading: Rea
     const [ticket] = await first(db, prioritized, { ...reading, after });
     if (ticket === undefined) break;
     tickets.push(ticket);
-    // The dot follows the hyphen, so this skips the rest of a priority.
+    // A dot sorts right after a hyphen, so this skips the rest of a priority.
     after = `${ticket.slice(0, ticket.indexOf('-', prioritized.length))}.`;
   }
   return tickets;
 }
 
-/** One key or none. */
+/** Returns a list with the first key under the prefix, or an empty list. */
 async function first(db: Client, prefix: string, options: ListOptions): Promise<string[]> {
   const { value } = await db.list(prefix, { ...options, limit: 1, keysOnly: true }).next();
   return value ? [value.key] : [];

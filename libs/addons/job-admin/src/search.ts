@@ -5,9 +5,10 @@ import { type FoundQueue, queueOfKey } from './keys.js';
 
 export type Reading = Pick<ReadOptions, 'consistency'>;
 
+/** Every key of a queue of either kind contains this text. */
 const partOfAllRoots = 'queues/';
 const maxQueues = 200;
-/** For each prefix. A request ends after a large queue, or after `keysInRequest` other keys. */
+/** The most requests for one prefix. A request ends after a large queue, or after `keysInRequest` other keys. */
 const maxRequests = 300;
 const keysInRequest = 10_000;
 const matchesInRequest = 200;
@@ -31,7 +32,7 @@ export async function findQueues(
   const found = new Map<string, FoundQueue>();
   let requests = 0;
 
-  /** Returns whether it has reached the end. */
+  /** Returns whether it has examined the whole prefix. */
   async function search(prefix: string): Promise<boolean> {
     let after: string | undefined;
     for (let left = maxRequests; left > 0; left--) {
@@ -45,7 +46,7 @@ export async function findQueues(
         found.set(queue.root, queue);
       }
       if (next === null) return true;
-      // `0` follows the slash, so this skips the rest of a queue.
+      // `0` sorts right after a slash, so this skips the rest of a queue.
       after = queueOfKey(next)?.root.replace(/\/$/, '0') ?? next;
     }
     return false;
@@ -55,7 +56,7 @@ export async function findQueues(
   for (const prefix of prefixes) {
     if (await search(prefix)) continue;
     isComplete = false;
-    // The queues of a client with exactly this prefix are found among any number of other keys.
+    // However many other keys there are, still find the queues of a client that has exactly this prefix.
     await search(`${prefix}bullmq/`);
     await search(`${prefix}queues/`);
   }
@@ -100,7 +101,7 @@ async function readCandidates(db: Client, range: Range) {
   }
 }
 
-/** The client of an embedded node has no `request`. */
+/** Does the work of `readCandidates` for the client of an embedded node, which cannot use `request`. */
 async function listCandidates(db: Client, { prefix, ...options }: Range) {
   const keys: string[] = [];
   let examined = 0;

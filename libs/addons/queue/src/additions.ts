@@ -1,6 +1,6 @@
 import type { Client, Condition, Operation } from '@quorate/client';
 import { type Deadline, warnOnce } from '@quorate/client/internals';
-import { Groups } from './groups.js';
+import { TransactionBatcher } from './transaction-batcher.js';
 import { type Layout, mayHaveFailed } from './layout.js';
 import { StoredJobs } from './stored-jobs.js';
 import { withinTimeLimit } from './time-limit.js';
@@ -9,7 +9,7 @@ export interface AddResult {
   readonly id: string;
   /** False if the queue already has a job with this id. */
   readonly added: boolean;
-  /** Only if nothing was added: whether the job with this id has failed. It then keeps the id until you retry or remove it. */
+  /** Whether the job that already has this id has failed. A failed job keeps its id until you retry or remove it. Only set if nothing was added. */
   readonly hasFailed?: boolean;
 }
 
@@ -19,21 +19,27 @@ interface NewJob {
   readonly writes: readonly Operation[];
 }
 
-/** All queues of a client share the pace and its limit, because an application may call `queue` for each job. */
-const groupsByClient = new WeakMap<Client, Groups>();
+/** All queues of a client share one batcher and its limits, because an application may call `queue` anew for each job. */
+const batchersByClient = new WeakMap<Client, TransactionBatcher>();
 
 export async function addJob(
   db: Client,
   { layout, id, writes }: NewJob,
   conditions: readonly Condition[] = [],
 ): Promise<AddResult> {
-  const groups = groupsByClient.get(db) ?? new Groups(db, { timeoutMs: db.timeoutMs });
-  groupsByClient.set(db, groups);
-  const step = { job: layout.key('jobs', id), if: conditions, then: writes, ring: layout.ring() };
-  return { id, added: await groups.run(step) };
+  const batcher =
+    batchersByClient.get(db) ?? new TransactionBatcher(db, { timeoutMs: db.timeoutMs });
+  batchersByClient.set(db, batcher);
+  const transaction = {
+    job: layout.key('jobs', id),
+    if: conditions,
+    then: writes,
+    notification: layout.notify(),
+  };
+  return { id, added: await batcher.run(transaction) };
 }
 
-/** Adds nothing if a job has the id. A failed job whose key `failed/ID` was deleted does not count. */
+/** Adds a job whose id the user has chosen, unless another job has that id. */
 export async function addNamedJob(db: Client, job: NewJob): Promise<AddResult> {
   const key = job.layout.key('jobs', job.id);
   const result = await addJob(db, job, [{ key, exists: false }]);
@@ -42,7 +48,7 @@ export async function addNamedJob(db: Client, job: NewJob): Promise<AddResult> {
     : withinTimeLimit(db, (deadline) => addUnlessIdIsUsed(db, job, deadline));
 }
 
-/** The key of the job's data exists. It belongs to a job, or is left over from a failed job whose key `failed/ID` was deleted. */
+/** Runs when the key for the job's data exists. That key is replaced only if it is left over from a failed job whose key `failed/ID` was deleted. */
 async function addUnlessIdIsUsed(
   db: Client,
   { layout, id, writes }: NewJob,
@@ -62,7 +68,7 @@ async function addUnlessIdIsUsed(
   const found =
     data && mayHaveFailed(data) ? await new StoredJobs(db, layout).find(id, deadline) : null;
   if (found?.status === null) {
-    const then = [{ type: 'remove', key } as const, ...writes, layout.ring()];
+    const then = [{ type: 'remove', key } as const, ...writes, layout.notify()];
     const { succeeded } = await db.txn(
       { if: [{ key, index: found.data.index }], then },
       deadline.terms(),

@@ -3,11 +3,12 @@ import type { Layout } from './layout.js';
 import { type JobKeys, StoredJobs } from './stored-jobs.js';
 import { withinTimeLimit } from './time-limit.js';
 
+/** The folders with the tickets of jobs that wait for a worker. */
 export const pendingFolders = ['waiting', 'delayed', 'stalled'] as const;
 
 interface Change {
   readonly id: string;
-  /** The key of the job's ticket when it was last seen. It saves a search. */
+  /** The key of the job's ticket when it was last seen. If the ticket is still there, no search is needed. */
   readonly lastKey?: string | undefined;
   readonly folders: readonly string[];
   readonly replacement: (keys: JobKeys) => Operation[];

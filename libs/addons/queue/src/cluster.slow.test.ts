@@ -63,7 +63,10 @@ it.each([
   expect(await all(to.jobs.failed())).toMatchObject([{ id: '1', data: 1, error: 'no route' }]);
   expect([await to.jobs.retry(1), await open(name).jobs.replace(2, 2)]).toEqual([true, true]);
   const { seen } = startWorker(to.jobs, () => undefined);
-  await until('only the bell is left', async () => (await to.db.count(`queues/${name}/`)) === 1);
+  await until(
+    'only the notification key is left',
+    async () => (await to.db.count(`queues/${name}/`)) === 1,
+  );
   expect(seen.map(({ data, attempt }) => `${String(data)}:${attempt}`).sort()).toEqual([
     '1:1',
     '2:2',
@@ -90,7 +93,10 @@ it('runs beside workers of 0.3 and 0.4, and loses and doubles no job when one of
   await until('all workers to have jobs', () => workers.every(({ seen }) => seen.length > 0));
   start.open();
   await Promise.all(programs.slice(0, 3).map((program) => program.db.close()));
-  await until('only the bell is left', async () => (await db.count('queues/mixed/')) === 1);
+  await until(
+    'only the notification key is left',
+    async () => (await db.count('queues/mixed/')) === 1,
+  );
   expect((await all(db.list('done/'))).map(({ value }) => value)).toEqual(Array(600).fill('1'));
   const starts = workers.flatMap(({ seen }) => seen.map(({ id, attempt }) => `${id}:${attempt}`));
   expect(new Set(starts).size).toBe(starts.length);

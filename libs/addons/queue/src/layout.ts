@@ -2,37 +2,38 @@ import type { Operation } from '@quorate/client';
 import { nextMicrosecond } from '@quorate/client/internals';
 
 // Version 1 of a queue's keys, below `queues/NAME/v1/`. They are users' data, so another layout needs another version.
+// A ticket is a small key whose name holds a job's state. A job changes its state when a transaction replaces its ticket.
 //
 //   jobs/ID                      the job's data, as JSON
-//   waiting/TIME/ATTEMPTS/ID     a ticket: the job was added at that time
-//   delayed/TIME/ATTEMPTS/ID     a ticket: the job is due at that time
-//   stalled/TIME/ATTEMPTS/ID     the same, for a job that may have killed its worker
-//   running/WORKER/ATTEMPTS/ID   a ticket: the job belongs to this worker, which lives while it holds the lock `workers/WORKER`
+//   waiting/TIME/ATTEMPTS/ID     the ticket of a job that was added at that time
+//   delayed/TIME/ATTEMPTS/ID     the ticket of a job that is due at that time
+//   stalled/TIME/ATTEMPTS/ID     like a delayed ticket, for a job that may have killed its worker
+//   running/WORKER/ATTEMPTS/ID   the ticket of a job that this worker runs. A living worker holds the lock `workers/WORKER`
 //   failed/ID                    JSON: [time of the failure, attempts, error]
-//   bell                         zeros after a new ticket, or the id of the worker that has claimed jobs last
+//   bell                         the notification key: zeros after a new ticket, or the id of the worker that claimed jobs last
 //
-// A job has exactly one ticket, or it has failed. A ticket's value is empty, or the job's last error if there is room. The keys of all
-// tickets of a job have one size, and so have all values of the bell. So a worker needs no room, and a full store still drains.
-// Workers watch only the bell, however long the queue is.
+// A job has exactly one ticket, or it has failed. A ticket's value is empty, or the job's last error if there is room. All tickets
+// of a job have keys of the same size, and all values of the notification key have the same size. So workers need no free space, and
+// a queue still drains in a full store or prefix. Workers watch only the notification key, however long the queue is.
 
-const placeLength = 16;
+const timeOrWorkerLength = 16;
 const attemptsLength = 4;
-const newTickets = '0'.repeat(placeLength);
+const newTickets = '0'.repeat(timeOrWorkerLength);
 
 export const maxAttempts = 10 ** attemptsLength - 1;
 
 export interface Ticket {
   readonly state: 'waiting' | 'delayed' | 'stalled' | 'running';
-  /** The id of a worker, or a time in microseconds since 1970. */
-  readonly place: string;
+  /** In a running ticket, the id of the worker. In any other ticket, a time in microseconds since 1970. */
+  readonly timeOrWorker: string;
   /** How many attempts have begun. */
   readonly attempts: number;
   readonly id: string;
 }
 
-/** A later claim of the same job may have the same key, but not the same index. */
+/** A worker that claims a job a second time may write the same key again. The index tells the two attempts apart. */
 export interface RunningTicket extends Ticket {
-  /** Of the log entry that wrote the ticket. */
+  /** The index of the log entry that wrote the ticket. */
   readonly index: number;
 }
 
@@ -41,27 +42,33 @@ type Folder = Ticket['state'] | 'jobs' | 'failed' | 'workers';
 export type Failure = readonly [failedAt: number, attempts: number, error: string];
 
 /**
- * A failure writes the job's data a second time. So `add` can tell a job whose key `failed/ID` may have been deleted from a job that
- * waits, without a search for the ticket of each duplicate.
+ * The data of a job is written a second time when the job fails for good. If the data is still in its first version, `add` knows
+ * without a search that the job has a ticket, and is not left over from a failed job whose key `failed/ID` was deleted.
  */
 export function mayHaveFailed(data: { readonly version: number }): boolean {
   return data.version > 1;
 }
 
-/** A ticket for a job that is due after this time. */
+/** Makes the ticket of a job that is due after `delayMs`. */
 export function ticketAfter(delayMs: number, id: string, attempts = 0): Ticket {
   // `Date.now` rounds down, and a job must not start early.
   const time = delayMs > 0 ? Math.ceil(Date.now() + 1 + delayMs) * 1000 : nextMicrosecond();
-  return { state: delayMs > 0 ? 'delayed' : 'waiting', place: placeAt(time), attempts, id };
+  return {
+    state: delayMs > 0 ? 'delayed' : 'waiting',
+    timeOrWorker: sortableTime(time),
+    attempts,
+    id,
+  };
 }
 
-export function placeAt(microseconds: number): string {
-  return String(microseconds).padStart(placeLength, '0');
+/** Pads the time with zeros, so that tickets sort by it. */
+export function sortableTime(microseconds: number): string {
+  return String(microseconds).padStart(timeOrWorkerLength, '0');
 }
 
-/** In milliseconds since 1970. A job without a delay is due also if the clock of its producer is ahead. */
-export function dueTimeOf({ state, place }: Ticket): number {
-  return state === 'waiting' ? 0 : Number(place) / 1000;
+/** When a job may start, in milliseconds since 1970. A waiting job is always due, even if the clock of its producer is ahead. */
+export function dueTimeOf({ state, timeOrWorker }: Ticket): number {
+  return state === 'waiting' ? 0 : Number(timeOrWorker) / 1000;
 }
 
 /** The first ticket of a job with a random id. The id begins with the ticket's time, so the ticket is found without a search. */
@@ -69,54 +76,67 @@ export function ticketWithNewId(delayMs: number): Ticket {
   const ticket = ticketAfter(delayMs, '');
   return {
     ...ticket,
-    id: `${Number(ticket.place).toString(36)}-${crypto.randomUUID().slice(-12)}`,
+    id: `${Number(ticket.timeOrWorker).toString(36)}-${crypto.randomUUID().slice(-12)}`,
   };
 }
 
 /** The tickets that `ticketWithNewId` may have made for this id. */
 export function firstTicketsOf(id: string): Ticket[] {
   if (!/^[\da-z]{1,11}-[\da-f]{12}$/.test(id)) return [];
-  const place = placeAt(parseInt(id, 36));
-  return (['waiting', 'delayed'] as const).map((state) => ({ state, place, attempts: 0, id }));
+  const timeOrWorker = sortableTime(parseInt(id, 36));
+  return (['waiting', 'delayed'] as const).map((state) => ({
+    state,
+    timeOrWorker,
+    attempts: 0,
+    id,
+  }));
 }
 
 export function newWorkerId(): string {
-  return crypto.randomUUID().replaceAll('-', '').slice(-placeLength);
+  return crypto.randomUUID().replaceAll('-', '').slice(-timeOrWorkerLength);
 }
 
-/** The worker that a value of the bell names; null if the value tells of new tickets. */
-export function workerIn(bell: string): string | null {
-  return bell === newTickets ? null : bell;
+/** Returns the worker that a value of the notification key names, or null if the value announces new tickets. */
+export function workerIn(notification: string): string | null {
+  return notification === newTickets ? null : notification;
 }
 
 export class Layout {
   readonly root: string;
-  readonly bell: string;
+  readonly notificationKey: string;
 
   constructor(readonly name: string) {
     this.root = `queues/${name}/v1/`;
-    this.bell = `${this.root}bell`;
+    this.notificationKey = `${this.root}bell`;
   }
 
-  /** Without a name, this is the prefix of the whole folder. */
+  /** Without a name, this returns the prefix of the whole folder. */
   key(folder: Folder, name = ''): string {
     return `${this.root}${folder}/${name}`;
   }
 
-  keyOf({ state, place, attempts, id }: Ticket): string {
-    return this.key(state, `${place}/${String(attempts).padStart(attemptsLength, '0')}/${id}`);
+  keyOf({ state, timeOrWorker, attempts, id }: Ticket): string {
+    return this.key(
+      state,
+      `${timeOrWorker}/${String(attempts).padStart(attemptsLength, '0')}/${id}`,
+    );
   }
 
   ticketIn(key: string): Ticket {
-    const [state, place = '', attempts, ...id] = key.slice(this.root.length).split('/');
-    return { state: state as Ticket['state'], place, attempts: Number(attempts), id: id.join('/') };
+    const [state, timeOrWorker = '', attempts, ...id] = key.slice(this.root.length).split('/');
+    return {
+      state: state as Ticket['state'],
+      timeOrWorker,
+      attempts: Number(attempts),
+      id: id.join('/'),
+    };
   }
 
   folderOf(key: string): Folder {
     return key.slice(this.root.length, key.indexOf('/', this.root.length)) as Folder;
   }
 
-  /** The id in any key of a job. */
+  /** Returns the job's id from the key of its data, ticket or failure. */
   idIn(key: string): string {
     const folder = this.folderOf(key);
     const isTicket = folder !== 'jobs' && folder !== 'failed';
@@ -131,8 +151,8 @@ export class Layout {
     return [{ type: 'set', key: this.key('jobs', ticket.id), value: json }, this.put(ticket)];
   }
 
-  /** Tells all workers that there are new tickets, or that this worker has claimed jobs. */
-  ring(worker = newTickets): Operation {
-    return { type: 'set', key: this.bell, value: worker };
+  /** The write that wakes all workers. It announces new tickets or, with the id of a worker, that this worker has claimed jobs. */
+  notify(worker = newTickets): Operation {
+    return { type: 'set', key: this.notificationKey, value: worker };
   }
 }

@@ -37,24 +37,24 @@ export interface WorkOptions {
   readonly timeoutMs?: number | undefined;
   /** The worker removes the jobs that failed longer ago than this. Default: they stay. */
   readonly keepFailedMs?: number | undefined;
-  /** The jobs of a dead or blocked worker stay with it for this time, and about half as long again. At least 1000; default 10,000. */
+  /** The jobs of a dead or blocked worker go to other workers after about 1.5 times this time. At least 1000; default 10,000. */
   readonly ttlMs?: number | undefined;
   /** Stops the worker. */
   readonly signal?: AbortSignal | undefined;
-  /** How long running jobs may continue after `signal` has aborted. Then they go back, and lose no attempt. Default 10,000. */
+  /** How long running jobs may continue after `signal` has aborted. Then they return to the queue, and lose no attempt. Default 10,000. */
   readonly drainMs?: number | undefined;
-  /** Gets the error of each failed attempt with its job, and other errors that the worker outlasts. Default: `console.warn`. */
+  /** Gets the error of each failed attempt with its job, and other errors after which the worker continues. Default: `console.warn`. */
   readonly onError?: ((error: unknown, job?: Pick<Job, 'id' | 'attempt'>) => unknown) | undefined;
 }
 
 const numberOptions = {
-  concurrency: { usual: 1, min: 1, max: 10_000 },
-  attempts: { usual: 10, min: 1, max: maxAttempts },
-  retryMs: { usual: 1000, min: 0, max: 60 * 60 * 1000 },
-  timeoutMs: { usual: undefined, min: 1, max: maxTimeoutMs },
-  keepFailedMs: { usual: undefined, min: 0, max: Number.MAX_SAFE_INTEGER },
-  ttlMs: { usual: 10_000, min: 1000, max: maxTimeoutMs },
-  drainMs: { usual: 10_000, min: 0, max: maxTimeoutMs },
+  concurrency: { byDefault: 1, min: 1, max: 10_000 },
+  attempts: { byDefault: 10, min: 1, max: maxAttempts },
+  retryMs: { byDefault: 1000, min: 0, max: 60 * 60 * 1000 },
+  timeoutMs: { byDefault: undefined, min: 1, max: maxTimeoutMs },
+  keepFailedMs: { byDefault: undefined, min: 0, max: Number.MAX_SAFE_INTEGER },
+  ttlMs: { byDefault: 10_000, min: 1000, max: maxTimeoutMs },
+  drainMs: { byDefault: 10_000, min: 0, max: maxTimeoutMs },
 };
 
 export const maxRetryMs = numberOptions.retryMs.max;
@@ -62,7 +62,7 @@ export const maxRetryMs = numberOptions.retryMs.max;
 type OnError = (error: unknown, job?: Pick<Job, 'id' | 'attempt'>) => void;
 
 type Numbers = {
-  [Name in keyof typeof numberOptions]: number | (typeof numberOptions)[Name]['usual'];
+  [Name in keyof typeof numberOptions]: number | (typeof numberOptions)[Name]['byDefault'];
 };
 
 export type WorkSettings = Numbers & {
@@ -80,8 +80,8 @@ export function workSettings(name: string, options: WorkOptions): WorkSettings {
   must(isObject(signal) && 'aborted' in signal, 'The option signal must be an AbortSignal.');
   must(typeof onError === 'function', 'The option onError must be a function.');
   const numberOf = <Name extends keyof Numbers>(option: Name) => {
-    const { usual, min, max } = numberOptions[option];
-    const value = options[option] ?? usual;
+    const { byDefault, min, max } = numberOptions[option];
+    const value = options[option] ?? byDefault;
     must(
       value === undefined || isWholeNumber(value, min, max),
       `The option ${option} must be a whole number from ${min} to ${max}, not ${typeof value === 'number' ? value : JSON.stringify(value)}.`,
@@ -105,7 +105,7 @@ export function workSettings(name: string, options: WorkOptions): WorkSettings {
   };
 }
 
-/** What a log says before an error of `onError`. */
+/** The text that a log line has before an error that `onError` gets. */
 export function failureHeading(queue: string, job?: Pick<Job, 'id' | 'attempt'>): string {
   return job === undefined
     ? `The worker of the queue '${queue}' was interrupted`

@@ -11,7 +11,7 @@ const newClient = oneNode();
 const newSmallStore = oneNode({ QUORATE_QUOTA: '1MiB' });
 
 describe('adding jobs', () => {
-  it('keeps the order of calls that are not awaited, and leaves only the bell behind', async () => {
+  it('keeps the order of calls that are not awaited, and leaves only the notification key behind', async () => {
     const db = newClient();
     const jobs = queue<number>(db, 'q');
     const numbers = Array.from({ length: 150 }, (_, i) => i);

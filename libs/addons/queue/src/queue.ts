@@ -31,7 +31,7 @@ export interface FailedJob<T> {
   /** The last error, as text of at most 1000 characters. It is empty if the store had no room for it. */
   readonly error: string;
   readonly attempts: number;
-  /** In milliseconds since 1970. */
+  /** When the job failed, in milliseconds since 1970. */
   readonly failedAt: number;
 }
 
@@ -92,7 +92,7 @@ export class Queue<T> {
   operationsToAdd(data: T, options: Pick<AddOptions, 'delayMs'> = {}): Operation[] {
     checkNames('operationsToAdd', options, ['delayMs']);
     const ticket = ticketWithNewId(delayOf(options));
-    return [...this.#layout.putJob(ticket, jsonOf(data)), this.#layout.ring()];
+    return [...this.#layout.putJob(ticket, jsonOf(data)), this.#layout.notify()];
   }
 
   /**
@@ -110,7 +110,7 @@ export class Queue<T> {
     return this.#stored.counts();
   }
 
-  /** null if the job has finished, or was never added. */
+  /** Returns null if the job has finished, or was never added. */
   async get(id: string | number): Promise<StoredJob<T> | null> {
     const keys = await withinTimeLimit(this.#db, (deadline) =>
       this.#stored.find(idOf(id), deadline),
@@ -153,7 +153,7 @@ export class Queue<T> {
     const [ticket, json] = [ticketAfter(delayOf(options), idOf(id)), jsonOf(data)];
     return this.#change(id, pendingFolders, (keys) => {
       const { attempts } = this.#stored.describe(keys);
-      return [...this.#layout.putJob({ ...ticket, attempts }, json), this.#layout.ring()];
+      return [...this.#layout.putJob({ ...ticket, attempts }, json), this.#layout.notify()];
     });
   }
 
@@ -161,7 +161,7 @@ export class Queue<T> {
   async retry(id: string | number): Promise<boolean> {
     return this.#change(id, ['failed'], ({ data }) => [
       ...this.#layout.putJob(ticketAfter(0, idOf(id)), data.text()),
-      this.#layout.ring(),
+      this.#layout.notify(),
     ]);
   }
 
@@ -179,7 +179,7 @@ export class Queue<T> {
   }
 }
 
-/** BullMQ has `add(name, data)`. Here, such data passes as options if its only field is `id`. */
+/** Users of BullMQ write `add(name, data)`. If `id` is the only field of that data, `add` takes it for valid options, and can only warn. */
 function looksLikeNameAndData(data: unknown, { id, delayMs }: AddOptions): boolean {
   if (typeof data !== 'string' || id === undefined || delayMs !== undefined) return false;
   return /^[a-z][\w:.-]{0,63}$/i.test(data) && !String(id).includes(data);

@@ -17,13 +17,13 @@ export interface StoredJob<T = unknown> {
   readonly state: JobState;
   /** How many attempts have begun. */
   readonly attempts: number;
-  /** Of a delayed job, in milliseconds since 1970. */
+  /** When a delayed job is due, in milliseconds since 1970. */
   readonly dueAt?: number;
   /** The last error of a job that has failed or waits for its next attempt, if the store had room for it. */
   readonly error?: string;
-  /** Of a failed job, in milliseconds since 1970. */
+  /** When a failed job failed, in milliseconds since 1970. */
   readonly failedAt?: number;
-  /** Of a running job: the name of its worker's lock. The lock's value names the host and the process. */
+  /** For a running job, the name of its worker's lock. The lock's value names the host and the process. */
   readonly lock?: string;
 }
 
@@ -33,14 +33,14 @@ export interface JobKeys {
   readonly status: Entry | null;
 }
 
-/** Reads jobs while workers move them. */
+/** Reads the jobs of a queue. Workers may change a job's state between any two reads. */
 export class StoredJobs<T> {
   constructor(
     private readonly db: Client,
     private readonly layout: Layout,
   ) {}
 
-  /** null if the queue has no job with this id. */
+  /** Returns null if the queue has no job with this id. `lastKey` is the key of the job's ticket when it was last seen. */
   async find(id: string, deadline: Deadline, lastKey?: string): Promise<JobKeys | null> {
     const { db, layout } = this;
     let likelyKeys = lastKey ? [lastKey] : firstTicketsOf(id).map((ticket) => layout.keyOf(ticket));
@@ -82,7 +82,7 @@ export class StoredJobs<T> {
     yield* await this.#withData(page);
   }
 
-  /** The tickets or failures of the jobs in a state. `after` is the key of one of them. */
+  /** Yields the tickets or failures of the jobs in a state. With `after`, it continues behind that key. */
   async *statuses(
     state: JobState,
     options: ReadOptions & { readonly limit: number; readonly after?: string | undefined },
@@ -120,7 +120,7 @@ export class StoredJobs<T> {
       state,
       attempts: ticket.attempts,
       ...(state === 'delayed' && { dueAt: Math.floor(dueTimeOf(ticket)) }),
-      ...(state === 'running' && { lock: layout.key('workers', ticket.place) }),
+      ...(state === 'running' && { lock: layout.key('workers', ticket.timeOrWorker) }),
       ...(status.value !== '' && { error: status.value }),
     };
   }
@@ -134,7 +134,7 @@ export class StoredJobs<T> {
     return (await Promise.all(jobs)).flat();
   }
 
-  /** Only the first event of a watch has all tickets of one moment, and so proves that a job has none. */
+  /** Proves that a job has no ticket. A list can miss a ticket that moves, but the first event of a watch shows all keys at one moment. */
   async #hasOnlyData(id: string, data: Entry, deadline: Deadline): Promise<boolean> {
     const { db, layout } = this;
     const prefix = ticketFolders.map((folder) => layout.key(folder));

@@ -15,7 +15,10 @@ interface Search {
 /** The latest search in each queue. */
 const searchesByClient = new WeakMap<Client, Map<string, Search>>();
 
-/** Returns one key or none. It can miss a ticket that moves. A search lists the whole queue, so all calls that wait share the next one. */
+/**
+ * Returns a list with the key of the job's ticket, or an empty list. It can miss a ticket that moves. A search lists the whole queue,
+ * so a client runs one search at a time, and all calls that arrive meanwhile share the next search.
+ */
 export async function searchTicket(
   db: Client,
   layout: Layout,

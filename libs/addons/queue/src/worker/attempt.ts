@@ -47,12 +47,12 @@ export class Attempt {
     );
   }
 
-  /** Asks the handler to stop. */
+  /** Aborts the job's signal. The attempt ends when the handler does. */
   abort(reason: unknown): void {
     if (!this.#isOver) this.#control.abort(reason);
   }
 
-  /** Like `abort`, but does not wait for the handler. */
+  /** Aborts the job's signal, and ends the attempt without waiting for the handler. */
   abandon(reason?: unknown): void {
     this.abort(reason);
     this.#end({ type: 'interrupted' });

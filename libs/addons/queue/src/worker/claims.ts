@@ -3,15 +3,16 @@ import { hasCode, maxTxnOperations } from '@quorate/client/internals';
 import type { WorkerContext } from './context.js';
 import type { RunningTicket, Ticket } from '../layout.js';
 
-/** A claim takes three operations for each job, and one for the bell. */
+/** The most jobs in one claim. A claim takes three operations for each job, and one to notify the other workers. */
 export const maxClaim = Math.floor((maxTxnOperations - 1) / 3);
-/** Every node keeps what a transaction has read, in case it is repeated. More data than this gets reads of its own. */
+/** Every node keeps what a transaction has read, in case it is repeated. So a claim reads at most about this much data itself. */
 const maxReadCharacters = 64 * 1024;
 
 export interface ClaimedJob {
+  /** The job's ticket before the claim. */
   readonly former: Ticket;
   readonly running: RunningTicket;
-  /** The grant under which the job was claimed. */
+  /** Identifies the lock that the worker held when it claimed the job. */
   readonly fence: Fence;
   /** null if someone has removed the job's key. */
   readonly data: Entry | null;
@@ -25,15 +26,15 @@ export class Claims {
   constructor(private readonly context: WorkerContext) {}
 
   /**
-   * Claims all or nothing. After an error, the tickets may be this worker's all the same.
-   * @param wantsShare rings the bell even if another worker was faster
+   * Claims all of the jobs or none. After an error, the claim may have been applied.
+   * @param wantsShare notifies the other workers even if the claim fails, so that they leave some jobs to this worker
    */
   async claim(
     tickets: readonly Ticket[],
     fence: Fence,
     wantsShare: boolean,
   ): Promise<ClaimedJob[]> {
-    const { db, layout, id, terms } = this.context;
+    const { db, layout, id, callOptions } = this.context;
     const readsData = this.#jobCharacters * tickets.length <= maxReadCharacters;
     const reads = tickets.map((one) => ({ type: 'get', key: layout.key('jobs', one.id) }) as const);
     const moves = tickets.flatMap((ticket) => [
@@ -42,10 +43,10 @@ export class Claims {
     ]);
     const transaction = {
       if: [fence, ...tickets.map((ticket) => ({ key: layout.keyOf(ticket), exists: true }))],
-      then: [...(readsData ? reads : []), ...moves, layout.ring(id)],
-      else: wantsShare ? [layout.ring(id)] : [],
+      then: [...(readsData ? reads : []), ...moves, layout.notify(id)],
+      else: wantsShare ? [layout.notify(id)] : [],
     };
-    const answer = await db.txn(transaction, terms).catch((error: unknown) => {
+    const answer = await db.txn(transaction, callOptions).catch((error: unknown) => {
       if (!hasCode(error, 'read-too-large')) throw error;
       this.#jobCharacters = Infinity;
       return null;
@@ -54,7 +55,7 @@ export class Claims {
     if (!answer.succeeded) return [];
     const data = readsData
       ? reads.map((_, i) => answer.results[i]?.found)
-      : await Promise.all(reads.map(({ key }) => db.getEntry(key, terms)));
+      : await Promise.all(reads.map(({ key }) => db.getEntry(key, callOptions)));
     this.#jobCharacters =
       data.reduce((sum, one) => sum + (one?.value.length ?? 0), 0) / data.length;
     return tickets.map((former, i) => {
@@ -64,6 +65,6 @@ export class Claims {
   }
 
   #runningAfter({ id, attempts }: Ticket): Ticket {
-    return { state: 'running', place: this.context.id, attempts: attempts + 1, id };
+    return { state: 'running', timeOrWorker: this.context.id, attempts: attempts + 1, id };
   }
 }

@@ -13,7 +13,7 @@ export class WorkerContext {
   /** Aborts when the worker makes no more calls. */
   readonly ended: AbortSignal = this.#control.signal;
   /** The options of the worker's calls. */
-  readonly terms: { readonly signal: AbortSignal; readonly timeoutMs: number };
+  readonly callOptions: { readonly signal: AbortSignal; readonly timeoutMs: number };
   #isReported = false;
 
   constructor(
@@ -21,14 +21,14 @@ export class WorkerContext {
     readonly layout: Layout,
     readonly settings: WorkSettings,
   ) {
-    this.terms = { signal: this.ended, timeoutMs: Math.max(settings.ttlMs, db.timeoutMs) };
+    this.callOptions = { signal: this.ended, timeoutMs: Math.max(settings.ttlMs, db.timeoutMs) };
   }
 
   end(reason?: unknown): void {
     this.#control.abort(reason);
   }
 
-  /** Takes an error that is about no job. An outage is reported once, however many calls it fails. */
+  /** Handles an error that concerns no single job. Only the first error reaches `onError`, until `recovered` is called. */
   interrupted(error: unknown): void {
     if (hasCode(error, 'closed')) this.end(error);
     if (this.ended.aborted || hasCode(error, 'aborted')) return;
@@ -40,13 +40,13 @@ export class WorkerContext {
     this.#isReported = false;
   }
 
-  /** Like `interrupted`, and resolves when the next call is due. */
+  /** Handles the error, and resolves when the worker should try again. */
   pauseAfter(error: unknown): Promise<void> {
     this.interrupted(error);
     return this.pause(backoffMs(0, backoff));
   }
 
-  /** Ends early if the worker ends. */
+  /** The pause ends early if the worker ends. */
   pause(ms: number): Promise<void> {
     return pause(ms, { signal: this.ended });
   }

@@ -5,39 +5,43 @@ import { dueTimeOf, type Ticket, workerIn } from '../layout.js';
 const states = ['waiting', 'delayed', 'stalled'] as const;
 type State = (typeof states)[number];
 
-/** A worker lists the tickets for about this time ahead. */
+/** A worker lists about as many tickets as it can run in this time. */
 const aheadMs = 250;
 /** A list of tickets is used for at most this time, so that jobs start roughly in order. */
 const freshMs = 1000;
 const maxAhead = 500;
-/** A worker has a share of the tickets for this time after its last claim. */
+/** For this time after a worker's last claim, the other workers leave a part of the tickets to it. */
 const shareMs = 1000;
 
-/** Lists tickets ahead of the claims, and knows when it is worth looking. */
+/** Finds the jobs that the worker should claim next. It lists tickets in advance, and only when a job may be due. */
 export class DueJobs {
-  /** Whether the last list has left tickets out. */
+  /** Whether more jobs may be due than the last list held. */
   hasBacklog = false;
   /** A worker runs one stalled job at a time, so a job that kills it uses up no attempts of the other stalled jobs. */
   #hasStalledJob = false;
-  readonly #lookAt: Record<State, number> = { waiting: 0, delayed: 0, stalled: 0 };
+  /** When to list each folder next, in milliseconds since 1970. */
+  readonly #nextListAt: Record<State, number> = { waiting: 0, delayed: 0, stalled: 0 };
   /** When each other worker has claimed jobs last. */
   readonly #others = new Map<string, number>();
+  /** The listed tickets that the worker has not tried to claim yet. */
   #ahead: Ticket[] = [];
   #listedAt = 0;
   #takenSinceList = 0;
 
   constructor(private readonly context: WorkerContext) {}
 
-  /** No job is due before this time, unless the bell rings. */
+  /** No job is due before this time, unless a notification arrives. */
   get nextTime(): number {
-    return Math.min(...this.#wantedStates.map((state) => this.#lookAt[state]));
+    return Math.min(...this.#wantedStates.map((state) => this.#nextListAt[state]));
   }
 
-  /** Watches the bell until the worker ends. */
-  async listen(onRing: () => void): Promise<void> {
+  /** Watches the notification key until the worker ends. */
+  async listen(onNotification: () => void): Promise<void> {
     const { context } = this;
     while (!context.ended.aborted) {
-      await this.#watchBell(onRing).catch((error: unknown) => context.pauseAfter(error));
+      await this.#watchNotifications(onNotification).catch((error: unknown) =>
+        context.pauseAfter(error),
+      );
     }
   }
 
@@ -63,11 +67,11 @@ export class DueJobs {
   /** Call this after a list or a claim has failed. */
   startAgain(): void {
     this.#ahead = [];
-    this.#lookNow();
+    this.#listSoon();
   }
 
-  #lookNow(): void {
-    for (const state of states) this.#lookAt[state] = 0;
+  #listSoon(): void {
+    for (const state of states) this.#nextListAt[state] = 0;
   }
 
   get #wantedStates(): State[] {
@@ -75,8 +79,8 @@ export class DueJobs {
   }
 
   /**
-   * Workers that all wanted the first tickets would spoil each other's claims. So each prefers its share of the first tickets, and
-   * takes those of the others only if it has none. The quicker the jobs are, the further it lists.
+   * If all workers claimed the first tickets, most claims would conflict. So the hash of a job's id assigns it to one busy worker, and a
+   * worker takes the jobs of others only if it has none. The quicker the jobs are, the more tickets it lists.
    */
   async #listAhead(count: number, claiming: ReadonlySet<string>): Promise<void> {
     const workers = this.#busyWorkers();
@@ -90,7 +94,7 @@ export class DueJobs {
     );
     const first = lists
       .flat()
-      .sort((one, other) => Number(one.place) - Number(other.place))
+      .sort((one, other) => Number(one.timeOrWorker) - Number(other.timeOrWorker))
       .slice(0, limit);
     const own = first.filter(({ id }) => workers[hashOf(id) % workers.length] === this.context.id);
     this.#ahead = own.length > 0 ? own : first.slice(0, count);
@@ -100,22 +104,22 @@ export class DueJobs {
   }
 
   async #list(state: State, limit: number, claiming: ReadonlySet<string>): Promise<Ticket[]> {
-    const { db, layout, terms } = this.context;
-    if (this.#lookAt[state] > Date.now()) return [];
-    // This comes first, so that a ring during the read is not forgotten.
-    this.#lookAt[state] = Infinity;
+    const { db, layout, callOptions } = this.context;
+    if (this.#nextListAt[state] > Date.now()) return [];
+    // This comes first, so that a notification during the read is not overwritten.
+    this.#nextListAt[state] = Infinity;
     const due: Ticket[] = [];
-    const options = { ...terms, keysOnly: true, limit: limit + claiming.size } as const;
+    const options = { ...callOptions, keysOnly: true, limit: limit + claiming.size } as const;
     for await (const { key } of db.list(layout.key(state), options)) {
       if (claiming.has(key)) continue;
       const ticket = layout.ticketIn(key);
-      this.#lookAt[state] = Math.min(this.#lookAt[state], dueTimeOf(ticket));
+      this.#nextListAt[state] = Math.min(this.#nextListAt[state], dueTimeOf(ticket));
       if (dueTimeOf(ticket) > Date.now() || due.push(ticket) === limit) break;
     }
     return due;
   }
 
-  /** In the same order at each worker. */
+  /** This worker and those that have claimed jobs recently. They are sorted, so that all workers assign the jobs alike. */
   #busyWorkers(): string[] {
     for (const [worker, claimedAt] of this.#others) {
       if (performance.now() - claimedAt > shareMs) this.#others.delete(worker);
@@ -123,23 +127,23 @@ export class DueJobs {
     return [this.context.id, ...this.#others.keys()].sort();
   }
 
-  async #watchBell(onRing: () => void): Promise<never> {
+  async #watchNotifications(onNotification: () => void): Promise<never> {
     const { db, layout, id, ended } = this.context;
-    const hear = (worker: string | null) => {
+    const receive = (worker: string | null) => {
       if (worker === null) {
-        this.#lookNow();
+        this.#listSoon();
       } else if (worker !== id) {
-        // A further worker changes the shares.
+        // With a further worker, the listed jobs are assigned differently.
         if (!this.#others.has(worker)) this.#ahead = [];
         this.#others.set(worker, performance.now());
       }
-      onRing();
+      onNotification();
     };
-    for await (const event of db.watch({ key: layout.bell }, { signal: ended })) {
-      // Any number of rings may be missing.
-      if (event.type === 'reset') hear(null);
+    for await (const event of db.watch({ key: layout.notificationKey }, { signal: ended })) {
+      // After a reset, the watch may have missed notifications.
+      if (event.type === 'reset') receive(null);
       for (const change of event.type === 'change' ? event.changes : []) {
-        if (change.type === 'set') hear(workerIn(change.entry.value));
+        if (change.type === 'set') receive(workerIn(change.entry.value));
       }
     }
     // A watch also ends when its client closes.

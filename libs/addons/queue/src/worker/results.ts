@@ -3,7 +3,7 @@ import { isObject, maxTxnOperations, must, tagOf, warnOnce } from '@quorate/clie
 
 // A handler may return and throw anything.
 
-/** The end of a job takes two operations. */
+/** Finishing a job takes two of the operations of its transaction. */
 const maxWrites = maxTxnOperations - 2;
 const maxErrorLength = 1000;
 

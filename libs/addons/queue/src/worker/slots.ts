@@ -1,20 +1,20 @@
 import { QuorateError } from '@quorate/client';
 import { Attempt, type Outcome } from './attempt.js';
-import type { Blame } from './blame.js';
+import type { AttemptPolicy } from './attempt-policy.js';
 import type { ClaimedJob } from './claims.js';
 import type { WorkerContext } from './context.js';
-import type { Endings } from './endings.js';
+import type { JobTransitions } from './job-transitions.js';
 import type { JobHandler } from '../options.js';
-import type { Presence } from './presence.js';
+import type { WorkerLock } from './worker-lock.js';
 
-/** After handlers have blocked the event loop for this time in all, the next one waits until renewals had their turn. */
+/** After handlers have blocked the event loop for this time in all, the next handler waits until the worker's lease can be renewed. */
 const maxBlockedMs = 250;
 
 interface Parts {
-  readonly presence: Presence;
-  readonly endings: Endings;
-  readonly blame: Blame;
-  /** `room` has grown. */
+  readonly workerLock: WorkerLock;
+  readonly transitions: JobTransitions;
+  readonly policy: AttemptPolicy;
+  /** Runs when `room` has grown. */
   readonly onRoom: () => void;
 }
 
@@ -23,13 +23,13 @@ interface Parts {
  * claimed as soon as the handler has ended, so that the end and the claim travel in one request.
  */
 export class Slots<T> {
-  /** From the claim until the end is committed. */
+  /** Holds each attempt from its claim until its end is committed. */
   readonly attempts = new Set<Attempt>();
   /** How many more jobs may be claimed. */
   room: number;
   readonly #unstarted = new Set<Attempt>();
   #blockedMs = 0;
-  #isResting = false;
+  #isWaitingForRenewal = false;
 
   constructor(
     private readonly context: WorkerContext,
@@ -39,7 +39,7 @@ export class Slots<T> {
     this.room = context.settings.concurrency;
   }
 
-  /** Resolves when the attempt's end is committed, or cannot be. Call `startJobs` after the call, and after its end. */
+  /** Resolves when the attempt's end is committed, or storing it has failed. Call `startJobs` after calling this, and when it resolves. */
   async run(job: ClaimedJob): Promise<void> {
     const attempt = new Attempt(job);
     this.attempts.add(attempt);
@@ -55,18 +55,18 @@ export class Slots<T> {
 
   startJobs(): void {
     const { settings, ended } = this.context;
-    const { presence, blame } = this.parts;
+    const { workerLock, policy } = this.parts;
     for (const attempt of this.#unstarted) {
-      const mayStart = !settings.signal.aborted && !ended.aborted && !blame.isProgramRefused();
+      const mayStart = !settings.signal.aborted && !ended.aborted && !policy.isProgramRefused();
       // After a loss of the lock, another worker may have the job.
-      if (!mayStart || attempt.job.fence !== presence.fence) {
+      if (!mayStart || attempt.job.fence !== workerLock.fence) {
         this.#unstarted.delete(attempt);
         attempt.abandon();
         continue;
       }
       const busy = this.attempts.size - this.#unstarted.size;
-      if (this.#isResting || busy >= settings.concurrency) return;
-      if (this.#blockedMs > maxBlockedMs) return void this.#rest();
+      if (this.#isWaitingForRenewal || busy >= settings.concurrency) return;
+      if (this.#blockedMs > maxBlockedMs) return void this.#waitForRenewal();
       this.#unstarted.delete(attempt);
       const startedAt = performance.now();
       attempt.start(this.handler, this.context);
@@ -81,23 +81,23 @@ export class Slots<T> {
     for (const attempt of this.attempts) attempt.abandon(reason);
   }
 
-  /** A renewal that is due leaves during the first round trip, and is answered during the second. */
-  async #rest(): Promise<void> {
-    const { presence } = this.parts;
-    this.#isResting = true;
-    await presence.check();
-    await presence.check();
-    this.#isResting = false;
+  /** Waits for two round trips. A renewal of the lease that is due is sent during the first, and answered during the second. */
+  async #waitForRenewal(): Promise<void> {
+    const { workerLock } = this.parts;
+    this.#isWaitingForRenewal = true;
+    await workerLock.check();
+    await workerLock.check();
+    this.#isWaitingForRenewal = false;
     this.#blockedMs = 0;
     this.startJobs();
   }
 
   async #store({ running, former, fence }: ClaimedJob, outcome: Outcome): Promise<void> {
-    const { endings, blame } = this.parts;
-    if (outcome.type === 'returned') return endings.finish(running, outcome.writes);
-    if (outcome.type !== 'interrupted' && (await blame.isOnJob(outcome, fence))) {
-      return endings.fail(running, outcome.error);
+    const { transitions, policy } = this.parts;
+    if (outcome.type === 'returned') return transitions.finish(running, outcome.writes);
+    if (outcome.type !== 'interrupted' && (await policy.usesAttempt(outcome, fence))) {
+      return transitions.fail(running, outcome.error);
     }
-    return endings.giveBack(running, former);
+    return transitions.giveBack(running, former);
   }
 }

@@ -1,15 +1,15 @@
 import { type Fence, QuorateError } from '@quorate/client';
 import { onAbort, ownReplicaOf, waitAtMost } from '@quorate/client/internals';
-import { Blame } from './blame.js';
+import { AttemptPolicy } from './attempt-policy.js';
 import { Claims, maxClaim } from './claims.js';
 import { whenAborted, type WorkerContext } from './context.js';
 import { DueJobs } from './due-jobs.js';
-import { Endings } from './endings.js';
+import { JobTransitions } from './job-transitions.js';
 import { expireFailedJobs } from './expiry.js';
 import type { RunningTicket, Ticket } from '../layout.js';
 import type { JobHandler } from '../options.js';
-import { Patrol } from './patrol.js';
-import { Presence } from './presence.js';
+import { DeadWorkerCheck } from './dead-worker-check.js';
+import { WorkerLock } from './worker-lock.js';
 import { Slots } from './slots.js';
 
 /** A waiting worker reads its clock this often, because the clock may be set. */
@@ -25,18 +25,18 @@ const releaseMs = 250;
  * others to leave the ticket alone. So a worker keeps its id and its jobs through an outage, and stores their ends afterwards.
  */
 export class Worker<T> {
-  readonly #presence: Presence;
+  readonly #workerLock: WorkerLock;
   readonly #due: DueJobs;
   readonly #claims: Claims;
   readonly #slots: Slots<T>;
-  readonly #endings: Endings;
-  readonly #blame: Blame;
-  readonly #patrol: Patrol;
+  readonly #transitions: JobTransitions;
+  readonly #policy: AttemptPolicy;
+  readonly #deadWorkerCheck: DeadWorkerCheck;
   readonly #openClaims = new Map<Promise<void>, readonly Ticket[]>();
   readonly #openJobs = new Set<Promise<void>>();
-  /** Claims that have ended with an error, and so may have left running tickets. */
+  /** How many claims have ended with an error. Each may have been applied, and so may have left running tickets. */
   #claimsInDoubt = 0;
-  /** The indexes of the claims since the last comparison began. Their jobs may end before it does. */
+  /** The log indexes of the claims since `#compare` last began. Their jobs may end while it reads, and must not be given back. */
   readonly #recentClaims = new Set<number>();
   #wake: () => void = () => undefined;
 
@@ -44,21 +44,23 @@ export class Worker<T> {
     private readonly context: WorkerContext,
     handler: JobHandler<T>,
   ) {
-    const presence = (this.#presence = new Presence(context, {
+    const workerLock = (this.#workerLock = new WorkerLock(context, {
       changed: () => this.#proceed(),
       cutOff: (reason) => this.#slots.attempts.forEach((attempt) => attempt.abort(reason)),
     }));
-    const endings = (this.#endings = new Endings(context));
-    const blame = (this.#blame = new Blame(context, presence));
+    const transitions = (this.#transitions = new JobTransitions(context));
+    const policy = (this.#policy = new AttemptPolicy(context, workerLock));
     this.#due = new DueJobs(context);
     this.#claims = new Claims(context);
     this.#slots = new Slots(context, handler, {
-      presence,
-      endings,
-      blame,
+      workerLock,
+      transitions,
+      policy,
       onRoom: () => this.#wake(),
     });
-    this.#patrol = new Patrol(context, endings, presence, (tickets) => this.#compare(tickets));
+    this.#deadWorkerCheck = new DeadWorkerCheck(context, transitions, workerLock, (tickets) =>
+      this.#compare(tickets),
+    );
   }
 
   /** @throws QuorateError if the cluster refuses the lock with an error about the call */
@@ -68,17 +70,17 @@ export class Worker<T> {
     if (signal.aborted) return;
     const stopListening = onAbort(signal, () => void this.#stop());
     void this.#due.listen(() => this.#proceed());
-    void this.#patrol.keep();
+    void this.#deadWorkerCheck.run();
     void this.#claimUntilStopped();
     if (keepFailedMs !== undefined) void expireFailedJobs(context, keepFailedMs);
     try {
-      await Promise.race([this.#presence.keep(), whenAborted(context.ended)]);
+      await Promise.race([this.#workerLock.holdUntilEnd(), whenAborted(context.ended)]);
     } finally {
       stopListening();
       context.end();
       this.#slots.abandonAll(context.ended.reason);
       this.#proceed();
-      await waitAtMost(releaseMs, this.#presence.release());
+      await waitAtMost(releaseMs, this.#workerLock.release());
     }
   }
 
@@ -97,13 +99,13 @@ export class Worker<T> {
   async #drain(): Promise<void> {
     await Promise.all(this.#openClaims.keys());
     this.#slots.startJobs();
-    const checking = this.#claimsInDoubt > 0 ? [this.#patrol.checkOwnJobs()] : [];
+    const checking = this.#claimsInDoubt > 0 ? [this.#deadWorkerCheck.checkOwnJobs()] : [];
     await Promise.allSettled([...checking, ...this.#openJobs]);
   }
 
   #proceed(): void {
     this.#slots.startJobs();
-    this.#patrol.wake();
+    this.#deadWorkerCheck.wake();
     this.#wake();
   }
 
@@ -113,12 +115,12 @@ export class Worker<T> {
 
   async #claimUntilStopped(): Promise<void> {
     while (!this.#isStopping) {
-      const { fence } = this.#presence;
+      const { fence } = this.#workerLock;
       const claiming = [...this.#openClaims.values()].flat();
       const count = Math.min(this.#slots.room - claiming.length, maxClaim);
       const hasRoom = count > 0 && this.#openClaims.size < maxOpenClaims;
       const waitMs = this.#due.nextTime - Date.now();
-      if (fence === null || !hasRoom || this.#blame.isProgramRefused()) await this.#sleep();
+      if (fence === null || !hasRoom || this.#policy.isProgramRefused()) await this.#sleep();
       else if (waitMs > 0) await this.#sleep(waitMs);
       else await this.#beginClaim(count, claiming, fence);
     }
@@ -162,16 +164,16 @@ export class Worker<T> {
       this.#openJobs.add(running);
     }
     if (jobs.length > 0) return;
-    // Usually another worker was faster, but the fence may be the false condition.
-    void this.#presence.check();
+    // Usually another worker was faster. But the claim also fails if this worker has lost its lock.
+    void this.#workerLock.check();
     for (const ticket of tickets) due.done(ticket);
     due.startAgain();
   }
 
   /**
-   * Aborts the attempts whose tickets are gone, and gives back the tickets that have no attempt. Those come from a claim whose answer
+   * Aborts the attempts whose tickets are gone, and gives back the tickets that have no attempt. Such tickets come from a claim whose answer
    * was lost, or from an import.
-   * @param reading must have begun just now
+   * @param reading the read of this worker's tickets, which must have begun just now
    */
   async #compare(reading: Promise<readonly RunningTicket[]>): Promise<void> {
     const [before, doubts] = [[...this.#slots.attempts], this.#claimsInDoubt];
@@ -185,10 +187,10 @@ export class Worker<T> {
     const known = new Set(
       [...before, ...this.#slots.attempts].map(({ job }) => nameOf(job.running)),
     );
-    const strays = tickets.filter(
+    const withoutAttempt = tickets.filter(
       (ticket) => !known.has(nameOf(ticket)) && !this.#recentClaims.has(ticket.index),
     );
-    await Promise.all(strays.map((ticket) => this.#endings.giveBack(ticket)));
+    await Promise.all(withoutAttempt.map((ticket) => this.#transitions.giveBack(ticket)));
     if (this.#claimsInDoubt === doubts) this.#claimsInDoubt = 0;
   }
 }

@@ -2,15 +2,16 @@ import type { Fence, HeldLock, Lease } from '@quorate/client';
 import { hasCode, hasNodeFunctions, isTemporary } from '@quorate/client/internals';
 import { whenAborted, type WorkerContext } from './context.js';
 
-interface PresenceListener {
+interface WorkerLockListener {
+  /** The worker has got or lost its lock. */
   changed(): void;
   /** The lock has been lost for so long that another worker may soon take the jobs. */
   cutOff(reason: unknown): void;
 }
 
 /** Holds the lock that shows other workers that this worker lives, and takes it again after each loss. */
-export class Presence {
-  /** null while the lock is not held. */
+export class WorkerLock {
+  /** The condition that is true while the worker holds its present lock; null while it holds none. */
   fence: Fence | null = null;
   /** Why the lock was lost last; undefined if it never was. */
   loss: unknown;
@@ -20,13 +21,13 @@ export class Presence {
 
   constructor(
     private readonly context: WorkerContext,
-    private readonly listener: PresenceListener,
+    private readonly listener: WorkerLockListener,
   ) {
     this.#name = context.layout.key('workers', context.id);
   }
 
   /** @throws QuorateError if the cluster refuses the lock with an error about the call */
-  async keep(): Promise<void> {
+  async holdUntilEnd(): Promise<void> {
     const { context } = this;
     while (!context.ended.aborted) {
       try {
@@ -39,12 +40,12 @@ export class Presence {
     }
   }
 
-  /** Notices the loss of the lock earlier than the next renewal would. Never rejects. */
+  /** Asks the cluster whether the lock is still held, which shows a loss before the next renewal does. Never rejects. */
   async check(): Promise<void> {
     const { fence, context } = this;
     if (fence === null) return;
     try {
-      const holder = await context.db.holder(this.#name, context.terms);
+      const holder = await context.db.holder(this.#name, context.callOptions);
       if (fence === this.fence && holder?.token !== fence.token) await this.release();
     } catch (error) {
       context.interrupted(error);
@@ -58,19 +59,23 @@ export class Presence {
   }
 
   async #lockWithNewLease(): Promise<void> {
-    const { db, settings, terms } = this.context;
+    const { db, settings, callOptions } = this.context;
     const former = this.#lease;
-    const lease = (this.#lease = await db.lease({ ttlMs: settings.ttlMs, ...terms }));
-    if (terms.signal.aborted) return this.release();
-    // A lease that the client has given up may still hold the lock. It ends only now, so that the lock is free only for a moment.
+    const lease = (this.#lease = await db.lease({ ttlMs: settings.ttlMs, ...callOptions }));
+    if (callOptions.signal.aborted) return this.release();
+    // The former lease may still hold the lock. Ending it only after the new lease exists leaves the lock free for just a moment.
     void former?.[Symbol.asyncDispose]();
-    await db.lock(this.#name, (lock) => this.#hold(lock), { lease, value: ownProcess(), ...terms });
+    await db.lock(this.#name, (lock) => this.#hold(lock), {
+      lease,
+      value: ownProcess(),
+      ...callOptions,
+    });
   }
 
   async #hold({ fence, signal }: HeldLock): Promise<void> {
     const { context, listener } = this;
     clearTimeout(this.#cutOffTimer);
-    // A client that closes also loses the lock, which is no error. So the loss is reported only now.
+    // A client that closes also loses the lock, which is no error. So a loss is reported only when the lock is held again.
     if (this.loss !== undefined) context.interrupted(this.loss);
     this.fence = fence;
     listener.changed();
@@ -86,7 +91,7 @@ export class Presence {
   }
 }
 
-/** An import of `node:os` would break bundles for browsers. */
+/** Returns the host and the process id as JSON. It does not import `node:os`, which would break bundles for browsers. */
 function ownProcess(): string {
   if (!hasNodeFunctions() || typeof process !== 'object') return '';
   // Node.js 22.2 lacks this function.

@@ -2,23 +2,23 @@ import { type Fence, QuorateError } from '@quorate/client';
 import { isObject, isOutage, ownReplicaOf } from '@quorate/client/internals';
 import type { Failed } from './attempt.js';
 import type { WorkerContext } from './context.js';
-import type { Presence } from './presence.js';
+import type { WorkerLock } from './worker-lock.js';
 
-/** A cluster that answers no read in this time counts as away. */
+/** If the cluster does not answer a read in this time, the worker assumes an outage. */
 const probeMs = 1000;
 
-/** Decides whether a handler has failed because of its job. Only then does the attempt count. */
-export class Blame {
-  /** The error with which a typed state has refused this program for good. */
+/** Decides whether a handler's failure uses one of the job's attempts. It does not if an outage or an outdated program is the cause. */
+export class AttemptPolicy {
+  /** The error by which a typed state has said that this program is too old for it; null if there was none. */
   #outdated: unknown = null;
   #isReported = false;
 
   constructor(
     private readonly context: WorkerContext,
-    private readonly presence: Presence,
+    private readonly workerLock: WorkerLock,
   ) {}
 
-  /** Whether this program cannot use one of its typed states, and so would fail every job. Reports that once. */
+  /** Whether this program cannot use one of its typed states, and so would fail every job. The first such answer also calls `onError`. */
   isProgramRefused(): boolean {
     const refusal = this.#outdated ?? ownReplicaOf(this.context.db)?.refusal() ?? null;
     const isNew = refusal !== null && !this.#isReported;
@@ -27,26 +27,26 @@ export class Blame {
     return refusal !== null;
   }
 
-  /** @param fence of the job's claim */
-  async isOnJob({ type, error }: Failed, fence: Fence): Promise<boolean> {
+  /** @param fence identifies the lock that the worker held when it claimed the job */
+  async usesAttempt({ type, error }: Failed, fence: Fence): Promise<boolean> {
     if (this.isProgramRefused()) return false;
     if (type === 'timed-out') return this.#clusterAnswers();
     const codes = codesOf(error);
-    // From a client, this code is about the program of a node.
+    // In a `QuorateError`, this code means that a node is outdated. Only a typed state's error means this program.
     if (codes.includes('older-program') && !(error instanceof QuorateError)) {
       this.#outdated = error;
       return false;
     }
     if (!codes.some(mayComeFromOutage)) return true;
     if (this.context.settings.signal.aborted || codes.includes('leadership-lost')) return false;
-    // The handler may use another cluster, or too short a time limit. So the worker must see the outage, too.
-    return fence === this.presence.fence && this.#clusterAnswers();
+    // The handler may use another cluster, or too short a time limit. So the attempt is spared only if the worker sees the outage too.
+    return fence === this.workerLock.fence && this.#clusterAnswers();
   }
 
   async #clusterAnswers(): Promise<boolean> {
-    const { db, layout, terms } = this.context;
+    const { db, layout, callOptions } = this.context;
     try {
-      await db.get(layout.bell, { ...terms, timeoutMs: probeMs });
+      await db.get(layout.notificationKey, { ...callOptions, timeoutMs: probeMs });
       return true;
     } catch (error) {
       this.context.interrupted(error);
@@ -55,7 +55,7 @@ export class Blame {
   }
 }
 
-/** The codes in anything that a handler has thrown. An application often wraps an error. */
+/** Returns the codes of a thrown value and of its cause, because an application often wraps an error. */
 function codesOf(error: unknown): string[] {
   return [error, isObject(error) ? error.cause : null].flatMap((each) =>
     isObject(each) && typeof each.code === 'string' ? [each.code] : [],

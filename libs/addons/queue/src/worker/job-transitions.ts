@@ -1,23 +1,29 @@
 import { type Operation, QuorateError } from '@quorate/client';
 import { kindOf } from '@quorate/client/internals';
 import type { WorkerContext } from './context.js';
-import { Groups } from '../groups.js';
-import { type Failure, placeAt, type RunningTicket, type Ticket, ticketAfter } from '../layout.js';
+import { TransactionBatcher } from '../transaction-batcher.js';
+import {
+  type Failure,
+  sortableTime,
+  type RunningTicket,
+  type Ticket,
+  ticketAfter,
+} from '../layout.js';
 import { maxRetryMs } from '../options.js';
 import { textOf } from './results.js';
 
 /**
- * The ways in which an attempt ends. Each removes the attempt's ticket, and happens only if that ticket still exists. So an attempt
- * ends once, whichever workers try it and however often, and an ending needs no lock.
+ * Stores the end of an attempt: the job is finished, returns to the queue, or fails. Each transition removes the running ticket, on the
+ * condition that it is unchanged. So an attempt ends once, whichever workers try it and however often, and no lock is needed.
  */
-export class Endings {
-  readonly #groups: Groups;
+export class JobTransitions {
+  readonly #batcher: TransactionBatcher;
 
   constructor(private readonly context: WorkerContext) {
-    this.#groups = new Groups(context.db, context.terms);
+    this.#batcher = new TransactionBatcher(context.db, context.callOptions);
   }
 
-  /** The attempt fails if the cluster refuses the writes. */
+  /** Applies the writes and removes the job. If a node or a proxy refuses the writes, the attempt fails instead. */
   async finish(running: RunningTicket, writes: readonly Operation[]): Promise<void> {
     const key = this.context.layout.key('jobs', running.id);
     try {
@@ -28,36 +34,48 @@ export class Endings {
     }
   }
 
-  /** The job returns to its former place or to the front, and the attempt does not count. */
+  /** Returns the job to the queue, and does not count the attempt. Without its former ticket, the job goes to the front. */
   async giveBack(running: RunningTicket, former?: Ticket): Promise<void> {
     const { layout } = this.context;
     const attempts = Math.max(running.attempts - 1, 0);
-    const ticket = former ?? { state: 'waiting', place: placeAt(0), attempts, id: running.id };
-    await this.#end(running, [layout.put(ticket)], layout.ring());
+    const ticket = former ?? {
+      state: 'waiting',
+      timeOrWorker: sortableTime(0),
+      attempts,
+      id: running.id,
+    };
+    await this.#end(running, [layout.put(ticket)], layout.notify());
   }
 
   async fail(running: RunningTicket, error: unknown): Promise<void> {
     try {
-      await this.#count(running, error, false);
+      await this.#storeFailure(running, error, false);
     } finally {
       this.#report(running, error);
     }
   }
 
-  /** Ends an attempt whose worker has ended. A job stalls if that happens in its second attempt or later, or before its last. */
-  async interrupt(running: RunningTicket): Promise<void> {
+  /**
+   * Ends an attempt whose worker has died. From its second attempt on, or if only one attempt is left, the job is suspected of killing
+   * workers, and gets a stalled ticket.
+   */
+  async failForDeadWorker(running: RunningTicket): Promise<void> {
     const message = 'The worker has died, was blocked or was cut off while it ran the job.';
     const error = new QuorateError('lease-lost', message);
     const isStalled = running.attempts >= Math.min(2, this.context.settings.attempts - 1);
-    if (await this.#count(running, error, isStalled)) this.#report(running, error);
+    if (await this.#storeFailure(running, error, isStalled)) this.#report(running, error);
   }
 
   #report({ id, attempts }: Ticket, error: unknown): void {
     this.context.settings.onError(error, { id, attempt: attempts });
   }
 
-  /** Without the error's text, a job takes no more room than while it ran. */
-  async #count(running: RunningTicket, error: unknown, isStalled: boolean): Promise<boolean> {
+  /** Stores a failed attempt. If that is refused, it leaves out the error's text, so that the job needs no more room than while it ran. */
+  async #storeFailure(
+    running: RunningTicket,
+    error: unknown,
+    isStalled: boolean,
+  ): Promise<boolean> {
     const record = (text: string) =>
       running.attempts < this.context.settings.attempts
         ? this.#retry(running, text, isStalled)
@@ -77,13 +95,15 @@ export class Endings {
     const pauseMs = settings.retryMs * 2 ** doublings * (1 + Math.random() / 2);
     const next = ticketAfter(Math.min(pauseMs, maxRetryMs), running.id, running.attempts);
     const ticket = isStalled ? ({ ...next, state: 'stalled' } as const) : next;
-    return this.#end(running, [layout.put(ticket, error)], layout.ring());
+    return this.#end(running, [layout.put(ticket, error)], layout.notify());
   }
 
-  /** Writes the data again, for the reason that `mayHaveFailed` gives. */
+  /** Fails the job for good. `mayHaveFailed` explains why this writes the job's data again. */
   async #giveUp(running: RunningTicket, error: string): Promise<boolean> {
-    const { db, layout, terms } = this.context;
-    const data = await this.context.retry(() => db.getEntry(layout.key('jobs', running.id), terms));
+    const { db, layout, callOptions } = this.context;
+    const data = await this.context.retry(() =>
+      db.getEntry(layout.key('jobs', running.id), callOptions),
+    );
     if (data === null) return this.#end(running, []);
     const failure: Failure = [Date.now(), running.attempts, error];
     const record = {
@@ -104,12 +124,18 @@ export class Endings {
   #end(
     running: RunningTicket,
     operations: readonly Operation[],
-    ring?: Operation,
+    notification?: Operation,
   ): Promise<boolean> {
     const { layout } = this.context;
     const [job, key] = [layout.key('jobs', running.id), layout.keyOf(running)];
     const then = [...operations, { type: 'remove', key } as const];
-    const step = { job, if: [{ key, index: running.index }], then, ring, isRepeatable: true };
-    return this.context.retry(() => this.#groups.run(step));
+    const transaction = {
+      job,
+      if: [{ key, index: running.index }],
+      then,
+      notification,
+      isRepeatable: true,
+    };
+    return this.context.retry(() => this.#batcher.run(transaction));
   }
 }

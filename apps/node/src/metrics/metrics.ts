@@ -80,8 +80,8 @@ export function metricsOf(sources: Sources): Metric[] {
   const { members } = status.configuration;
   const { proposals, reads, queues, log, storage, snapshots, ...rest } = node.metrics();
   const { messages, elections, replication, transport } = rest;
-  const { counts, quota, deadlines } = store;
-  const { leases, locks } = store.store;
+  const { counts, quota } = store;
+  const { keysWithTtl, leases, locks } = store.store;
   const limits = visibleLimits(store, sources.caller);
   const byPrefix = (valueOf: (limit: PrefixLimit) => number | null) =>
     limits.flatMap((limit) => {
@@ -264,7 +264,7 @@ export function metricsOf(sources: Sources): Metric[] {
     ),
 
     // The store. Its counters include the entries that the node applied again at its start.
-    gauge('quorate_keys_with_ttl', 'Keys with their own TTL.', deadlines.size - leases.size),
+    gauge('quorate_keys_with_ttl', 'Keys with their own TTL.', keysWithTtl),
     gauge('quorate_leases', 'Leases that have not ended.', leases.size),
     gauge('quorate_locks', 'Locks that are held.', locks.size),
     gauge('quorate_lock_waiters', 'Requests in queues of locks.', locks.requests - locks.size),

@@ -34,13 +34,17 @@ export class Store {
     this.limits = new PrefixLimits(deadlines, quota, (first) => this.costs(first));
   }
 
+  /** The number of keys with their own TTL. They have all deadlines except those of the leases and the limits. */
+  get keysWithTtl(): number {
+    return this.deadlines.size - this.leases.size - Number(this.limits.isCounting);
+  }
+
   /** What counts towards the quota. */
   get usedBytes(): number {
-    const { keys, leases, locks, deadlines, quota } = this;
-    const counts = Number(this.limits.isCounting);
-    // All other deadlines belong to keys. Their names are one letter longer than the key.
-    const ttls = deadlines.size - leases.size - counts;
-    const otherNames = leases.deadlineNameLength + counts * countingDeadline.length;
+    const { keys, leases, locks, limits, deadlines, quota, keysWithTtl: ttls } = this;
+    const otherNames =
+      leases.deadlineNameLength + (limits.isCounting ? countingDeadline.length : 0);
+    // The name of a key's deadline is one letter longer than the key.
     const ttlBytes = lifetimeCost(ttls, deadlines.nameLength - otherNames - ttls);
     const keyBytes = keys.bytes + KEY_OVERHEAD * keys.size;
     const otherBytes = quota.countedResultBytes + quota.stateBytes;

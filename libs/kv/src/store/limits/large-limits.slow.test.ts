@@ -20,6 +20,7 @@ test('a new limit counts 10,000 keys in each entry, and misses no write meanwhil
     { isCounting: true, usedBytes: 10_000 * 56 + 1000 * 270 },
   ]);
   expect(first.machine.quota.usedBytes).toBe(usedBytes);
+  expect(first.machine.store.keysWithTtl).toBe(2500);
   const stores = [first, first.restored()];
   for (const store of stores) {
     for (const boundary of [10_000, 20_000]) {

@@ -1,9 +1,11 @@
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import { connect, connectNode } from '@quorate/client';
 import { roomShortage } from '@quorate/client/internals';
-import { eventually } from '@quorate/test-kit';
+import { eventually, releasedCheckout, temporaryFolder } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
-import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
+import { NodeProcess, runToEnd } from '@quorate/test-kit/clusters/node-process';
 import { olderProgram } from '@quorate/test-kit/clusters/older-program';
 import { expect, it, onTestFinished } from 'vitest';
 import { send } from './coordination-requests.js';
@@ -50,4 +52,63 @@ it('limits begin when the last node is upgraded, and until then 0.4 reads the sn
     expect((await one.limits()).items).toMatchObject([{ usedBytes, limitBytes: 45_000 }]);
   }
   await expect(db.set('a/more', '')).rejects.toMatchObject({ prefix: 'a/' });
+});
+
+it('0.4 starts on no volume or backup of an upgraded cluster, with or without a limit, and damages nothing', async () => {
+  const older = await olderProgram(release);
+  await using cluster = await Cluster.start(NodeProcess, 1);
+  const node = cluster.nodes[0]!;
+  const expectRefusal = async (RAFT_VOLUME_DIR: string) => {
+    const { code, output } = await runToEnd([], node.environment({ RAFT_VOLUME_DIR }), older);
+    expect([code, output]).toEqual([1, expect.stringContaining('lacks (prefix-limits)')]);
+  };
+  const tryToGoBack = async (limits: number) => {
+    await node.end('SIGTERM');
+    await expectRefusal(node.volumeDir);
+    await node.start();
+    await using db = connectNode(node.url);
+    expect([await db.get('a/1'), (await db.limits()).items.length]).toEqual(['kept', limits]);
+  };
+
+  await success(node.fetch('/kv/a/1', { method: 'PUT', body: 'kept' }));
+  await tryToGoBack(0);
+  for (const [request, limits] of [
+    ['PUT /limits?prefix=a/&size=1MiB', 1],
+    ['DELETE /limits?prefix=a/', 0],
+  ] as const) {
+    await success(send(node, request));
+    // The change is first in the log, and then in a snapshot.
+    await tryToGoBack(limits);
+    await eventually(() => success(send(node, 'POST /snapshot')));
+    const backup = await node.saveBackup();
+    await tryToGoBack(limits);
+
+    await node.end('SIGTERM');
+    const RAFT_VOLUME_DIR = temporaryFolder(onTestFinished);
+    await runToEnd(['restore', backup], node.environment({ RAFT_VOLUME_DIR }), older);
+    await expectRefusal(RAFT_VOLUME_DIR);
+    await node.start();
+  }
+});
+
+it('a client of 0.4 gets quota-exceeded from a full prefix, and its other writes succeed', async () => {
+  const folder = await releasedCheckout(release);
+  const older = createRequire(join(folder, 'package.json'))('quorate/client') as {
+    connect: typeof connect;
+  };
+  await using cluster = await Cluster.start(NodeProcess, 1);
+  const node = cluster.nodes[0]!;
+  await success(send(node, 'PUT /limits?prefix=a/&size=0'));
+  await using db = older.connect(node.url);
+  const refused = {
+    status: 'rejected',
+    reason: {
+      code: 'quota-exceeded',
+      message: expect.stringContaining('limit set a/ SIZE') as string,
+    },
+  };
+  expect(await Promise.allSettled([db.set('a/1', '')])).toMatchObject([refused]);
+  expect(
+    await Promise.allSettled([db.set('a/1', ''), db.set('b', ''), db.increment('a/n')]),
+  ).toMatchObject([refused, { status: 'fulfilled' }, refused]);
 });

@@ -130,15 +130,36 @@ it('limits can be changed in a full store, and survive a restart from a snapshot
   await expectLimit();
 });
 
-it('the answer to a new limit on many keys waits until all of them are counted', async () => {
-  await using cluster = await Cluster.start(HostedNode, 1);
-  const db = clientOf(cluster.nodes[0]!);
+it('the answer to a new limit on many keys waits until all of them are counted, also at a follower', async () => {
+  await using cluster = await Cluster.start(HostedNode, 2);
+  const [leader, follower] = cluster.nodes as [HostedNode, HostedNode];
+  await cluster.makeLeader(leader);
+  const db = clientOf(leader);
   for (let i = 0; i < 21; i++) {
     await Promise.all(Array.from({ length: 1000 }, (_, j) => db.set(`a/${i}/${j}`, '')));
   }
   const { usedBytes } = await db.usage('a/');
-  await db.setLimit('a/', usedBytes);
+  await success(send(follower, `PUT /limits?prefix=a/&size=${usedBytes}`));
   await expect(db.set('a/more', '')).rejects.toMatchObject(isFull('a/'));
+});
+
+it('a member that joins from a snapshot has the limits, and refuses the same writes as the leader', async () => {
+  await using cluster = await Cluster.prepare(HostedNode, 2, { RAFT_TRAILING_ENTRIES: '1' });
+  const [first, second] = cluster.nodes as [HostedNode, HostedNode];
+  await first.start({ RAFT_BOOTSTRAP: 'on' });
+  const db = clientOf(first);
+  await db.setLimit('a/', 400);
+  await db.set('a/1', '', { ttlMs: 3_600_000 });
+  await success(send(first, 'POST /snapshot'));
+  await second.start();
+  await cluster.form();
+  expect(second.output).toContain('snapshot installed');
+
+  await db.set('a/2', '');
+  await expect(db.set('a/3', '')).rejects.toMatchObject(isFull('a/'));
+  await cluster.makeLeader(second);
+  expect(await (await send(second, 'PUT /kv/a/3')).json()).toMatchObject(isFull('a/'));
+  expect(await success(second.fetch('/limits'))).toMatchObject({ items: [{ usedBytes: 364 }] });
 });
 
 it('only an operator changes limits, and a limited token sees only those on its own keys', async () => {

@@ -50,6 +50,27 @@ it('replicas of two releases agree on the smallest limits, and a rollback restor
   await hasSizes(await deploy(1, older), { 'a/': 1000 });
 });
 
+it('a new option counts the keys that a volume already has, and a start without it ends the limit', async () => {
+  const variables = { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) };
+  const before = await start({ variables });
+  for (let i = 0; i < 21; i++) {
+    await Promise.all(Array.from({ length: 1000 }, (_, j) => before.db.set(`a/${i}/${j}`, '')));
+  }
+  const { usedBytes } = await before.db.usage('a/');
+  await before.app.close();
+
+  const limited = await start({ variables, limits: { 'a/': `${usedBytes}` } });
+  await eventually(async () =>
+    expect((await limited.db.limits()).items).toMatchObject([{ usedBytes }]),
+  );
+  await expect(limited.db.set('a/more', '')).rejects.toMatchObject({ prefix: 'a/' });
+  await limited.app.close();
+
+  const after = await start({ variables });
+  await hasSizes(after.app, {});
+  await after.db.set('a/more', '');
+});
+
 it.each<[unknown, string]>([
   ['40MiB', 'limits must be sizes by their prefixes'],
   [new Map([['a/', '1MiB']]), 'limits must be sizes by their prefixes'],

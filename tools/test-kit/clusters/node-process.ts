@@ -15,8 +15,8 @@ function startNode(command: readonly string[], env: NodeJS.ProcessEnv, options?:
 }
 
 /** Runs the program until it exits. */
-export async function runToEnd(args: readonly string[], env: NodeJS.ProcessEnv) {
-  const program = startNode([process.execPath, main, ...args], env);
+export async function runToEnd(args: readonly string[], env: NodeJS.ProcessEnv, file = main) {
+  const program = startNode([process.execPath, file, ...args], env);
   return { ...(await program.exit), output: program.output };
 }
 

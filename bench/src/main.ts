@@ -16,6 +16,7 @@ import { http } from './parts/http.js';
 import { idle } from './parts/idle.js';
 import { large } from './parts/large.js';
 import { library } from './parts/library.js';
+import { limits } from './parts/limits.js';
 import { locks } from './parts/locks.js';
 import { log } from './parts/log.js';
 import { million } from './parts/million.js';
@@ -48,6 +49,7 @@ const parts: Record<string, Part> = {
   idle,
   streams,
   ttl,
+  limits,
   restart,
   million,
   large,

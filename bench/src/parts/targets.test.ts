@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Row } from '../part.js';
 import { failoverRow } from './failover.js';
 import { type HttpFigure, httpRows, type Setup } from './http.js';
+import { limitRows } from './limits.js';
 import { lockRows } from './locks.js';
 import { idleMemoryRow } from './quiet.js';
 import { typedRows } from './typed.js';
@@ -101,3 +102,9 @@ test.each([
     expect(passed(typedRows({ items: 1, outstanding: 1, replicas, ...rounds }))).toEqual(expected);
   },
 );
+
+test('limits may cost 5 % of the rate without limits in the same round', () => {
+  const unlimited = [1000, 4000, 2000];
+  const at = (limited: number[]) => passed(limitRows({ unlimited, limited }));
+  expect([at([950, 3800, 100]), at([949, 3796, 2000])]).toEqual([[true], [false]]);
+});

@@ -12,7 +12,7 @@ export interface Memory {
   readonly heap: number;
 }
 
-/** How a node divides its memory: see docs/operations/memory.md. */
+/** How a node divides its memory: see docs/reference/memory.md. */
 export interface MemoryPlan extends Memory {
   readonly quotaBytes: number;
   /** For all that the requests, streams and connections of clients keep alive. */

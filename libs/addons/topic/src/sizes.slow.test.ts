@@ -8,7 +8,7 @@ import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { topic } from './index.js';
+import { topic, type TopicOptions } from './index.js';
 import { codeOf, contentOf, loseHistory, numbers, read, take } from './test/reading.js';
 
 const newClient = oneNode();
@@ -175,6 +175,21 @@ describe('maxBytes', () => {
     expect((await read(news, start, 1))[0]).toHaveLength(600_000);
     await news.publish(message(0).repeat(3));
     await eventually(async () => expect(await db.count(parts)).toBe(0));
+  });
+
+  it.each(['store', 'prefix'])('shrinks a topic that has already filled its %s', async (room) => {
+    const quota = room === 'store' ? '256KiB' : '16MiB';
+    await using node = await embed({ inMemory: true, variables: { QUORATE_QUOTA: quota } });
+    if (room === 'prefix') await eventually(() => node.db.setLimit('app/', '256KiB'));
+    const publish = async (options: TopicOptions) => {
+      await using db = node.db.withPrefix('app/');
+      return await topic(db, 'news', options).publish(message(0)).catch(codeOf);
+    };
+    for (let i = 0; i < 60; i++) await publish({});
+    expect(await publish({})).toBe('quota-exceeded');
+    await publish({ maxBytes });
+    expect(await usedBy(node.db.withPrefix('app/'))).toBeLessThan(maxBytes + 1000);
+    expect(await publish({ maxBytes })).toBeUndefined();
   });
 
   it('must be a whole number from 1', () => {

@@ -2,6 +2,7 @@ import { Client, QuorateError, type Transaction } from '@quorate/client';
 import { embed } from '@quorate/embed';
 import { eventually } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
+import { warnings } from '@quorate/test-kit/warnings';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { topic } from './index.js';
 import { codeOf, contentOf, loseHistory, numbers, read, take } from './test/reading.js';
@@ -186,6 +187,16 @@ describe('a subscriber', () => {
 });
 
 describe('publish', () => {
+  it('stores its message when it gets a second argument, and warns that it takes no options', async () => {
+    const warned = warnings();
+    const news = topic(newClient(), 'news');
+    const start = await news.cursor();
+    const listener: (message: string, sender: object) => Promise<void> = news.publish.bind(news);
+    await listener('a', { name: 'Ann' });
+    expect(await read(news, start, 1)).toEqual(['a']);
+    expect(warned).toEqual([expect.stringContaining('Pass keepMs to topic')]);
+  });
+
   it('keeps the order of calls that are not awaited, over several objects and batches', async () => {
     const db = newClient();
     const start = await topic(db, 'news').cursor();

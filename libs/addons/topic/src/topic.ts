@@ -6,6 +6,7 @@ import {
   isWholeNumber,
   maxTtlMs,
   must,
+  warnOnce,
 } from '@quorate/client/internals';
 import { encodeMessage } from './batches.js';
 import type { Step, TopicEvent } from './events.js';
@@ -116,7 +117,10 @@ function topicOf<T>(
     const terms = { keepMs, trimmer, signal: abandoned, failsAsBatch };
     const published = publish(open, keys, encodeMessage(data), terms);
     // Without this wait, a program that closes its client after each message would never remove an old one.
-    if (trimmer) open.keepOpen(() => published.then(() => trimmer.running)).catch(() => undefined);
+    if (trimmer) {
+      const trimmed = () => Promise.allSettled([published]).then(() => trimmer.running);
+      open.keepOpen(trimmed).catch(() => undefined);
+    }
     return published;
   }
 
@@ -144,8 +148,12 @@ function topicOf<T>(
 
   return {
     async publish(data) {
-      // `list.map(news.publish)` passes three arguments.
-      must(arguments.length !== 2, 'publish takes only the message. Pass keepMs to topic.');
+      // A second argument may be meant as options. `list.map(news.publish)` passes three arguments, and needs no warning.
+      if (arguments.length === 2) {
+        warnOnce(
+          'publish takes only the message, and ignores a second argument. Pass keepMs to topic.',
+        );
+      }
       return db.keepOpen((open) => publishAndTrim(open, data));
     },
 

@@ -54,9 +54,10 @@ export class Trimmer {
     this.checkIfDue(signal);
   }
 
-  /** Makes room for the next attempt of a batch that the quota or a limit has refused. */
+  /** Called when a full store or prefix has refused a batch. Removing old batches may make room for the next attempt. */
   onRefused(bytes: number, signal: Signal): void {
     if (this.limit === 'give-way') this.running ??= this.#check(bytes, signal);
+    else this.checkIfDue(signal);
   }
 
   checkIfDue(signal: Signal): void {

@@ -110,3 +110,25 @@ it('a server that does not read gets only a few keys of an answer, and the rest 
   reading.open();
   expect(bytes.equals((await fetched)[0]!.data as Buffer)).toBe(true);
 });
+
+it.each([
+  ['would share its key', 60_000],
+  ['waits behind it', 400_000],
+])('an answer that a proxy finds too large does not fail an answer that %s', async (_, size) => {
+  const { a, b } = await twoReplicas();
+  const txn = b.db.txn.bind(b.db);
+  vi.spyOn(b.db, 'txn').mockImplementation((...args) => {
+    if (JSON.stringify(args[0]).length < 50_000) return txn(...args);
+    return Promise.reject(new QuorateError('payload-too-large', 'A proxy.', { status: 413 }));
+  });
+  const asked = ['large', 'small'].map(
+    (name) => new Promise<Answer>((resolve) => b.io.on(name, resolve)),
+  );
+  a.io.serverSideEmit('large', () => undefined);
+  const small = a.io.serverSideEmitWithAck('small');
+  const [answerLarge, answerSmall] = await Promise.all(asked);
+  answerLarge!(randomBytes(size));
+  answerSmall!(1);
+  expect(await small).toEqual([1]);
+  expect(b.errors).toMatchObject([{ code: 'payload-too-large' }]);
+});

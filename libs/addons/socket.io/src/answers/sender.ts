@@ -1,5 +1,5 @@
 import { type Client, QuorateError, type Transaction } from '@quorate/client';
-import { isTemporary, retry, Waiters } from '@quorate/client/internals';
+import { isRefusal, isTemporary, kindOf, retry, Waiters } from '@quorate/client/internals';
 import { encode, type Message, memoryOf, type Part } from '../messages.js';
 import type { Outbox } from '../outbox.js';
 import { checkSize, partsOf, takeGroup } from '../parts.js';
@@ -81,8 +81,7 @@ export class AnswerSender {
       try {
         // The asker may rely on what this server did before it answered, such as a `socketsJoin`.
         await this.outbox.untilStored(group.at(-1)?.after ?? 0);
-        const lines = group.map(({ text }) => text).join('\n');
-        for (const part of partsOf(lines)) await this.#store(asker, part);
+        await this.#storeGroup(asker, group);
       } catch (error) {
         this.report(error);
         // The other answers for this server would fail too, each after the same wait.
@@ -94,7 +93,21 @@ export class AnswerSender {
     asker.idleSince = performance.now();
   }
 
-  async #store(asker: Asker, part: Part): Promise<void> {
+  /** If a proxy finds the group too large, this stores it in halves, so that only the answers that are too large fail. */
+  async #storeGroup(asker: Asker, group: readonly Waiting[]): Promise<void> {
+    try {
+      const lines = group.map(({ text }) => text).join('\n');
+      for (const part of partsOf(lines)) await this.#storePart(asker, part);
+    } catch (error) {
+      if (kindOf(error) !== 'too-large') throw error;
+      // If the group may have been stored, its halves could deliver an answer twice.
+      if (group.length === 1 || !isRefusal(error)) return this.report(error);
+      await this.#storeGroup(asker, group.slice(0, group.length >> 1));
+      await this.#storeGroup(asker, group.slice(group.length >> 1));
+    }
+  }
+
+  async #storePart(asker: Asker, part: Part): Promise<void> {
     const stored = { from: this.own.id, number: ++this.#lastNumber, part };
     const key = keyOf(asker.prefix, stored);
     const mustBeRead = asker.lastKeys.slice(0, 1 - maxUnreadKeys);

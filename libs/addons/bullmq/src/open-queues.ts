@@ -1,15 +1,15 @@
 import type { Client } from '@quorate/client';
 import { Layout, trash } from './layout.js';
 import type { EventReader } from './live/event-reader.js';
-import { Lookout } from './live/lookout.js';
+import { QueueWatcher } from './live/queue-watcher.js';
 import { QueueAccess } from './queue-access.js';
-import { Lane } from './steps/lane.js';
+import { TransactionQueue } from './steps/transaction-queue.js';
 import { Store } from './steps/store.js';
-import { Chore } from './tasks/chore.js';
+import { BackgroundTask } from './tasks/background-task.js';
 import { EventEviction } from './tasks/event-eviction.js';
 import { JobNumbers } from './tasks/job-numbers.js';
 import { emptyTrash } from './tasks/sweeps.js';
-import { Upkeep } from './tasks/upkeep.js';
+import { QueueCleanup } from './tasks/queue-cleanup.js';
 
 /** What the backends of one queue share, so that they do not conflict with each other. */
 export interface OpenQueue {
@@ -18,15 +18,15 @@ export interface OpenQueue {
   readonly forWorkers: QueueAccess;
   readonly forOthers: QueueAccess;
   readonly numbers: JobNumbers;
-  readonly lookout: Lookout;
-  readonly upkeep: Upkeep;
+  readonly watcher: QueueWatcher;
+  readonly cleanup: QueueCleanup;
   /** The readers of the open instances of QueueEvents. */
   readonly eventReaders: Set<EventReader>;
 }
 
 /** The queues that a process uses through one client. A queue is forgotten with its last backend. */
 export class OpenQueues {
-  readonly emptying: Chore;
+  readonly trashRemoval: BackgroundTask;
   readonly eviction: EventEviction;
   readonly #store: Store;
   readonly #queues = new Map<string, WeakRef<OpenQueue>>();
@@ -37,11 +37,11 @@ export class OpenQueues {
   constructor(db: Client) {
     this.#store = new Store(db);
     const access = this.#newAccess(new Layout(''));
-    this.emptying = new Chore(() => emptyTrash(access));
+    this.trashRemoval = new BackgroundTask(() => emptyTrash(access));
     this.eviction = new EventEviction(this.#newAccess(new Layout('')));
     this.#store.observers.add((writes) => {
       const isFilled = writes.some(({ type, key }) => type === 'set' && key.startsWith(trash));
-      if (isFilled) void this.emptying.request();
+      if (isFilled) void this.trashRemoval.request();
     });
   }
 
@@ -55,8 +55,8 @@ export class OpenQueues {
       forWorkers: this.#newAccess(keys),
       forOthers: this.#newAccess(keys),
       numbers: new JobNumbers(background),
-      lookout: new Lookout(background),
-      upkeep: new Upkeep(background),
+      watcher: new QueueWatcher(background),
+      cleanup: new QueueCleanup(background),
       eventReaders: new Set<EventReader>(),
     };
     this.#queues.set(name, new WeakRef(queue));
@@ -66,6 +66,8 @@ export class OpenQueues {
 
   #newAccess(keys: Layout): QueueAccess {
     const store = this.#store;
-    return new QueueAccess(store, keys, new Lane(store), { timeoutMs: store.db.timeoutMs });
+    return new QueueAccess(store, keys, new TransactionQueue(store), {
+      timeoutMs: store.db.timeoutMs,
+    });
   }
 }

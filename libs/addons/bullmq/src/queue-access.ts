@@ -3,8 +3,8 @@ import type { JobRecord } from './job-record.js';
 import type { Layout } from './layout.js';
 import { QueueDraft } from './rules/queue-draft.js';
 import type { Purpose } from './steps/committer.js';
-import type { Lane } from './steps/lane.js';
-import { callWithRetries, type Patience } from './steps/patience.js';
+import type { TransactionQueue } from './steps/transaction-queue.js';
+import { callWithRetries, type RetryPolicy } from './steps/retry-policy.js';
 import type { Store } from './steps/store.js';
 
 export type Step<T> = (queue: QueueDraft, conflicts: number) => T;
@@ -17,25 +17,25 @@ export class QueueAccess {
   constructor(
     readonly store: Store,
     readonly keys: Layout,
-    private readonly lane: Lane,
-    readonly patience: Patience,
+    private readonly transactions: TransactionQueue,
+    readonly retryPolicy: RetryPolicy,
   ) {}
 
-  with(patience: Patience): QueueAccess {
-    return new QueueAccess(this.store, this.keys, this.lane, patience);
+  with(retryPolicy: RetryPolicy): QueueAccess {
+    return new QueueAccess(this.store, this.keys, this.transactions, retryPolicy);
   }
 
   run<T>(step: Step<T>, purpose: Purpose = 'other'): Promise<T> {
-    return this.lane.run(
+    return this.transactions.run(
       (draft, conflicts) => step(new QueueDraft(draft, this.keys), conflicts),
       purpose,
-      this.patience,
+      this.retryPolicy,
     );
   }
 
   /** The call must be harmless if it happens twice. */
   call<T>(call: (db: Client, options: CallOptions) => Promise<T>): Promise<T> {
-    return callWithRetries(this.patience, (options) => call(this.store.db, options));
+    return callWithRetries(this.retryPolicy, (options) => call(this.store.db, options));
   }
 
   /** undefined if there is no such key. */

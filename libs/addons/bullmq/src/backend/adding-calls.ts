@@ -5,7 +5,7 @@ import { Layout } from '../layout.js';
 import { add, type Added, type Addition } from '../rules/add.js';
 import { Refusal, refusals } from '../rules/refusals.js';
 import { jobOfUnchanged, upsertScheduler } from '../rules/schedulers.js';
-import { isStoreFull } from '../steps/patience.js';
+import { isStoreFull } from '../steps/retry-policy.js';
 import { addTogether } from '../tasks/batches.js';
 import { ReadingCalls } from './reading-calls.js';
 
@@ -27,7 +27,7 @@ export class AddingCalls extends ReadingCalls {
       if (additions.some(({ job }) => job.parent)) await this.#checkParents(additions);
       return this.#addTogether(additions);
     });
-    this.queue.upkeep.afterEvents();
+    this.queue.cleanup.afterEvents();
     for (const [i, result] of results.entries()) {
       if (typeof result === 'string') onAdded?.(i, result);
     }

@@ -10,12 +10,12 @@ import type {
 } from 'bullmq';
 import { type Claim, promoteDue } from '../rules/claim.js';
 import type { Failure } from '../rules/failure.js';
-import { announceIfDrained, complete, type Ending, fail } from '../rules/finish.js';
+import { announceIfDrained, complete, type FinishOptions, fail } from '../rules/finish.js';
 import * as giveBack from '../rules/give-back.js';
 import { limitedMs } from '../rules/limits.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import { advanceScheduler } from '../rules/schedulers.js';
-import { tidyBatches } from '../tasks/batches.js';
+import { recoverBatches } from '../tasks/batches.js';
 import { keepOf } from '../tasks/retention.js';
 import { changeEach } from '../tasks/sweeps.js';
 import { jsonOf } from './changing-calls.js';
@@ -96,7 +96,7 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
 
   retryJob(id: string, isFirst: boolean, token = '0', options?: RetryJobOpts): Promise<void> {
     return this.#letGo(id, token, (queue) => {
-      if (this.role === 'worker') promoteDue(queue, this.lookout.tickets);
+      if (this.role === 'worker') promoteDue(queue, this.watcher.tickets);
       giveBack.retryNow(queue, { id, token }, isFirst, options?.fieldsToUpdate);
     });
   }
@@ -133,8 +133,8 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
     const active = await access.list(keys.tickets('active'));
     const locks = new Set(active.length > 0 ? await access.list(keys.key('locks')) : []);
     const unlocked = active.filter((ticket) => !locks.has(keys.key('locks', keys.idIn(ticket))));
-    void this.queues.emptying.request();
-    await tidyBatches(access).catch((error: unknown) => this.report(error));
+    void this.queues.trashRemoval.request();
+    await recoverBatches(access).catch((error: unknown) => this.report(error));
     if (unlocked.length > 0) {
       const { signal } = this.ended;
       await pause(Math.min(stalledInterval, returnMs), { signal, realTime: true });
@@ -147,7 +147,7 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
   async #finish(
     state: FinishedStatus,
     { job, token, fetchNext, removal, text }: Finishing,
-    end: (queue: QueueDraft, ending: Ending) => void,
+    end: (queue: QueueDraft, ending: FinishOptions) => void,
   ) {
     const { id = '' } = job;
     const keep = keepOf(removal);
@@ -160,8 +160,8 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
       if (isIdle) announceIfDrained(queue);
       return { next: isIdle ? undefined : claimed, finishedOn: queue.now };
     });
-    const upkeep = this.queue.upkeep.afterJob(state, keep, () => text.length + sizeOf(job.data));
-    const [result] = await Promise.all([next && this.nextJobOf(next, upkeep), upkeep]);
+    const cleanup = this.queue.cleanup.afterJob(state, keep, () => text.length + sizeOf(job.data));
+    const [result] = await Promise.all([next && this.nextJobOf(next, cleanup), cleanup]);
     return { result, finishedOn };
   }
 
@@ -181,7 +181,7 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
         ),
       () => (mayClaim = false),
     );
-    return this.locks.duringEnd({ id, token }, end);
+    return this.locks.whileReleasing({ id, token }, end);
   }
 }
 

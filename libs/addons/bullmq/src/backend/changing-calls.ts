@@ -10,9 +10,9 @@ import { addLogRow, trimLog } from '../rules/logs.js';
 import { changeMeta, setPaused } from '../rules/meta.js';
 import { separateFromParent } from '../rules/remove.js';
 import { removeScheduler } from '../rules/schedulers.js';
-import { isStoreFull } from '../steps/patience.js';
+import { isStoreFull } from '../steps/retry-policy.js';
 import { weightKeyOf } from '../steps/streams.js';
-import { tidyBatches } from '../tasks/batches.js';
+import { recoverBatches } from '../tasks/batches.js';
 import { removeTree, removeUnprocessedChildren } from '../tasks/remove-tree.js';
 import { emptyTrash, obliterate, purgeOlder, sweep } from '../tasks/sweeps.js';
 import { trimEvents } from '../tasks/trim-events.js';
@@ -102,7 +102,7 @@ export class ChangingCalls extends AddingCalls {
     const state = stateNamed(name);
     const ids = state ? await purgeOlder(this.access, state, time, limit || Infinity) : [];
     await this.run((queue) => queue.emit('cleaned', { count: ids.length }));
-    await this.queues.emptying.done;
+    await this.queues.trashRemoval.done;
     await this.queues.eviction.evictNow();
     return ids;
   }
@@ -111,13 +111,13 @@ export class ChangingCalls extends AddingCalls {
     await this.finishBatches();
     await obliterate(this.access, force);
     this.queue.numbers.forget();
-    await this.queues.emptying.done;
+    await this.queues.trashRemoval.done;
     return 0;
   }
 
   /** A record and its ticket are written together, so no job is an orphan. This removes what else dead processes have left. */
   async removeOrphanedJobs(): Promise<number> {
-    await tidyBatches(this.access);
+    await recoverBatches(this.access);
     await emptyTrash(this.access);
     return 0;
   }
@@ -169,7 +169,7 @@ export class ChangingCalls extends AddingCalls {
   async publishEvent(fields: Record<string, string | number>, maxEvents: number): Promise<string> {
     const { keys, store } = this.access;
     await this.access.run((queue) => queue.emit(String(fields.event), fields));
-    this.queue.upkeep.afterEvents(maxEvents);
+    this.queue.cleanup.afterEvents(maxEvents);
     return `${store.cache.get(weightKeyOf(keys.events))?.index ?? 0}-0`;
   }
 
@@ -180,10 +180,10 @@ export class ChangingCalls extends AddingCalls {
       try {
         return await this.run(step, 'work', access);
       } catch (cause) {
-        if (!isStoreFull(cause) || access.patience.timeoutMs !== Infinity) throw cause;
+        if (!isStoreFull(cause) || access.retryPolicy.timeoutMs !== Infinity) throw cause;
         const message = `A job of '${this.qualifiedName}' waits for room. ${cause.message} Remove finished jobs with clean.`;
         onNoRoom?.();
-        await this.restAfter(
+        await this.pauseAfterError(
           new QuorateError(cause.code, message, { prefix: cause.prefix, cause }),
           this.ended.signal,
         );

@@ -1,6 +1,6 @@
 import { pause } from '@quorate/client/internals';
 import type { JobJson } from 'bullmq';
-import { LockKeeper } from '../live/lock-keeper.js';
+import { LockRenewer } from '../live/lock-renewer.js';
 import { withData } from '../queries/jobs.js';
 import {
   claim,
@@ -26,7 +26,7 @@ export type NextJob = [job: JobJson | null, id: string | null, limitedMs: number
 /** The methods of BullMQ's interface with which a worker waits for jobs, takes them and keeps them. */
 export class ClaimingCalls extends ChangingCalls {
   readonly minimumBlockTimeout = 0.001;
-  protected readonly locks = new LockKeeper({
+  protected readonly locks = new LockRenewer({
     lockMs: this.options.lockDuration ?? defaultLockMs,
     concurrency: this.options.concurrency ?? 1,
     renew: (id, token) => this.#renew(id, token, this.options.lockDuration ?? defaultLockMs),
@@ -36,7 +36,7 @@ export class ClaimingCalls extends ChangingCalls {
   #undelivered = 0;
   #isPromoting = false;
   #hasWaited = false;
-  /** The lookout's openings when the last claim was blocked. */
+  /** The watcher's unblockCount when the last claim was blocked. */
   #blockedAt = -1;
   #waits = new AbortController();
   #claims = new AbortController();
@@ -44,8 +44,8 @@ export class ClaimingCalls extends ChangingCalls {
   async moveToActive(token: string): Promise<NextJob> {
     const { signal } = this.#claims;
     const interrupted = this.#waits.signal;
-    const { waiting } = this.lookout.tickets;
-    await this.lookout.waiters.until(() => this.lookout.hasStarted, startMs, interrupted);
+    const { waiting } = this.watcher.tickets;
+    await this.watcher.waiters.until(() => this.watcher.hasStarted, startMs, interrupted);
     const hasWaited = this.#hasWaited;
     this.#hasWaited = false;
     if (interrupted.aborted || (hasWaited && !this.#hasWork())) {
@@ -55,17 +55,17 @@ export class ClaimingCalls extends ChangingCalls {
     if (!hasWaited && waiting.known.length === 0) waiting.forget();
     try {
       this.ended.signal.throwIfAborted();
-      const access = this.access.with({ ...this.access.patience, signal });
+      const access = this.access.with({ ...this.access.retryPolicy, signal });
       this.promoteManyDue();
       const step = (queue: QueueDraft, conflicts: number) => this.claim(queue, token, conflicts);
       const next = await this.nextJobOf(
-        await this.locks.duringClaim(this.run(step, 'work', access)),
+        await this.locks.whileClaiming(this.run(step, 'work', access)),
       );
       // Without a due time, BullMQ claims jobs for all its free slots before it starts any job or renews any lock.
       if (next[0] !== null) next[3] = Date.now();
       return next;
     } catch (error) {
-      await this.restAfter(error, interrupted);
+      await this.pauseAfterError(error, interrupted);
       return this.nextJobOf({ type: 'empty' });
     }
   }
@@ -73,12 +73,12 @@ export class ClaimingCalls extends ChangingCalls {
   /** The score is the time from which BullMQ should claim. */
   async waitForJob(seconds: number): Promise<{ member: string; score: number } | null> {
     const { signal } = this.#waits;
-    const lookout = this.lookout;
+    const watcher = this.watcher;
     const end = Date.now() + Math.round(seconds * 1000);
-    const hasNews = () => this.#hasWork() || lookout.nextDueTime < end;
-    const isWoken = await lookout.waiters.until(hasNews, seconds * 1000, signal);
-    const { waiting, shares } = lookout.tickets;
-    const distances = waiting.known.slice(0, 100).map((ticket) => shares.distanceTo(ticket));
+    const hasNews = () => this.#hasWork() || watcher.nextDueTime < end;
+    const isWoken = await watcher.waiters.until(hasNews, seconds * 1000, signal);
+    const { waiting, partitions } = watcher.tickets;
+    const distances = waiting.known.slice(0, 100).map((ticket) => partitions.distanceTo(ticket));
     const headStarts = distances.length > 0 ? Math.min(...distances, maxHeadStarts) : 0;
     if (headStarts > 0) await pause(headStarts * headStartMs, { signal, realTime: true });
     this.#hasWaited = true;
@@ -116,17 +116,17 @@ export class ClaimingCalls extends ChangingCalls {
   }
 
   protected claim(queue: QueueDraft, token: string, conflicts: number): Claim {
-    const { tickets, openings } = this.lookout;
-    if (conflicts > 0) tickets.shares.noteConflict();
+    const { tickets, unblockCount } = this.watcher;
+    if (conflicts > 0) tickets.partitions.noteConflict();
     const result = claim(queue, tickets, token, this.options);
-    this.#blockedAt = result.type === 'blocked' ? openings : -1;
+    this.#blockedAt = result.type === 'blocked' ? unblockCount : -1;
     return result;
   }
 
   /** Call this before a claim, so that priorities also hold among more due jobs than a claim can promote. */
   protected promoteManyDue(): void {
     const { keys } = this.access;
-    const { known } = this.lookout.tickets.delayed;
+    const { known } = this.watcher.tickets.delayed;
     const isDue = (ticket?: string) => ticket !== undefined && keys.numberIn(ticket) <= Date.now();
     if (this.#isPromoting || !isDue(known[maxPromotedInClaim])) return;
     this.#isPromoting = true;
@@ -155,30 +155,30 @@ export class ClaimingCalls extends ChangingCalls {
   }
 
   protected get hasDelayedJobs(): boolean {
-    return this.lookout.nextDueTime !== Infinity;
+    return this.watcher.nextDueTime !== Infinity;
   }
 
   /** The watch and the renewals begin with the first claim. */
-  protected get lookout() {
-    const { lookout } = this.queue;
-    if (this.#isWatching) return lookout;
+  protected get watcher() {
+    const { watcher } = this.queue;
+    if (this.#isWatching) return watcher;
     this.#isWatching = true;
-    lookout.useUntil(this.ended.signal);
-    if (!this.options.skipLockRenewal) void this.locks.keepUntil(this.ended.signal);
-    return lookout;
+    watcher.useUntil(this.ended.signal);
+    if (!this.options.skipLockRenewal) void this.locks.renewUntil(this.ended.signal);
+    return watcher;
   }
 
   #renew(id: string, token: string, ms: number): Promise<boolean> {
-    const access = this.queue.forRenewals.with(this.access.patience);
+    const access = this.queue.forRenewals.with(this.access.retryPolicy);
     return access.run((queue) => extendLock(queue, id, token, ms));
   }
 
   #dueTime(): number {
-    return this.hasDelayedJobs ? this.lookout.nextDueTime : 0;
+    return this.hasDelayedJobs ? this.watcher.nextDueTime : 0;
   }
 
   #hasWork(): boolean {
-    const { mayHaveWaitingJob, openings, nextDueTime } = this.lookout;
-    return nextDueTime <= Date.now() || (mayHaveWaitingJob && openings !== this.#blockedAt);
+    const { mayHaveWaitingJob, unblockCount, nextDueTime } = this.watcher;
+    return nextDueTime <= Date.now() || (mayHaveWaitingJob && unblockCount !== this.#blockedAt);
   }
 }

@@ -3,7 +3,7 @@ import { QuorateError } from '@quorate/client';
 import { hasCode, pause, waitAtMost } from '@quorate/client/internals';
 import { QueueKeys, type StreamReadRaw, type WorkerOptions } from 'bullmq';
 import { EventReader } from '../live/event-reader.js';
-import { Presence } from '../live/presence.js';
+import { ClientListEntry } from '../live/client-list-entry.js';
 import type { OpenQueue, OpenQueues } from '../open-queues.js';
 import type { QueueAccess, Step } from '../queue-access.js';
 import type { Purpose } from '../steps/committer.js';
@@ -26,7 +26,7 @@ export class Connection extends EventEmitter {
   /** After the end it has a time limit, and still serves the jobs that the application holds. */
   protected access: QueueAccess;
   readonly #events: EventReader;
-  #presence: Presence | undefined;
+  #presence: ClientListEntry | undefined;
   #ready: Promise<unknown> | undefined;
   #reportedAt = -Infinity;
 
@@ -56,7 +56,7 @@ export class Connection extends EventEmitter {
     if (role !== 'sibling') queues.eviction.useUntil(signal);
     if (role === 'worker') {
       const clientName = this.clientName(options.name ? `:w:${options.name}` : '');
-      this.#presence = new Presence(this.access, role, clientName, signal);
+      this.#presence = new ClientListEntry(this.access, role, clientName, signal);
       this.#ready = this.#presence.listed;
     }
   }
@@ -85,7 +85,7 @@ export class Connection extends EventEmitter {
   /** QueueEvents calls this when it starts. `readEvents` reports a failure, because BullMQ repeats only that call. */
   async setName(name: string): Promise<void> {
     const started = this.#events.start().catch(() => null);
-    this.#presence ??= new Presence(this.access, 'events', name, this.ended.signal);
+    this.#presence ??= new ClientListEntry(this.access, 'events', name, this.ended.signal);
     this.#ready = Promise.all([started, this.#presence.listed]);
     await started;
   }
@@ -95,7 +95,7 @@ export class Connection extends EventEmitter {
     try {
       return [[this.toKey('events'), await this.#events.read(after)]];
     } catch (error) {
-      await this.restAfter(error, this.ended.signal);
+      await this.pauseAfterError(error, this.ended.signal);
       return null;
     }
   }
@@ -117,7 +117,7 @@ export class Connection extends EventEmitter {
 
   protected async run<T>(step: Step<T>, purpose?: Purpose, access = this.access): Promise<T> {
     const result = await this.queues.eviction.withRoom(() => access.run(step, purpose));
-    this.queue.upkeep.afterEvents();
+    this.queue.cleanup.afterEvents();
     return result;
   }
 
@@ -129,7 +129,7 @@ export class Connection extends EventEmitter {
   }
 
   /** BullMQ repeats its waiting calls at once. A closed client never works again, so that wait keeps no process alive. */
-  protected async restAfter(error: unknown, signal: AbortSignal): Promise<void> {
+  protected async pauseAfterError(error: unknown, signal: AbortSignal): Promise<void> {
     if (signal.aborted) return pause(1, { realTime: true });
     this.report(error);
     await pause(1000, { signal, unref: hasCode(error, 'closed'), realTime: true });
@@ -140,8 +140,8 @@ export class Connection extends EventEmitter {
     if (force) return;
     const tidy = Promise.all([
       this.#presence?.ended,
-      this.queue.upkeep.done,
-      this.queues.emptying.done,
+      this.queue.cleanup.done,
+      this.queues.trashRemoval.done,
     ]);
     await waitAtMost(tidyMs, tidy, { unref: true, realTime: true });
   }

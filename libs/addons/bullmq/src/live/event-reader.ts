@@ -50,10 +50,10 @@ export class EventReader {
    * @param after an id, or `$` for new events. Only that of the first call counts.
    */
   async read(after: string): Promise<Event[]> {
-    const { keys, store, patience } = this.access;
+    const { keys, store, retryPolicy } = this.access;
     this.#position ??= positionIn(after, await this.start());
     const [index, number] = this.#position;
-    const { signal } = patience;
+    const { signal } = retryPolicy;
     // A reader that begins in the past loads the stored events. The history of a node may also have those that were removed.
     const options = { after: number === Infinity ? index : undefined, signal };
     const watch = this.#watch ?? store.db.watch(`${keys.events}/`, options);

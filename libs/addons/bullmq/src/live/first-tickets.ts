@@ -23,7 +23,7 @@ export class FirstTickets {
     return this.#tickets;
   }
 
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     return this.#bound === end;
   }
 

@@ -3,16 +3,16 @@ import type { Layout } from '../layout.js';
 import type { Tickets } from '../rules/claim.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import { FirstTickets } from './first-tickets.js';
-import { Shares } from './shares.js';
+import { Partitions } from './partitions.js';
 
 const recordsReadAhead = 128;
-const maxPassedOver = 1000;
+const maxSkipped = 1000;
 
 /** Which jobs the workers of this process try to claim. */
 export class TicketChoice implements Tickets {
   readonly waiting: FirstTickets;
   readonly delayed: FirstTickets;
-  readonly shares = new Shares();
+  readonly partitions = new Partitions();
 
   constructor(
     db: Client,
@@ -41,13 +41,13 @@ export class TicketChoice implements Tickets {
   }
 
   #choose(queue: QueueDraft, isStrict: boolean): string | undefined {
-    const { keys, shares } = this;
+    const { keys, partitions } = this;
     let first: string | undefined;
-    let passedOver = 0;
+    let skipped = 0;
     for (const ticket of freeTickets(queue, this.waiting)) {
       first ??= ticket;
-      if (isStrict || !shares.isSharing || passedOver++ === maxPassedOver) break;
-      if (shares.distanceTo(ticket, queue.now) > 0) continue;
+      if (isStrict || !partitions.isEnabled || skipped++ === maxSkipped) break;
+      if (partitions.distanceTo(ticket, queue.now) > 0) continue;
       return keys.numberIn(ticket) === keys.numberIn(first) ? ticket : first;
     }
     return first;
@@ -57,7 +57,7 @@ export class TicketChoice implements Tickets {
     if (queue.draft.unknownKeys.size > recordsReadAhead) return;
     let count = 0;
     for (const ticket of this.waiting.known) {
-      if (ticket <= after || this.shares.distanceTo(ticket, queue.now) > 0) continue;
+      if (ticket <= after || this.partitions.distanceTo(ticket, queue.now) > 0) continue;
       this.#preload(queue, ticket);
       if (++count === recordsReadAhead) return;
     }
@@ -75,6 +75,6 @@ function* freeTickets({ draft }: QueueDraft, list: FirstTickets): Generator<stri
     while ((added[0] ?? ticket) < ticket) yield* added.splice(0, 1);
     if (draft.writeOf(ticket) === undefined) yield ticket;
   }
-  if (list.isWhole) yield* added;
+  if (list.isComplete) yield* added;
   else draft.preparations.add(list.listMore);
 }

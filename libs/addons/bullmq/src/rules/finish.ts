@@ -12,7 +12,7 @@ import { discard } from './remove.js';
 
 const call = 'moveToFinished';
 
-export interface Ending {
+export interface FinishOptions {
   readonly id: string;
   readonly token: string;
   readonly keepsJob: boolean;
@@ -20,22 +20,22 @@ export interface Ending {
 }
 
 /** @param result as JSON */
-export function complete(queue: QueueDraft, ending: Ending, result: string): void {
-  const { id, token } = ending;
+export function complete(queue: QueueDraft, options: FinishOptions, result: string): void {
+  const { id, token } = options;
   const job = queue.existingJob(id, call);
   if (new Parent(queue, job).hasPendingChildren) throw refusals.pendingChildren(id, call);
   if (job.failedChildren) throw refusals.failedChildren(id, call);
   checkLock(job, call, token);
   job.returnvalue = result;
-  finish(queue, job, 'completed', ending);
+  finish(queue, job, 'completed', options);
   queue.emit('completed', { jobId: id, returnvalue: result, prev: 'active' });
 }
 
-export function fail(queue: QueueDraft, ending: Ending, failure: Failure): void {
-  const job = ownJob(queue, ending.id, call, ending.token);
+export function fail(queue: QueueDraft, options: FinishOptions, failure: Failure): void {
+  const job = ownJob(queue, options.id, call, options.token);
   noteFailure(queue, job, failure);
   delete job.deferredFailure;
-  finish(queue, job, 'failed', ending);
+  finish(queue, job, 'failed', options);
   const { id: jobId, failedReason = '', attemptsMade = 0, opts } = job;
   queue.emit('failed', { jobId, failedReason, prev: 'active' });
   if (attemptsMade >= (opts.attempts ?? 0)) {
@@ -51,14 +51,19 @@ export function announceIfDrained(queue: QueueDraft): void {
   if (!hasJobs) queue.emit('drained');
 }
 
-function finish(queue: QueueDraft, job: JobRecord, state: FinishedStatus, ending: Ending): void {
+function finish(
+  queue: QueueDraft,
+  job: JobRecord,
+  state: FinishedStatus,
+  options: FinishOptions,
+): void {
   job.attemptsMade = (job.attemptsMade ?? 0) + 1;
   job.finishedOn = queue.now;
   const next = endDeduplication(queue, job);
   if (next) add(queue, { job: { ...next, timestamp: queue.now } });
   if (state === 'completed') tellParentOfResult(queue, job);
   else tellParentOfFailure(queue, job);
-  if (ending.keepsJob) queue.move(job, state);
+  if (options.keepsJob) queue.move(job, state);
   else discard(queue, job);
-  if (ending.metrics?.maxDataPoints) countFinished(queue, state, ending.metrics.maxDataPoints);
+  if (options.metrics?.maxDataPoints) countFinished(queue, state, options.metrics.maxDataPoints);
 }

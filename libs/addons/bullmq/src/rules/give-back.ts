@@ -9,13 +9,18 @@ import { schedulerOf } from './scheduler-record.js';
 
 // The ways in which an active job stops without having finished.
 
-interface Held {
+interface ClaimedJob {
   readonly id: string;
   readonly token: string | undefined;
 }
 
-export function retryNow(queue: QueueDraft, held: Held, isFirst: boolean, failure?: Failure): void {
-  const job = ownJob(queue, held.id, 'retryJob', held.token);
+export function retryNow(
+  queue: QueueDraft,
+  claimed: ClaimedJob,
+  isFirst: boolean,
+  failure?: Failure,
+): void {
+  const job = ownJob(queue, claimed.id, 'retryJob', claimed.token);
   noteFailure(queue, job, failure);
   job.attemptsMade = (job.attemptsMade ?? 0) + 1;
   backToReady(queue, job, isFirst && !job.priority);
@@ -23,11 +28,11 @@ export function retryNow(queue: QueueDraft, held: Held, isFirst: boolean, failur
 
 export function retryLater(
   queue: QueueDraft,
-  held: Held,
+  claimed: ClaimedJob,
   { from, delay }: { from: number; delay: number },
   { skipAttempt, fieldsToUpdate }: MoveToDelayedOpts,
 ): void {
-  const job = ownJob(queue, held.id, 'moveToDelayed', held.token);
+  const job = ownJob(queue, claimed.id, 'moveToDelayed', claimed.token);
   noteFailure(queue, job, fieldsToUpdate);
   if (!skipAttempt) job.attemptsMade = (job.attemptsMade ?? 0) + 1;
   job.delay = delay;
@@ -35,18 +40,22 @@ export function retryLater(
 }
 
 /** The job is the next to start, and has used no attempt. */
-export function putBack(queue: QueueDraft, { id, token }: Held): void {
+export function putBack(queue: QueueDraft, { id, token }: ClaimedJob): void {
   backToReady(queue, ownJob(queue, id, 'moveJobFromActiveToWait', token), true);
 }
 
 /** Returns false if there is nothing to wait for. The job then stays active. */
-export function waitForChildren(queue: QueueDraft, held: Held, child?: ParentOptions): boolean {
+export function waitForChildren(
+  queue: QueueDraft,
+  claimed: ClaimedJob,
+  child?: ParentOptions,
+): boolean {
   const call = 'moveToWaitingChildren';
-  const job = queue.existingJob(held.id, call);
+  const job = queue.existingJob(claimed.id, call);
   if (job.failedChildren) throw refusals.failedChildren(job.id, call);
   const parent = new Parent(queue, job);
   if (!(child ? parent.has('unprocessed', child) : parent.hasPendingChildren)) return false;
-  checkLock(job, call, held.token);
+  checkLock(job, call, claimed.token);
   queue.move(job, 'waiting-children');
   queue.emit('waiting-children', { jobId: job.id, prev: 'active' });
   return true;

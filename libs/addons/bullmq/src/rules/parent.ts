@@ -56,7 +56,7 @@ export class Parent {
   }
 
   /** As with Redis, a job whose last pending child was removed is the next to start, whatever its priority and delay. */
-  releaseIfLeft(): void {
+  releaseAfterRemoval(): void {
     if (this.waitsForNothing) this.#makeReady(0);
   }
 

@@ -10,7 +10,7 @@ const maxAncestors = 10;
 /** Removes a job that is no longer kept. Its parent stops waiting for it. */
 export function discard(queue: QueueDraft, job: JobRecord): void {
   queue.erase(job);
-  leaveParent(queue, job)?.releaseIfLeft();
+  leaveParent(queue, job)?.releaseAfterRemoval();
 }
 
 /** For `Job.remove`. */
@@ -26,7 +26,7 @@ export function purge(queue: QueueDraft, job: JobRecord, ancestors = 0): void {
   queue.erase(job);
   const parent = leaveParent(queue, job);
   if (!parent?.waitsForNothing) return;
-  if (parent.queue !== queue) parent.releaseIfLeft();
+  if (parent.queue !== queue) parent.releaseAfterRemoval();
   else if (ancestors < maxAncestors) purge(queue, parent.job, ancestors + 1);
 }
 
@@ -39,7 +39,7 @@ export function separateFromParent(queue: QueueDraft, id: string, parentKey?: st
   }
   const parent = leaveParent(queue, job);
   if (parent === null) return false;
-  parent.releaseIfLeft();
+  parent.releaseAfterRemoval();
   delete job.parent;
   queue.save(job);
   return true;

@@ -32,8 +32,8 @@ export function upsertScheduler(
   const isTaken = () => queue.job(latestJobId(scheduler)) !== null;
   const every = Number(given.repeat.every);
   if (every) {
-    const keepsRhythm = former !== null && Number(former.repeat.every) === every;
-    if (!keepsRhythm) scheduler.next = firstTime(queue, given.repeat);
+    const keepsInterval = former !== null && Number(former.repeat.every) === every;
+    if (!keepsInterval) scheduler.next = firstTime(queue, given.repeat);
     else {
       scheduler.next = isReplaced
         ? former.next

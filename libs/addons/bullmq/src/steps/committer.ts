@@ -2,7 +2,7 @@ import { type CallOptions, QuorateError } from '@quorate/client';
 import { root } from '../layout.js';
 import { uniqueName } from '../unique-name.js';
 import type { Draft, Write } from './draft.js';
-import { isStoreFull } from './patience.js';
+import { isStoreFull } from './retry-policy.js';
 import type { Reserve } from './reserve.js';
 import type { Store } from './store.js';
 import { writesOfEvents } from './streams.js';

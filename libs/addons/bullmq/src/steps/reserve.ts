@@ -2,7 +2,7 @@ import type { CallOptions, Client, Condition, Lifetime } from '@quorate/client';
 import { isRefusal, keyCosts } from '@quorate/client/internals';
 import { readLimits } from '../prefix-limits.js';
 import type { Write } from './draft.js';
-import { isStoreFull } from './patience.js';
+import { isStoreFull } from './retry-policy.js';
 
 const maxBytes = 64 * 1024;
 const minBytes = 8 * 1024;

@@ -6,7 +6,7 @@ import type { QueueAccess } from '../queue-access.js';
 import { type Added, type Addition, addOneOfMany } from '../rules/add.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import type { Draft } from '../steps/draft.js';
-import { isStoreFull } from '../steps/patience.js';
+import { isStoreFull } from '../steps/retry-policy.js';
 import { bytesOfJobs, partsOf, storedForm, type StoredPart } from './parts.js';
 
 // Jobs that do not fit one transaction are a batch. Its producer first stores all parts, where no worker sees them. One write then
@@ -82,7 +82,7 @@ async function finishBatch(access: QueueAccess, name: string): Promise<void> {
 }
 
 /** Finishes or removes what dead producers have left. */
-export async function tidyBatches(access: QueueAccess): Promise<void> {
+export async function recoverBatches(access: QueueAccess): Promise<void> {
   const batches = (await access.read<Batches>(batchesKey)) ?? {};
   await finishBatches(access, batches);
   for (const name of Object.keys(batches)) await removeIfGivenUp(access, name);

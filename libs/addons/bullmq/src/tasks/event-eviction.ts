@@ -4,9 +4,9 @@ import { queuesRoot } from '../layout.js';
 import { type QueueLimit, readLimits } from '../prefix-limits.js';
 import type { QueueAccess } from '../queue-access.js';
 import type { Write } from '../steps/draft.js';
-import { isStoreFull } from '../steps/patience.js';
+import { isStoreFull } from '../steps/retry-policy.js';
 import { costOf } from '../steps/reserve.js';
-import { Chore } from './chore.js';
+import { BackgroundTask } from './background-task.js';
 import { freeEvents } from './trim-events.js';
 
 /** Other users of the store also take room, so a process checks this often, even if it writes nothing. */
@@ -29,7 +29,7 @@ interface Listing {
 
 /** Removes the oldest events of all queues while the store or a limited prefix is more than two thirds full. */
 export class EventEviction {
-  readonly #check = new Chore(() => this.#checkRooms());
+  readonly #check = new BackgroundTask(() => this.#checkRooms());
   readonly #listings = new Map<string, Listing>();
   /** The limited prefixes whose reserves this process has filled. */
   #withReserve = new Set<string>();
@@ -135,7 +135,7 @@ export class EventEviction {
   }
 
   async #free(prefix: string, excessBytes: number, keepBytes: number): Promise<number> {
-    const access = this.access.with({ ...this.access.patience, signal: this.#running.signal });
+    const access = this.access.with({ ...this.access.retryPolicy, signal: this.#running.signal });
     let total = 0;
     for await (const bytes of freeEvents(access, prefix, { excessBytes, keepBytes })) {
       this.#freedBytes += bytes;

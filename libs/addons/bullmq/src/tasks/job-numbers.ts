@@ -1,6 +1,6 @@
 import { QuorateError } from '@quorate/client';
 import type { QueueAccess } from '../queue-access.js';
-import { withOutcome } from '../steps/lane.js';
+import { withOutcome } from '../steps/transaction-queue.js';
 
 const maxSpare = 1000;
 /** A process that needs numbers again within this time takes more spare numbers. */

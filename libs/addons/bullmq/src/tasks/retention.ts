@@ -2,7 +2,7 @@ import type { FinishedStatus, KeepJobs } from 'bullmq';
 import { numberOf } from '../job-record.js';
 import type { QueueAccess } from '../queue-access.js';
 import { discard } from '../rules/remove.js';
-import { Chore } from './chore.js';
+import { BackgroundTask } from './background-task.js';
 import { changeEach } from './sweeps.js';
 
 /** Which finished jobs stay. `limit` is the most jobs that one run removes for their age. */
@@ -14,7 +14,7 @@ export interface Keep {
 
 const maxInOneRun = 1000;
 /** In a busy queue, workers wait for the removal only while so much more than the wanted count or age is stored. */
-const slack = 1.1;
+const tolerance = 1.1;
 const busyMs = 100;
 const minListedForAge = 32;
 
@@ -32,7 +32,7 @@ function countIn(option: unknown): number {
 
 /** Removes the oldest finished jobs of one state. This is no part of a job's last step, where all workers would conflict about them. */
 export class Retention {
-  readonly chore = new Chore(() => this.#removeOldest());
+  readonly task = new BackgroundTask(() => this.#removeOldest());
   #keep = keepOf(false);
   /** No stored job has finished earlier. */
   #oldest = -Infinity;
@@ -50,10 +50,10 @@ export class Retention {
     this.#oldest = Math.min(this.#oldest, Date.now());
     if (keep.count === 0 || !this.#exceeds(keep, 1)) return;
     this.#keep = keep;
-    const run = this.chore.request();
+    const run = this.task.request();
     const isBusy = Date.now() - this.#requestedAt < busyMs;
     this.#requestedAt = Date.now();
-    if (!isBusy || this.#exceeds(keep, slack)) await run;
+    if (!isBusy || this.#exceeds(keep, tolerance)) await run;
   }
 
   get #countKey(): string {

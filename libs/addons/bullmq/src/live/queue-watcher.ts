@@ -5,14 +5,14 @@ import { TicketChoice } from './ticket-choice.js';
 const restartMs = 1000;
 
 /** Watches a queue for all workers of this process, so that none has to poll. */
-export class Lookout {
+export class QueueWatcher {
   readonly waiters = new Waiters();
   readonly tickets: TicketChoice;
   /** Grows with each change that may end a pause, or free a place within the global concurrency. */
-  openings = 0;
+  unblockCount = 0;
   /** Whether the watch has begun or failed. */
   hasStarted = false;
-  readonly #gates: readonly string[];
+  readonly #blockingKeys: readonly string[];
   readonly #workers: string;
   #users = 0;
   #watching = new AbortController();
@@ -20,20 +20,20 @@ export class Lookout {
   constructor(private readonly access: QueueAccess) {
     const { keys, store } = access;
     this.tickets = new TicketChoice(store.db, keys);
-    this.#gates = [keys.meta, keys.key('counts', 'active')];
+    this.#blockingKeys = [keys.meta, keys.key('counts', 'active')];
     this.#workers = `${keys.clients}worker/`;
   }
 
   /** Infinity if no job is delayed, and 0 if that is not known. */
   get nextDueTime(): number {
-    const { known, isWhole } = this.tickets.delayed;
+    const { known, isComplete } = this.tickets.delayed;
     if (known[0] !== undefined) return this.access.keys.numberIn(known[0]);
-    return isWhole ? Infinity : 0;
+    return isComplete ? Infinity : 0;
   }
 
   get mayHaveWaitingJob(): boolean {
-    const { known, isWhole } = this.tickets.waiting;
-    return known.length > 0 || !isWhole;
+    const { known, isComplete } = this.tickets.waiting;
+    return known.length > 0 || !isComplete;
   }
 
   useUntil(signal: AbortSignal): void {
@@ -62,34 +62,37 @@ export class Lookout {
 
   async #watch(signal: AbortSignal): Promise<void> {
     const access = this.access.with({ timeoutMs: Infinity, signal });
-    const { waiting, delayed, shares } = this.tickets;
-    const { index } = await access.readTogether(this.#gates);
+    const { waiting, delayed, partitions } = this.tickets;
+    const { index } = await access.readTogether(this.#blockingKeys);
     // What was listed before that index may lack tickets.
     this.#forget();
     // The first claim must know how many jobs are due.
     await access.call((_, options) => delayed.listMore(options));
     this.hasStarted = true;
     this.waiters.check();
-    for (const key of await access.list(this.#workers)) shares.noteWorker(key, true);
-    const watched = { prefix: [waiting.prefix, delayed.prefix, this.#workers], key: this.#gates };
+    for (const key of await access.list(this.#workers)) partitions.noteWorker(key, true);
+    const watched = {
+      prefix: [waiting.prefix, delayed.prefix, this.#workers],
+      key: this.#blockingKeys,
+    };
     const events = access.store.db.watch(watched, { after: index, reset: false, signal });
     for await (const event of events) if (event.type === 'change') this.#note(event.changes);
   }
 
   #forget(): void {
-    const { waiting, delayed, shares } = this.tickets;
-    for (const knowledge of [waiting, delayed, shares]) knowledge.forget();
-    this.openings++;
+    const { waiting, delayed, partitions } = this.tickets;
+    for (const list of [waiting, delayed, partitions]) list.forget();
+    this.unblockCount++;
     this.waiters.check();
   }
 
   readonly #note = (changes: readonly { type: string; key?: string }[]): void => {
-    const { waiting, delayed, shares } = this.tickets;
+    const { waiting, delayed, partitions } = this.tickets;
     for (const { type, key = '' } of changes) {
       waiting.note(key, type === 'set');
       delayed.note(key, type === 'set');
-      if (key.startsWith(this.#workers)) shares.noteWorker(key, type === 'set');
-      if (this.#gates.includes(key)) this.openings++;
+      if (key.startsWith(this.#workers)) partitions.noteWorker(key, type === 'set');
+      if (this.#blockingKeys.includes(key)) this.unblockCount++;
     }
     this.waiters.check();
   };

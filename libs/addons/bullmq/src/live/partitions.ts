@@ -1,22 +1,22 @@
 import { processName } from '../unique-name.js';
 
 /** How long a process keeps to its share after a conflict. */
-const sharingMs = 5000;
+const enabledMs = 5000;
 /** After each such time, a share passes to the next process. So the share of a slow or dead process does not stay behind. */
-const turnMs = 500;
+const rotationMs = 500;
 
 /**
  * If all processes want the first job, all but one conflict each time. So after a conflict, each process prefers its own share of
  * the jobs for a while. This is only a preference: conditions decide which process gets a job.
  */
-export class Shares {
+export class Partitions {
   readonly #workers = new Set<string>();
   #count = 1;
   #own = 0;
-  #sharesUntil = 0;
+  #enabledUntil = 0;
 
-  get isSharing(): boolean {
-    return this.#count > 1 && performance.now() < this.#sharesUntil;
+  get isEnabled(): boolean {
+    return this.#count > 1 && performance.now() < this.#enabledUntil;
   }
 
   forget(): void {
@@ -34,16 +34,16 @@ export class Shares {
   }
 
   noteConflict(): void {
-    this.#sharesUntil = performance.now() + sharingMs;
+    this.#enabledUntil = performance.now() + enabledMs;
   }
 
   /** How many processes have a better right to the ticket. */
   distanceTo(ticket: string, now = Date.now()): number {
-    if (!this.isSharing) return 0;
+    if (!this.isEnabled) return 0;
     let hash = 0;
     for (let i = 0; i < ticket.length; i++) {
       hash = Math.imul(hash ^ ticket.charCodeAt(i), 0x9e3779b1);
     }
-    return ((hash >>> 16) + this.#own + Math.floor(now / turnMs)) % this.#count;
+    return ((hash >>> 16) + this.#own + Math.floor(now / rotationMs)) % this.#count;
   }
 }

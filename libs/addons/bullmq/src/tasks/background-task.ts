@@ -1,5 +1,5 @@
 /** Work that no caller depends on. Requests that come during a run share the next run, which also makes up for a failed run. */
-export class Chore {
+export class BackgroundTask {
   /** Never rejects. */
   done: Promise<unknown> = Promise.resolve();
   #isRequested = false;

@@ -9,7 +9,7 @@ const ttlMs = 30_000;
  * Lists a Worker or QueueEvents among the clients of its queue. No job depends on that, so failures are not reported. It takes no lease,
  * whose timer would run millions of times in a test that advances fake timers by a month.
  */
-export class Presence {
+export class ClientListEntry {
   /** Resolves after the first attempt. */
   readonly listed: Promise<unknown>;
   readonly ended: Promise<void>;

@@ -3,7 +3,7 @@ import { type CallOptions, QuorateError } from '@quorate/client';
 import { backoffMs, Deadline, maxTxnOperations, onAbort, pause } from '@quorate/client/internals';
 import { Committer, type Purpose } from './committer.js';
 import { Draft } from './draft.js';
-import { attemptWithin, backoff, mayRepeat, type Patience } from './patience.js';
+import { attemptWithin, backoff, mayRepeat, type RetryPolicy } from './retry-policy.js';
 import type { Store } from './store.js';
 
 const maxSteps = 250_000;
@@ -19,7 +19,7 @@ export type Decide<T> = (draft: Draft, conflicts: number) => T;
 interface Step {
   readonly decide: Decide<unknown>;
   readonly purpose: Purpose;
-  readonly patience: Patience;
+  readonly retryPolicy: RetryPolicy;
   readonly deadline: Deadline;
   readonly end: (outcome: Outcome) => void;
   /** Of the last decision. The caller gets it after the commit. */
@@ -35,7 +35,7 @@ type Outcome = { readonly value: unknown } | { readonly error: unknown };
  * Runs steps in their order: reads, decides, commits on conditions, and repeats after a conflict. One transaction is under way at
  * a time, and the steps that wait meanwhile share the next.
  */
-export class Lane {
+export class TransactionQueue {
   readonly #committer: Committer;
   #waiting: Step[] = [];
   /** The first waiting steps, which are in the present transaction. */
@@ -53,8 +53,8 @@ export class Lane {
   }
 
   /** The time limit counts only while the lane commits nothing, so a long line of steps fails none. */
-  async run<T>(decide: Decide<T>, purpose: Purpose, patience: Patience): Promise<T> {
-    const { signal } = patience;
+  async run<T>(decide: Decide<T>, purpose: Purpose, retryPolicy: RetryPolicy): Promise<T> {
+    const { signal } = retryPolicy;
     signal?.throwIfAborted();
     if (this.#waiting.length >= maxSteps) {
       const message = `The queue already has ${maxSteps} open calls. Nothing was changed. Wait for some of them.`;
@@ -65,8 +65,8 @@ export class Lane {
       const step: Step = {
         decide,
         purpose,
-        patience,
-        deadline: new Deadline(patience.timeoutMs),
+        retryPolicy,
+        deadline: new Deadline(retryPolicy.timeoutMs),
         end: (last) => {
           step.hasEnded = true;
           step.deadline.stop();
@@ -162,7 +162,7 @@ export class Lane {
   async #afterOutage(error: unknown): Promise<void> {
     const pauseMs = backoffMs(0, backoff);
     for (const step of this.#waiting) if (this.#leftMs(step) <= pauseMs) this.#fail(step, error);
-    this.#waiting.find(({ hasEnded }) => !hasEnded)?.patience.onRetry?.(error);
+    this.#waiting.find(({ hasEnded }) => !hasEnded)?.retryPolicy.onRetry?.(error);
     await pause(pauseMs, { realTime: true });
   }
 

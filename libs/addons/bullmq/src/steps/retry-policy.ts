@@ -2,7 +2,7 @@ import type { CallOptions, QuorateError } from '@quorate/client';
 import { hasCode, isTemporary, retry } from '@quorate/client/internals';
 
 /** How long a caller waits for the cluster. */
-export interface Patience {
+export interface RetryPolicy {
   /** Infinity for a worker, which waits through an outage of any length. */
   readonly timeoutMs: number;
   readonly signal?: AbortSignal;
@@ -30,10 +30,10 @@ export function attemptWithin(leftMs: number): CallOptions {
 
 /** Repeats a call during an outage. The call must be harmless if it happens twice. */
 export async function callWithRetries<T>(
-  patience: Patience,
+  retryPolicy: RetryPolicy,
   call: (options: CallOptions) => Promise<T>,
 ): Promise<T> {
-  const options = { ...patience, ...backoff, mayRepeat, realTime: true };
+  const options = { ...retryPolicy, ...backoff, mayRepeat, realTime: true };
   try {
     return await retry(
       ({ timeoutMs, signal }) => call({ ...attemptWithin(timeoutMs), signal }),
@@ -41,7 +41,7 @@ export async function callWithRetries<T>(
     );
   } catch (error) {
     // BullMQ must get the signal's own reason, by which it recognises a closed backend.
-    patience.signal?.throwIfAborted();
+    retryPolicy.signal?.throwIfAborted();
     throw error;
   }
 }

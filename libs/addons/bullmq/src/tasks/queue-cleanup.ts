@@ -3,7 +3,7 @@ import type { FinishedStatus } from 'bullmq';
 import type { QueueAccess } from '../queue-access.js';
 import type { Meta } from '../rules/queue-draft.js';
 import { weightKeyOf } from '../steps/streams.js';
-import { Chore } from './chore.js';
+import { BackgroundTask } from './background-task.js';
 import { type Keep, Retention } from './retention.js';
 import { trimEvents } from './trim-events.js';
 
@@ -15,11 +15,11 @@ const bytesOfJob = 450;
 const bytesBetweenChecks = 32 * 1024;
 
 /** Keeps the size of a queue within what its options say, and warns if they say nothing. */
-export class Upkeep {
+export class QueueCleanup {
   readonly #retention: Record<FinishedStatus, Retention>;
-  readonly #trimming = new Chore(() => this.#trimEvents());
+  readonly #trimming = new BackgroundTask(() => this.#trimEvents());
   /** It differs between processes, so that they seldom trim at the same time. */
-  readonly #eventSlack = 1.1 + Math.random() / 5;
+  readonly #eventTolerance = 1.1 + Math.random() / 5;
   #maxEvents: number | undefined;
   readonly #kept = {
     completed: { jobs: 0, bytes: 0, checksAt: 0 },
@@ -36,7 +36,7 @@ export class Upkeep {
   /** Never rejects. */
   get done(): Promise<unknown> {
     const { completed, failed } = this.#retention;
-    return Promise.all([this.#trimming.done, completed.chore.done, failed.chore.done]);
+    return Promise.all([this.#trimming.done, completed.task.done, failed.task.done]);
   }
 
   /** @param maxEvents replaces the limit of the queue */
@@ -82,7 +82,7 @@ export class Upkeep {
   #hasTooManyEvents(): boolean {
     const { keys, store } = this.access;
     const weight = Number(store.cache.get(weightKeyOf(keys.events))?.value ?? 0);
-    return weight > this.#eventLimit() * this.#eventSlack + 100;
+    return weight > this.#eventLimit() * this.#eventTolerance + 100;
   }
 
   async #trimEvents(): Promise<void> {

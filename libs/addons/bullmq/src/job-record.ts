@@ -69,7 +69,7 @@ const maxBytes = {
 };
 
 /** @throws QuorateError `payload-too-large` */
-export function checkSize(part: keyof typeof maxBytes, value: unknown): void {
+function checkSize(part: keyof typeof maxBytes, value: unknown): void {
   checkContent(`job's ${part}`, JSON.stringify(value ?? null), maxBytes[part]);
 }
 
@@ -81,6 +81,13 @@ export function checkSizes({ id, name, opts, data, parent }: NewJob): void {
   if (parent) escapedName(parent.queueKey);
   checkSize('name with the options', [name, opts]);
   checkSize('data', data);
+}
+
+/** @throws QuorateError `payload-too-large` */
+export function jsonOf(part: 'data' | 'progress' | 'result', value: unknown): string {
+  const json = (JSON.stringify(value) as string | undefined) ?? 'null';
+  checkSize(part, json);
+  return json;
 }
 
 /** With Redis, an option also works as text, for example from an environment variable. */

@@ -79,6 +79,13 @@ export function escapedName(queue: string): string {
   return escaped;
 }
 
+/** Splits BullMQ's `PREFIX:QUEUE:ID`. A prefix and an id may contain colons, but the name of a queue may not. */
+export function parseJobKey(key: string, ownPrefix: string) {
+  const prefix = key.startsWith(`${ownPrefix}:`) ? ownPrefix : key.replace(/(:[^:]*){2}$/, '');
+  const [queueName = '', ...id] = key.slice(prefix.length + 1).split(':');
+  return { prefix, queueName, id: id.join(':') };
+}
+
 /** The folder of the queue that a key belongs to, or undefined. */
 export function queueRootOf(key: string): string | undefined {
   const end = key.indexOf('/', queuesRoot.length);

@@ -1,118 +1,397 @@
-import { pause } from '@quorate/client/internals';
-import type {
-  FinishedStatus,
-  IQueueBackend,
-  JobsOptions,
-  KeepJobs,
-  MoveToDelayedOpts,
-  MoveToWaitingChildrenOpts,
-  RetryJobOpts,
+import { EventEmitter } from 'node:events';
+import {
+  type DependenciesOpts,
+  type FinishedStatus,
+  type IQueueBackend,
+  type JobJson,
+  type JobProgress,
+  type JobsOptions,
+  type JobState,
+  type MoveToDelayedOpts,
+  type MoveToWaitingChildrenOpts,
+  QueueKeys,
+  type RepeatableOptions,
+  type RetryJobOpts,
+  type RetryOptions,
+  type StreamReadRaw,
+  type WorkerOptions,
 } from 'bullmq';
-import { type Claim, promoteDue } from '../rules/claim.js';
+import { jsonOf } from '../job-record.js';
+import { type Link, parseJobKey, stateNamed } from '../layout.js';
+import type { OpenQueues } from '../open-queues.js';
+import * as children from '../queries/children.js';
+import * as jobs from '../queries/jobs.js';
+import { clientListOf, metaOf } from '../queries/queue.js';
+import type { Range } from '../queries/ranges.js';
+import * as schedulers from '../queries/schedulers.js';
+import type { QueueAccess } from '../queue-access.js';
+import * as change from '../rules/change.js';
+import { holderOf, release } from '../rules/deduplication.js';
 import type { Failure } from '../rules/failure.js';
-import { announceIfDrained, complete, type FinishOptions, fail } from '../rules/finish.js';
-import * as giveBack from '../rules/give-back.js';
-import { limitedMs } from '../rules/limits.js';
-import type { QueueDraft } from '../rules/queue-draft.js';
-import { advanceScheduler } from '../rules/schedulers.js';
-import { recoverBatches } from '../tasks/batches.js';
-import { keepOf } from '../tasks/retention.js';
-import { changeEach } from '../tasks/sweeps.js';
-import { jsonOf } from './changing-calls.js';
-import { ClaimingCalls } from './claiming-calls.js';
+import * as limits from '../rules/limits.js';
+import { changeMeta, setPaused } from '../rules/meta.js';
+import { separateFromParent } from '../rules/remove.js';
+import { advanceScheduler, removeScheduler } from '../rules/schedulers.js';
+import { finishCommittedBatches } from '../tasks/batches.js';
+import { removeTree, removeUnprocessedChildren } from '../tasks/remove-tree.js';
+import { sweep } from '../tasks/sweeps.js';
+import { trimEvents } from '../tasks/trim-events.js';
+import { ActiveJobs, type FinishRequest, type Removal } from './active-jobs.js';
+import { Connection, type Role } from './connection.js';
+import { JobFetcher } from './job-fetcher.js';
+import { addLog, clearLogs } from './job-logs.js';
+import * as maintenance from './maintenance.js';
+import { Producer } from './producer.js';
 
-/** After this many conflicts, a job ends without a claim of the next job, which other workers seem to want too. */
-const maxConflictsWithClaim = 4;
-/** After an outage, the worker of a job may need this much longer to reach the cluster than the worker that checks. */
-const returnMs = 3000;
+const maxSiblings = 100;
 
-type Removal = boolean | number | KeepJobs | undefined;
-
-interface Finishing {
-  readonly job: { readonly id?: string; readonly data: unknown };
-  readonly token: string;
-  readonly fetchNext: boolean;
-  readonly removal: Removal;
-  /** The result or the stack traces. */
-  readonly text: string;
+interface WithId {
+  readonly id?: string;
 }
 
-/** BullMQ's whole interface. This class adds the methods for a job that a worker holds. */
-export class Backend extends ClaimingCalls implements IQueueBackend {
+/** BullMQ's interface to its store. Each method only converts BullMQ's arguments and results, and calls the module that does the work. */
+export class Backend extends EventEmitter implements IQueueBackend {
+  readonly qualifiedName: string;
+  readonly keys: Record<string, string>;
+  readonly minimumBlockTimeout = 0.001;
+  closing: Promise<void> | undefined;
+  readonly #prefix: string;
+  readonly #connection: Connection;
+  readonly #producer: Producer;
+  readonly #fetcher: JobFetcher;
+  readonly #active: ActiveJobs;
   readonly #siblings = new Map<string, Backend>();
 
-  /** A flow asks for each of its jobs. */
-  forQueue(name: string, prefix = this.prefix): IQueueBackend {
+  constructor(
+    queues: OpenQueues,
+    private readonly name: string,
+    private readonly options: Partial<WorkerOptions>,
+    role: Role,
+  ) {
+    super();
+    this.#prefix = options.prefix ?? 'bull';
+    this.qualifiedName = `${this.#prefix}:${name}`;
+    this.keys = new QueueKeys(this.#prefix).getKeys(name);
+    this.#connection = new Connection(queues, this.qualifiedName, role, (error) => {
+      if (this.listenerCount('error') > 0) this.emit('error', error);
+    });
+    this.#producer = new Producer(this.#connection);
+    this.#fetcher = new JobFetcher(this.#connection, options);
+    this.#active = new ActiveJobs(this.#connection, this.#fetcher, options);
+    if (role === 'worker') {
+      this.#connection.registerWorker(this.clientName(options.name ? `:w:${options.name}` : ''));
+    }
+  }
+
+  get #access(): QueueAccess {
+    return this.#connection.access;
+  }
+
+  // Names, opening and closing
+
+  toKey(type: string): string {
+    return `${this.qualifiedName}:${type}`;
+  }
+
+  parseNodeKey(key: string) {
+    return parseJobKey(key, this.#prefix);
+  }
+
+  clientName(suffix = ''): string {
+    return `${this.#prefix}:${Buffer.from(this.name).toString('base64')}${suffix}`;
+  }
+
+  /** FlowProducer calls this for each job of a flow, so the backends are cached. */
+  forQueue(name: string, prefix = this.#prefix): IQueueBackend {
     const key = `${prefix}:${name}`;
-    if (this.#siblings.size > 100) this.#siblings.clear();
+    if (this.#siblings.size > maxSiblings) this.#siblings.clear();
     const sibling =
-      this.#siblings.get(key) ?? new Backend(this.queues, name, { prefix }, 'sibling');
+      this.#siblings.get(key) ?? new Backend(this.#connection.queues, name, { prefix }, 'sibling');
     this.#siblings.set(key, sibling);
     return sibling;
   }
 
-  async moveToCompleted(
-    job: Finishing['job'],
+  async waitUntilReady(): Promise<void> {
+    await this.#connection.ready;
+  }
+
+  /** Without `force`, this waits for the jobs that are being added. */
+  async close(force = false): Promise<void> {
+    this.closing ??= this.disconnect().then(() =>
+      force ? undefined : this.#connection.waitForCleanup(),
+    );
+    await Promise.all([this.closing, force || this.#producer.waitForOpenCalls()]);
+  }
+
+  disconnect(): Promise<void> {
+    if (!this.#connection.signal.aborted) {
+      this.#connection.end();
+      this.emit('close');
+    }
+    return this.disconnectBlocking();
+  }
+
+  disconnectBlocking(): Promise<void> {
+    this.#fetcher.interrupt();
+    return Promise.resolve();
+  }
+
+  /** `disconnectBlocking` ends only the calls that are open, so there is nothing to restore. */
+  reconnectBlocking(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  // Adding jobs
+
+  addJob(job: JobJson, id: string): Promise<string> {
+    return this.#producer.addJob(job, id);
+  }
+
+  addJobs(...args: Parameters<Producer['addJobs']>): Promise<string[]> {
+    return this.#producer.addJobs(...args);
+  }
+
+  addFlow(entries: Parameters<IQueueBackend['addFlow']>[0]) {
+    return this.#producer.addFlow(entries);
+  }
+
+  // The calls of a worker
+
+  waitForJob(seconds: number) {
+    return this.#fetcher.waitForJob(seconds);
+  }
+
+  moveToActive(token: string) {
+    return this.#fetcher.fetch(token);
+  }
+
+  async extendLock(id: string, token: string, ms: number): Promise<number> {
+    return Number(await this.#fetcher.extendLock(id, token, ms));
+  }
+
+  /** Returns the ids of the jobs whose locks are lost. */
+  async extendLocks(ids: string[], tokens: string[], ms: number): Promise<string[]> {
+    const held = await Promise.all(ids.map((id, i) => this.extendLock(id, tokens[i] ?? '', ms)));
+    return ids.filter((_, i) => held[i] === 0);
+  }
+
+  moveToCompleted(
+    job: FinishRequest['job'],
     result: unknown,
-    ownRemoval: Removal,
+    removal: Removal,
     token: string,
     fetchNext: boolean,
   ) {
-    const text = jsonOf('result', result);
-    const removal = ownRemoval ?? this.options.removeOnComplete;
-    return this.#finish('completed', { job, token, fetchNext, removal, text }, (queue, ending) =>
-      complete(queue, ending, text),
-    );
+    return this.#active.complete({ job, token, fetchNext, removal }, result);
   }
 
   moveToFailed(
-    job: Finishing['job'],
+    job: FinishRequest['job'],
     failedReason: string,
-    ownRemoval: Removal,
+    removal: Removal,
     token: string,
     fetchNext: boolean,
     failure?: Failure,
   ) {
-    const text = failure?.stacktrace ?? '';
-    const removal = ownRemoval ?? this.options.removeOnFail;
-    return this.#finish('failed', { job, token, fetchNext, removal, text }, (queue, ending) =>
-      fail(queue, ending, { ...failure, failedReason }),
-    );
+    return this.#active.fail({ job, token, fetchNext, removal }, { ...failure, failedReason });
   }
 
-  async moveToDelayed(
+  moveToDelayed(
     id: string,
     from: number,
     delay: number,
     token = '0',
     options: MoveToDelayedOpts = {},
   ) {
-    const next = await this.#letGo(id, token, (queue, claimNext) => {
-      giveBack.retryLater(queue, { id, token }, { from, delay }, options);
-      return options.fetchNext ? claimNext() : undefined;
-    });
-    return next === undefined || next.type === 'empty' ? [] : this.nextJobOf(next);
+    return this.#active.retryLater({ id, token }, { from, delay }, options);
   }
 
   retryJob(id: string, isFirst: boolean, token = '0', options?: RetryJobOpts): Promise<void> {
-    return this.#letGo(id, token, (queue) => {
-      if (this.role === 'worker') promoteDue(queue, this.watcher.tickets);
-      giveBack.retryNow(queue, { id, token }, isFirst, options?.fieldsToUpdate);
-    });
+    return this.#active.retryNow({ id, token }, isFirst, options?.fieldsToUpdate);
   }
 
-  /** Returns how long the rate limit still lasts. */
   moveJobFromActiveToWait(id: string, token = '0'): Promise<number> {
-    return this.#letGo(id, token, (queue) => {
-      giveBack.putBack(queue, { id, token });
-      return limitedMs(queue, 0);
-    });
+    return this.#active.putBack({ id, token });
   }
 
   moveToWaitingChildren(id: string, token: string, options?: MoveToWaitingChildrenOpts) {
-    return this.#letGo(id, token, (queue) =>
-      giveBack.waitForChildren(queue, { id, token }, options?.child),
-    );
+    return this.#active.waitForChildren({ id, token }, options?.child);
+  }
+
+  moveStalledJobsToWait(): Promise<string[]> {
+    return maintenance.recoverStalledJobs(this.#connection, this.options);
+  }
+
+  // Changing one job
+
+  async updateData({ id = '' }: WithId, data: unknown): Promise<void> {
+    const json = jsonOf('data', data === undefined ? {} : data);
+    await this.#connection.runForJob((queue) => change.changeData(queue, id, json));
+  }
+
+  async updateProgress(id: string, progress: JobProgress): Promise<void> {
+    const json = jsonOf('progress', progress);
+    await this.#connection.runForJob((queue) => change.changeProgress(queue, id, json));
+  }
+
+  addLog(id: string, row: string, keep = 0): Promise<number> {
+    return addLog(this.#connection, id, row, keep);
+  }
+
+  clearLogs(id: string, keep = 0): Promise<void> {
+    return clearLogs(this.#connection, id, keep);
+  }
+
+  changeDelay(id: string, delay: number): Promise<void> {
+    return this.#connection.run((queue) => change.changeDelay(queue, id, delay));
+  }
+
+  changePriority(id: string, priority?: number, isFirst?: boolean): Promise<void> {
+    return this.#connection.run((queue) => change.changePriority(queue, id, priority, isFirst));
+  }
+
+  promote(id: string): Promise<void> {
+    return this.#connection.run((queue) => change.promoteById(queue, id));
+  }
+
+  retryFinishedJob({ id = '' }: WithId, state: FinishedStatus, options?: RetryOptions) {
+    return this.#connection.run((queue) => change.retry(queue, id, state, options), 'work');
+  }
+
+  async remove(id: string, withChildren: boolean): Promise<number> {
+    return Number(await removeTree(this.#access, id, withChildren));
+  }
+
+  removeUnprocessedChildren(id: string): Promise<void> {
+    return removeUnprocessedChildren(this.#access, id);
+  }
+
+  removeChildDependency(id: string, parentKey?: string): Promise<boolean> {
+    return this.#connection.run((queue) => separateFromParent(queue, id, parentKey));
+  }
+
+  // Changing many jobs. BullMQ repeats some of these calls until they return the cursor 0. Here, the first call does all the work.
+
+  async promoteJobs(): Promise<number> {
+    await sweep(this.#access, 'delayed', change.endDelay);
+    return 0;
+  }
+
+  async retryFinishedJobs(state: FinishedStatus = 'failed', _count?: number, until = Date.now()) {
+    await sweep(this.#access, state, change.reopen, { until });
+    return 0;
+  }
+
+  drain(withDelayed: boolean): Promise<void> {
+    return maintenance.drain(this.#connection, withDelayed);
+  }
+
+  cleanJobsByState(state: string, time: number, limit = 0): Promise<string[]> {
+    return maintenance.clean(this.#connection, state, time, limit);
+  }
+
+  async obliterate({ force }: { force: boolean }): Promise<number> {
+    await maintenance.obliterate(this.#connection, force);
+    return 0;
+  }
+
+  /** The count is always 0, because a job's record and its ticket are written in one transaction. */
+  async removeOrphanedJobs(): Promise<number> {
+    await maintenance.removeLeftovers(this.#connection);
+    return 0;
+  }
+
+  /** That key exists only in Redis, where old versions of BullMQ wrote it. */
+  removeDeprecatedPriorityKey(): Promise<number> {
+    return Promise.resolve(0);
+  }
+
+  // Reading jobs
+
+  async getJobData(id: string) {
+    return jobs.withData(this.#access, await this.#access.job(id));
+  }
+
+  async getState(id: string): Promise<JobState | 'unknown'> {
+    return (await this.#access.job(id))?.state ?? 'unknown';
+  }
+
+  async isJobInState(state: string, id: string): Promise<boolean> {
+    return (await this.getState(id)) === stateNamed(state);
+  }
+
+  async isFinished(id: string, withOutcome = false): Promise<number | [number, string]> {
+    const [status, outcome] = await jobs.outcomeOf(this.#access, id);
+    // Only `waitUntilFinished` asks for the outcome. If there is none yet, it waits for an event.
+    if (withOutcome && status === 0) {
+      for (const reader of this.#connection.queue.eventReaders) reader.noteWaiter(id);
+    }
+    return withOutcome ? [status, outcome] : status;
+  }
+
+  getJobLogs(id: string, start: number, end: number, isAscending: boolean) {
+    return jobs.logOf(this.#access, id, { start, end }, isAscending);
+  }
+
+  async getCounts(types: string[], delayedBefore?: number): Promise<number[]> {
+    const counts = await jobs.countsOf(this.#access, types);
+    if (delayedBefore === undefined || !types.includes('delayed')) return counts;
+    const delayed = await jobs.countDelayedBefore(this.#access, delayedBefore);
+    return counts.with(types.indexOf('delayed'), delayed);
+  }
+
+  getCountsPerPriority(priorities: number[]): Promise<number[]> {
+    return Promise.all(priorities.map((one) => jobs.countWithPriority(this.#access, one)));
+  }
+
+  async getRanges(types: string[], start = 0, end = 1, isAscending = false) {
+    await finishCommittedBatches(this.#access);
+    const lists = types.map((type) => jobs.idsOf(this.#access, type, { start, end }, isAscending));
+    return (await Promise.all(lists)) as [string][];
+  }
+
+  getMetrics(state: FinishedStatus, start = 0, end = -1) {
+    return jobs.metricsOf(this.#access, state, { start, end });
+  }
+
+  // Reading the children of a job
+
+  async getDependencyCounts(id: string, links: string[]): Promise<number[]> {
+    await finishCommittedBatches(this.#access);
+    return Promise.all(links.map((link) => children.countChildren(this.#access, id, link as Link)));
+  }
+
+  async getDependencies(id: string, options: DependenciesOpts) {
+    await finishCommittedBatches(this.#access);
+    return children.dependenciesOf(this.#access, id, options);
+  }
+
+  async getProcessedChildrenValues(id: string) {
+    return children.outcomesOf(await children.childrenOf(this.#access, id, 'processed'));
+  }
+
+  async getIgnoredChildrenFailures(id: string) {
+    return children.outcomesOf(await children.childrenOf(this.#access, id, 'ignored'));
+  }
+
+  /** @param key BullMQ's key of a job, followed by `:processed` or `:dependencies` */
+  paginate(key: string, range: Range) {
+    const id = key.slice(this.toKey('').length, key.lastIndexOf(':'));
+    const link = key.endsWith(':processed') ? 'processed' : 'unprocessed';
+    return children.pageOfChildren(this.#access, id, link, range);
+  }
+
+  // Job schedulers
+
+  addJobScheduler(
+    id: string,
+    next: number,
+    data: string,
+    opts: JobsOptions,
+    repeat: RepeatableOptions,
+    jobOptions: JobsOptions,
+  ): Promise<[string, number]> {
+    return this.#producer.upsertScheduler({ id, next, data, opts, repeat }, jobOptions);
   }
 
   updateJobSchedulerNextMillis(
@@ -122,74 +401,123 @@ export class Backend extends ClaimingCalls implements IQueueBackend {
     jobOptions: JobsOptions,
     startedJobId?: string,
   ): Promise<string | null> {
-    return this.work((queue) => advanceScheduler(queue, { id, next }, startedJobId, jobOptions));
-  }
-
-  /** Each worker calls this regularly, so it also tidies up after other dead processes. */
-  async moveStalledJobsToWait(): Promise<string[]> {
-    const { access } = this;
-    const { keys } = access;
-    const { maxStalledCount = 1, stalledInterval = 0 } = this.options;
-    const active = await access.list(keys.tickets('active'));
-    const locks = new Set(active.length > 0 ? await access.list(keys.key('locks')) : []);
-    const unlocked = active.filter((ticket) => !locks.has(keys.key('locks', keys.idIn(ticket))));
-    void this.queues.trashRemoval.request();
-    await recoverBatches(access).catch((error: unknown) => this.report(error));
-    if (unlocked.length > 0) {
-      const { signal } = this.ended;
-      await pause(Math.min(stalledInterval, returnMs), { signal, realTime: true });
-    }
-    return changeEach(access, unlocked, (queue, job) =>
-      giveBack.recoverIfStalled(queue, job, maxStalledCount),
+    return this.#connection.runForJob((queue) =>
+      advanceScheduler(queue, { id, next }, startedJobId, jobOptions),
     );
   }
 
-  async #finish(
-    state: FinishedStatus,
-    { job, token, fetchNext, removal, text }: Finishing,
-    end: (queue: QueueDraft, ending: FinishOptions) => void,
-  ) {
-    const { id = '' } = job;
-    const keep = keepOf(removal);
-    const ending = { id, token, keepsJob: keep.count !== 0, metrics: this.options.metrics };
-    if (fetchNext) this.promoteManyDue();
-    const { next, finishedOn } = await this.#letGo(id, token, (queue, claimNext) => {
-      end(queue, ending);
-      const claimed = fetchNext ? claimNext() : undefined;
-      const isIdle = claimed === undefined || (claimed.type === 'empty' && !this.hasDelayedJobs);
-      if (isIdle) announceIfDrained(queue);
-      return { next: isIdle ? undefined : claimed, finishedOn: queue.now };
-    });
-    const cleanup = this.queue.cleanup.afterJob(state, keep, () => text.length + sizeOf(job.data));
-    const [result] = await Promise.all([next && this.nextJobOf(next, cleanup), cleanup]);
-    return { result, finishedOn };
+  /** Returns 0 if the scheduler existed, and 1 if not. */
+  removeJobScheduler(id: string): Promise<number> {
+    return this.#connection.run((queue) => Number(!removeScheduler(queue, id)));
   }
 
-  /** Runs the step with which a worker lets go of a job. Without room, it claims no next job. */
-  #letGo<T>(
-    id: string,
-    token: string,
-    step: (queue: QueueDraft, claimNext: () => Claim | undefined) => T,
-  ): Promise<T> {
-    let mayClaim = true;
-    const end = this.work(
-      (queue, conflicts) =>
-        step(queue, () =>
-          mayClaim && conflicts <= maxConflictsWithClaim
-            ? this.claim(queue, token, conflicts)
-            : undefined,
-        ),
-      () => (mayClaim = false),
+  async getJobScheduler(id: string): Promise<[string[] | null, string | null]> {
+    const scheduler = await schedulers.read(this.#access, id);
+    if (scheduler === undefined) return [null, null];
+    return [Object.entries(schedulers.fieldsOf(scheduler)).flat(), String(scheduler.next)];
+  }
+
+  async isJobScheduler(id: string): Promise<boolean> {
+    return (await schedulers.read(this.#access, id)) !== undefined;
+  }
+
+  async getJobSchedulerData(id: string) {
+    return schedulers.fieldsOf(await schedulers.read(this.#access, id));
+  }
+
+  getJobSchedulersRange(start: number, end: number, isAscending: boolean) {
+    return schedulers.idsAndTimes(this.#access, { start, end }, isAscending);
+  }
+
+  getJobSchedulersCount(): Promise<number> {
+    return this.#access.count(this.#access.keys.key('schedule'));
+  }
+
+  // Deduplication
+
+  getDeduplicationJobId(id: string): Promise<string | null> {
+    return this.#access.run((queue) => holderOf(queue, id)?.jobId ?? null);
+  }
+
+  removeDeduplicationKey(id: string, jobId: string): Promise<number> {
+    return this.#connection.run((queue) => Number(release(queue, id, jobId)));
+  }
+
+  deleteDeduplicationKey(id: string): Promise<number> {
+    return this.#connection.run((queue) => Number(release(queue, id)));
+  }
+
+  // The settings and limits of the queue
+
+  pause(isPaused: boolean): Promise<void> {
+    return this.#connection.run((queue) => setPaused(queue, isPaused));
+  }
+
+  setQueueMeta(values: Record<string, string | number>): Promise<number> {
+    return this.#connection.run((queue) => changeMeta(queue, values));
+  }
+
+  removeQueueMetaFields(fields: string[]): Promise<number> {
+    const changes = Object.fromEntries(fields.map((field) => [field, undefined]));
+    return this.#connection.run((queue) => changeMeta(queue, changes));
+  }
+
+  getQueueMeta(): Promise<Record<string, string>> {
+    return metaOf(this.#access);
+  }
+
+  async getQueueMetaField(field: string): Promise<string | null> {
+    return (await metaOf(this.#access))[field] ?? null;
+  }
+
+  async getQueueMetaFields(fields: string[]): Promise<(string | null)[]> {
+    const meta = await metaOf(this.#access);
+    return fields.map((field) => meta[field] ?? null);
+  }
+
+  async hasQueueMetaField(field: string): Promise<boolean> {
+    return (await this.getQueueMetaField(field)) !== null;
+  }
+
+  isMaxed(): Promise<boolean> {
+    return this.#access.run((queue) => limits.isMaxed(queue, queue.meta()));
+  }
+
+  setRateLimit(ms: number): Promise<void> {
+    return this.#connection.run((queue) => limits.limitFor(queue, ms));
+  }
+
+  removeRateLimitKey(): Promise<number> {
+    return this.#connection.run((queue) => Number(limits.endLimit(queue)));
+  }
+
+  getRateLimitTtl(max = 0): Promise<number> {
+    return this.#access.run((queue) =>
+      limits.limitedMs(queue, max || limits.rateLimitOf(queue.meta())?.max),
     );
-    return this.locks.whileReleasing({ id, token }, end);
   }
-}
 
-/** A processor may have put anything into its job's data. */
-function sizeOf(data: unknown): number {
-  try {
-    return JSON.stringify(data).length;
-  } catch {
-    return 0;
+  async getClientList(): Promise<string[]> {
+    return [await clientListOf(this.#access)];
+  }
+
+  // Events
+
+  /** QueueEvents calls this when it starts. */
+  setName(name: string): Promise<void> {
+    return this.#connection.startEvents(name);
+  }
+
+  async readEvents(after: string): Promise<StreamReadRaw> {
+    const events = await this.#connection.readEvents(after);
+    return events && [[this.toKey('events'), events]];
+  }
+
+  publishEvent(fields: Record<string, string | number>, maxEvents: number): Promise<string> {
+    return this.#producer.publishEvent(fields, maxEvents);
+  }
+
+  trimEvents(maxLength: number): Promise<number> {
+    return trimEvents(this.#access, maxLength);
   }
 }

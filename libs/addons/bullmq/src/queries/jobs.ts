@@ -4,6 +4,7 @@ import { sortable, stateNamed, states } from '../layout.js';
 import type { QueueAccess } from '../queue-access.js';
 import { keysOf } from '../rules/metrics.js';
 import { priorityDigits } from '../rules/queue-draft.js';
+import { refusals } from '../rules/refusals.js';
 import { type Batches, batchesKey, finishBatches } from '../tasks/batches.js';
 import { boundsOf, keysInRange, type Range } from './ranges.js';
 
@@ -20,6 +21,14 @@ export async function withData(
   // `updateData` may have moved the data into the record.
   const later = await access.job(job.id, keys);
   return later?.data === undefined ? undefined : jobJsonOf(later, later.data);
+}
+
+/** Returns BullMQ's code for the job (-1 missing, 0 not finished, 1 completed, 2 failed), with the result or the error. */
+export async function outcomeOf(access: QueueAccess, id: string): Promise<[number, string]> {
+  const job = await access.job(id);
+  if (job === undefined) return [-1, refusals.noJob(access.keys.jobKey(id), 'isFinished').message];
+  if (job.state === 'completed') return [1, job.returnvalue ?? 'null'];
+  return job.state === 'failed' ? [2, job.failedReason ?? ''] : [0, ''];
 }
 
 /** The counts at one moment. They include all jobs of the batches that were committed before the call. */

@@ -1,4 +1,4 @@
-import type { JobProgress, RetryOptions } from 'bullmq';
+import type { FinishedStatus, JobProgress, RetryOptions } from 'bullmq';
 import type { JobRecord } from '../job-record.js';
 import { tellParentOfRetry } from './parent.js';
 import type { QueueDraft } from './queue-draft.js';
@@ -51,7 +51,13 @@ export function changeProgress(queue: QueueDraft, id: string, progress: string):
 }
 
 /** For `Job.retry`. */
-export function retry(queue: QueueDraft, job: JobRecord, options: RetryOptions = {}): void {
+export function retry(
+  queue: QueueDraft,
+  id: string,
+  state: FinishedStatus,
+  options: RetryOptions = {},
+): void {
+  const job = queue.existingJob(id, 'reprocessJob', state);
   if (options.resetAttemptsMade) delete job.attemptsMade;
   if (options.resetAttemptsStarted) delete job.attemptsStarted;
   reopen(queue, job, job.opts.lifo === true && !job.priority, job.priority);

@@ -9,9 +9,9 @@ import { schedulerOf } from './scheduler-record.js';
 
 // The ways in which an active job stops without having finished.
 
-interface ClaimedJob {
+export interface ClaimedJob {
   readonly id: string;
-  readonly token: string | undefined;
+  readonly token: string;
 }
 
 export function retryNow(

@@ -73,6 +73,11 @@ export async function finishBatches(access: QueueAccess, batches: Batches = {}):
   return open.length > 0;
 }
 
+/** Call this before a call on many jobs, so that it never sees only a part of a batch whose producer has died. */
+export async function finishCommittedBatches(access: QueueAccess): Promise<void> {
+  await finishBatches(access, await access.read<Batches>(batchesKey));
+}
+
 async function finishBatch(access: QueueAccess, name: string): Promise<void> {
   const folder = keyOf(name, 'parts/');
   for (const key of await access.list(folder)) {

@@ -1,5 +1,5 @@
 import { pause } from '@quorate/client/internals';
-import type { JobJson } from 'bullmq';
+import type { JobJson, WorkerOptions } from 'bullmq';
 import { LockRenewer } from '../live/lock-renewer.js';
 import { withData } from '../queries/jobs.js';
 import {
@@ -11,7 +11,7 @@ import {
 } from '../rules/claim.js';
 import { extendLock } from '../rules/locks.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
-import { ChangingCalls } from './changing-calls.js';
+import type { Connection } from './connection.js';
 
 /** A claim that is given up may still be applied, and its job would stall. So a worker that stops waits this long for the answer. */
 const lastClaimMs = 2000;
@@ -21,16 +21,11 @@ const startMs = 1000;
 const headStartMs = 5;
 const maxHeadStarts = 10;
 
-export type NextJob = [job: JobJson | null, id: string | null, limitedMs: number, dueTime: number];
+type NextJob = [job: JobJson | null, id: string | null, limitedMs: number, dueTime: number];
 
-/** The methods of BullMQ's interface with which a worker waits for jobs, takes them and keeps them. */
-export class ClaimingCalls extends ChangingCalls {
-  readonly minimumBlockTimeout = 0.001;
-  protected readonly locks = new LockRenewer({
-    lockMs: this.options.lockDuration ?? defaultLockMs,
-    concurrency: this.options.concurrency ?? 1,
-    renew: (id, token) => this.#renew(id, token, this.options.lockDuration ?? defaultLockMs),
-  });
+/** Waits for jobs, claims them and renews their locks, for one worker. */
+export class JobFetcher {
+  readonly locks: LockRenewer;
   #isWatching = false;
   /** The claimed jobs that BullMQ does not have yet. */
   #undelivered = 0;
@@ -41,7 +36,20 @@ export class ClaimingCalls extends ChangingCalls {
   #waits = new AbortController();
   #claims = new AbortController();
 
-  async moveToActive(token: string): Promise<NextJob> {
+  constructor(
+    private readonly connection: Connection,
+    private readonly options: Partial<WorkerOptions>,
+  ) {
+    const lockMs = options.lockDuration ?? defaultLockMs;
+    this.locks = new LockRenewer({
+      lockMs,
+      concurrency: options.concurrency ?? 1,
+      renew: (id, token) => this.#renew(id, token, lockMs),
+    });
+  }
+
+  /** Claims the next job. An error is reported to the application, and BullMQ gets no job. */
+  async fetch(token: string): Promise<NextJob> {
     const { signal } = this.#claims;
     const interrupted = this.#waits.signal;
     const { waiting } = this.watcher.tickets;
@@ -54,18 +62,18 @@ export class ClaimingCalls extends ChangingCalls {
     // `getNextJob` must find a job that another process has just added, of which the watch may not have told yet.
     if (!hasWaited && waiting.known.length === 0) waiting.forget();
     try {
-      this.ended.signal.throwIfAborted();
-      const access = this.access.with({ ...this.access.retryPolicy, signal });
+      this.connection.signal.throwIfAborted();
+      const access = this.connection.access.with({ ...this.connection.access.retryPolicy, signal });
       this.promoteManyDue();
       const step = (queue: QueueDraft, conflicts: number) => this.claim(queue, token, conflicts);
       const next = await this.nextJobOf(
-        await this.locks.whileClaiming(this.run(step, 'work', access)),
+        await this.locks.whileClaiming(this.connection.run(step, 'work', access)),
       );
       // Without a due time, BullMQ claims jobs for all its free slots before it starts any job or renews any lock.
       if (next[0] !== null) next[3] = Date.now();
       return next;
     } catch (error) {
-      await this.pauseAfterError(error, interrupted);
+      await this.connection.pauseAfterError(error, interrupted);
       return this.nextJobOf({ type: 'empty' });
     }
   }
@@ -75,8 +83,8 @@ export class ClaimingCalls extends ChangingCalls {
     const { signal } = this.#waits;
     const watcher = this.watcher;
     const end = Date.now() + Math.round(seconds * 1000);
-    const hasNews = () => this.#hasWork() || watcher.nextDueTime < end;
-    const isWoken = await watcher.waiters.until(hasNews, seconds * 1000, signal);
+    const shouldWake = () => this.#hasWork() || watcher.nextDueTime < end;
+    const isWoken = await watcher.waiters.until(shouldWake, seconds * 1000, signal);
     const { waiting, partitions } = watcher.tickets;
     const distances = waiting.known.slice(0, 100).map((ticket) => partitions.distanceTo(ticket));
     const headStarts = distances.length > 0 ? Math.min(...distances, maxHeadStarts) : 0;
@@ -86,36 +94,22 @@ export class ClaimingCalls extends ChangingCalls {
     return isWoken ? { member: '', score: this.#hasWork() ? 0 : this.#dueTime() } : null;
   }
 
-  async extendLock(id: string, token: string, ms: number): Promise<number> {
+  extendLock(id: string, token: string, ms: number): Promise<boolean> {
     this.locks.started(id);
-    return Number(await this.#renew(id, token, ms));
+    return this.#renew(id, token, ms);
   }
 
-  async extendLocks(ids: string[], tokens: string[], ms: number): Promise<string[]> {
-    const held = await Promise.all(ids.map((id, i) => this.extendLock(id, tokens[i] ?? '', ms)));
-    return ids.filter((_, i) => held[i] === 0);
-  }
-
-  disconnectBlocking(): Promise<void> {
+  /** Ends the open waits at once, and the open claims after `lastClaimMs`. Later calls work as usual. */
+  interrupt(): void {
     const claims = this.#claims;
     this.#waits.abort();
     this.#waits = new AbortController();
     this.#claims = new AbortController();
-    const { signal } = this.ended;
+    const { signal } = this.connection;
     void pause(lastClaimMs, { signal, unref: true, realTime: true }).then(() => claims.abort());
-    return Promise.resolve();
   }
 
-  /** `disconnectBlocking` ends only the calls that are open, so later calls need nothing. */
-  reconnectBlocking(): Promise<void> {
-    return Promise.resolve();
-  }
-
-  override async disconnect(): Promise<void> {
-    await Promise.all([super.disconnect(), this.disconnectBlocking()]);
-  }
-
-  protected claim(queue: QueueDraft, token: string, conflicts: number): Claim {
+  claim(queue: QueueDraft, token: string, conflicts: number): Claim {
     const { tickets, unblockCount } = this.watcher;
     if (conflicts > 0) tickets.partitions.noteConflict();
     const result = claim(queue, tickets, token, this.options);
@@ -124,20 +118,22 @@ export class ClaimingCalls extends ChangingCalls {
   }
 
   /** Call this before a claim, so that priorities also hold among more due jobs than a claim can promote. */
-  protected promoteManyDue(): void {
-    const { keys } = this.access;
+  promoteManyDue(): void {
+    const { keys } = this.connection.access;
     const { known } = this.watcher.tickets.delayed;
     const isDue = (ticket?: string) => ticket !== undefined && keys.numberIn(ticket) <= Date.now();
     if (this.#isPromoting || !isDue(known[maxPromotedInClaim])) return;
     this.#isPromoting = true;
     const due = known.slice(0, 1000).filter(isDue);
-    const steps = due.map((ticket) => this.run((queue) => promoteTicket(queue, ticket), 'work'));
+    const steps = due.map((ticket) =>
+      this.connection.run((queue) => promoteTicket(queue, ticket), 'work'),
+    );
     // The claim reports what has made these steps fail.
     void Promise.allSettled(steps).then(() => (this.#isPromoting = false));
   }
 
   /** @param before work that must end before BullMQ gets the answer */
-  protected async nextJobOf(result: Claim, before?: Promise<void>): Promise<NextJob> {
+  async nextJobOf(result: Claim, before?: Promise<void>): Promise<NextJob> {
     if (result.type === 'limited') {
       // BullMQ sleeps when it hears of the limit. A job that it got later would wait with it, and lose its lock.
       do await pause(1, { realTime: true });
@@ -147,29 +143,29 @@ export class ClaimingCalls extends ChangingCalls {
     if (result.type === 'job') {
       this.locks.claimed(result.job.id, result.job.token ?? '');
       this.#undelivered++;
-      const ready = Promise.all([withData(this.access, result.job), before]);
+      const ready = Promise.all([withData(this.connection.access, result.job), before]);
       const [job] = await ready.finally(() => this.#undelivered--);
       if (job) return [job, job.id, 0, 0];
     }
     return [null, null, 0, this.#dueTime()];
   }
 
-  protected get hasDelayedJobs(): boolean {
+  get hasDelayedJobs(): boolean {
     return this.watcher.nextDueTime !== Infinity;
   }
 
   /** The watch and the renewals begin with the first claim. */
-  protected get watcher() {
-    const { watcher } = this.queue;
+  get watcher() {
+    const { watcher } = this.connection.queue;
     if (this.#isWatching) return watcher;
     this.#isWatching = true;
-    watcher.useUntil(this.ended.signal);
-    if (!this.options.skipLockRenewal) void this.locks.renewUntil(this.ended.signal);
+    watcher.useUntil(this.connection.signal);
+    if (!this.options.skipLockRenewal) void this.locks.renewUntil(this.connection.signal);
     return watcher;
   }
 
   #renew(id: string, token: string, ms: number): Promise<boolean> {
-    const access = this.queue.forRenewals.with(this.access.retryPolicy);
+    const access = this.connection.queue.forRenewals.with(this.connection.access.retryPolicy);
     return access.run((queue) => extendLock(queue, id, token, ms));
   }
 

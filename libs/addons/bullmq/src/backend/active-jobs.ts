@@ -1,0 +1,139 @@
+import type {
+  FinishedStatus,
+  KeepJobs,
+  MoveToDelayedOpts,
+  ParentOptions,
+  WorkerOptions,
+} from 'bullmq';
+import { jsonOf } from '../job-record.js';
+import { type Claim, promoteDue } from '../rules/claim.js';
+import type { Failure } from '../rules/failure.js';
+import { announceIfDrained, complete, fail, type FinishOptions } from '../rules/finish.js';
+import * as giveBack from '../rules/give-back.js';
+import { limitedMs } from '../rules/limits.js';
+import type { QueueDraft } from '../rules/queue-draft.js';
+import { keepOf } from '../tasks/retention.js';
+import type { Connection } from './connection.js';
+import type { JobFetcher } from './job-fetcher.js';
+
+/** After this many conflicts, a step stops claiming the next job, because other workers seem to want that job too. */
+const maxConflictsWithClaim = 4;
+
+/** The value of `removeOnComplete` or `removeOnFail`. */
+export type Removal = boolean | number | KeepJobs | undefined;
+
+export interface FinishRequest {
+  readonly job: { readonly id?: string; readonly data: unknown };
+  readonly token: string;
+  readonly fetchNext: boolean;
+  /** The job's own option, which replaces that of the worker. */
+  readonly removal: Removal;
+}
+
+/** Moves a worker's jobs out of the state `active`. If BullMQ asks for it, the same transaction claims the next job. */
+export class ActiveJobs {
+  constructor(
+    private readonly connection: Connection,
+    private readonly fetcher: JobFetcher,
+    private readonly options: Partial<WorkerOptions>,
+  ) {}
+
+  async complete(request: FinishRequest, result: unknown) {
+    const json = jsonOf('result', result);
+    const removal = request.removal ?? this.options.removeOnComplete;
+    return this.#finish('completed', { ...request, removal }, json.length, (queue, options) =>
+      complete(queue, options, json),
+    );
+  }
+
+  fail(request: FinishRequest, failure: Failure) {
+    const length = failure.stacktrace?.length ?? 0;
+    const removal = request.removal ?? this.options.removeOnFail;
+    return this.#finish('failed', { ...request, removal }, length, (queue, options) =>
+      fail(queue, options, failure),
+    );
+  }
+
+  async retryLater(
+    job: giveBack.ClaimedJob,
+    time: { from: number; delay: number },
+    options: MoveToDelayedOpts,
+  ) {
+    const next = await this.#release(job, (queue, claimNext) => {
+      giveBack.retryLater(queue, job, time, options);
+      return options.fetchNext ? claimNext() : undefined;
+    });
+    return next === undefined || next.type === 'empty' ? [] : this.fetcher.nextJobOf(next);
+  }
+
+  retryNow(job: giveBack.ClaimedJob, isFirst: boolean, failure?: Failure): Promise<void> {
+    return this.#release(job, (queue) => {
+      if (this.connection.role === 'worker') promoteDue(queue, this.fetcher.watcher.tickets);
+      giveBack.retryNow(queue, job, isFirst, failure);
+    });
+  }
+
+  /** Returns how long the rate limit still lasts. */
+  putBack(job: giveBack.ClaimedJob): Promise<number> {
+    return this.#release(job, (queue) => {
+      giveBack.putBack(queue, job);
+      return limitedMs(queue, 0);
+    });
+  }
+
+  waitForChildren(job: giveBack.ClaimedJob, child?: ParentOptions): Promise<boolean> {
+    return this.#release(job, (queue) => giveBack.waitForChildren(queue, job, child));
+  }
+
+  /** @param outcomeLength the length of the result or of the stack traces */
+  async #finish(
+    state: FinishedStatus,
+    { job, token, fetchNext, removal }: FinishRequest,
+    outcomeLength: number,
+    rule: (queue: QueueDraft, options: FinishOptions) => void,
+  ) {
+    const { connection, fetcher } = this;
+    const { id = '' } = job;
+    const keep = keepOf(removal);
+    const options = { id, token, keepsJob: keep.count !== 0, metrics: this.options.metrics };
+    if (fetchNext) fetcher.promoteManyDue();
+    const { next, finishedOn } = await this.#release({ id, token }, (queue, claimNext) => {
+      rule(queue, options);
+      const claimed = fetchNext ? claimNext() : undefined;
+      const isIdle = claimed === undefined || (claimed.type === 'empty' && !fetcher.hasDelayedJobs);
+      if (isIdle) announceIfDrained(queue);
+      return { next: isIdle ? undefined : claimed, finishedOn: queue.now };
+    });
+    const bytes = () => outcomeLength + sizeOf(job.data);
+    const cleanup = connection.queue.cleanup.afterJob(state, keep, bytes);
+    const [result] = await Promise.all([next && fetcher.nextJobOf(next, cleanup), cleanup]);
+    return { result, finishedOn };
+  }
+
+  /** Runs a step that takes a job from this worker. After a refusal for lack of room, the step claims no next job. */
+  #release<T>(
+    { id, token }: giveBack.ClaimedJob,
+    step: (queue: QueueDraft, claimNext: () => Claim | undefined) => T,
+  ): Promise<T> {
+    let mayClaim = true;
+    const released = this.connection.runForJob(
+      (queue, conflicts) =>
+        step(queue, () =>
+          mayClaim && conflicts <= maxConflictsWithClaim
+            ? this.fetcher.claim(queue, token, conflicts)
+            : undefined,
+        ),
+      () => (mayClaim = false),
+    );
+    return this.fetcher.locks.whileReleasing({ id, token }, released);
+  }
+}
+
+/** Returns 0 if a processor has changed its job's data to something that JSON cannot express. */
+function sizeOf(data: unknown): number {
+  try {
+    return JSON.stringify(data).length;
+  } catch {
+    return 0;
+  }
+}

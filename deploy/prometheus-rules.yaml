@@ -71,7 +71,15 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The store uses {{ $value | humanizePercentage }} of its quota.'
-          description: A full store refuses writes that add data. Remove keys, or give every member more memory or a higher QUORATE_QUOTA.
+          description: A full store refuses writes that add data. `quorate usage` shows the largest folders. Remove keys, limit a prefix with `quorate limit set`, or give every member more memory or a higher QUORATE_QUOTA.
+      - alert: QuoratePrefixAlmostFull
+        # A limit of 0 is meant to refuse all growth.
+        expr: max by (prefix) (quorate_prefix_used_bytes{job="quorate"} / (quorate_prefix_limit_bytes > 0)) >= 0.8
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The prefix "{{ $labels.prefix }}" uses {{ $value | humanizePercentage }} of its limit.'
+          description: A full prefix refuses writes that add data. `quorate usage PREFIX` shows what fills it. Remove keys, or raise the limit with `quorate limit set PREFIX SIZE`.
       - alert: QuorateSnapshotsFail
         expr: sum by (instance, attempt) (increase(quorate_snapshots_failed_total{job="quorate"}[15m])) > 0
         labels: { severity: warning }
@@ -92,7 +100,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Requests to {{ $labels.route }} fail.'
-          description: The errors in quorate_proposals_failed_total, quorate_quota_refusals_total and quorate_reads_failed_total say why.
+          description: The errors in quorate_proposals_failed_total, quorate_quota_refusals_total, quorate_prefix_refusals_total and quorate_reads_failed_total say why.
       - alert: QuorateDifferentVersions
         expr: count(count by (version) (quorate_build_info{job="quorate"})) > 1
         for: 1d

@@ -45,9 +45,12 @@ test('takes the screenshots of the documentation on a cluster with several failu
   await test.step('The other pages', async () => {
     await cluster.set('n1', 'shop/cart/17', '{"items": [{"id": 7, "count": 2}], "paid": false}');
     await cluster.set('n1', 'shop/cart/18', '{"items": []}');
+    await cluster.request('n1', 'PUT', '/limits?prefix=shop/&size=1KiB');
     await dashboard.goTo('data?key=shop/cart/17');
+    await expect(main.getByRole('region', { name: 'Limited prefixes' })).toBeVisible();
     await expect(main.getByText('"paid"').first()).toBeVisible();
     await picture(page, 'data');
+    await cluster.request('n1', 'DELETE', '/limits?prefix=shop/');
     await dashboard.goTo('nodes');
     await picture(page, 'nodes');
     await dashboard.goTo('cluster?lanes=open');

@@ -4,6 +4,7 @@ import {
   type FolderPage,
   folderOf,
   type KeyTree,
+  type PrefixLimit,
   type Usage,
 } from '@quorate/contract';
 import { status } from './fixtures.js';
@@ -34,6 +35,8 @@ export class FakeStore {
   hasWatches = true;
   /** Older nodes have neither `/folders` nor `/usage`. */
   hasFolders = true;
+  /** null for an older node. */
+  limits: PrefixLimit[] | null = [];
   /** The open watches. */
   readonly watches = new Set<ReadableStreamDefaultController<Uint8Array>>();
 
@@ -86,6 +89,10 @@ export class FakeStore {
       const query = Object.fromEntries(url.searchParams);
       const answer = key === '/usage' ? this.#usage(query) : this.#folder(query);
       return Promise.resolve(this.hasFolders ? Response.json(answer) : refusal(404, 'not-found'));
+    }
+    if (key === '/limits') {
+      const answer = { items: this.limits, quota: { usedBytes: 0, limitBytes: null } };
+      return Promise.resolve(this.limits ? Response.json(answer) : refusal(404, 'not-found'));
     }
     if (key === '/watch') return Promise.resolve(this.#watch());
     return Promise.resolve(

@@ -39,6 +39,11 @@
   <div class="verdict">
     <Verdict />
     {#if hasControls && !simulation && playhead.isLive}
+      {#if cluster.view.verdict.reasons.some(({ kind }) => kind === 'make-room')}
+        {#await import('../data/LargestFolder.svelte').catch(() => null) then folder}
+          {#if folder}<folder.default />{/if}
+        {/await}
+      {/if}
       {#await import('../data/JobsNotice.svelte').catch(() => null) then notice}
         {#if notice}<notice.default />{/if}
       {/await}

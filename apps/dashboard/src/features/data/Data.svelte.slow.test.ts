@@ -81,6 +81,31 @@ test('the sizes add up to the quota, and lead to the largest folders and keys', 
   );
 });
 
+test('limits are marked from 80 % on, and those come first', async () => {
+  const limit = { usedBytes: 80, limitBytes: 100, percent: null, source: 'operator' } as const;
+  store.limits = [
+    { ...limit, prefix: 'a/', usedBytes: 79 },
+    { ...limit, prefix: 'b/' },
+    { ...limit, prefix: 'c/', limitBytes: 0 },
+    { ...limit, prefix: 'd/', limitBytes: null, percent: 5 },
+    { ...limit, prefix: 'e/', usedBytes: 10, isCounting: true },
+  ];
+  await open('#/data');
+  const region = await screen.findByRole('region', { name: 'Limited prefixes' });
+  const items = within(region).getAllByRole('listitem');
+  expect(items.map((item) => item.textContent.replaceAll(/\s+/g, ' ').trim())).toEqual([
+    'b/ Almost full 80 bytes of 100 bytes (80 %)',
+    'c/ Full 80 bytes of 0 bytes',
+    'a/ 79 bytes of 100 bytes (79 %)',
+    'd/ 80 bytes; no limit while the store has no quota',
+    'e/ At least 10 bytes of 100 bytes (10 %)',
+  ]);
+
+  store.limits = null;
+  await fireEvent.change(screen.getByLabelText('Read from'), { target: { value: 'n3' } });
+  await eventually(() => expect(region.isConnected).toBe(false));
+});
+
 test('the tree can be used by keyboard', async () => {
   await open('#/data');
   await press('ArrowRight');

@@ -17,7 +17,7 @@ export function newestQuota(nodes: readonly NodeView[]): QuotaStatus | undefined
   return newest?.quota;
 }
 
-/** null if there is room, or no quota. */
+/** Also for a limited prefix. null if there is room, or no quota. */
 export function storeUse(quota: QuotaStatus | undefined): StoreUse | null {
   const { usedBytes = 0, limitBytes = null } = quota ?? {};
   if (limitBytes === null || usedBytes < almostFullFrom * limitBytes) return null;

@@ -5,11 +5,13 @@
     type QuotaStatus,
     shortMemberAdvice,
     sizeText,
+    usedShare,
   } from '@quorate/contract';
+  import UseBar from './UseBar.svelte';
 
   const { usedBytes, limitBytes, cause, shortMembers = [] }: QuotaStatus = $props();
 
-  const share = $derived(limitBytes === null ? 0 : usedBytes / limitBytes);
+  const share = $derived(usedShare({ usedBytes, limitBytes }));
 </script>
 
 <p
@@ -20,7 +22,7 @@
   {#if limitBytes === null}
     {sizeText(usedBytes)} stored
   {:else}
-    <span aria-hidden="true" style:--used="{Math.max(2, 100 * share)}%"></span>
+    <UseBar {share} />
     Quota: {sizeText(usedBytes)} of {sizeText(limitBytes)} ({Math.floor(100 * share)} %)
     {#if cause}· Set by {cause.members.join(', ')}{/if}
     {#if share >= almostFullFrom}· A full store refuses writes that add data.{/if}
@@ -30,15 +32,6 @@
 {#each shortMembers as id (id)}<p class="warning">{shortMemberAdvice(id)}</p>{/each}
 
 <style>
-  span {
-    display: inline-block;
-    width: 4rem;
-    height: 0.5rem;
-    margin-right: var(--space-1);
-    border-radius: 2px;
-    background: linear-gradient(to right, currentColor var(--used), var(--line) 0);
-  }
-
   /* The text needs one or two lines as its number changes, and must not move the page. */
   @media (max-width: 30rem) {
     p {

@@ -1,4 +1,12 @@
-import { FolderPage, KeyCount, KeyTree, LeaseList, Usage } from '@quorate/contract';
+import {
+  FolderPage,
+  KeyCount,
+  KeyTree,
+  LeaseList,
+  type PrefixLimit,
+  PrefixLimitList,
+  Usage,
+} from '@quorate/contract';
 import { onCode } from '../../../api/failure.js';
 import { readJson, type Source } from './kv-api.js';
 
@@ -16,6 +24,14 @@ export function readFolder(source: Source, query: Readonly<Record<string, string
 export function readUsage(source: Source, prefix: string): Promise<KeyCount & Partial<Usage>> {
   return readJson(source, '/usage', Usage, { prefix }).catch(
     onCode('not-found', () => readJson(source, '/kv', KeyCount, { prefix, count: 'true' })),
+  );
+}
+
+/** null from an older node, which knows no limits. */
+export function readLimits(source: Source): Promise<PrefixLimit[] | null> {
+  return readJson(source, '/limits', PrefixLimitList).then(
+    ({ items }) => items,
+    onCode('not-found', () => null),
   );
 }
 

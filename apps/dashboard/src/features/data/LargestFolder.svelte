@@ -1,0 +1,34 @@
+<script lang="ts">
+  import { sizeText } from '@quorate/contract';
+  import { useAccess } from '../../state/context.js';
+  import { href } from '../../state/route.js';
+  import { readUsage, restMsAfterVisiting } from './state/listings.js';
+  import { LiveRead } from './state/live-read.svelte.js';
+  import { provideQuietStore } from './state/quiet-store.svelte.js';
+
+  /** Stands beside a warning about a full store. Its read visits all keys, so show it only then. */
+  const access = useAccess();
+  const mayReadAll = $derived(access.limits?.read.includes('') ?? true);
+  const revision = provideQuietStore();
+  const read = new LiveRead(
+    () => `${revision()} ${mayReadAll}`,
+    async (source) => (mayReadAll ? readUsage(source, '') : null),
+    (_tookMs, usage) => restMsAfterVisiting(usage?.keys ?? 0),
+  );
+  const folder = $derived(read.problem ? undefined : read.answer?.value?.largestFolders?.[0]);
+</script>
+
+{#if folder}
+  <p data-testid="largest-folder">
+    Largest folder:
+    <a class="mono" href={href('data', null, { prefix: folder.prefix })}>{folder.prefix}</a>
+    ({sizeText(folder.usedBytes)})
+  </p>
+{/if}
+
+<style>
+  a {
+    color: inherit;
+    overflow-wrap: anywhere;
+  }
+</style>

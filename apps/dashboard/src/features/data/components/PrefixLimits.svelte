@@ -1,0 +1,97 @@
+<script lang="ts">
+  import { type PrefixLimit, sizeText, usedShare } from '@quorate/contract';
+  import { storeUse } from '../../../history/cluster/store-use.js';
+  import { useRouter } from '../../../state/context.js';
+  import { href } from '../../../state/route.js';
+  import { readLimits } from '../state/listings.js';
+  import { LiveRead } from '../state/live-read.svelte.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
+  import UseBar from './UseBar.svelte';
+
+  /** Each limited prefix with its use. Shows nothing if there is no limit. */
+  const restMs = 1_000;
+  const olderNodeRestMs = 60_000;
+  const marks = { 'almost-full': 'Almost full', full: 'Full' };
+  const router = useRouter();
+  const store = useLiveStore();
+
+  const read = new LiveRead(
+    // A limit also changes without a key.
+    () => store.logRevision,
+    (source) => readLimits({ ...source, consistency: 'local' }),
+    (_tookMs, items) => (items === null ? olderNodeRestMs : restMs),
+  );
+  const all = $derived((read.problem ? null : read.answer?.value) ?? []);
+  const isAlmostFull = (limit: PrefixLimit) => storeUse(limit) !== null;
+  // Otherwise in key order, so that the items do not move with each write.
+  const limits = $derived(
+    all.toSorted((a, b) => Number(isAlmostFull(b)) - Number(isAlmostFull(a))),
+  );
+
+  function linkTo({ prefix }: PrefixLimit): string {
+    const others = Object.entries(router.params).filter(([name]) => name !== 'key');
+    return href('data', null, { ...Object.fromEntries(others), prefix });
+  }
+
+  function useText(limit: PrefixLimit): string {
+    const used = `${limit.isCounting ? 'At least ' : ''}${sizeText(limit.usedBytes)}`;
+    if (limit.limitBytes === null) return `${used}; no limit while the store has no quota`;
+    const share = limit.limitBytes > 0 ? ` (${Math.floor(100 * usedShare(limit))} %)` : '';
+    return `${used} of ${sizeText(limit.limitBytes)}${share}`;
+  }
+
+  function originText({ percent, source }: PrefixLimit): string {
+    const share = percent === null ? '' : ` to ${percent} % of the quota`;
+    return `Set by ${source === 'option' ? 'the application' : 'an operator'}${share}`;
+  }
+</script>
+
+{#if limits.length > 0}
+  <section class="card" aria-labelledby="limits-title">
+    <h2 id="limits-title" class="eyebrow">Limited prefixes</h2>
+    <ul>
+      {#each limits as limit (limit.prefix)}
+        {@const use = storeUse(limit)}
+        <li class:warning={use} title={originText(limit)}>
+          <p>
+            <a class="mono" href={linkTo(limit)}>{limit.prefix}</a>
+            {#if use}<b>{marks[use.kind]}</b>{/if}
+          </p>
+          <p><UseBar share={usedShare(limit)} /> {useText(limit)}</p>
+        </li>
+      {/each}
+    </ul>
+    {#if limits.some(isAlmostFull)}
+      <p class="note">
+        A full prefix refuses writes that add data. Remove keys, or raise its limit with
+        <code>quorate limit set</code>.
+      </p>
+    {/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-2);
+    padding: var(--space-3) var(--space-4);
+  }
+
+  /* It ends within a row, which shows that the list scrolls. */
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 18rem), 1fr));
+    gap: var(--space-2) var(--space-4);
+    max-height: 8lh;
+    margin: 0;
+    padding: 0;
+    overflow-y: auto;
+    list-style: none;
+    overflow-wrap: anywhere;
+  }
+
+  b {
+    margin-left: var(--space-2);
+    font-weight: 600;
+  }
+</style>

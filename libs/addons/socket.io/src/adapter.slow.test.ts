@@ -5,7 +5,7 @@ import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import type { ServerOptions } from 'socket.io';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createAdapter, createEmitter } from './index.js';
-import { Browser, holdWrites, startReplica, untilAcquainted } from './test/servers.js';
+import { Browser, holdWrites, startReplica, untilAllJoined } from './test/servers.js';
 
 const newClient = oneNode();
 const countKey = 'topics/socket.io/v1/count';
@@ -15,11 +15,11 @@ async function twoReplicas(options?: Partial<ServerOptions>) {
   const db = newClient();
   const start = () => startReplica(db.withPrefix('app/'), options);
   const [a, b] = [await start(), await start()];
-  await untilAcquainted([a, b]);
+  await untilAllJoined([a, b]);
   return { a, b, start };
 }
 
-/** The next message of the client gets an unknown outcome. */
+/** Makes the client's next message fail with an unknown outcome. */
 function failNextWrite(
   db: Client,
   instead: (write: () => Promise<unknown>) => Promise<unknown>,

@@ -18,13 +18,15 @@ import {
 import { Progress } from './progress.js';
 import type { Receiver, Relay } from './relay.js';
 
-/** For a session's id and offset together. A browser can send any text. */
-const maxClaimLength = 200;
+/** The longest session id plus offset that a returning browser may send. A limit is needed, because the browser can send any text. */
+const maxSessionAndOffsetLength = 200;
 
-/** A socket between its recovery and its connection. */
-interface Restored {
+/** A socket whose session is restored, but which socket.io has not connected yet. */
+interface RestoredSocket {
   readonly session: SavedSession;
+  /** This server's offset when it restored the session. */
   readonly serverOffset: string;
+  /** The offset that the browser has after it got its missed events. */
   readonly browserOffset: string;
 }
 
@@ -34,7 +36,7 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
   readonly #relay: Relay;
   /** The connected sockets that can recover, by their ids. */
   readonly #progress = new Map<string, Progress>();
-  readonly #restored = new Map<string, Restored>();
+  readonly #restored = new Map<string, RestoredSocket>();
   #closing: Promise<void> | null = null;
 
   constructor(nsp: Namespace, relay: Relay) {
@@ -59,7 +61,7 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     this.#deliver(packet as Packet, { ...setsOf(opts), flags: opts.flags }, before);
   }
 
-  /** A client connects again by itself, and then learns that it has not recovered. */
+  /** Closes the connections of sockets that have missed a message. Each browser reconnects, and sees that `recovered` is false. */
   onLost(audience: Audience): void {
     for (const id of this.#idsIn(setsOf(audience))) {
       this.#progress.delete(id);
@@ -67,7 +69,10 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     }
   }
 
-  /** A socket joins its own room when it connects. Unlike a listener, the application cannot remove this hook. */
+  /**
+   * Detects a new connection: socket.io then adds the socket to the room that is named after its id.
+   * A listener for `connection` would not do, because the application can remove listeners.
+   */
   override addAll(id: string, rooms: Set<string>): void {
     const socket = rooms.has(id) && !this.#progress.has(id) && this.nsp.sockets.get(id);
     if (socket && socket.conn.readyState === 'open') this.#onConnect(socket);
@@ -80,7 +85,7 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     super.delAll(id);
   }
 
-  // The base class serves the local sockets only after the cluster has answered. These four methods do so at once.
+  // The base class serves the local sockets only after the cluster has answered. The next four methods serve them at once.
 
   override broadcast(packet: Packet, opts: BroadcastOptions): Promise<void> {
     const before = this.#relay.history?.offset;
@@ -146,10 +151,10 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     if (progress) this.#relay.send({ ...session, ...progress, type: 'save', nsp: this.nsp.name });
   }
 
-  /** After a rejection, socket.io starts a new session. */
+  /** Rejects if the session cannot be recovered in full. socket.io then starts a new session. */
   override async restoreSession(pid: string, offset: string): Promise<Session> {
     const { history } = this.#relay;
-    const isShort = pid.length + offset.length <= maxClaimLength;
+    const isShort = pid.length + offset.length <= maxSessionAndOffsetLength;
     const session = isShort && (await this.#relay.resume(this.nsp.name, pid));
     const missedPackets = session && history?.missed(this.nsp.name, session, offset);
     if (!history || !session || !missedPackets) {
@@ -183,7 +188,8 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
       return void this.#progress.set(id, new Progress(history.place, null));
     }
 
-    // socket.io gives a socket no events between its recovery and now, which takes long if middleware runs.
+    // socket.io sends a socket no events between its recovery and its connection, and middleware can make that time long.
+    // So the events of that time are sent here.
     const { session, serverOffset, browserOffset } = restored;
     const missed = history.missed(this.nsp.name, { ...session, silences: [] }, serverOffset);
     if (missed === null) return close();
@@ -202,7 +208,7 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     Adapter.prototype.broadcast.call(this, { ...packet, data }, opts);
   }
 
-  /** A socket in several of the rooms is listed several times. */
+  /** The ids of the local sockets that a broadcast reaches. A socket in several of the rooms is listed several times. */
   #idsIn({ rooms, except = new Set() }: BroadcastOptions): string[] {
     const membersOf = (names: Set<string>) =>
       [...names].flatMap((name) => [...(this.rooms.get(name) ?? [])]);

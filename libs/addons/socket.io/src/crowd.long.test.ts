@@ -64,7 +64,7 @@ class Visitor {
     return count - (this.#lastOf(server) ?? count) < this.step;
   }
 
-  /** Like a load balancer, for the next connection. */
+  /** Chooses the server for the next connection, as a load balancer does. */
   routeTo(port: number): void {
     Object.assign(this.socket.io, { uri: `http://127.0.0.1:${port}` });
     Object.assign(this.socket.io.opts, { port: `${port}` });

@@ -4,12 +4,12 @@ import type { Topic } from '@quorate/topic';
 import { adapterTopic, maxListedBytes } from '@quorate/topic/internals';
 import { type ClusterMessage, MessageType } from 'socket.io-adapter';
 import { allSockets, type Audience, encode, eventType, randomId } from './messages.js';
-import { fits } from './parts.js';
+import { fitsOneKey } from './parts.js';
 
 export interface EmitterOptions {
   /** The topic of the servers. Default `socket.io`. */
   readonly topic?: string | undefined;
-  /** At least the `keepMs` of the servers. Default 180,000, which covers their defaults. */
+  /** How long the cluster keeps a message. It should be at least the `keepMs` of the servers. Default 180,000, which covers their defaults. */
   readonly keepMs?: number | undefined;
 }
 
@@ -50,12 +50,15 @@ function emitterFor(messages: Topic<string>, nsp: string, audience: Audience): E
   const adding = (list: keyof Audience) => (rooms: string | readonly string[]) =>
     emitterFor(messages, nsp, { ...audience, [list]: audience[list].concat(rooms) });
 
-  /** The caller learns of a failure. So each message has a sender of its own, and the servers see no gap. */
+  /**
+   * Each message has its own sender id, so a failed message leaves no gap that would make the servers close their connections.
+   * The caller gets the failure instead.
+   */
   async function send(type: MessageType, data: object): Promise<void> {
     // socket.io does not count a sender with this `uid` as a server.
     const message = { type, nsp, uid: 'emitter', data } as ClusterMessage;
     const text = encode({ from: randomId(), number: 0, time: Date.now(), message });
-    if (fits(text)) return messages.publish(text);
+    if (fitsOneKey(text)) return messages.publish(text);
     const problem = `A message of an emitter has more than ${maxListedBytes} bytes. Nothing was sent. Send less at once.`;
     throw new QuorateError('payload-too-large', problem);
   }

@@ -1,6 +1,6 @@
 import { MessageType } from 'socket.io-adapter';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { History, unnoticedMs } from './history.js';
+import { History, deadConnectionMs } from './history.js';
 import { encode, type Envelope } from './messages.js';
 import { Progress } from './progress.js';
 
@@ -53,7 +53,7 @@ it('events leave by age', () => {
   const { emit, missed, pass } = newHistory();
   const offset = emit('seen');
   emit('missed');
-  pass(maxAwayMs + unnoticedMs);
+  pass(maxAwayMs + deadConnectionMs);
   expect(missed(offset)).toEqual(['missed']);
   pass(1);
   expect(missed(offset)).toBeUndefined();
@@ -70,7 +70,7 @@ it('a socket recovers the events that were sent into its dead connection after a
   const offset = emit('seen');
   const progress = new Progress(0, offset);
   let last = emit('other', 'bob');
-  pass(10 * unnoticedMs);
+  pass(10 * deadConnectionMs);
   for (const name of ['first', 'second']) {
     progress.onEvent(last, (last = emit(name)), performance.now());
   }

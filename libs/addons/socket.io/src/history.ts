@@ -1,7 +1,7 @@
 import { MessageType } from 'socket.io-adapter';
 import { placeOfOlderOffset } from './legacy/offsets.js';
 import type { Arrival } from './inbox.js';
-import { type Kept, MessageLog } from './message-log.js';
+import { type KeptMessage, MessageLog } from './message-log.js';
 import {
   type Audience,
   decode,
@@ -11,30 +11,36 @@ import {
   type Packet,
   type SavedSession,
 } from './messages.js';
-import type { Sent } from './outbox.js';
+import type { SentMessage } from './outbox.js';
 
 const maxReadBytes = 128 * 1024 * 1024;
 const maxSentBytes = 80 * 1024 * 1024;
 
-/** Covers the time in which a server has not noticed that a connection is dead: 45 seconds with the defaults of socket.io. */
-export const unnoticedMs = 60_000;
+/** How long a connection may be dead before its server notices. With the defaults of socket.io, that takes up to 45 seconds. */
+export const deadConnectionMs = 60_000;
 
 /**
  * The latest messages of all servers, for connection state recovery.
  *
- * A server gives its own events to its sockets before the topic has them. So an offset names two messages: the last one that
- * the server had read from the topic, and the last one that it had sent. A socket has missed what comes after both. Then follow
- * the place and the log index of the first message, which are enough after that message has expired.
+ * A browser gets an offset with each event, and presents its last offset when it returns. An offset is `READ SENT PLACE INDEX`:
+ * - READ is the id of the last message that the server had read from the topic.
+ * - SENT is the id of the last message that the server had sent. A server's own sockets get its events before the topic has them.
+ * - PLACE and INDEX are the number in the topic and the log index of the message READ. They still locate it after it has expired.
+ *
+ * A socket has missed the events that come after both READ and SENT.
  */
 export class History {
-  /** A place is the number of a message in the topic. */
+  /** The messages that were read from the topic, by their places. A place is the number of a message in the topic. */
   readonly #read = new MessageLog(maxReadBytes);
   /** This server's messages that have not come back from the topic yet, by their numbers. */
   readonly #sent = new MessageLog(maxSentBytes);
   #lastRead = { from: '', number: 0, index: 0 };
   #returnedNumber = 0;
   #hasMissed = false;
-  /** The place of the last message that was read; -1 while the server reads the past, which its new sockets must not get. */
+  /**
+   * The place of the last message that was read. It is -1 while the server reads messages from before its start,
+   * so that a socket that connects meanwhile cannot recover those messages.
+   */
   place = -1;
 
   constructor(
@@ -46,7 +52,7 @@ export class History {
     return offsetOf(this.#lastRead, this.place, `${this.id}:${this.#sent.last}`);
   }
 
-  addSent({ envelope, text }: Sent): void {
+  addSent({ envelope, text }: SentMessage): void {
     this.#sent.add(envelope.number, keptOf(envelope, text, 0, 0));
     if (isLostForAll(envelope.message)) this.#sent.restartAfter(envelope.number);
   }
@@ -66,11 +72,11 @@ export class History {
   }
 
   dropOld(): void {
-    const limit = performance.now() - this.maxAwayMs - unnoticedMs;
+    const limit = performance.now() - this.maxAwayMs - deadConnectionMs;
     this.#read.dropWhile(({ time }) => time < limit);
   }
 
-  /** No offset from before the next message is valid. */
+  /** Called when this server has missed messages. No socket can then recover from an offset before the next message. */
   onMissed(): void {
     this.#hasMissed = true;
     this.#read.restartAfter(this.#read.last);
@@ -84,7 +90,10 @@ export class History {
     return message.type === 'save' ? message : null;
   }
 
-  /** The arguments of each event for the session after the offset, with its own offset. Returns null unless all are kept. */
+  /**
+   * Returns the session's events after the given offset. Each is a list of arguments that ends with the event's own offset.
+   * Returns null if the history may lack one of these events.
+   */
   missed(nsp: string, session: SavedSession, given: string): unknown[][] | null {
     const offset = session.silences?.find(({ from }) => from === given)?.to ?? given;
     const [readId = '', sentId = '', place, index] = offset.split(' ');
@@ -92,7 +101,7 @@ export class History {
     const start =
       place === undefined
         ? placeOfOlderOffset(this.#read, readId, sender)
-        : this.#checked(Number(place), readId, Number(index));
+        : this.#verifiedPlace(Number(place), readId, Number(index));
     // A browser keeps the offset of its previous session until it gets an event.
     if (start === null || start < (session.since ?? 0)) return null;
     if (this.#sent.floor > this.#returnedNumber) return null;
@@ -117,20 +126,23 @@ export class History {
     return events;
   }
 
-  /** If messages in between had expired before this server started, another message is at the place. */
-  #checked(place: number, id: string, index: number): number | null {
+  /**
+   * Returns the place if it matches the message that an offset names, and otherwise null.
+   * The places differ if some messages had expired before this server started.
+   */
+  #verifiedPlace(place: number, id: string, index: number): number | null {
     const kept = this.#read.at(place);
     const isRight = kept ? idOf(kept) === id : (this.#read.at(place + 1)?.index ?? 0) > index;
     return isRight ? place : null;
   }
 }
 
-function idOf({ from, number }: Pick<Kept, 'from' | 'number'>): string {
+function idOf({ from, number }: Pick<KeptMessage, 'from' | 'number'>): string {
   return `${from}:${number}`;
 }
 
 function offsetOf(
-  read: Pick<Kept, 'from' | 'number' | 'index'>,
+  read: Pick<KeptMessage, 'from' | 'number' | 'index'>,
   place: number,
   sentId: string,
 ): string {
@@ -142,7 +154,7 @@ function keptOf(
   text: string,
   index: number,
   ageMs: number,
-): Kept {
+): KeptMessage {
   const keys = keysOf(message);
   return {
     from,
@@ -162,7 +174,7 @@ function keysOf(message: Message): string[] {
   return rooms.length === 0 ? [roomKey(nsp)] : rooms.map((room) => roomKey(nsp, room));
 }
 
-/** Without a room, the key of events for the whole namespace. */
+/** The key under which the history finds the events for a room or, without a room, for the whole namespace. */
 function roomKey(...names: [nsp: string, room?: string]): string {
   return JSON.stringify(names);
 }
@@ -176,7 +188,7 @@ function audienceOf(message: Message): Audience | null {
   if (message.type === 'omitted') {
     return typeof message.audience === 'object' ? message.audience : null;
   }
-  // A session with its former rooms would get the wrong events.
+  // A socket that has missed one of these commands must not recover, because its saved rooms may be wrong.
   if (
     message.type === MessageType.SOCKETS_JOIN ||
     message.type === MessageType.SOCKETS_LEAVE ||

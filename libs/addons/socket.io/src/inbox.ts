@@ -2,24 +2,26 @@ import { hasCode, retry, Waiters } from '@quorate/client/internals';
 import type { Topic } from '@quorate/topic';
 import { type Position, positionOf } from '@quorate/topic/internals';
 import { decode, type Envelope } from './messages.js';
-import { Joiner } from './parts.js';
+import { PartJoiner } from './parts.js';
 import type { Report } from './reporter.js';
 
-/** Each restart of a server adds a sender. */
+/** The most senders whose last message number is remembered. A limit is needed, because each restart of a server adds a sender. */
 export const maxSenders = 10_000;
 
+/** A message that was read from the topic. */
 export interface Arrival {
   readonly envelope: Envelope;
   readonly text: string;
   readonly position: Pick<Position, 'index' | 'count'>;
-  /** Whether it was stored before this server reached the cluster. */
+  /** Whether the message was stored before this server reached the cluster. */
   readonly isPast: boolean;
 }
 
 export interface Reader {
-  /** All messages from now on will arrive. */
+  /** Called when the inbox is sure to read all messages that are stored from now on. */
   onSubscribed(): void;
-  needsPast(): boolean;
+  /** Whether the inbox must also read the messages that were stored before this server reached the cluster. */
+  needsEarlierMessages(): boolean;
   onArrival(arrival: Arrival): void;
   /** @param from the sender whose messages are missing; null if that is not known */
   onMissed(from: string | null, isPast: boolean): void;
@@ -27,7 +29,7 @@ export interface Reader {
 
 /** Reads the topic, joins parts, and finds gaps. */
 export class Inbox {
-  readonly #joiner = new Joiner();
+  readonly #joiner = new PartJoiner();
   readonly #waiters = new Waiters();
   readonly #lastNumbers = new Map<string, number>();
   /** The end of the topic when the server reached the cluster. */
@@ -61,7 +63,7 @@ export class Inbox {
     if (this.#start === undefined) {
       const end = await this.topic.cursor({ signal });
       this.#start = positionOf(this.name, end);
-      if (!this.reader.needsPast()) this.#after = end;
+      if (!this.reader.needsEarlierMessages()) this.#after = end;
       this.reader.onSubscribed();
     }
     const start =
@@ -95,13 +97,13 @@ export class Inbox {
     const expected = (this.#lastNumbers.get(from) ?? number) + (skips ? 2 : 1);
     if (number > expected) this.reader.onMissed(from, arrival.isPast);
     if (this.#lastNumbers.size >= maxSenders) this.#lastNumbers.clear();
-    // Probes and the messages of emitters are not counted.
+    // Probes and the messages of emitters have no positive number, and are not checked for gaps.
     if (number > 0) this.#lastNumbers.set(from, number);
     if (part === undefined) return this.reader.onArrival(arrival);
 
     const whole = this.#joiner.add(from, part);
     let { message } = whole === null ? arrival.envelope : decode(whole);
-    // Only the last part shows whether the message is lost.
+    // Each part carries a notice of loss. Only the notice of the last part counts, and only if an earlier part is missing.
     if (part.index < part.count - 1) message = { type: 'omitted', nsp: '', audience: 'none' };
     const envelope = { ...arrival.envelope, message };
     this.reader.onArrival({ ...arrival, envelope, text: whole ?? arrival.text });

@@ -13,7 +13,7 @@ import { topic } from '@quorate/topic';
 import type { Namespace, Server } from 'socket.io';
 import type { Adapter, ClusterAdapterOptions } from 'socket.io-adapter';
 import { TopicAdapter } from './adapter.js';
-import { unnoticedMs } from './history.js';
+import { deadConnectionMs } from './history.js';
 import { Relay } from './relay.js';
 import { reporter } from './reporter.js';
 
@@ -47,14 +47,14 @@ export function createAdapter(
   } = options;
   must(typeof onError === 'function', 'The option onError must be a function.');
   const name = options.topic ?? 'socket.io';
-  // This checks the arguments before socket.io needs an adapter.
+  // This call only checks the arguments, so that `createAdapter` throws, and not a later call of socket.io.
   topic(db, name, { keepMs: options.keepMs });
   const leaseMs = closestTtl(Math.max(heartbeatTimeout, minLeaseTtlMs));
   const relays = new WeakMap<Server, Relay>();
 
   function newRelay(server: Server): Relay {
     const maxAwayMs = server._opts.connectionStateRecovery?.maxDisconnectionDuration;
-    const { keepMs = closestTtl(unnoticedMs + (maxAwayMs ?? 0)) } = options;
+    const { keepMs = closestTtl(deadConnectionMs + (maxAwayMs ?? 0)) } = options;
     if (keepMs < closestTtl(maxAwayMs ?? 0)) {
       warnOnce(
         'keepMs is below maxDisconnectionDuration, so a new server cannot recover all sockets. Leave keepMs out.',

@@ -1,36 +1,36 @@
 import { memoryOf } from './messages.js';
 
-export interface Kept {
+export interface KeptMessage {
   readonly from: string;
   readonly number: number;
   /** The log index of its batch. */
   readonly index: number;
-  /** By `performance.now`. */
+  /** When the message was sent or read, by `performance.now`. */
   readonly time: number;
-  /** Text, because socket.io and the application change the objects of an event. Empty if no socket can ask for it. */
+  /** The encoded message, since socket.io and the application may change an event's objects. Empty if no recovery needs it. */
   readonly text: string;
-  /** The names under which it is found. */
+  /** The keys of the rooms or of the session by which the message can be looked up. */
   readonly keys: readonly string[];
 }
 
-interface Linked {
-  readonly kept: Kept;
+interface LinkedMessage {
+  readonly kept: KeptMessage;
   /** For each key, the place of the previous message with that key. */
   readonly previous: readonly number[];
 }
 
-/** The latest messages at rising places. Finding those with a key costs nothing for the others. */
+/** The latest messages, each at a rising number that is called its place. A look-up by key visits only the messages with that key. */
 export class MessageLog {
   /** The messages up to this place are gone. */
   floor = 0;
   last = 0;
-  readonly #byPlace = new Map<number, Linked>();
+  readonly #byPlace = new Map<number, LinkedMessage>();
   readonly #lastByKey = new Map<string, number>();
   #bytes = 0;
 
   constructor(private readonly maxBytes: number) {}
 
-  add(place: number, kept: Kept): void {
+  add(place: number, kept: KeptMessage): void {
     const previous = kept.keys.map((key) => this.#lastByKey.get(key) ?? 0);
     for (const key of kept.keys) this.#lastByKey.set(key, place);
     this.#byPlace.set(place, { kept, previous });
@@ -39,17 +39,17 @@ export class MessageLog {
     this.dropWhile(() => this.#bytes > this.maxBytes);
   }
 
-  at(place: number): Kept | undefined {
+  at(place: number): KeptMessage | undefined {
     return this.#byPlace.get(place)?.kept;
   }
 
-  lastWith(key: string): Kept | undefined {
+  lastWith(key: string): KeptMessage | undefined {
     return this.at(this.#lastByKey.get(key) ?? 0);
   }
 
   /** The messages after a place that have one of the keys, in order, each with its place. */
-  after(start: number, keys: readonly string[]): [number, Kept][] {
-    const found = new Map<number, Kept>();
+  after(start: number, keys: readonly string[]): [number, KeptMessage][] {
+    const found = new Map<number, KeptMessage>();
     for (const key of keys) {
       let place = this.#lastByKey.get(key) ?? 0;
       while (place > start) {
@@ -62,7 +62,7 @@ export class MessageLog {
     return [...found].sort(([a], [b]) => a - b);
   }
 
-  dropWhile(isDropped: (oldest: Kept) => boolean): void {
+  dropWhile(isDropped: (oldest: KeptMessage) => boolean): void {
     for (let place = this.floor + 1; place <= this.last; place++) {
       const oldest = this.at(place);
       if (oldest === undefined) continue;

@@ -15,7 +15,7 @@ export interface Packet {
 /** The `type` of a packet with an event. */
 export const eventType = 2;
 
-/** Sockets of one namespace. No rooms means all sockets. */
+/** The sockets of one namespace that a message is for. An empty list of rooms means all sockets. */
 export interface Audience {
   readonly rooms: readonly string[];
   readonly except: readonly string[];
@@ -24,7 +24,7 @@ export interface Audience {
 export const allSockets: Audience = { rooms: [], except: [] };
 
 /** A socket was sent no event between these two offsets. */
-export interface Silence {
+export interface QuietPeriod {
   readonly from: string;
   readonly to: string;
 }
@@ -32,39 +32,41 @@ export interface Silence {
 export interface SavedSession extends Omit<Session, 'missedPackets'> {
   /** The number of messages in the topic when the session began. */
   readonly since?: number;
-  readonly silences?: readonly Silence[];
+  /** The quiet periods of the socket. The field's name is part of the stored format. */
+  readonly silences?: readonly QuietPeriod[];
 }
 
-/** Takes the place of a message that is lost, or that comes in parts. */
-export interface Omitted {
+/** Replaces a message that could not be stored. The parts of a large message also carry one, for the case that a part is lost. */
+export interface LossNotice {
   readonly type: 'omitted';
   readonly nsp: string;
-  /** The sockets that need the message. `all` includes other namespaces. Older servers leave this out. */
+  /** The sockets that need the message. `all` includes other namespaces. Servers of release 0.3 leave this out. */
   readonly audience?: Audience | 'all' | 'none';
 }
 
 export type Message =
   | ClusterMessage
   | ClusterResponse
-  | Omitted
-  /** A socket has lost its connection. */
+  | LossNotice
+  /** Stores the session of a socket that has lost its connection. */
   | ({ readonly type: 'save'; readonly nsp: string } & SavedSession)
   /** A socket has returned. Only the first such message after a `save` gets the session. */
   | { readonly type: 'resume'; readonly nsp: string; readonly pid: string }
   /** The answer of a server that does not have the namespace. */
   | { readonly type: 'absent'; readonly nsp: string; readonly requestId: string }
-  /** When this comes back, its sender has read all messages before it. */
+  /** A marker without content. When its sender reads it from the topic, that sender has read all earlier messages. */
   | { readonly type: 'probe'; readonly nsp: '' };
 
+/** A message with its sender and number, as it is stored in the topic. */
 export interface Envelope {
   /** The random id of the sender. */
   readonly from: string;
-  /** Counts the messages of the sender. */
+  /** Rises by one with each message of the sender, so that readers can find gaps. */
   readonly number: number;
-  /** The sender's wall clock. Older servers leave this out. */
+  /** The time of sending, by the sender's `Date.now`. Servers of release 0.3 leave this out. */
   readonly time?: number;
   readonly message: Message;
-  /** The number before this one is unused, because only a gap makes older servers close their connections. */
+  /** Set on a notice of loss whose sender has skipped one number. Servers of release 0.3 close their connections only after such a gap. */
   readonly skips?: true;
   readonly part?: Part;
 }
@@ -85,7 +87,7 @@ export function isRecoverable(packet: Packet, flags: BroadcastFlags | undefined)
   return packet.id === undefined && flags?.volatile === undefined;
 }
 
-export function omitted(message: Message): Omitted {
+export function lossNoticeOf(message: Message): LossNotice {
   const { nsp, type } = message;
   const opts =
     type !== 'save' && 'data' in message && 'opts' in message.data ? message.data.opts : null;
@@ -102,7 +104,8 @@ export function memoryOf(text: string, rooms: readonly (string | number)[]): num
   );
 }
 
-// JSON has no binary data, so it becomes text with a mark. Text that begins like a mark gets a mark too.
+// JSON cannot hold binary data, so binary data is stored as base64 after `binaryMark`.
+// A user's text that begins with the same character as the marks is stored after `textMark`.
 const mark = '\0';
 const markInJson = '\\u0000';
 const binaryMark = `${mark}b`;
@@ -110,7 +113,7 @@ const textMark = `${mark}t`;
 
 export function encode(envelope: Envelope): string {
   return JSON.stringify(envelope, function (this: Record<string, unknown>, key, value: unknown) {
-    // `value` is the result of `toJSON`, which a Buffer has.
+    // For a Buffer, `value` is already the result of its `toJSON`, so this reads the original.
     const bytes = bytesOf(this[key]);
     if (bytes !== null) return binaryMark + bytes.toString('base64');
     return typeof value === 'string' && value.startsWith(mark) ? textMark + value : value;

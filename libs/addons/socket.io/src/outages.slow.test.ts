@@ -5,7 +5,7 @@ import { eventually, temporaryFolder, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Browser, type Replica, startReplica, untilAcquainted } from './test/servers.js';
+import { Browser, type Replica, startReplica, untilAllJoined } from './test/servers.js';
 
 const serverKeys = 'topics/socket.io/v1/servers/';
 
@@ -36,7 +36,7 @@ async function twoReplicas() {
     return startReplica(db, { connectionStateRecovery: {} }, { heartbeatTimeout: 2000 });
   };
   const [a, b] = [await start(), await start()];
-  await untilAcquainted([a, b]);
+  await untilAllJoined([a, b]);
   return { node, a, b, start, near: await Browser.at(a), far: await Browser.at(b) };
 }
 

@@ -8,55 +8,57 @@ import {
   type Envelope,
   memoryOf,
   type Message,
-  type Omitted,
-  omitted,
+  type LossNotice,
+  lossNoticeOf,
   randomId,
 } from './messages.js';
-import { checkSize, fits, partsOf, takeGroup } from './parts.js';
+import { checkSize, fitsOneKey, partsOf, takeGroup } from './parts.js';
 import type { Report } from './reporter.js';
 
-/** Beyond this memory, a notice of the loss takes the place of each message. */
+/** When the waiting messages use this much memory, each further message is replaced by a small notice that it is lost. */
 const maxBytes = 64 * 1024 * 1024;
-/** Beyond this memory, one notice for all sockets takes the place of all further messages. */
+/** When messages and notices use this much memory, all further messages are replaced by one notice for all sockets. */
 const maxBytesWithNotices = 80 * 1024 * 1024;
-/** A notice must leave room for a part. */
+/** A notice with a longer list of rooms addresses all sockets instead, because each part of a message is stored with the notice. */
 const maxAudienceLength = 100_000;
-/** How long the outbox waits for a probe before it sends another. */
+/** How long the outbox waits to read its probe from the topic before it sends another probe. */
 const probeMs = 3000;
 
-interface Waiting {
+interface WaitingMessage {
   readonly number: number;
   readonly text: string;
   readonly bytes: number;
-  readonly notice: Omitted;
+  /** What is sent instead if this message cannot be stored. */
+  readonly notice: LossNotice;
 }
 
-/** What the other servers will read. */
-export interface Sent {
+/** A message as the other servers will read it. It may be the notice that has replaced the original. */
+export interface SentMessage {
   readonly envelope: Envelope;
   readonly text: string;
 }
 
-/** Stores the messages of a server in the topic, each once and in order. They wait while the cluster is away or full. */
+/** Stores the messages of a server in the topic, each once and in order. They wait during an outage, or while the store is full. */
 export class Outbox {
   /** The number of the last message that `send` has accepted. */
   lastNumber = 0;
-  readonly #waiting: Waiting[] = [];
+  readonly #waiting: WaitingMessage[] = [];
   readonly #waiters = new Waiters();
   #bytes = 0;
   #storedNumber = 0;
-  /** The number of the last message that sockets need. */
-  #neededNumber = 0;
-  /** The number of the last message that is more than a heartbeat. */
-  #contentNumber = 0;
+  /** The number of the last message whose loss would affect sockets at other servers. */
+  #lastEventNumber = 0;
+  /** The number of the last message that is not a heartbeat. */
+  #lastNonHeartbeatNumber = 0;
+  /** The number of this server's last message that it has read back from the topic. */
   #readNumber = 0;
   #state: 'held' | 'idle' | 'storing' = 'held';
-  /** The sender's id of the probe that has yet to come back. */
-  #probe: string | null = null;
+  /** Each probe has a random sender id. This is the id of the probe that has not been read from the topic yet. */
+  #probeId: string | null = null;
   /** Whether the server has missed messages since the last group was sent. */
   #hasMissed = false;
 
-  /** @param ended after it, a failed message is not sent again */
+  /** @param ended when this signal has aborted, a failed message is not sent again */
   constructor(
     private readonly id: string,
     private readonly topic: Topic<string>,
@@ -64,31 +66,31 @@ export class Outbox {
     private readonly ended: AbortSignal,
   ) {}
 
-  /** Whether only heartbeats wait, which only servers of release 0.3 need. */
+  /** Whether no message waits, apart from heartbeats for servers of release 0.3. */
   get isIdle(): boolean {
-    return this.#storedNumber >= this.#contentNumber;
+    return this.#storedNumber >= this.#lastNonHeartbeatNumber;
   }
 
   get hasWaitingEvents(): boolean {
-    return this.#storedNumber < this.#neededNumber;
+    return this.#storedNumber < this.#lastEventNumber;
   }
 
-  /** Call this when the server is sure to read all that is stored from now on. */
+  /** Starts storing messages. Call it when the subscription has begun, so that the server reads its own messages back. */
   open(): void {
     if (this.#state === 'held') void this.#storeAll();
   }
 
   /** @throws TypeError if the message has no JSON */
-  send(message: Message): Sent {
+  send(message: Message): SentMessage {
     const sent = this.#enqueue(message);
-    if (!isHeartbeat(message)) this.#contentNumber = this.lastNumber;
+    if (!isHeartbeat(message)) this.#lastNonHeartbeatNumber = this.lastNumber;
     return sent;
   }
 
-  #enqueue(message: Message): Sent {
+  #enqueue(message: Message): SentMessage {
     const envelope = this.#envelope(this.lastNumber + 1, message);
     const text = encode(envelope);
-    const isWhole = fits(text);
+    const isWhole = fitsOneKey(text);
     const notice = noticeFor(message, text);
     if (this.#bytes >= maxBytes) {
       const problem = `${maxBytes} bytes of messages wait for the cluster, so further messages do not reach the other servers. Check the cluster, or emit less.`;
@@ -110,8 +112,8 @@ export class Outbox {
 
   onRead({ from, number }: Envelope): void {
     if (from === this.id) this.#readNumber = number;
-    if (from !== this.#probe) return;
-    this.#probe = null;
+    if (from !== this.#probeId) return;
+    this.#probeId = null;
     this.#waiters.check();
   }
 
@@ -144,30 +146,30 @@ export class Outbox {
     return { from: this.id, number, time: Date.now(), message };
   }
 
-  #sendNotice(given: Omitted): Sent {
+  #sendNotice(given: LossNotice): SentMessage {
     const isFull = this.#bytes >= maxBytesWithNotices;
     if (isFull && this.#waiting.at(-1)?.notice.audience === 'all') {
       this.#bytes -= bytesOf(this.#waiting.splice(-1));
     }
-    const notice: Omitted = isFull ? { ...given, audience: 'all' } : given;
+    const notice: LossNotice = isFull ? { ...given, audience: 'all' } : given;
     const envelope: Envelope = { ...this.#envelope(++this.lastNumber + 1, notice), skips: true };
     const text = encode(envelope);
     this.#add(text, notice);
     return { envelope, text };
   }
 
-  #add(text: string, notice: Omitted): void {
+  #add(text: string, notice: LossNotice): void {
     const { rooms, except } = typeof notice.audience === 'object' ? notice.audience : allSockets;
     const bytes = memoryOf(text, [...rooms, ...except]);
     this.#waiting.push({ number: ++this.lastNumber, text, bytes, notice });
-    if (notice.audience !== 'none') this.#neededNumber = this.lastNumber;
+    if (notice.audience !== 'none') this.#lastEventNumber = this.lastNumber;
     this.#bytes += bytes;
     if (this.#state === 'idle') void this.#storeAll();
   }
 
   async #storeAll(): Promise<void> {
     this.#state = 'storing';
-    // The messages of this turn go together.
+    // This wait lets the messages of one turn of the event loop share a transaction.
     await Promise.resolve();
     while (this.#waiting.length > 0) {
       // A group is one transaction, so none of its messages overtakes one that fails.
@@ -181,7 +183,7 @@ export class Outbox {
   }
 
   /** Repeats the messages until each is stored or replaced by a notice, or until the server has ended. */
-  async #storeGroup(group: Waiting[]): Promise<void> {
+  async #storeGroup(group: WaitingMessage[]): Promise<void> {
     for (let rest = [...group], failures = 0; rest.length > 0; failures++) {
       const errors = await this.#publish(rest);
       const [error] = errors;
@@ -197,15 +199,15 @@ export class Outbox {
         return;
       }
       rest = rest.filter(({ number }) => number > this.#readNumber);
-      // A message that has expired unread could arrive twice.
-      if (isInDoubt && this.#hasMissed) rest = this.#giveUp(rest);
-      else if (isTooLarge && rest.length === 1) rest = this.#giveUp(rest);
+      // This server has missed messages, so it cannot know whether these were stored. Sending them again could deliver them twice.
+      if (isInDoubt && this.#hasMissed) rest = this.#replaceByNotices(rest);
+      else if (isTooLarge && rest.length === 1) rest = this.#replaceByNotices(rest);
       else if (isTooLarge) await this.#storeGroup(rest.splice(0, rest.length >> 1));
     }
   }
 
   /** Resolves with the error of each message that has failed. */
-  async #publish(messages: readonly Waiting[]): Promise<QuorateError[]> {
+  async #publish(messages: readonly WaitingMessage[]): Promise<QuorateError[]> {
     this.#hasMissed = false;
     const results = await Promise.allSettled(messages.map(({ text }) => this.topic.publish(text)));
     return results.flatMap((one) =>
@@ -214,7 +216,7 @@ export class Outbox {
   }
 
   /** Returns the notices that take the place of these messages. */
-  #giveUp(messages: readonly Waiting[]): Waiting[] {
+  #replaceByNotices(messages: readonly WaitingMessage[]): WaitingMessage[] {
     // This notice skips a number. Servers of release 0.3 close their connections only after such a gap.
     this.#sendNotice({ type: 'omitted', nsp: '', audience: 'none' });
     return messages.map((one) => ({
@@ -223,11 +225,14 @@ export class Outbox {
     }));
   }
 
-  /** A message with an unknown outcome never arrives after a later one. So it has come back before the probe, or never will. */
+  /**
+   * Settles an unknown outcome: publishes a probe, and waits until this server has read the probe from the topic.
+   * The topic keeps a client's order, so an earlier message has been read by then, or will never be stored.
+   */
   async #readToEnd(): Promise<void> {
-    const from = (this.#probe = randomId());
-    const isDone = () => this.#probe === null || this.ended.aborted;
-    // Falling numbers give each attempt an id of its own, and a failed attempt leaves no gap.
+    const from = (this.#probeId = randomId());
+    const isDone = () => this.#probeId === null || this.ended.aborted;
+    // Each attempt needs its own number. The numbers fall, because readers would see a lost attempt among rising numbers as a gap.
     for (let number = 0; !isDone(); number--) {
       const probe = { ...this.#envelope(number, { type: 'probe', nsp: '' }), from };
       await this.topic.publish(encode(probe)).catch(this.report);
@@ -236,13 +241,13 @@ export class Outbox {
   }
 }
 
-function noticeFor(message: Message, text: string): Omitted {
-  const notice = omitted(message);
+function noticeFor(message: Message, text: string): LossNotice {
+  const notice = lossNoticeOf(message);
   const isLong =
     text.length > maxAudienceLength && JSON.stringify(notice).length > maxAudienceLength;
   return isLong ? { ...notice, audience: allSockets } : notice;
 }
 
-function bytesOf(messages: readonly Waiting[]): number {
+function bytesOf(messages: readonly WaitingMessage[]): number {
   return messages.reduce((sum, { bytes }) => sum + bytes, 0);
 }

@@ -6,7 +6,7 @@ import { maxListedBytes, maxMessageBytes } from '@quorate/topic/internals';
 import type { Part } from './messages.js';
 
 const partLength = 256 * 1024;
-/** A topic stores messages of this length in one transaction. */
+/** A topic is sure to store a group of messages with this total length in one transaction. */
 const maxGroupLength = 160 * 1024;
 /** Limits the parts of unfinished messages in memory. A sender that dies never sends the remaining parts. */
 const maxUnfinishedLength = 4 * maxMessageBytes;
@@ -19,7 +19,7 @@ export function checkSize(text: string): void {
 }
 
 /** Whether a text needs no parts. The topic stores it as JSON, in which a character takes at most six bytes. */
-export function fits(text: string): boolean {
+export function fitsOneKey(text: string): boolean {
   if (text.length > maxListedBytes) return false;
   return (
     6 * text.length < maxListedBytes || Buffer.byteLength(JSON.stringify(text)) <= maxListedBytes
@@ -33,7 +33,7 @@ export function takeGroup<Item extends { readonly text: string }>(waiting: Item[
   return waiting.splice(0, end === -1 ? Infinity : Math.max(end, 1));
 }
 
-/** Compresses, because the usual large message is a list of similar handshakes, and uses the quota until it expires. */
+/** Compresses a text and splits it. Large texts are often lists of similar handshakes, so compression saves much of the quota. */
 export function partsOf(whole: string): Part[] {
   const packed = deflateSync(whole, { level: 1 }).toString('base64');
   const count = Math.ceil(packed.length / partLength);
@@ -42,11 +42,11 @@ export function partsOf(whole: string): Part[] {
   });
 }
 
-/** Joins the parts of each sender's present message. */
-export class Joiner {
+/** Joins the parts of large messages. Each sender sends the parts of one message at a time, in order. */
+export class PartJoiner {
   readonly #bySender = new Map<string, string[]>();
 
-  /** Returns the whole text with the last part, unless a part is missing. */
+  /** Returns the whole text when the last part arrives. Returns null for earlier parts, or if a part is missing. */
   add(from: string, { index, count, text }: Part): string | null {
     const texts = index === 0 ? [] : this.#bySender.get(from);
     this.#bySender.delete(from);

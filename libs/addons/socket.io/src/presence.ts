@@ -4,7 +4,10 @@ import { keysOf, writtenIn } from '@quorate/topic/internals';
 import { answersPrefix } from './answers/format.js';
 import type { Report } from './reporter.js';
 
-/** The values of a server's key. Both have the same length, so even a full store accepts the change. */
+/**
+ * The values of a server's key. `lost` means that the server has closed with events that it could not store.
+ * Both values have the same length, so even a full store accepts the change.
+ */
 const [live, lost] = ['live', 'lost'];
 const announceMs = 500;
 
@@ -49,7 +52,7 @@ export class Presence {
   async run(ended: AbortSignal): Promise<void> {
     const mayRepeat = (error: unknown) => !hasCode(error, 'closed');
     const options = { signal: ended, firstMs: 500, mayRepeat, onRetry: this.report };
-    // Each lease that is lost starts a new round.
+    // When the lease is lost, the server takes a new lease and writes its key again.
     while (!ended.aborted) {
       try {
         await retry(() => this.#holdKey(ended), options);
@@ -59,7 +62,7 @@ export class Presence {
     }
   }
 
-  /** Tells the other servers that events of this server are lost. It never rejects, so in an outage they learn nothing. */
+  /** Tells the other servers that events of this server are lost. It never rejects. In an outage, the other servers are not told. */
   async announceLoss(): Promise<void> {
     if (this.#lease === undefined) return;
     const options = { lease: this.#lease, timeoutMs: announceMs };
@@ -81,7 +84,7 @@ export class Presence {
         if (!this.#ids.has(id)) await write();
       }
     } finally {
-      // A lease that could not be renewed may still hold the key, until the next lease takes the key over.
+      // A lease whose renewal has failed is not revoked, so the key stays until it expires or the next lease takes it over.
       if (!lease.signal.aborted) await lease[Symbol.asyncDispose]();
     }
   }

@@ -1,15 +1,16 @@
-import { unnoticedMs } from './history.js';
-import type { SavedSession, Silence } from './messages.js';
+import { deadConnectionMs } from './history.js';
+import type { SavedSession, QuietPeriod } from './messages.js';
 
 /**
- * What a connected socket was sent. A browser knows only the offset of its last event, which may be far older than the history.
- * The silences lead from that offset to a recent one.
+ * Records which events a connected socket was sent. A browser knows only the offset of its last event, which may be far older than
+ * the history. A quiet period shows that the socket had no event since then, so its recovery can start at a recent offset.
  */
 export class Progress {
   #lastTime = -Infinity;
-  /** For a browser whose connection was already dead when a long silence ended. */
-  #longSilence: Silence[] = [];
+  /** The last long quiet period. If the connection died during that period, the browser still has the offset of its start. */
+  #longQuietPeriod: QuietPeriod[] = [];
 
+  /** @param since the number of messages in the topic when the session began */
   constructor(
     private readonly since: number,
     private lastOffset: string | null,
@@ -17,8 +18,8 @@ export class Progress {
 
   /** @param before the server's offset just before the event */
   onEvent(before: string, offset: string, now: number): void {
-    if (this.lastOffset !== null && now - this.#lastTime > unnoticedMs) {
-      this.#longSilence = [{ from: this.lastOffset, to: before }];
+    if (this.lastOffset !== null && now - this.#lastTime > deadConnectionMs) {
+      this.#longQuietPeriod = [{ from: this.lastOffset, to: before }];
     }
     this.lastOffset = offset;
     this.#lastTime = now;
@@ -26,6 +27,6 @@ export class Progress {
 
   savedAt(offset: string): Pick<SavedSession, 'since' | 'silences'> {
     const last = this.lastOffset === null ? [] : [{ from: this.lastOffset, to: offset }];
-    return { since: this.since, silences: [...last, ...this.#longSilence] };
+    return { since: this.since, silences: [...last, ...this.#longQuietPeriod] };
   }
 }

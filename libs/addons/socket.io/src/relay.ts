@@ -24,48 +24,51 @@ import { Requests } from './requests.js';
 const resumeMs = 10_000;
 /** How often a server removes old messages from its history, and checks whether the topic must give way. */
 const cleanUpMs = 1000;
-/** A closing server gives up when the cluster has stored nothing for this time. */
+/** A closing server stops waiting when the cluster has stored none of its messages for this time. */
 const closeMs = { withMessages: 3000, idle: 500 };
 
 export interface Settings {
   readonly name: string;
   readonly keepMs: number | undefined;
-  /** undefined without connection state recovery */
+  /** The option `maxDisconnectionDuration` of socket.io; undefined without connection state recovery. */
   readonly maxAwayMs: number | undefined;
   readonly leaseMs: number;
   readonly heartbeatInterval: number;
   readonly heartbeatTimeout: number;
 }
 
-/** The adapter of one namespace. */
+/** What the relay needs from the adapter of one namespace. */
 export interface Receiver {
   readonly hasSockets: boolean;
   /** @param before the server's offset before this message */
   receive(message: ClusterMessage | ClusterResponse, before?: string): void;
+  /** Called when these sockets have missed a message. */
   onLost(audience: Audience): void;
 }
 
 /** Connects all namespaces of one server to the other servers, with one subscription and one lease. */
 export class Relay implements Reader {
   readonly id = newServerId();
-  /** null without connection state recovery */
+  /** The recent messages for connection state recovery; null if recovery is off. */
   readonly history: History | null;
   readonly requests = new Requests((nsp) =>
-    this.#isAlone ? [] : (this.#presence.others?.concat(this.#older.idsIn(nsp)) ?? null),
+    this.#isAlone ? [] : (this.#presence.others?.concat(this.#olderServers.idsIn(nsp)) ?? null),
   );
   readonly #receivers = new Map<string, Receiver>();
-  /** The sockets that wait until their `resume` comes back, by its number. */
+  /** The callbacks of returning sockets, by the number of their `resume` message. Each waits until that message is read from the topic. */
   readonly #resuming = new Map<number, (session: SavedSession | null) => void>();
   readonly #ended = new AbortController();
-  /** Aborts the last messages if no socket needs them. In an outage, they would delay the end of the client. */
-  readonly #closed = new AbortController();
+  /** Aborts the pending writes of a closed server if no socket needs them. In an outage, they would delay the closing of the client. */
+  readonly #abortWrites = new AbortController();
   readonly #startTime = Date.now();
   readonly #outbox: Outbox;
   readonly #answers: AnswerSender;
   readonly #presence: Presence;
-  readonly #older: OlderServers;
-  #present: Promise<void> = Promise.resolve();
-  #wasRefusedRoom = false;
+  readonly #olderServers: OlderServers;
+  /** Resolves when this server has left the list of servers. */
+  #presenceEnded: Promise<void> = Promise.resolve();
+  /** Whether a full store or prefix has ever refused a write of this server. */
+  #hasMetFullStore = false;
 
   constructor(
     db: Client,
@@ -75,8 +78,8 @@ export class Relay implements Reader {
     const { id } = this;
     const { name, keepMs, maxAwayMs, leaseMs } = settings;
     const ended = this.#ended.signal;
-    const terms = { signal: this.#closed.signal, failsAsBatch: true };
-    const messages = adapterTopic<string>(db, name, keepMs, terms);
+    const topicOptions = { signal: this.#abortWrites.signal, failsAsBatch: true };
+    const messages = adapterTopic<string>(db, name, keepMs, topicOptions);
     const own = { topicName: name, id, leaseMs };
     const onChange = () => this.requests.onServersChanged();
     const onWriteFailed = (error: unknown) => this.#onWriteFailed(error);
@@ -96,7 +99,7 @@ export class Relay implements Reader {
       },
       onWriteFailed,
     );
-    this.#older = new OlderServers({
+    this.#olderServers = new OlderServers({
       ...settings,
       namespaces: this.#receivers,
       send: (type, nsp) => this.send({ type, nsp, uid: id }),
@@ -108,27 +111,27 @@ export class Relay implements Reader {
   add(nsp: string, receiver: Receiver): void {
     this.#receivers.get(nsp)?.onLost(allSockets);
     this.#receivers.set(nsp, receiver);
-    this.#older.onAdded(nsp);
+    this.#olderServers.onAdded(nsp);
   }
 
-  /** The last removal stores the waiting messages, and ends the subscription and the lease. */
+  /** Removes a namespace. For the last namespace, it also stores the waiting messages, and ends the subscription and the lease. */
   async remove(nsp: string, receiver: Receiver): Promise<void> {
     if (this.#receivers.get(nsp) !== receiver) return;
     this.#receivers.delete(nsp);
-    this.#older.onRemoved(nsp);
+    this.#olderServers.onRemoved(nsp);
     if (this.#receivers.size > 0) return;
     const [isFlushed] = await Promise.all([
       this.#outbox.flush(this.#outbox.isIdle ? closeMs.idle : closeMs.withMessages),
       this.#answers.flush(closeMs.withMessages),
     ]);
     if (this.#outbox.hasWaitingEvents) await this.#presence.announceLoss();
-    else this.#closed.abort();
+    else this.#abortWrites.abort();
     this.#ended.abort();
     // If the cluster does not answer, the lease expires by itself.
-    await (isFlushed ? this.#present : waitAtMost(closeMs.idle, this.#present));
+    await (isFlushed ? this.#presenceEnded : waitAtMost(closeMs.idle, this.#presenceEnded));
   }
 
-  /** Returns the number of the message. Never throws, because socket.io has no way to tell the caller of `emit`. */
+  /** Returns the number of the message, or null if it has no JSON. Never throws, because socket.io has no way to tell the caller of `emit`. */
   send(message: Message): number | null {
     try {
       const sent = this.#outbox.send(message);
@@ -150,7 +153,10 @@ export class Relay implements Reader {
     }
   }
 
-  /** Takes a session over. When the message comes back, all that the socket's last server has stored is here too. */
+  /**
+   * Takes over the session of a returning socket, or resolves with null. It publishes a `resume` message, and waits until it reads that
+   * message from the topic. By then, this server has read all that the socket's previous server has stored.
+   */
   resume(nsp: string, pid: string): Promise<SavedSession | null> {
     const number = this.#isAlone ? null : this.send({ type: 'resume', nsp, pid });
     if (number === null) return Promise.resolve(null);
@@ -165,15 +171,16 @@ export class Relay implements Reader {
     });
   }
 
-  needsPast(): boolean {
+  needsEarlierMessages(): boolean {
     return this.history !== null || [...this.#receivers.values()].some((one) => one.hasSockets);
   }
 
   onSubscribed(): void {
     this.#outbox.open();
-    // A server whose messages do not fit cannot ask the others, so it joins them only when its first messages are stored.
+    // A server cannot send requests while a full store refuses its messages.
+    // So it joins the list of servers only when its first messages are stored.
     const stored = this.#outbox.untilStored(this.#outbox.lastNumber);
-    this.#present = stored.then(() => this.#presence.run(this.#ended.signal));
+    this.#presenceEnded = stored.then(() => this.#presence.run(this.#ended.signal));
   }
 
   onArrival(arrival: Arrival): void {
@@ -186,29 +193,30 @@ export class Relay implements Reader {
     this.history?.addRead(arrival);
     this.#outbox.onRead(envelope);
     if (from === this.id) return;
-    // Sockets may have connected before this server reached the cluster. Only clocks show which events were for them.
+    // Sockets may have connected before this server reached the cluster, and need the events of that time.
+    // Only the sender's clock shows whether an earlier event was sent after this server had started.
     const isEvent = message.type === MessageType.BROADCAST || message.type === 'omitted';
     if (isPast && !(isEvent && time >= this.#startTime)) return;
-    this.#older.onRead(envelope);
+    this.#olderServers.onRead(envelope);
     this.#dispatch(envelope, before);
   }
 
   onMissed(from: string | null, isPast: boolean): void {
     this.history?.onMissed();
     if (from === null) this.#outbox.onMissed();
-    // This server's own sockets have got its events.
+    // A gap in this server's own messages closes nothing, because its sockets got those events directly.
     if (from !== this.id && !isPast) this.#closeConnections();
   }
 
   /** Whether the server has started in a full store, and has not joined the others yet. It then serves only its own sockets. */
   get #isAlone(): boolean {
-    return this.#wasRefusedRoom && this.#presence.others === null;
+    return this.#hasMetFullStore && this.#presence.others === null;
   }
 
   #onWriteFailed(error: unknown): void {
     this.report(error);
     if (kindOf(error) !== 'refused-for-now') return;
-    this.#wasRefusedRoom = true;
+    this.#hasMetFullStore = true;
     this.requests.onServersChanged();
   }
 
@@ -219,10 +227,10 @@ export class Relay implements Reader {
     }, cleanUpMs).unref();
     await inbox.run(this.#ended.signal);
     this.#ended.abort();
-    // Messages that still wait get one attempt, whose failure is reported.
+    // If the subscription never began, the outbox still holds its messages. They get one attempt, and a failure is reported.
     this.#outbox.open();
     clearInterval(timer);
-    this.#older.close();
+    this.#olderServers.close();
     for (const end of this.#resuming.values()) end(null);
   }
 

@@ -9,13 +9,13 @@ import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { topic as topicOf } from '@quorate/topic';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createAdapter, createEmitter } from './index.js';
-import { Browser, startReplica, untilAcquainted } from './test/servers.js';
+import { Browser, startReplica, untilAllJoined } from './test/servers.js';
 
 const present = { connect, createAdapter };
 const older = packageIn(await releasedCheckout('a8feca17'));
 const last = packageIn(await releasedCheckout('7766f20a'));
 
-/** A copy, because the release must find socket.io. */
+/** Loads a release from a copy of its folder, in which it can find the package socket.io. */
 function packageIn(checkout: string): typeof present {
   const folder = temporaryFolder(afterAll);
   for (const name of ['package.json', 'built']) {
@@ -55,7 +55,7 @@ describe.each([
 ])('during %s', (_, first, second) => {
   async function both(topic: string) {
     const [a, b] = [await start(first, topic), await start(second, topic)];
-    await untilAcquainted([a, b], '/shop');
+    await untilAllJoined([a, b], '/shop');
     return [
       [a, b],
       [b, a],
@@ -75,7 +75,7 @@ describe.each([
       expect(await shop.serverSideEmitWithAck('double', 21)).toEqual([42]);
     }
     await a.io.close();
-    await untilAcquainted([b], '/shop');
+    await untilAllJoined([b], '/shop');
     expect([a.errors, b.errors]).toEqual([[], []]);
   });
 
@@ -100,7 +100,7 @@ it('servers of release 0.4 and of this release exchange events and answers above
   task,
 }) => {
   const replicas = [await start(last, task.id), await start(present, task.id)];
-  await untilAcquainted(replicas);
+  await untilAllJoined(replicas);
   const text = randomBytes(2 ** 20).toString('base64');
   for (const { io } of replicas) {
     io.on('echo', (value: string, answer: (value: string) => void) => answer(value));
@@ -116,7 +116,7 @@ it('a socket of release 0.3 recovers at a server that starts after its own has c
 }) => {
   const a = await start(older, task.id);
   const b = await start(older, task.id);
-  await untilAcquainted([a, b]);
+  await untilAllJoined([a, b]);
   const browser = await Browser.at(a);
   await a.io.fetchSockets();
   b.io.emit('seen');
@@ -133,7 +133,7 @@ it('a server of release 0.3 keeps getting heartbeats, and closes its connections
   task,
 }) => {
   const [a, b] = [await start(present, task.id), await start(older, task.id)];
-  await untilAcquainted([a, b]);
+  await untilAllJoined([a, b]);
   let heartbeats = 0;
   for await (const event of topicOf<string>(a.db, task.id).subscribe()) {
     // Only the present release sends its time.

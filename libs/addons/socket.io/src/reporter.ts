@@ -6,7 +6,7 @@ export type Report = (error: unknown) => void;
 /** An outage fails many calls, so each code is reported once in this time. */
 const repeatMs = 30_000;
 
-/** The result never throws, whatever `onError` does. */
+/** Wraps `onError`. The returned function never throws, whatever `onError` does. */
 export function reporter(onError: (error: unknown) => unknown): Report {
   const reportedAt = new Map<string, number>();
   return (error) => {
@@ -15,7 +15,7 @@ export function reporter(onError: (error: unknown) => unknown): Report {
       if (performance.now() < (reportedAt.get(error.code) ?? -Infinity) + repeatMs) return;
       reportedAt.set(error.code, performance.now());
     }
-    // Not at once, because `onError` may emit, and the caller may be in the middle of a message.
+    // `onError` runs later, because it may emit an event while the caller is still handling a message.
     Promise.resolve(error)
       .then(onError)
       .catch((thrown: unknown) =>

@@ -2,7 +2,7 @@ import { QuorateError } from '@quorate/client';
 import { type Deadline, Waiters, withDeadline } from '@quorate/client/internals';
 import { randomId } from './messages.js';
 
-/** The default of socket.io's own adapters. */
+/** The same time limit for a request as in socket.io's own adapters. */
 const defaultTimeoutMs = 5000;
 
 interface Answers {
@@ -10,22 +10,22 @@ interface Answers {
   readonly values: unknown[];
 }
 
-interface Open {
+interface OpenRequest {
   readonly answers: Map<string, readonly unknown[]>;
   readonly waiters: Waiters;
 }
 
-/** Collects an answer from each other server, except those that leave meanwhile. */
+/** Collects an answer to a request from each other server. It stops waiting for a server that leaves meanwhile. */
 export class Requests {
-  readonly #open = new Map<string, Open>();
-  readonly #counting = new Waiters();
+  readonly #open = new Map<string, OpenRequest>();
+  readonly #serverListWaiters = new Waiters();
 
   /** @param othersIn returns the ids of the servers that answer for a namespace; null while they are not known */
   constructor(private readonly othersIn: (nsp: string) => readonly string[] | null) {}
 
   /** Never rejects, because socket.io would not catch it. */
   async serverCount(nsp: string): Promise<number> {
-    await this.#counting.until(() => this.othersIn(nsp) !== null, defaultTimeoutMs);
+    await this.#serverListWaiters.until(() => this.othersIn(nsp) !== null, defaultTimeoutMs);
     return 1 + (this.othersIn(nsp)?.length ?? 0);
   }
 
@@ -38,9 +38,9 @@ export class Requests {
   }
 
   async #ask(nsp: string, send: (requestId: string) => void, deadline: Deadline): Promise<Answers> {
-    // A server that starts after the request does not answer, so the list must come first.
+    // A server that starts after the request was sent never answers it. So the list of servers must be known before sending.
     if (this.othersIn(nsp) === null) {
-      await this.#counting.until(() => this.othersIn(nsp) !== null, deadline.leftMs);
+      await this.#serverListWaiters.until(() => this.othersIn(nsp) !== null, deadline.leftMs);
     }
     const asked = this.othersIn(nsp);
     if (asked === null) {
@@ -49,7 +49,7 @@ export class Requests {
     }
 
     const requestId = randomId();
-    const open: Open = { answers: new Map(), waiters: new Waiters() };
+    const open: OpenRequest = { answers: new Map(), waiters: new Waiters() };
     const missing = () => {
       const present = this.othersIn(nsp);
       return asked.filter((id) => !open.answers.has(id) && present?.includes(id)).length;
@@ -74,7 +74,7 @@ export class Requests {
   }
 
   onServersChanged(): void {
-    this.#counting.check();
+    this.#serverListWaiters.check();
     for (const { waiters } of this.#open.values()) waiters.check();
   }
 }

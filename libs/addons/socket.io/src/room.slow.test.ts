@@ -4,7 +4,7 @@ import { eventually } from '@quorate/test-kit';
 import { all } from '@quorate/test-kit/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createEmitter } from './index.js';
-import { Browser, startReplica, untilAcquainted } from './test/servers.js';
+import { Browser, startReplica, untilAllJoined } from './test/servers.js';
 
 const roomBytes = 2 * 1024 * 1024;
 const messages = 'topics/socket.io/v1/messages/';
@@ -46,7 +46,7 @@ describe.each(['store', 'prefix'])('in a small %s', (room) => {
   it('fast senders leave room for other writes, and all their events arrive', async () => {
     const { start, store, db } = await setUp();
     const [a, b] = [await start(), await start()];
-    await untilAcquainted([a, b]);
+    await untilAllJoined([a, b]);
     let arrived = 0;
     for (const { io } of [a, b]) io.on('news', () => arrived++);
     for (let i = 0; i < 300; i++) {
@@ -94,7 +94,7 @@ describe.each(['store', 'prefix'])('in a small %s', (room) => {
     a.io.emit('seen');
     await browser.gets('seen');
     const { id = '' } = browser.socket;
-    // The server still takes this connection for alive, so the session is stored after the event.
+    // The server has not noticed that this connection is dead, so the session is stored after the event.
     browser.socket.io.engine.off('data');
     a.io.to(id).emit('missed');
     await emit(1);
@@ -125,7 +125,7 @@ describe.each(['store', 'prefix'])('in a small %s', (room) => {
       expect(await b.io.timeout(4000).to(near.socket.id!).emitWithAck('ask')).toEqual([1]);
       expect(await b.io.serverSideEmitWithAck('ask')).toEqual([]);
       await db.removePrefix('ballast/');
-      await untilAcquainted([a, b]);
+      await untilAllJoined([a, b]);
       expect(await b.io.fetchSockets()).toHaveLength(2);
       await far.gets('early');
     },
@@ -137,7 +137,7 @@ it('an event that a proxy finds too large closes only the connections that it wa
   onTestFinished(() => node.close());
   const [a, b] = [await startReplica(node.db), await startReplica(node.db)];
   const [far, addressed] = [await Browser.at(b), await Browser.at(b)];
-  await untilAcquainted([a, b]);
+  await untilAllJoined([a, b]);
   const { txn } = Object.getOwnPropertyDescriptors(Client.prototype);
   const proxy = vi.spyOn(Client.prototype, 'txn').mockImplementation(function (
     this: Client,

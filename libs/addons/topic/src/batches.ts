@@ -9,11 +9,11 @@ import { checkContent, decodeValue, jsonOf, maxValueBytes } from '@quorate/clien
 import { bufferFromJson, isBatchOfBuffers, isBuffer } from './legacy/buffers.js';
 import { type Kind, LargeMessage, maxMessageBytes, partBytes } from './parts.js';
 
-/** The largest JSON that fits the list of a batch. A larger message is stored in parts. */
+/** The largest size of a message, as JSON, that fits into the value of a batch. A larger message is stored in parts. */
 export const maxListedBytes = maxValueBytes - '[]'.length;
 
 /** A message in the form in which it is stored: as an item of a batch's list, or as bytes for its parts. */
-export interface Encoded {
+export interface EncodedMessage {
   readonly kind: Kind;
   readonly content: string | Uint8Array;
 }
@@ -22,7 +22,7 @@ export interface Encoded {
  * The result is a copy, so the caller may change its data afterwards.
  * @throws QuorateError `invalid-argument`, `payload-too-large`
  */
-export function encodeMessage(data: unknown): Encoded {
+export function encodeMessage(data: unknown): EncodedMessage {
   if (!(data instanceof Uint8Array)) return encodeJson(data);
   checkContent('message', data, maxMessageBytes);
   const kind = isBuffer(data) ? 'buffer' : 'bytes';
@@ -33,7 +33,7 @@ export function encodeMessage(data: unknown): Encoded {
   return { kind, content: new Uint8Array(data) };
 }
 
-function encodeJson(data: unknown): Encoded {
+function encodeJson(data: unknown): EncodedMessage {
   const json = jsonOf(data);
   // A character takes at most three bytes.
   if (3 * json.length <= maxListedBytes) return { kind: 'json', content: json };

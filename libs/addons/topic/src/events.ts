@@ -7,18 +7,18 @@ import type { Position } from './position.js';
 /** To continue after an event, pass its `cursor` as `after`. */
 export type TopicEvent<T> =
   | { readonly type: 'message'; readonly data: T; readonly cursor: string }
-  /** Messages have expired before they were read. Or that is uncertain, because keys were removed or the cluster was restored. */
+  /** Messages have expired or were removed before this subscriber read them. It also comes when that is uncertain, as after a restore. */
   | { readonly type: 'missed'; readonly cursor: string };
 
-/** An event, with the position after it. */
+/** An event for a subscriber, with the subscriber's position after that event. */
 export type Step = { readonly position: Position } & (
   | { readonly type: 'message'; readonly data: unknown }
   | { readonly type: 'missed' }
 );
 
-/** The position after all messages up to a log index. */
+/** The end of the topic at one log index: the position after all messages up to that index. */
 export interface End extends Position {
-  /** The index of the topic's first message; Infinity if it has none. */
+  /** The log index at which the topic's counter was created; Infinity if the topic has no counter. */
   readonly firstIndex: number;
 }
 
@@ -29,7 +29,7 @@ export function endOf(event: WatchEvent, keys: TopicKeys): End {
   return { clusterId, index: event.index + 1, offset: 0, count, firstIndex };
 }
 
-/** What a change of the topic's keys means for a subscriber at a position. */
+/** Turns an event of the watch into the steps for a subscriber that is at the position `from`. */
 export function stepsIn(event: WatchEvent, keys: TopicKeys, from: Position): Step[] {
   if (counterIn(event, keys) === undefined) return [];
   const end = endOf(event, keys);
@@ -41,7 +41,10 @@ export function stepsIn(event: WatchEvent, keys: TopicKeys, from: Position): Ste
   return gap === null ? steps : [gap, ...steps];
 }
 
-/** The step `missed`, unless this number of kept messages is all that lies between the two positions. */
+/**
+ * Returns the step `missed` if messages between the two positions are gone, and otherwise null.
+ * @param kept the number of messages between the two positions that can still be read
+ */
 export function gapBefore(kept: number, from: Position, end: End): Step | null {
   const count = Math.max(end.count - kept, 0);
   const wasRemoved = from.count > 0 && end.firstIndex > from.index;

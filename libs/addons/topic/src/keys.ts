@@ -16,7 +16,7 @@ export function keysOf(name: string) {
     batches: `${prefix}messages/`,
     /** The prefix of the parts of large messages. The name of a part is BATCH/NUMBER. */
     parts: `${prefix}parts/`,
-    /** The prefix of the keys with which a publisher cancels its batches that are still under way. */
+    /** After an unknown outcome, a publisher stores its newest batch number under this prefix. That cancels its earlier batches. */
     publishers: `${prefix}publishers/`,
   };
 }
@@ -40,7 +40,7 @@ export function partsPrefixOf(keys: TopicKeys, batchKey: string): string {
   return `${keys.parts}${batchKey.slice(keys.batches.length)}/`;
 }
 
-/** What a key with a TTL counts towards the quota. It counts one byte for each character of the key's name. */
+/** Estimates the bytes that a key with a TTL counts towards the quota. It assumes that the key's name is ASCII. */
 export function costOf(fullKey: string, valueBytes: number): number {
   return keyCosts.key + keyCosts.lifetime + (1 + keyCosts.textUnit) * fullKey.length + valueBytes;
 }

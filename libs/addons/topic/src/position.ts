@@ -1,10 +1,13 @@
 import { type Cursor, cursorText, must, parseCursor } from '@quorate/client/internals';
 
-/** A place between two messages. Each batch of a topic has a log index of its own, because all of them write the counter. */
+/**
+ * A position between two messages. A log index identifies at most one batch of a topic, because all batches write the
+ * topic's counter, and two writes of one key never share an index.
+ */
 export interface Position extends Cursor {
-  /** The number of messages before this place in the batch of the index. */
+  /** The number of messages before this position in the batch with this log index. */
   readonly offset: number;
-  /** The number of messages before this place in the whole topic. */
+  /** The number of messages before this position in the whole topic. */
   readonly count: number;
 }
 

@@ -9,70 +9,73 @@ import {
   maxValueBytes,
   type Terms,
 } from '@quorate/client/internals';
-import { type Encoded, listOf } from './batches.js';
+import { type EncodedMessage, listOf } from './batches.js';
 import { costOf, partsPrefixOf, type TopicKeys } from './keys.js';
 import { buffersFolder } from './legacy/buffers.js';
 import { maxMessageBytes, type Part, partsOf } from './parts.js';
 import type { Trimmer } from './trimmer.js';
 
 const maxWaitingMessages = 100_000;
-/** Large messages have their own limit, so that one of them does not get the small ones after it refused. */
-const maxWaitingLength = { listed: 16 * 1024 * 1024, large: 2 * maxMessageBytes };
+/** The most data that may wait. Large messages are counted apart, so a waiting large message does not cause the refusal of small messages. */
+const maxWaitingLength = { small: 16 * 1024 * 1024, large: 2 * maxMessageBytes };
 /** The most characters in a batch of several messages. A character takes at most three bytes. */
 const maxBatchLength = maxValueBytes / 3 - 1;
-/** A store that has no room for a batch of this length is full for all messages. */
+/** If a full store refuses a batch of at most this length, splitting the batch is not worth the further requests. */
 const minSplitLength = 4096;
-/** How long the key that cancels earlier batches stays. No request is under way for so long. */
+/** The TTL of the key that cancels earlier batches. It is far longer than any request can be in flight. */
 const cancelTtlMs = 24 * 60 * 60 * 1000;
 /** Subscribers read the parts after they have got the batch, so parts stay this long even with a shorter `keepMs`. */
 const minPartTtlMs = 5000;
-/** The parts of a message that is never published expire after the call's time limit, and at most after this time. */
+/** Until their batch is written, parts have the call's time limit as their TTL, but at most this time. */
 const maxUploadMs = 10 * 60 * 1000;
-/** A message times out this much later than its transaction, because the transaction's error names the cause. */
-const causeWaitMs = 100;
+/** A message times out this much later than its transaction. The caller then gets the transaction's error, which names the cause. */
+const timeoutMarginMs = 100;
 
-export interface PublishTerms {
+export interface PublishOptions {
   readonly keepMs: number;
   readonly trimmer: Trimmer | undefined;
   /** Aborts the call. Messages with different signals do not share a batch. */
   readonly signal: AbortSignal | undefined;
-  /** Whether all messages of a refused batch fail, so that no message overtakes an earlier one that is sent again. */
+  /** If true, all messages of a refused batch fail. The caller can then send them again in their order. */
   readonly failsAsBatch: boolean;
 }
 
-interface Waiting extends Encoded, PublishTerms {
-  /** Each message has its own time limit. Its batch has that of the newest message. */
+interface WaitingMessage extends EncodedMessage, PublishOptions {
+  /** Each message has its own time limit. A batch uses the time limit of its newest message. */
   readonly call: Call<void>;
 }
 
 /** Stores one client's messages for one topic in order. It sends one transaction at a time, with the messages that have waited. */
 class Publisher {
   readonly #id = crypto.getRandomValues(new BigUint64Array(1)).join('');
-  readonly #waiting: Waiting[] = [];
-  readonly #waitingLength = { listed: 0, large: 0 };
+  readonly #waiting: WaitingMessage[] = [];
+  readonly #waitingLength = { small: 0, large: 0 };
   #lastBatchNumber = 0;
   #isSending = false;
-  /** Whether an earlier batch may still be applied. */
+  /** Whether an earlier batch has an unknown outcome, so that the cluster may still apply it. */
   #isInDoubt = false;
 
-  /** @param onDone called when no message is under way, so that a new publisher could continue in the right order */
+  /** @param onDone called when no message is waiting or has an unknown outcome. A new publisher can then replace this one. */
   constructor(
     private readonly db: Client,
     private readonly keys: TopicKeys,
     private readonly onDone: () => void,
   ) {}
 
-  publish(message: Encoded, terms: PublishTerms): Promise<void> {
-    const size = sizeOf(message);
+  publish(message: EncodedMessage, options: PublishOptions): Promise<void> {
+    const sizeClass = sizeClassOf(message);
     const { length } = this.#waiting;
-    if (length >= maxWaitingMessages || this.#waitingLength[size] >= maxWaitingLength[size]) {
+    if (
+      length >= maxWaitingMessages ||
+      this.#waitingLength[sizeClass] >= maxWaitingLength[sizeClass]
+    ) {
       const problem = `Too many messages wait for the cluster (${length}). This one was not published. Await earlier calls of publish.`;
       throw new QuorateError('overloaded', problem, { retryable: true });
     }
-    const timeoutMs = this.db.timeoutMs + causeWaitMs;
-    const call = new Call<void>({ timeoutMs, signal: terms.signal });
-    this.#waiting.push({ ...message, ...terms, call });
-    this.#waitingLength[size] += message.content.length;
+    const timeoutMs = this.db.timeoutMs + timeoutMarginMs;
+    const call = new Call<void>({ timeoutMs, signal: options.signal });
+    this.#waiting.push({ ...message, ...options, call });
+    this.#waitingLength[sizeClass] += message.content.length;
     // Fake timers may replace `queueMicrotask`, but not promises.
     if (!this.#isSending) void Promise.resolve().then(() => this.#sendAll());
     this.#isSending = true;
@@ -85,7 +88,7 @@ class Publisher {
     if (!this.#isInDoubt) this.onDone();
   }
 
-  #takeBatch(): Waiting[] {
+  #takeBatch(): WaitingMessage[] {
     const [first] = this.#waiting;
     let length = 0;
     // A large message is longer than a batch, so it goes alone.
@@ -94,12 +97,14 @@ class Publisher {
       return length > maxBatchLength || kind !== first?.kind || signal !== first.signal;
     });
     const batch = this.#waiting.splice(0, end === -1 ? Infinity : Math.max(end, 1));
-    for (const message of batch) this.#waitingLength[sizeOf(message)] -= message.content.length;
+    for (const message of batch) {
+      this.#waitingLength[sizeClassOf(message)] -= message.content.length;
+    }
     return batch;
   }
 
   /** Settles the call of each message, and never rejects. */
-  async #send(messages: readonly Waiting[]): Promise<void> {
+  async #send(messages: readonly WaitingMessage[]): Promise<void> {
     const trimmer = messages.findLast((one) => one.trimmer !== undefined)?.trimmer;
     const length = messages.reduce((sum, { content }) => sum + content.length, 0);
     const check = trimmer?.checkBefore(length);
@@ -124,14 +129,14 @@ class Publisher {
     }
   }
 
-  /** Resolves with what the batch counts towards the quota. */
-  async #store(batch: readonly Waiting[], newest: Waiting): Promise<number> {
+  /** Resolves with about the number of bytes that the batch counts towards the quota. */
+  async #store(batch: readonly WaitingMessage[], newest: WaitingMessage): Promise<number> {
     const { kind, content, keepMs } = newest;
-    const isListed = typeof content === 'string';
-    const folder = isListed && kind === 'buffer' ? buffersFolder : '';
+    const isSmall = typeof content === 'string';
+    const folder = isSmall && kind === 'buffer' ? buffersFolder : '';
     const name = `${this.#id}-${++this.#lastBatchNumber}-${batch.length}`;
     const key = this.keys.batches + folder + name;
-    if (isListed) {
+    if (isSmall) {
       const value = listOf(
         kind,
         batch.map((one) => one.content as string),
@@ -150,10 +155,10 @@ class Publisher {
         ...parts.map((part) => ({ type: 'touch', key: part.key, ttlMs }) as const),
       ]);
     } catch (error) {
-      // Parts that stay expire by themselves.
+      // If this removal fails or is skipped, the parts expire by their TTL.
       if (isRefusal(error)) {
         await this.db
-          .removePrefix(partsPrefixOf(this.keys, key), termsOf(newest))
+          .removePrefix(partsPrefixOf(this.keys, key), requestOptionsOf(newest))
           .catch(() => undefined);
       }
       throw error;
@@ -162,11 +167,11 @@ class Publisher {
   }
 
   /** No subscriber sees parts without their batch. So after a failure here, the message is surely not published. */
-  async #upload(parts: readonly Part[], message: Waiting): Promise<void> {
+  async #upload(parts: readonly Part[], message: WaitingMessage): Promise<void> {
     const ttlMs = closestTtl(Math.min(this.db.timeoutMs, maxUploadMs) + minPartTtlMs);
     try {
       for (const { key, value } of parts) {
-        await this.db.set(key, value, { ttlMs, ...termsOf(message) });
+        await this.db.set(key, value, { ttlMs, ...requestOptionsOf(message) });
       }
     } catch (error) {
       if (!isRefusal(error)) message.call.reject(asQuorateError(error, null));
@@ -174,19 +179,26 @@ class Publisher {
     }
   }
 
-  async #commit(batch: readonly Waiting[], newest: Waiting, writes: Operation[]): Promise<void> {
-    // A call that has timed out during its upload has reported that nothing was published.
+  async #commit(
+    batch: readonly WaitingMessage[],
+    newest: WaitingMessage,
+    writes: Operation[],
+  ): Promise<void> {
+    // If the call timed out during the upload of its parts, its caller was told that nothing was published. That must stay true.
     if (!newest.call.isOpen) return;
     const number = this.#lastBatchNumber;
     writes.push({ type: 'increment', key: this.keys.count, by: batch.length });
-    // An earlier batch that arrives after this one finds a higher number in this key, and then writes nothing.
+    // If an earlier batch reaches the cluster after this batch, it finds a higher number in this key, and writes nothing.
     const latest = this.keys.publishers + this.#id;
     if (this.#isInDoubt) {
       writes.push({ type: 'set', key: latest, value: String(number), ttlMs: cancelTtlMs });
     }
     for (const { call } of batch) call.sending('write');
     try {
-      await this.db.txn({ if: [{ key: latest, atLeast: number }], else: writes }, termsOf(newest));
+      await this.db.txn(
+        { if: [{ key: latest, atLeast: number }], else: writes },
+        requestOptionsOf(newest),
+      );
       this.#isInDoubt = false;
     } catch (error) {
       this.#isInDoubt ||= asQuorateError(error, null).outcome === 'unknown';
@@ -195,27 +207,27 @@ class Publisher {
   }
 }
 
-function sizeOf({ content }: Encoded): keyof typeof maxWaitingLength {
-  return typeof content === 'string' ? 'listed' : 'large';
+function sizeClassOf({ content }: EncodedMessage): keyof typeof maxWaitingLength {
+  return typeof content === 'string' ? 'small' : 'large';
 }
 
-function termsOf({ call, signal }: Waiting): Terms {
-  return { timeoutMs: Math.max(Math.round(call.leftMs - causeWaitMs), 1), signal };
+function requestOptionsOf({ call, signal }: WaitingMessage): Terms {
+  return { timeoutMs: Math.max(Math.round(call.leftMs - timeoutMarginMs), 1), signal };
 }
 
 const publishersByClient = new WeakMap<Client, Map<string, Publisher>>();
 
-/** A client's objects for one topic share one publisher, so their messages keep the order of the calls. */
+/** All `Topic` objects with the same client and name share one publisher, so their messages keep the order of the calls. */
 export function publish(
   db: Client,
   keys: TopicKeys,
-  message: Encoded,
-  terms: PublishTerms,
+  message: EncodedMessage,
+  options: PublishOptions,
 ): Promise<void> {
   const publishers = publishersByClient.get(db) ?? new Map<string, Publisher>();
   publishersByClient.set(db, publishers);
   const publisher =
     publishers.get(keys.count) ?? new Publisher(db, keys, () => publishers.delete(keys.count));
   publishers.set(keys.count, publisher);
-  return publisher.publish(message, terms);
+  return publisher.publish(message, options);
 }

@@ -21,7 +21,7 @@ export class StoredMessages {
   ) {}
 
   async *between(from: Position, end: End): AsyncGenerator<Step, void> {
-    // The indexes of another cluster do not show which messages are new.
+    // The cursor is from another cluster, or from before a restore. Its log index cannot show which messages are new.
     if ((from.clusterId ?? end.clusterId) !== end.clusterId || from.index > end.index) {
       yield { type: 'missed', position: end };
       return;
@@ -45,7 +45,7 @@ export class StoredMessages {
     }
   }
 
-  /** The batches from the first index up to the second, which is left out, in the order of the log. */
+  /** Lists the batches whose log index is at least `fromIndex` and below `endIndex`, oldest first. */
   async #list(fromIndex: number, endIndex: number): Promise<Batch[]> {
     const { db, keys, signal } = this;
     const batches: Batch[] = [];

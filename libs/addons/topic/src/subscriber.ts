@@ -14,7 +14,10 @@ export class Subscriber {
     private readonly options: FollowOptions,
   ) {}
 
-  /** Only a watch gives the counter together with the cluster's id. null if the signal has aborted, or the client has closed. */
+  /**
+   * Reads the current end of the topic. It uses a watch, because only a watch returns the counter together with the cluster's id.
+   * Resolves with null if the signal has aborted, or the client has closed.
+   */
   async end(): Promise<End | null> {
     const { db, keys, options } = this;
     for await (const event of db.watch({ key: keys.count }, options)) return endOf(event, keys);
@@ -26,7 +29,7 @@ export class Subscriber {
     if (end !== null) yield* this.after(end);
   }
 
-  /** The earlier messages that have expired before the first one is read do not count as missed. */
+  /** Starts at the oldest stored message. Messages that expired before the subscription began cause no `missed`. */
   async *fromOldest(): AsyncGenerator<Step, void> {
     const end = await this.end();
     if (end === null) return;
@@ -86,7 +89,7 @@ export class Subscriber {
   }
 
   #changesAfter({ clusterId, index }: Position) {
-    // The position may be in the middle of a batch.
+    // The position may be in the middle of a batch, so the watch must deliver that batch again.
     const after = cursorText({ clusterId, index: index - 1 });
     const watched = { key: this.keys.count, prefix: this.keys.batches };
     return this.db.watch(watched, { ...this.options, after, reset: false });

@@ -39,17 +39,17 @@ export interface SubscribeOptions extends FollowOptions {
 export interface Topic<T> {
   /** Resolves when the message is committed. The messages of one client keep the order of its calls, even if it awaits none. */
   publish(data: T): Promise<void>;
-  /** Each message once and in order, also through outages. The loop ends and fails like that of a watch. */
+  /** Yields each message once and in order, also through outages. The loop ends and fails like the loop of a watch. */
   subscribe(options?: SubscribeOptions): AsyncGenerator<TopicEvent<T>, void>;
-  /** The present end of the topic. A subscription after it gets each message that is published from now on. */
+  /** Returns the cursor of the topic's current end. A subscription after that cursor gets each message that is published from now on. */
   cursor(options?: Pick<CallOptions, 'signal'>): Promise<string>;
 }
 
 /** What the adapter for socket.io needs besides the public options. */
-export interface AdapterTerms {
-  /** Aborts the open calls of `publish`, for which `close` of the client would wait. */
+export interface AdapterTopicOptions {
+  /** Aborts the pending calls of `publish`. Otherwise, closing the client would wait for them. */
   readonly signal?: AbortSignal;
-  /** Whether messages that are published in one turn of the event loop fail together, if they fit one batch. */
+  /** If true, all messages of a refused batch fail. By default, the publisher splits that batch and tries the halves. */
   readonly failsAsBatch?: boolean;
 }
 
@@ -72,13 +72,14 @@ export function adapterTopic<T>(
   db: Client,
   name: string,
   keepMs: number | undefined,
-  terms: AdapterTerms = {},
+  options: AdapterTopicOptions = {},
 ): AdapterTopic<T> {
   checkArguments(db, name, { keepMs });
   return {
-    ...topicOf<T>(db, name, keepMs, 'give-way', terms),
+    ...topicOf<T>(db, name, keepMs, 'give-way', options),
     giveWay(signal) {
-      // The task gets the same client as `publish`, and so the same trimmer. `close` does not wait for the check.
+      // `keepOpen` passes the same client object here as in `publish`, so both use one trimmer.
+      // The check runs in the background, and does not delay the closing of the client.
       const check = (open: Client) => {
         trimmerOf(open, keysOf(name), 'give-way').checkIfDue(signal);
         return Promise.resolve();
@@ -108,14 +109,14 @@ function topicOf<T>(
   name: string,
   keepMs = defaultKeepMs,
   sizeLimit: SizeLimit | undefined,
-  { signal: abandoned, failsAsBatch = false }: AdapterTerms,
+  { signal: publishSignal, failsAsBatch = false }: AdapterTopicOptions,
 ): Topic<T> {
   const keys = keysOf(name);
 
   function publishAndTrim(open: Client, data: T): Promise<void> {
     const trimmer = sizeLimit === undefined ? undefined : trimmerOf(open, keys, sizeLimit);
-    const terms = { keepMs, trimmer, signal: abandoned, failsAsBatch };
-    const published = publish(open, keys, encodeMessage(data), terms);
+    const options = { keepMs, trimmer, signal: publishSignal, failsAsBatch };
+    const published = publish(open, keys, encodeMessage(data), options);
     // Without this wait, a program that closes its client after each message would never remove an old one.
     if (trimmer) {
       const trimmed = () => Promise.allSettled([published]).then(() => trimmer.running);

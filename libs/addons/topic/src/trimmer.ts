@@ -14,11 +14,11 @@ export type SizeLimit = number | 'give-way';
 
 /** The next check is due after a client has stored this many bytes, or after this time. */
 const usualInterval = { bytes: 32 * 1024, ms: 1000 };
-/** A trimmer that is dropped only costs an early check. */
+/** A client keeps at most this many trimmers. Dropping one is harmless: its topic only gets its next check early. */
 const maxTrimmers = 1000;
 
 /** A batch with its parts. */
-interface Stored {
+interface StoredBatch {
   readonly index: number;
   readonly keys: string[];
   bytes: number;
@@ -35,7 +35,7 @@ export class Trimmer {
   running: Promise<void> | null = null;
   #interval = usualInterval;
   #checkedAt = -Infinity;
-  /** What this client has stored since the last check began. */
+  /** The bytes that this client has stored since the last check began. */
   #uncheckedBytes = 0;
 
   constructor(
@@ -107,7 +107,7 @@ export class Trimmer {
       return;
     }
     const { excessBytes, keepBytes } = shortage;
-    // Freeing more than the excess delays the next listing.
+    // This frees more than the excess, so that the topic need not be listed again at once.
     const wantedBytes = excessBytes + keepBytes;
     const spareBytes = bytesOf(stored) - keepBytes;
     const oldest = oldestOf(stored, Math.min(wantedBytes, spareBytes));
@@ -119,9 +119,9 @@ export class Trimmer {
   }
 
   /** Returns the batches, oldest first. Parts without a batch are left out: they are being written, or expire soon. */
-  async #list(signal: Signal): Promise<Stored[]> {
+  async #list(signal: Signal): Promise<StoredBatch[]> {
     const { db, keys } = this;
-    const byPartsPrefix = new Map<string, Stored>();
+    const byPartsPrefix = new Map<string, StoredBatch>();
     for await (const { key, index, bytes } of db.list(keys.batches, { keysOnly: true, signal })) {
       const stored = { index, keys: [key], bytes: costOf(db.prefix + key, bytes) };
       byPartsPrefix.set(partsPrefixOf(keys, key), stored);
@@ -135,7 +135,7 @@ export class Trimmer {
     return [...byPartsPrefix.values()].sort((one, other) => one.index - other.index);
   }
 
-  async #remove(batches: readonly Stored[], signal: Signal): Promise<void> {
+  async #remove(batches: readonly StoredBatch[], signal: Signal): Promise<void> {
     const removals = batches.flatMap(({ keys }) =>
       keys.map((key) => ({ type: 'remove', key }) as const),
     );
@@ -145,23 +145,26 @@ export class Trimmer {
   }
 }
 
-/** If a batch was refused in a room with a free third, that room has less than three times the batch's size. */
+/**
+ * The shortage to assume when a batch was refused although the store or prefix is at most two thirds full. The batch is then
+ * larger than a third of that room, so three times its size serves as an estimate of the room.
+ */
 function shortageFor(refusedBytes: number): RoomShortage | null {
   if (refusedBytes === 0) return null;
   return { excessBytes: refusedBytes, keepBytes: (3 * refusedBytes) / 20 };
 }
 
 /**
- * At its limit, each check lists the topic. So a check is due when the topic may have grown by an eighth,
- * or after a time in which listing costs at most 1,000 keys a second.
+ * The interval between checks for a topic that is at its limit. Each such check lists all batches. So the next check is due when
+ * the topic may have grown by an eighth of the limit, or after one millisecond for each batch, but at least after a second.
  */
 function intervalAtLimit(limitBytes: number, batches: number): typeof usualInterval {
   return { bytes: Math.max(limitBytes / 8, 1), ms: Math.max(usualInterval.ms, batches) };
 }
 
-/** The first batches that together have at least this size, or all batches. */
-function oldestOf(batches: readonly Stored[], bytes: number): Stored[] {
-  const oldest: Stored[] = [];
+/** Returns the fewest leading batches that together have at least this size, or all batches if they are smaller. */
+function oldestOf(batches: readonly StoredBatch[], bytes: number): StoredBatch[] {
+  const oldest: StoredBatch[] = [];
   let missingBytes = bytes;
   for (const batch of batches) {
     if (missingBytes <= 0) break;
@@ -171,13 +174,13 @@ function oldestOf(batches: readonly Stored[], bytes: number): Stored[] {
   return oldest;
 }
 
-function bytesOf(batches: readonly Stored[]): number {
+function bytesOf(batches: readonly StoredBatch[]): number {
   return batches.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
 const trimmersByClient = new WeakMap<Client, Map<string, Trimmer>>();
 
-/** The objects of a client share one trimmer for a topic and a limit, so a new object causes no new listing. */
+/** All `Topic` objects with the same client, name and limit share one trimmer, so a new object causes no further check. */
 export function trimmerOf(db: Client, keys: TopicKeys, limit: SizeLimit): Trimmer {
   const trimmers = trimmersByClient.get(db) ?? new Map<string, Trimmer>();
   trimmersByClient.set(db, trimmers);

@@ -4,7 +4,7 @@ import { eventually } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { all, gate } from '@quorate/test-kit/promises';
 import { expect, it, vi } from 'vitest';
-import { Browser, holdWrites, startReplica, untilAcquainted } from '../test/servers.js';
+import { Browser, holdWrites, startReplica, untilAllJoined } from '../test/servers.js';
 
 const newClient = oneNode();
 const answers = 'topics/socket.io/v1/answers/';
@@ -18,7 +18,7 @@ async function twoReplicas(prepareAsker?: (db: Client) => void) {
   const [first, second] = [parent.withPrefix('app/'), parent.withPrefix('app/')];
   prepareAsker?.(first);
   const [a, b] = [await startReplica(first), await startReplica(second)];
-  await untilAcquainted([a, b]);
+  await untilAllJoined([a, b]);
   return { a, b };
 }
 

@@ -3,7 +3,7 @@ import { retry, withDeadline } from '@quorate/client/internals';
 import { keysOf } from '@quorate/topic/internals';
 import { type Inbox, maxSenders } from '../inbox.js';
 import { decode, type Envelope } from '../messages.js';
-import { Joiner } from '../parts.js';
+import { PartJoiner } from '../parts.js';
 import type { Report } from '../reporter.js';
 import type { StoredAnswers } from './format.js';
 
@@ -12,7 +12,7 @@ const maxCatchUpMs = 3000;
 
 /** Reads the answers to this server's requests, and removes their keys. */
 export class AnswerReader {
-  readonly #joiner = new Joiner();
+  readonly #joiner = new PartJoiner();
   readonly #lastNumbers = new Map<string, number>();
   /** This server has read all messages of the topic up to this log index. */
   #caughtUpIndex = 0;
@@ -43,7 +43,7 @@ export class AnswerReader {
     }
   }
 
-  /** An answer must not overtake the events that were stored before it. */
+  /** Waits until this server has read the topic to its current end, so that an answer does not overtake earlier events. */
   #catchUp(signal: AbortSignal): Promise<void> {
     return withDeadline(maxCatchUpMs, async (deadline) => {
       const read = { type: 'get', key: keysOf(this.topicName).count } as const;

@@ -6,13 +6,13 @@ import { checkSize, partsOf, takeGroup } from '../parts.js';
 import type { Report } from '../reporter.js';
 import { answersPrefix, keyOf } from './format.js';
 
-/** How long an answer waits for the cluster, and then for the server that asked. */
+/** How long this server tries to store an answer. It is also the TTL of the answer's key. */
 const ttlMs = 60_000;
 /** A server that does not read its answers gets at most this many keys from each other server, so it cannot fill the store. */
 const maxUnreadKeys = 4;
 const maxWaitingBytes = 64 * 1024 * 1024;
 
-interface Waiting {
+interface WaitingAnswer {
   readonly text: string;
   /** The number of the last message that this server had sent to the topic before this answer. */
   readonly after: number;
@@ -21,10 +21,10 @@ interface Waiting {
 /** What this server has to send to one other server. */
 interface Asker {
   readonly prefix: string;
-  readonly waiting: Waiting[];
+  readonly waiting: WaitingAnswer[];
   /** The keys that were written last, oldest first. */
   lastKeys: readonly string[];
-  /** By `performance.now`. Infinity while answers are being sent. */
+  /** When the last answer was sent, by `performance.now`. Infinity while answers are being sent. */
   idleSince: number;
 }
 
@@ -79,7 +79,7 @@ export class AnswerSender {
     while (asker.waiting.length > 0) {
       let group = takeGroup(asker.waiting);
       try {
-        // The asker may rely on what this server did before it answered, such as a `socketsJoin`.
+        // This server's earlier messages, such as a `socketsJoin`, must be stored first, because the server that asked may rely on them.
         await this.outbox.untilStored(group.at(-1)?.after ?? 0);
         await this.#storeGroup(asker, group);
       } catch (error) {
@@ -94,7 +94,7 @@ export class AnswerSender {
   }
 
   /** If a proxy finds the group too large, this stores it in halves, so that only the answers that are too large fail. */
-  async #storeGroup(asker: Asker, group: readonly Waiting[]): Promise<void> {
+  async #storeGroup(asker: Asker, group: readonly WaitingAnswer[]): Promise<void> {
     try {
       const lines = group.map(({ text }) => text).join('\n');
       for (const part of partsOf(lines)) await this.#storePart(asker, part);

@@ -1,7 +1,10 @@
 import { MessageType } from 'socket.io-adapter';
 import type { Envelope, Message } from '../messages.js';
 
-type Signal = MessageType.INITIAL_HEARTBEAT | MessageType.HEARTBEAT | MessageType.ADAPTER_CLOSE;
+type HeartbeatType =
+  | MessageType.INITIAL_HEARTBEAT
+  | MessageType.HEARTBEAT
+  | MessageType.ADAPTER_CLOSE;
 
 export function isHeartbeat({ type }: Message): boolean {
   return (
@@ -15,25 +18,25 @@ interface OwnServer {
   readonly heartbeatInterval: number;
   readonly heartbeatTimeout: number;
   readonly namespaces: ReadonlyMap<string, unknown>;
-  send(type: Signal, nsp: string): void;
+  send(type: HeartbeatType, nsp: string): void;
   onChange(): void;
 }
 
-/** Servers of release 0.3 find each other by heartbeats in each namespace. This takes part only while it hears such a server. */
+/** Servers of release 0.3 find each other by heartbeats in each namespace. This class sends heartbeats only while such a server runs. */
 export class OlderServers {
   /** When each older server was last heard, by namespace. */
   readonly #heardAt = new Map<string, Map<string, number>>();
   readonly #timer: ReturnType<typeof setInterval>;
 
   constructor(private readonly own: OwnServer) {
-    this.#timer = setInterval(() => this.#beat(), own.heartbeatInterval).unref();
+    this.#timer = setInterval(() => this.#sendHeartbeatsAndExpire(), own.heartbeatInterval).unref();
   }
 
   idsIn(nsp: string): string[] {
     return [...(this.#heardAt.get(nsp)?.keys() ?? [])];
   }
 
-  /** Each server has the main namespace, so one question there finds all older servers. */
+  /** Each server has the main namespace, so one initial heartbeat there gets an answer from all older servers. */
   onAdded(nsp: string): void {
     if (nsp === '/' || this.#heardAt.size > 0) this.own.send(MessageType.INITIAL_HEARTBEAT, nsp);
   }
@@ -59,7 +62,7 @@ export class OlderServers {
     clearInterval(this.#timer);
   }
 
-  #beat(): void {
+  #sendHeartbeatsAndExpire(): void {
     for (const [nsp, servers] of this.#heardAt) {
       if (this.own.namespaces.has(nsp)) this.own.send(MessageType.HEARTBEAT, nsp);
       for (const [id, time] of servers) {

@@ -1,8 +1,9 @@
 import type { MessageLog } from '../message-log.js';
 
 /**
- * An offset from a server of release 0.3 names a message, but not its place. The messages of such a server expire sooner than
- * others. So the log is complete only after a message of that server.
+ * Finds the place for an offset from a server of release 0.3, which names a message but not its place. The messages of such a
+ * server expire sooner than others, so the log may have gaps. This returns null unless the log still has a message of that server
+ * at or before the place, which proves that none of its later messages has expired.
  */
 export function placeOfOlderOffset(log: MessageLog, readId: string, server: string): number | null {
   const [from, number] = readId.split(':');

@@ -1,12 +1,15 @@
 import { randomId } from '../messages.js';
 
-/** Servers before release 0.5 read their answers from the topic. Their ids never contain a dot, so they lack this ending. */
-const ending = '.2';
+/**
+ * The id of a server ends with this suffix since release 0.5. Earlier servers, whose ids never contain a dot,
+ * read their answers from the topic.
+ */
+const suffix = '.2';
 
 export function newServerId(): string {
-  return randomId() + ending;
+  return randomId() + suffix;
 }
 
 export function readsAnswersFromTopic(serverId: string): boolean {
-  return !serverId.endsWith(ending);
+  return !serverId.endsWith(suffix);
 }

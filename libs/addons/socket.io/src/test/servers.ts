@@ -28,7 +28,7 @@ export async function startReplica(
   return { io, db, errors, url: `http://127.0.0.1:${await listenOnFreePort(http)}` };
 }
 
-export async function untilAcquainted(replicas: readonly Replica[], nsp = '/'): Promise<void> {
+export async function untilAllJoined(replicas: readonly Replica[], nsp = '/'): Promise<void> {
   for (const { io } of replicas) {
     await eventually(async () =>
       expect(await io.of(nsp).adapter.serverCount()).toBe(replicas.length),

@@ -1,7 +1,7 @@
 // Releases before 0.5 store a Buffer as its JSON, `{ type: 'Buffer', data: [1, 2] }`, and give that object to subscribers.
 // A Buffer that fits a batch is still stored so, because subscribers of those releases must be able to read it.
 
-/** The folder, among the batches, of those whose messages are Buffers. */
+/** Batches of Buffers are stored in this subfolder, so that a subscriber can tell them from JSON that looks the same. */
 export const buffersFolder = 'buffers/';
 
 /** Browsers have no Buffer. */
@@ -19,7 +19,7 @@ export function isBatchOfBuffers(key: string): boolean {
   return key.endsWith(`/${buffersFolder}`, key.lastIndexOf('/') + 1);
 }
 
-/** The result also has the two fields of the JSON, which programs for earlier releases may read. */
+/** The result also has the fields `type` and `data`, because programs written for earlier releases may read them. */
 export function bufferFromJson({ data }: { data: number[] }): Uint8Array {
   const fields = { type: { value: 'Buffer' }, data: { value: data } };
   return Object.defineProperties(asBuffer(Uint8Array.from(data)), fields);

@@ -101,7 +101,10 @@ export class AnswerSender {
     } catch (error) {
       if (kindOf(error) !== 'too-large') throw error;
       // If the group may have been stored, its halves could deliver an answer twice.
-      if (group.length === 1 || !isRefusal(error)) return this.report(error);
+      if (group.length === 1 || !isRefusal(error)) {
+        this.report(error);
+        return;
+      }
       await this.#storeGroup(asker, group.slice(0, group.length >> 1));
       await this.#storeGroup(asker, group.slice(group.length >> 1));
     }

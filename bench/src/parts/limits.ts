@@ -41,7 +41,7 @@ export async function limits({ dir, quick, progress }: Run): Promise<Row[]> {
   for (const kind of order) await rateOf(kind, warmUpSeconds);
   const rates: Rates = { unlimited: [], limited: [] };
   // Many short rounds, because the machine's speed changes by more than the cost. Each load comes first in half of them.
-  for (let round = 0; round < (quick ? 6 : 36); round++) {
+  for (let round = 0; round < (quick ? 6 : 30); round++) {
     for (const kind of order.reverse()) rates[kind].push(await rateOf(kind, 1));
   }
   return limitRows(rates);

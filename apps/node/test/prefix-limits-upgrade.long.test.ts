@@ -2,7 +2,8 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { connect, connectNode } from '@quorate/client';
 import { roomShortage } from '@quorate/client/internals';
-import { eventually, releasedCheckout, temporaryFolder } from '@quorate/test-kit';
+import { embed } from '@quorate/embed';
+import { eventually, releasedCheckout, temporaryFolder, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess, runToEnd } from '@quorate/test-kit/clusters/node-process';
@@ -111,4 +112,39 @@ it('a client of 0.4 gets quota-exceeded from a full prefix, and its other writes
   expect(
     await Promise.allSettled([db.set('a/1', ''), db.set('b', ''), db.increment('a/n')]),
   ).toMatchObject([refused, { status: 'fulfilled' }, refused]);
+});
+
+it("an embedded member's option waits while a member has 0.4, and then holds at every member", async () => {
+  await using cluster = await Cluster.prepare(NodeProcess, 2);
+  const [plain, other] = cluster.nodes as [NodeProcess, NodeProcess];
+  const current = plain.program;
+  const RAFT_INITIAL_MEMBERS = cluster.nodes
+    .map((one) => `${one.id}=127.0.0.1:${one.raftPort}`)
+    .join();
+  plain.program = await olderProgram(release);
+  await plain.start({ RAFT_INITIAL_MEMBERS });
+  const variables = other.environment({
+    RAFT_INITIAL_MEMBERS,
+    QUORATE_QUOTA: '1MB',
+    LOG_LEVEL: 'error',
+  });
+  const app = await embed({ variables, limits: { 'a/': '0' } });
+  onTestFinished(() => app.close({ timeoutMs: 0 }));
+  // A member publishes its option together with its quota.
+  await until(
+    'the quota is published',
+    async () => (await plain.status()).quota?.limitBytes === 1e6,
+  );
+  await app.db.set('a/1', 'kept');
+  expect(await (await plain.fetch('/kv/a/1')).text()).toBe('kept');
+
+  await plain.end('SIGTERM');
+  plain.program = current;
+  await plain.start({ RAFT_INITIAL_MEMBERS });
+  await eventually(async () =>
+    expect(await success(plain.fetch('/limits'))).toMatchObject({
+      items: [{ usedBytes: 55, source: 'option' }],
+    }),
+  );
+  await expect(app.db.set('a/2', '')).rejects.toMatchObject({ prefix: 'a/' });
 });

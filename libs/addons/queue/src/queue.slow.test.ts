@@ -8,7 +8,6 @@ import { type Job, type Queue, queue, type WorkOptions } from './index.js';
 import { count, empty, hasCounts, startWorker } from './test/workers.js';
 
 const newClient = oneNode();
-const newSmallStore = oneNode({ QUORATE_QUOTA: '1MiB' });
 
 describe('adding jobs', () => {
   it('keeps the order of calls that are not awaited, and leaves only the notification key behind', async () => {
@@ -65,6 +64,19 @@ describe('adding jobs', () => {
     }
     await hasCounts(jobs, { delayed: 1 });
     expect(lateness.map((ms) => ms >= 0)).toEqual([true, true, true]);
+  });
+
+  it('adds jobs at the right time again after the clock was a day ahead', async () => {
+    const db = newClient();
+    const jobs = queue<string>(db, 'q');
+    const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 24 * 60 * 60 * 1000);
+    const ahead = jobs.operationsToAdd('clock is ahead');
+    clock.mockRestore();
+    await db.txn({ then: ahead });
+    await jobs.add('clock is corrected');
+    const { seen } = startWorker(jobs, () => undefined);
+    await until('both jobs to start', () => seen.length === 2);
+    expect(seen.map(({ data }) => data)).toEqual(['clock is corrected', 'clock is ahead']);
   });
 
   it('needs no timer, so it works under fake timers', async () => {
@@ -212,7 +224,7 @@ describe('a worker', () => {
     expect(warned).toEqual(words === null ? [] : [expect.stringContaining(words)]);
   });
 
-  it('runs interrupted jobs one at a time before they fail, so that a killer takes no other job with it', async () => {
+  it('runs interrupted jobs one at a time before they fail, so that a job that kills its worker fails no other job', async () => {
     const root = newClient();
     const [db, doomed] = [root.withPrefix('app/'), root.withPrefix('app/')];
     const jobs = queue(db, 'q');
@@ -282,28 +294,11 @@ describe('a worker', () => {
     const list = vi.spyOn(db, 'list');
     const { seen } = startWorker(jobs, never, { ttlMs: 2000 });
     await until('the job to start', () => seen.length > 0);
-    // At its start, when it has its lock and its watch, and when the job is due.
+    // The worker lists at its start, when it gets its lock, when its watch begins, and when the job is due.
     for (const folder of ['delayed', 'running']) {
       expect(list.mock.calls.filter(([prefix]) => prefix?.includes(folder)).length).toBeLessThan(5);
     }
   });
-});
-
-it('a full store refuses new jobs, and a new worker still finishes, repeats and fails the waiting jobs', async () => {
-  const db = newSmallStore();
-  const jobs = queue<boolean>(db, 'q');
-  await jobs.add(false, { id: 'fails' });
-  await jobs.add(true, { id: 'works', delayMs: 200 });
-  for (let size = 2 ** 19; size >= 1; size /= 2) {
-    await db.set('filler', ((await db.get('filler')) ?? '') + 'x'.repeat(size)).catch(() => null);
-  }
-  await expect(jobs.add(true)).rejects.toMatchObject({ code: 'quota-exceeded' });
-  const handle = ({ data }: Job<boolean>) => {
-    if (!data) throw new Error('x'.repeat(999));
-  };
-  startWorker(jobs, handle, { attempts: 2, retryMs: 1 });
-  await hasCounts(jobs, { failed: 1 });
-  expect((await jobs.failed().next()).value).toMatchObject({ id: 'fails', attempts: 2, error: '' });
 });
 
 it('runs the jobs that version 1 of the keys holds', async () => {

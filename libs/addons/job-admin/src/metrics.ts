@@ -11,7 +11,7 @@ const searches = new WeakMap<
 
 /**
  * Gauges in Prometheus's text format, for the queues of `quorate/queue` and of BullMQ that the client can read. Pass the same client each
- * time, so that not each call searches the store for queues.
+ * time, so that the calls can share a search for the queues.
  */
 export async function queueMetrics(db: Client): Promise<string> {
   must(isObject(db) && 'txn' in db, 'Call queueMetrics(client).');

@@ -25,7 +25,7 @@ const attempts = 4;
 /** Jobs that kill or pause their worker. A fault can come before a pause, so there are several. */
 const harmfulJobs = ['kills/0', 'pauses/0', 'pauses/1', 'pauses/2'];
 
-/** A line of a process. The id of a job or message is `PROCESS.START/NUMBER`. */
+/** A line that a process has printed. The id of a job or message is `PROCESS.START/NUMBER`. */
 interface Report extends Line {
   readonly attempt: number;
   readonly isEarly?: boolean;
@@ -197,7 +197,7 @@ test(`no job or message is lost, doubled or out of order while processes and nod
   await until('all subscribers are at the end', () =>
     subscribers.every(({ name }) => idsOf('message', name).includes('end')),
   );
-  // One read, because a job that moves may escape `counts`.
+  // This uses one read, because `counts` can miss a job that changes its state.
   await until('no job has a ticket', async () => {
     for await (const keys of db.mirror(root)) {
       return ![...keys.keys()].some((key) => /\/(waiting|delayed|stalled|running)\//.test(key));

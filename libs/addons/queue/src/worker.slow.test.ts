@@ -11,7 +11,7 @@ import { count, hasCounts, startWorker } from './test/workers.js';
 const newClient = oneNode();
 const noLeader = new QuorateError('no-leader', 'No leader.', { retryable: true });
 
-/** A queue with these jobs, and further clients for the same keys. */
+/** Creates a queue with these jobs. The result can also make further clients for the same keys. */
 async function withJobs(...data: unknown[]) {
   const root = newClient();
   const connect = () => root.withPrefix('app/');
@@ -25,7 +25,7 @@ async function takeLocks(db: Client): Promise<void> {
   for await (const { lock } of queue(db, 'q').list('running')) await db.unlock(lock!);
 }
 
-/** Fails the calls of a client until the result is called. */
+/** Fails the calls of a client until the returned function is called. */
 function cutOff(db: Client): () => void {
   const spies = (['lease', 'txn', 'get', 'holder'] as const).map((name) =>
     vi.spyOn(db, name).mockRejectedValue(noLeader),

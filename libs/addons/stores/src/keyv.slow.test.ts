@@ -32,7 +32,7 @@ describe('@keyv/test-suite', () => {
   describe('iterator', () => keyvIteratorTests(vitest, Keyv, store));
 });
 
-/** What both versions of Keyv have. */
+/** The methods that both versions of Keyv have. */
 interface AnyKeyv {
   get(key: string): Promise<unknown>;
   getMany(keys: string[]): Promise<unknown>;
@@ -101,7 +101,7 @@ const versions = {
   (namespace: string, db: Client | null, shared: Map<string, unknown>) => AnyKeyv
 >;
 const version = fc.constantFrom(...(Object.keys(versions) as (keyof typeof versions)[]));
-/** The name of the first begins the name of the second. */
+/** The first namespace is a prefix of the second. */
 const twoNamespaces = fc.constantFrom<string[]>(['a', 'a/b'], ['a', 'a:b'], ['', '/'.repeat(200)]);
 const jsonKeys = someKeys.filter((keys) => keys.every((key) => typeof key !== 'bigint'));
 
@@ -132,7 +132,7 @@ test.prop([version, twoNamespaces, jsonKeys, sequencesOf(calls)], sampling(10, [
 
 it('warns of one store for two namespaces of Keyv 5, and refuses to clear them', async () => {
   const [store, warned] = [keyvStore(newClient()), warnings()];
-  // Neither a listener nor a new namespace of one Keyv is a second Keyv.
+  // The store must not mistake a new listener or a changed namespace for a second Keyv.
   const one = new Keyv(store.on(), { throwOnErrors: true });
   one.namespace = 'one';
   await one.clear();

@@ -13,7 +13,7 @@ import { keyvStore, rateLimitStore, sessionStore, throttlerStorage } from './ind
 
 const timeoutMs = 50;
 const login = { cookie: new session.Cookie() };
-/** Its own time limit is longer than that of a test, so a call ends in time only by the limit of a store. */
+/** The client's own time limit is longer than that of a test, so a call ends in time only by the limit of a store. */
 let db: Client;
 let cache: Cache;
 let isRevoked: (id: string) => Promise<boolean>;

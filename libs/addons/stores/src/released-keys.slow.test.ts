@@ -7,7 +7,7 @@ import { Keyv } from 'keyv';
 import { beforeAll, expect, it } from 'vitest';
 import { keyvStore, rateLimitStore, sessionStore, throttlerStorage } from './index.js';
 
-/** The names of the text `#a` and of the number 7. */
+/** The hashes under which the keys `'#a'` and `7` are stored. */
 const textHash = '#ccc66411293a794f77ee325d4baf638dd351a0fd7c6f1fc747e6eb701d1fd9a7';
 const numberHash = '#7902699be42c8a8e46fbbb4501726517e86b22c56a189f7625a6da49081b2451';
 

@@ -54,8 +54,9 @@ export function* itemsIn(text: string, warnings = new Set<string>()): Generator<
 function recordsIn(document: JsonDocument, warnings: Set<string>): RecordWithPath[] {
   const { value } = document;
   if (Array.isArray(value)) return value.map((record, at) => [record, [at]]);
-  const isOfEtcd = isObject(value) && !('key' in value) && ('header' in value || 'kvs' in value);
-  if (!isOfEtcd) return [[value, []]];
+  const isEtcdOutput =
+    isObject(value) && !('key' in value) && ('header' in value || 'kvs' in value);
+  if (!isEtcdOutput) return [[value, []]];
 
   const { kvs = [], more } = value;
   if (!Array.isArray(kvs)) throw new BadLine(document.lineOf(['kvs']), '"kvs" must be an array');

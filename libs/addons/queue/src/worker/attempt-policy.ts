@@ -9,7 +9,7 @@ const probeMs = 1000;
 
 /** Decides whether a handler's failure uses one of the job's attempts. It does not if an outage or an outdated program is the cause. */
 export class AttemptPolicy {
-  /** The error by which a typed state has said that this program is too old for it; null if there was none. */
+  /** The error `older-program` that a typed state threw because a newer program has migrated it; null if there was none. */
   #outdated: unknown = null;
   #isReported = false;
 
@@ -32,14 +32,14 @@ export class AttemptPolicy {
     if (this.isProgramRefused()) return false;
     if (type === 'timed-out') return this.#clusterAnswers();
     const codes = codesOf(error);
-    // In a `QuorateError`, this code means that a node is outdated. Only a typed state's error means this program.
+    // In a `QuorateError`, this code means that a node is outdated. Only in a typed state's error does it mean that this program is.
     if (codes.includes('older-program') && !(error instanceof QuorateError)) {
       this.#outdated = error;
       return false;
     }
     if (!codes.some(mayComeFromOutage)) return true;
     if (this.context.settings.signal.aborted || codes.includes('leadership-lost')) return false;
-    // The handler may use another cluster, or too short a time limit. So the attempt is spared only if the worker sees the outage too.
+    // The handler may use another cluster, or too short a time limit. So the attempt counts unless the worker sees the outage too.
     return fence === this.workerLock.fence && this.#clusterAnswers();
   }
 

@@ -5,7 +5,7 @@ import type { RunningTicket, Ticket } from '../layout.js';
 
 /** The most jobs in one claim. A claim takes three operations for each job, and one to notify the other workers. */
 export const maxClaim = Math.floor((maxTxnOperations - 1) / 3);
-/** Every node keeps what a transaction has read, in case it is repeated. So a claim reads at most about this much data itself. */
+/** Every node keeps what a transaction has read, in case it is repeated. So more data than this is read after the claim, and not in it. */
 const maxReadCharacters = 64 * 1024;
 
 export interface ClaimedJob {
@@ -20,7 +20,7 @@ export interface ClaimedJob {
 
 /** Turns due tickets into running tickets of this worker, and reads the data of their jobs. */
 export class Claims {
-  /** The mean size of the jobs of the last claim. */
+  /** The mean size of the jobs of the last claim, from which the size of the next jobs is estimated. */
   #jobCharacters = 0;
 
   constructor(private readonly context: WorkerContext) {}

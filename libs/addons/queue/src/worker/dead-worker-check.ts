@@ -8,7 +8,7 @@ const maxIntervalMs = 2500;
 const reconnectMs = 10_000;
 
 /** Compares the attempts that this worker runs with its stored running tickets, and corrects any difference. */
-type Compare = (tickets: Promise<readonly RunningTicket[]>) => Promise<void>;
+type Reconcile = (tickets: Promise<readonly RunningTicket[]>) => Promise<void>;
 
 /**
  * Reads the running tickets at intervals while there are any, and ends the attempts of workers that have died. A free lock does not
@@ -29,7 +29,7 @@ export class DeadWorkerCheck {
     private readonly context: WorkerContext,
     private readonly transitions: JobTransitions,
     private readonly workerLock: WorkerLock,
-    private readonly compare: Compare,
+    private readonly reconcile: Reconcile,
   ) {
     this.#intervalMs = Math.min(context.settings.ttlMs / 4, maxIntervalMs);
   }
@@ -51,7 +51,7 @@ export class DeadWorkerCheck {
   /** Checks this worker's own tickets, and returns the running tickets of all workers. */
   async checkOwnJobs(): Promise<RunningTicket[]> {
     const reading = this.#runningTickets();
-    await this.compare(
+    await this.reconcile(
       reading.then((all) => all.filter(({ timeOrWorker }) => timeOrWorker === this.context.id)),
     );
     return reading;

@@ -6,10 +6,10 @@ const states = ['waiting', 'delayed', 'stalled'] as const;
 type State = (typeof states)[number];
 
 /** A worker lists about as many tickets as it can run in this time. */
-const aheadMs = 250;
+const prefetchMs = 250;
 /** A list of tickets is used for at most this time, so that jobs start roughly in order. */
-const freshMs = 1000;
-const maxAhead = 500;
+const maxListAgeMs = 1000;
+const maxPrefetched = 500;
 /** For this time after a worker's last claim, the other workers leave a part of the tickets to it. */
 const shareMs = 1000;
 
@@ -22,9 +22,9 @@ export class DueJobs {
   /** When to list each folder next, in milliseconds since 1970. */
   readonly #nextListAt: Record<State, number> = { waiting: 0, delayed: 0, stalled: 0 };
   /** When each other worker has claimed jobs last. */
-  readonly #others = new Map<string, number>();
+  readonly #lastClaimByWorker = new Map<string, number>();
   /** The listed tickets that the worker has not tried to claim yet. */
-  #ahead: Ticket[] = [];
+  #prefetched: Ticket[] = [];
   #listedAt = 0;
   #takenSinceList = 0;
 
@@ -47,13 +47,13 @@ export class DueJobs {
 
   /** @param claiming the tickets of claims that are under way */
   async take(count: number, claiming: readonly Ticket[]): Promise<Ticket[]> {
-    if (this.#ahead.length === 0 || performance.now() - this.#listedAt > freshMs) {
-      await this.#listAhead(
+    if (this.#prefetched.length === 0 || performance.now() - this.#listedAt > maxListAgeMs) {
+      await this.#prefetch(
         count,
         new Set(claiming.map((ticket) => this.context.layout.keyOf(ticket))),
       );
     }
-    const taken = this.#ahead.splice(0, count);
+    const taken = this.#prefetched.splice(0, count);
     this.#takenSinceList += taken.length;
     this.#hasStalledJob ||= taken.some(({ state }) => state === 'stalled');
     return taken;
@@ -66,7 +66,7 @@ export class DueJobs {
 
   /** Call this after a list or a claim has failed. */
   startAgain(): void {
-    this.#ahead = [];
+    this.#prefetched = [];
     this.#listSoon();
   }
 
@@ -82,11 +82,11 @@ export class DueJobs {
    * If all workers claimed the first tickets, most claims would conflict. So the hash of a job's id assigns it to one busy worker, and a
    * worker takes the jobs of others only if it has none. The quicker the jobs are, the more tickets it lists.
    */
-  async #listAhead(count: number, claiming: ReadonlySet<string>): Promise<void> {
+  async #prefetch(count: number, claiming: ReadonlySet<string>): Promise<void> {
     const workers = this.#busyWorkers();
-    const growth = Math.min(aheadMs / Math.max(performance.now() - this.#listedAt, 1), 4);
-    const ahead = Math.min(Math.floor(growth * this.#takenSinceList), maxAhead);
-    const limit = Math.max(count, ahead) * workers.length;
+    const growth = Math.min(prefetchMs / Math.max(performance.now() - this.#listedAt, 1), 4);
+    const expected = Math.min(Math.floor(growth * this.#takenSinceList), maxPrefetched);
+    const limit = Math.max(count, expected) * workers.length;
     const lists = await Promise.all(
       this.#wantedStates.map((state) =>
         this.#list(state, state === 'stalled' ? 1 : limit, claiming),
@@ -97,7 +97,7 @@ export class DueJobs {
       .sort((one, other) => Number(one.timeOrWorker) - Number(other.timeOrWorker))
       .slice(0, limit);
     const own = first.filter(({ id }) => workers[hashOf(id) % workers.length] === this.context.id);
-    this.#ahead = own.length > 0 ? own : first.slice(0, count);
+    this.#prefetched = own.length > 0 ? own : first.slice(0, count);
     this.hasBacklog = first.length === limit && limit > 1;
     this.#listedAt = performance.now();
     this.#takenSinceList = 0;
@@ -121,10 +121,10 @@ export class DueJobs {
 
   /** This worker and those that have claimed jobs recently. They are sorted, so that all workers assign the jobs alike. */
   #busyWorkers(): string[] {
-    for (const [worker, claimedAt] of this.#others) {
-      if (performance.now() - claimedAt > shareMs) this.#others.delete(worker);
+    for (const [worker, claimedAt] of this.#lastClaimByWorker) {
+      if (performance.now() - claimedAt > shareMs) this.#lastClaimByWorker.delete(worker);
     }
-    return [this.context.id, ...this.#others.keys()].sort();
+    return [this.context.id, ...this.#lastClaimByWorker.keys()].sort();
   }
 
   async #watchNotifications(onNotification: () => void): Promise<never> {
@@ -134,8 +134,8 @@ export class DueJobs {
         this.#listSoon();
       } else if (worker !== id) {
         // With a further worker, the listed jobs are assigned differently.
-        if (!this.#others.has(worker)) this.#ahead = [];
-        this.#others.set(worker, performance.now());
+        if (!this.#lastClaimByWorker.has(worker)) this.#prefetched = [];
+        this.#lastClaimByWorker.set(worker, performance.now());
       }
       onNotification();
     };

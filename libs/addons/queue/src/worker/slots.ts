@@ -14,7 +14,7 @@ interface Parts {
   readonly workerLock: WorkerLock;
   readonly transitions: JobTransitions;
   readonly policy: AttemptPolicy;
-  /** Runs when `room` has grown. */
+  /** Runs when the worker may claim a further job. */
   readonly onRoom: () => void;
 }
 

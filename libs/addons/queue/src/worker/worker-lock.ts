@@ -26,7 +26,7 @@ export class WorkerLock {
     this.#name = context.layout.key('workers', context.id);
   }
 
-  /** @throws QuorateError if the cluster refuses the lock with an error about the call */
+  /** @throws QuorateError if the cluster refuses the lock for good, for example with `unauthorized` */
   async holdUntilEnd(): Promise<void> {
     const { context } = this;
     while (!context.ended.aborted) {

@@ -36,7 +36,7 @@ export class Worker<T> {
   readonly #openJobs = new Set<Promise<void>>();
   /** How many claims have ended with an error. Each may have been applied, and so may have left running tickets. */
   #claimsInDoubt = 0;
-  /** The log indexes of the claims since `#compare` last began. Their jobs may end while it reads, and must not be given back. */
+  /** The log indexes of the claims since `#reconcile` last began. Their jobs may end while it reads, and must not be given back. */
   readonly #recentClaims = new Set<number>();
   #wake: () => void = () => undefined;
 
@@ -45,7 +45,7 @@ export class Worker<T> {
     handler: JobHandler<T>,
   ) {
     const workerLock = (this.#workerLock = new WorkerLock(context, {
-      changed: () => this.#proceed(),
+      changed: () => this.#resume(),
       cutOff: (reason) => this.#slots.attempts.forEach((attempt) => attempt.abort(reason)),
     }));
     const transitions = (this.#transitions = new JobTransitions(context));
@@ -59,17 +59,17 @@ export class Worker<T> {
       onRoom: () => this.#wake(),
     });
     this.#deadWorkerCheck = new DeadWorkerCheck(context, transitions, workerLock, (tickets) =>
-      this.#compare(tickets),
+      this.#reconcile(tickets),
     );
   }
 
-  /** @throws QuorateError if the cluster refuses the lock with an error about the call */
+  /** @throws QuorateError if the cluster refuses the lock for good, for example with `unauthorized` */
   async run(): Promise<void> {
     const { context } = this;
     const { signal, keepFailedMs } = context.settings;
     if (signal.aborted) return;
     const stopListening = onAbort(signal, () => void this.#stop());
-    void this.#due.listen(() => this.#proceed());
+    void this.#due.listen(() => this.#resume());
     void this.#deadWorkerCheck.run();
     void this.#claimUntilStopped();
     if (keepFailedMs !== undefined) void expireFailedJobs(context, keepFailedMs);
@@ -79,7 +79,7 @@ export class Worker<T> {
       stopListening();
       context.end();
       this.#slots.abandonAll(context.ended.reason);
-      this.#proceed();
+      this.#resume();
       await waitAtMost(releaseMs, this.#workerLock.release());
     }
   }
@@ -103,7 +103,7 @@ export class Worker<T> {
     await Promise.allSettled([...checking, ...this.#openJobs]);
   }
 
-  #proceed(): void {
+  #resume(): void {
     this.#slots.startJobs();
     this.#deadWorkerCheck.wake();
     this.#wake();
@@ -136,7 +136,7 @@ export class Worker<T> {
       if (tickets.length === 0 || this.#isStopping) return;
       const claim = this.#claim(tickets, fence).then(() => {
         this.#openClaims.delete(claim);
-        this.#proceed();
+        this.#resume();
       });
       this.#openClaims.set(claim, tickets);
     } catch (error) {
@@ -159,7 +159,7 @@ export class Worker<T> {
       const running = this.#slots.run(job).then(() => {
         this.#openJobs.delete(running);
         due.done(job.former);
-        this.#proceed();
+        this.#resume();
       });
       this.#openJobs.add(running);
     }
@@ -175,7 +175,7 @@ export class Worker<T> {
    * was lost, or from an import.
    * @param reading the read of this worker's tickets, which must have begun just now
    */
-  async #compare(reading: Promise<readonly RunningTicket[]>): Promise<void> {
+  async #reconcile(reading: Promise<readonly RunningTicket[]>): Promise<void> {
     const [before, doubts] = [[...this.#slots.attempts], this.#claimsInDoubt];
     this.#recentClaims.clear();
     const tickets = await reading;

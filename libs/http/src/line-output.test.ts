@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { Writable } from 'node:stream';
 import { expect, it } from 'vitest';
 import { LineOutput } from './line-output.js';
@@ -21,4 +22,10 @@ it('drops and counts lines while its stream takes no output, and reports them af
   resume!();
   await expect.poll(() => written.at(-1)).toMatch(/^\d+ dropped\n$/);
   expect(written.length - 1 + Number.parseInt(written.at(-1)!)).toBe(1000);
+});
+
+it('Node.js still has the private method that makes an output non-blocking', () => {
+  // A pipe and a terminal inherit it from the same class.
+  const script = 'typeof process.stdout._handle.setBlocking';
+  expect(execFileSync(process.execPath, ['-p', script], { encoding: 'utf8' })).toBe('function\n');
 });

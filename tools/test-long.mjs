@@ -61,6 +61,7 @@ const parts = {
   // It needs `ulimit -n` above 10,000.
   sockets: [3, long('libs/addons/socket.io')],
   'full-store': [9, long('apps/node', 'full-store budget')],
+  'shared-store': [6, 'npm run --silent prepare', long('packaging', 'shared-store')],
   'full-state': [7, long('apps/node', 'full-state')],
   upgrades: [8, long('apps/node', 'upgrade')],
   'nest-upgrades': [10, long('apps/cli', 'nest/releases')],
@@ -69,7 +70,7 @@ const parts = {
     6,
     'npm run --silent prepare',
     deep('packaging'),
-    long('packaging'),
+    long('packaging', "--exclude 'test/shared-store/**'"),
     'npm run docs --workspace packaging -- --emit none --treatValidationWarningsAsErrors',
     deep('apps/cli'),
     long('apps/cli', "--exclude 'test/nest/**'"),

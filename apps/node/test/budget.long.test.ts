@@ -6,6 +6,7 @@ import { sizeText } from '@quorate/contract';
 import { eventually } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
+import { likeContainer, withMemoryLimit } from '@quorate/test-kit/clusters/memory-limit';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import fc from 'fast-check';
 import { io } from 'socket.io-client';
@@ -13,7 +14,6 @@ import { expect, it, onTestFinished } from 'vitest';
 import { ask, askOnChannel, fitsChannel, type Habit, habits } from './careless-client.js';
 import { batch, newLease } from './coordination-requests.js';
 import { heavyRequests, keys, times } from './heavy-requests.js';
-import { likeContainer, withMemoryLimit } from './memory-limit.js';
 
 const MIB = 2 ** 20;
 const memory = 512 * MIB;

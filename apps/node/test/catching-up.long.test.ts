@@ -4,12 +4,12 @@ import { sizeText } from '@quorate/contract';
 import { eventually, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { likeContainer } from '@quorate/test-kit/clusters/memory-limit';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { olderProgram } from '@quorate/test-kit/clusters/older-program';
 import { expect, it, onTestFinished } from 'vitest';
 import { send } from './coordination-requests.js';
 import { delayingProxy, proxyHost } from './delaying-proxy.js';
-import { likeContainer } from './memory-limit.js';
 
 const MB = 1_000_000;
 const memory = 512 * 2 ** 20;

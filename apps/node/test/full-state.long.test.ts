@@ -3,10 +3,10 @@ import { sizeText } from '@quorate/contract';
 import { eventually, Program, shapeOf, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { likeContainer } from '@quorate/test-kit/clusters/memory-limit';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it, onTestFinished } from 'vitest';
 import { send } from './coordination-requests.js';
-import { likeContainer } from './memory-limit.js';
 
 const MIB = 2 ** 20;
 const patiently = { withinMs: 600_000 };

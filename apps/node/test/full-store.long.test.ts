@@ -3,10 +3,10 @@ import { type KeySearch, type PrefixRemoved, sizeText } from '@quorate/contract'
 import { eventually, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { likeContainer, withMemoryLimit } from '@quorate/test-kit/clusters/memory-limit';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it } from 'vitest';
 import { send } from './coordination-requests.js';
-import { likeContainer, withMemoryLimit } from './memory-limit.js';
 
 const MIB = 2 ** 20;
 const memory = 512 * MIB;

@@ -3,9 +3,9 @@ import { connect } from '@quorate/client';
 import { watchProgressMs } from '@quorate/contract';
 import { Program, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { likeContainer } from '@quorate/test-kit/clusters/memory-limit';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it, onTestFinished } from 'vitest';
-import { likeContainer } from './memory-limit.js';
 import { hasNginx, nginxBefore } from './nginx.js';
 
 const hasPrograms = hasNginx && spawnSync('curl', ['-V']).status === 0;

@@ -1,2 +1,2 @@
-// What job-admin needs. Browsers load this file, so it must not import BullMQ.
+// The exports for job-admin. Browsers load this file, so it must not import BullMQ.
 export { Layout, maxNameBytes } from './layout.js';

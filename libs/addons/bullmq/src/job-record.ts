@@ -2,7 +2,7 @@ import { checkContent } from '@quorate/client/internals';
 import type { JobJson, JobProgress, JobsOptions, JobState, ParentKeys } from 'bullmq';
 import { escapedName } from './layout.js';
 
-/** What a producer says about a job. Data, results and stack traces are JSON text, as in BullMQ's interface. */
+/** The fields of a job that its producer sets. Data, results and stack traces are JSON text, as in BullMQ's interface. */
 export interface NewJob {
   id: string;
   name: string;
@@ -13,10 +13,10 @@ export interface NewJob {
   repeatJobKey?: string | undefined;
 }
 
-/** The value of `jobs/ID`. A missing number is 0. */
+/** The value of `jobs/ID`. A numeric field that is missing counts as 0. */
 export interface JobRecord extends Omit<NewJob, 'data'> {
   state: JobState;
-  /** The part of the ticket by which it is sorted. */
+  /** The part of the ticket's key that sorts the job among the other jobs of its state. */
   place: string;
   /** Missing if the data has its own key. */
   data?: string | undefined;
@@ -26,7 +26,7 @@ export interface JobRecord extends Omit<NewJob, 'data'> {
   attemptsMade?: number;
   attemptsStarted?: number;
   stalledCounter?: number;
-  /** Of the worker that has the active job. */
+  /** While the job is active, this is the lock token of the worker that has claimed it. */
   token?: string;
   processedBy?: string | undefined;
   processedOn?: number;
@@ -34,11 +34,11 @@ export interface JobRecord extends Omit<NewJob, 'data'> {
   returnvalue?: string;
   failedReason?: string | undefined;
   stacktrace?: string | undefined;
-  /** The worker that gets the job fails it with this reason. */
+  /** If this is set, the next worker that claims the job fails it with this reason, and does not run it. */
   deferredFailure?: string;
-  /** The folder of logs and links. A later job with the same id has another folder. */
+  /** The name of the folder with the job's log and its links to children. A later job with the same id gets another folder. */
   folder?: string;
-  /** The number of the first row of the log, and that of the next row. */
+  /** The numbers of the oldest stored row of the log, and of the next row to be written. */
   logRows?: [first: number, next: number];
   hasChildren?: true;
   failedChildren?: number;
@@ -49,16 +49,16 @@ export interface JobAddress {
   readonly id: string;
 }
 
-/** The value of a link to a child. */
+/** The value of a link, which is the key that connects a parent job with one child. */
 export interface Child extends JobAddress {
   /** The result as JSON, or the reason of the failure. */
   readonly outcome?: string | undefined;
 }
 
-/** A new record ends with so many spaces. They pay for what workers add to the record, so jobs also finish in a full store. */
+/** A new record is padded with this many spaces. Workers replace them by their fields, so a job can also finish in a full store. */
 export const spareBytes = 256;
 
-/** A key has room for an id and the names of two queues. */
+/** An id of this size still fits into a key together with the names of two queues. */
 const maxIdBytes = 512;
 /** A result is stored up to three times in one transaction: in the record, in an event, and for the parent. */
 const maxBytes = {
@@ -90,7 +90,7 @@ export function jsonOf(part: 'data' | 'progress' | 'result', value: unknown): st
   return json;
 }
 
-/** With Redis, an option also works as text, for example from an environment variable. */
+/** Accepts a number as text, for example from an environment variable, because BullMQ on Redis accepts that too. */
 export function numberOf(option: number | string): number {
   return Number(option);
 }

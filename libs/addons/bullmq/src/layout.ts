@@ -18,18 +18,20 @@ import type { JobState } from 'bullmq';
 //     schedulers/ID, schedule/TIME/ID  a job scheduler, and the time of its next job
 //     deduplication/ID, metrics/…, limiter, meta, last-id
 //   PREFIX%reserve                     the reserve of a limited prefix, such as a queue's folder: see steps/reserve.ts
-//   trash/FOLDER                       the queue of a folder whose job was removed
+//   trash/FOLDER                       marks the folder of a removed job for removal. The value is the job's queue
 //   clients/QUEUE/KIND/NAME            a running Worker or QueueEvents, with a TTL
 //   batches, batches/BATCH/…           additions that need several transactions: see tasks/batches.ts
-//   receipts/LANE, reserve             see steps/
+//   receipts/NAME                      shows whether a transaction was applied: see steps/committer.ts
+//   reserve                            keeps room for workers in a full store: see steps/reserve.ts
 //
-// A job has exactly one ticket, which its record names. The key of a ticket is never used again.
+// A ticket is an empty key that gives a job its position in a state. A job has exactly one ticket, which its record names.
+// The key of a ticket is never used again.
 
 export const root = 'bullmq/v1/';
 
 export const queuesRoot = `${root}queues/`;
 
-/** Follows a limited prefix in the key of its reserve. No escaped name of a queue contains it. */
+/** The key of a reserve is its limited prefix with this suffix. The escaped name of a queue never contains the suffix. */
 export const reserveSuffix = '%reserve';
 
 export const trash = `${root}trash/`;
@@ -49,25 +51,25 @@ export type Link = 'unprocessed' | 'processed' | 'ignored' | 'failed' | 'hold';
 
 export const maxNameBytes = 200;
 
-/** Text that sorts like the number. */
+/** Returns the number with leading zeros, so that keys sort in numeric order. */
 export function sortable(number: number, digits = 15): string {
   return String(Math.min(Math.max(Math.ceil(number), 0), 10 ** digits - 1)).padStart(digits, '0');
 }
 
-/** Sorts after all earlier results, or before them. */
+/** Returns text for a ticket that sorts after all earlier results. With `isFirst`, it sorts before them. */
 export function nextOrder(isFirst = false): string {
   const now = nextMicrosecond();
   const place = isFirst ? Number.MAX_SAFE_INTEGER - now : now;
   return (isFirst ? 'a' : 'b') + place.toString(36).padStart(11, '0');
 }
 
-/** When `nextOrder` has returned this, in milliseconds since 1970. */
+/** Returns the time at which `nextOrder` made this text, in milliseconds since 1970. */
 function timeOfOrder(order: string): number {
   const place = parseInt(order.slice(1), 36);
   return (order.startsWith('a') ? Number.MAX_SAFE_INTEGER - place : place) / 1000;
 }
 
-/** undefined for a name such as `paused`, which no job has. */
+/** Returns the state that BullMQ means by a name. Returns undefined for a name such as `paused`, which is no state of a job. */
 export function stateNamed(name: string): JobState | undefined {
   return name === 'wait' ? 'waiting' : states.find((state) => state === name);
 }
@@ -98,7 +100,7 @@ export function isPrefixOfQueues(prefix: string): boolean {
   return prefix.startsWith(queuesRoot) && (queueRootOf(prefix) ?? prefix) === prefix;
 }
 
-/** The stream of events in a queue's folder. */
+/** Returns the name of the event stream of the queue with this folder. */
 export function streamIn(queueRoot: string): string {
   return `${queueRoot}events`;
 }
@@ -124,7 +126,7 @@ export class Layout {
   readonly limiter: string;
   readonly meta: string;
 
-  /** @param name with BullMQ's prefix */
+  /** @param name the queue's name with BullMQ's prefix, such as `bull:mail` */
   constructor(readonly name: string) {
     const escaped = escapedName(name);
     this.root = `${queuesRoot}${escaped}/`;
@@ -154,12 +156,12 @@ export class Layout {
     return `${this.tickets(state)}${place}/${id}`;
   }
 
-  /** The id in a ticket, or in a key of the schedule. */
+  /** Returns the job's id in a ticket, or the scheduler's id in a key of the schedule. */
   idIn(ticket: string): string {
     return ticket.slice(ticket.indexOf('/', this.#startOfPlace(ticket)) + 1);
   }
 
-  /** The time or the priority in a ticket; 0 for a waiting job. */
+  /** Returns the time or the priority by which a ticket is sorted, or 0 for a waiting job. */
   numberIn(ticket: string): number {
     return parseInt(ticket.slice(this.#startOfPlace(ticket)), 10) || 0;
   }

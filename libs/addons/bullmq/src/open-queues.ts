@@ -11,9 +11,9 @@ import { JobNumbers } from './tasks/job-numbers.js';
 import { emptyTrash } from './tasks/sweeps.js';
 import { QueueCleanup } from './tasks/queue-cleanup.js';
 
-/** What the backends of one queue share, so that they do not conflict with each other. */
+/** The state that all backends of one queue share in a process, so that their transactions do not conflict. */
 export interface OpenQueue {
-  /** Each has its own lane. So no worker waits behind many additions, and no renewal behind a claim that conflicts. */
+  /** Each of these three has its own TransactionQueue. So no worker waits behind many additions, and no renewal of a lock behind a claim. */
   readonly forRenewals: QueueAccess;
   readonly forWorkers: QueueAccess;
   readonly forOthers: QueueAccess;
@@ -24,7 +24,7 @@ export interface OpenQueue {
   readonly eventReaders: Set<EventReader>;
 }
 
-/** The queues that a process uses through one client. A queue is forgotten with its last backend. */
+/** The queues that a process uses through one client. A queue is dropped when its last backend is garbage-collected. */
 export class OpenQueues {
   readonly trashRemoval: BackgroundTask;
   readonly eviction: EventEviction;

@@ -19,7 +19,7 @@ const failovers = (application: Application) =>
 const whenReady = (app: App) =>
   until(`${app.name} is ready`, () => app.program.isRunning && app.hasReported);
 
-/** The moments of a large call, as operations of the backend. */
+/** The points at which a large call can be interrupted, each named by an operation of the backend. */
 const moments = {
   'before its commit': { type: 'set', key: '/parts/', times: 10 },
   'right after its commit': { type: 'remove', key: '/producer', times: 1 },

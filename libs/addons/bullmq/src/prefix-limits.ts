@@ -4,7 +4,7 @@ import { isPrefixOfQueues, queuesRoot } from './layout.js';
 
 /** A limit on a prefix that contains some of the queues. */
 export interface QueueLimit {
-  /** The prefix without that of the client. */
+  /** The limited prefix, without the prefix of the client. */
   readonly prefix: string;
   readonly usedBytes: number;
   readonly limitBytes: number;
@@ -16,7 +16,7 @@ export interface Limits {
   readonly smallestBytes: number | undefined;
 }
 
-/** Costs one read that visits no key. */
+/** Reads the limits that affect BullMQ's queues. This is cheap, because the node visits no key. */
 export async function readLimits(db: Client, options: CallOptions): Promise<Limits> {
   let list: PrefixLimitList;
   try {

@@ -12,7 +12,7 @@ type Range = Pick<ListOptions, 'after' | 'limit' | 'reverse'>;
 
 const pageLength = 1000;
 
-/** How one caller reads and changes one queue. */
+/** Reads and changes one queue, with the retry policy of one caller. */
 export class QueueAccess {
   constructor(
     readonly store: Store,
@@ -33,17 +33,17 @@ export class QueueAccess {
     );
   }
 
-  /** The call must be harmless if it happens twice. */
+  /** Repeats the call during an outage, so the call must be harmless if it happens twice. */
   call<T>(call: (db: Client, options: CallOptions) => Promise<T>): Promise<T> {
     return callWithRetries(this.retryPolicy, (options) => call(this.store.db, options));
   }
 
-  /** undefined if there is no such key. */
+  /** Reads a JSON value. Returns undefined if the key does not exist. */
   read<T>(key: string): Promise<T | undefined> {
     return this.call((db, options) => db.getJson<T>(key, options));
   }
 
-  /** Reads JSON values at one index. */
+  /** Reads several JSON values in one transaction, so that they are consistent. */
   async readTogether(keys: readonly string[]): Promise<{ index: number; values: unknown[] }> {
     const then = keys.map((key) => ({ type: 'get', key }) as const);
     const { index, results } = await this.call((db, options) => db.txn({ then }, options));
@@ -80,7 +80,7 @@ export class QueueAccess {
     } while (page.length === pageLength);
   }
 
-  /** Unlike `removePrefix`, this writes no line to the audit log for each call. */
+  /** Removes all keys with a prefix. It avoids `removePrefix`, which writes a line to the audit log for each call. */
   async removeAll(prefix: string): Promise<void> {
     for await (const page of this.pages(prefix)) {
       await Promise.all(page.map((key) => this.run(({ draft }) => draft.remove(key))));

@@ -12,7 +12,7 @@ import { jobs, newProcess } from './test/in-process.js';
 const present = { connect, createBackend };
 const released = packageIn(await releasedCheckout('7766f20a'));
 
-/** A copy, because the release must find BullMQ. */
+/** Loads the release from a copy beside our node_modules, because it must find BullMQ. */
 function packageIn(checkout: string): typeof present {
   const folder = temporaryFolder(afterAll);
   for (const name of ['package.json', 'built']) {

@@ -155,7 +155,7 @@ describe('the steps of BullMQ', () => {
 });
 
 describe('a flow that is larger than a transaction', () => {
-  /** The producer stops for good before its third such write of a part. */
+  /** Starts a large flow, whose producer stops for good just before it sets or removes its third part. */
   async function dieAt(type: 'set' | 'remove') {
     const root = newClient();
     const { db, flows } = newProcess(root);
@@ -172,7 +172,7 @@ describe('a flow that is larger than a transaction', () => {
   it('leaves nothing if its producer dies before the commit', async () => {
     const { db, queue, keys, work } = await dieAt('set');
     expect(await queue.count()).toBe(0);
-    // This is what the TTL does after a minute.
+    // Remove the producer's key, as its TTL would after a minute.
     await db.remove((await keys('batches/')).find((key) => key.endsWith('/producer'))!);
     work(done);
     await eventually(async () => expect(await keys('batches/')).toEqual([]));

@@ -3,7 +3,7 @@ import { nextMicrosecond } from '@quorate/client/internals';
 
 export const processName = randomBytes(6).toString('hex');
 
-/** No other call in any process returns the same. Later names sort after earlier names. */
+/** Returns a name that is unique among all processes. Names sort by the time on this process's clock. */
 export function uniqueName(): string {
   return nextMicrosecond().toString(36).padStart(11, '0') + processName;
 }

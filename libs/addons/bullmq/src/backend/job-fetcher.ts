@@ -15,9 +15,9 @@ import type { Connection } from './connection.js';
 
 /** A claim that is given up may still be applied, and its job would stall. So a worker that stops waits this long for the answer. */
 const lastClaimMs = 2000;
-/** The start of the watch discards all that was listed, so a claim waits this long for that start. */
+/** A claim waits at most this long for the watch to start, because that start discards all listed tickets. */
 const startMs = 1000;
-/** The head start of each idle process that has a better right to a new job. */
+/** Before it claims a new job, a process waits this long for each process that is ranked before it for that job. */
 const headStartMs = 5;
 const maxHeadStarts = 10;
 
@@ -27,11 +27,11 @@ type NextJob = [job: JobJson | null, id: string | null, limitedMs: number, dueTi
 export class JobFetcher {
   readonly locks: LockRenewer;
   #isWatching = false;
-  /** The claimed jobs that BullMQ does not have yet. */
+  /** The number of jobs that are claimed, but not yet handed to BullMQ. */
   #undelivered = 0;
   #isPromoting = false;
   #hasWaited = false;
-  /** The watcher's unblockCount when the last claim was blocked. */
+  /** The watcher's `unblockCount` when the last claim was blocked, or -1. A new claim is useless until that count changes. */
   #blockedAt = -1;
   #waits = new AbortController();
   #claims = new AbortController();
@@ -59,7 +59,7 @@ export class JobFetcher {
     if (interrupted.aborted || (hasWaited && !this.#hasWork())) {
       return this.nextJobOf({ type: 'empty' });
     }
-    // `getNextJob` must find a job that another process has just added, of which the watch may not have told yet.
+    // `getNextJob` must find a job that another process has just added. The watch may not have reported that job yet, so list again.
     if (!hasWaited && waiting.known.length === 0) waiting.forget();
     try {
       this.connection.signal.throwIfAborted();
@@ -78,7 +78,7 @@ export class JobFetcher {
     }
   }
 
-  /** The score is the time from which BullMQ should claim. */
+  /** Resolves when a claim may succeed, or with null after the time limit. `score` is the time from which BullMQ should claim. */
   async waitForJob(seconds: number): Promise<{ member: string; score: number } | null> {
     const { signal } = this.#waits;
     const watcher = this.watcher;
@@ -117,7 +117,7 @@ export class JobFetcher {
     return result;
   }
 
-  /** Call this before a claim, so that priorities also hold among more due jobs than a claim can promote. */
+  /** A claim promotes only a few due jobs. Call this before it to promote the others, so that the job with the highest priority starts first. */
   promoteManyDue(): void {
     const { keys } = this.connection.access;
     const { known } = this.watcher.tickets.delayed;
@@ -128,14 +128,14 @@ export class JobFetcher {
     const steps = due.map((ticket) =>
       this.connection.run((queue) => promoteTicket(queue, ticket), 'work'),
     );
-    // The claim reports what has made these steps fail.
+    // Errors are ignored here, because the claim meets the same cause and reports it.
     void Promise.allSettled(steps).then(() => (this.#isPromoting = false));
   }
 
-  /** @param before work that must end before BullMQ gets the answer */
+  /** Converts a claim to BullMQ's form. It returns a job only after `before` has resolved. */
   async nextJobOf(result: Claim, before?: Promise<void>): Promise<NextJob> {
     if (result.type === 'limited') {
-      // BullMQ sleeps when it hears of the limit. A job that it got later would wait with it, and lose its lock.
+      // BullMQ sleeps when it learns of the rate limit. So it must first get the claimed jobs, which would otherwise lose their locks.
       do await pause(1, { realTime: true });
       while (this.#undelivered > 0);
       return [null, null, result.ms, 0];
@@ -154,7 +154,7 @@ export class JobFetcher {
     return this.watcher.nextDueTime !== Infinity;
   }
 
-  /** The watch and the renewals begin with the first claim. */
+  /** The first use starts the watch and the renewal of locks, so a backend that claims nothing runs neither. */
   get watcher() {
     const { watcher } = this.connection.queue;
     if (this.#isWatching) return watcher;

@@ -6,11 +6,11 @@ import type { QueueAccess } from '../queue-access.js';
 const ttlMs = 30_000;
 
 /**
- * Lists a Worker or QueueEvents among the clients of its queue. No job depends on that, so failures are not reported. It takes no lease,
- * whose timer would run millions of times in a test that advances fake timers by a month.
+ * Lists a Worker or QueueEvents among the clients of its queue. No job depends on that, so failures are not reported. It uses a TTL,
+ * because the timer of a lease would run millions of times in a test that advances fake timers by a month.
  */
 export class ClientListEntry {
-  /** Resolves after the first attempt. */
+  /** Resolves after the first attempt to write the entry, also if that attempt fails. */
   readonly listed: Promise<unknown>;
   readonly ended: Promise<void>;
   readonly #key: string;

@@ -4,13 +4,13 @@ import { isFinished } from '../job-record.js';
 import type { QueueAccess } from '../queue-access.js';
 import { weightKeyOf } from '../steps/streams.js';
 
-/** An id, and the names and values of the fields in turn. */
+/** An event as BullMQ reads it: its id, and a flat list in which each field's name is followed by its value. */
 type Event = [id: string, fields: string[]];
 type Fields = Partial<Record<string, unknown>>;
 /** The index of a transaction, and the number of an event in that transaction. An id is both, with a dash between them. */
 type Position = readonly [index: number, number: number];
 
-/** A job that never finishes leaves its id behind, so only this many are remembered. */
+/** The id of a job that never finishes would be remembered for ever, so the number of ids is limited. */
 const maxAwaitedJobs = 100_000;
 
 /**
@@ -34,7 +34,7 @@ export class EventReader {
     if (awaited.size > maxAwaitedJobs) awaited.delete(awaited.values().next().value ?? '');
   }
 
-  /** Fixes the index after which events count as new. */
+  /** Reads the cluster's present index once. Events after that index count as new. */
   start(): Promise<number> {
     return (this.#start ??= this.access.readTogether([this.access.keys.meta]).then(
       ({ index }) => index,
@@ -47,14 +47,14 @@ export class EventReader {
 
   /**
    * Waits for the next events.
-   * @param after an id, or `$` for new events. Only that of the first call counts.
+   * @param after an id, or `$` for new events. Later calls ignore it, and continue after the last event.
    */
   async read(after: string): Promise<Event[]> {
     const { keys, store, retryPolicy } = this.access;
     this.#position ??= positionIn(after, await this.start());
     const [index, number] = this.#position;
     const { signal } = retryPolicy;
-    // A reader that begins in the past loads the stored events. The history of a node may also have those that were removed.
+    // To begin in the past, load the stored events. A watch from an old index would also replay events that were removed since.
     const options = { after: number === Infinity ? index : undefined, signal };
     const watch = this.#watch ?? store.db.watch(`${keys.events}/`, options);
     this.#watch = undefined;

@@ -6,12 +6,12 @@ const maxLength = 4 * pageLength;
 /** Sorts after every ticket. */
 const end = '\uffff';
 
-/** The first tickets of a folder. The list may have tickets that are gone, but lacks none before its last, if it hears of each new one. */
+/** A cached list of the first tickets in a folder. It may contain removed tickets. It has no gaps, as long as `note` gets each new ticket. */
 export class FirstTickets {
   #tickets: string[] = [];
   /** The list is complete up to this key. */
   #bound = '';
-  /** The changes since the present listing began: whether each ticket exists. */
+  /** The tickets that were added (true) or removed (false) while a listing is running. They are applied to its result. */
   #changes: Map<string, boolean> | null = null;
 
   constructor(

@@ -8,7 +8,7 @@ interface LockRenewerOptions {
 
 /**
  * BullMQ renews a lock only while the processor runs. But a claimed job may wait for its start behind further claims, and the end
- * of a job may wait for a busy or full store. This renews the locks in those two times.
+ * of a job may wait for a busy or full store. This class renews the locks during those two waits.
  */
 export class LockRenewer {
   readonly #unstarted = new Map<string, { token: string; claims: number }>();
@@ -39,7 +39,7 @@ export class LockRenewer {
     this.#unstarted.delete(id);
   }
 
-  /** No job waits behind more claims than the worker has slots. So a job that BullMQ has dropped is not renewed for ever. */
+  /** Stops renewing a job after as many later claims as the worker has slots. By then, BullMQ has started the job or dropped it. */
   whileClaiming<T>(claim: Promise<T>): Promise<T> {
     this.#claims++;
     this.#openClaims++;

@@ -1,13 +1,13 @@
 import { processName } from '../unique-name.js';
 
-/** How long a process keeps to its share after a conflict. */
+/** After a conflict, a process prefers its own partition for this long. */
 const enabledMs = 5000;
-/** After each such time, a share passes to the next process. So the share of a slow or dead process does not stay behind. */
+/** At this interval, each partition passes to the next process. So jobs do not pile up in the partition of a slow or dead process. */
 const rotationMs = 500;
 
 /**
- * If all processes want the first job, all but one conflict each time. So after a conflict, each process prefers its own share of
- * the jobs for a while. This is only a preference: conditions decide which process gets a job.
+ * If all processes want the first job, all but one conflict each time. So after a conflict, each process prefers its own partition of
+ * the jobs for a while, which a hash of the ticket selects. This is only a preference: conditions decide which process gets a job.
  */
 export class Partitions {
   readonly #workers = new Set<string>();
@@ -23,7 +23,7 @@ export class Partitions {
     this.#workers.clear();
   }
 
-  /** @param key of a worker, which ends with the name of its process */
+  /** @param key the worker's key in the list of clients, which ends with the name of its process */
   noteWorker(key: string, exists: boolean): void {
     if (exists) this.#workers.add(key);
     else this.#workers.delete(key);
@@ -37,7 +37,7 @@ export class Partitions {
     this.#enabledUntil = performance.now() + enabledMs;
   }
 
-  /** How many processes have a better right to the ticket. */
+  /** Returns how many processes are ranked before this process for the ticket. 0 means that the ticket is in its own partition. */
   distanceTo(ticket: string, now = Date.now()): number {
     if (!this.isEnabled) return 0;
     let hash = 0;

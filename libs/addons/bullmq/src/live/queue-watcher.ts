@@ -10,7 +10,7 @@ export class QueueWatcher {
   readonly tickets: TicketChoice;
   /** Grows with each change that may end a pause, or free a place within the global concurrency. */
   unblockCount = 0;
-  /** Whether the watch has begun or failed. */
+  /** True when the watch has started, or has failed to start. */
   hasStarted = false;
   readonly #blockingKeys: readonly string[];
   readonly #workers: string;
@@ -24,7 +24,7 @@ export class QueueWatcher {
     this.#workers = `${keys.clients}worker/`;
   }
 
-  /** Infinity if no job is delayed, and 0 if that is not known. */
+  /** When the next delayed job is due. Infinity if no job is delayed, and 0 if the delayed jobs are not listed yet. */
   get nextDueTime(): number {
     const { known, isComplete } = this.tickets.delayed;
     if (known[0] !== undefined) return this.access.keys.numberIn(known[0]);
@@ -64,7 +64,7 @@ export class QueueWatcher {
     const access = this.access.with({ timeoutMs: Infinity, signal });
     const { waiting, delayed, partitions } = this.tickets;
     const { index } = await access.readTogether(this.#blockingKeys);
-    // What was listed before that index may lack tickets.
+    // A list from before that index may lack tickets that the watch will not report.
     this.#forget();
     // The first claim must know how many jobs are due.
     await access.call((_, options) => delayed.listMore(options));

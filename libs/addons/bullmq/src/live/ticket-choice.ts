@@ -8,7 +8,7 @@ import { Partitions } from './partitions.js';
 const recordsReadAhead = 128;
 const maxSkipped = 1000;
 
-/** Which jobs the workers of this process try to claim. */
+/** Chooses the jobs that the workers of this process try to claim. */
 export class TicketChoice implements Tickets {
   readonly waiting: FirstTickets;
   readonly delayed: FirstTickets;
@@ -68,7 +68,7 @@ export class TicketChoice implements Tickets {
   }
 }
 
-/** The tickets in their order, as the transaction would leave them so far. */
+/** Yields the tickets in order. It includes those that earlier steps of the transaction add, and skips those that they remove. */
 function* freeTickets({ draft }: QueueDraft, list: FirstTickets): Generator<string> {
   const added = draft.keysSet(list.prefix).sort();
   for (const ticket of list.known) {

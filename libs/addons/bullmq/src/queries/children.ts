@@ -7,7 +7,7 @@ import { keysInRange, type Range } from './ranges.js';
 
 const defaultPageLength = 20;
 
-/** How BullMQ wants each kind of link. */
+/** For each kind of link: the name of its cursor in BullMQ's result, and the function that formats the children. */
 const forms = {
   processed: { cursor: 'nextProcessedCursor', of: resultsOf },
   unprocessed: { cursor: 'nextUnprocessedCursor', of: (all: Child[]) => all.map(keyOf) },
@@ -29,7 +29,7 @@ export async function countChildren(access: QueueAccess, id: string, link: Link)
   return prefix === null ? 0 : access.count(prefix);
 }
 
-/** Without options, all links. A cursor is a position, and the cursor after the last page is 0. */
+/** Returns a page of each kind of link that the options name, or all links without options. The cursor after the last page is 0. */
 export async function dependenciesOf(access: QueueAccess, id: string, options: DependenciesOpts) {
   const isPaged = Object.values(options).some(Boolean);
   const fields = (Object.keys(forms) as (keyof typeof forms)[]).map(async (link) => {

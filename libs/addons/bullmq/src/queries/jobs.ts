@@ -8,7 +8,7 @@ import { refusals } from '../rules/refusals.js';
 import { type Batches, batchesKey, finishBatches } from '../tasks/batches.js';
 import { boundsOf, keysInRange, type Range } from './ranges.js';
 
-/** undefined if the job was removed before its data was read. */
+/** Returns the job in BullMQ's form, with its data. Returns undefined if the job was removed before its data was read. */
 export async function withData(
   access: QueueAccess,
   job: JobRecord | undefined,
@@ -31,7 +31,7 @@ export async function outcomeOf(access: QueueAccess, id: string): Promise<[numbe
   return job.state === 'failed' ? [2, job.failedReason ?? ''] : [0, ''];
 }
 
-/** The counts at one moment. They include all jobs of the batches that were committed before the call. */
+/** Returns the counts as they were at one moment. They include all jobs of the batches that were committed before the call. */
 export async function countsOf(access: QueueAccess, types: readonly string[]): Promise<number[]> {
   const keys = [...states.map((state) => access.keys.key('counts', state)), batchesKey];
   let { values } = await access.readTogether(keys);
@@ -61,7 +61,7 @@ export async function idsOf(access: QueueAccess, type: string, range: Range, isA
   if (state === undefined) return [];
   const tickets = await keysInRange(access, access.keys.tickets(state), range, isAscending);
   const ids = tickets.map((ticket) => access.keys.idIn(ticket));
-  // BullMQ turns these two lists round itself.
+  // BullMQ reverses these two lists itself, so they are passed in the opposite order.
   return isAscending && (state === 'waiting' || state === 'active') ? ids.reverse() : ids;
 }
 

@@ -6,14 +6,14 @@ export interface Range {
   readonly end: number;
 }
 
-/** The arguments for `slice`. */
+/** Converts a range to the arguments of `slice`, for a list of this length. */
 export function boundsOf({ start, end }: Range, length: number): [from: number, to: number] {
   const [first, last] = [Math.trunc(start), Math.trunc(end)];
   const from = Math.max(first < 0 ? length + first : first, 0);
   return [from, Math.max(Math.min((last < 0 ? length + last : last) + 1, length), from)];
 }
 
-/** A page near either end of a long folder costs no more than one of a short folder. */
+/** Lists the keys at these positions. It starts from the nearer end of the folder, so the last page is as cheap as the first. */
 export async function keysInRange(
   access: QueueAccess,
   prefix: string,

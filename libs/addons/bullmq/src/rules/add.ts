@@ -8,7 +8,7 @@ import { Refusal, refusals } from './refusals.js';
 export interface Addition {
   readonly queue: string;
   readonly job: NewJob;
-  /** The id comes from the queue's counter. */
+  /** True if the id comes from the queue's counter, and was not chosen by the application. */
   isNumbered?: boolean;
   readonly waitsForChildren?: boolean | undefined;
   /** The first of several children puts a hold with this name on the parent, and the last child ends that hold. */
@@ -59,7 +59,7 @@ export function add(queue: QueueDraft, addition: Omit<Addition, 'queue'>): strin
   return given.id;
 }
 
-/** No job may have that id. */
+/** Stores a new job in its first state. The caller must have checked that no job has its id. */
 export function store(queue: QueueDraft, given: NewJob, waitsForChildren = false): void {
   const job = queue.newRecord(given);
   queue.emit('added', { jobId: job.id, name: job.name });

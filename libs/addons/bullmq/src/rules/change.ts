@@ -42,7 +42,7 @@ export function changeData(queue: QueueDraft, id: string, data: string): void {
   queue.save(job);
 }
 
-/** @param progress as JSON */
+/** @param progress the new progress, as JSON */
 export function changeProgress(queue: QueueDraft, id: string, progress: string): void {
   const job = queue.existingJob(id, 'updateProgress');
   job.progress = JSON.parse(progress) as JobProgress;
@@ -50,7 +50,7 @@ export function changeProgress(queue: QueueDraft, id: string, progress: string):
   queue.emit('progress', { jobId: id, data: progress });
 }
 
-/** For `Job.retry`. */
+/** Lets one finished job run again, for `Job.retry`. */
 export function retry(
   queue: QueueDraft,
   id: string,

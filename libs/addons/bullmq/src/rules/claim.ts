@@ -6,7 +6,7 @@ import { lock } from './locks.js';
 import type { QueueDraft } from './queue-draft.js';
 
 export const defaultLockMs = 30_000;
-/** These keep a claim within one transaction, also together with the end of the former job. */
+/** These two limits keep a claim within one transaction, also if the same step finishes the previous job. */
 export const maxPromotedInClaim = 8;
 const maxOutdatedTickets = 24;
 

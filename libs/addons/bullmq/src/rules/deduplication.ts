@@ -52,7 +52,7 @@ export function deduplicate(queue: QueueDraft, job: NewJob): string | null {
   return holder.jobId;
 }
 
-/** For a job that has finished. Returns the job that has waited for that. */
+/** Frees the deduplication id of a finished job. Returns the job that `keepLastIfActive` has held back, if there is one. */
 export function endDeduplication(queue: QueueDraft, job: JobRecord): NewJob | undefined {
   const id = job.opts.deduplication?.id;
   if (id === undefined) return undefined;

@@ -3,7 +3,7 @@ import type { QueueDraft } from './queue-draft.js';
 
 const maxReasonLength = 16_000;
 const maxTracesLength = 32_000;
-/** This fits the spare bytes of a record. */
+/** When room is short, a reason is cut to this length, which fits into the padding of a job's record. */
 const shortReasonLength = 80;
 
 export interface Failure {

@@ -19,7 +19,7 @@ export interface FinishOptions {
   readonly metrics: MetricsOptions | undefined;
 }
 
-/** @param result as JSON */
+/** @param result the processor's return value, as JSON */
 export function complete(queue: QueueDraft, options: FinishOptions, result: string): void {
   const { id, token } = options;
   const job = queue.existingJob(id, call);

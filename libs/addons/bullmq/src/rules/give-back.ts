@@ -39,7 +39,7 @@ export function retryLater(
   queue.delayUntil(job, from + Math.max(delay, 0));
 }
 
-/** The job is the next to start, and has used no attempt. */
+/** Returns an active job to the front of the queue, without counting an attempt. */
 export function putBack(queue: QueueDraft, { id, token }: ClaimedJob): void {
   backToReady(queue, ownJob(queue, id, 'moveJobFromActiveToWait', token), true);
 }

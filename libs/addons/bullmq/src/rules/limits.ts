@@ -9,9 +9,9 @@ interface Period {
   readonly until: number;
 }
 
-/** What Redis reports as the TTL of a missing key. */
+/** BullMQ expects this value when no period is running, because Redis reports it as the TTL of a missing key. */
 const noPeriod = -2;
-/** How long the key outlives its period. Within this time, its expiry causes no conflict. */
+/** The key lives this much longer than its period, so that its expiry causes no conflict in a busy queue. */
 const ttlMarginMs = 60_000;
 
 /** The queue's own limit replaces that of a worker. */
@@ -19,7 +19,7 @@ export function rateLimitOf(meta: Meta, own?: RateLimiterOptions): RateLimiterOp
   return meta.max === undefined ? own : { max: Number(meta.max), duration: Number(meta.duration) };
 }
 
-/** How long no job may start. Without `max`, the time that the present period has left. */
+/** Returns how long the rate limit still blocks new jobs. Without `max`, returns the time that the present period has left. */
 export function limitedMs(queue: QueueDraft, max?: number): number {
   const period = periodOf(queue);
   if (period === null) return max === undefined ? noPeriod : 0;

@@ -30,7 +30,7 @@ export function checkLock(job: JobRecord, call: string, token = anyToken): void 
   if (job.state !== 'active') throw refusals.otherState(job.id, 'active', call);
 }
 
-/** The active job, if the token holds its lock. */
+/** Returns the active job. Throws if the token does not hold its lock. */
 export function ownJob(queue: QueueDraft, id: string, call: string, token?: string): JobRecord {
   const job = queue.existingJob(id, call);
   checkLock(job, call, token);

@@ -1,6 +1,6 @@
 import type { QueueDraft } from './queue-draft.js';
 
-/** Sets fields of a queue, and removes those that are undefined. Returns by how many the fields have grown or shrunk. */
+/** Sets fields of a queue, and removes those that are undefined. Returns the difference in the number of fields. */
 export function changeMeta(
   queue: QueueDraft,
   changes: Record<string, string | number | undefined>,

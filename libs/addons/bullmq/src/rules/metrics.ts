@@ -2,13 +2,13 @@ import type { FinishedStatus } from 'bullmq';
 import type { QueueDraft } from './queue-draft.js';
 
 const minuteMs = 60_000;
-/** About ten weeks. More might not fit one key. */
+/** With one point a minute, this is about ten weeks. More points might not fit into one key. */
 const maxStoredPoints = 100_000;
 
-/** The time and the total at which the present minute began to count. */
+/** When the first job of the present minute finished, and how many jobs had finished before it. */
 type Mark = readonly [time: number, total: number];
 
-/** Reads the total only once a minute, so workers seldom conflict. */
+/** Counts a finished job in the metrics. It reads the total only once a minute, so workers seldom conflict. */
 export function countFinished(queue: QueueDraft, state: FinishedStatus, maxPoints: number): void {
   const { draft, now } = queue;
   const keys = keysOf(queue, state);

@@ -10,7 +10,7 @@ export class Parent {
     readonly job: JobRecord,
   ) {}
 
-  /** null if the child has no parent, or the parent was removed. */
+  /** Returns the parent of a job. Returns null if the job has no parent, or if the parent was removed. */
   static of(queueOfChild: QueueDraft, { parent }: Pick<NewJob, 'parent'>): Parent | null {
     if (parent === undefined) return null;
     const queue = queueOfChild.queue(parent.queueKey);
@@ -77,7 +77,7 @@ export class Parent {
     this.#makeReady();
   }
 
-  /** Without a priority, the job goes before the waiting jobs. */
+  /** Lets the parent wait for a worker. Without a priority, it goes to the front of the queue. */
   #makeReady(priority = this.job.priority): void {
     this.queue.makeReady(this.job, !priority, priority);
     this.queue.emit('waiting', { jobId: this.job.id, prev: 'waiting-children' });

@@ -4,7 +4,7 @@ import { Layout, nextOrder, sortable, trash } from '../layout.js';
 import type { Draft } from '../steps/draft.js';
 import { refusals } from './refusals.js';
 
-/** Each step of a job writes its record, so longer data has its own key. */
+/** Longer data gets its own key, because each change of a job rewrites the job's record. */
 export const maxDataInRecord = 1024;
 export const priorityDigits = 7;
 
@@ -18,7 +18,7 @@ export class QueueDraft {
     readonly now = Date.now(),
   ) {}
 
-  /** Another queue in the same step. */
+  /** Returns the draft of another queue, whose changes are part of the same transaction. */
   queue(name: string): QueueDraft {
     return name === this.keys.name ? this : new QueueDraft(this.draft, new Layout(name), this.now);
   }
@@ -31,7 +31,7 @@ export class QueueDraft {
     return Number(this.draft.get(this.keys.key('counts', state)));
   }
 
-  /** A copy of the record. Changes take effect with `save` or a move. */
+  /** Returns a copy of the job's record. Changes to the copy are stored by `save`, or by a change of its state. */
   job(id: string, guess?: 'probably missing'): JobRecord | null {
     return this.draft.getJson(this.keys.key('jobs', id), guess) as JobRecord | null;
   }
@@ -44,7 +44,7 @@ export class QueueDraft {
     return job;
   }
 
-  /** null if the job has moved on since the ticket was listed. The ticket is then removed, also from the workers' lists. */
+  /** Returns the job of a ticket. If the ticket is outdated, returns null and removes the ticket, also from the workers' lists. */
   jobWith(ticket: string): JobRecord | null {
     const job = this.job(this.keys.idIn(ticket));
     if (job && this.keys.ticket(job) === ticket) return job;
@@ -52,7 +52,7 @@ export class QueueDraft {
     return null;
   }
 
-  /** The record is stored by its first move. */
+  /** Makes the record of a new job. It is stored when `makeReady`, `delayUntil` or `move` gives the job its first state. */
   newRecord(given: NewJob): JobRecord {
     const { delay, priority } = given.opts;
     const job: JobRecord = { ...given, state: 'waiting', place: '' };
@@ -92,7 +92,7 @@ export class QueueDraft {
     this.#place(job, state, `${sortable(time)}-${nextOrder()}`);
   }
 
-  /** Removes what belongs to the job alone. */
+  /** Removes the job's record, ticket and data, and puts its folder into the trash. Its parent and deduplication id are not changed. */
   erase(job: JobRecord): void {
     const { draft, keys } = this;
     this.#removeTicket(job);

@@ -4,7 +4,7 @@ import { asChild, Parent } from './parent.js';
 import type { QueueDraft } from './queue-draft.js';
 import { refusals } from './refusals.js';
 
-/** How many ancestors one step removes with a job. The next keeps waiting, until it is removed itself. */
+/** One step removes at most this many ancestors with a job. A higher ancestor keeps waiting, until it is removed itself. */
 const maxAncestors = 10;
 
 /** Removes a job that is no longer kept. Its parent stops waiting for it. */
@@ -13,14 +13,14 @@ export function discard(queue: QueueDraft, job: JobRecord): void {
   leaveParent(queue, job)?.releaseAfterRemoval();
 }
 
-/** For `Job.remove`. */
+/** Removes a job for `Job.remove`, and emits the event `removed`. */
 export function remove(queue: QueueDraft, job: JobRecord): void {
   freeDeduplicationId(queue, job);
   discard(queue, job);
   queue.emit('removed', { jobId: job.id, prev: job.state === 'waiting' ? 'wait' : job.state });
 }
 
-/** For `clean`, `drain` and `obliterate`. A parent in the same queue is removed with its last pending child. */
+/** Removes a job for `clean`, `drain` or `obliterate`. A parent in the same queue is removed with its last pending child. */
 export function purge(queue: QueueDraft, job: JobRecord, ancestors = 0): void {
   freeDeduplicationId(queue, job);
   queue.erase(job);
@@ -45,7 +45,7 @@ export function separateFromParent(queue: QueueDraft, id: string, parentKey?: st
   return true;
 }
 
-/** Returns the parent if it waited for the job. */
+/** Removes the job's link from its parent. Returns the parent if it was waiting for the job. */
 function leaveParent(queue: QueueDraft, job: JobRecord): Parent | null {
   const parent = Parent.of(queue, job);
   return parent?.unlink('unprocessed', asChild(queue, job)) ? parent : null;

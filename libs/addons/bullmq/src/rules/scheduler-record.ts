@@ -7,12 +7,12 @@ import type { QueueDraft } from './queue-draft.js';
 export interface Scheduler {
   readonly id: string;
   readonly repeat: RepeatableOptions;
-  /** The template of its jobs. */
+  /** Each job of the scheduler gets this data and these options. */
   readonly data: string;
   readonly opts: JobsOptions;
-  /** When its latest job is due. */
+  /** The time at which the scheduler's latest job is due. */
   readonly next: number;
-  /** Ends the id of its latest job, if a job that was promoted has the same time. */
+  /** Is appended to the id of the latest job, if a promoted job already has the id for the same time. */
   readonly suffix?: string | undefined;
   readonly iterations: number;
 }
@@ -26,7 +26,7 @@ export function latestJobId({ id, next, suffix = '' }: Scheduler): string {
   return `repeat:${id}:${next}${suffix}`;
 }
 
-/** The start of such a job adds the next job, so its removal would end the scheduler. */
+/** A scheduler's latest job adds the next job when it starts. So removing that job would end the scheduler. */
 export function isLatestOfScheduler(queue: QueueDraft, job: JobRecord): boolean {
   const scheduler = schedulerOf(queue, job.repeatJobKey);
   return scheduler !== null && latestJobId(scheduler) === job.id;

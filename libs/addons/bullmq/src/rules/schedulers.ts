@@ -14,7 +14,7 @@ import {
 
 // BullMQ computes the times of a cron pattern, and passes them in. The times of `every` are computed here.
 
-/** How many times of `every` are passed over because they have a job already. */
+/** With `every`, an upsert skips at most this many intervals that have a job already. */
 const maxSkippedTimes = 32;
 
 /** Replaces the scheduler, and its job if that has not started. Returns the id and the delay of the new job. */
@@ -102,13 +102,13 @@ function firstTime({ now }: QueueDraft, repeat: RepeatableOptions): number {
   return repeat.offset ? timeAtOffset(now, repeat) : now;
 }
 
-/** Times that have passed are skipped. */
+/** Returns the time of the next job of an `every` scheduler. Times in the past are skipped. */
 function timeAfter({ now }: QueueDraft, { next, repeat }: Scheduler): number {
   const time = next + Number(repeat.every);
   return time >= now ? time : timeAtOffset(now, repeat);
 }
 
-/** The offset counts from the start of the present period, or else from that of the next period. */
+/** Returns the first time after now that lies `offset` after the start of an interval. */
 function timeAtOffset(now: number, { every, offset }: RepeatableOptions): number {
   const time = now - (now % Number(every)) + (offset ?? 0);
   return time > now ? time : time + Number(every);

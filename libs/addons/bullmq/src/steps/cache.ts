@@ -5,7 +5,7 @@ export type Known = { readonly value: string; readonly index: number } | null;
 
 const maxRecentCharacters = 4 * 1024 * 1024;
 
-/** What this process has last seen of some keys. It may be old, so a transaction checks all that its steps have read here. */
+/** The values of keys as this process has last seen them. They may be outdated, so each read becomes a condition of the transaction. */
 export class Cache {
   #recent = new Map<string, Known>();
   #older = new Map<string, Known>();
@@ -13,7 +13,7 @@ export class Cache {
 
   constructor(private readonly db: Client) {}
 
-  /** undefined if nothing is known. */
+  /** Returns undefined if the key is not cached, and null if it is known to be missing. */
   get(key: string): Known | undefined {
     const recent = this.#recent.get(key);
     if (recent !== undefined) return recent;

@@ -7,7 +7,7 @@ import type { Reserve } from './reserve.js';
 import type { Store } from './store.js';
 import { writesOfEvents } from './streams.js';
 
-/** An outage stops this time. A worker that is cut off for longer has lost its jobs anyway. */
+/** The TTL does not run while the cluster has no leader. A worker that is cut off for longer has lost its jobs anyway. */
 const receiptLifetime = { ttlMs: 10 * 60_000 };
 
 /**
@@ -20,12 +20,12 @@ const receiptLifetime = { ttlMs: 10 * 60_000 };
 export type Purpose = 'addition' | 'batch' | 'work' | 'other';
 
 /**
- * Sends one transaction at a time. Each transaction replaces a receipt, so its outcome can be found out after an outage of
- * any length.
+ * Sends one transaction at a time. Each transaction writes a new value to a key called the receipt. So the receipt shows
+ * whether a transaction was applied, even after a long outage.
  */
 export class Committer {
   readonly #receipt = `${root}receipts/${uniqueName()}`;
-  /** The receipt of a transaction with an unknown outcome. */
+  /** The receipt's value in the transaction that is in doubt, which means that its outcome is unknown. */
   #doubted: string | null = null;
 
   constructor(private readonly store: Store) {}
@@ -56,7 +56,7 @@ export class Committer {
       if (isWrite && isUnknown) this.#doubted = receipt;
       const reserve = isStoreFull(error) && this.store.reserves.forRefusal(error.prefix);
       if (!reserve || reserves.includes(reserve) || !mayUse(reserve, purpose)) throw error;
-      // A new reserve must first learn its size.
+      // A new reserve does not know its size until its first refill.
       if (reserve.needsRefill) await reserve.refill(options);
       reserve.use();
       return false;
@@ -66,12 +66,12 @@ export class Committer {
     return result.succeeded;
   }
 
-  /** For a transaction whose callers were told that its outcome is unknown. The next transaction has a condition on the receipt. */
+  /** Call this when the callers were told that the outcome is unknown. It is safe, because each transaction has a condition on the receipt. */
   forgetDoubt(): void {
     this.#doubted = null;
   }
 
-  /** Whether the doubted transaction was applied. If not, a new receipt makes sure that a late copy fails. */
+  /** Returns whether the transaction in doubt was applied. If not, this replaces the receipt, so that a late copy of that transaction fails. */
   async resolveDoubt(options: CallOptions): Promise<boolean> {
     const key = this.#receipt;
     const check = {
@@ -79,7 +79,7 @@ export class Committer {
       else: [{ type: 'set', key, value: uniqueName(), ...receiptLifetime } as const],
     };
     const { succeeded } = await this.store.db.txn(check, options).catch((error: unknown) => {
-      // Only the first receipt needs room.
+      // Only a new receipt key needs room. So this refusal shows that the transaction has not written the key.
       if (isStoreFull(error)) return { succeeded: false };
       throw error;
     });
@@ -99,7 +99,7 @@ function mayUse({ prefix }: Reserve, purpose: Purpose): boolean {
   return purpose === 'batch' ? prefix === '' : purpose !== 'addition';
 }
 
-/** Events are not kept where a reserve is in use. */
+/** Returns all writes of the transaction. Events are not stored under a prefix whose reserve is in use. */
 function writesOf(draft: Draft, reservesInUse: readonly Reserve[]): Write[] {
   const writes = [...draft.writes.values()].filter((one) => !('by' in one) || one.by !== 0);
   for (const [stream, events] of draft.events) {

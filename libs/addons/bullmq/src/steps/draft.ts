@@ -8,31 +8,31 @@ export type Write = { readonly key: string } & (
   | { readonly type: 'increment'; readonly by: number }
 );
 
-/** The receipt, the shared reserve and the reserve of a queue need the rest. */
+/** Three operations of a transaction are kept free for the receipt and for two reserves. */
 const maxParts = maxTxnOperations - 3;
 const writesForEachStream = 3;
-/** With the names of its fields, a transaction with this many characters usually fits a channel. */
+/** Steps share a transaction up to this size, which usually fits one message on the client's WebSocket. */
 const maxSharedCharacters = 40 * 1024;
-/** A short value is compared itself, so that writing the same value again is no conflict. */
+/** Up to this length, a condition compares the value instead of the index. Rewriting the same value then causes no conflict. */
 const maxComparedLength = 64;
 
 /**
  * The reads and writes of a step, or of all steps of a transaction. Reads come from the cache, and become conditions. A key that is not
- * in the cache reads as missing: the lane then loads the key, and runs the step again. So a step must change nothing but its draft.
+ * in the cache reads as missing: the TransactionQueue then loads the key, and runs the step again. So a step must change nothing but its draft.
  */
 export class Draft {
   readonly conditions = new Map<string, Condition>();
   readonly writes = new Map<string, Write>();
   /** The new events of each stream, as JSON. */
   readonly events = new Map<string, string[]>();
-  /** Keys that must be loaded, and other work that must be done, before the steps can decide. */
+  /** The keys to load and the listings to make before the steps run again. */
   readonly unknownKeys: Set<string>;
   readonly preparations: Set<(options: CallOptions) => Promise<void>>;
   #characters = 0;
 
   /**
-   * @param isShortOfRoom tells whether a step should leave out what only helps to debug, under a prefix
-   * @param earlier the earlier steps of the same transaction
+   * @param isShortOfRoom whether a prefix has so little room that steps should store no stack traces there
+   * @param earlier the combined draft of the earlier steps of the same transaction
    */
   constructor(
     private readonly cache: Cache,
@@ -43,12 +43,12 @@ export class Draft {
     this.preparations = earlier?.preparations ?? new Set();
   }
 
-  /** About the size of the keys, values and events that are written. */
+  /** The approximate size of the keys, values and events that are written. */
   get characters(): number {
     return this.#characters;
   }
 
-  /** @param guess saves the read of a key that is not in the cache. A wrong guess is a conflict. */
+  /** @param guess assumes that an uncached key is missing, which saves a read. If the key exists, the transaction conflicts and is repeated. */
   get(key: string, guess?: 'probably missing'): string | null {
     const write = this.writeOf(key);
     if (write?.type === 'set') return write.value;
@@ -63,7 +63,7 @@ export class Draft {
     return JSON.parse(this.get(key, guess) ?? 'null');
   }
 
-  /** While the answer is true, other changes of the number are no conflict. */
+  /** Compares a counter. Unlike `get`, this causes no conflict when the counter changes, as long as it stays at or above `least`. */
   isAtLeast(key: string, least: number): boolean {
     const write = this.writeOf(key) ?? { type: 'increment', by: 0 };
     const known = this.cache.get(key);
@@ -77,7 +77,7 @@ export class Draft {
     return true;
   }
 
-  /** Has the key loaded, without a condition. Returns whether it is known already. */
+  /** Asks for the key to be loaded, but adds no condition. Returns whether the key is known already. */
   preload(key: string): boolean {
     const isKnown = this.cache.get(key) !== undefined || this.writeOf(key)?.type === 'set';
     if (!isKnown) this.unknownKeys.add(key);
@@ -97,7 +97,7 @@ export class Draft {
     this.#write({ type: 'remove', key });
   }
 
-  /** Does not read the number, so it is never a conflict. */
+  /** Changes a counter without reading it, so this never causes a conflict. */
   increment(key: string, by: number): void {
     const write = this.writeOf(key) ?? { type: 'increment', by: 0 };
     if (write.type === 'increment') this.#write({ type: 'increment', key, by: write.by + by });
@@ -115,7 +115,7 @@ export class Draft {
     return this.writes.get(key) ?? this.earlier?.writes.get(key);
   }
 
-  /** The keys with a prefix that the transaction sets so far. */
+  /** Returns the keys with this prefix that this step and the earlier steps of the transaction set. */
   keysSet(prefix: string): string[] {
     const keys = this.earlier?.keysSet(prefix).filter((key) => !this.writes.has(key)) ?? [];
     for (const { type, key } of this.writes.values()) {
@@ -128,7 +128,7 @@ export class Draft {
     return new Draft(this.cache, this.isShortOfRoom, this);
   }
 
-  /** For a step that has thrown. Its conditions stay, because its error must not come from old values. */
+  /** Call this when a step has thrown. Its conditions stay, so that the caller never gets an error that outdated values have caused. */
   dropChanges(): void {
     this.writes.clear();
     this.events.clear();

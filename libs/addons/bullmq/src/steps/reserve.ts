@@ -101,7 +101,7 @@ export class Reserve {
     transaction.then.push({ type: 'set', key, value: ' '.repeat(left) });
   }
 
-  /** Returns 0 if the limit was removed. */
+  /** Returns the size that the reserve of this limited prefix should have, or 0 if the limit was removed. */
   async #sizeForLimit(options: CallOptions): Promise<number> {
     const { ofQueues } = await readLimits(this.db, options);
     const limit = ofQueues.find(({ prefix }) => prefix === this.prefix);

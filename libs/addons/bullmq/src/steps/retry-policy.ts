@@ -1,12 +1,12 @@
 import type { CallOptions, QuorateError } from '@quorate/client';
 import { hasCode, isTemporary, retry } from '@quorate/client/internals';
 
-/** How long a caller waits for the cluster. */
+/** Says how long a caller keeps retrying while the cluster is unavailable. */
 export interface RetryPolicy {
   /** Infinity for a worker, which waits through an outage of any length. */
   readonly timeoutMs: number;
   readonly signal?: AbortSignal;
-  /** Gets each failure after which the caller still waits. */
+  /** Is called with each error that is followed by a retry. */
   readonly onRetry?: (error: unknown) => void;
 }
 
@@ -18,7 +18,7 @@ export function isStoreFull(error: unknown): error is QuorateError & { code: 'qu
   return hasCode(error, 'quota-exceeded');
 }
 
-/** A lack of room is not repeated here, because it depends on the step, and other steps may fit. */
+/** Whether a retry may help. A lack of room is not retried, because the refused step would block other steps that fit. */
 export function mayRepeat(error: unknown): boolean {
   return isTemporary(error) && !isStoreFull(error);
 }

@@ -3,11 +3,11 @@ import { Cache } from './cache.js';
 import type { Write } from './draft.js';
 import { Reserves } from './reserves.js';
 
-/** What all lanes on one client share. */
+/** The client, cache and reserves that all transaction queues of one client share. */
 export class Store {
   readonly cache: Cache;
   readonly reserves: Reserves;
-  /** They hear of a commit before its steps resolve, which a watch does not promise. */
+  /** Observers get the writes of each commit before its steps resolve. A watch may report them later. */
   readonly observers = new Set<(writes: readonly Write[]) => void>();
 
   constructor(readonly db: Client) {

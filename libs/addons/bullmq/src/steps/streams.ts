@@ -4,7 +4,7 @@ import type { Write } from './draft.js';
 // A stream has one key for the events of each transaction. Their order is that of the keys' indexes, so writers need no shared
 // sequence number. Each transaction also writes the stream's weight, so no two keys of a stream have the same index.
 
-/** An event weighs 1. Large events weigh more, so that a limit on the weight also limits the bytes. */
+/** An event has the weight 1. A larger event counts once for each such length, so a limit on the weight also limits the bytes. */
 const charactersOfOneEvent = 512;
 
 export function weightKeyOf(stream: string): string {
@@ -19,7 +19,7 @@ export function weightIn(key: string): number {
   return Number(key.slice(key.lastIndexOf('-') + 1));
 }
 
-/** @param isKept with false, the events take no room, and reach only those who watch */
+/** @param isKept if false, the same transaction removes the events again. They then take no room, and reach only running listeners. */
 export function writesOfEvents(stream: string, events: string[], isKept: boolean): Write[] {
   const value = `[${events.join()}]`;
   const weight = Math.max(events.length, Math.floor(value.length / charactersOfOneEvent));

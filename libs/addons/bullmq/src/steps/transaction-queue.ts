@@ -8,9 +8,9 @@ import type { Store } from './store.js';
 
 const maxSteps = 250_000;
 const maxConflictPauseMs = 50;
-/** A step may name a new key in each run, such as one with the time. The conditions then check that the unknown keys are missing. */
+/** Limits the rounds of loading, because a step may read a new key in each run. The transaction then checks that the unloaded keys are missing. */
 const maxLoads = 8;
-// Fake timers replace the function later.
+// Keeps the real function, because an application's tests may install fake timers later.
 const nextTurn = setImmediate;
 
 /** @param conflicts how many transactions with this step have failed */
@@ -22,7 +22,7 @@ interface Step {
   readonly retryPolicy: RetryPolicy;
   readonly deadline: Deadline;
   readonly end: (outcome: Outcome) => void;
-  /** Of the last decision. The caller gets it after the commit. */
+  /** The result or error of the step's latest run. The caller gets it after the commit. */
   outcome: Outcome;
   conflicts: number;
   isAlone: boolean;
@@ -41,18 +41,18 @@ export class TransactionQueue {
   /** The first waiting steps, which are in the present transaction. */
   #group: Step[] = [];
   #isRunning = false;
-  /** Whether other steps than the first had a part in the last attempt, also only with their reads. */
+  /** Whether the last attempt involved more than one step. A step that only caused reads counts too. */
   #isShared = false;
-  /** The error of the doubted transaction, if a repetition would fail too. A proxy may refuse a request whose earlier copy has arrived. */
+  /** The error of the transaction in doubt, if a retry would fail too. A proxy may refuse a request whose earlier copy has arrived. */
   #doubtedRefusal: QuorateError | undefined;
-  /** The client's time limit, which each commit starts again. */
+  /** The client's time limit, counted from the last commit. No step times out before it ends. */
   #sinceCommit: Deadline | undefined;
 
   constructor(private readonly store: Store) {
     this.#committer = new Committer(store);
   }
 
-  /** The time limit counts only while the lane commits nothing, so a long line of steps fails none. */
+  /** Each commit extends the time limit, so no step times out while the line of steps moves. */
   async run<T>(decide: Decide<T>, purpose: Purpose, retryPolicy: RetryPolicy): Promise<T> {
     const { signal } = retryPolicy;
     signal?.throwIfAborted();
@@ -88,7 +88,7 @@ export class TransactionQueue {
   async #runAll(): Promise<void> {
     this.#isRunning = true;
     for (;;) {
-      // The callers of the last transaction get the time to make their next calls.
+      // Wait one turn of the event loop, so that the callers of the last transaction can add their next steps.
       await nextTurn();
       const start = this.#waiting.findIndex(({ hasEnded }) => !hasEnded);
       this.#waiting.splice(0, start === -1 ? Infinity : start);
@@ -123,7 +123,7 @@ export class TransactionQueue {
     }
   }
 
-  /** Makes a group of as many steps as fit. */
+  /** Runs as many waiting steps as fit one transaction, and returns their combined draft. */
   #decide(first: Step): Draft {
     const all = new Draft(this.store.cache, this.store.reserves.isLowFor);
     this.#group = [];
@@ -172,7 +172,7 @@ export class TransactionQueue {
     else this.#group[0]?.end({ error });
   }
 
-  /** Returns whether the doubted group was committed. If the cluster refuses to tell, only that group fails. */
+  /** Finds out whether the transaction in doubt was committed. If the cluster refuses that check, only the transaction's steps fail. */
   async #resolveDoubt(options: CallOptions): Promise<boolean> {
     const refusal = this.#doubtedRefusal;
     let isCommitted = false;
@@ -188,7 +188,7 @@ export class TransactionQueue {
     return isCommitted;
   }
 
-  /** The error may come from a call that did not carry this step, so it gets the step's own outcome. */
+  /** The error may come from a call that did not carry this step. So its `outcome` is replaced by what is true for this step. */
   #fail(step: Step, cause: unknown): void {
     if (!(cause instanceof QuorateError)) return step.end({ error: cause });
     const isInDoubt = this.#committer.isInDoubt && this.#group.includes(step);

@@ -1,6 +1,6 @@
-/** Work that no caller depends on. Requests that come during a run share the next run, which also makes up for a failed run. */
+/** Runs work in the background, one run at a time, and ignores its errors. All requests that arrive during a run share the next run. */
 export class BackgroundTask {
-  /** Never rejects. */
+  /** Resolves when the requested runs have ended. It never rejects. */
   done: Promise<unknown> = Promise.resolve();
   #isRequested = false;
 

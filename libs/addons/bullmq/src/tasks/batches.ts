@@ -20,14 +20,14 @@ import { bytesOfJobs, partsOf, storedForm, type StoredPart } from './parts.js';
 export const batchesKey = `${root}batches`;
 const producerLifetime = { ttlMs: 60_000 };
 const resultLifetime = { ttlMs: 10 * 60_000 };
-/** A job that exists already can make a step much larger than its part. The rest of the part then gets another step. */
+/** A step can be much larger than its part, because it rewrites jobs that exist already. Above this size, another step adds the rest. */
 const maxCharactersOfStep = 256 * 1024;
 
 interface Batch {
   readonly queues: readonly string[];
-  /** 0 or 1, so that the commit needs no room. */
+  /** This is 0 or 1. The value keeps its length, so the commit also works in a full store. */
   readonly committed: number;
-  /** About the room that its jobs need. It is missing if the folders of its queues have no limit. */
+  /** The estimated size of the batch's jobs. It is missing if the folders of their queues have no limit. */
   readonly bytes?: number | undefined;
 }
 
@@ -86,7 +86,7 @@ async function finishBatch(access: QueueAccess, name: string): Promise<void> {
   await access.run(({ draft }) => setBatch(draft, name, undefined));
 }
 
-/** Finishes or removes what dead producers have left. */
+/** Finishes the committed batches of dead producers, and removes their uncommitted batches. */
 export async function recoverBatches(access: QueueAccess): Promise<void> {
   const batches = (await access.read<Batches>(batchesKey)) ?? {};
   await finishBatches(access, batches);
@@ -142,7 +142,7 @@ async function storeAndCommit(access: QueueAccess, name: string, parts: Addition
   }
 }
 
-/** Parts are stored outside the queues' folders, where a limit on these folders cannot refuse them. So this refuses in its place. */
+/** Throws if the jobs would exceed a limit on their queues. The store cannot refuse them in time, because parts lie outside the queues' folders. */
 function checkRoom(draft: Draft, limit: QueueLimit, bytes: number, clientPrefix: string): void {
   const promisedBytes = Object.values(batchesIn(draft))
     .filter(({ queues }) => queues.some((queue) => isUnder(limit.prefix, queue)))
@@ -158,7 +158,7 @@ function isUnder(prefix: string, queue: string): boolean {
   return new Layout(queue).root.startsWith(prefix);
 }
 
-/** null if another process has added the part. */
+/** Replaces a stored part by its jobs, and returns their results. Returns null if another process has done that. */
 async function addPart(access: QueueAccess, name: string, number: string, keepsResults: boolean) {
   const key = keyOf(name, `parts/${number}`);
   const addSome = (queue: QueueDraft) => {

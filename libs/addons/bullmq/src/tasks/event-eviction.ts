@@ -11,7 +11,7 @@ import { freeEvents } from './trim-events.js';
 
 /** Other users of the store also take room, so a process checks this often, even if it writes nothing. */
 const checkMs = 5000;
-/** It also checks each time that it has written this share of the smallest room. */
+/** A process also checks whenever it has written this share of the quota, or of the smallest limit. */
 const shareBetweenChecks = 1 / 64;
 const minBytesBetweenChecks = 16 * 1024;
 /** A listing of the events is expensive. It is repeated after this time, or when the use has changed by this share of `keepBytes`. */
@@ -54,7 +54,7 @@ export class EventEviction {
     void this.#checkRegularly(this.#running.signal);
   }
 
-  /** Evicts all that has to give way at present. Never rejects. */
+  /** Checks the room now, and removes the events that have to give way. Never rejects. */
   async evictNow(): Promise<void> {
     this.#listings.clear();
     await this.#check.request();

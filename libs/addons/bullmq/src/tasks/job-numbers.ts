@@ -3,7 +3,7 @@ import type { QueueAccess } from '../queue-access.js';
 import { withOutcome } from '../steps/transaction-queue.js';
 
 const maxSpare = 1000;
-/** A process that needs numbers again within this time takes more spare numbers. */
+/** If a process needs numbers again within this time, it takes a larger block. */
 const busyMs = 200;
 
 interface Request {
@@ -22,7 +22,7 @@ export class JobNumbers {
 
   constructor(private readonly access: QueueAccess) {}
 
-  /** Returns the first of these numbers. Calls resolve in their order, also those that need no number. */
+  /** Takes `count` consecutive numbers, and returns the first. Calls resolve in order, also with a count of 0, so jobs keep their order. */
   take(count: number): Promise<number> {
     return new Promise((resolve, reject) => {
       if (this.#requests.push({ count, resolve, reject }) === 1) void this.#serve();

@@ -5,16 +5,16 @@ import { maxDataInRecord } from '../rules/queue-draft.js';
 
 const maxWrites = 118;
 const maxCharacters = 128 * 1024;
-/** Events and counts. */
+/** Each queue in a part needs this many writes for its events and counts. */
 const writesForQueue = 7;
-/** Its record, tickets, hold and number of pending children. */
+/** Each parent in a part needs this many writes for its record, tickets, hold and number of pending children. */
 const writesForParent = 5;
 
 /** About the size of the events `added` and `waiting`. */
 const bytesOfEvents = 128;
 
 export interface StoredPart {
-  /** Of the additions that an earlier step has taken from the part. */
+  /** The results of the additions that earlier steps have already taken from this part. */
   readonly results: Added[];
   readonly additions: Addition[];
 }
@@ -29,7 +29,7 @@ export function partsOf(additions: readonly Addition[]): Addition[][] {
   return parts.map((part) => part.additions);
 }
 
-/** The part as JSON. Spaces make it as large as its jobs will be, so a part that is stored can be added even in a full store. */
+/** Returns the part as JSON, padded with spaces to the size that its jobs will have. So a stored part can become jobs even in a full store. */
 export function storedForm(part: StoredPart, clientPrefix: string): string {
   let bytes = 0;
   for (const { queue, job } of part.additions) {
@@ -46,7 +46,7 @@ export function storedForm(part: StoredPart, clientPrefix: string): string {
   return JSON.stringify(part) + ' '.repeat(bytes);
 }
 
-/** At least about the bytes that these jobs and their events take in their queues. */
+/** Estimates the bytes that these jobs and their events will take in their queues. The estimate tends to be too high. */
 export function bytesOfJobs(additions: Addition[], clientPrefix: string): number {
   const stored = storedForm({ results: [], additions }, clientPrefix);
   return Buffer.byteLength(stored) + additions.length * bytesOfEvents;
@@ -74,7 +74,7 @@ class Part {
   #writes = 0;
   #characters = 0;
 
-  /** Returns false if the addition does not fit. The first always fits. */
+  /** Adds the job to this part, or returns false if it does not fit. An empty part accepts any job. */
   take(addition: Addition): boolean {
     const { queue, job } = addition;
     this.#queues.add(queue).add(job.parent?.queueKey ?? queue);

@@ -10,15 +10,15 @@ import { trimEvents } from './trim-events.js';
 const defaultMaxEvents = 10_000;
 /** Jobs that are kept for ever get a warning when they take about this part of the quota. */
 const warnedShare = 0.1;
-/** About what a finished job takes without its data and result. */
+/** The approximate size of a finished job without its data and result. */
 const bytesOfJob = 450;
 const bytesBetweenChecks = 32 * 1024;
 
-/** Keeps the size of a queue within what its options say, and warns if they say nothing. */
+/** Removes old events and finished jobs, as the queue's options ask. Warns if jobs that are kept for ever take much room. */
 export class QueueCleanup {
   readonly #retention: Record<FinishedStatus, Retention>;
   readonly #trimming = new BackgroundTask(() => this.#trimEvents());
-  /** It differs between processes, so that they seldom trim at the same time. */
+  /** Events are trimmed when they exceed their limit by this factor. It is random, so that processes seldom trim at the same time. */
   readonly #eventTolerance = 1.1 + Math.random() / 5;
   #maxEvents: number | undefined;
   readonly #kept = {
@@ -33,21 +33,21 @@ export class QueueCleanup {
     };
   }
 
-  /** Never rejects. */
+  /** Resolves when the running removals have ended. It never rejects. */
   get done(): Promise<unknown> {
     const { completed, failed } = this.#retention;
     return Promise.all([this.#trimming.done, completed.task.done, failed.task.done]);
   }
 
-  /** @param maxEvents replaces the limit of the queue */
+  /** Call this after a step that may have written events. If given, `maxEvents` replaces the queue's own limit. */
   afterEvents(maxEvents?: number): void {
     this.#maxEvents = maxEvents;
     if (this.#hasTooManyEvents()) void this.#trimming.request();
   }
 
   /**
-   * Never rejects.
-   * @param bytes of the job's data, result and errors
+   * Call this after a job has finished. Never rejects.
+   * @param bytes returns the size of the job's data, result and errors
    */
   async afterJob(state: FinishedStatus, keep: Keep, bytes: () => number): Promise<void> {
     if (keep.count !== Infinity || keep.ageMs !== Infinity) {

@@ -13,7 +13,7 @@ interface Descendant extends JobAddress {
   readonly isLocked: boolean;
 }
 
-/** Returns false, and removes nothing, if a worker has one of the jobs. */
+/** Removes a job, and optionally its descendants. Returns false and removes nothing if a worker holds the lock of one of them. */
 export async function removeTree(access: QueueAccess, id: string, withChildren: boolean) {
   const links: Link[] = ['unprocessed', 'processed', 'ignored', 'failed'];
   const descendants = withChildren ? await descendantsOf(access, id, links) : [];
@@ -29,7 +29,7 @@ export async function removeTree(access: QueueAccess, id: string, withChildren: 
   return isRemoved;
 }
 
-/** Leaves the children that have failed or are active, with their descendants. */
+/** Removes the descendants that have not run yet. Failed and active children stay, and so do their descendants. */
 export async function removeUnprocessedChildren(access: QueueAccess, id: string): Promise<void> {
   await removeEach(access, await descendantsOf(access, id, ['unprocessed']), false);
 }
@@ -46,7 +46,7 @@ async function removeEach(access: QueueAccess, jobs: JobAddress[], alsoFinished:
   }
 }
 
-/** Does not look below a job that is locked. */
+/** Lists the descendants of a job, parents first. It skips the children of a locked job. */
 async function descendantsOf(access: QueueAccess, id: string, links: Link[]) {
   const found = new Map<string, Descendant>();
   const parents = [{ keys: access.keys, job: await access.job(id) }];

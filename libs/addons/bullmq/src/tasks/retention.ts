@@ -13,7 +13,7 @@ export interface Keep {
 }
 
 const maxInOneRun = 1000;
-/** In a busy queue, workers wait for the removal only while so much more than the wanted count or age is stored. */
+/** In a busy queue, a worker waits for the removal only if the count or the age exceeds its limit by this factor. */
 const tolerance = 1.1;
 const busyMs = 100;
 const minListedForAge = 32;
@@ -30,11 +30,11 @@ function countIn(option: unknown): number {
   return typeof option === 'number' ? option : -1;
 }
 
-/** Removes the oldest finished jobs of one state. This is no part of a job's last step, where all workers would conflict about them. */
+/** Removes the oldest finished jobs of one state. It runs apart from the step that finishes a job, because all workers would conflict there. */
 export class Retention {
   readonly task = new BackgroundTask(() => this.#removeOldest());
   #keep = keepOf(false);
-  /** No stored job has finished earlier. */
+  /** A lower bound for the time at which the oldest stored job has finished. */
   #oldest = -Infinity;
   #requestedAt = -Infinity;
   #listedForAge = maxInOneRun;

@@ -11,7 +11,7 @@ import { trimEvents } from './trim-events.js';
 
 // Changes of many jobs. Each job is a step of its own, so workers continue meanwhile, and an interrupted call can be repeated.
 
-/** Returns false if it leaves the job alone. */
+/** Changes one job. Returns false if it has left the job unchanged. */
 type Change = (queue: QueueDraft, job: JobRecord) => unknown;
 
 /** Returns the ids of the changed jobs. */
@@ -27,7 +27,7 @@ export async function changeEach(access: QueueAccess, tickets: string[], change:
   return ids.flat();
 }
 
-/** Changes the jobs of a state in their order, up to a time in their tickets. Returns the ids of the changed jobs. */
+/** Changes the jobs of a state in order, up to the time `until` in their tickets. Returns the ids of the changed jobs. */
 export async function sweep(
   access: QueueAccess,
   state: JobState,
@@ -36,7 +36,7 @@ export async function sweep(
 ): Promise<string[]> {
   const { keys } = access;
   const ids: string[] = [];
-  // Producers and workers may add tickets faster than they are changed here.
+  // The count ends the loop, because producers and workers may add tickets faster than they are changed here.
   let unseen = (await access.read<number>(keys.key('counts', state))) ?? 0;
   if (unseen === 0) return ids;
   for await (const page of access.pages(keys.tickets(state))) {
@@ -61,7 +61,7 @@ export function purgeOlder(access: QueueAccess, state: JobState, time = Infinity
   return sweep(access, state, purgeIfOld, { limit: limit ?? Infinity, until });
 }
 
-/** A job that is added meanwhile stays whole. */
+/** Removes the whole queue. A job that is added meanwhile is either removed or kept with all its keys. */
 export async function obliterate(access: QueueAccess, force: boolean): Promise<void> {
   const { keys } = access;
   await access.run((queue) => {

@@ -7,7 +7,7 @@ import { costOf } from '../steps/reserve.js';
 import { streamOf, weightIn, weightKeyOf } from '../steps/streams.js';
 import { oldestEvents } from './oldest-events.js';
 
-/** One page has the keys of several small queues. The rest of a large queue is skipped. */
+/** The page size of the search for queues. One page covers several small queues, and the rest of a large queue is skipped. */
 const keysInSearch = 100;
 
 /** Removes the oldest events of one queue, and leaves at least this weight. Returns the removed weight. */
@@ -65,7 +65,7 @@ function remove(draft: Draft, key: string, keptWeight?: number): number {
   return weight;
 }
 
-/** Also finds the queues that no process uses any more. */
+/** Returns the event streams of all queues under a prefix, also of queues that no process uses any more. */
 async function streamsUnder(access: QueueAccess, prefix: string): Promise<string[]> {
   const searched = prefix.length > queuesRoot.length ? prefix : queuesRoot;
   const queueRoots = new Set<string>();

@@ -23,7 +23,7 @@ const openStates = ['waiting', 'prioritized', 'delayed', 'active', 'waiting-chil
 export class Application {
   readonly reports = new Reports();
   readonly producer: App;
-  /** The tests never disturb the other worker. */
+  /** The worker that tests may pause or kill. They never disturb the other worker. */
   readonly worker: App;
   readonly listeners: readonly App[];
   readonly #apps: App[] = [];
@@ -116,7 +116,7 @@ export class Application {
   }
 
   async #isDone(): Promise<boolean> {
-    // All counts together, because a job that moves may escape the counts of the open states.
+    // Read all counts in one call, because separate calls could miss a job that changes its state.
     let jobs = 0;
     for (const queue of this.#queues) {
       jobs += await queue.getJobCountByTypes(...openStates, 'completed');

@@ -13,7 +13,7 @@ const db = connect(urls, { timeoutMs: role === 'importer' ? 60_000 : 4000 });
 setDefaultBackendFactory(createBackend(db));
 const stopped = once(process, 'SIGTERM');
 
-/** Comparable between the processes of one machine. */
+/** Returns a time that can be compared between the processes of one machine. */
 const now = () => Number(process.hrtime.bigint() / 1000n);
 const times = (length, make) => Array.from({ length }, (_, i) => make(i));
 

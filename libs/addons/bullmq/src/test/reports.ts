@@ -80,7 +80,7 @@ export class Reports {
     };
   }
 
-  /** These are faults only if no worker was disturbed. */
+  /** Returns the findings that count as faults only if no worker was disturbed. */
   stalls(): Record<string, unknown[]> {
     return {
       'stalled jobs': this.idsOf('stalled'),

@@ -3,7 +3,7 @@ import type { Dice } from './dice.js';
 import type { DrivenQueue } from './driven-queue.js';
 import type { SeenJob, View } from './view.js';
 
-/** A sequence uses only some topics, so that its calls meet. */
+/** A sequence uses only some topics, so that its calls often affect each other. */
 export const topics = [
   'priorities',
   'delays',
@@ -36,7 +36,7 @@ export interface Call {
 }
 
 export interface Kind {
-  /** How often it occurs, compared with other kinds. */
+  /** How often this kind of call is chosen, compared with the other kinds. */
   readonly weight: number;
   readonly topic: Topic | 'always';
   /** Returns null if there is no job for the call. */

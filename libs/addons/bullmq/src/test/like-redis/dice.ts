@@ -27,7 +27,7 @@ export class Dice {
     return Object.fromEntries(kept) as Partial<Fields>;
   }
 
-  /** Its ends may count from the back, lie outside the list, or be in the wrong order. */
+  /** Returns a range of positions. Its ends may be negative, lie outside the list, or be in the wrong order. */
   range(): [start: number, end: number] {
     return [this.pick(0, 0, 0, 1, 2, 50, -1, -2, -50), this.pick(-1, -1, 0, 1, 3, 120, -2, -50)];
   }

@@ -16,14 +16,14 @@ export const token = 'token';
 export type QueueEvent = Partial<Record<string, string>>;
 
 class DrivenWorker extends Worker {
-  /** Does what a running worker does with the job that comes with the end of the former job. */
+  /** Handles a job that was claimed together with the end of the previous job, as a running worker would. */
   async accept(next: unknown): Promise<Job | undefined> {
     const [json, id] = Array.isArray(next) ? (next as [JobJson?, string?]) : [];
     return this.nextJobFromJobData(json, id, token);
   }
 }
 
-/** BullMQ's objects for one queue. They do nothing by themselves. */
+/** BullMQ's objects for one queue. They run nothing in the background, so the test makes each call. */
 export class DrivenQueue {
   readonly queue: Queue;
   readonly worker: DrivenWorker;
@@ -52,7 +52,7 @@ export class DrivenQueue {
     await this.queue.getVersion();
   }
 
-  /** The events since the last call. An event of its own marks their end. */
+  /** Returns the events since the last call. It publishes a marker event, and reads up to that marker. */
   async newEvents(): Promise<QueueEvent[]> {
     await this.publisher.publishEvent({ eventName: 'end' }, 10_000);
     const events: QueueEvent[] = [];

@@ -6,7 +6,7 @@ import { deduplicationIds } from './view.js';
 
 type Choices = Pick<Situation, 'dice' | 'uses'>;
 
-/** Longer than any sequence. */
+/** This time is longer than any sequence of calls lasts. */
 export const lockMs = 300 * hourMs;
 
 export const someHours = (dice: Dice): number => dice.pick(1, 1, 2, 3) * hourMs;

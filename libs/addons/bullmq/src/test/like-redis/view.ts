@@ -51,7 +51,7 @@ async function viewOf(driven: DrivenQueue, hasFlows: boolean) {
   };
 }
 
-/** Values below 1 are codes. */
+/** A TTL below 1 is a status code, such as -2 for a missing key. */
 export function roundTtl(ms: number): number {
   return ms > 0 ? hoursOf(ms) : ms;
 }

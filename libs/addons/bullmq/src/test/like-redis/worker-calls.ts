@@ -5,7 +5,7 @@ import { lockMs, someDelay, someText, someValue } from './values.js';
 import { roundTtl } from './view.js';
 
 const isActive = isIn('active');
-// Not the token '0': with it, Redis moves a job but leaves its lock behind.
+// The token '0' is left out, because with it Redis moves a job but leaves the job's lock behind.
 const someToken = ({ dice }: Situation) => (dice.oneIn(12) ? 'other' : token);
 
 export const workerCalls = {

@@ -4,6 +4,7 @@ import { eventually, until } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { gate } from '@quorate/test-kit/promises';
 import { Queue } from 'bullmq';
+import { isNotConnectionError } from 'bullmq';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createBackend } from './index.js';
 import { intercept, jobs, newProcess, noAnswer, writes } from './test/in-process.js';
@@ -208,6 +209,24 @@ describe('a flow that is larger than a transaction', () => {
 });
 
 describe('a BullMQ worker', () => {
+  it('is listed by getWorkers until it is closed', async () => {
+    const { queue, work } = newProcess(newClient());
+    const worker = work(done, { name: 'mailer' });
+    await worker.waitUntilReady();
+    expect(await queue.getWorkers()).toMatchObject([
+      { pid: String(process.pid), rawname: expect.stringMatching(/:w:mailer$/) as string },
+    ]);
+    await worker.close();
+    await eventually(async () => expect(await queue.getWorkers()).toEqual([]));
+  });
+
+  it('ends its open calls with an error that BullMQ takes for a closed connection', async () => {
+    const backend = newProcess(newClient()).work(null).getBackend();
+    const open = backend.updateProgress('1', 50).catch((error: unknown) => error);
+    await backend.disconnect();
+    expect(isNotConnectionError((await open) as Error)).toBe(false);
+  });
+
   it('reads nothing while it is idle, and wakes for the job of another process', async () => {
     const root = newClient();
     const { db, work } = newProcess(root);

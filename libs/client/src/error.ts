@@ -80,11 +80,6 @@ export function asQuorateError(cause: unknown, url: string | null): QuorateError
   return new QuorateError('unexpected', message, { outcome: 'unknown', url, cause });
 }
 
-/** Whether a watch, a lease or a campaign continues after this error, because it is about a node or a moment. */
-export function isPassing(error: unknown): boolean {
-  return error instanceof QuorateError && error.about !== 'call';
-}
-
 export function hasCode(error: unknown, code: ErrorCode): boolean {
   return error instanceof QuorateError && error.code === code;
 }

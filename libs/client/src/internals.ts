@@ -19,19 +19,10 @@ export {
 } from '@quorate/contract';
 export { checkNames, isObject, tagOf } from './arguments/check-options.js';
 export { warnOnce } from './arguments/warn-once.js';
-export { pauseUntil } from './coordination/keep-trying.js';
 export { connectDirect } from './direct/connect-direct.js';
 export type { OwnNode } from './direct/direct-node.js';
 export { ownReplicaOf, setOwnReplica } from './direct/own-replica.js';
-export {
-  asQuorateError,
-  closedError,
-  hasCode,
-  isPassing,
-  isWholeNumber,
-  must,
-  needsServer,
-} from './error.js';
+export { asQuorateError, closedError, hasCode, isWholeNumber, must, needsServer } from './error.js';
 export {
   type FailureKind,
   isOutage,
@@ -50,7 +41,6 @@ export {
 export { type RoomShortage, roomShortage } from './limits/room-shortage.js';
 export { checkPeers } from './peers.js';
 export { Call } from './routing/call.js';
-export { type TimeLimit, timeLimit } from './routing/time-limit.js';
 export { hasNodeFunctions } from './runtime.js';
 export { Deadline, type Terms, withDeadline } from './time/deadline.js';
 export { nextMicrosecond } from './time/next-microsecond.js';

@@ -179,7 +179,7 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     const { history } = this.#relay;
     const restored = this.#restored.get(id);
     this.#restored.delete(id);
-    // socket.io must first finish the connection, or it would keep the closed socket.
+    // socket.io must first finish setting up the connection, or it would keep the closed socket.
     const close = () => process.nextTick(() => conn.close());
     // socket.io may have removed an empty namespace while this socket waited.
     if (this.#closing !== null) return close();

@@ -37,7 +37,7 @@ export class Sessions {
     const leftMs = this.#leftMs(session);
     if (leftMs <= 0) return this.destroy(id);
     const key = await storedNameOf(id);
-    const value = isHash(key) ? JSON.stringify(withId(json, id)) : json;
+    const value = isHash(key) ? JSON.stringify(withStoredId(json, id)) : json;
     await this.db.txn(
       {
         if: wasLoaded ? [{ key, exists: true }] : [],
@@ -57,7 +57,7 @@ export class Sessions {
     const key = await storedNameOf(id);
     const replace = (stored: Stored | undefined): Stored => {
       if (stored === undefined || generationOf(stored, id) !== generation) throw endedError();
-      const next = isHash(key) ? withId(json, id) : (JSON.parse(json) as Stored);
+      const next = isHash(key) ? withStoredId(json, id) : (JSON.parse(json) as Stored);
       // Each load computes this field from `expires`. With it, the first renewal would need more room, and fail in a full prefix.
       delete next.cookie?.originalExpires;
       return next;
@@ -118,12 +118,12 @@ export class Sessions {
   }
 }
 
-function withId(json: string, id: string): Stored {
+function withStoredId(json: string, id: string): Stored {
   const session = JSON.parse(json) as Session;
   return { ...session, '#id': session.id, id };
 }
 
-function withoutId({ id: _, '#id': ownId, ...session }: Stored): Session {
+function withoutStoredId({ id: _, '#id': ownId, ...session }: Stored): Session {
   return ownId === undefined ? session : { ...session, id: ownId };
 }
 
@@ -137,7 +137,7 @@ function sessionIn(entry: Entry): Session {
     const expires = Math.max(new Date(cookie.expires).getTime(), Date.now() + (entry.ttlMs ?? 0));
     cookie.expires = new Date(expires).toISOString();
   }
-  return isHash(entry.key) ? withoutId(stored) : stored;
+  return isHash(entry.key) ? withoutStoredId(stored) : stored;
 }
 
 /** The result is equal for cookies that differ only in their expiry. */

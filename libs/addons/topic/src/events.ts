@@ -16,7 +16,7 @@ export type Step = { readonly position: Position } & (
   | { readonly type: 'missed' }
 );
 
-/** The end of the topic at one log index: the position after all messages up to that index. */
+/** The end of the topic at one index of Raft's log: the position after all messages up to that index. */
 export interface End extends Position {
   /** The log index at which the topic's counter was created; Infinity if the topic has no counter. */
   readonly firstIndex: number;

@@ -147,7 +147,7 @@ export class Trimmer {
 
 /**
  * The shortage to assume when a batch was refused although the store or prefix is at most two thirds full. The batch is then
- * larger than a third of that room, so three times its size serves as an estimate of the room.
+ * larger than a third of the quota or limit. So three times its size stands in for that limit, of which the topic keeps a twentieth.
  */
 function shortageFor(refusedBytes: number): RoomShortage | null {
   if (refusedBytes === 0) return null;

@@ -3,7 +3,7 @@ import { Cache } from './cache.js';
 import type { Write } from './draft.js';
 import { Reserves } from './reserves.js';
 
-/** The client, cache and reserves that all transaction queues of one client share. */
+/** What all transaction queues of one client share: the cache, and the room that is set aside for workers in a full store. */
 export class Store {
   readonly cache: Cache;
   readonly reserves: Reserves;

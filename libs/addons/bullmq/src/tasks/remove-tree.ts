@@ -7,7 +7,8 @@ import { refusals } from '../rules/refusals.js';
 import { remove } from '../rules/remove.js';
 import { isLatestOfScheduler } from '../rules/scheduler-record.js';
 
-// A tree may be larger than a transaction. Parents are removed before their children, so no parent runs for lack of children.
+// A tree may be larger than a transaction. Parents are removed before their children, because a parent
+// whose children are gone would start to run.
 
 interface Descendant extends JobAddress {
   readonly isLocked: boolean;

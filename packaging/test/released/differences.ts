@@ -43,9 +43,4 @@ export const intendedActions: Record<string, (action: ActionCase) => boolean> = 
     action.place === 'newFilled' &&
     /constructor|valueOf|__proto__/.test(action.word) &&
     action.steps.some((step) => /readClass|Prototype/.test(step)),
-  'a new object with fields inherits a name that the action does not write': (action) =>
-    action.place === 'newFilled' &&
-    action.word in {} &&
-    action.steps.some((step) => /readKey|findKey/.test(step)) &&
-    !action.steps.some((step) => /setKey|countKey|incrementKey|assignKey/.test(step)),
 };

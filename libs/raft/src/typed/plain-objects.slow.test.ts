@@ -93,6 +93,30 @@ test.each(words)('the argument %s is a safe key in a new object that has fields'
   expect(await read((s) => Object.values(s.page!))).toEqual([1, 1]);
 });
 
+test.each([...words, 'valueOf'])(
+  'an action that only looks for the argument %s in a new object with fields finds nothing',
+  async (word) => {
+    const seen = new Map<string, Act<Record<string, Record<string, number>>>>([
+      [
+        'a read',
+        (s, text) => text.split(' ').some((each) => (s.prices = { tea: 3 })[each as 'tea']),
+      ],
+      ['in', (s, text) => text.split(' ').some((each) => each in (s.prices = { tea: 3 }))],
+    ]);
+    for (const [way, action] of seen) {
+      const { act } = await start({}, action);
+      expect([await act(word), await act(`the ${word} is late`)], way).toEqual([false, false]);
+    }
+  },
+);
+
+test.each(['Constructors', ...words])('a note keeps its exact title %s', async (title) => {
+  const { act, all } = await start<Record<string, object>>({}, (s, text) =>
+    _.cloneDeep((s.note = { text })),
+  );
+  expect([await act(title), await all()]).toEqual([{ text: title }, { note: { text: title } }]);
+});
+
 const texts = ['tea', 'the constructor of a class', 'hasOwnProperty', 'valueOf'];
 
 test.each([...texts, '__proto__'])(

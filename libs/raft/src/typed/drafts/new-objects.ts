@@ -34,16 +34,22 @@ const guard: object = new Proxy(guardTarget, {
     isListing = false;
     return continues ? link : null;
   },
-  has: () => false,
+  has(_target, name) {
+    active?.dictionaries.read(name);
+    return false;
+  },
   get(_target, name, receiver: object): unknown {
     if (receiver === guard || active === null) return Reflect.get(Object.prototype, name);
     missingName = name;
-    if (name === '__proto__') active.usedUnsafeKey(receiver);
+    if (active.hasFields(receiver)) {
+      if (name === '__proto__') active.dictionaries.usedUnsafeKey();
+      else active.dictionaries.read(name);
+    }
     return active.dictionaries.inherited.get(name);
   },
   set(target, name, value, receiver: object) {
     if (name === missingName) active?.run.filled(receiver, name, value);
-    if (isInherited(name)) active?.usedUnsafeKey(receiver);
+    if (isInherited(name) && active?.hasFields(receiver)) active.dictionaries.usedUnsafeKey();
     if (isObject(value)) active?.add(value);
     return Reflect.set(target, name, value, receiver);
   },
@@ -81,8 +87,9 @@ export class NewObjects {
     }
   }
 
-  usedUnsafeKey(object: object): void {
-    if (this.items.get(object)?.length !== 0) this.dictionaries.usedUnsafeKey();
+  /** Whether the object had fields when the action stored it. */
+  hasFields(object: object): boolean {
+    return this.items.get(object)?.length !== 0;
   }
 
   restore(): void {

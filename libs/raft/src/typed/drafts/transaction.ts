@@ -63,6 +63,10 @@ class ActiveRun implements Run {
     this.hasRealCollections = attempts.hasRealCollections;
   }
 
+  get markedCall(): string | undefined {
+    return this.attempts.dictionaries?.markedCall;
+  }
+
   /** Does not depend on `startAgain`, because the application may catch that error. */
   startsAgain(): boolean {
     const { hasRealCollections, dictionaries } = this.attempts;

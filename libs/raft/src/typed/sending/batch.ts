@@ -94,9 +94,12 @@ class Batch {
   private run({ action, act, call, args: scalars }: Waiting): CallReply {
     try {
       const { result: review, hasChanged } = this.workspace.run((state, transaction) => {
-        const result = synchronous(
-          act(state, ...(scalars ?? argumentsOf(JSON.parse(call) as Call))),
-        );
+        const marked = transaction.run?.markedCall;
+        const args =
+          marked === undefined && scalars
+            ? scalars
+            : argumentsOf(JSON.parse(marked ?? call) as Call);
+        const result = synchronous(act(state, ...args));
         return new ActionReview(this.parts.machine.definition, action, transaction, state, result);
       }, call);
       const answer = review.finish(hasChanged);

@@ -119,10 +119,12 @@ class Publisher {
     } catch (thrown) {
       const error = asQuorateError(thrown, null);
       const isFull = hasCode(error, 'quota-exceeded');
-      if (isFull) trimmer?.onRefused(length, newest.signal);
+      if (isRefusal(error)) for (const { call } of batch) call.notHandled();
+      if (isFull && isRefusal(error) && (await trimmer?.makeRoom(length, newest.signal))) {
+        return this.#send(batch);
+      }
       const mayFitInHalves = kindOf(error) === 'too-large' || (isFull && length > minSplitLength);
       if (mayFitInHalves && isRefusal(error) && batch.length > 1 && !newest.failsAsBatch) {
-        for (const { call } of batch) call.notHandled();
         await this.#send(batch.slice(0, batch.length >> 1));
         await this.#send(batch.slice(batch.length >> 1));
       } else for (const { call } of batch) call.rejectAs(error);

@@ -187,9 +187,21 @@ describe('maxBytes', () => {
     };
     for (let i = 0; i < 60; i++) await publish({});
     expect(await publish({})).toBe('quota-exceeded');
-    await publish({ maxBytes });
-    expect(await usedBy(node.db.withPrefix('app/'))).toBeLessThan(maxBytes + 1000);
     expect(await publish({ maxBytes })).toBeUndefined();
+    expect(await usedBy(node.db.withPrefix('app/'))).toBeLessThan(maxBytes + 1000);
+  });
+
+  it.each([
+    { maxBytes: 250_000, size: 5000, count: 120 },
+    { maxBytes: 100_000, size: 150_000, count: 4 },
+  ])('refuses no message in a limit of 256 KiB: %o', async ({ size, count, ...options }) => {
+    await using node = await embed({ inMemory: true });
+    await eventually(() => node.db.setLimit('topics/', '256KiB'));
+    const news = topic<string>(node.db, 'news', options);
+    for (const i of numbers(count - 1)) await news.publish(String(i).padEnd(size));
+    const start = await news.cursor();
+    await news.publish('last'.padEnd(size));
+    expect(await read(news, start, 1)).toEqual(['last'.padEnd(size)]);
   });
 
   it('must be a whole number from 1', () => {

@@ -37,6 +37,9 @@ export class Trimmer {
   #checkedAt = -Infinity;
   /** The bytes that this client has stored since the last check began. */
   #uncheckedBytes = 0;
+  #removedBatches = 0;
+  /** When a check after a refusal last found nothing to remove. */
+  #futileAt = -Infinity;
 
   constructor(
     private readonly db: Client,
@@ -54,10 +57,16 @@ export class Trimmer {
     this.checkIfDue(signal);
   }
 
-  /** Called when a full store or prefix has refused a batch. Removing old batches may make room for the next attempt. */
-  onRefused(bytes: number, signal: Signal): void {
-    if (this.limit === 'give-way') this.running ??= this.#check(bytes, signal);
-    else this.checkIfDue(signal);
+  /** Call this when a full store or prefix has refused a batch of this size. Returns whether old batches were removed for it. */
+  async makeRoom(bytes: number, signal: Signal): Promise<boolean> {
+    const removedBefore = this.#removedBatches;
+    await this.running;
+    // If other keys fill the room, each refusal would list the topic in vain.
+    if (performance.now() >= this.#futileAt + this.#interval.ms) {
+      await (this.running ??= this.#check(bytes, signal));
+      if (this.#removedBatches === removedBefore) this.#futileAt = performance.now();
+    }
+    return this.#removedBatches > removedBefore;
   }
 
   checkIfDue(signal: Signal): void {
@@ -72,7 +81,7 @@ export class Trimmer {
         this.#uncheckedBytes = 0;
         this.#checkedAt = performance.now();
         if (this.limit === 'give-way') await this.#giveWay(refusedBytes, signal);
-        else await this.#trimTo(this.limit, signal);
+        else await this.#trimTo(this.limit, refusedBytes, signal);
         refusedBytes = 0;
       } while (this.#uncheckedBytes >= this.#interval.bytes);
     } catch (error) {
@@ -84,11 +93,17 @@ export class Trimmer {
     this.running = null;
   }
 
-  /** The newest batch stays even if it is larger than the limit, because subscribers may have yet to read its parts. */
-  async #trimTo(maxBytes: number, signal: Signal): Promise<void> {
+  /**
+   * The newest batch stays even if it is larger than the limit, because subscribers may have yet to read its parts.
+   * A refused batch counts as the newest.
+   */
+  async #trimTo(maxBytes: number, refusedBytes: number, signal: Signal): Promise<void> {
     this.#interval = intervalAtLimit(maxBytes, 0);
     const stored = await this.#list(signal);
-    const oldest = oldestOf(stored.slice(0, -1), bytesOf(stored) - maxBytes);
+    const oldest = oldestOf(
+      refusedBytes > 0 ? stored : stored.slice(0, -1),
+      bytesOf(stored) + refusedBytes - maxBytes,
+    );
     await this.#remove(oldest, signal);
     this.#interval = intervalAtLimit(maxBytes, stored.length - oldest.length);
   }
@@ -142,6 +157,7 @@ export class Trimmer {
     for (let i = 0; i < removals.length; i += maxTxnOperations) {
       await this.db.txn({ then: removals.slice(i, i + maxTxnOperations) }, { signal });
     }
+    this.#removedBatches += batches.length;
   }
 }
 

@@ -136,9 +136,11 @@ class Comparison {
       const match = checker.getIndexInfosOfType(now).find((one) => one.keyType === keyType);
       this.#open.push([`${path}[]`, type, match?.type ?? checker.getNeverType(), use]);
     }
-    signaturesOf(old).forEach((one, at) =>
-      this.#compareSignatures(path, one, signaturesOf(now)[at], use),
-    );
+    const [oldSignatures, signatures] = [signaturesOf(old), signaturesOf(now)];
+    oldSignatures.forEach((one, at) => this.#compareSignatures(path, one, signatures[at], use));
+    // `ReturnType` and `Parameters` see only the last overload.
+    const last = oldSignatures.at(-1);
+    if (last !== undefined) this.#compareSignatures(path, last, signatures.at(-1), use);
   }
 
   #compareSignatures(

@@ -44,6 +44,12 @@ export function sessionStore<Store extends FastifyStore>(
   session: { readonly Store: Store },
   options?: SessionStoreOptions,
 ): Store;
+/** The same as the first signature. `ReturnType` and `Parameters` take the last one, and programs expect that of `express-session`. */
+export function sessionStore<Store extends BaseStore>(
+  client: Client,
+  session: { readonly Store: abstract new () => Store },
+  options?: SessionStoreOptions,
+): WithAllMethods<Store>;
 export function sessionStore(
   client: Client,
   session: { readonly Store: unknown },

@@ -76,6 +76,7 @@ it.each([
 it.each([
   [['set', 'bad/', 'much'], "'much' is not a size"],
   [['set', 'bad/', '1,5GB'], "'1,5GB' is not a size"],
+  [['set', 'bad/', '0.4'], "'0.4' is not a size"],
   [['set', 'bad/', '101%'], 'The most is 1024TiB or 100%'],
   [['set', 'bad/', ''], "'' is not a size"],
   [['set', 'bad/'], 'a prefix and then a size'],

@@ -12,10 +12,12 @@ export const limitSizeAdvice = 'a size such as 40MiB, or a share of the quota su
 
 const maxLimitBytes = 2 ** 50;
 
-/** Reads `40MiB` or `60%`. null for any other text, for more than 1024 TiB, and for more than 100 %. */
+/** Reads `40MiB` or `60%`. null for any other text, for more than 1024 TiB, for more than 100 %, and for a fraction without a unit. */
 export function parseLimitSize(text: string): LimitSize | null {
   const percent = /^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim())?.[1];
   if (percent !== undefined) return Number(percent) <= 100 ? { percent: Number(percent) } : null;
+  // `0.4` may be meant as 40 %, and would stop all writes as a number of bytes.
+  if (/^\d+\.\d+$/.test(text.trim())) return null;
   const bytes = parseSize(text.trim());
   return bytes !== null && bytes <= maxLimitBytes ? { bytes } : null;
 }

@@ -1,16 +1,19 @@
 import type { CallOptions, Client, PrefixLimitList } from '@quorate/client';
 import { hasCode } from '@quorate/client/internals';
-import { isPrefixOfQueues, queuesRoot } from './layout.js';
+import { isPrefixOfQueues, queuesRoot, root } from './layout.js';
 
-/** A limit on a prefix that contains some of the queues. */
+/** A limit on a prefix that contains whole queues. */
 export interface QueueLimit {
-  /** The limited prefix, without the prefix of the client. */
+  /** The limited prefix, without the prefix of the client. It is empty if the limit contains all keys of the client. */
   readonly prefix: string;
+  readonly fullPrefix: string;
   readonly usedBytes: number;
   readonly limitBytes: number;
 }
 
 export interface Limits {
+  /** The limits that also contain the keys which all queues share. */
+  readonly aboveQueues: QueueLimit[];
   readonly ofQueues: QueueLimit[];
   /** The smallest of the quota and of all limits that affect a queue. undefined if the nodes report none. */
   readonly smallestBytes: number | undefined;
@@ -22,15 +25,17 @@ export async function readLimits(db: Client, options: CallOptions): Promise<Limi
   try {
     list = await db.limits(queuesRoot, options);
   } catch (error) {
-    if (hasCode(error, 'older-member')) return { ofQueues: [], smallestBytes: undefined };
-    throw error;
+    if (!hasCode(error, 'older-member')) throw error;
+    return { aboveQueues: [], ofQueues: [], smallestBytes: undefined };
   }
-  const ofQueues = list.items.flatMap(({ prefix: fullPrefix, usedBytes, limitBytes }) => {
+  const limits = list.items.flatMap(({ prefix: fullPrefix, usedBytes, limitBytes }) => {
     const prefix = fullPrefix.slice(db.prefix.length);
-    return limitBytes !== null && isPrefixOfQueues(prefix)
-      ? [{ prefix, usedBytes, limitBytes }]
-      : [];
+    return limitBytes === null ? [] : [{ prefix, fullPrefix, usedBytes, limitBytes }];
   });
   const sizes = [list.quota, ...list.items].flatMap(({ limitBytes }) => limitBytes ?? []);
-  return { ofQueues, smallestBytes: sizes.length > 0 ? Math.min(...sizes) : undefined };
+  return {
+    aboveQueues: limits.filter(({ prefix }) => root.startsWith(prefix)),
+    ofQueues: limits.filter(({ prefix }) => isPrefixOfQueues(prefix)),
+    smallestBytes: sizes.length > 0 ? Math.min(...sizes) : undefined,
+  };
 }

@@ -13,7 +13,7 @@ import * as giveBack from '../rules/give-back.js';
 import { limitedMs } from '../rules/limits.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import { keepOf } from '../tasks/retention.js';
-import type { Connection } from './connection.js';
+import { type Connection, interruption } from './connection.js';
 import type { JobFetcher } from './job-fetcher.js';
 
 /** After this many conflicts, a step stops claiming the next job, because other workers seem to want that job too. */
@@ -110,22 +110,37 @@ export class ActiveJobs {
     return { result, finishedOn };
   }
 
-  /** Runs a step that takes a job from this worker. After a refusal for lack of room, the step claims no next job. */
-  #release<T>(
+  /**
+   * Runs a step that takes a job from this worker. After a refusal for lack of room, the step claims no next job.
+   * A job whose wait for room was interrupted goes back to the queue instead, because BullMQ would count the error as its failure.
+   */
+  async #release<T>(
     { id, token }: giveBack.ClaimedJob,
     step: (queue: QueueDraft, claimNext: () => Claim | undefined) => T,
   ): Promise<T> {
+    const { connection, fetcher } = this;
     let mayClaim = true;
-    const released = this.connection.runForJob(
-      (queue, conflicts) =>
-        step(queue, () =>
-          mayClaim && conflicts <= maxConflictsWithClaim
-            ? this.fetcher.claim(queue, token, conflicts)
-            : undefined,
-        ),
-      () => (mayClaim = false),
-    );
-    return this.fetcher.locks.whileReleasing({ id, token }, released);
+    try {
+      if (connection.interruptedJobs.has(id)) throw interruption();
+      const released = connection.runForJob(
+        id,
+        (queue, conflicts) =>
+          step(queue, () =>
+            mayClaim && conflicts <= maxConflictsWithClaim
+              ? fetcher.claim(queue, token, conflicts)
+              : undefined,
+          ),
+        () => (mayClaim = false),
+      );
+      return await fetcher.locks.whileReleasing({ id, token }, released);
+    } catch (error) {
+      if (connection.interruptedJobs.has(id)) {
+        // If this fails too, the job stalls.
+        await connection.run((queue) => giveBack.putBack(queue, { id, token }));
+        connection.interruptedJobs.delete(id);
+      }
+      throw error;
+    }
   }
 }
 

@@ -79,7 +79,10 @@ export class Backend extends EventEmitter implements IQueueBackend {
     this.#fetcher = new JobFetcher(this.#connection, options);
     this.#active = new ActiveJobs(this.#connection, this.#fetcher, options);
     if (role === 'worker') {
-      this.#connection.registerWorker(this.clientName(options.name ? `:w:${options.name}` : ''));
+      this.#connection.registerWorker(
+        this.clientName(options.name ? `:w:${options.name}` : ''),
+        options,
+      );
     }
   }
 
@@ -131,13 +134,16 @@ export class Backend extends EventEmitter implements IQueueBackend {
     return this.disconnectBlocking();
   }
 
+  /** BullMQ calls this when it begins to close or to pause a worker. */
   disconnectBlocking(): Promise<void> {
+    this.#connection.isStopping = true;
     this.#fetcher.interrupt();
     return Promise.resolve();
   }
 
-  /** `disconnectBlocking` ends only the calls that are open, so there is nothing to restore. */
+  /** BullMQ calls this when the last job of a paused worker has ended. */
   reconnectBlocking(): Promise<void> {
+    this.#connection.isStopping = false;
     return Promise.resolve();
   }
 
@@ -226,12 +232,12 @@ export class Backend extends EventEmitter implements IQueueBackend {
 
   async updateData({ id = '' }: WithId, data: unknown): Promise<void> {
     const json = jsonOf('data', data === undefined ? {} : data);
-    await this.#connection.runForJob((queue) => change.changeData(queue, id, json));
+    await this.#connection.runForJob(id, (queue) => change.changeData(queue, id, json));
   }
 
   async updateProgress(id: string, progress: JobProgress): Promise<void> {
     const json = jsonOf('progress', progress);
-    await this.#connection.runForJob((queue) => change.changeProgress(queue, id, json));
+    await this.#connection.runForJob(id, (queue) => change.changeProgress(queue, id, json));
   }
 
   addLog(id: string, row: string, keep = 0): Promise<number> {
@@ -401,7 +407,8 @@ export class Backend extends EventEmitter implements IQueueBackend {
     jobOptions: JobsOptions,
     startedJobId?: string,
   ): Promise<string | null> {
-    return this.#connection.runForJob((queue) =>
+    // If this call fails, BullMQ does not run the started job, which then stalls.
+    return this.#connection.runForJob(undefined, (queue) =>
       advanceScheduler(queue, { id, next }, startedJobId, jobOptions),
     );
   }

@@ -1,12 +1,14 @@
 import { setMaxListeners } from 'node:events';
 import { QuorateError } from '@quorate/client';
 import { hasCode, pause, waitAtMost } from '@quorate/client/internals';
+import type { WorkerOptions } from 'bullmq';
 import { ClientListEntry } from '../live/client-list-entry.js';
 import { EventReader } from '../live/event-reader.js';
 import type { OpenQueue, OpenQueues } from '../open-queues.js';
 import type { QueueAccess, Step } from '../queue-access.js';
 import type { Purpose } from '../steps/committer.js';
 import { isStoreFull } from '../steps/retry-policy.js';
+import { EarlyRemoval } from '../tasks/early-removal.js';
 
 const minMsBetweenReports = 10_000;
 /** How long `close` waits for background tasks. */
@@ -22,9 +24,14 @@ export class Connection {
   access: QueueAccess;
   /** Resolves when a Worker or QueueEvents has made its first attempt to register. */
   ready: Promise<unknown> | undefined;
+  /** Whether the worker is being closed or paused. BullMQ then waits for its running jobs, so they must not wait for room. */
+  isStopping = false;
+  /** The ids of the jobs that have stopped waiting for room, and are not yet back in the queue. */
+  readonly interruptedJobs = new Set<string>();
   readonly #ended = new AbortController();
   readonly #events: EventReader;
   #listEntry: ClientListEntry | undefined;
+  #earlyRemoval: EarlyRemoval | undefined;
   #reportedAt = -Infinity;
 
   /** @param name the queue's name, with BullMQ's prefix */
@@ -53,7 +60,10 @@ export class Connection {
     return this.#ended.signal;
   }
 
-  registerWorker(clientName: string): void {
+  registerWorker(clientName: string, options: Partial<WorkerOptions>): void {
+    // The time limit lets a worker close if an outage begins during a removal.
+    const access = this.access.with({ ...this.queue.forOthers.retryPolicy, signal: this.signal });
+    this.#earlyRemoval = new EarlyRemoval(access, options, this.queues.trashRemoval);
     this.#listEntry = new ClientListEntry(this.access, 'worker', clientName, this.signal);
     this.ready = this.#listEntry.listed;
   }
@@ -78,13 +88,18 @@ export class Connection {
 
   /** Runs a step that changes the queue. */
   async run<T>(step: Step<T>, purpose?: Purpose, access = this.access): Promise<T> {
-    const result = await this.queues.eviction.withRoom(() => access.run(step, purpose));
+    const attempt = () => this.queues.eviction.withRoom(() => access.run(step, purpose));
+    const earlyRemoval = purpose === 'work' ? this.#earlyRemoval : undefined;
+    const result = await (earlyRemoval ? earlyRemoval.withRoom(attempt) : attempt());
     this.queue.cleanup.afterEvents();
     return result;
   }
 
-  /** Runs a step of a running job. If even the reserve is too small, a worker waits for room, because an error would fail the job. */
-  async runForJob<T>(step: Step<T>, onNoRoom?: () => void): Promise<T> {
+  /**
+   * Runs a step of a running job. If even the reserve is too small, a worker waits for room, because an error would fail the job.
+   * @param id the job that must go back to the queue if the worker stops meanwhile
+   */
+  async runForJob<T>(id: string | undefined, step: Step<T>, onNoRoom?: () => void): Promise<T> {
     const { access } = this;
     for (;;) {
       try {
@@ -95,6 +110,9 @@ export class Connection {
         onNoRoom?.();
         const error = new QuorateError(cause.code, message, { prefix: cause.prefix, cause });
         await this.pauseAfterError(error, this.signal);
+        if (!this.isStopping || this.signal.aborted) continue;
+        if (id !== undefined) this.interruptedJobs.add(id);
+        throw interruption(cause);
       }
     }
   }
@@ -127,4 +145,9 @@ export class Connection {
       realTime: true,
     });
   }
+}
+
+export function interruption(cause?: QuorateError): QuorateError {
+  const message = 'The worker is stopping, and its job has no room. The job will run again.';
+  return new QuorateError('quota-exceeded', message, { prefix: cause?.prefix, cause });
 }

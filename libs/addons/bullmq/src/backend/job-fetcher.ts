@@ -142,6 +142,7 @@ export class JobFetcher {
     }
     if (result.type === 'job') {
       this.locks.claimed(result.job.id, result.job.token ?? '');
+      this.connection.interruptedJobs.delete(result.job.id);
       this.#undelivered++;
       const ready = Promise.all([withData(this.connection.access, result.job), before]);
       const [job] = await ready.finally(() => this.#undelivered--);

@@ -4,7 +4,7 @@ import type { Connection } from './connection.js';
 /** Returns the number of rows. If `keep` is 0 or less, all rows stay. */
 export async function addLog(connection: Connection, id: string, row: string, keep: number) {
   const maxRows = keep > 0 ? keep : Infinity;
-  const rows = await connection.runForJob((queue) => addLogRow(queue, id, row, maxRows));
+  const rows = await connection.runForJob(id, (queue) => addLogRow(queue, id, row, maxRows));
   if (rows <= maxRows) return rows;
   await clearLogs(connection, id, keep);
   return keep;

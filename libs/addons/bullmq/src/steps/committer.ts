@@ -12,7 +12,7 @@ const receiptLifetime = { ttlMs: 10 * 60_000 };
 
 /**
  * The purpose of a step says which reserves it may use.
- * - `addition`: none, so a full store or prefix refuses new jobs.
+ * - `addition`: none, so a full store or prefix refuses new jobs. They also leave the headroom of each limit free.
  * - `batch`: only the shared reserve. The step turns a stored part into jobs, which must not take the reserve of their queue.
  * - `work`: all, but it leaves a part of each for cleaning.
  * - `other`: all.
@@ -46,6 +46,7 @@ export class Committer {
       draft.set(this.#receipt, receipt, receiptLifetime);
     }
     const transaction = { if: [...draft.conditions.values()], then: writesOf(draft, reserves) };
+    if (purpose === 'addition') await this.store.headroom.check(transaction.then, options);
     for (const reserve of reserves) await reserve.payFor(transaction, purpose === 'work', options);
 
     let result;

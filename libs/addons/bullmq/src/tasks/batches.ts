@@ -6,6 +6,7 @@ import type { QueueAccess } from '../queue-access.js';
 import { type Added, type Addition, addOneOfMany } from '../rules/add.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import type { Draft } from '../steps/draft.js';
+import { checkHeadroom } from '../steps/headroom.js';
 import { isStoreFull } from '../steps/retry-policy.js';
 import { bytesOfJobs, partsOf, storedForm, type StoredPart } from './parts.js';
 
@@ -112,7 +113,7 @@ async function storeAndCommit(access: QueueAccess, name: string, parts: Addition
   let isBegun = false;
   try {
     await access.run(({ draft }) => {
-      for (const need of needs) checkRoom(draft, need.limit, need.bytes, db.prefix);
+      for (const need of needs) checkRoom(draft, need.limit, need.bytes);
       draft.set(producer, '', producerLifetime);
       setBatch(draft, name, { queues, committed: 0, bytes });
     }, 'addition');
@@ -143,15 +144,11 @@ async function storeAndCommit(access: QueueAccess, name: string, parts: Addition
 }
 
 /** Throws if the jobs would exceed a limit on their queues. The store cannot refuse them in time, because parts lie outside the queues' folders. */
-function checkRoom(draft: Draft, limit: QueueLimit, bytes: number, clientPrefix: string): void {
+function checkRoom(draft: Draft, limit: QueueLimit, bytes: number): void {
   const promisedBytes = Object.values(batchesIn(draft))
     .filter(({ queues }) => queues.some((queue) => isUnder(limit.prefix, queue)))
     .reduce((sum, batch) => sum + (batch.bytes ?? 0), 0);
-  const freeBytes = Math.max(limit.limitBytes - limit.usedBytes - promisedBytes, 0);
-  if (bytes <= freeBytes) return;
-  const prefix = clientPrefix + limit.prefix;
-  const message = `The prefix '${prefix}' has ${freeBytes} bytes free, and these jobs need about ${bytes}. Nothing was changed. Remove jobs, or raise the limit: quorate limit set ${prefix} SIZE.`;
-  throw new QuorateError('quota-exceeded', message, { status: 507, prefix });
+  checkHeadroom({ ...limit, usedBytes: limit.usedBytes + promisedBytes }, bytes);
 }
 
 function isUnder(prefix: string, queue: string): boolean {

@@ -1,7 +1,7 @@
 import type { CallOptions } from '@quorate/client';
 import { hasCode, pause, roomShortage, waitAtMost } from '@quorate/client/internals';
 import { queuesRoot } from '../layout.js';
-import { type QueueLimit, readLimits } from '../prefix-limits.js';
+import type { QueueLimit } from '../prefix-limits.js';
 import type { QueueAccess } from '../queue-access.js';
 import type { Write } from '../steps/draft.js';
 import { isStoreFull } from '../steps/retry-policy.js';
@@ -101,7 +101,7 @@ export class EventEviction {
 
   /** A closed client never works again, so its error ends the regular checks. */
   #readLimits(options: CallOptions) {
-    return readLimits(this.access.store.db, options).catch((error: unknown) => {
+    return this.access.store.headroom.readLimits(options).catch((error: unknown) => {
       if (hasCode(error, 'closed')) this.#running.abort();
       throw error;
     });

@@ -4,7 +4,7 @@ import type { QueueAccess } from '../queue-access.js';
 import type { Meta } from '../rules/queue-draft.js';
 import { weightKeyOf } from '../steps/streams.js';
 import { BackgroundTask } from './background-task.js';
-import { type Keep, Retention } from './retention.js';
+import { isForEver, type Keep, removalOptions, Retention } from './retention.js';
 import { trimEvents } from './trim-events.js';
 
 const defaultMaxEvents = 10_000;
@@ -50,9 +50,7 @@ export class QueueCleanup {
    * @param bytes returns the size of the job's data, result and errors
    */
   async afterJob(state: FinishedStatus, keep: Keep, bytes: () => number): Promise<void> {
-    if (keep.count !== Infinity || keep.ageMs !== Infinity) {
-      return this.#retention[state].apply(keep);
-    }
+    if (!isForEver(keep)) return this.#retention[state].apply(keep);
     const kept = this.#kept[state];
     kept.jobs++;
     kept.bytes += bytesOfJob + bytes();
@@ -67,9 +65,8 @@ export class QueueCleanup {
     if (bytes < bytesBetweenChecks) return;
     const { quota } = await store.db.status();
     if (bytes < (quota?.limitBytes ?? Infinity) * warnedShare) return;
-    const option = state === 'completed' ? 'removeOnComplete' : 'removeOnFail';
     warnOnce(
-      `The BullMQ queue '${keys.name}' keeps its ${state} jobs for ever, and they already take a tenth of the store's quota or more. A full store refuses new jobs and all other new keys. Set ${option}, for example to { count: 1000 }.`,
+      `The BullMQ queue '${keys.name}' keeps its ${state} jobs for ever, and they already take a tenth of the store's quota or more. A full store refuses new jobs and all other new keys. Set ${removalOptions[state]}, for example to { count: 1000 }.`,
     );
   }
 

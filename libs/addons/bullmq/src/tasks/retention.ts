@@ -12,6 +12,8 @@ export interface Keep {
   readonly limit: number;
 }
 
+export const removalOptions = { completed: 'removeOnComplete', failed: 'removeOnFail' } as const;
+
 const maxInOneRun = 1000;
 /** In a busy queue, a worker waits for the removal only if the count or the age exceeds its limit by this factor. */
 const tolerance = 1.1;
@@ -24,6 +26,10 @@ export function keepOf(option: boolean | number | KeepJobs | undefined): Keep {
     typeof option === 'object' ? option : { count: option === true ? 0 : countIn(option) };
   const { count = -1, age = Infinity, limit = maxInOneRun } = given;
   return { count: count < 0 ? Infinity : numberOf(count), ageMs: age * 1000, limit };
+}
+
+export function isForEver({ count, ageMs }: Keep): boolean {
+  return count === Infinity && ageMs === Infinity;
 }
 
 function countIn(option: unknown): number {

@@ -136,11 +136,11 @@ class Comparison {
       const match = checker.getIndexInfosOfType(now).find((one) => one.keyType === keyType);
       this.#open.push([`${path}[]`, type, match?.type ?? checker.getNeverType(), use]);
     }
-    const [oldSignatures, signatures] = [signaturesOf(old), signaturesOf(now)];
-    oldSignatures.forEach((one, at) => this.#compareSignatures(path, one, signatures[at], use));
-    // `ReturnType` and `Parameters` see only the last overload.
-    const last = oldSignatures.at(-1);
-    if (last !== undefined) this.#compareSignatures(path, last, signatures.at(-1), use);
+    // A new overload must come first, because `ReturnType` and `Parameters` see only the last.
+    const signatures = signaturesOf(now).toReversed();
+    for (const [at, one] of signaturesOf(old).toReversed().entries()) {
+      this.#compareSignatures(path, one, signatures[at], use);
+    }
   }
 
   #compareSignatures(

@@ -27,15 +27,6 @@ interface FastifyStore {
 const dayMs = 24 * 60 * 60 * 1000;
 
 /**
- * For `session({ store })`. The default prefix is `sessions/`.
- * @param session the module `express-session`, whose class `Store` every store must extend
- */
-export function sessionStore<Store extends BaseStore>(
-  client: Client,
-  session: { readonly Store: abstract new () => Store },
-  options?: SessionStoreOptions,
-): WithAllMethods<Store>;
-/**
  * For the option `store` of `@fastify/session`. The default prefix is `sessions/`.
  * @param session the module `@fastify/session`
  */
@@ -44,7 +35,11 @@ export function sessionStore<Store extends FastifyStore>(
   session: { readonly Store: Store },
   options?: SessionStoreOptions,
 ): Store;
-/** The same as the first signature. `ReturnType` and `Parameters` take the last one, and programs expect that of `express-session`. */
+// This overload must stay the last, because `ReturnType` and `Parameters` see only that one.
+/**
+ * For `session({ store })`. The default prefix is `sessions/`.
+ * @param session the module `express-session`, whose class `Store` every store must extend
+ */
 export function sessionStore<Store extends BaseStore>(
   client: Client,
   session: { readonly Store: abstract new () => Store },

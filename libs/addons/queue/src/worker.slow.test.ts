@@ -69,27 +69,31 @@ describe('a worker that was cut off', () => {
     expect(errors).toContain(noLeader);
   });
 
-  it('loses its job in the end, and cannot finish it although it runs the same job again', async () => {
-    const { db, jobs, connect } = await withJobs(1);
-    const late = gate();
-    const options = { concurrency: 2, attempts: 1, ttlMs: 2000 };
-    const handle = () => (seen.length === 1 ? late.opened.then(() => count('late')) : never());
-    const { seen } = startWorker(jobs, handle, options);
-    await until('the job to start', () => seen.length === 1);
-    const heal = cutOff(db);
-    await takeLocks(db);
-    const other = startWorker(queue(connect(), 'q'), never, options);
-    await hasCounts(jobs, { failed: 1 });
-    expect((await all(jobs.failed()))[0]?.error).toContain('The worker has died');
-    await other.stop();
-    heal();
-    await jobs.retry(seen[0]!.id);
-    await until('the job to start again', () => seen.length === 2);
-    late.open();
-    await jobs.add(2);
-    await until('the first slot to be free', () => seen.length === 3);
-    expect([await db.get('late'), seen[0]!.signal.aborted]).toEqual([null, true]);
-  });
+  it.each(['ignores its signal', 'waits for its signal'])(
+    'loses its job in the end, and cannot finish it although it runs the same job again, if the handler %s',
+    async (habit) => {
+      const { db, jobs, connect } = await withJobs(1);
+      const late = gate();
+      const options = { concurrency: 2, attempts: 1, ttlMs: 2000 };
+      const handle = () => (seen.length === 1 ? late.opened.then(() => count('late')) : never());
+      const { seen } = startWorker(jobs, handle, options);
+      await until('the job to start', () => seen.length === 1);
+      const heal = cutOff(db);
+      await takeLocks(db);
+      const other = startWorker(queue(connect(), 'q'), never, options);
+      await hasCounts(jobs, { failed: 1 });
+      expect((await all(jobs.failed()))[0]?.error).toContain('The worker has died');
+      await other.stop();
+      heal();
+      await jobs.retry(seen[0]!.id);
+      await until('the job to start again', () => seen.length === 2);
+      if (habit === 'waits for its signal') await until('the abort', () => seen[0]!.signal.aborted);
+      late.open();
+      await jobs.add(2);
+      await until('the first slot to be free', () => seen.length === 3);
+      expect(await db.get('late')).toBeNull();
+    },
+  );
 
   it('leaves the jobs of a worker that returns later', async () => {
     const { db, jobs, connect } = await withJobs(1, 2);

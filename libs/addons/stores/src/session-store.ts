@@ -26,11 +26,12 @@ interface FastifyStore {
 
 const dayMs = 24 * 60 * 60 * 1000;
 
+// A module without types also matches this overload, and gets the default of `Store`.
 /**
  * For the option `store` of `@fastify/session`. The default prefix is `sessions/`.
  * @param session the module `@fastify/session`
  */
-export function sessionStore<Store extends FastifyStore>(
+export function sessionStore<Store extends FastifyStore = FastifyStore & BaseStore>(
   client: Client,
   session: { readonly Store: Store },
   options?: SessionStoreOptions,

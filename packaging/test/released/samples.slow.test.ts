@@ -65,7 +65,9 @@ async function typeErrorsIn(project: string, extension: string, paths = {}): Pro
     exclude: ['examples/library/*.test.ts'],
   };
   write(join(project, 'types.json'), JSON.stringify(config));
-  await using tsc = new Program(tool('tsc'), ['--project', 'types.json'], { cwd: project });
+  await using tsc = new Program(tool('tsc'), ['--project', 'types.json', '--pretty', 'false'], {
+    cwd: project,
+  });
   const { code } = await tsc.exit;
   const errors = tsc.output.match(/.*error TS\d+.*/g) ?? [];
   expect(code === 0, tsc.output).toBe(errors.length === 0);

@@ -5,6 +5,7 @@ export type { StoreOptions } from './options.js';
 export { type Hits, type RateLimitStore, rateLimitStore } from './rate-limit-store.js';
 export {
   type BaseStore,
+  type FastifyStore,
   sessionStore,
   type SessionStoreOptions,
   type WithAllMethods,

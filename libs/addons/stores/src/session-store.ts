@@ -19,7 +19,7 @@ export type WithAllMethods<Store> = Store &
   Required<Pick<Store, keyof Store & ('touch' | 'all' | 'length' | 'clear')>>;
 
 /** The types of `@fastify/session` declare its class `Store` as an instance of that class. */
-interface FastifyStore {
+export interface FastifyStore {
   get(id: string, callback: never): void;
   destroy(id: string, callback: never): void;
 }

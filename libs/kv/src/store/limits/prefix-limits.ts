@@ -112,7 +112,7 @@ export class PrefixLimits {
   }
 
   /** The limits on a key, from the shortest prefix to the longest. */
-  covering(key: string): Limit[] {
+  covering(key: string): readonly Limit[] {
     return this.#tree.covering(key);
   }
 

@@ -12,6 +12,7 @@ const keys = 10_000;
 const prefixes = Array.from({ length: limitCount }, (_, at) => keyOf(at));
 const callers = 256;
 const warmUpSeconds = 4;
+const settleSeconds = 0.3;
 
 /** The rate of writes in each round. */
 interface Rates {
@@ -27,12 +28,10 @@ export async function limits({ dir, quick, progress }: Run): Promise<Row[]> {
   await using db = connect(await cluster.leaderUrl());
   const rateOf = async (kind: keyof Rates, seconds: number) => {
     await switchLimits(db, kind === 'limited');
-    const { rate, errors } = await measureCalls(db, {
-      operation: 'writes',
-      callers,
-      seconds,
-      keys,
-    });
+    const load = { operation: 'writes', callers, keys } as const;
+    // New limits count their keys once, and followers may still be doing that. It is no cost of a write.
+    await measureCalls(db, { ...load, seconds: settleSeconds });
+    const { rate, errors } = await measureCalls(db, { ...load, seconds });
     if (errors > 0) throw new Error(`${errors} writes have failed`);
     return rate;
   };

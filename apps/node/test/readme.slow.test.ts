@@ -12,11 +12,11 @@ async function outputOf(script: string): Promise<string> {
   return shell.stdout;
 }
 
-it('the commands of the README set, get and remove a key, and join a fourth node', async () => {
+it('the commands of the README set, get and remove a key, and join and remove a fourth node', async () => {
   await using cluster = await Cluster.start(HostedNode, 3);
   const port = await freePorts(2);
   const volume = temporaryFolder(onTestFinished);
-  const [, keys, start, join] = samplesOf('README.md', 'shell').map((sample) =>
+  const [, keys, start, join, remove] = samplesOf('README.md', 'shell').map((sample) =>
     sample
       .replaceAll(/\b([89])020\b/g, (_, first) => `${first === '8' ? port : port + 1}`)
       .replaceAll(/localhost:800(\d)/g, (_, at) => cluster.nodes[Number(at)]!.url)
@@ -29,4 +29,13 @@ it('the commands of the README set, get and remove a key, and join a fourth node
   await extra.until('it listens', answers('/status'));
   await outputOf(join!);
   await extra.until('it is a ready member', answers('/health/ready'));
+  const headers = { origin: 'http://localhost:8080' };
+  const fromDashboard = await fetch(`http://127.0.0.1:${port}/status`, { headers });
+  expect(fromDashboard.headers.get('access-control-allow-origin')).toBe(headers.origin);
+
+  await outputOf(remove!);
+  const leader = await cluster.settled();
+  expect(await (await fetch(`${leader.url}/members`)).json()).toMatchObject({
+    members: cluster.nodes.map(({ id }) => ({ id })),
+  });
 });

@@ -61,7 +61,7 @@ const quickParts = ['http', 'library', 'log', 'failover'];
 
 const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV and a service on hashicorp/raft, if they are at hand.
 
-  npm run bench                 all parts; about an hour
+  npm run bench                 all parts; more than an hour
   npm run bench -- --quick      the main parts with less accuracy; about 3 minutes
   npm run bench -- --only http  the comparison with the other systems, and the README's table; about 10 minutes
   npm run bench -- --only delay the same for one caller, with 1 ms of delay on each link

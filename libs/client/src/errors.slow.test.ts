@@ -36,6 +36,9 @@ const answers = new Set<ErrorCode>([
   'request-ended',
 ]);
 
+/** These fail a write at once, but end nothing else, because the next call gets a new session. */
+const aboutSession = ['session-expired', 'session-sequence'];
+
 function ofNode(code: string, status: number, about: ErrorScope, retryable: boolean): Fault {
   return { name: code, code, about, retryable, answer: () => refusal(status, code, { retryable }) };
 }
@@ -124,19 +127,19 @@ async function meet({ answer }: Fault, faultMs: number) {
 }
 
 /** The client treats most codes only by these two properties, so `test:all` tries one code for each pair. */
-const ownCases = ['older-member', 'unauthorized', 'lock-held', 'outside-limits'];
+const ownCases = ['older-member', 'unauthorized', 'lock-held', 'outside-limits', ...aboutSession];
 const kindOf = ({ name, about, retryable }: Fault) =>
   name in errorKinds && !ownCases.includes(name) ? `${about} ${retryable}` : name;
 const oneOfEachKind = [...new Map(faults.map((fault) => [kindOf(fault), fault])).values()];
 
 describe.each(isDeep ? faults : oneOfEachKind)('$name', (fault) => {
   const { code, about, retryable } = fault;
-  const isAboutCall = about === 'call';
-  const stream = isAboutCall ? code : 'runs';
-  const states = isAboutCall ? 1 : 2;
+  const endsWatch = about === 'call' && !aboutSession.includes(code);
+  const stream = endsWatch ? code : 'runs';
+  const states = endsWatch ? 1 : 2;
 
-  it(`for three seconds ${isAboutCall ? 'ends watches' : 'ends no watch'}, and no lease, lock or campaign`, async () => {
-    const isRepeated = !isAboutCall && retryable && code !== 'older-member';
+  it(`for three seconds ${endsWatch ? 'ends watches' : 'ends no watch'}, and no lease, lock or campaign`, async () => {
+    const isRepeated = about !== 'call' && retryable && code !== 'older-member';
     expect(await meet(fault, passingMs)).toEqual({
       endings: {
         lock: 'done',
@@ -150,7 +153,7 @@ describe.each(isDeep ? faults : oneOfEachKind)('$name', (fault) => {
     });
   });
 
-  it(`for long ends a write, a lease and a lock, and ${isAboutCall ? 'also' : 'no'} watch or campaign`, async () => {
+  it(`for long ends a write, a lease and a lock, and ${endsWatch ? 'also' : 'no'} watch or campaign`, async () => {
     expect(await meet(fault, lastingMs)).toEqual({
       endings: {
         lock: 'lock-lost',

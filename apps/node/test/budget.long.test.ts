@@ -138,7 +138,8 @@ it(`three nodes with 512 MiB keep their leader and answer or refuse every reques
   const lease = await newLease(leader);
   const { term, quota } = await leader.status();
   expect(quota?.usedBytes).toBeGreaterThan(32 * MIB);
-  const idleWatches = await openIdleWatches(nodes[seed % nodes.length]!);
+  const watched = nodes[seed % nodes.length]!;
+  const idleWatches = await openIdleWatches(watched);
 
   // Real clients have machines of their own. These must not take the processor from a node.
   setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
@@ -178,6 +179,8 @@ it(`three nodes with 512 MiB keep their leader and answer or refuse every reques
   expect([...wrong]).toEqual([]);
   expect(counts['429 overloaded not-applied']).toBeGreaterThan(0);
   expect(counts.declined).toBeGreaterThan(0);
+  const stale = await metric(watched, 'watch_endings_total{reason="stale"}');
+  expect(stale, 'watches that ended because their node lost contact with the majority').toBe(0);
   expect(idleWatches.filter(({ readable }) => readable)).toHaveLength(IDLE_WATCHES);
   for (const socket of idleWatches) socket.destroy();
   for (const node of nodes) {

@@ -84,7 +84,7 @@ spec:
                   matchLabels: { app: quorate }
       containers:
         - name: node
-          image: quorate-node:0.5.0
+          image: quorate-node:0.6.0
           env:
             - name: RAFT_NODE_ID
               valueFrom:

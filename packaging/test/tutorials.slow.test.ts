@@ -54,14 +54,16 @@ beforeAll(async () => {
 });
 
 it.each(tutorials)(
-  '$name works with the packed package, and each command prints what its comment says',
+  '$name works with the packed package, and each command prints the documented output',
   async ({ page }) => {
     const [, ...tutorial] = samplesOf(page, 'code', 'shell');
     const steps = (await withFreePorts(tutorial)).map(asCommand).join('');
     const output = await outputOf(terminalWith(`cd "$(mktemp -d -p .)"\n${steps}`));
-    const comments: string[] = steps.match(/(?<= # ).*/g)!;
-    const answers = output.split('\n').filter((line) => comments.includes(line));
-    expect(answers, output).toEqual(comments);
+    // The tutorial of 0.4 shows the output in comments.
+    const documented: string[] =
+      steps.match(/(?<= # ).*/g) ?? samplesOf(page, 'output').join('').match(/.+/g)!;
+    const answers = output.split('\n').filter((line) => documented.includes(line));
+    expect(answers, output).toEqual(documented);
     expect(output).toMatch(/ pass 1$/m);
   },
 );

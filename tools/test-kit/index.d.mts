@@ -18,7 +18,10 @@ export function temporaryFolder(atEnd: (remove: () => Promise<void>) => unknown)
  * The fenced blocks of a Markdown page, in their order. `code` is TypeScript and JavaScript.
  * @param page absolute, or relative to the root of the repository
  */
-export function samplesOf(page: string, ...kinds: ('code' | 'shell' | 'nginx')[]): string[];
+export function samplesOf(
+  page: string,
+  ...kinds: ('code' | 'shell' | 'output' | 'nginx')[]
+): string[];
 
 /** The environment for npm in another project. It lacks the variables of npm and Nx, which point at this repository. */
 export const userEnvironment: NodeJS.ProcessEnv;

@@ -55,7 +55,7 @@ export function stepsAfterChange(dir: string, outcome: Outcome, changes: FolderC
 function startSteps(nodes: readonly PlannedNode[]): string[] {
   return section(
     "Copy each node's folder to its machine (tokens is a link: use scp -r, cp -rL or rsync -rL), and start it:",
-    nodes.map(({ id, host }) => `quorate node --config ${id}/node.env    # on ${host}`),
+    nodes.flatMap(({ id, host }) => [`On ${host}:`, `  quorate node --config ${id}/node.env`]),
   );
 }
 

@@ -46,7 +46,7 @@ type Truthy<T> = Exclude<T, false | null | undefined>;
 
 /**
  * Repeats `condition` until its result is truthy, and returns that result. An error counts as "not yet".
- * A timeout shows the last error and the output of the running programs.
+ * It also times out if `condition` hangs. A timeout shows the last error and the output of the running programs.
  */
 export function until<T extends Result>(
   what: string,

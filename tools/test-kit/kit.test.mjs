@@ -31,3 +31,10 @@ test('a wait for a program fails as soon as the program has ended or cannot be s
   await assert.rejects(new Program('echo', ['bye']).printed('hello'), /ended before.*\nbye/);
   await assert.rejects(new Program('./missing', []).printed('hello'), /ENOENT/);
 });
+
+test('a wait times out and names its step if its condition never settles', async () => {
+  await assert.rejects(
+    until('a response', () => new Promise(() => undefined), soon),
+    /for this: a response\nThe condition is still pending/,
+  );
+});

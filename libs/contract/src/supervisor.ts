@@ -102,3 +102,9 @@ export const pageTokenHeader = 'quorate-token';
  * header instead of 502, because a browser logs each error status in its console.
  */
 export const probeHeader = 'quorate-probe';
+
+/**
+ * Shows that a request comes from a script of the server's own page. Links, images and forms cannot set a header, and a
+ * script of another origin needs a CORS preflight, which never allows this header.
+ */
+export const ownPageHeader = 'quorate-page';

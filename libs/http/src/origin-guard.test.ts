@@ -66,6 +66,7 @@ describe('a request that may change state', () => {
     ['the dashboard', { origin: dashboard, 'sec-fetch-site': 'same-site', ...browser }],
     ['an address typed by the user', { 'sec-fetch-site': 'none', ...browser }],
     ['a link of its own page', { 'sec-fetch-site': 'same-origin', ...browser }],
+    ['a script of its own page over plain HTTP', { 'quorate-page': 'on', ...browser }],
   ])('is accepted from %s', (_, headers) => {
     expect(guard.refusal(request(headers), true)).toBeNull();
   });
@@ -78,6 +79,15 @@ describe('a request that may change state', () => {
     ['an image or link of a foreign page', { 'sec-fetch-site': 'cross-site', ...browser }],
     ['a link on another port of this machine', { 'sec-fetch-site': 'same-site', ...browser }],
     ['a browser that sends no origin', browser],
+    ['a browser that sends only a Referer', { referer: 'http://localhost:8000/', ...browser }],
+    [
+      'a foreign page with the page header',
+      { origin: 'https://evil.example', 'quorate-page': 'on' },
+    ],
+    [
+      'a cross-site request with the page header',
+      { 'sec-fetch-site': 'cross-site', 'quorate-page': 'on' },
+    ],
     [
       'a foreign page with the user agent of PowerShell',
       { origin: 'https://evil.example', 'user-agent': 'Mozilla/5.0 PowerShell/7.4.2' },

@@ -1,4 +1,5 @@
 import { isIP } from 'node:net';
+import { ownPageHeader } from '@quorate/contract';
 
 /** Which hosts and origins a browser may use. */
 export interface OriginPolicy {
@@ -140,8 +141,10 @@ export class OriginGuard {
     }
     const site = headers['sec-fetch-site'];
     if (site !== undefined) return site === 'none' || site === 'same-origin';
-    // Browsers send neither header with a GET request to a plain http server on another machine. PowerShell also
-    // sends a browser's user agent, but no web page can change its browser's user agent to that.
+    // Browsers send neither header with a GET request to a plain HTTP server on another machine. Referer is no
+    // substitute: it can name a stylesheet of this server that a foreign page has loaded.
+    if (headers[ownPageHeader] !== undefined) return true;
+    // PowerShell also sends a browser's user agent, but no web page can change its browser's user agent to that.
     const agent = headers['user-agent'] ?? '';
     return !agent.startsWith('Mozilla/') || agent.includes('PowerShell/');
   }

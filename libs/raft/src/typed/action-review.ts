@@ -29,6 +29,12 @@ export class ActionReview {
     state: unknown,
     result: unknown,
   ) {
+    if (transaction.run?.newObjects?.dictionaries.hasMissedClass) {
+      warnOnce(
+        `The action ${action} reads constructor of a {} that it has stored, but objects of the state have none. A merge that ` +
+          'tests constructor === Object then loses data. Merge first, into {} or plainCopy(object), and store the result.',
+      );
+    }
     const wasListed = transaction.run?.hasListedRoot === true;
     this.answer = resultAnswer(result);
     this.returnsView = isObject(result) && transaction.baseOf(result) !== result;

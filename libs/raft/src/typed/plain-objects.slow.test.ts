@@ -264,6 +264,19 @@ test('an action that looks for a computed key in a new object can change no buil
   expect(['seen' in {}, 'seen' in Object]).toEqual([false, false]);
 });
 
+test('a merge that tests the constructor of a new empty object gets one warning', async () => {
+  const { name, act, warnings } = await start<Tree>({}, (s, key) => {
+    const page: Tree = (s.page = {});
+    if (key !== '') page[key] ??= {};
+    else if (page.constructor === Object) page.title = {};
+    return page;
+  });
+  for (const key of ['tea', 'constructor']) await act(key);
+  expect(warnings()).toEqual([]);
+  await Promise.all([act(), act()]);
+  expect(warnings()).toEqual([expect.stringMatching(`${name} reads constructor.*Merge first`)]);
+});
+
 type Counts = Record<string, number>;
 
 test.each<[string, (state: { stats: Counts; page?: Counts }) => Counts]>([

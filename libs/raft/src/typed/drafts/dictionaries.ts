@@ -17,6 +17,8 @@ export class Dictionaries {
   private hasReadInherited = false;
   private hasReadMarked = false;
   inherited = new InheritedPart();
+  /** Whether the action seems to have asked an object that it stored empty for its class. */
+  hasMissedClass: boolean | undefined;
 
   /** @param call the text of the action's arguments */
   constructor(private readonly call: string) {}
@@ -46,6 +48,11 @@ export class Dictionaries {
     if (typeof name !== 'string') return;
     this.hasReadInherited ||= isInherited(name);
     this.hasReadMarked ||= name.endsWith(mark) && isInherited(name.slice(0, -mark.length));
+  }
+
+  /** A `constructor` in the arguments is more likely a key. */
+  readClassOfEmpty(): void {
+    this.hasMissedClass ??= !/constructor/i.test(this.call);
   }
 
   /** Call this after a run. Returns whether the action must start again. */

@@ -44,7 +44,7 @@ const guard: object = new Proxy(guardTarget, {
     if (active.hasFields(receiver)) {
       if (name === '__proto__') active.dictionaries.usedUnsafeKey();
       else active.dictionaries.read(name);
-    }
+    } else if (name === 'constructor') active.dictionaries.readClassOfEmpty();
     return active.dictionaries.inherited.get(name);
   },
   set(target, name, value, receiver: object) {

@@ -106,6 +106,12 @@ it('a prefix that no key has, such as a pattern, gets a warning', async () => {
   expect((await quorate('limit set star/* 1KiB')).errors).toContain("No key begins with 'star/*'");
 });
 
+it('the built program warns once about a size without a unit, in its own format', async () => {
+  await using program = Program.node([script, '--url', node.url, 'limit', 'set', 'bare/', '40']);
+  await program.exit;
+  expect(program.stderr.match(/.*40MiB/g)).toEqual([containing('quorate: warning: ')]);
+});
+
 it('`remove` says that the limit of the option still holds', async () => {
   const errors = containing("RaftModule still limits 'app/' to 256 KiB (25% of the quota).");
   await quorate('limit set app/ 50%');

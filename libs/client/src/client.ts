@@ -9,7 +9,7 @@ import {
   Usage,
   Written,
 } from '@quorate/contract';
-import { checkOptions, warnOfUnknownFields } from './arguments/check-options.js';
+import { checkOptions, checkFields } from './arguments/check-options.js';
 import type { CallName } from './arguments/known-options.js';
 import { warnOnce } from './arguments/warn-once.js';
 import { ClusterCalls } from './cluster-calls.js';
@@ -19,9 +19,10 @@ import { checkLockName, holderRequest, lockIn } from './coordination/lock-names.
 import type { LockWork } from './coordination/lock-request.js';
 import { Locks } from './coordination/locks.js';
 import { Requests } from './coordination/requests.js';
-import { closedError, hasCode, must, QuorateError } from './error.js';
+import { closedError, hasCode, must } from './error.js';
 import type { Query } from './http/urls.js';
 import { Entry } from './keys/entry.js';
+import { runFenced } from './keys/fenced-transaction.js';
 import {
   conditionOf,
   fenceOf,
@@ -50,6 +51,7 @@ import {
   setLimitRequest,
   usageWithin,
 } from './limits/requests.js';
+import { limitWarnings } from './limits/warnings.js';
 import type {
   CallOptions,
   CampaignOptions,
@@ -75,6 +77,7 @@ import type { Nodes } from './routing/nodes.js';
 import type { Router } from './routing/router.js';
 import { followWithin } from './scope/follow-within.js';
 import { Scope } from './scope/scope.js';
+import { withDeadline } from './time/deadline.js';
 import { maxTimeoutMs } from './time/pause.js';
 import type { Watched, WatchEvent } from './watch/events.js';
 import { holderStates, keyStates } from './watch/states.js';
@@ -99,9 +102,10 @@ export class Client extends ClusterCalls {
     router: Router,
     private readonly keys: KeySender,
     timeoutMs = 15_000,
+    strict = false,
     within?: { readonly parent: Client; readonly scope: Scope },
   ) {
-    super(nodes, router, timeoutMs, within?.scope ?? new Scope());
+    super(nodes, router, timeoutMs, within?.scope ?? new Scope(), strict);
     const parent = within?.parent;
     const requests = new Requests(nodes, router, timeoutMs);
     this.#leases = parent ? parent.#leases : new Leases(requests);
@@ -147,13 +151,13 @@ export class Client extends ClusterCalls {
 
   /** Resolves when the write is committed. */
   async set(key: string, value: string | Uint8Array, options: SetOptions = {}): Promise<Written> {
-    checkOptions('set', options);
+    checkOptions('set', options, this.strict);
     return this.#set(key, value, options);
   }
 
   async setJson(key: string, value: unknown, options: SetOptions = {}): Promise<Written> {
-    checkOptions('setJson', options);
-    return this.#set(key, jsonOf(value), options);
+    checkOptions('setJson', options, this.strict);
+    return this.#set(key, jsonOf(value, this.strict), options);
   }
 
   /**
@@ -161,7 +165,7 @@ export class Client extends ClusterCalls {
    * between the read and the write.
    */
   async update<T>(key: string, change: Update<T>, options: UpdateOptions = {}): Promise<T> {
-    checkOptions('update', options);
+    checkOptions('update', options, this.strict);
     const terms = this.terms(options);
     return this.#updates.run(this.scope.full(key), terms, (deadline) =>
       readAndWrite(this, key, change, options, deadline),
@@ -170,14 +174,14 @@ export class Client extends ClusterCalls {
 
   /** Gives a key a new TTL or lease, without writing its value. Returns false if there is no such key. */
   async touch(key: string, options: TouchOptions): Promise<boolean> {
-    checkOptions('touch', options);
+    checkOptions('touch', options, this.strict);
     const { ttlMs, lease } = options;
     return (await this.#runAlone({ type: 'touch', key, ttlMs, lease }, options)).existed === true;
   }
 
   /** Succeeds even if there is no such key. */
   async remove(key: string, options: WriteOptions = {}): Promise<Removed> {
-    checkOptions('remove', options);
+    checkOptions('remove', options, this.strict);
     return this.#perform(
       { type: 'remove', key, ...conditionOf(options), ...fenceOf(options) },
       options,
@@ -192,7 +196,7 @@ export class Client extends ClusterCalls {
   ): AsyncGenerator<Entry, void>;
   list(prefix?: string, options?: ListOptions): AsyncGenerator<Entry | ListedKey, void>;
   async *list(prefix = '', options: ListOptions = {}): AsyncGenerator<Entry | ListedKey, void> {
-    checkOptions('list', options);
+    checkOptions('list', options, this.strict);
     yield* listPages(this.scope, prefix, options, (query, schema) =>
       this.json({ path: '/kv', query }, schema, options),
     );
@@ -200,7 +204,7 @@ export class Client extends ClusterCalls {
 
   /** The number of keys that `list` would return. It is quick also for many keys. */
   async count(prefix = '', options: CountOptions = {}): Promise<number> {
-    checkOptions('count', options);
+    checkOptions('count', options, this.strict);
     const query = countQuery(this.scope, prefix, options);
     return (await this.json({ path: '/kv', query }, KeyCount, options)).keys;
   }
@@ -210,7 +214,7 @@ export class Client extends ClusterCalls {
     prefix: string,
     options: RemovePrefixOptions = {},
   ): Promise<{ removed: number }> {
-    checkOptions('removePrefix', options);
+    checkOptions('removePrefix', options, this.strict);
     const full = this.scope.full(prefix, 'prefix');
     must(
       prefix !== '' || options.all === true,
@@ -226,7 +230,7 @@ export class Client extends ClusterCalls {
 
   /** What the keys with a prefix count towards the quota, with their largest folders and keys. It visits each of these keys. */
   async usage(prefix = '', options: UsageOptions = {}): Promise<Usage> {
-    checkOptions('usage', options);
+    checkOptions('usage', options, this.strict);
     const query = { ...prefixQuery(this.scope, prefix, options), limit: options.limit };
     const answer = this.json({ path: '/usage', query }, Usage, options);
     return usageWithin(this.scope, await answer.catch(explainMissingRoute));
@@ -234,7 +238,7 @@ export class Client extends ClusterCalls {
 
   /** The limits above, at and below a prefix, with their use. Each has its full prefix, also in a client of `withPrefix`. */
   async limits(prefix = '', options: ReadOptions = {}): Promise<PrefixLimitList> {
-    checkOptions('limits', options);
+    checkOptions('limits', options, this.strict);
     const request = { path: '/limits', query: prefixQuery(this.scope, prefix, options) };
     return this.json(request, PrefixLimitList, options).catch(explainMissingRoute);
   }
@@ -248,28 +252,34 @@ export class Client extends ClusterCalls {
     size: number | string,
     options: CallOptions = {},
   ): Promise<Written> {
-    checkOptions('setLimit', options);
+    checkOptions('setLimit', options, this.strict);
     const request = setLimitRequest(this.scope, prefix, size);
+    for (const warning of limitWarnings(this.prefix + prefix, size)) warnOnce(warning);
     return this.json(request, Written, options).catch(explainMissingRoute);
   }
 
   /** Removes a limit of `setLimit`. Succeeds even if there is none. It needs the role `operator`. */
   async removeLimit(prefix: string, options: CallOptions = {}): Promise<Removed> {
-    checkOptions('removeLimit', options);
+    checkOptions('removeLimit', options, this.strict);
     const request = removeLimitRequest(this.scope, prefix);
     return this.json(request, Removed, options).catch(explainMissingRoute);
   }
 
-  /** Checks the conditions and runs one branch, all at one index. A false condition is no error. */
-  async txn(transaction: Transaction, options: CallOptions = {}): Promise<TransactionResult> {
-    checkOptions('txn', options);
-    return this.#txn(transaction, options);
+  /**
+   * Checks the conditions and runs one branch, all at one index. A false condition is no error. With a lost `fence`, neither branch
+   * runs. If `else` writes, the fence can only be checked beforehand: that gives a warning, and a strict client rejects it.
+   */
+  async txn(transaction: Transaction, options: FencedOptions = {}): Promise<TransactionResult> {
+    checkOptions('txn', options, this.strict);
+    // Unlike other writes, txn has always accepted `fence: null`.
+    const { fence, signal, timeoutMs } = options;
+    return this.#txn(transaction, { fence: fence ?? undefined, signal, timeoutMs });
   }
 
   /** Adds to a decimal number, and returns the sum. A missing key counts as 0. */
   async increment(key: string, options: IncrementOptions = {}): Promise<number> {
     must(typeof options === 'object', 'Pass the amount as an option: increment(key, { by: 5 }).');
-    checkOptions('increment', options);
+    checkOptions('increment', options, this.strict);
     const { by, ttlMs, lease } = options;
     const result = await this.#runAlone({ type: 'increment', key, by, ttlMs, lease }, options);
     return Number(result.value);
@@ -280,7 +290,7 @@ export class Client extends ClusterCalls {
    * the other calls return false while that key exists.
    */
   async once(key: string, options: OnceOptions = {}): Promise<boolean> {
-    checkOptions('once', options);
+    checkOptions('once', options, this.strict);
     checkKey(key);
     const { ttlMs = defaultClaimTtlMs, fence, signal, timeoutMs } = options;
     try {
@@ -294,7 +304,7 @@ export class Client extends ClusterCalls {
 
   /** A lease that renews itself. Keys and locks that are bound to it end with it. */
   async lease(options: LeaseOptions = {}): Promise<Lease> {
-    checkOptions('lease', options);
+    checkOptions('lease', options, this.strict);
     const ttlMs = options.ttlMs ?? defaultLeaseTtlMs;
     return this.#leases.grantWithin(this.scope, ttlMs, this.terms(options));
   }
@@ -304,7 +314,7 @@ export class Client extends ClusterCalls {
    * meanwhile, or may have been lost, throws `lock-lost` instead. A lock is not reentrant.
    */
   async lock<T>(name: string, work: LockWork<T>, options: LockOptions = {}): Promise<T> {
-    checkOptions('lock', options);
+    checkOptions('lock', options, this.strict);
     return this.scope.untilClosed(this.terms(options), (terms) =>
       this.#locks.lock(this.#lockName(name), work, options, terms),
     );
@@ -316,7 +326,7 @@ export class Client extends ClusterCalls {
    * while it still holds the lock, the call resolves with `undefined`, which the type of the result leaves out.
    */
   async campaign<T>(name: string, work: LockWork<T>, options: CampaignOptions = {}): Promise<T> {
-    checkOptions('campaign', options);
+    checkOptions('campaign', options, this.strict);
     const { value, ttlMs, signal } = options;
     const isEnded = () => this.scope.isClosed || signal?.aborted === true;
     // A campaign that begins too late fails, so that a loop around it ends.
@@ -333,7 +343,7 @@ export class Client extends ClusterCalls {
 
   /** The grant that holds a lock, with its value; null if the lock is free. */
   async holder(name: string, options: ReadOptions = {}): Promise<Lock | null> {
-    checkOptions('holder', options);
+    checkOptions('holder', options, this.strict);
     const full = this.#lockName(name);
     const { path, query } = holderRequest(full);
     const request = { path, query: { ...query, ...readQuery(options) } };
@@ -346,18 +356,16 @@ export class Client extends ClusterCalls {
 
   /** Takes a lock from its holder, which may still be working. It needs the role `operator`. */
   async unlock(name: string, options: UnlockOptions = {}): Promise<Removed> {
-    checkOptions('unlock', options);
-    if (Object.hasOwn(options, 'ifToken') && options.ifToken === undefined) {
-      warnOnce('unlock with ifToken: undefined takes the lock from any holder.');
-    }
+    checkOptions('unlock', options, this.strict);
     return this.#locks.unlock(this.#lockName(name), options.ifToken, this.terms(options));
   }
 
   /** The present state, and then every change once and in order. After a failure it resumes, at any node. */
   async *watch(watched: Watched, options: WatchOptions = {}): AsyncGenerator<WatchEvent, void> {
-    checkOptions('watch', options);
+    checkOptions('watch', options, this.strict);
     if (typeof watched === 'object') {
-      warnOfUnknownFields('The first argument of watch', { ...watched }, ['prefix', 'key', 'lock']);
+      const fields = ['prefix', 'key', 'lock'];
+      checkFields('The first argument of watch', { ...watched }, fields, this.strict);
     }
     for await (const events of followWithin(this.scope, this.#watches, watched, options)) {
       for (const event of events) {
@@ -372,14 +380,14 @@ export class Client extends ClusterCalls {
     prefix: string,
     options: FollowOptions = {},
   ): AsyncGenerator<ReadonlyMap<string, Entry>, void> {
-    checkOptions('mirror', options);
+    checkOptions('mirror', options, this.strict);
     const { signal, onDisconnect } = options;
     return keyStates(followWithin(this.scope, this.#watches, { prefix }, { signal, onDisconnect }));
   }
 
   /** The holder of a lock with its value, now and after each change; null while it is free. A slow loop skips states. */
   watchHolder(lock: string, options: FollowOptions = {}): AsyncGenerator<LockHolder | null, void> {
-    checkOptions('watchHolder', options);
+    checkOptions('watchHolder', options, this.strict);
     const { signal, onDisconnect } = options;
     return holderStates(
       followWithin(this.scope, this.#watches, { lock }, { signal, onDisconnect }),
@@ -418,7 +426,8 @@ export class Client extends ClusterCalls {
   }
 
   #within(scope: Scope): Client {
-    return new Client(this.nodes, this.router, this.keys, this.timeoutMs, { parent: this, scope });
+    const within = { parent: this, scope };
+    return new Client(this.nodes, this.router, this.keys, this.timeoutMs, this.strict, within);
   }
 
   #lockName(name: string): string {
@@ -427,7 +436,7 @@ export class Client extends ClusterCalls {
   }
 
   async #read(call: CallName, key: string, options: ReadOptions = {}): Promise<Entry | null> {
-    checkOptions(call, options);
+    checkOptions(call, options, this.strict);
     const found = await this.#perform({ type: 'get', key }, options, readQuery(options));
     return found && new Entry(key, found);
   }
@@ -448,20 +457,23 @@ export class Client extends ClusterCalls {
     );
   }
 
-  async #txn(transaction: Transaction, options: CallOptions): Promise<TransactionResult> {
+  async #txn(transaction: Transaction, options: FencedOptions): Promise<TransactionResult> {
     const request = encodeTransaction(transaction);
-    return resultOf(request, await this.#perform({ type: 'txn', ...request }, options));
+    const { fence } = fenceOf(options);
+    if (!fence) return resultOf(request, await this.#perform({ type: 'txn', ...request }, options));
+    const answer = await withDeadline(this.terms(options).timeoutMs, (deadline) =>
+      this.keepOpen((db) =>
+        runFenced(request, fence, this.strict, (step) =>
+          db.#perform({ type: 'txn', ...step }, deadline.terms(options.signal)),
+        ),
+      ),
+    );
+    return resultOf(request, answer);
   }
 
   async #runAlone(operation: Operation, options: FencedOptions): Promise<OperationResult> {
-    const { fence } = options;
-    const [result] = (await this.#txn({ if: fence && [fence], then: [operation] }, options))
-      .results;
-    if (result !== undefined) return result;
-    throw new QuorateError(
-      'lock-lost',
-      'The grant of the fence no longer holds its lock. Nothing was changed.',
-    );
+    const { results } = await this.#txn({ then: [operation] }, options);
+    return (results as readonly [OperationResult])[0];
   }
 
   #perform<Sent extends KeyOperation>(

@@ -1,6 +1,6 @@
 import { MemberList, NodeStatus, Written, type Member, type MemberChange } from '@quorate/contract';
-import { checkOptions, warnOfUnknownFields } from './arguments/check-options.js';
-import { warnOnce } from './arguments/warn-once.js';
+import { checkOptions, checkFields } from './arguments/check-options.js';
+import { warnOrReject } from './arguments/warn-once.js';
 import { closedError, must, needsServer, QuorateError } from './error.js';
 import { wholeBody, type Download } from './http/download.js';
 import type { Endpoint, HttpRequest, Schema } from './http/endpoint.js';
@@ -43,22 +43,24 @@ export abstract class ClusterCalls {
     /** The time limit of a call that names none. */
     readonly timeoutMs: number,
     protected readonly scope: Scope,
+    /** Whether the client rejects the arguments that it would otherwise ignore with a warning. */
+    readonly strict: boolean,
   ) {}
 
   /** The status of one node, as that node sees it. Of the nodes whose URLs you gave to the client, uses the first that answers. */
   async status(options: CallOptions = {}): Promise<NodeStatus> {
-    checkOptions('status', options);
+    checkOptions('status', options, this.strict);
     return statusOf(this.router, 'first', this.terms(options));
   }
 
   async members(options: CallOptions = {}): Promise<MemberList> {
-    checkOptions('members', options);
+    checkOptions('members', options, this.strict);
     return this.json({ path: '/members' }, MemberList, options);
   }
 
   /** What each member knows about itself. */
   async memberStatuses(options: CallOptions = {}): Promise<MemberStatus[]> {
-    checkOptions('memberStatuses', options);
+    checkOptions('memberStatuses', options, this.strict);
     return memberStatuses(this.nodes, this.router, this.terms(options));
   }
 
@@ -67,7 +69,7 @@ export abstract class ClusterCalls {
     changes: readonly MemberChange[],
     options: ChangeMembersOptions = {},
   ): Promise<Written> {
-    checkOptions('changeMembers', options);
+    checkOptions('changeMembers', options, this.strict);
     must(Array.isArray(changes), 'The changes must be a list.');
     const json = { changes, expectedIndex: options.expectedIndex };
     return this.json({ method: 'POST', path: '/members/changes', json }, Written, options);
@@ -75,7 +77,7 @@ export abstract class ClusterCalls {
 
   /** Without `to`, the voter with the most up-to-date log becomes the leader. Returns the old leader's status. */
   async transferLeadership(to?: string, options: CallOptions = {}): Promise<NodeStatus> {
-    checkOptions('transferLeadership', options);
+    checkOptions('transferLeadership', options, this.strict);
     must(typeof (to ?? '') === 'string', 'The new leader must be named by its id.');
     const request = { method: 'POST', path: '/leadership/transfer', query: { to } } as const;
     return this.json(request, NodeStatus, options);
@@ -89,7 +91,7 @@ export abstract class ClusterCalls {
   async backup(
     options: CallOptions & { readonly consistency?: 'linearizable' | 'local' | undefined } = {},
   ): Promise<Backup> {
-    checkOptions('backup', options);
+    checkOptions('backup', options, this.strict);
     // A proxy that compresses the file would drop its length.
     const headers = { 'accept-encoding': 'identity' };
     const request = { path: '/backup', query: { ...readQuery(options) }, headers };
@@ -106,9 +108,9 @@ export abstract class ClusterCalls {
 
   /** Calls any other route that answers with JSON. A change is sent again only if it was surely not applied. */
   async request<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions = {}): Promise<T> {
-    checkOptions('request', options);
+    checkOptions('request', options, this.strict);
     if (!this.nodes.isRemote) throw needsServer('request()');
-    checkRequest(request);
+    checkRequest(request, this.strict);
     must(
       typeof (schema as Partial<Schema<T>> | undefined)?.safeParse === 'function',
       'The second argument must be the schema of the answer, such as a zod schema.',
@@ -124,9 +126,9 @@ export abstract class ClusterCalls {
    * answer.
    */
   async download(request: HttpRequest, options: CallOptions = {}): Promise<Download> {
-    checkOptions('download', options);
+    checkOptions('download', options, this.strict);
     if (!this.nodes.isRemote) throw needsServer('download()');
-    checkRequest(request);
+    checkRequest(request, this.strict);
     return this.#download(request, options, ({ headers }) => ({ headers }));
   }
 
@@ -175,7 +177,7 @@ function effectOf({ method = 'GET', path }: HttpRequest): Effect {
 }
 
 /** @throws QuorateError `invalid-argument` */
-function checkRequest(request: HttpRequest): void {
+function checkRequest(request: HttpRequest, strict: boolean): void {
   const { path, body = null, json } = { ...request };
   must(typeof path === 'string', "A request must be an object such as { path: '/status' }.");
   must(path.startsWith('/'), 'The path must begin with a slash.');
@@ -183,8 +185,10 @@ function checkRequest(request: HttpRequest): void {
     body === null || Object.getPrototypeOf(body) !== Object.prototype,
     'The body of a request must be text or bytes. Pass an object as json.',
   );
-  if (body !== null && json !== undefined) warnOnce('A request with json ignores its body.');
-  warnOfUnknownFields('A request', request, requestFields);
+  if (body !== null && json !== undefined) {
+    warnOrReject(strict, 'A request takes json or body, not both.', 'The body is ignored.');
+  }
+  checkFields('A request', request, requestFields, strict);
 }
 
 /** A member with the status that it reports itself, or with the reason why there is none. */

@@ -17,10 +17,12 @@ import { Nodes } from './routing/nodes.js';
  * @throws QuorateError `invalid-argument`
  */
 export function connect(urls: string | readonly string[], options: ConnectOptions = {}): Client {
-  checkOptions('connect', options);
+  const strict = isStrict(options);
+  checkOptions('connect', options, strict);
   const nodes = nodesAt(urls, options);
   const router = new ClusterRouter(nodes);
-  return new Client(nodes, router, new Batcher(router, new SessionPool(nodes)), options.timeoutMs);
+  const keys = new Batcher(router, new SessionPool(nodes));
+  return new Client(nodes, router, keys, options.timeoutMs, strict);
 }
 
 /**
@@ -28,12 +30,15 @@ export function connect(urls: string | readonly string[], options: ConnectOption
  * @throws QuorateError `invalid-argument`
  */
 export function connectNode(url: string, options: NodeOptions = {}): Client {
-  checkOptions('connectNode', options);
+  const strict = isStrict(options);
+  checkOptions('connectNode', options, strict);
   const nodes = nodesAt(url, options);
   must(nodes.given.length === 1, 'connectNode takes one URL. Use connect for several.');
   const router = nodeRouter(nodes.best('first'));
-  return new Client(nodes, router, singleRequests(router), options.timeoutMs);
+  return new Client(nodes, router, singleRequests(router), options.timeoutMs, strict);
 }
+
+const isStrict = (unchecked: NodeOptions | null) => unchecked?.strict === true;
 
 function nodesAt(given: string | readonly string[], options: ConnectOptions): Nodes {
   const urls = parseUrls(given);

@@ -18,7 +18,7 @@ export {
   SnapshotTaken,
 } from '@quorate/contract';
 export { checkNames, isObject, tagOf } from './arguments/check-options.js';
-export { warnOnce } from './arguments/warn-once.js';
+export { warnOnce, warnOrReject } from './arguments/warn-once.js';
 export { connectDirect } from './direct/connect-direct.js';
 export type { OwnNode } from './direct/direct-node.js';
 export { ownReplicaOf, setOwnReplica } from './direct/own-replica.js';
@@ -39,6 +39,7 @@ export {
   jsonOf,
 } from './keys/values.js';
 export { type RoomShortage, roomShortage } from './limits/room-shortage.js';
+export { limitWarnings } from './limits/warnings.js';
 export { checkPeers, installedVersion } from './peers.js';
 export { Call } from './routing/call.js';
 export { hasNodeFunctions } from './runtime.js';

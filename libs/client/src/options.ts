@@ -12,6 +12,11 @@ export interface NodeOptions {
   readonly token?: Token | (() => Token | Promise<Token>);
   /** Time limit of each call, with all its attempts. Default 15,000. */
   readonly timeoutMs?: number | undefined;
+  /**
+   * Rejects with `invalid-argument` what would otherwise be ignored with a warning, such as an unknown option, or a Set that JSON
+   * stores as `{}`. It also applies to the queues and topics of this client. Default false.
+   */
+  readonly strict?: boolean | undefined;
   /** Replaces the global `fetch`, for example to use a proxy. */
   readonly fetch?: ((url: string, init: RequestInit) => Promise<Response>) | undefined;
 }

@@ -1,5 +1,5 @@
 import type { Client } from '@quorate/client';
-import { setOwnReplica, warnOnce } from '@quorate/client/internals';
+import { limitWarnings, setOwnReplica, warnOnce } from '@quorate/client/internals';
 import type { RaftNode } from '@quorate/raft';
 import { refusalOf } from '@quorate/raft/internals';
 import { closest } from 'fastest-levenshtein';
@@ -75,9 +75,12 @@ export async function embed(options: EmbedOptions = {}): Promise<Embedded> {
   if (config.placement === 'alone' && process.env.NODE_ENV === 'production') {
     warnOnce(loneWarning(config));
   }
+  for (const [prefix, size] of Object.entries(options.limits ?? {})) {
+    if (size !== undefined) for (const warning of limitWarnings(prefix, size)) log.warn(warning);
+  }
   const running = await start(config, log, options);
   const { node, machine } = running;
-  const db = directClient(running, { timeoutMs: options.timeoutMs });
+  const db = directClient(running, options);
   if (config.placement === 'memory') await node.barrier();
   const stop = new Stop(running, db, log);
   const removals = new RemovalWatch(node);
@@ -153,6 +156,7 @@ const rules: Readonly<Record<keyof EmbedOptions, Rule>> = {
   server: [(server) => hasMethods(server, 'start'), 'the result of serve(), from quorate/server'],
   variables: [isObject, "an object, such as { RAFT_NODE_ID: 'n1' }"],
   inMemory: [(value) => typeof value === 'boolean', 'true or false'],
+  strict: [(value) => typeof value === 'boolean', 'true or false'],
   timeoutMs: [(ms) => typeof ms === 'number' && ms > 0 && ms < 2 ** 31, 'a number of milliseconds'],
   volumeWaitMs: [isDuration, 'a number of milliseconds from 0'],
   logger: [

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { roomShortage } from '@quorate/client/internals';
 import { eventually, freePorts, temporaryFolder } from '@quorate/test-kit';
+import { warnings as processWarnings } from '@quorate/test-kit/warnings';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { embed, type Embedded, type EmbedOptions, StartError } from './index.js';
 
@@ -99,4 +100,20 @@ it('warns once of an almost full prefix, and names the largest folder of an almo
       /^the store is almost full.* Its largest folder is 'jobs:', with 75.1 KiB/,
     ),
   ]);
+});
+
+it.each([
+  ['cache/*', '1MiB', ['not a pattern']],
+  ['cache/ ', '1MiB', ['whitespace']],
+  ['cache/', 40, ['40MiB']],
+  ['cache/', '40%', []],
+  ['cache/', 0, []],
+])('the option and setLimit limit %j to %j, with the warnings %j', async (prefix, size, words) => {
+  const warned = processWarnings();
+  const { db, warnings } = await start({ inMemory: true, limits: { [prefix]: `${size}` } });
+  const expected = words.map((text): unknown => expect.stringContaining(text));
+  expect(warnings).toEqual(expected);
+  await db.setLimit(prefix, size);
+  expect(warned).toEqual(expected);
+  expect((await db.limits()).items).toMatchObject([{ prefix, source: 'operator' }]);
 });

@@ -52,6 +52,8 @@ export interface EmbedOptions {
   readonly variables?: Readonly<Record<string, string | number | undefined>> | undefined;
   /** A single node without a volume, for tests. It ignores the environment, and leads at once. */
   readonly inMemory?: boolean | undefined;
+  /** Makes `db` reject the arguments that it would otherwise ignore with a warning, such as an unknown option. Default false. */
+  readonly strict?: boolean | undefined;
   /** How long a call is tried. Default 15,000 for `db`, and 5000 for states. */
   readonly timeoutMs?: number | undefined;
   /** How long to wait for a volume that is in use, because its holder may be stopping. Default 15,000. */

@@ -1,3 +1,4 @@
+import { limitWarnings, warnOnce } from '@quorate/client/internals';
 import {
   limitSizeAdvice,
   parseLimitSize,
@@ -27,12 +28,15 @@ export async function setLimit(
     const message = `'${size}' is not ${limitSizeAdvice}. The most is 1024TiB or 100%. Nothing was changed. ${limitExample}`;
     throw new CommandError(exitCodes.usage, message);
   }
+  const warn = (warning: string) => context.printError(`quorate: warning: ${warning}\n`);
+  // Shown here first, so that the client does not repeat them as process warnings.
+  for (const warning of limitWarnings(prefix, size)) warnOnce(warning, warn);
   const answer = await context.client.setLimit(prefix, size);
   const limit = await limitAfterChange(context, prefix);
   const text = limit ? `${limitText(limit)}; it uses ${usedText(limit)}` : size;
   await showChange(context, { ...answer, limit }, `limited ${printable(prefix)} to ${text}`);
   const warning = limit && warningOn(limit);
-  if (warning) context.printError(`quorate: warning: ${warning}\n`);
+  if (warning) warn(warning);
 }
 
 export async function removeLimit(context: Context, prefix: string): Promise<void> {
@@ -82,7 +86,7 @@ function warningOn({ prefix, usedBytes, limitBytes, isCounting }: PrefixLimit): 
     return `'${prefix}' is above its limit. Nothing was removed. Writes that add data there are refused until you remove keys or raise the limit.`;
   }
   if (isCounting) return 'The store is still counting the keys. See `quorate limit list` later.';
-  // The prefix may be mistyped, or be meant as a pattern.
+  // The prefix may be mistyped.
   return usedBytes === 0 ? `No key begins with '${prefix}' yet.` : null;
 }
 

@@ -8,6 +8,7 @@ import { type Job, type Queue, queue, type WorkOptions } from './index.js';
 import { count, empty, hasCounts, startWorker } from './test/workers.js';
 
 const newClient = oneNode();
+const newStrictClient = oneNode({}, true);
 
 describe('adding jobs', () => {
   it('keeps the order of calls that are not awaited, and leaves only the notification key behind', async () => {
@@ -334,4 +335,17 @@ it('runs the jobs that version 1 of the keys holds', async () => {
     failedAt: 1798345000000,
   };
   expect((await jobs.failed().next()).value).toEqual(failed);
+});
+
+it('with a strict client, data that JSON would lose is rejected, and malformed writes fail their job', async () => {
+  const db = newStrictClient();
+  const jobs = queue<object>(db, 'q');
+  const lossy = { tags: new Set([1]) };
+  await expect(jobs.add(lossy)).rejects.toThrow('Set');
+  await expect(jobs.replace('a', lossy)).rejects.toThrow('Set');
+  expect(() => jobs.operationsToAdd(lossy)).toThrow('Set');
+  for (const result of [{ writes: 'n' }, count('n').writes, count('n')]) await jobs.add(result);
+  startWorker(jobs, ({ data }) => data, { attempts: 1 });
+  await hasCounts(jobs, { failed: 2 });
+  expect(await db.get('n')).toBe('1');
 });

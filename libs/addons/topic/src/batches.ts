@@ -22,8 +22,8 @@ export interface EncodedMessage {
  * The result is a copy, so the caller may change its data afterwards.
  * @throws QuorateError `invalid-argument`, `payload-too-large`
  */
-export function encodeMessage(data: unknown): EncodedMessage {
-  if (!(data instanceof Uint8Array)) return encodeJson(data);
+export function encodeMessage(data: unknown, strict: boolean): EncodedMessage {
+  if (!(data instanceof Uint8Array)) return encodeJson(jsonOf(data, strict));
   checkContent('message', data, maxMessageBytes);
   const kind = isBuffer(data) ? 'buffer' : 'bytes';
   if (data.length <= partBytes) {
@@ -33,8 +33,7 @@ export function encodeMessage(data: unknown): EncodedMessage {
   return { kind, content: new Uint8Array(data) };
 }
 
-function encodeJson(data: unknown): EncodedMessage {
-  const json = jsonOf(data);
+function encodeJson(json: string): EncodedMessage {
   // A character takes at most three bytes.
   if (3 * json.length <= maxListedBytes) return { kind: 'json', content: json };
   const bytes = new TextEncoder().encode(json);

@@ -187,6 +187,14 @@ describe('a subscriber', () => {
 });
 
 describe('publish', () => {
+  it('with a strict client, rejects a second argument and data that JSON would lose', async () => {
+    await using app = await embed({ inMemory: true, strict: true });
+    const news: { publish(data: unknown, options?: object): Promise<void> } = topic(app.db, 'news');
+    await expect(news.publish('a', { keepMs: 1 })).rejects.toThrow('Pass keepMs to topic');
+    await expect(news.publish({ error: new Error('a') })).rejects.toThrow("field 'error'");
+    expect(await app.db.count()).toBe(0);
+  });
+
   it('stores its message when it gets a second argument, and warns that it takes no options', async () => {
     const warned = warnings();
     const news = topic(newClient(), 'news');

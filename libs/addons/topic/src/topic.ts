@@ -6,7 +6,7 @@ import {
   isWholeNumber,
   maxTtlMs,
   must,
-  warnOnce,
+  warnOrReject,
 } from '@quorate/client/internals';
 import { encodeMessage } from './batches.js';
 import type { Step, TopicEvent } from './events.js';
@@ -116,7 +116,7 @@ function topicOf<T>(
   function publishAndTrim(open: Client, data: T): Promise<void> {
     const trimmer = sizeLimit === undefined ? undefined : trimmerOf(open, keys, sizeLimit);
     const options = { keepMs, trimmer, signal: publishSignal, failsAsBatch };
-    const published = publish(open, keys, encodeMessage(data), options);
+    const published = publish(open, keys, encodeMessage(data, db.strict), options);
     // Without this wait, a program that closes its client after each message would never remove an old one.
     if (trimmer) {
       const trimmed = () => Promise.allSettled([published]).then(() => trimmer.running);
@@ -151,9 +151,8 @@ function topicOf<T>(
     async publish(data) {
       // A second argument may be meant as options. `list.map(news.publish)` passes three arguments, and needs no warning.
       if (arguments.length === 2) {
-        warnOnce(
-          'publish takes only the message, and ignores a second argument. Pass keepMs to topic.',
-        );
+        const problem = 'publish takes only the message. Pass keepMs to topic.';
+        warnOrReject(db.strict, problem, 'The second argument is ignored.');
       }
       return db.keepOpen((open) => publishAndTrim(open, data));
     },

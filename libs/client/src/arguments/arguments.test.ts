@@ -53,9 +53,9 @@ const calls: Record<CallName, (db: Client, options: never) => unknown> = {
   download: (db, options) => db.download({ path: '/status' }, options),
 };
 
-function setUp() {
+function setUp(options?: { strict: boolean }) {
   const cluster = new FakeCluster();
-  const db = cluster.connect();
+  const db = cluster.connect(undefined, options);
   const warnings: unknown[] = [];
   const spy = vi.spyOn(process, 'emitWarning').mockImplementation((text) => warnings.push(text));
   onTestFinished(() => spy.mockRestore());
@@ -65,7 +65,7 @@ function setUp() {
     db,
     warnings,
     run,
-    call: (name: CallName, options: unknown) => run(() => calls[name](db, options as never)),
+    call: (name: CallName, given: unknown) => run(() => calls[name](db, given as never)),
   };
 }
 
@@ -135,7 +135,6 @@ it.each<[CallName, object, string]>([
   ['removePrefix', { ifAbsent: true }, 'txn({ if, then })'],
   ['once', { ifIndex: 7 }, 'txn({ if, then })'],
   ['txn', { ttlMs: 1000 }, 'each operation'],
-  ['txn', { fence }, 'if: [fence]'],
   ['campaign', { lease: 1 }, 'ttlMs'],
   ['lock', { wait: 0 }, 'waitMs'],
   ['lock', { ifAvailable: true }, 'waitMs'],
@@ -247,4 +246,36 @@ it('the index null is the condition that the key does not exist', async () => {
     { if: [{ key: 'a', exists: false }] },
   ]);
   expect(warnings).toEqual([]);
+});
+
+describe('a strict client', () => {
+  it.each(Object.keys(calls) as CallName[])('rejects an unknown option of %s', async (name) => {
+    const { cluster, call, warnings } = setUp({ strict: true });
+    expect(await call(name, { NX: true, strict: true })).toMatchObject(refused('no option NX'));
+    expect([cluster.received, warnings]).toEqual([[], []]);
+  });
+
+  it.each<[string, (db: Client) => unknown]>([
+    ['Use ttlMs', (db) => db.withPrefix('a/').set('a', '1', { ttl: 60 } as never)],
+    ['must be an object', (db) => db.keepOpen((open) => open.set('a', '1', 60 as never))],
+    ['boolean', (db) => db.count('a', { reverse: 1 } as never)],
+    ['?? null', (db) => db.set('a', '1', { ifIndex: undefined })],
+    ['any holder', (db) => db.unlock('a', { ifToken: undefined })],
+    ['bounded', (db) => db.get('a', { maxStaleMs: 10 })],
+    ['the option after', (db) => db.watch('a', { reset: false }).next()],
+    ['no field after', (db) => db.watch({ key: 'a', after: 7 } as never).next()],
+    ['json', (db) => db.download({ method: 'PUT', path: '/kv/a', body: '', json: 1 })],
+    ['Set', (db) => db.setJson('a', { tags: new Set([1]) })],
+    ['Error', (db) => db.setJson('a', [new Error('b')])],
+  ])('rejects an argument that would be lost, each time, and says %j', async (advice, call) => {
+    const { cluster, db, run } = setUp({ strict: true });
+    for (let i = 0; i < 2; i++) expect(await run(() => call(db))).toMatchObject(refused(advice));
+    expect(cluster.received).toEqual([]);
+  });
+
+  it('accepts options that are undefined or have their effect', async () => {
+    const { call } = setUp({ strict: true });
+    const options = { ttl: undefined, ifIndex: undefined, ifAbsent: true, timeoutMs: '500' };
+    expect(await call('set', options)).toHaveProperty('term');
+  });
 });

@@ -1,7 +1,7 @@
 import { must, QuorateError } from '../error.js';
 import { type Habit, habitOf } from './habits.js';
 import { type CallName, knownOptions, type OptionType } from './known-options.js';
-import { warnOnce } from './warn-once.js';
+import { warnOnce, warnOrReject } from './warn-once.js';
 
 const keepTtl = [/^(keep_?ttl|ignore_?lease)$/i, 'keepTtl: true'] as const;
 
@@ -15,30 +15,55 @@ const otherNames: Partial<Record<CallName, readonly (readonly [RegExp, usage: st
 
 /**
  * Makes sure that a call ignores no option without a warning. What an unknown option looks like decides only the advice.
- * @throws QuorateError `invalid-argument` for null, and for a known option of the wrong type
+ * @throws QuorateError `invalid-argument` for null, for a known option of the wrong type, and with `strict` for any ignored option
  */
-export function checkOptions(call: CallName, options: unknown): void {
+export function checkOptions(call: CallName, options: unknown, strict: boolean): void {
   if (!isOptions(options)) {
     const message = `The options of ${call} must be an object with ${namesOf(call)}, not ${tagOf(options)}.`;
     if (options === null || options === undefined) refuse(message);
     // `keys.map(db.remove, db)` passes a number here.
-    return warnOnce(`${message} The argument is ignored.`);
+    return warnOrReject(strict, message, 'The argument is ignored.');
   }
   for (const name in options) {
-    const value = options[name];
-    if (value === undefined) continue;
-    const type = knownOptions[call].types.get(name);
-    if (type === undefined) {
-      warnOnce(`${call} has no option ${name}, and ignores it. ${adviceFor(call, name, value)}`);
-    } else if (value !== null && !hasType(value, type)) reportType(call, name, value, type);
+    const problem = whyIgnored(call, name, options);
+    if (problem !== null) warnOrReject(strict, problem, 'The option is ignored.');
   }
 }
 
+function whyIgnored(call: CallName, name: string, options: Record<string, unknown>): string | null {
+  const value = options[name];
+  const type = knownOptions[call].types.get(name);
+  if (value === undefined) {
+    if (type === undefined) return null;
+    if (name === 'ifToken') return 'unlock with ifToken: undefined takes the lock from any holder.';
+    if (name !== 'ifIndex' || options.ifAbsent === true) return null;
+    return 'A write with ifIndex: undefined has no condition. For a key that may be missing, pass ifIndex: entry?.index ?? null.';
+  }
+  if (type === undefined) return `${call} has no option ${name}. ${adviceFor(call, name, value)}`;
+  if (value !== null && !hasType(value, type)) {
+    const message = `The option ${name} of ${call} must be of the type ${nameOf(type)}, not ${tagOf(value)}.`;
+    if (type === 'boolean' && knownOptions[call].kind === 'read') return message;
+    if (type !== 'numeric' || typeof value !== 'string' || !(Number(value) >= 0)) refuse(message);
+    warnOnce(`${message} The text is read as a number.`);
+  }
+  if (name === 'maxStaleMs' && options.consistency !== 'bounded') {
+    return "A read with maxStaleMs needs consistency: 'bounded'.";
+  }
+  const lacksStart = name === 'reset' && value === false && options.after === undefined;
+  return lacksStart ? 'A watch with reset: false needs the option after.' : null;
+}
+
 /** The same for an argument with fields. */
-export function warnOfUnknownFields(what: string, given: object, known: readonly string[]): void {
+export function checkFields(
+  what: string,
+  given: object,
+  known: readonly string[],
+  strict: boolean,
+): void {
   for (const [name, value] of Object.entries(given)) {
     if (value === undefined || known.includes(name)) continue;
-    warnOnce(`${what} has no field ${name}, so it is ignored. Its fields are ${known.join(', ')}.`);
+    const problem = `${what} has no field ${name}. Its fields are ${known.join(', ')}.`;
+    warnOrReject(strict, problem, 'The field is ignored.');
   }
 }
 
@@ -74,15 +99,6 @@ function nameOf(type: OptionType): string {
   return type === 'numeric' ? 'number' : type;
 }
 
-function reportType(call: CallName, name: string, value: unknown, type: OptionType): void {
-  const message = `The option ${name} of ${call} must be of the type ${nameOf(type)}, not ${tagOf(value)}.`;
-  if (type === 'numeric' && typeof value === 'string' && Number(value) >= 0) {
-    warnOnce(`${message} The text is read as a number.`);
-  } else if (type === 'boolean' && knownOptions[call].kind === 'read') {
-    warnOnce(`${message} The option is ignored.`);
-  } else refuse(message);
-}
-
 function adviceFor(call: CallName, name: string, value: unknown): string {
   const meant = otherNames[call]?.find(([pattern]) => pattern.test(name));
   if (meant !== undefined) return `Use ${meant[1]}.`;
@@ -109,9 +125,7 @@ function adviceOn(call: CallName, habit: Habit): string {
   if (call === 'txn' && isLifetime(habit)) return `Give each operation its own ${usage}.`;
   if (option === 'lease' && types.has('ttlMs')) return 'Use ttlMs, in milliseconds from now.';
   if (isLifetime(habit)) return `Pass ${usage}, to set or increment.`;
-  if (option === 'fence') {
-    return 'A fence can be a condition of a transaction: txn({ if: [fence] }).';
-  }
+  if (option === 'fence') return 'Pass the fence to each write, or to txn.';
   return 'Use the conditions of a transaction: txn({ if, then }).';
 }
 

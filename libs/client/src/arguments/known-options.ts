@@ -38,7 +38,12 @@ export interface KnownOptions {
 /** The compiler checks that such a list is complete. */
 type Types<Options> = Readonly<Record<keyof Options, OptionType>>;
 
-const node: Types<NodeOptions> = { token: 'other', timeoutMs: 'numeric', fetch: 'function' };
+const node: Types<NodeOptions> = {
+  token: 'other',
+  timeoutMs: 'numeric',
+  fetch: 'function',
+  strict: 'boolean',
+};
 const call: Types<CallOptions> = { signal: 'AbortSignal', timeoutMs: 'numeric' };
 const reading: Types<ReadOptions> = {
   consistency: 'other',
@@ -86,7 +91,7 @@ export const knownOptions = {
   touch: known<TouchOptions>('write', { ...lifetime, ...fenced }),
   remove: known<WriteOptions>('write', write),
   removePrefix: known<RemovePrefixOptions>('write', { all: 'boolean', ...fenced }),
-  txn: plainWrite,
+  txn: known<FencedOptions>('write', fenced),
   increment: known<IncrementOptions>('write', { by: 'number', ...lifetime, ...fenced }),
   once: known<OnceOptions>('write', { ttlMs: 'number', ...fenced }),
   lease: known<LeaseOptions>('write', lease),

@@ -9,7 +9,6 @@ import {
   type TxnAnswer,
   type Written,
 } from '@quorate/contract';
-import { warnOnce } from '../arguments/warn-once.js';
 import { isWholeNumber, must } from '../error.js';
 import type { Query } from '../http/urls.js';
 import type { FencedOptions, Lifetime, ReadOptions, WriteOptions } from '../options.js';
@@ -75,9 +74,6 @@ export function readQuery({ consistency, maxStaleMs, minIndex }: ReadOptions): Q
     level === undefined || Consistency.options.includes(level),
     `consistency must be one of ${Consistency.options.join(', ')}.`,
   );
-  if (maxStaleMs !== undefined && level !== 'bounded') {
-    warnOnce("A read ignores maxStaleMs unless it has consistency: 'bounded'.");
-  }
   return { consistency: level, maxStaleMs, minIndex };
 }
 
@@ -90,14 +86,7 @@ export function conditionOf(
 ): Pick<BatchOperation, 'ifMatch' | 'ifNoneMatch'> {
   const { ifIndex, ifAbsent } = options;
   if (ifIndex === null || (ifIndex === undefined && ifAbsent === true)) return { ifNoneMatch: '*' };
-  if (ifIndex === undefined) {
-    if (Object.hasOwn(options, 'ifIndex')) {
-      warnOnce(
-        'A write with ifIndex: undefined has no condition. For a key that may be missing, pass ifIndex: entry?.index ?? null.',
-      );
-    }
-    return {};
-  }
+  if (ifIndex === undefined) return {};
   must(
     isWholeNumber(ifIndex, 1),
     'ifIndex must be the index of a write, a whole number from 1, or null for a missing key.',

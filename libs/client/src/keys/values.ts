@@ -1,6 +1,6 @@
 import { type KeyValue, maxKeyBytes, maxValueBytes } from '@quorate/contract';
 import { isObject, tagOf } from '../arguments/check-options.js';
-import { warnOnce } from '../arguments/warn-once.js';
+import { warnOrReject } from '../arguments/warn-once.js';
 import { must, QuorateError } from '../error.js';
 
 export type EncodedValue = Pick<KeyValue, 'value' | 'encoding'>;
@@ -27,7 +27,7 @@ export function decodeValue(value: string, encoding = 'utf8'): Uint8Array<ArrayB
   return new Uint8Array(binary.length).map((_, i) => binary.charCodeAt(i));
 }
 
-export function jsonOf(value: unknown): string {
+export function jsonOf(value: unknown, strict: boolean): string {
   let json: string | undefined;
   try {
     json = JSON.stringify(value) as string | undefined;
@@ -39,12 +39,12 @@ export function jsonOf(value: unknown): string {
   const isLost = json === '{}' && /^(Map|Promise|Set)$/.test(tagOf(value));
   must(json !== undefined && !isLost, `A value of the type ${tagOf(value)} has no JSON.`);
   // A replacer is slow, so it runs only if the content of an object may be missing.
-  if (json.includes('{}')) warnOfLostContent(value);
+  if (json.includes('{}')) reportLostContent(value, strict);
   return json;
 }
 
 /** JSON writes `{}` for an object whose content is not in its fields, such as a Map or an Error. The application may not need that part. */
-function warnOfLostContent(whole: unknown): void {
+function reportLostContent(whole: unknown, strict: boolean): void {
   let hasWarned = false;
   JSON.stringify(whole, (field, value: unknown) => {
     const type = tagOf(value);
@@ -53,8 +53,10 @@ function warnOfLostContent(whole: unknown): void {
     }
     if (JSON.stringify(value) !== '{}') return value;
     hasWarned = true;
-    warnOnce(
+    warnOrReject(
+      strict,
       `JSON stores the ${type} in ${field === '' ? 'the value' : `the field '${field}'`} as {}. To keep its content, convert it to an object, a list or text.`,
+      'The rest of the value is stored.',
     );
     return value;
   });

@@ -6,7 +6,6 @@ import {
   selects,
   type WatchedChange,
 } from '@quorate/contract';
-import { warnOnce } from '../arguments/warn-once.js';
 import { must, type QuorateError } from '../error.js';
 import { Entry } from '../keys/entry.js';
 import type { WatchOptions } from '../options.js';
@@ -36,9 +35,6 @@ export class Subscription {
     private readonly options: WatchOptions,
   ) {
     const { after } = options;
-    if (after === undefined && options.reset === false) {
-      warnOnce('A watch without the option after ignores reset: false, and begins with a reset.');
-    }
     if (after === undefined) return;
     this.cursor = parseCursor(String(after));
     must(this.cursor !== null, `'${after}' is neither the cursor of an event nor a log index.`);

@@ -134,3 +134,26 @@ test('without a store, Client says which option is missing', async () => {
   const { app } = await start({ imports: [RaftModule.forTest({ state: Counter })] });
   expect(() => app.get(Client).get('a')).toThrow('store: true');
 });
+
+const remote = { url: 'http://n1', fetch: () => Promise.reject(new Error('unused')) };
+
+test.each([inMemory, remote])(
+  'strict makes the injected client reject an unknown option with %j',
+  async (options) => {
+    const { app } = await start({ imports: [RaftModule.forRoot({ ...options, strict: true })] });
+    await expect(app.get(Client).set('a', '', { NX: true } as never)).rejects.toThrow('ifAbsent');
+  },
+);
+
+test('strict rejects a state whose constructor has parameters', async () => {
+  class Needy extends counter('needy') {
+    constructor(readonly service: unknown) {
+      super();
+    }
+  }
+  const imports = [
+    RaftModule.forRoot({ ...inMemory, strict: true }),
+    RaftModule.forFeature([Needy]),
+  ];
+  await expect(start({ imports })).rejects.toThrow('constructor of Needy has parameters');
+});

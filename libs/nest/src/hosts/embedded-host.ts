@@ -19,7 +19,7 @@ export class EmbeddedHost extends Host {
     classes: readonly StateClass[],
   ) {
     super(options);
-    for (const one of new Set(classes)) this.#states.set(one, instanceOf(one));
+    for (const one of new Set(classes)) this.#states.set(one, instanceOf(one, options.strict));
   }
 
   get db(): Client {
@@ -79,11 +79,11 @@ export class EmbeddedHost extends Host {
   }
 }
 
-function instanceOf(State: StateClass): State {
+function instanceOf(State: StateClass, strict = false): State {
   if (State.length > 0) {
-    new Logger('Raft').warn(
-      `The constructor of ${State.name} has parameters, but gets no arguments, because a state exists before all providers. Inject providers into a service that also injects ${State.name}.`,
-    );
+    const message = `The constructor of ${State.name} has parameters, but gets no arguments, because a state exists before all providers. Inject providers into a service that also injects ${State.name}.`;
+    if (strict) throw new TypeError(message);
+    new Logger('Raft').warn(message);
   }
   const state = new State();
   mapFailures(state, rethrowWithStatus);

@@ -1,5 +1,5 @@
 import type { Operation } from '@quorate/client';
-import { isObject, maxTxnOperations, must, tagOf, warnOnce } from '@quorate/client/internals';
+import { isObject, maxTxnOperations, must, tagOf, warnOrReject } from '@quorate/client/internals';
 
 // A handler may return and throw anything.
 
@@ -10,9 +10,9 @@ const maxErrorLength = 1000;
 /**
  * One rule decides: a list in the field `writes` is the job's writes, and any other result is ignored. A result that may have been
  * meant as writes gives a warning.
- * @throws QuorateError `invalid-argument` if the list is too long
+ * @throws QuorateError `invalid-argument` if the list is too long, and with `strict` in place of that warning
  */
-export function writesOf(result: unknown, queue: string): Operation[] {
+export function writesOf(result: unknown, queue: string, strict: boolean): Operation[] {
   const { writes, write } = isObject(result) ? result : {};
   if (Array.isArray(writes)) {
     must(
@@ -22,8 +22,10 @@ export function writesOf(result: unknown, queue: string): Operation[] {
     return writes as Operation[];
   }
   const warn = (what: string) =>
-    warnOnce(
-      `A handler of the queue '${queue}' has returned ${what}. The job has finished, and nothing was written. To write keys, return { writes: [...] }.`,
+    warnOrReject(
+      strict,
+      `A handler of the queue '${queue}' has returned ${what}. To write keys, return { writes: [...] }.`,
+      'The job has finished, and nothing was written.',
     );
   if ([result, writes, write].flat().some(looksLikeWrite)) warn('data that looks like operations');
   else if (writes !== undefined && writes !== null) warn('a field writes that is not a list');

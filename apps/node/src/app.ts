@@ -39,9 +39,9 @@ export async function createApp(
   app.useGlobalGuards(access, app.get(ClusterGuard));
   app.useGlobalPipes(new StandardSchemaValidationPipe({ exceptionFactory: invalidRequest }));
   app.useGlobalFilters(new ErrorFilter(log));
-  const { connections } = app.getHttpAdapter().getInstance();
+  const http = app.getHttpAdapter().getInstance();
   app.useWebSocketAdapter(
-    new GuardedIoAdapter(app, origins, access, tokens, connections, config.channels),
+    new GuardedIoAdapter(app, origins, access, tokens, http, config.channels),
   );
   app.get(ApiDocument).describe(app);
   return app;

@@ -40,8 +40,8 @@ beforeAll(async () => {
 
 afterAll(() => cluster[Symbol.asyncDispose]());
 
-function connect(auth: object, headers = {}): Socket {
-  const options = { transports: ['websocket'], forceNew: true, reconnection: false };
+function connect(auth: object, headers = {}, transport = 'websocket'): Socket {
+  const options = { transports: [transport], forceNew: true, reconnection: false };
   const socket = io(node.url, { ...options, auth, extraHeaders: headers });
   onTestFinished(() => void socket.disconnect());
   return socket;
@@ -331,12 +331,20 @@ it('a line whose token looks like a prefix gives no access, and the log, status 
 });
 
 describe('a socket', () => {
-  it('needs a token, from the page or from a proxy', async () => {
-    expect(await refusalOf(connect({}))).toMatchObject({ data: { code: 'unauthorized' } });
-    expect(await refusalOf(connect({ token: 'wrong' }))).toBeInstanceOf(Error);
-    expect(await refusalOf(connect({ token: 'reader-token' }))).toBeNull();
-    expect(await refusalOf(connect({}, as('reader-token')))).toBeNull();
-  });
+  it.each(['websocket', 'polling'])(
+    'needs a token for any event over %s, from the page or from a proxy',
+    async (transport) => {
+      const heard: string[] = [];
+      for (const auth of [{}, { token: 'wrong' }]) {
+        const socket = connect(auth, {}, transport).onAny((name: string) => heard.push(name));
+        expect(await refusalOf(socket)).toMatchObject({ data: { code: 'unauthorized' } });
+      }
+      const roleOf = (socket: Socket) => new Promise((resolve) => socket.on('role', resolve));
+      await roleOf(connect({ token: 'reader-token' }, {}, transport));
+      await roleOf(connect({}, as('reader-token'), transport));
+      expect(heard).toEqual([]);
+    },
+  );
 
   it("learns the role of its token; that of a page replaces a proxy's", async () => {
     const accessOf = (socket: Socket) =>
@@ -360,11 +368,12 @@ describe('a socket', () => {
       (await node.status()).isTokensFileInvalid,
       /^quorate_tokens_file_invalid (.*)/m.exec(await (await node.fetch('/metrics')).text())?.[1],
     ];
-    const [removed, kept] = [
+    const [removed, polling, kept] = [
       connect({ token: 'reader-token' }),
+      connect({ token: 'reader-token' }, {}, 'polling'),
       connect({ token: 'writer-token' }),
     ];
-    expect([await refusalOf(removed), await refusalOf(kept)]).toEqual([null, null]);
+    expect(await Promise.all([removed, polling, kept].map(refusalOf))).toEqual([null, null, null]);
     writeFileSync(file, 'writer\n');
     await until('the node reports the wrong file', () =>
       node.output.includes('line 1 has no token'),
@@ -373,7 +382,7 @@ describe('a socket', () => {
     expect(await reports()).toEqual([true, '1']);
     writeFileSync(`${file}.new`, everyone.replace(/^reader .*\n/, ''));
     renameSync(`${file}.new`, file);
-    await until('the socket is closed', () => !removed.connected);
+    await until('the sockets are closed', () => !removed.connected && !polling.connected);
     expect(kept.connected).toBe(true);
     expect(await reports()).toEqual([false, '0']);
     await failure(node.fetch('/status', { headers: as('reader-token') }), 401);

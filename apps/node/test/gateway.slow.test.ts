@@ -10,7 +10,7 @@ import { until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
-import { io, type Socket } from 'socket.io-client';
+import { io, type ManagerOptions, type Socket } from 'socket.io-client';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 
 const dashboard = 'http://localhost:8080';
@@ -30,9 +30,12 @@ afterEach(() => {
   for (const socket of open.splice(0)) socket.disconnect();
 });
 
-function connect(headers: Record<string, string> = {}): Socket<NodeToClient, ClientToNode> {
+function connect(
+  headers: Record<string, string> = {},
+  options: Partial<ManagerOptions> = { transports: ['websocket'] },
+): Socket<NodeToClient, ClientToNode> {
   const socket = io(node.url, {
-    transports: ['websocket'],
+    ...options,
     forceNew: true,
     reconnection: false,
     extraHeaders: headers,
@@ -153,28 +156,111 @@ describe('a dashboard with a subscription for keys', () => {
   });
 });
 
-it('a connection receives nothing before it sends `resume`, and few frames while nothing changes', async () => {
-  const socket = connect();
-  const messages: string[] = [];
-  socket.onAny((name: string) => messages.push(name));
-  await until('the socket connects', () => socket.connected);
+it('a dashboard receives few frames while nothing changes', async () => {
   const { frames } = watch(fromStart);
-  const third = await until('another connection receives three frames', () => frames[2]);
+  const third = await until('three frames', () => frames[2]);
   expect(third.at - frames[0]!.at).toBeGreaterThan(350);
-  expect(messages).toEqual([]);
 });
 
-it.each<[string, (socket: Socket<NodeToClient, ClientToNode>) => void]>([
-  [
-    'sends an invalid message',
-    (socket) => socket.emit('resume', { seq: 'first' } as unknown as Resume),
-  ],
-  ['subscribes to keys before `resume`', (socket) => socket.emit('keys', '')],
-])('the node closes a connection that %s', async (_what, send) => {
-  const socket = connect();
-  await until('the socket connects', () => socket.connected);
-  send(socket);
-  await until('the connection closes', () => socket.disconnected);
+describe.each<[string, Partial<ManagerOptions>]>([
+  ["socket.io's defaults", {}],
+  ['only long polling', { transports: ['polling'] }],
+  ['only a WebSocket', { transports: ['websocket'] }],
+])('a client with %s', (_name, options) => {
+  async function listen(target = node) {
+    const socket = io(target.url, { ...options, forceNew: true, reconnection: false });
+    open.push(socket);
+    const heard: [string, Record<string, unknown>][] = [];
+    socket.onAny((name: string, message: Record<string, unknown>) => heard.push([name, message]));
+    await new Promise<void>((resolve, reject) => {
+      socket.on('connect', resolve).on('connect_error', reject);
+    });
+    const all = (event: string) => heard.filter(([name]) => name === event).map(([, one]) => one);
+    await until('the initial state', () => heard.length >= 3);
+    return { socket, heard, all };
+  }
+
+  it('receives term, role and commit index on connection, and then the latest commit index', async () => {
+    await success(node.fetch('/set?key=state&value=0'));
+    const { term, commitIndex } = await node.status();
+    const { heard, all } = await listen();
+    expect(heard.splice(0, 3)).toEqual([
+      ['term', { node: 'n1', term }],
+      ['role', { node: 'n1', role: 'leader' }],
+      [
+        'commit-index',
+        { node: 'n1', commitIndex: expect.toSatisfy((i) => i >= commitIndex) as unknown },
+      ],
+    ]);
+    for (let i = 0; i < 10; i++) await success(node.fetch(`/set?key=state&value=${i}`));
+    await until(
+      'the latest commit index',
+      async () => (await node.status()).commitIndex === all('commit-index').at(-1)?.commitIndex,
+    );
+    expect(all('commit-index')).toHaveLength(heard.length);
+  });
+
+  it('sees the brief candidacy of a leadership transfer, after its term', async () => {
+    await using pair = await Cluster.start(HostedNode, 2);
+    const leader = await pair.settled();
+    const follower = pair.nodes.find((one) => one !== leader)!;
+    const { heard, all } = await listen(follower);
+    await pair.makeLeader(follower);
+    await until('the new role', () => all('role').some(({ role }) => role === 'leader'));
+    const changes = heard.flatMap(([, { role, term }]) => role ?? term ?? []);
+    expect(changes.map(String).join(' ')).toMatch(/\d candidate leader/);
+  });
+
+  it('receives status, events and metrics in place of the three events after `resume`', async () => {
+    const { socket, heard, all } = await listen();
+    socket.emit('resume', fromStart);
+    await until('the events', () => all('events')[0]);
+    heard.length = 0;
+    await success(node.fetch('/set?key=state&value=resumed'));
+    await until('later updates', () => all('status')[1] && all('metrics')[0]);
+    expect(['role', 'term', 'commit-index'].flatMap(all)).toEqual([]);
+  });
+
+  it.each([
+    ['resume', [], '{ run: null, seq: 0 }'],
+    ['resume', [{ seq: 'first' }], '{ run: null, seq: 0 }'],
+    ['trace', ['please'], 'true or false'],
+    ['trace', [true], "Send 'resume'"],
+    ['keys', [1], 'prefix'],
+    ['keys', [''], "Send 'resume'"],
+  ])('gets a reason before it is disconnected for %s with %j', async (event, args, advice) => {
+    const { socket, all } = await listen();
+    socket.emit(event, ...args);
+    await until('the connection closes', () => socket.disconnected);
+    const message: unknown = expect.stringContaining(advice);
+    expect(all('refused')).toMatchObject([{ event, error: { code: 'bad-request', message } }]);
+  });
+
+  it('lets the node stop, and receives the state again when it has reconnected', async () => {
+    const { socket, all } = await listen();
+    socket.io.reconnection(true).reconnectionDelay(20);
+    await node.stop();
+    await node.start();
+    await until('the term after the restart', () => all('term')[1]);
+  });
+});
+
+it('nothing is queued for a client that does not poll, and it still gets the latest commit index', async () => {
+  const handshake = '/socket.io/?EIO=4&transport=polling';
+  const read = async (path: string) => (await node.fetch(path)).text();
+  const path = `${handshake}&sid=${/"sid":"(.+?)"/.exec(await read(handshake))?.[1]}`;
+  await node.fetch(path, { method: 'POST', body: '40' });
+  expect(await read(path)).toContain('commit-index');
+  let latest = 0;
+  connect().on('commit-index', ({ commitIndex }) => (latest = commitIndex));
+  for (let i = 0; i < 3; i++) {
+    const { index } = await success<{ index: number }>(node.fetch('/set?key=state&value=slow'));
+    await until('another client has the write', () => latest >= index);
+  }
+  const least = latest;
+  const indexes = (await read(path)).match(/(?<="commitIndex":)\d+/g) ?? [];
+  expect(indexes.map((index) => Number(index) >= least)).toEqual([true]);
+  await node.fetch(path, { method: 'POST', body: '1' });
 });
 
 describe('a WebSocket connection', () => {
@@ -198,16 +284,13 @@ describe('a WebSocket connection', () => {
     const all = Array.from({ length: 100 }, () => connect());
     expect(await Promise.all(all.map(outcome))).toEqual(all.map(() => 'open'));
     const late = connect();
+    const refusal = new Promise((resolve) => late.on('refused', resolve));
     expect(await outcome(late)).toBe('open');
     await until('the last connection closes', () => late.disconnected);
+    expect(await refusal).toMatchObject({ event: 'connect', error: { code: 'overloaded' } });
     await until('the refusal is logged', () =>
       node.output.includes('refused a dashboard connection'),
     );
-  });
-
-  it('cannot be replaced by long polling', async () => {
-    const answer = await node.fetch('/socket.io/?EIO=4&transport=polling');
-    expect(answer.status).toBe(400);
   });
 });
 

@@ -46,13 +46,13 @@ async function changedNode(change: (app: NestFastifyApplication) => void): Promi
   return changed;
 }
 
-it('the server has only the routes of the document, and a global guard that denies everything refuses each', async () => {
+it('apart from the stream, the server has only the routes of the document, and a global guard that denies everything refuses each', async () => {
   const served: string[] = [];
   const closed = await changedNode((app) => {
     app.useGlobalGuards({ canActivate: () => false });
     const server = app.getHttpAdapter().getInstance();
     server.addHook('onRoute', ({ method, url }) => {
-      if (method !== 'HEAD' && url !== '/*') {
+      if (method !== 'HEAD' && url !== '/*' && url !== '/socket.io/') {
         served.push(`${String(method)} ${url.replace(/\*|:\w+/, '9')}`);
       }
     });
@@ -110,10 +110,12 @@ it('the page /docs gets its script and style from the node', async () => {
   }
 });
 
-it('the example in docs/reference/stream.md prints the events of a node', async () => {
-  const example = samplesOf('docs/reference/stream.md', 'code')
-    .join('')
-    .replace('http://localhost:8000', node.url);
+it.each([
+  [0, 'n1 leader'],
+  [1, 'election won'],
+])('example %i in docs/reference/stream.md prints "%s"', async (index, text) => {
+  const examples = samplesOf('docs/reference/stream.md', 'code');
+  const example = examples[index]!.replace('http://localhost:8000', node.url);
   await using program = Program.node(['--input-type=module', '--eval', example]);
-  await program.printed('election won');
+  await program.printed(text);
 });

@@ -259,8 +259,14 @@ export const KeysChanged = z.object({
 });
 export type KeysChanged = z.infer<typeof KeysChanged>;
 
-/** The events of a node's socket.io connection (path `/socket.io`, websocket only). */
+/** The events of a node's socket.io connection (path `/socket.io`). */
 export interface NodeToClient {
+  /** Sent on connection and on each change, until `resume`. */
+  role: (change: { node: string; role: Role }) => void;
+  /** Like `role`. A term arrives before the roles that the node takes in it. */
+  term: (change: { node: string; term: number }) => void;
+  /** Like `role`, but changes are coalesced. The latest always arrives. */
+  'commit-index': (change: { node: string; commitIndex: number }) => void;
   status: (frame: StatusFrame) => void;
   events: (batch: EventBatch) => void;
   /** Sent once per second. */
@@ -271,11 +277,11 @@ export interface NodeToClient {
   keys: (changed: KeysChanged) => void;
   /** Sent by a node with tokens: after `resume`, and when its tokens have changed. */
   access: (access: SocketAccess) => void;
-  /** The answer to a message that the limits of the token do not allow. The message has no effect. */
+  /** Why a message, or the connection, was rejected. The node then disconnects, unless the code is `outside-limits`. */
   refused: (refusal: { event: string; error: ErrorBody }) => void;
 }
 export interface ClientToNode {
-  /** Starts the stream of status, events and metrics. The node sends nothing before this message. */
+  /** Starts the stream of status, events and metrics, in place of `role`, `term` and `commit-index`. */
   resume: (resume: Resume) => void;
   /** Starts or stops the trace. Tracing slows the node down, so request it only when needed. */
   trace: (on: boolean) => void;

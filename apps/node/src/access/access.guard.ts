@@ -39,7 +39,7 @@ export class AccessGuard implements CanActivate {
   ) {}
 
   canActivate(context: ExecutionContext): boolean {
-    // `GuardedIoAdapter` checks a WebSocket when it connects.
+    // `GuardedIoAdapter` checks the connections of gateways.
     if (context.getType() === 'ws') return true;
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     const users = this.reflector.get(NeedsRole, context.getHandler());

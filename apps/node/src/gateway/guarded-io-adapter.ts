@@ -1,34 +1,30 @@
-import type { Server as HttpServer } from 'node:http';
-import type { Socket } from 'node:net';
 import type { INestApplicationContext } from '@nestjs/common';
 import { IoAdapter } from '@nestjs/platform-socket.io';
 import { channelPath, maxChannelRequestBytes } from '@quorate/contract';
 import { errorBody, HttpError, type OriginGuard } from '@quorate/http';
-import type { Namespace, Server, ServerOptions } from 'socket.io';
+import type { FastifyInstance } from 'fastify';
+import { type Namespace, Server, type ServerOptions } from 'socket.io';
 import { WebSocketServer } from 'ws';
 import { installSocketAccess } from './socket-access.js';
+import { createStreamEngine } from './stream-engine.js';
 import type { AccessGuard } from '../access/access.guard.js';
 import { auditedRequest } from '../access/audit.js';
 import type { Tokens } from '../access/tokens.js';
-import { type ConnectionLimit, tooManyConnections } from '../http/connection-limit.js';
 import { httpErrorOf } from '../http-error-of.js';
-
-/** Clients only send short messages. */
-const MAX_MESSAGE_BYTES = 16 * 1024;
 
 const channelsAreOff = new HttpError(
   404,
   errorBody('not-found', 'This node has QUORATE_CHANNELS=off. Send the requests over HTTP.'),
 );
 
-/** Accepts only WebSocket connections, and only from clients that may use the REST API. */
+/** Accepts connections only from clients that may use the REST API. */
 export class GuardedIoAdapter extends IoAdapter {
   constructor(
     app: INestApplicationContext,
     private readonly guard: OriginGuard,
     private readonly access: AccessGuard,
     private readonly tokens: Tokens | null,
-    private readonly connections: ConnectionLimit,
+    private readonly http: FastifyInstance,
     private readonly allowsChannels: boolean,
   ) {
     super(app);
@@ -41,19 +37,9 @@ export class GuardedIoAdapter extends IoAdapter {
     return this.#createChannelServer() as unknown as Server;
   }
 
-  override createIOServer(port: number, options?: Partial<ServerOptions>): Server {
-    const guarded: Partial<ServerOptions> = {
-      ...options,
-      transports: ['websocket'],
-      serveClient: false,
-      maxHttpBufferSize: MAX_MESSAGE_BYTES,
-      allowRequest: (request, answer) => {
-        const refusal = this.guard.refusal(request, true) ?? this.#hold(request.socket);
-        answer(refusal, refusal === null);
-      },
-    };
-    // The declared type requires all options, although each of them is optional.
-    const server = super.createIOServer(port, guarded as ServerOptions);
+  override createIOServer(): Server {
+    const server = new Server({ serveClient: false });
+    server.bind(createStreamEngine(this.http, this.guard));
     if (this.tokens !== null) installSocketAccess(server, this.tokens);
     return server;
   }
@@ -78,17 +64,10 @@ export class GuardedIoAdapter extends IoAdapter {
         answer(true);
       },
     });
-    (this.httpServer as HttpServer).on('upgrade', (request, socket, head) => {
+    this.http.server.on('upgrade', (request, socket, head) => {
       if (request.url !== channelPath) return;
       server.handleUpgrade(request, socket, head, (one) => server.emit('connection', one, request));
     });
     return server;
-  }
-
-  /** Returns the reason if there is no room for another lasting connection. */
-  #hold(socket: Socket): string | null {
-    if (socket.destroyed || !this.connections.hold(socket)) return tooManyConnections.message;
-    socket.once('close', () => this.connections.release(socket));
-    return null;
   }
 }

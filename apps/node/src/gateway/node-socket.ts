@@ -3,6 +3,9 @@ import type { Socket } from 'socket.io';
 
 export type NodeSocket = Socket<ClientToNode, NodeToClient>;
 
+/** Each costs processor time. */
+export const MAX_SOCKETS = 100;
+
 /**
  * Whether all messages so far have been written to the socket. A slow client that is not idle misses updates, so
  * that no data accumulates for it.

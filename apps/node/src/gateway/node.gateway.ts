@@ -8,6 +8,7 @@ import {
 } from '@nestjs/websockets';
 import { type ClientToNode, maxKeyBytes, type NodeToClient, Resume } from '@quorate/contract';
 import { Log, type OpenNode } from '@quorate/embed/internals';
+import { errorBody } from '@quorate/http';
 import {
   eventBatch,
   KeySubscription,
@@ -23,24 +24,37 @@ import { ClusterService } from '../cluster/cluster.service.js';
 import { OPEN_NODE } from '../injection-tokens.js';
 import { ProcessMeter } from '../metrics/process-meter.js';
 import { machineClock } from './machine-clock.js';
-import { isFlooded, isIdle, type NodeSocket } from './node-socket.js';
+import { isFlooded, isIdle, MAX_SOCKETS, type NodeSocket } from './node-socket.js';
 import { PacedLoop } from './paced-loop.js';
+import { StateFeed } from './state-feed.js';
 
-/** Each costs processor time. */
-const MAX_SOCKETS = 100;
 /** One update, which is all that a slow client has waiting. */
 const SOCKET_BYTES = 256 * 1024;
 /** The socket.io room of all clients that receive status frames. */
 const WATCHING = 'watching';
+const FEED_INTERVAL_MS = 50;
 const Prefix = z.string().max(maxKeyBytes).nullable();
 const Switch = z.boolean();
 
-/** Streams the state of the node to dashboards. While none is connected, it only keeps the history of the metrics. */
+const usage: Readonly<Record<keyof ClientToNode, string>> = {
+  resume:
+    "'resume' needs the last event that you have received, or { run: null, seq: 0 } for all events.",
+  trace: "Send 'resume' first, and then 'trace' with true or false.",
+  keys: `Send 'resume' first, and then 'keys' with null or a prefix of at most ${maxKeyBytes} characters.`,
+};
+
+/**
+ * Streams the state of the node. A client receives its role, term and commit index, or the dashboard's full stream after
+ * `resume`. While no client is connected, the gateway only keeps the history of the metrics.
+ */
 @WebSocketGateway()
 export class NodeGateway
   implements OnApplicationBootstrap, OnModuleDestroy, OnGatewayConnection, OnGatewayDisconnect
 {
   @WebSocketServer() private readonly server!: Server<ClientToNode, NodeToClient>;
+  readonly #feeds = new Map<NodeSocket, StateFeed>();
+  /** Runs only while there are feeds. */
+  #feedTimer: NodeJS.Timeout | undefined;
   readonly #viewers = new Map<NodeSocket, Viewer>();
   readonly #frames: StatusFrames;
   readonly #process = new ProcessMeter();
@@ -78,14 +92,19 @@ export class NodeGateway
     const memory = size <= MAX_SOCKETS ? this.open.budget.streams.reserve(SOCKET_BYTES) : null;
     if (memory !== null) {
       socket.once('disconnect', () => memory.release());
+      this.#startFeed(socket);
       return;
     }
     const reason = size <= MAX_SOCKETS ? 'the budget has no room' : `${MAX_SOCKETS} are open`;
     this.log.warn(`refused a dashboard connection: ${reason}`);
+    const message = `This node accepts no more stream connections: ${reason}. Connect again later.`;
+    const error = errorBody('overloaded', message, { retryable: true });
+    socket.emit('refused', { event: 'connect', error });
     socket.disconnect(true);
   }
 
   handleDisconnect(socket: NodeSocket): void {
+    this.#stopFeed(socket);
     this.#viewers.get(socket)?.leave();
     this.#viewers.delete(socket);
     if (this.#viewers.size > 0) return;
@@ -97,10 +116,11 @@ export class NodeGateway
   @SubscribeMessage('resume')
   async resume(socket: NodeSocket, message: unknown): Promise<void> {
     const resume = Resume.safeParse(message);
-    if (!resume.success || isFlooded(socket)) {
-      socket.disconnect(true);
-      return;
-    }
+    if (!resume.success) reject(socket, 'resume');
+    if (isFlooded(socket)) socket.disconnect(true);
+    // Nest calls handlers asynchronously, so an earlier message may have closed the socket.
+    if (!resume.success || socket.disconnected) return;
+    this.#stopFeed(socket);
     this.#viewers.get(socket)?.leave();
     this.#viewers.set(socket, new Viewer(socket, eventsOf(this.open), resume.data));
     this.#loop ??= this.#startUpdates();
@@ -115,7 +135,7 @@ export class NodeGateway
   followTrace(socket: NodeSocket, message: unknown): void {
     const viewer = this.#viewers.get(socket);
     const on = Switch.safeParse(message);
-    if (!on.success || viewer === undefined) socket.disconnect(true);
+    if (!on.success || viewer === undefined) reject(socket, 'trace');
     else viewer.follow(on.data ? this.open.trace.open() : null);
   }
 
@@ -123,9 +143,29 @@ export class NodeGateway
   watchKeys(socket: NodeSocket, message: unknown): void {
     const viewer = this.#viewers.get(socket);
     const prefix = Prefix.safeParse(message);
-    if (!prefix.success || viewer === undefined) socket.disconnect(true);
+    if (!prefix.success || viewer === undefined) reject(socket, 'keys');
     else if (prefix.data === null) viewer.subscribe(null);
     else viewer.subscribe(new KeySubscription(this.open.store, prefix.data));
+  }
+
+  #startFeed(socket: NodeSocket): void {
+    const feed = new StateFeed(socket, this.open.node);
+    feed.update(this.open.node.status);
+    if (this.#feeds.size === 0) {
+      const update = () => this.log.attempt('updating the stream', () => this.#updateFeeds());
+      this.#feedTimer = setInterval(update, FEED_INTERVAL_MS);
+    }
+    this.#feeds.set(socket, feed);
+  }
+
+  #stopFeed(socket: NodeSocket): void {
+    this.#feeds.delete(socket);
+    if (this.#feeds.size === 0) clearInterval(this.#feedTimer);
+  }
+
+  #updateFeeds(): void {
+    const { status } = this.open.node;
+    for (const [socket, feed] of this.#feeds) if (isIdle(socket)) feed.update(status);
   }
 
   #startUpdates(): PacedLoop {
@@ -152,6 +192,11 @@ export class NodeGateway
     const metrics = this.#metrics?.next(now) ?? null;
     for (const [, viewer] of idle) viewer.send({ now, appliedIndex: status.appliedIndex, metrics });
   }
+}
+
+function reject(socket: NodeSocket, event: keyof ClientToNode): void {
+  socket.emit('refused', { event, error: errorBody('bad-request', usage[event]) });
+  socket.disconnect(true);
 }
 
 function eventsOf({ node, run }: OpenNode) {

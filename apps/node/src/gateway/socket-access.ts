@@ -2,7 +2,6 @@ import type { ClientToNode } from '@quorate/contract';
 import { errorBody, HttpError, type Token } from '@quorate/http';
 import { checkRead, mayRead, notForLimited } from '@quorate/services';
 import type { Server, Socket } from 'socket.io';
-import { isFlooded } from './node-socket.js';
 import { accessOf } from '../access/caller.js';
 import type { Tokens } from '../access/tokens.js';
 
@@ -66,8 +65,7 @@ function isAccepted(socket: Socket, token: Token, event: string, message: unknow
     return true;
   } catch (error) {
     if (!(error instanceof HttpError)) throw error;
-    if (isFlooded(socket)) socket.disconnect(true);
-    else socket.emit('refused', { event, error: error.body });
+    socket.emit('refused', { event, error: error.body });
     return false;
   }
 }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Server, ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { Server as TlsServer } from 'node:tls';
 import type { CanActivate } from '@nestjs/common';
@@ -27,6 +27,9 @@ export const tooManyConnections = new HttpError(
 );
 const refusal = rawAnswer(tooManyConnections);
 
+/** A long-polling session has no socket of its own, so its first request stands for it. */
+type Holder = Socket | IncomingMessage;
+
 interface Client {
   /** The socket that carries HTTP; null during the handshake of TLS. */
   socket: Socket | null;
@@ -43,11 +46,11 @@ export class ConnectionLimit {
   readonly #clients = new Map<Socket, Client>();
   /** The clients in a TLS handshake, by remote address. No other public property links a TLS socket to its TCP socket. */
   readonly #handshakes = new Map<string, Client>();
-  readonly #lasting = new Set<Socket>();
+  readonly #lasting = new Set<Holder>();
   /** The clients beyond the limit, by their TCP socket, oldest first. */
   readonly #refused = new Map<Socket, Client>();
   /** The sockets of refused clients that carry HTTP. */
-  readonly #refusedSockets = new WeakSet<Socket>();
+  readonly #refusedSockets = new WeakSet<Holder>();
   readonly #isSecure: boolean;
 
   constructor(
@@ -84,15 +87,15 @@ export class ConnectionLimit {
   }
 
   /** Lets a connection be busy without end, until `release`. Returns false if too many are. */
-  hold(socket: Socket): boolean {
-    if (this.#refusedSockets.has(socket)) return false;
+  hold(holder: Holder): boolean {
+    if (this.#refusedSockets.has(holder)) return false;
     if (this.#lasting.size >= LASTING_SHARE * this.limit) return false;
-    this.#lasting.add(socket);
+    this.#lasting.add(holder);
     return true;
   }
 
-  release(socket: Socket): void {
-    this.#lasting.delete(socket);
+  release(holder: Holder): void {
+    this.#lasting.delete(holder);
   }
 
   get #bytesEach(): number {

@@ -1,4 +1,4 @@
-import { type JSONPath, type JSONVisitor, visit } from 'jsonc-parser';
+import { createScanner, type JSONPath, type JSONVisitor, visit } from 'jsonc-parser';
 import { printable } from './text.js';
 import { BadLine } from './bad-line.js';
 
@@ -9,22 +9,42 @@ export interface JsonDocument {
   lineOf(path: JSONPath): number;
 }
 
-/** Matches an input whose first line opens an array or object and does not close it. Such an input is one JSON value, not JSON Lines. */
-const spansLines = /^\s*(\{[ \t]*|\[([^\r\n]*[^\]\s])?[ \t]*)[\r\n]/;
+/** Matches a trimmed line that opens an array or object and does not close it. */
+const opensValue = /^(\{|\[(.*[^\]])?)$/s;
 
-/** Yields each value of JSON Lines, or the single value of a JSON text with several lines. @throws BadLine */
+/** Yields each value of the input. A value begins on a new line, and may span several, as in the output of `jq .`. @throws BadLine */
 export function* documentsIn(text: string): Generator<JsonDocument> {
-  if (spansLines.test(text)) {
-    yield parse(text, 1);
-    return;
-  }
   let number = 0;
-  for (const [line] of text.matchAll(/[^\r\n]*(?:\r*\n|\r|$)/g)) {
+  let open: { readonly start: number; readonly end: number; readonly line: number } | undefined;
+  for (const { 0: line, index } of text.matchAll(/[^\r\n]*(?:\r*\n|\r|$)/g)) {
     number += 1;
     // This also removes the byte order marks of files that were joined.
     const content = line.trim();
-    if (content !== '') yield parse(content, number);
+    if (open === undefined && content === '') continue;
+    const end = index + line.length;
+    open ??= {
+      start: index,
+      end: opensValue.test(content) ? endOfValue(text, index) : end,
+      line: number,
+    };
+    if (end < open.end) continue;
+    yield parse(text.slice(open.start, end).trim(), open.line);
+    open = undefined;
   }
+}
+
+/** The offset after the bracket that closes the array or object at `start`, or the end of the text. */
+function endOfValue(text: string, start: number): number {
+  const scanner = createScanner(text, true);
+  scanner.setPosition(start);
+  let depth = 0;
+  while (scanner.getPosition() < text.length) {
+    scanner.scan();
+    const first = text[scanner.getTokenOffset()];
+    if (first === '{' || first === '[') depth += 1;
+    if ((first === '}' || first === ']') && --depth === 0) break;
+  }
+  return Math.min(scanner.getPosition(), text.length);
 }
 
 function parse(text: string, firstLine: number): JsonDocument {

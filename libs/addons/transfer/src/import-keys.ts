@@ -9,7 +9,8 @@ const maxGroupBytes = 4 * 2 ** 20;
 
 /** Kinds of files that users mistake for an export. Each kind has the bytes `mark` at the offset `at`. */
 const snapshots = [
-  { at: 0, mark: 'QSNAPSH\n', problem: 'it is a backup of Quorate. Use `quorate restore`' },
+  { at: 0, mark: 'quorate snapshot ', problem: 'it is a backup of Quorate. Use `quorate restore`' },
+  { at: 0, mark: 'QSNAPSH\n', problem: 'it is a snapshot of Quorate. Use `quorate restore`' },
   {
     at: 16,
     mark: '\xed\xda\x0c\xed',

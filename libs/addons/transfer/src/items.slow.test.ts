@@ -18,6 +18,8 @@ const own = `{"key":"own/bytes","value":"AP8NCg==","encoding":"base64"}
 {"key":"own/grüße","value":"héllo","encoding":"utf8","index":4,"createdIndex":4,"version":1}
 `;
 
+const prettyOwn = own.replaceAll(/.+/g, (line) => JSON.stringify(JSON.parse(line), null, 2));
+
 type Pair = { key: string; value?: string };
 const etcdPairs = (JSON.parse(etcd) as { kvs: Pair[] }).kvs.map(pairOf);
 const consulPairs = (JSON.parse(consul) as Pair[]).map(pairOf);
@@ -40,6 +42,12 @@ const asLines = (records: unknown) => (records as unknown[]).map(jsonOf).join('\
 
 describe.each([
   ['JSON Lines', 'own', own],
+  ['export | jq .', 'own', prettyOwn],
+  [
+    'joined compact and indented exports',
+    'own',
+    own.replace('{"key":"own/empty"', '{\n"key":"own/empty"'),
+  ],
   ['etcdctl', 'etcd', etcd],
   ['etcdctl | jq', 'etcd', JSON.stringify(JSON.parse(etcd), null, 2)],
   ['etcdctl | jq -c .kvs[]', 'etcd', asLines((JSON.parse(etcd) as { kvs: unknown }).kvs)],
@@ -74,6 +82,9 @@ test.each(['', '[]\n', '{"header":{"revision":4}}\n'])(
 test.each([
   ['line 1: it is not valid JSON (it ends too early)', '{"key":'],
   ['line 4: it is not valid JSON (near a=1)', `${own}a=1`],
+  ['line 6: "value" must be a string', prettyOwn.replace('""', '1')],
+  ['line 8: it is not valid JSON', prettyOwn.replace('""', 'none')],
+  ['line 16: it is not valid JSON (it ends too early)', prettyOwn.slice(0, -2)],
   ['line 4: it is not an object', `${own}null`],
   ['line 3: it is not text in UTF-8', Buffer.from(own, 'latin1')],
   ['line 1: "value" is missing', '{"key":"a"}'],
@@ -127,6 +138,7 @@ test.each([
 
 test.each([
   ['etcdctl get', Buffer.from('00000000000000000400000000000000edda0ced02000000', 'hex')],
+  ['quorate restore', Buffer.from('quorate snapshot 1\n')],
   ['gunzip', gzipSync(own)],
   ['quorate restore', Buffer.from('QSNAPSH\n\x01')],
 ])('names `%s` as the way to the keys of a file that needs it', (advice, bytes) => {
@@ -136,13 +148,23 @@ test.each([
 test.prop([fc.string({ unit: anyCharacter, minLength: 1 }), fc.string({ unit: anyCharacter })])(
   'reads any text as it was exported',
   (key, value) => {
-    expect(read(jsonOf({ key, value }))).toEqual([{ key, value: decodeValue(value) }]);
+    const item = { key, value: decodeValue(value) };
+    expect(read(jsonOf({ key, value }))).toEqual([item]);
+    expect(read(`${JSON.stringify({ key, value }, null, 2)}\n`.repeat(2))).toEqual([item, item]);
   },
 );
 
 const edited = fc
   .tuple(
-    fc.constantFrom(own, etcd, consul, jsonOf(consulAnswer), asLines(etcdPairs), jsonOf(etcdPairs)),
+    fc.constantFrom(
+      own,
+      prettyOwn,
+      etcd,
+      consul,
+      jsonOf(consulAnswer),
+      asLines(etcdPairs),
+      jsonOf(etcdPairs),
+    ),
     fc.nat(400),
     fc.nat(20),
     fc.oneof(fc.json(), fc.string()),

@@ -84,6 +84,7 @@ export const eventFields = {
   // The disk
   'storage-fault': { fault: text.nullable() },
   'write-failed': { error },
+  'volume-lost': { reason },
   'disk-stalled': { ms },
   'disk-recovered': { ms },
   'outbox-full': { held: count },

@@ -1,4 +1,5 @@
 import type { QuotaCause, QuotaStatus } from './node.js';
+import { shellWord } from './shell-word.js';
 import { sizeText } from './size-text.js';
 import type { Folder } from './usage.js';
 
@@ -25,7 +26,7 @@ export function quotaAdvice(cause: QuotaCause | undefined): string {
 
 /** Says how to make room in a limited prefix. The command can be pasted into a shell. */
 export function prefixAdvice(prefix: string): string {
-  const word = /^[\w./:@-]+$/.test(prefix) ? prefix : `'${prefix.replaceAll("'", "'\\''")}'`;
+  const word = shellWord(prefix);
   const command = `quorate limit set ${prefix.startsWith('-') ? '-- ' : ''}${word} SIZE`;
   return `Remove keys with this prefix, or raise its limit: ${command}.`;
 }

@@ -62,7 +62,8 @@ function startSteps(nodes: readonly PlannedNode[]): string[] {
 function restoreSteps(nodes: readonly PlannedNode[]): string[] {
   return [
     'Make sure that no node of the old cluster runs, or ever starts again with its volume.',
-    'Unless you have done that, empty all volumes and run this on one node before you start any. Otherwise they found an empty cluster:',
+    'Keep a copy of each remaining volume, which may have newer data than your backup.',
+    'Unless you have restored already, empty all volumes and run this on one node before you start any. Otherwise they found an empty cluster:',
     '  quorate restore --config NODE/node.env BACKUP',
     ...startSteps(nodes),
   ];

@@ -28,7 +28,7 @@ export async function recover(
   });
   const text =
     `${id} is now the only member of a new cluster, ${recovered.newClusterId}, at ${recovered.address}.\n` +
-    `Start this node. Then empty the volumes of the other nodes and join them to it.\n`;
+    `Start this node, and check its data. Only then empty the volumes of the other nodes and join them to it.\n`;
   return { facts: recovered, text };
 }
 

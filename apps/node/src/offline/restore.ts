@@ -5,7 +5,7 @@ import { RaftNode } from '@quorate/raft';
 import type { Report } from './report.js';
 
 /**
- * Puts the data of a backup on this node's empty volume. The node founds a new cluster with it when it starts.
+ * Puts the data of a backup, or of a volume's snapshot file, on this node's empty volume. The node founds a new cluster with it when it starts.
  * @param file `-` is standard input
  * @param address peer address of the node in the new cluster. Default: the address recorded in the snapshot
  */
@@ -19,10 +19,11 @@ export async function restore(config: Config, file: string, address?: string): P
     source: chunksOf(file),
     name,
   });
+  const data = `the data from ${name}.\nIt includes the writes up to entry ${restored.index}, and no later ones.`;
   const text =
     config.initialMembers.length > 1
-      ? `${config.id} has the data from ${name}.\n${listedSteps(config, restored.formerMembers)}`
-      : `${config.id} is the first member of a new cluster, at ${restored.address}, with the data from ${name}.\n` +
+      ? `${config.id} has ${data}\n${listedSteps(config, restored.formerMembers)}`
+      : `${config.id} is the first member of a new cluster, at ${restored.address}, with ${data}\n` +
         `Start this node. Then join nodes with empty volumes to it.\n`;
   return { facts: { id: config.id, ...restored }, text };
 }

@@ -12,9 +12,11 @@ import type { EmbedOptions } from '../options.js';
 import * as realTimers from '../real-timers.js';
 import type { NodeMachine } from '../states/node-machine.js';
 import type { Certificates } from '../tls/certificate.js';
+import { withRepairSteps } from './corrupt-volume.js';
 import { HeapQuota, type Reading, watchHeap } from './heap-quota.js';
 import { HeapShortage } from './heap-shortage.js';
 import { memberAdvice } from './listed-members.js';
+import { offerRescue } from './lost-volume.js';
 import { placementOf, settingsOf } from './raft-options.js';
 import { type RunningServices, startServices } from './start-services.js';
 
@@ -48,6 +50,8 @@ export async function openNode(
     ...placement,
     ...settingsOf(config, server !== undefined),
     stateMachine: machine,
+  }).catch(async (error: unknown) => {
+    throw await withRepairSteps(error, config);
   });
   logProgress(opening, machine.store, log, ended);
   // The services propose only commands of the store.
@@ -69,6 +73,7 @@ export async function openNode(
     }),
   });
   void logEvents(node, log);
+  void offerRescue(node, config, log, server !== undefined);
   const shortage = new HeapShortage(node, machine.store);
   const look = () =>
     shortage.look(performance.now(), {

@@ -104,6 +104,6 @@ export async function savedAt({ volumeDir }: Config, { id }: SnapshotInfo): Prom
   }
 }
 
-function snapshotsIn(volumeDir: string): string {
+export function snapshotsIn(volumeDir: string): string {
   return join(volumeDir, 'snapshots');
 }

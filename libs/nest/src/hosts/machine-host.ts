@@ -134,6 +134,11 @@ function lineOf(
       ];
     case 'removed':
       return ['warn', 'this node was removed from the cluster'];
+    case 'volume-lost':
+      return [
+        'error',
+        `${event.reason}: this node rejects writes. Before you stop it, save its state with node.exportSnapshot()`,
+      ];
     case 'disk-stalled':
       return ['warn', `the disk has not answered for ${Math.round(event.ms)} ms`];
     case 'founded-twice':

@@ -74,6 +74,9 @@ export class Driver<Result = unknown> implements NodeContext {
   /** null on a node that keeps its whole log. */
   readonly snapshots: Snapshots | null;
   readonly outbox: Outbox;
+  /** The log was deleted or replaced. Only a restart resets this. */
+  isVolumeLost = false;
+  private readonly log: LogStore;
   private readonly peers: DriverOptions<Result>['peers'];
   private readonly events: DriverOptions<Result>['events'];
   private readonly node: DriverOwner;
@@ -92,6 +95,7 @@ export class Driver<Result = unknown> implements NodeContext {
   private removedPeers: readonly Member[] = [];
   private running = false;
   private timerAt = Infinity;
+  private stopWatchingLog: (() => void) | undefined;
   private cancelTimer: (() => void) | undefined;
 
   constructor(options: DriverOptions<Result>) {
@@ -101,6 +105,7 @@ export class Driver<Result = unknown> implements NodeContext {
     this.core = core;
     this.replica = replica;
     this.clock = clock;
+    this.log = log;
     this.peers = peers;
     this.events = events;
     this.node = node;
@@ -144,6 +149,7 @@ export class Driver<Result = unknown> implements NodeContext {
    */
   start(restored: SnapshotInfo | null): void {
     this.running = true;
+    this.stopWatchingLog = this.log.watchForLoss?.((reason) => this.volumeLost(reason));
     if (restored !== null) this.stateRestored(restored);
     this.step({ type: 'tick' });
     this.brake.started();
@@ -162,6 +168,7 @@ export class Driver<Result = unknown> implements NodeContext {
   stop(cause?: unknown): void {
     this.running = false;
     this.cancelTimer?.();
+    this.stopWatchingLog?.();
     this.writer.stop();
     this.outbox.stop();
     this.applier.stop();
@@ -181,6 +188,13 @@ export class Driver<Result = unknown> implements NodeContext {
     this.currentTuning = tuning;
     this.writer.stallMsChanged();
     this.step({ type: 'reconfigure', timing: tuning.timing, limits: tuning.limits });
+  }
+
+  private volumeLost(reason: string): void {
+    this.isVolumeLost = true;
+    this.writer.failPermanently();
+    this.snapshots?.volumeLost(this.failures.refused('storage-fault'));
+    this.tell({ type: 'volume-lost', reason });
   }
 
   // --- inputs and effects of the core --------------------------------------------------------------

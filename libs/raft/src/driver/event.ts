@@ -102,6 +102,8 @@ export type RunnerEvent =
   | { readonly type: 'connection-refused'; readonly remote: string; readonly reason: string }
   /** A write to the disk failed. It is repeated until it succeeds. */
   | { readonly type: 'write-failed'; readonly error: string }
+  /** The log was deleted or replaced. The node rejects writes until it restarts. Before that, `exportSnapshot` can save its state. */
+  | { readonly type: 'volume-lost'; readonly reason: string }
   /** The disk has completed no part of a write for `ms` milliseconds. It counts as failed until the write ends. */
   | { readonly type: 'disk-stalled'; readonly ms: number }
   /** The stalled write has ended, `ms` milliseconds after the disk's last progress. */

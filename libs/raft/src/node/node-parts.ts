@@ -44,7 +44,7 @@ import {
 } from './snapshots/open-volume.js';
 import { OwnSnapshots } from './snapshots/own-snapshots.js';
 import type { SnapshotOptions } from '../driver/snapshots/snapshot-taker.js';
-import { unreadinessOf, type RaftStatus } from './status.js';
+import { lostVolumeUnreadiness, unreadinessOf, type RaftStatus } from './status.js';
 import { EventRing } from '../driver/watching/event-ring.js';
 import { LatestWatch } from '../driver/watching/feed.js';
 import { RepeatFilter } from '../driver/watching/repeat-filter.js';
@@ -260,6 +260,7 @@ export class NodeParts<Result> {
   get unreadiness(): string | null {
     const { core, driver, status, refusal } = this;
     if (this.shuttingDown !== null) return this.failure?.message ?? `${status.id} is stopping.`;
+    if (driver.isVolumeLost) return lostVolumeUnreadiness(status.id);
     const facts = { committed: core.committedConfiguration, stalenessMs: driver.staleness() };
     const { unreadiness = null } = this.replica.extensions;
     return this.claims.conflict ?? unreadinessOf(status, { ...facts, refusal }) ?? unreadiness;

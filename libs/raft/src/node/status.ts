@@ -38,6 +38,11 @@ interface ReadinessFacts {
   readonly refusal: string | null;
 }
 
+/** Names no path, because a readiness probe needs no access token. */
+export function lostVolumeUnreadiness(id: string): string {
+  return `The volume of ${id} was deleted or replaced, so ${id} accepts no writes. Its memory may hold the only copy of the data. Before you stop it, save the data with the command that it has logged (in the library: exportSnapshot).`;
+}
+
 /** See `RaftNode.unreadiness`. */
 export function unreadinessOf(status: RaftStatus, facts: ReadinessFacts): string | null {
   const { id, configuration, awaited, storageFault, installing } = status;

@@ -7,7 +7,8 @@ import type { LogStore } from './log-store.js';
 import type { SnapshotStore } from './snapshot-store.js';
 import { FileSnapshots } from './snapshots/file-snapshots.js';
 import { lockVolume } from './volume/lock.js';
-import type { VolumeParts } from './volume/volume.js';
+import { LogWatch } from './volume/log-watch.js';
+import { logPath, type VolumeParts } from './volume/volume.js';
 
 const segmentBytes = 16 * 1024 * 1024;
 
@@ -22,7 +23,13 @@ export interface FileLogOptions {
 
 /** A log store on disk. `volume/volume.ts` describes its files. */
 export function fileLog(options: FileLogOptions): LogStore {
-  return new FileLog(logParts(resolve(options.dir), diskFiles));
+  const dir = resolve(options.dir);
+  const watch = new LogWatch(logPath(dir));
+  return new FileLog({
+    ...logParts(dir, watch.files),
+    lock: () => lockVolume(diskFiles, dir),
+    watchForLoss: (lost) => watch.start(lost),
+  });
 }
 
 /** The settings and dependencies that `fileLog` uses. */

@@ -81,6 +81,10 @@ export class FileLog implements LogStore {
     return this.track(this.mustBeOpen().writer.live.read(from, maxBytes));
   }
 
+  watchForLoss(lost: (reason: string) => void): () => void {
+    return this.parts.watchForLoss?.(lost) ?? (() => undefined);
+  }
+
   async close(): Promise<void> {
     const opened = this.opened;
     if (opened === null) return;

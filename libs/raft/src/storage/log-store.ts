@@ -107,6 +107,13 @@ export interface LogStore {
    */
   readEntries?(from: LogIndex, maxBytes: number): Promise<Entries>;
 
+  /**
+   * Calls `lost` once if the open log is deleted or replaced, so that the next `open` would not find its writes. The node then
+   * writes nothing more until it restarts.
+   * @returns a function that stops watching
+   */
+  watchForLoss?(lost: (reason: string) => void): () => void;
+
   /** Waits for calls in flight, then releases the volume. */
   close(): Promise<void>;
 }

@@ -2,7 +2,7 @@ import type { LogWrite } from '../core/effects.js';
 import type { LogBase } from '../core/snapshot.js';
 import { StorageError } from '../errors.js';
 import type { StoredState } from './log-store.js';
-import { missing } from './storage-fault.js';
+import { afterDamage, missing } from './storage-fault.js';
 
 /**
  * Makes the log continue at the latest snapshot. The two may not match after a crash between their writes.
@@ -43,7 +43,7 @@ export function checkStart(
     `the log starts after entry ${base.index}, and ` +
     (snapshot === null ? 'there is no snapshot' : `the latest snapshot ends at entry ${covered}`);
   if (droppedFile !== undefined) throw missing(droppedFile, evidence);
-  throw new StorageError('corrupt', `A snapshot is missing: ${evidence}.`);
+  throw new StorageError('corrupt', `A snapshot is missing: ${evidence}. ${afterDamage}`);
 }
 
 function holds({ base, entries }: StoredState, { index, term }: LogBase): boolean {

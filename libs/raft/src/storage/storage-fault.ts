@@ -1,9 +1,11 @@
 import { isError, messageOf } from '../any-error.js';
 import { StorageError } from '../errors.js';
 
+/** A node that cannot read its volume does not know whether another copy of the data exists. */
 export const afterDamage =
-  'Nothing was changed. Keep a copy of the volume for analysis, empty it, and join the node to its ' +
-  'cluster again.';
+  "Nothing was changed. Move the volume's files aside, but keep them: they may be the only copy of the data. " +
+  'If the other members have a leader, join the node to its cluster again. Otherwise, recover the cluster from an ' +
+  'intact member, or restore a backup or a snapshot file of this volume.';
 
 /** Whether `error` is the system's error of this code. */
 export function isCode(error: unknown, code: string): boolean {

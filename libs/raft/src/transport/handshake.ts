@@ -136,7 +136,7 @@ export function asksToReturn({ founding }: LocalIdentity): boolean {
 
 /** The steps by which an operator moves a node into a cluster, as a sentence without its full stop. */
 export function howToMove(id: string, clusterId: string): string {
-  return `To move ${id} to the cluster ${clusterId}, stop it, empty its volume, start it without bootstrapping (RAFT_BOOTSTRAP) and without a list of initial members, and add it there`;
+  return `To move ${id} to the cluster ${clusterId}, stop it, empty its volume, start it without bootstrapping (RAFT_BOOTSTRAP) and without a list of initial members, and add it there. That deletes the data of ${id}, so keep a copy of its volume`;
 }
 
 export function refuse(code: RefusalCode, message: string): Verdict {

@@ -58,7 +58,7 @@ export class FoundingClaims {
     const others = this.claimants.map(({ nodeId }) => nodeId).join(' and ');
     return (
       `${id} does not serve, because there is a second cluster, ${otherCluster}, with ${others}. Decide whose data to keep. ` +
-      `${howToMove(id, otherCluster)}. To keep the cluster of ${id}, stop ${others}, and start each with an empty volume. ` +
+      `${howToMove(id, otherCluster)}. To keep the cluster of ${id}, stop ${others}, keep copies of their volumes, and start each with an empty volume. ` +
       `If the second cluster is gone for good, ${howToForget(id, otherCluster)}.`
     );
   }

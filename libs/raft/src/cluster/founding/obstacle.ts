@@ -80,7 +80,7 @@ export function inWords(obstacle: Obstacle, id: NodeId, list: List): string {
     case 'not-a-member':
       return `The volume of ${id} is empty, and the cluster ${obstacle.clusterId} runs without a member ${id}. Add ${id} at a member, at ${obstacle.member} for example.`;
     case 'restored-beside-cluster':
-      return `${id} was restored from a backup, but the cluster ${obstacle.clusterId} still has members. To return ${id} to that cluster, stop ${id} and start it with an empty volume. To go back to the backup, stop all nodes, empty all volumes, restore the backup again and start the nodes.`;
+      return `${id} was restored from a backup, but the cluster ${obstacle.clusterId} still has members. To return ${id} to that cluster, stop ${id} and start it with an empty volume. To go back to the backup, stop all nodes, copy the volumes to keep their newer data, empty all volumes, restore the backup again and start the nodes.`;
     case 'different-backups':
       return `${obstacle.ids.join(' and ')} were restored from different backups. Stop the one whose backup you do not want, and start it with an empty volume.`;
     case 'several-clusters': {

@@ -53,6 +53,7 @@ export class LogWriter {
   }
 
   append(write: LogWrite): void {
+    if (this.stopped) return;
     this.queue.push(write);
     this.lastWrite = write.id;
     this.queuedBytes += bytesOf(write);
@@ -70,7 +71,7 @@ export class LogWriter {
 
   /** Call this when `stallMs` has changed. */
   stallMsChanged(): void {
-    this.watch.changed();
+    if (!this.stopped) this.watch.changed();
   }
 
   /** Starts no further writes. Writes in flight may still become durable, but are not reported. */
@@ -79,6 +80,12 @@ export class LogWriter {
     this.cancelRetry?.();
     this.watch.stop();
     for (const { resolve } of this.waiting.splice(0)) resolve(false);
+  }
+
+  /** Stops, and reports a storage fault that never ends, because no later write is reported as durable. */
+  failPermanently(): void {
+    this.stop();
+    this.driver.step({ type: 'persist-failed', write: this.lastWrite, fault: 'failed' });
   }
 
   /** Call this after `stop`. Resolves when no write is in flight. */

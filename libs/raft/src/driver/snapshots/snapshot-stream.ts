@@ -4,6 +4,7 @@ import type { SnapshotInfo } from '../../core/snapshot.js';
 import { RaftError } from '../../errors.js';
 import type { ReadableFile } from '../../storage/files/volume-files.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
+import { magic } from '../../storage/snapshots/format.js';
 import { SnapshotReader } from '../../storage/snapshots/snapshot-reader.js';
 
 /** Bytes of a snapshot that are exported, or sent to a follower, in one piece. */
@@ -42,7 +43,8 @@ function headOf(snapshot: SnapshotInfo): Buffer {
 }
 
 /**
- * Reads and checks all bytes that were exported from `fileSnapshots` or `memorySnapshots`.
+ * Reads and checks all bytes that were exported from `fileSnapshots` or `memorySnapshots`. Also accepts a snapshot file
+ * of a volume, which is an export without its head.
  * @param name what errors call the source
  * @param onChunk gets the chunks as they were saved. They are valid only if the call resolves.
  * @throws RaftError `invalid-argument` if the source is not an exported snapshot; StorageError `corrupt`
@@ -54,15 +56,17 @@ export async function readExport(
 ): Promise<SnapshotInfo> {
   const bytes = new ByteSource(source, name);
   try {
-    const { head, snapshot } = await readHead(bytes);
+    const described = (await bytes.startsWith(magic)) ? null : await readHead(bytes);
     const reader = new SnapshotReader(
-      asFile(bytes, snapshot.bytes),
+      asFile(bytes, described?.snapshot.bytes),
       `the snapshot in ${name}`,
       'Use another backup.',
     );
     const found = await reader.check(onChunk);
     // The head has no checksum of its own.
-    if (!headOf(found).equals(head)) throw bytes.invalid('has a damaged description');
+    if (described !== null && !headOf(found).equals(described.head)) {
+      throw bytes.invalid('has a damaged description');
+    }
     if ((await bytes.takeUpTo(1)).length > 0) throw bytes.invalid('has data after its end');
     return found;
   } finally {
@@ -108,12 +112,12 @@ async function readHead(bytes: ByteSource): Promise<{ head: Buffer; snapshot: Sn
   }
 }
 
-/** The next `size` bytes as a file. Each read must begin within the previous one, or at its end. */
-function asFile(bytes: ByteSource, size: number): ReadableFile {
+/** The next `size` bytes, or all, as a file. Each read must begin within the previous one, or at its end. */
+function asFile(bytes: ByteSource, size = Infinity): ReadableFile {
   let window: Buffer = Buffer.alloc(0);
   let start = 0;
   return {
-    size: () => Promise.resolve(size),
+    size: () => Promise.resolve(size === Infinity ? start + window.length : size),
     close: () => bytes.close(),
     async read(position, count) {
       const kept = window.subarray(position - start);
@@ -141,6 +145,13 @@ class ByteSource {
     const taken = await this.takeUpTo(count);
     if (taken.length < count) throw this.invalid('ends too early');
     return taken;
+  }
+
+  /** Consumes nothing. */
+  async startsWith(prefix: Buffer): Promise<boolean> {
+    const start = await this.takeUpTo(prefix.length);
+    this.rest = Buffer.concat([start, this.rest]);
+    return start.equals(prefix);
   }
 
   /** Returns fewer bytes only at the end of the stream. */

@@ -212,7 +212,7 @@ function* untilAborted(chunks: Iterable<Uint8Array>, signal: AbortSignal): Gener
 }
 
 /** A snapshot may become a backup, from which a restored cluster learns whose data it continues. */
-function withFirstCluster(meta: SnapshotMeta, clusterId: string | null): SnapshotMeta {
+export function withFirstCluster(meta: SnapshotMeta, clusterId: string | null): SnapshotMeta {
   const firstClusterId = firstClusterOf(meta.configuration, clusterId) ?? clusterId;
   if (firstClusterId === null) return meta;
   return { ...meta, configuration: { ...meta.configuration, firstClusterId } };

@@ -9,6 +9,7 @@ import type { Applier } from '../effects/applier.js';
 import type { LogWriter } from '../effects/log-writer.js';
 import type { SnapshotAttempt } from '../event.js';
 import type { Restoration } from '../../replica/state-machine.js';
+import { RescueSnapshots } from './rescue-snapshots.js';
 import { pieceBytes } from './snapshot-stream.js';
 import { type SnapshotOptions, SnapshotTaker } from './snapshot-taker.js';
 
@@ -24,6 +25,8 @@ const restoreRetryMs = 1000;
  */
 export class Snapshots {
   readonly taker: SnapshotTaker;
+  /** Replaces the taker after the volume is lost. */
+  rescue: RescueSnapshots | null = null;
   private readonly running = new Set<Promise<void>>();
   /** Resolves when all pieces that a leader has sent so far are stored. */
   private piecesStored = Promise.resolve();
@@ -63,6 +66,12 @@ export class Snapshots {
         this.nextCompaction = task;
         if (!this.isCompacting) this.track(this.compact());
     }
+  }
+
+  /** Stops saving snapshots, because the directory may now belong to another volume. `cause` rejects the open requests. */
+  volumeLost(cause: unknown): void {
+    this.taker.stop(cause);
+    this.rescue = new RescueSnapshots(this.options, this.driver, this.applier, this.taker.idle());
   }
 
   /** @param cause rejects the open requests for a snapshot */

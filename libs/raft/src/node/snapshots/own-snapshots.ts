@@ -28,16 +28,18 @@ export class OwnSnapshots {
     const { snapshots } = driver;
     if (snapshots === null) throw noSnapshots();
     if (driver.appliedIndex === 0) throw driver.failures.refused('not-bootstrapped');
-    return caller.prepare(snapshots.taker.ask(), terms, 'unknown');
+    return caller.prepare((snapshots.rescue ?? snapshots.taker).ask(), terms, 'unknown');
   }
 
   async *export({ chosen, ...options }: ExportOptions): AsyncGenerator<Uint8Array> {
-    const snapshot = this.driver.core.snapshot ?? (await this.take(options));
-    if (this.store === undefined) throw noSnapshots();
-    const release = this.store.hold?.(snapshot);
+    const { core, snapshots, isVolumeLost } = this.driver;
+    const store = snapshots?.rescue?.store ?? this.store;
+    const snapshot = (isVolumeLost ? null : core.snapshot) ?? (await this.take(options));
+    if (store === undefined) throw noSnapshots();
+    const release = store.hold?.(snapshot);
     try {
       chosen?.(snapshot, exportedBytes(snapshot));
-      yield* exported(this.store, snapshot);
+      yield* exported(store, snapshot);
     } finally {
       release?.();
     }

@@ -54,6 +54,18 @@ test('a backup that is cut, changed or extended at any byte is refused by its na
   await expect(chunksIn(file, Buffer.of(0))).rejects.toThrow('has data after its end');
 });
 
+test("a volume's snapshot file is read like a backup, unless it is cut, changed or extended", async () => {
+  const node = await nodeWith([Buffer.from('state')]);
+  const { bytes } = await node.snapshot();
+  const file = (await buffer(node.exportSnapshot())).subarray(-bytes);
+  for (const [at, byte] of file.entries()) {
+    expect(await chunksIn(file.subarray(0, at), file.subarray(at))).toEqual(['state']);
+    await expect(chunksIn(file.subarray(0, at))).rejects.toThrow('night.snapshot');
+    await expect(chunksIn(file.with(at, byte ^ 1))).rejects.toThrow('night.snapshot');
+  }
+  await expect(chunksIn(file, Buffer.of(0))).rejects.toThrow('data after its end');
+});
+
 test('a slow export is complete although the node takes many newer snapshots', async () => {
   const node = await nodeWith([Buffer.from('state')]);
   const pieces: Uint8Array[] = [];

@@ -1,5 +1,5 @@
 import { noConfiguration, withFeatures } from '../../core/configuration.js';
-import type { NodeId } from '../../core/entry.js';
+import type { LogIndex, NodeId } from '../../core/entry.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { RaftError } from '../../errors.js';
 import type { LogStore, StoredState } from '../../storage/log-store.js';
@@ -22,7 +22,7 @@ export interface RestoreOptions extends OwnAddress {
   /** An empty log. */
   readonly log: LogStore;
   readonly snapshots: SnapshotStore;
-  /** The bytes from `exportSnapshot`, for example the read stream of a file. */
+  /** The bytes from `exportSnapshot`, for example the read stream of a file. A file of `fileSnapshots` is accepted too. */
   readonly source: AsyncIterable<Uint8Array>;
   /** What errors call the source, for example the name of its file. */
   readonly name?: string;
@@ -34,6 +34,8 @@ export interface RestoredVolume {
   readonly address: string;
   /** The members of the old cluster when the snapshot was taken. The new cluster does not depend on them. */
   readonly formerMembers: readonly NodeId[];
+  /** The last entry of the old cluster that the restored state includes. */
+  readonly index: LogIndex;
 }
 
 /**
@@ -67,7 +69,8 @@ export async function restoreVolume(options: RestoreOptions): Promise<RestoredVo
     await snapshots.save({ ...base, configuration }, chunks);
     const hardState = { term: base.term, votedFor: null };
     await log.write([{ id: 0, hardState, base, commit: base.index, entries: [] }]);
-    return { address, formerMembers: backup.configuration.members.map((member) => member.id) };
+    const formerMembers = backup.configuration.members.map((member) => member.id);
+    return { address, formerMembers, index: backup.index };
   } finally {
     await Promise.allSettled([snapshots.close(), log.close()]);
   }
@@ -108,7 +111,7 @@ function mustBeBlank({ identity, hardState, base, entries }: StoredState): void 
   if (isBlank && (clusterId === null || clusterId === incarnation)) return;
   throw new RaftError(
     'already-bootstrapped',
-    `the volume of ${nodeId} already contains data. Nothing was changed. Restore into an empty volume.`,
+    `the volume of ${nodeId} already contains data. Nothing was changed. Move its files aside, and restore into the empty volume. Keep them until you have checked the restored data.`,
     { outcome: 'not-applied', retryable: false },
   );
 }

@@ -176,7 +176,7 @@ async function checkSnapshotOwner(
   throw new StorageError(
     'foreign',
     `${place} belongs to volume ${owner.incarnation} of node ${owner.nodeId}, this is volume ` +
-      `${volume.incarnation}. After the log of a node was emptied, empty its snapshot directory too.`,
+      `${volume.incarnation}. Move the snapshot directory aside, but keep it: if no other member has the data, restore its newest snapshot file.`,
   );
 }
 

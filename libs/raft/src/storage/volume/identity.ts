@@ -61,7 +61,7 @@ export function adopted(
     throw new StorageError(
       'foreign',
       `${place} belongs to cluster ${identity.clusterId} and cannot join cluster ${clusterId}. ` +
-        'Empty the volume to use the node in another cluster.',
+        'To use the node in another cluster, give it a new volume. Keep this volume if its data is still needed.',
     );
   }
   return { ...identity, clusterId };

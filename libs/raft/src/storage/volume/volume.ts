@@ -9,7 +9,13 @@ import {
 import type { VolumeLock } from './lock.js';
 import { readNotes } from './notes.js';
 import { LogImage } from '../log-image.js';
-import type { StoredState, TornWrite, VolumeIdentity, VolumeNotes } from '../log-store.js';
+import type {
+  LogStore,
+  StoredState,
+  TornWrite,
+  VolumeIdentity,
+  VolumeNotes,
+} from '../log-store.js';
 import { replay } from '../segments/replay.js';
 import { endOfContent } from '../segments/sectors.js';
 import { SegmentList } from '../segments/segment-list.js';
@@ -36,6 +42,8 @@ export interface VolumeParts {
   readonly newIncarnation: () => string;
   /** Locks the volume for this process. @throws StorageError `in-use` */
   readonly lock: (files: VolumeFiles, dir: string) => Promise<VolumeLock>;
+  /** Absent on simulated disks, which no other process can change. */
+  readonly watchForLoss?: LogStore['watchForLoss'];
 }
 
 export interface Volume {
@@ -120,7 +128,7 @@ async function reopenVolume(parts: VolumeParts, identity: VolumeIdentity): Promi
   return { identity, image, writer, cut, notes, droppedSegment };
 }
 
-function logPath(dir: string): string {
+export function logPath(dir: string): string {
   return join(dir, 'log');
 }
 

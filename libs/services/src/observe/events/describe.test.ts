@@ -88,7 +88,7 @@ const descriptions: readonly [DescribedEvent, string][] = [
   [{ type: 'disk-stalled', ms: 2000.4 }, 'the disk has completed no write for 2000 ms'],
   [
     { type: 'log-older-than-snapshot', logTerm: 3, index: 9, term: 7 },
-    'the log is older (term 3) than the latest snapshot (entry 9, term 7), and now continues from the snapshot. This is harmless after a crash of an earlier version. If the log was restored from an older copy, empty the volume and join this node again',
+    'the log is older (term 3) than the latest snapshot (entry 9, term 7), and now continues from the snapshot. This is harmless after a crash of an earlier version. If the log was restored from an older copy and the other members have a leader, empty the volume and join this node again',
   ],
   [
     { type: 'reconfigured', timing: { electionMs: [200, 400] }, limits: { maxInflight: 4 } },

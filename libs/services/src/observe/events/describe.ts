@@ -148,7 +148,7 @@ export function describe(event: DescribedEvent): Description {
       return warn(
         `the log is older (term ${event.logTerm}) than the latest snapshot (entry ${event.index}, term ${event.term}), ` +
           'and now continues from the snapshot. This is harmless after a crash of an earlier version. If the log ' +
-          'was restored from an older copy, empty the volume and join this node again',
+          'was restored from an older copy and the other members have a leader, empty the volume and join this node again',
       );
     case 'peer-connected':
       return info(`connected to ${event.peer}`);
@@ -164,6 +164,10 @@ export function describe(event: DescribedEvent): Description {
       return warn(`refused a connection from ${event.remote}: ${event.reason}`);
     case 'write-failed':
       return error(`a disk write failed, will retry: ${event.error}`);
+    case 'volume-lost':
+      return error(
+        `the volume is lost, and the data of this node is only in memory: ${event.reason}`,
+      );
     case 'disk-stalled':
       return error(`the disk has completed no write for ${Math.round(event.ms)} ms`);
     case 'disk-recovered':

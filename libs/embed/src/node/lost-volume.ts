@@ -1,0 +1,60 @@
+import { existsSync } from 'node:fs';
+import { rename, writeFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { shellWord } from '@quorate/contract';
+import type { RaftNode } from '@quorate/raft';
+import type { Config } from '../config/config.js';
+import type { Log } from '../log/log.js';
+import { pause } from '../real-timers.js';
+import { ownUrl } from './raft-options.js';
+
+const checkIntervalMs = 500;
+
+/** When the node loses its volume, logs a command that saves the data in its memory. The command needs no quorum. */
+export async function offerRescue(
+  node: RaftNode<unknown>,
+  config: Config,
+  log: Log,
+  hasServer: boolean,
+): Promise<void> {
+  for await (const { type } of node.events({ since: 1 })) {
+    if (type !== 'volume-lost') continue;
+    const folder = resolve(config.volumeDir, 'rescue');
+    const file = `${config.id}-rescue-${Date.now()}.snapshot`;
+    const step = hasServer
+      ? `run \`quorate snapshot ${shellWord(file)} --stale --url ${shellWord(ownUrl(config))}\`, with your usual access token and CA if the node needs them`
+      : `run \`mkdir -p ${shellWord(folder)}\` as the user of this process, which then writes a backup there`;
+    log.error(
+      `Do not stop ${config.id} yet: its memory may hold the only copy of the data. To save the data, ${step}. ` +
+        'If the other members still have a leader, restart this node with an empty volume. Otherwise, save the data of every node, ' +
+        'stop all nodes, and pass the backup with the highest entry to `quorate restore`. See docs/operations/repair.md.',
+    );
+    if (!hasServer) await saveOnRequest(node, folder, file, log);
+    return;
+  }
+}
+
+/**
+ * Without a server, only the file system connects an operator to this process. The node waits for the folder, because the
+ * data may have been deleted on purpose.
+ */
+async function saveOnRequest(node: RaftNode<unknown>, folder: string, file: string, log: Log) {
+  const path = join(folder, file);
+  let lastFailure = '';
+  for (;;) {
+    await pause(checkIntervalMs);
+    if (node.internals.closing.aborted) return;
+    if (!existsSync(folder)) continue;
+    try {
+      const { index } = await node.snapshot();
+      await writeFile(`${path}.partial`, node.exportSnapshot(), { mode: 0o600, flush: true });
+      await rename(`${path}.partial`, path);
+      log.warn(`saved the state up to entry ${index} in ${path}. Copy it out of the volume now.`);
+      return;
+    } catch (error) {
+      const failure = `cannot save ${path}, will retry: ${String(error)}`;
+      if (failure !== lastFailure) log.error(failure);
+      lastFailure = failure;
+    }
+  }
+}

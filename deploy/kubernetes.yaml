@@ -55,6 +55,7 @@ spec:
   serviceName: quorate
   replicas: 3
   # The cluster is founded, and a pod is ready, only when all listed nodes run.
+  # An automatic rollout can then lose the quorum: follow "Rolling upgrade" in deploy.md for each change to the template.
   podManagementPolicy: Parallel
   selector:
     matchLabels: { app: quorate }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { shellWord } from '@quorate/contract';
 import type { Member } from '@quorate/contract';
 import { meantPath } from '@quorate/http';
 import { Option, type Command } from 'commander';
@@ -10,7 +11,6 @@ import type { FolderChanges } from './cluster-folder.js';
 import { findNode, newPlan, peerAddressOf, type Plan, planFile, refuse } from './plan.js';
 import { stepsAfterChange, stepsAfterCreation } from './next-steps.js';
 import type { PlanUpdate } from './node-folder.js';
-import { shellWord } from './settings.js';
 
 interface InitOptions extends FolderChanges {
   readonly members?: string;

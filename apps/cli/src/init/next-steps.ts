@@ -1,7 +1,7 @@
 import { join } from 'node:path';
+import { shellWord } from '@quorate/contract';
 import type { FolderChanges, Outcome } from './cluster-folder.js';
 import { findNode, peerAddressOf, type PlannedNode } from './plan.js';
-import { shellWord } from './settings.js';
 
 const afterAuthorityStep: Readonly<Record<string, string>> = {
   1: 'Give the new ca.pem to all clients. When they and all nodes have it: quorate init --replace-authority 2',

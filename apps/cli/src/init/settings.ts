@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
+import { shellWord } from '@quorate/contract';
 import { addressOf, firstHttpPort, peerAddressOf, type Plan, type PlannedNode } from './plan.js';
 
 /** The file for `quorate node --config`. A node takes its own host from the list. */
@@ -72,10 +73,6 @@ export QUORATE_URL=${shellWord(urls.join(','))}
 export QUORATE_TOKEN="$(cat ${shellWord(resolve(dir, 'operator.token'))})"
 export NODE_EXTRA_CA_CERTS=${shellWord(resolve(dir, 'ca.pem'))}
 `;
-}
-
-export function shellWord(text: string): string {
-  return /^[\w./:,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 function listenHost(host: string): string {

@@ -20,20 +20,22 @@ test.beforeAll(async () => {
   await eventually(() => db.set('greeting', 'hello'));
 });
 
-test('the Data page follows the use of each limit, and marks a prefix that is almost full', async ({
+test('the Data page follows the use of each limit, and the Cluster page warns of a full prefix', async ({
   page,
 }) => {
   const dashboard = new Dashboard(page, url);
   await dashboard.open();
   await dashboard.goTo('data');
   const region = page.getByRole('region', { name: 'Limited prefixes' });
+  const summary = page.getByTestId('limits');
   const items = region.getByRole('listitem');
   await expect(page.getByRole('treeitem', { name: 'greeting' })).toBeVisible();
-  await expect(region).toBeHidden();
+  await expect(summary).toBeHidden();
 
   await db.setLimit('cache/', '25%');
   await db.setLimit('jobs/', '100KiB');
   await db.set('jobs/1', kibibytes(79));
+  await summary.getByRole('button', { name: '2 prefix limits' }).click();
   await expect(items).toHaveText([
     'cache/ 0 bytes of 256 KiB (0 %)',
     'jobs/ 79.1 KiB of 100 KiB (79 %)',
@@ -41,15 +43,24 @@ test('the Data page follows the use of each limit, and marks a prefix that is al
   await db.set('jobs/2', kibibytes(1));
   await expect(items.first()).toHaveText('jobs/ Almost full 80.1 KiB of 100 KiB (80 %)');
   await expect(region).toContainText('quorate limit set');
-  expect(await accessibilityViolations(dashboard, ['data'])).toEqual([]);
+  expect(await accessibilityViolations(dashboard, ['data?show=storage', 'data'])).toEqual([]);
+  await expect(summary).toContainText('jobs/ is almost full');
+
+  const warning = page.getByTestId('full-prefixes');
+  await dashboard.goTo('cluster');
+  await expect(warning).toBeHidden();
   await db.setLimit('jobs/', '40KiB');
+  await expect(warning).toContainText('The prefix jobs/ is full');
+  await warning.getByRole('link').click();
   await expect(items.first()).toHaveText('jobs/ Full 80.1 KiB of 40 KiB (200 %)');
 
   await region.getByRole('link', { name: 'jobs/' }).click();
   await expect(page.getByRole('button', { name: 'Delete all keys in jobs/…' })).toBeVisible();
   await db.removeLimit('cache/');
   await db.removeLimit('jobs/');
-  await expect(region).toBeHidden();
+  await expect(summary).toBeHidden();
+  await dashboard.goTo('cluster');
+  await expect(warning).toBeHidden();
 });
 
 test('the warning about an almost full store names the largest folder, on both pages', async ({

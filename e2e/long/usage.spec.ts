@@ -2,7 +2,7 @@ import { LeaseGranted } from '@quorate/contract';
 import { accessibilityViolations } from '../support/accessibility.js';
 import { expect, test } from '../support/test.js';
 
-test('folders come first with their bytes, and the largest key is one click away', async ({
+test('folders come first with their key counts, and the quota bar leads to the largest key', async ({
   cluster,
   dashboard,
 }) => {
@@ -12,11 +12,13 @@ test('folders come first with their bytes, and the largest key is one click away
   await cluster.request('n1', 'POST', '/batch', { operations });
   await cluster.set('n1', 'users/ada/photo', 'x'.repeat(4033));
   await dashboard.goTo('data');
-  await expect(main.getByRole('treeitem').nth(0)).toHaveText('session: 1 key · 57 bytes');
-  await expect(main.getByRole('treeitem').nth(1)).toHaveText('users/ 1 key · 4 KiB');
+  await expect(main.getByRole('treeitem').nth(0)).toHaveText('session: 1 key');
+  await expect(main.getByRole('treeitem').nth(1)).toHaveText('users/ 1 key');
   const first = (name: string) => main.getByRole('table', { name }).getByRole('link').first();
+  await main.getByTestId('quota').click();
   await first('Largest folders').click();
   await expect(main.getByRole('button', { name: 'Delete all keys in users/…' })).toBeVisible();
+  await main.getByText('Storage used by this folder').click();
   await first('Largest keys').click();
   await expect(main.getByRole('treeitem', { selected: true })).toContainText('photo');
 });

@@ -1,4 +1,5 @@
 import {
+  type BatchOperation,
   compareInFolder,
   compareKeys,
   type FolderPage,
@@ -94,6 +95,7 @@ export class FakeStore {
       const answer = { items: this.limits, quota: { usedBytes: 0, limitBytes: null } };
       return Promise.resolve(this.limits ? Response.json(answer) : refusal(404, 'not-found'));
     }
+    if (key === '/batch') return this.#batch(init);
     if (key === '/watch') return Promise.resolve(this.#watch());
     return Promise.resolve(
       key === ''
@@ -101,6 +103,16 @@ export class FakeStore {
         : this.#one(method, key, init, url.search),
     );
   };
+
+  /** Supports only reads. */
+  async #batch({ body }: RequestInit): Promise<Response> {
+    const { operations } = (await new Response(body).json()) as { operations: BatchOperation[] };
+    const results = operations.map(({ key }) => {
+      this.asked.push(`BATCH ${key}`);
+      return { encoding: 'utf8', ...this.#keys.get(key) };
+    });
+    return Response.json({ results });
+  }
 
   #watch(): Response {
     if (!this.hasWatches) return refusal(404, 'not-found');

@@ -1,5 +1,5 @@
 import type { PrefixLimit, QuotaStatus } from '@quorate/contract';
-import { type StoreUse, storeUse } from './cluster/store-use.js';
+import { fullPrefixesOf, type StoreUse, storeUse } from './cluster/store-use.js';
 import { Series } from './series.js';
 
 type Level = StoreUse['kind'] | 'room';
@@ -18,6 +18,8 @@ const margin = 0.05;
 /** When the store and each limited prefix became almost full or full, and when they had room again. */
 export class RoomLog {
   readonly changes = new Series<RoomChange>(1_000);
+  /** The prefixes that were full at the latest reading. */
+  fullPrefixes: readonly string[] = [];
   readonly #levels = new Map<string, Level>();
 
   note(t: number, prefix: string, quota?: QuotaStatus): void {
@@ -33,6 +35,7 @@ export class RoomLog {
 
   /** A prefix without a limit in this list has room. */
   noteLimits(t: number, limits: readonly PrefixLimit[]): void {
+    this.fullPrefixes = fullPrefixesOf(limits);
     const byPrefix = new Map(limits.map((limit) => [limit.prefix, limit]));
     for (const prefix of new Set([...this.#levels.keys(), ...byPrefix.keys()])) {
       if (prefix !== '') this.note(t, prefix, byPrefix.get(prefix));

@@ -14,6 +14,10 @@ export const groupList = (groups: readonly (readonly string[])[]): string =>
 export const verb = (subjects: readonly string[], one: string, many: string): string =>
   subjects.length === 1 ? one : many;
 
+/** `a/ is full`, `a/ and 2 more are full` */
+export const firstAndRestAre = ([first, ...rest]: readonly string[], state: string): string =>
+  `${first} ${rest.length === 0 ? 'is' : `and ${integer(rest.length)} more are`} ${state}`;
+
 /** `1 voter`, `2 voters` */
 export function count(number: number, one: string, many = `${one}s`): string {
   return `${integer(number)} ${number === 1 ? one : many}`;

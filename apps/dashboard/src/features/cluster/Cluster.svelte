@@ -5,6 +5,7 @@
   import EventFeed from '../events/EventFeed.svelte';
   import { draftOf } from '../faults/draft.js';
   import Controls from './components/Controls.svelte';
+  import FullPrefixes from './components/FullPrefixes.svelte';
   import Verdict from './components/Verdict.svelte';
   import { alignedLogs } from './logs/aligned-logs.js';
   import Logs from './logs/Logs.svelte';
@@ -40,6 +41,7 @@
   <div class="verdict">
     <Verdict />
     {#if hasControls && !simulation && playhead.isLive}
+      <FullPrefixes />
       {#if cluster.view.verdict.reasons.some(({ kind }) => kind === 'make-room')}
         {#await import('../data/LargestFolder.svelte').catch(() => null) then folder}
           {#if folder}<folder.default />{/if}

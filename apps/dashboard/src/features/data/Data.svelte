@@ -1,10 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { almostFullFrom, Consistency, usedShare } from '@quorate/contract';
+  import { Consistency } from '@quorate/contract';
   import { backend } from '../../api/backend.js';
   import { useAccess, useCluster, usePlayhead, useRouter } from '../../state/context.js';
   import { href } from '../../state/route.js';
-  import LargestFolder from './LargestFolder.svelte';
   import { chooseNode } from './logic/choose-node.js';
   import { rootOf } from './logic/root.js';
   import { useDrafts } from './state/drafts.js';
@@ -13,10 +12,9 @@
   import KeysTab from './components/KeysTab.svelte';
   import LeasesTab from './components/LeasesTab.svelte';
   import LocksTab from './components/LocksTab.svelte';
-  import PrefixLimits from './components/PrefixLimits.svelte';
-  import Quota from './components/Quota.svelte';
   import SourceFields from './components/SourceFields.svelte';
   import StatesTab from './components/StatesTab.svelte';
+  import Storage from './components/Storage.svelte';
   import Transfers from './components/Transfers.svelte';
 
   const tabs = ['keys', 'jobs', 'leases', 'locks', 'states'] as const;
@@ -69,13 +67,9 @@
 <div class="data">
   <header>
     <h1>Data</h1>
-    {#if node?.status?.quota}
-      <Quota {...node.status.quota} />
-      {#if usedShare(node.status.quota) >= almostFullFrom}<LargestFolder />{/if}
-    {/if}
+    <Storage quota={node?.status?.quota} />
     <Transfers prefix={tab === 'keys' ? prefix : root} />
   </header>
-  {#if source}<PrefixLimits />{/if}
   <div class="bar">
     <nav aria-label="Data">
       {#each shownTabs as one (one)}
@@ -213,7 +207,7 @@
       color: var(--ink-soft);
     }
 
-    .card a {
+    :is(.card, .pane) a {
       color: inherit;
     }
 

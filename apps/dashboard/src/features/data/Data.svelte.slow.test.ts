@@ -39,6 +39,9 @@ async function open(hash: string, view = observed()): Promise<void> {
 
 const rows = () => screen.getAllByRole('treeitem').map((row) => row.textContent.trim());
 const button = (name: string) => screen.getByRole<HTMLButtonElement>('button', { name });
+const findValue = (text: string) => screen.findByText(text, { ignore: '[role=tree] *' });
+const withQuota = () =>
+  observed({ n1: { words: leading('n1', { quota: { usedBytes: 350, limitBytes: 1_000 } }) } });
 const press = (key: string) => fireEvent.keyDown(screen.getByRole('tree'), { key });
 const activeRow = () => {
   const id = screen.getByRole('tree').getAttribute('aria-activedescendant') ?? '';
@@ -47,7 +50,7 @@ const activeRow = () => {
 
 test('the tree shows groups and keys, and a click opens a group', async () => {
   await open('#/data');
-  await eventually(() => expect(rows()[0]).toBe('config/ 2 keys · 200 bytes'));
+  await eventually(() => expect(rows()[0]).toBe('config/ 2 keys'));
   await fireEvent.click(screen.getAllByRole('treeitem')[0]!);
   await screen.findByText('motd');
   expect(screen.getAllByRole('treeitem')[0]?.getAttribute('aria-expanded')).toBe('true');
@@ -68,8 +71,37 @@ test('folders come first, also those that end with a colon', async () => {
   await screen.findByText('5 keys');
 });
 
-test('the sizes add up to the quota, and lead to the largest folders and keys', async () => {
+test('each visible key shows the start of its current value, and a large value is not downloaded', async () => {
+  store.set('large', 'x'.repeat(20_480));
+  store.set('lines', `a\n  b\u202e${'c'.repeat(500)}`);
+  for (let i = 100; i < 300; i++) store.set(`z${i}`, '');
   await open('#/data');
+  await screen.findByText('hi');
+  expect(
+    rows()
+      .slice(1, 5)
+      .map((row) => row.replaceAll(/\s+/g, ' ')),
+  ).toEqual([
+    'greeting hi',
+    'large 20 KiB',
+    expect.stringMatching(/^lines a b\\u202ec{50,100}…$/),
+    'z100 0 bytes',
+  ]);
+  store.set('z299', 'out of sight');
+  store.set('greeting', 'bye');
+  await screen.findByText('bye');
+  expect(store.asked.filter((one) => one.startsWith('BATCH'))).toEqual([
+    'BATCH greeting',
+    'BATCH lines',
+    'BATCH greeting',
+  ]);
+});
+
+test('the quota bar opens sizes that add up to the quota, and lead to the largest folders and keys', async () => {
+  await open('#/data', withQuota());
+  await screen.findByText('3 keys');
+  expect(store.asked).not.toContain('GET /usage');
+  await fireEvent.click(screen.getByRole('button', { name: /^Quota/ }));
   const cells = async (name: string) =>
     [...(await screen.findByRole('table', { name })).querySelectorAll('th, th + td')]
       .map((cell) => cell.textContent.trim())
@@ -91,6 +123,8 @@ test('limits are marked from 80 % on, and those come first', async () => {
     { ...limit, prefix: 'e/', usedBytes: 10, isCounting: true },
   ];
   await open('#/data');
+  await fireEvent.click(await screen.findByRole('button', { name: '5 prefix limits' }));
+  expect(screen.getByTestId('limits').textContent).toContain('c/ is full');
   const region = await screen.findByRole('region', { name: 'Limited prefixes' });
   const items = within(region).getAllByRole('listitem');
   expect(items.map((item) => item.textContent.replaceAll(/\s+/g, ' ').trim())).toEqual([
@@ -124,7 +158,7 @@ test('the tree can be used by keyboard', async () => {
 
 test('an address with a key opens the key and its groups', async () => {
   await open('#/data?key=config%2Fmotd');
-  await screen.findByText('hello');
+  await findValue('hello');
   expect((await screen.findByRole('treeitem', { selected: true })).textContent).toContain('motd');
   expect(screen.getByTestId('key').querySelector('[data-field=index]')?.textContent).toBe('1');
 });
@@ -146,7 +180,7 @@ test('a missing key can be created', async () => {
 
 test('a newer value is compared line by line, and can be accepted', async () => {
   await open('#/data?key=greeting');
-  await screen.findByText('hi');
+  await findValue('hi');
   await fireEvent.click(button('Edit'));
   await fireEvent.input(screen.getByLabelText('Value'), { target: { value: 'mine' } });
   store.set('greeting', 'theirs');
@@ -160,13 +194,13 @@ test('a newer value is compared line by line, and can be accepted', async () => 
   expect(diff.querySelector('.yours')?.textContent).toContain('mine');
   await fireEvent.click(button('Discard mine'));
   await screen.findByTestId('key');
-  await screen.findByText('theirs');
+  await findValue('theirs');
 });
 
 test('a deleted key can be put back', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout'], shouldAdvanceTime: true });
   await open('#/data?key=greeting');
-  await screen.findByText('hi');
+  await findValue('hi');
   await fireEvent.click(button('Delete greeting'));
   expect(store.get('greeting')).toBe('hi');
   await vi.advanceTimersByTimeAsync(400);
@@ -174,7 +208,7 @@ test('a deleted key can be put back', async () => {
   await screen.findByText('There is no such key.');
   expect(store.get('greeting')).toBeNull();
   await fireEvent.click(button('Undo the change of greeting'));
-  await screen.findByText('hi');
+  await findValue('hi');
   vi.useRealTimers();
 });
 
@@ -206,7 +240,7 @@ test('without a leader, writes are disabled with a reason, and a local read is o
   expect(button('New key').disabled).toBe(true);
   store.failure = null;
   await fireEvent.click(screen.getAllByRole('button', { name: 'Read the local copy of n1' })[0]!);
-  await screen.findByText('hi');
+  await findValue('hi');
   expect(services.router.params.level).toBe('local');
   expect(button('Edit').disabled).toBe(true);
 });
@@ -260,9 +294,10 @@ test('the watch updates the tree, the counts and the open key, and closes while 
     store.set('greeting', `value ${count}`);
     store.set(`config/${count}`, '');
     store.set(`key ${count}`, '');
-    for (const text of [`value ${count}`, `${count} keys · ${count}00 bytes`, `key ${count}`]) {
+    for (const text of [`${count} keys`, `key ${count}`]) {
       await screen.findByText(text);
     }
+    await findValue(`value ${count}`);
   }
   expect(store.watches.size).toBe(1);
   const visibility = vi.spyOn(document, 'visibilityState', 'get').mockReturnValue('hidden');

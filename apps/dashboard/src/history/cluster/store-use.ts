@@ -1,4 +1,9 @@
-import { almostFullFrom, maxValueBytes, type QuotaStatus } from '@quorate/contract';
+import {
+  almostFullFrom,
+  maxValueBytes,
+  type PrefixLimit,
+  type QuotaStatus,
+} from '@quorate/contract';
 import type { NodeView } from './node-view.js';
 
 /** A store is never exactly full: it refuses the first write that does not fit. */
@@ -26,3 +31,6 @@ export function storeUse(quota: QuotaStatus | undefined): StoreUse | null {
     ? { kind: 'full', limitBytes, freeBytes }
     : { kind: 'almost-full', percent: Math.floor((100 * usedBytes) / limitBytes) };
 }
+
+export const fullPrefixesOf = (limits: readonly PrefixLimit[]): string[] =>
+  limits.filter((limit) => storeUse(limit)?.kind === 'full').map(({ prefix }) => prefix);

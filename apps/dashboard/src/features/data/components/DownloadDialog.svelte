@@ -53,8 +53,8 @@
     </label>
   {:else}
     <p class="note">
-      The whole store at one log index. Check the file with quorate verify; quorate restore makes a
-      cluster from it.
+      The whole store at one log index. Check the file with <code>npx quorate verify FILE</code>. To
+      restore it, see <code>npx quorate restore --help</code>.
     </p>
   {/if}
   {#if store.source?.consistency === 'local'}<p class="warning">

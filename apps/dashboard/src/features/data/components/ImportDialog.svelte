@@ -37,7 +37,7 @@
     input = null;
     refusal =
       file && file.size > maxBytes
-        ? `The file has more than ${sizeText(maxBytes)}. Use the command quorate import.`
+        ? `The file has more than ${sizeText(maxBytes)}. Use the command line: npx quorate import FILE`
         : null;
     if (!file || refusal !== null) return;
     try {

@@ -4,17 +4,20 @@
   import type { Row } from '../logic/tree-rows.js';
   import type { KeyBrowser } from '../state/key-browser.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
+  import type { Previews } from '../state/previews.js';
   import TimeLeft from './TimeLeft.svelte';
   import { count } from '../../../text/phrases.js';
   import { integer } from '../../../text/notation.js';
   import { failureText } from '../../../text/failure.js';
 
-  const { row, browser }: { row: Row; browser: KeyBrowser | null } = $props();
+  const { row, browser, previews }: { row: Row; browser: KeyBrowser | null; previews: Previews } =
+    $props();
 
   const store = useLiveStore();
   const freshAt = $derived(row.kind === 'key' ? store.fresh.get(row.key) : undefined);
 
   $effect(() => browser?.keepPosition(row.under, row.position - 1));
+  $effect(() => (row.kind === 'key' ? previews.keep(row) : undefined));
 
   const restTexts = {
     reading: 'Reading…',
@@ -26,20 +29,22 @@
 
 {#if row.kind === 'group'}
   <span class="label group">{row.label}</span>
-  {#if row.keys !== undefined && row.usedBytes !== undefined}
-    <span class="facts">{count(row.keys, 'key')} · {sizeText(row.usedBytes)}</span>
+  {#if row.keys !== undefined}
+    <span class="facts">{count(row.keys, 'key')}</span>
   {/if}
 {:else if row.kind === 'key'}
-  <span class="label">{row.label}</span>
+  {@const preview = previews.textOf(row.key)}
+  <span class="label" style:flex="0 1 auto">{row.label}</span>
+  {#if preview}
+    <bdi class="preview mono note" dir="ltr">{preview}</bdi>
+  {:else}
+    <i class="preview eyebrow">{sizeText(row.bytes)}</i>
+  {/if}
   {#if row.lease !== undefined}
     <span class="facts tag">Lease {row.lease}</span>
   {:else if row.expiresAt !== undefined}
     <span class="facts tag">Expires <TimeLeft until={row.expiresAt} /></span>
   {/if}
-  <span class="facts">
-    <span class="hidden-text">{count(row.bytes, 'byte')}, index {integer(row.index)}</span>
-    <span aria-hidden="true">{sizeText(row.bytes)}</span>
-  </span>
   {#key freshAt}
     {#if freshAt !== undefined}<span class="fresh"></span>{/if}
   {/key}
@@ -51,6 +56,14 @@
 {/if}
 
 <style>
+  .preview {
+    flex: 1 0 4rem;
+    margin-left: var(--space-3);
+    overflow: hidden;
+    text-align: right;
+    text-overflow: ellipsis;
+  }
+
   .tag {
     padding: 0 var(--space-2);
     border: 1px solid var(--line);

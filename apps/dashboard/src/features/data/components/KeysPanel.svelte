@@ -7,6 +7,7 @@
   import { KeyBrowser } from '../state/key-browser.svelte.js';
   import { KeySearch } from '../state/key-search.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
+  import { Previews } from '../state/previews.js';
   import { useWhyNot } from '../state/why-not.js';
   import KeyRow from './KeyRow.svelte';
   import ReadProblem from './ReadProblem.svelte';
@@ -25,6 +26,7 @@
   const store = useLiveStore();
   const whyNot = useWhyNot();
   const browser = new KeyBrowser(store, store.root);
+  const previews = new Previews();
   const search = new KeySearch(store.root);
 
   const text = $derived(router.params.q ?? '');
@@ -113,7 +115,11 @@
       toggle={(row: Row) => row.kind === 'group' && browser.toggle(row.prefix)}
       {choose}
     >
-      {#snippet content(row: Row)}<KeyRow {row} browser={isSearch ? null : browser} />{/snippet}
+      {#snippet content(row: Row)}<KeyRow
+          {row}
+          {previews}
+          browser={isSearch ? null : browser}
+        />{/snippet}
     </Tree>
   {/if}
 {:else if first.state === 'empty'}

@@ -2,29 +2,19 @@
   import { type PrefixLimit, sizeText, usedShare } from '@quorate/contract';
   import { storeUse } from '../../../history/cluster/store-use.js';
   import { useRouter } from '../../../state/context.js';
-  import { href } from '../../../state/route.js';
-  import { liveLimits } from '../state/listings.js';
-  import { useLiveStore } from '../state/live-store.svelte.js';
+  import { linkTo } from '../logic/link-to.js';
   import UseBar from './UseBar.svelte';
 
   /** Each limited prefix with its use. Shows nothing if there is no limit. */
+  const { all }: { all: readonly PrefixLimit[] } = $props();
+
   const marks = { 'almost-full': 'Almost full', full: 'Full' };
   const router = useRouter();
-  const store = useLiveStore();
-
-  // A limit also changes without a key.
-  const read = liveLimits(() => store.logRevision);
-  const all = $derived((read.problem ? null : read.answer?.value) ?? []);
   const isAlmostFull = (limit: PrefixLimit) => storeUse(limit) !== null;
   // Otherwise in key order, so that the items do not move with each write.
   const limits = $derived(
     all.toSorted((a, b) => Number(isAlmostFull(b)) - Number(isAlmostFull(a))),
   );
-
-  function linkTo({ prefix }: PrefixLimit): string {
-    const others = Object.entries(router.params).filter(([name]) => name !== 'key');
-    return href('data', null, { ...Object.fromEntries(others), prefix });
-  }
 
   function useText(limit: PrefixLimit): string {
     const used = `${limit.isCounting ? 'At least ' : ''}${sizeText(limit.usedBytes)}`;
@@ -40,14 +30,16 @@
 </script>
 
 {#if limits.length > 0}
-  <section class="card" aria-labelledby="limits-title">
-    <h2 id="limits-title" class="eyebrow">Limited prefixes</h2>
+  <section aria-labelledby="limits-title">
+    <h3 id="limits-title" class="eyebrow">Limited prefixes</h3>
     <ul>
       {#each limits as limit (limit.prefix)}
         {@const use = storeUse(limit)}
         <li class:warning={use} title={originText(limit)}>
           <p>
-            <a class="mono" href={linkTo(limit)}>{limit.prefix}</a>
+            <a class="mono" href={linkTo({ prefix: limit.prefix }, router.params)}>
+              {limit.prefix}
+            </a>
             {#if use}<b>{marks[use.kind]}</b>{/if}
           </p>
           <p><UseBar share={usedShare(limit)} /> {useText(limit)}</p>
@@ -56,8 +48,8 @@
     </ul>
     {#if limits.some(isAlmostFull)}
       <p class="note">
-        A full prefix refuses writes that add data. Remove keys, or raise its limit with
-        <code>quorate limit set</code>.
+        A full prefix rejects writes that add data. Remove keys, or raise its limit with
+        <code>npx quorate limit set PREFIX SIZE</code>.
       </p>
     {/if}
   </section>
@@ -67,7 +59,6 @@
   section {
     display: grid;
     gap: var(--space-2);
-    padding: var(--space-3) var(--space-4);
   }
 
   /* It ends within a row, which shows that the list scrolls. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { sizeText } from '@quorate/contract';
   import { useRouter } from '../../../state/context.js';
-  import { href } from '../../../state/route.js';
+  import { linkTo } from '../logic/link-to.js';
 
   type Part = { usedBytes: number } & ({ key: string } | { prefix: string } | { label: string });
 
@@ -21,7 +21,7 @@
         <th scope="row">
           {#if 'label' in part}{part.label}{:else}
             {@const target = 'key' in part ? { key: part.key } : { prefix: part.prefix }}
-            <a class="mono" href={href('data', null, { ...router.params, ...target })}>
+            <a class="mono" href={linkTo(target, router.params)}>
               {target.key ?? target.prefix}
             </a>
           {/if}

@@ -150,7 +150,7 @@ export class TreeRows {
 }
 
 /** Escapes line ends, and characters that would reverse the text around them. */
-const visible = (name: string): string =>
+export const visible = (name: string): string =>
   name.replace(
     /[\p{Cc}\p{Bidi_Control}]/gu,
     (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,

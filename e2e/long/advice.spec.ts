@@ -8,8 +8,7 @@ test('a restarted node to which the page has not connected yet causes no advice'
 }) => {
   await dashboard.expectHealthy();
   const follower = await dashboard.follower();
-  const { httpPort } = await cluster.node(follower);
-  await page.route(`**:${httpPort}/health/live`, (route) => route.abort());
+  await page.route(`**/nodes/${follower}/health/live`, (route) => route.abort());
   await cluster.act(follower, 'restart');
   const verdict = page.getByTestId('verdict');
   await expect(verdict).toContainText(`${follower} works, but`);

@@ -23,6 +23,9 @@ const maxNodes = 7;
  */
 const electionMs = '1500-2500';
 
+/** An allowed host name of every cluster. Only a browser with a resolver rule finds it. */
+export const hostName = 'box.example.test';
+
 /** A supervisor and its node processes, with their own ports and data directory. */
 export class Cluster {
   /** HTTP addresses of the nodes. Cached, because the list of processes includes their logs and is large. */
@@ -199,7 +202,7 @@ export class Cluster {
 
   #spawn(args: readonly string[]): Program {
     return Program.node([supervisor, ...args], {
-      env: { RAFT_ELECTION_MS: electionMs, ...process.env },
+      env: { RAFT_ELECTION_MS: electionMs, QUORATE_ALLOWED_HOSTS: hostName, ...process.env },
     });
   }
 }

@@ -38,6 +38,10 @@ export const ProcessList = z.object({
 });
 export type ProcessList = z.infer<typeof ProcessList>;
 
+/** The list after each recent state change, oldest first and without output. `time` is in milliseconds since 1970. */
+export const PastProcesses = z.array(z.object({ time: z.number(), list: ProcessList }));
+export type PastProcesses = z.infer<typeof PastProcesses>;
+
 /**
  * `POST /api/nodes/{id}/{action}`: answers with the state of the process after the action. `start` and
  * `restart` answer once the node accepts requests. `wipe` stops the node and deletes its data.
@@ -79,7 +83,7 @@ export const SupervisorInfo = z.object({
   /** Maximum number of nodes. */
   maxNodes: z.number().int(),
   /**
-   * Pages of these origins can send requests to the nodes directly. Other pages use `/nodes/{id}/…` at the supervisor,
+   * Pages of these origins can send requests to the nodes directly. Every page can use `/nodes/{id}/…` at the supervisor,
    * which passes requests and WebSockets on. Missing in older versions, which do not pass on anything.
    */
   origins: z.array(z.string()).optional(),
@@ -92,6 +96,8 @@ export interface SupervisorToClient {
   processes: (list: ProcessList) => void;
   /** Sent once, before the first list. */
   supervisor: (info: SupervisorInfo) => void;
+  /** Sent once, before the first list. */
+  'past-processes': (past: PastProcesses) => void;
 }
 
 /** Carries a page's token to the supervisor. A reverse proxy in between may need `Authorization` for its own password. */

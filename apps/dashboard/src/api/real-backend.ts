@@ -1,9 +1,14 @@
+import { ownPageHeader } from '@quorate/contract';
 import { io } from 'socket.io-client';
 import type { Backend } from './backend.js';
 
 /** Processes on this or other machines, in real time. */
 export const realBackend: Backend = {
-  fetch: (url, options) => fetch(url, options),
+  fetch: (url, options) => {
+    const headers = new Headers(options.headers);
+    if (new URL(url).origin === window.origin) headers.set(ownPageHeader, 'on');
+    return fetch(url, { ...options, headers });
+  },
   socket: (url, { timeoutMs, token }) => {
     const { origin, pathname } = new URL(url);
     return io(origin, {

@@ -26,20 +26,42 @@ test('if the first attempt fails after the network is back, the next one follows
   expect(attempt).toHaveBeenCalledTimes(2);
 });
 
-test.each([
-  ['a node that loads its data is not taken for a proxy without WebSockets', 503, undefined],
-  ['a node that serves, but gets no WebSocket, is behind such a proxy', 400, 'websocket'],
-])('%s', async (_name, status, refusal) => {
-  vi.stubGlobal('fetch', (url: string) =>
-    Promise.resolve(new Response(null, url.endsWith('/health/live') ? {} : { status })),
+/** Returns the cause that a stream reports after five seconds in which each connection attempt fails. */
+async function causeOf(
+  statusOf: (url: string, init: RequestInit) => number,
+  failure: 'error' | 'timeout' = 'error',
+): Promise<unknown> {
+  vi.stubGlobal('fetch', (url: string, init: RequestInit) =>
+    Promise.resolve(new Response(null, { status: statusOf(url, init) })),
   );
   const events = new EventEmitter();
-  const error = Object.assign(new Error('websocket error'), { type: 'TransportError' });
-  const connect = () => events.emit('connect_error', error);
+  const error = Object.assign(
+    new Error(failure),
+    failure === 'error' && { type: 'TransportError' },
+  );
+  const connect = () =>
+    setTimeout(() => events.emit('connect_error', error), failure === 'error' ? 0 : 2_000);
   const socket = Object.assign(events, { connect, close: vi.fn() });
   vi.spyOn(realBackend, 'socket').mockReturnValue(socket);
   const onLink = vi.fn();
   stream = openStream('http://localhost', '/health/live', onLink);
-  await vi.advanceTimersByTimeAsync(1_000);
-  expect(onLink).toHaveBeenLastCalledWith('closed', expect.any(String), refusal);
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect(onLink.mock.lastCall?.[0]).toBe('closed');
+  return onLink.mock.lastCall?.[2];
+}
+
+test.each([
+  ['a node that loads its data is not taken for a proxy without WebSockets', 503, undefined],
+  ['a node that serves, but gets no WebSocket, is behind such a proxy', 400, 'websocket'],
+])('%s', async (_name, status, refusal) => {
+  expect(await causeOf((url) => (url.endsWith('/health/live') ? 200 : status))).toBe(refusal);
+});
+
+test('a proxy that leaves WebSockets unanswered is named within five seconds', async () => {
+  expect(await causeOf(() => 200, 'timeout')).toBe('websocket');
+});
+
+test("a supervisor that rejects the page's origin is not taken for a proxy without WebSockets", async () => {
+  vi.stubGlobal('window', Object.assign(new EventTarget(), { origin: 'http://localhost' }));
+  expect(await causeOf((_url, { method }) => (method === 'POST' ? 403 : 200))).toBe('origin');
 });

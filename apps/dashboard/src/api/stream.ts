@@ -36,6 +36,7 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let closed = false;
   let wasOpen = false;
+  let timeouts = 0;
 
   async function attempt(): Promise<void> {
     const problem = await whyUnreachable(`${url}${probe}`);
@@ -54,8 +55,10 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
     if (data?.code === 'unauthorized') return token === null ? 'no-token' : 'token';
     const isTimeout = type === undefined && data === undefined;
     // The settings of a server that has accepted this page are right: it is stopping, or busy.
-    if (wasOpen || isTimeout) return undefined;
-    const cause = (await whyUnreachable(`${url}${probe}`, 'cors')) ? 'origin' : 'websocket';
+    if (wasOpen) return undefined;
+    // A single timeout is usually a busy machine.
+    if (isTimeout && ++timeouts < 2) return undefined;
+    const cause = !isTimeout && (await rejectsOrigin(`${url}${probe}`)) ? 'origin' : 'websocket';
     // A node answers the probe long before it accepts sockets.
     return (await whyUnreachable(`${url}/socket.io/`)) ? undefined : cause;
   }
@@ -99,6 +102,16 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
       socket.close();
     },
   };
+}
+
+async function rejectsOrigin(url: string): Promise<boolean> {
+  if (new URL(url).origin !== window.origin) return (await whyUnreachable(url, 'cors')) !== null;
+  // Like a WebSocket, and unlike a GET, a POST to the page's own server has an Origin header.
+  const options = { method: 'POST', signal: AbortSignal.timeout(timeoutMs) };
+  const response = await backend()
+    .fetch(url, options)
+    .catch(() => null);
+  return response?.status === 403;
 }
 
 /** Any answer is enough. With `cors`, a server of another origin must also allow this page to read it. */

@@ -22,6 +22,7 @@ beforeEach(async () => {
   const connected = new Promise((open) => supervisor.once('connection', open));
   stop = listenToSupervisor(`http://127.0.0.1:${port}`, {
     onLink: () => undefined,
+    onPast: () => undefined,
     onInfo: () => undefined,
     onProcesses: (list) => lists.push(list),
     onSkew: (skew) => skews.push(skew),

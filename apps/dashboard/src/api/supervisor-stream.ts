@@ -1,4 +1,9 @@
-import { ProcessList, SupervisorInfo, type SupervisorToClient } from '@quorate/contract';
+import {
+  PastProcesses,
+  ProcessList,
+  SupervisorInfo,
+  type SupervisorToClient,
+} from '@quorate/contract';
 import { version } from '../../../../package.json';
 import { openStream, type OnLink } from './stream.js';
 
@@ -16,6 +21,8 @@ export interface SupervisorListener {
   onProcesses: (list: ProcessList) => void;
   /** Called for every connection, before `onProcesses`. */
   onInfo: (info: SupervisorInfo) => void;
+  /** Called for every connection, before `onProcesses`. */
+  onPast: (past: PastProcesses) => void;
   /** Called for every connection and every unreadable message; null if the versions are equal. */
   onSkew: (skew: SupervisorSkew | null) => void;
 }
@@ -30,6 +37,7 @@ export function listenToSupervisor(url: string, listener: SupervisorListener): (
     if (info.success) listener.onInfo(info.data);
     listener.onSkew(info.success ? skewFrom(info.data.version) : { kind: 'unreadable' });
   });
+  on('past-processes', (message) => listener.onPast(PastProcesses.safeParse(message).data ?? []));
   on('processes', (message) => {
     const list = ProcessList.safeParse(message);
     if (list.success) listener.onProcesses(list.data);

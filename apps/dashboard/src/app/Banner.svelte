@@ -80,7 +80,7 @@
     <div class="warn">
       <p>
         The peer port of {list(openToPeers)} has no TLS. Everybody who reaches it can read and change
-        all data without a token. The command quorate init creates the certificates.
+        all data without a token. To create certificates, see <code>npx quorate init --help</code>.
       </p>
     </div>
   {/if}

@@ -109,13 +109,10 @@ export class History implements Received {
 
   /** The first and the last time with data; null without data. */
   get span(): { readonly from: number; readonly to: number } | null {
-    const all = [
-      this.supervisor,
-      this.processes,
-      ...[...this.#nodes.values()].map((n) => n.frames),
-    ];
+    const all = [this.supervisor, ...[...this.#nodes.values()].map((n) => n.frames)];
+    // Process lists, like events, can be older than the page.
     const firsts = all.flatMap(({ first }) => (first ? [first.t] : []));
-    const lasts = all.flatMap(({ last }) => (last ? [last.t] : []));
+    const lasts = [...all, this.processes].flatMap(({ last }) => (last ? [last.t] : []));
     return firsts.length === 0 ? null : { from: Math.min(...firsts), to: Math.max(...lasts) };
   }
 

@@ -17,25 +17,32 @@ function openPage() {
     history.take({ t, kind: 'frame', node: one.id, frame: frame(one) });
     return clusters.areReplacedBy(one, t);
   };
-  const loseAll = () => {
+  const linkAll = (link: 'open' | 'closed') => {
     for (const node of ids) {
-      history.take({ t: ++t, kind: 'link', node, link: 'closed', problem: null });
+      history.take({ t: ++t, kind: 'link', node, link, problem: null });
     }
   };
   history.take({ t, kind: 'processes', list: { processes: ids.map((id) => process(id)) } });
   for (const id of ids) report(status(id));
-  return { report, loseAll };
+  return { report, linkAll };
 }
 
 test('the page starts over when the last node of the old cluster has returned in a new cluster', () => {
-  const { report, loseAll } = openPage();
-  loseAll();
+  const { report, linkAll } = openPage();
+  linkAll('closed');
+  expect(ids.map(fresh).map(report)).toEqual([false, false, true]);
+});
+
+test('the page starts over even if all sockets reopen before the new cluster reports', () => {
+  const { report, linkAll } = openPage();
+  linkAll('closed');
+  linkAll('open');
   expect(ids.map(fresh).map(report)).toEqual([false, false, true]);
 });
 
 test('the page keeps its history when all nodes are empty, and when they continue the same data', () => {
-  const { report, loseAll } = openPage();
-  loseAll();
+  const { report, linkAll } = openPage();
+  linkAll('closed');
   const restored = (id: string) =>
     status(id, { clusterId: 'restored', firstClusterId: status(id).clusterId });
   expect([...ids.map(blank), ...ids.map(restored)].some(report)).toBe(false);

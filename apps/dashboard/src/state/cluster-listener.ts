@@ -1,4 +1,4 @@
-import type { EventBatch, NodeStatus, ProcessList, Resume } from '@quorate/contract';
+import type { EventBatch, NodeStatus, PastProcesses, ProcessList, Resume } from '@quorate/contract';
 import {
   listenToNode,
   type Address,
@@ -52,6 +52,7 @@ export class ClusterListener {
         this.#noteEnds(list);
         this.#followAddresses();
       },
+      onPast: (past) => this.#takeMissed(past),
       onInfo: (info) => this.routes.supervisorIs(info),
       onSkew: this.callbacks.skew,
     });
@@ -76,6 +77,15 @@ export class ClusterListener {
 
   #take(record: HistoryRecord): void {
     this.callbacks.changed(this.history.take(record));
+  }
+
+  #takeMissed(past: PastProcesses): void {
+    const knownUntil = this.history.processes.last?.t ?? -Infinity;
+    for (const { time, list } of past.filter((one) => one.time > knownUntil)) {
+      this.routes.listed(list);
+      // The supervisor's clock may be ahead, and the current list must come last.
+      this.history.take({ t: Math.min(time, pageTime()), kind: 'processes', list });
+    }
   }
 
   /** A node whose process has ended is not listened to, and its socket may close before it reports that itself. */
@@ -174,8 +184,11 @@ export class ShownClusters {
       const last = reports?.frames.last?.frame.status;
       return last && this.#ids.has(dataIdOf(last) ?? '') ? [reports] : [];
     });
-    // Two clusters at the same time are a fault that the page must show.
-    const isBeside = remaining.some(({ links }) => links.last?.link === 'open');
+    // Two clusters at the same time are a fault that the page must show. A status from before the socket
+    // reopened is no evidence of that: the node may already belong to the new cluster.
+    const isBeside = remaining.some(
+      ({ links, frames }) => links.last?.link === 'open' && (frames.last?.t ?? 0) >= links.last.t,
+    );
     if (this.#ids.size > 0 && !isBeside) return remaining.length === 0;
     this.#ids.add(id);
     return false;

@@ -6,17 +6,16 @@ const page = { origin: 'http://localhost:9000', hostname: 'localhost', pathname:
 const node = { id: 'n1', url: 'http://localhost:8000' };
 const list = { processes: [{ id: 'n1' } as NodeProcess] };
 
-test('a page that the nodes accept sends its requests to them directly', () => {
+test('a page reaches the nodes directly if its supervisor has no proxy', () => {
   const routes = new NodeRoutes(page);
+  routes.supervisorIs({});
   routes.listed(list);
-  expect(routes.urlOf(node)).toBe('http://localhost:8000');
-  routes.supervisorIs({ origins: ['http://localhost:9000'] });
   expect(routes.urlOf(node)).toBe('http://localhost:8000');
 });
 
-test('a page of another origin reaches the nodes of its supervisor through the supervisor', () => {
+test('a page reaches listed nodes through the supervisor, even if they accept its origin', () => {
   const routes = new NodeRoutes(page);
-  routes.supervisorIs({ origins: ['http://localhost:8080', 'http://127.0.0.1:8080'] });
+  routes.supervisorIs({ origins: [page.origin] });
   routes.listed(list);
   expect(routes.urlOf(node)).toBe('http://localhost:9000/nodes/n1');
   expect(routes.urlOf({ ...node, id: 'n2' })).toBe('http://localhost:8000');

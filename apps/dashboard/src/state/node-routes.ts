@@ -1,4 +1,4 @@
-import type { ProcessList } from '@quorate/contract';
+import type { ProcessList, SupervisorInfo } from '@quorate/contract';
 import type { Address } from '../api/node-stream.js';
 
 /** The address of this page. `window.location` has these members. */
@@ -9,14 +9,14 @@ export interface PageAddress {
 }
 
 /**
- * The addresses at which this page reaches the nodes. Through an SSH tunnel or a reverse proxy, a browser can reach the
- * supervisor only. The supervisor then passes requests on to its nodes.
+ * The addresses at which this page reaches the nodes. Listed nodes are reached through the supervisor, because a page
+ * cannot tell whether it is behind a tunnel. There, a node's port is closed, or belongs to another cluster.
  */
 export class NodeRoutes {
   /** The page's folder on its server, without a slash at the end. */
   readonly folder: string;
-  /** Origins whose pages the nodes accept. null for a supervisor of an older version, which passes nothing on. */
-  #accepted: readonly string[] | null = null;
+  /** A simulated or older supervisor has no proxy. */
+  #hasProxy = false;
   /** The nodes to which the supervisor passes requests on. */
   #passedOn: ReadonlySet<string> = new Set();
 
@@ -24,12 +24,8 @@ export class NodeRoutes {
     this.folder = page.origin + page.pathname.replace(/\/[^/]*$/, '');
   }
 
-  supervisorIs({
-    origins = null,
-  }: {
-    readonly origins?: readonly string[] | null | undefined;
-  }): void {
-    this.#accepted = origins;
+  supervisorIs({ origins }: Pick<SupervisorInfo, 'origins'>): void {
+    this.#hasProxy = origins !== undefined;
   }
 
   listed({ processes, elsewhere = [] }: ProcessList): void {
@@ -38,9 +34,7 @@ export class NodeRoutes {
 
   /** @param url the address that the node reports */
   urlOf({ id, url }: Address): string {
-    const { origin, hostname } = this.page;
-    const isAccepted = this.#accepted?.includes(origin) ?? true;
-    if (isAccepted || !this.#passedOn.has(id)) return reachableUrl(url, hostname);
+    if (!this.#hasProxy || !this.#passedOn.has(id)) return reachableUrl(url, this.page.hostname);
     return `${this.folder}/nodes/${encodeURIComponent(id)}`;
   }
 }

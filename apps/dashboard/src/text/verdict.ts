@@ -39,12 +39,14 @@ const refused: Record<Refusal, (who: string) => string> = {
   'other-node': (who) => `another node answers in place of ${who}`,
 };
 
-const letIn: Record<Refusal, string> = {
-  token: 'Enter a token that all nodes know.',
-  'no-token': 'Enter a token.',
-  origin: 'Start the nodes with QUORATE_ALLOWED_ORIGINS set to the address of this page.',
-  websocket: 'Requests are answered, but WebSockets are not. Let your proxy pass them on.',
-  'other-node':
+const originSetting = () => `QUORATE_ALLOWED_ORIGINS=${window.origin}`;
+
+const letIn: Record<Refusal, () => string> = {
+  token: () => 'Enter a token that all nodes know.',
+  'no-token': () => 'Enter a token.',
+  origin: () => `Start the nodes with ${originSetting()} in their environment.`,
+  websocket: () => 'Requests are answered, but WebSockets are not. Let your proxy pass them on.',
+  'other-node': () =>
     'Each node needs an address of its own, not that of a load balancer: see HTTP_ADVERTISE_HOST.',
 };
 
@@ -68,8 +70,10 @@ const reasons: Sentences<Reason> = {
   'links-needed': ({ quorum }) => `Nothing can be written until ${quorum} voters reach each other.`,
   'waiting-for-list': () => 'Waiting for the supervisor to list the nodes.',
   'waiting-for': ({ nodes }) => `Waiting for ${list(nodes)} to answer.`,
+  'last-attempt': ({ problem }) => `Last attempt: ${problem}.`,
   old: () => 'The page shows the last known state and reconnects automatically.',
-  'start-cluster': () => 'If the cluster was stopped, start it with: npm start',
+  'start-cluster': () =>
+    'If you stopped Quorate or a tunnel to it, run the command that you used before. Omit --fresh to keep the data.',
   'add-node': () => 'Add a node to begin.',
   bootstrap: () =>
     'No node belongs to a cluster. Make one the first member, then join the others to it.',
@@ -88,9 +92,8 @@ const reasons: Sentences<Reason> = {
   behind: ({ node, entries }) => `${node} is ${count(entries, 'entry', 'entries')} behind.`,
   learner: ({ node }) => `${node} is a learner: it becomes a voter once caught up.`,
   'heard-by-peers-only': ({ node }) => `${node} works, but does not report to this page.`,
-  'let-in': ({ refusal }) => letIn[refusal],
-  'allow-proxy': () =>
-    'If it does, start the dashboard with QUORATE_ALLOWED_ORIGINS set to the address of this page.',
+  'let-in': ({ refusal }) => letIn[refusal](),
+  'allow-proxy': () => `Start the dashboard with ${originSetting()} in its environment.`,
   'lost-if-down': ({ nodes }) =>
     `If ${list(nodes)} ${verb(nodes, 'is', 'are')} down, nothing can be written.`,
   'down-or-cut-off': ({ nodes }) =>

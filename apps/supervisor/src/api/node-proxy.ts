@@ -21,9 +21,12 @@ interface ProxyInit {
   readonly token: ClientToken;
 }
 
-/** Whether a request is meant for a node. */
-export function isForNode(url: string): boolean {
-  return proxiedPath.test(url);
+/**
+ * Whether a GET request may change a node, as `/set` does. The dashboard links to the metrics, and over plain HTTP a
+ * link carries no evidence of its origin.
+ */
+export function mayChangeNode(url: string): boolean {
+  return proxiedPath.test(url) && !/^\/nodes\/[\w.-]+\/metrics$/.test(url);
 }
 
 /**
@@ -44,7 +47,8 @@ export async function proxyNodes(
     routes.removeAllContentTypeParsers();
     routes.addContentTypeParser('*', (_request, _body, parsed) => parsed(null));
     routes.setErrorHandler((error, { method, headers }, reply) => {
-      if (method !== 'HEAD' || headers[probeHeader] === undefined) throw error;
+      const isForbidden = error instanceof HttpError && error.status === 403;
+      if (isForbidden || method !== 'HEAD' || headers[probeHeader] === undefined) throw error;
       return reply.code(204).header(probeHeader, 'unreachable').send();
     });
     routes.all<{ Params: { id: string } }>('/nodes/:id/*', async ({ params, raw }, reply) => {

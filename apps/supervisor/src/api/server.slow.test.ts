@@ -4,7 +4,14 @@ import { request } from 'node:http';
 import { connect, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { ErrorBody, NodeLog, NodeProcess, ProcessList, SupervisorInfo } from '@quorate/contract';
+import {
+  ErrorBody,
+  NodeLog,
+  NodeProcess,
+  PastProcesses,
+  ProcessList,
+  SupervisorInfo,
+} from '@quorate/contract';
 import type { ClientToken } from '@quorate/http';
 import { eventually, temporaryFolder } from '@quorate/test-kit';
 import { io } from 'socket.io-client';
@@ -70,8 +77,9 @@ function readerOf(url: string, extraHeaders: Record<string, string> = {}) {
   const infos: SupervisorInfo[] = [];
   socket.on('supervisor', (info) => infos.push(SupervisorInfo.parse(info)));
   socket.on('processes', (list) => lists.push(ProcessList.parse(list)));
+  const past = new Promise((resolve) => socket.on('past-processes', resolve));
   onTestFinished(() => void socket.close());
-  return { lists, infos, refused };
+  return { past, lists, infos, refused };
 }
 
 it('lists the processes', async () => {
@@ -207,6 +215,18 @@ it('sends the complete list of processes on connect and after each change', asyn
   await eventually(() => expect(lists.at(-1)?.processes[0]?.log.join()).toContain('listening'));
   await fleet.perform('n1', 'kill');
   await eventually(() => expect(lists.at(-1)?.processes[0]?.exitSignal).toBe('SIGKILL'));
+});
+
+it('sends earlier process states to a client that connects later', async () => {
+  const { url, fleet } = await supervisor();
+  await startAll(fleet);
+  await fleet.perform('n1', 'kill');
+  const past = PastProcesses.parse(await readerOf(url).past);
+  expect(past.flatMap(({ list }) => list.processes).slice(-3)).toMatchObject([
+    { state: 'running', log: [] },
+    { state: 'stopping' },
+    { state: 'exited', exitSignal: 'SIGKILL' },
+  ]);
 });
 
 it('shows how to build the dashboard if it is not built', async () => {
@@ -345,6 +365,16 @@ it('refuses any request of a foreign page to a node, because some GET requests c
   const foreign = { host: 'localhost', origin: 'https://evil.example' };
   expect(await statusWith(port, foreign, { path })).toBe(403);
   expect(await statusWith(port, { host: 'localhost' }, { path })).toBe(200);
+});
+
+it('accepts a browser GET without an origin only from its own page, or for the metrics', async () => {
+  const status = (path: string, headers = {}, method = 'GET') =>
+    statusWith(shared.port, { 'user-agent': 'Mozilla/5.0', ...headers }, { path, method });
+  expect(await status('/nodes/n1/set?key=a', { 'quorate-page': 'on' })).toBe(200);
+  expect(await status('/nodes/n1/metrics')).toBe(200);
+  expect(await status('/nodes/n1/set?key=/metrics')).toBe(403);
+  expect(await status('/nodes/n1/metrics/../set')).toBe(403);
+  expect(await status('/nodes/n1/health/live', { 'quorate-probe': 'on' }, 'HEAD')).toBe(403);
 });
 
 it('passes WebSockets on to a node, until the supervisor closes', async () => {

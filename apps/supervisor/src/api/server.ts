@@ -5,6 +5,7 @@ import {
   maxLogLines,
   type NodeLog,
   type NodeProcess,
+  type PastProcesses,
   ProcessAction,
   type ProcessList,
   type SupervisorInfo,
@@ -28,7 +29,7 @@ import { PlaceId } from '../data/place.js';
 import { SupervisorError } from '../errors.js';
 import type { Nodes } from '../fleet/fleet.js';
 import { loopback } from '../fleet/ports.js';
-import { isForNode, proxyNodes } from './node-proxy.js';
+import { mayChangeNode, proxyNodes } from './node-proxy.js';
 import { servePages, type PageDirs } from './pages.js';
 
 export interface ApiInit {
@@ -45,8 +46,8 @@ export interface ApiInit {
   failed: (error: unknown) => void;
 }
 
-/** Enough for the open dashboards of one machine. */
-const maxConnections = 256;
+/** Each open dashboard has a WebSocket for each node. */
+const maxConnections = 1024;
 /** Clients only send short messages. */
 const maxBodyBytes = 16 * 1024;
 /** Milliseconds for clients to read their answers when the supervisor stops. */
@@ -99,8 +100,7 @@ function guardRequests(app: FastifyInstance, guard: OriginGuard): void {
       'x-content-type-options': 'nosniff',
     });
     const isRead = request.method === 'GET' || request.method === 'HEAD';
-    // Nodes have GET requests that change something.
-    const refusal = guard.refusal(request, !isRead || isForNode(request.url));
+    const refusal = guard.refusal(request, !isRead || mayChangeNode(request.url));
     if (refusal === null) done();
     else done(new HttpError(403, errorBody('forbidden', refusal)));
   });
@@ -195,6 +195,8 @@ type Reader = Socket<NoEvents, SupervisorToClient>;
 const delayOf = { state: 10, log: 500 } as const;
 /** Milliseconds until the next attempt to send to a busy client. */
 const retryMs = 25;
+/** State changes that are kept, so that a page can explain node events from before it was opened. */
+const maxPastLists = 200;
 
 /**
  * Sends the complete list of processes to every client when it connects and after each change. Changes within
@@ -204,18 +206,22 @@ const retryMs = 25;
 class Publisher {
   readonly #fleet: Nodes;
   readonly #behind = new Set<Reader>();
+  readonly #past: PastProcesses = [];
   #timer: NodeJS.Timeout | null = null;
   #due = Infinity;
 
   constructor(fleet: Nodes, info: SupervisorInfo, server: PublisherServer) {
     this.#fleet = fleet;
+    this.#record();
     server.on('connection', (reader) => {
       reader.emit('supervisor', info);
+      reader.emit('past-processes', this.#past);
       reader.on('disconnect', () => this.#behind.delete(reader));
       this.#behind.add(reader);
       this.#schedule(0);
     });
     fleet.onChange((what) => {
+      if (what === 'state') this.#record();
       for (const reader of server.sockets.sockets.values()) this.#behind.add(reader);
       if (this.#behind.size > 0) this.#schedule(delayOf[what]);
     });
@@ -223,6 +229,13 @@ class Publisher {
 
   close(): void {
     if (this.#timer) clearTimeout(this.#timer);
+  }
+
+  #record(): void {
+    const list = this.#fleet.report();
+    const processes = list.processes.map((process) => ({ ...process, log: [] }));
+    this.#past.push({ time: Date.now(), list: { ...list, processes } });
+    if (this.#past.length > maxPastLists) this.#past.shift();
   }
 
   #schedule(delayMs: number): void {

@@ -60,6 +60,7 @@ export type Reason =
   | { readonly kind: 'lost-if-down' | 'down-or-cut-off'; readonly nodes: readonly string[] }
   /** What to do about a refusal. */
   | { readonly kind: 'let-in'; readonly refusal: Refusal }
+  | { readonly kind: 'last-attempt'; readonly problem: string }
   | { readonly kind: 'waiting-for'; readonly nodes: readonly string[] }
   | { readonly kind: 'voters-needed'; readonly missing: number }
   | { readonly kind: 'links-needed'; readonly quorum: number }

@@ -288,3 +288,23 @@ test('the advice for a full store names the members that set the quota', () => {
   const words = { ...leading(), quota: { usedBytes: 100, limitBytes: 100, cause } };
   expect(verdictSaid(observed({ n1: { words } })).reasons.join()).toContain('is free on n2, n3.');
 });
+
+test('while no running node can be reached, the verdict says why the last attempt failed', () => {
+  const history = new History();
+  history.take({ t: now, kind: 'supervisor', link: 'open' });
+  history.take({ t: now, kind: 'processes', list: { processes: [process('n1')] } });
+  history.take({ t: now, kind: 'link', node: 'n1', link: 'closed', problem: 'no answer in 2 s' });
+  expect(verdictSaid(history.viewAt(now)).reasons).toContain('Last attempt: no answer in 2 s.');
+});
+
+test.each([
+  [undefined, /^(?!.*npm start).*the command that you used before/],
+  ['origin', /^Start the dashboard with QUORATE_ALLOWED_ORIGINS/],
+] as const)(
+  'advice about a lost supervisor fits any way to start it (cause: %s)',
+  (refusal, advice) => {
+    const history = new History();
+    history.take({ t: now, kind: 'supervisor', link: 'closed', refusal });
+    expect(verdictSaid(history.viewAt(now)).reasons.join(' ')).toMatch(advice);
+  },
+);

@@ -136,8 +136,9 @@ function disconnected({ supervisor, nodes }: Situation, refusal?: Refusal): Verd
   if (supervisor === 'open' || nodes.some(({ liveness }) => liveness === 'live')) return null;
   if (refusal) {
     const headline = { kind: 'unknown', refusal, nodes: null } as const;
-    const reasons = [{ kind: 'let-in', refusal }, { kind: 'allow-proxy' }] as const;
-    return { health: 'unknown', headline, reasons, tolerance: null };
+    const advice: Reason =
+      refusal === 'origin' ? { kind: 'allow-proxy' } : { kind: 'let-in', refusal };
+    return { health: 'unknown', headline, reasons: [advice], tolerance: null };
   }
   return supervisor === 'connecting' && nodes.length === 0
     ? withoutQuorumData('connecting', 'connecting', { kind: 'waiting-for-list' })
@@ -159,10 +160,10 @@ function unseen({ nodes, configuration, leadership, topology }: Situation): Verd
     ({ link, process }) => link !== 'closed' || process?.state === 'running',
   );
   if (!refusal && isLate && topology.servers.length === 0) {
-    return withoutQuorumData('connecting', hasMembers ? 'late' : 'connecting', {
-      kind: 'waiting-for',
-      nodes: ids,
-    });
+    const reasons: Reason[] = [{ kind: 'waiting-for', nodes: ids }];
+    const problem = hidden.find(({ link }) => link === 'closed')?.problem;
+    if (problem) reasons.push({ kind: 'last-attempt', problem });
+    return withoutQuorumData('connecting', hasMembers ? 'late' : 'connecting', ...reasons);
   }
   const seen = nodes.filter(({ id }) => topology.servers.some((server) => server.id === id));
   const isAlone = (node: NodeView) =>

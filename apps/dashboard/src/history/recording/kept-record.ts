@@ -86,7 +86,13 @@ export function restore(history: History, record: KeptRecord): void {
 function sourcesOf(history: History, span: Span): Source[] {
   return [
     source(atItsBeginning(history.supervisor, span), (item) => ({ kind: 'supervisor', ...item })),
-    source(atItsBeginning(history.processes, span), (item) => ({ kind: 'processes', ...item })),
+    // Earlier exits explain earlier events.
+    source(history.processes.between(-Infinity, span.to), (item) => {
+      const record = { kind: 'processes', ...item } as const;
+      return item.t < (history.processes.at(span.from)?.t ?? -Infinity)
+        ? withoutOutput(record)
+        : record;
+    }),
     ...[...history.nodes.values()].flatMap((node): Source[] => [
       source(atItsBeginning(node.links, span), (item) => {
         return { kind: 'link', node: node.id, ...item };
@@ -117,6 +123,12 @@ function sourcesOf(history: History, span: Span): Source[] {
       });
     }),
   ];
+}
+
+export function withoutOutput(record: KeptRecord): KeptRecord {
+  if (record.kind !== 'processes') return record;
+  const processes = record.list.processes.map((process) => ({ ...process, log: [] }));
+  return { ...record, list: { processes } };
 }
 
 function source<T extends Timed>(items: readonly T[], recordOf: (item: T) => KeptRecord): Source {

@@ -1,6 +1,6 @@
 import type { History } from '../history.js';
 import { formatVersion, type RecordingHeader } from './header.js';
-import { keptRecords, type KeptRecord, type Span } from './kept-record.js';
+import { keptRecords, type Span, withoutOutput } from './kept-record.js';
 
 /** Size of the pieces that are compressed, characters. */
 const pieceLength = 256 * 1024;
@@ -57,12 +57,6 @@ function* piecesOf(lines: Iterable<string>): Generator<string> {
     piece = '';
   }
   if (piece !== '') yield piece;
-}
-
-function withoutOutput(record: KeptRecord): KeptRecord {
-  if (record.kind !== 'processes') return record;
-  const processes = record.list.processes.map((process) => ({ ...process, log: [] }));
-  return { ...record, list: { processes } };
 }
 
 function clusterIdAt(history: History, t: number): string | null {

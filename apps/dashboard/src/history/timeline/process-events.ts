@@ -27,7 +27,16 @@ export function processEventsOf(
     if (event.type !== 'failed') return [];
     return [{ key, node, t, what: 'crashed', how: event.error }];
   });
-  return [...own, ...seenBySupervisor(history, events)].sort((one, other) => one.t - other.t);
+  const all = [...own, ...seenBySupervisor(history, events)].sort((one, other) => one.t - other.t);
+  // A node reports its own start, unless its process ended before this page could connect.
+  return all.filter((one) => {
+    if (one.what !== 'started' || one.listedAt === undefined) return true;
+    const ofNode = all.filter(
+      ({ node, what }) => node === one.node && (isExit(what) || what === 'started'),
+    );
+    const at = ofNode.indexOf(one);
+    return ofNode[at - 1]?.what !== 'started' && isExit(ofNode[at + 1]?.what ?? '');
+  });
 }
 
 /** The supervisor's report can arrive after the first effects, so these give the time. */
@@ -94,6 +103,7 @@ function changeBetween(before: NodeProcess, after: NodeProcess): ProcessEvent['w
   // In a restart, the supervisor starts the next process before it reports the end of the old one.
   if (before.state !== 'exited' && after.restarts > before.restarts) return 'stopped';
   if (before.state === after.state) return null;
+  if (before.state === 'starting' && after.state === 'running') return 'started';
   if (after.state === 'paused') return 'paused';
   if (before.state === 'paused' && after.state === 'running') return 'resumed';
   if (after.state !== 'exited') return null;

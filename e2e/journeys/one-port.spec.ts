@@ -1,5 +1,5 @@
 import { createServer } from 'node:http';
-import { eventually, freePorts, listenOnFreePort, Program } from '@quorate/test-kit';
+import { freePorts, listenOnFreePort, Program } from '@quorate/test-kit';
 import { hostName } from '../support/cluster.js';
 import { Dashboard } from '../support/dashboard.js';
 import { supervisor } from '../support/own-programs.js';
@@ -72,10 +72,10 @@ test('with --connect under a host name, the dashboard reads and writes, but anot
 }) => {
   const port = await freePorts(1);
   const args = [supervisor, `--connect=${await cluster.urlOf('n1')}`, `--port=${port}`];
-  await using _program = Program.node(args, {
+  await using program = Program.node(args, {
     env: { ...process.env, QUORATE_ALLOWED_HOSTS: hostName },
   });
-  await eventually(() => fetch(`http://127.0.0.1:${port}`));
+  await program.until('it prints its address', () => program.stdout);
   const server = createServer((_request, response) => response.end('Another site')).unref();
   const otherSite = `other.example.test:${await listenOnFreePort(server)}`;
 

@@ -47,8 +47,9 @@ test('takes the screenshots of the documentation on a cluster with several failu
     await cluster.set('n1', 'shop/cart/18', '{"items": []}');
     await cluster.request('n1', 'PUT', '/limits?prefix=shop/&size=1KiB');
     await dashboard.goTo('data?key=shop/cart/17');
-    await expect(main.getByRole('region', { name: 'Limited prefixes' })).toBeVisible();
-    await expect(main.getByText('"paid"').first()).toBeVisible();
+    await expect(main.getByRole('button', { name: '1 prefix limit' })).toBeVisible();
+    await expect(main.getByRole('group', { name: 'Value' })).toContainText('"paid"');
+    await expect(main.getByRole('tree')).toContainText('"paid"');
     await picture(page, 'data');
     await cluster.request('n1', 'DELETE', '/limits?prefix=shop/');
     await dashboard.goTo('nodes');

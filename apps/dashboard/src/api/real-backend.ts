@@ -5,8 +5,8 @@ import type { Backend } from './backend.js';
 /** Processes on this or other machines, in real time. */
 export const realBackend: Backend = {
   fetch: (url, options) => {
-    const headers = new Headers(options.headers);
-    if (new URL(url).origin === window.origin) headers.set(ownPageHeader, 'on');
+    const headers = Object.fromEntries(new Headers(options.headers));
+    if (new URL(url).origin === window.origin) headers[ownPageHeader] = 'on';
     return fetch(url, { ...options, headers });
   },
   socket: (url, { timeoutMs, token }) => {

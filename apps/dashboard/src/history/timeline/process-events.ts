@@ -43,11 +43,25 @@ export function processEventsOf(
 function seenBySupervisor(history: Received, events: readonly ReportedEvent[]): ProcessEvent[] {
   const processEvents: ProcessEvent[] = [];
   const changedAt = new Map<string, number>();
+  const spawnedAt = new Map<string, number>();
   const before = new Map<string, NodeProcess>();
   for (const { t, list } of history.processes.all()) {
     for (const process of list.processes) {
       const earlier = before.get(process.id);
       before.set(process.id, process);
+      // The start is dated by the first list with the process, because a node takes part in Raft before it serves.
+      if (process.state === 'starting' && earlier?.state !== 'starting') {
+        spawnedAt.set(process.id, t);
+      }
+      if (process.state === 'running' && earlier?.state === 'starting') {
+        const start = { node: process.id, t: spawnedAt.get(process.id) ?? t, listedAt: t };
+        processEvents.push({
+          key: `${process.id}/started/${t}`,
+          ...start,
+          what: 'started',
+          how: null,
+        });
+      }
       const what = earlier && changeBetween(earlier, process);
       if (!what) continue;
       const how = process.exitSignal ?? process.exitCode?.toString() ?? null;
@@ -103,7 +117,6 @@ function changeBetween(before: NodeProcess, after: NodeProcess): ProcessEvent['w
   // In a restart, the supervisor starts the next process before it reports the end of the old one.
   if (before.state !== 'exited' && after.restarts > before.restarts) return 'stopped';
   if (before.state === after.state) return null;
-  if (before.state === 'starting' && after.state === 'running') return 'started';
   if (after.state === 'paused') return 'paused';
   if (before.state === 'paused' && after.state === 'running') return 'resumed';
   if (after.state !== 'exited') return null;

@@ -82,7 +82,7 @@
 
 <style>
   .split {
-    --first: 1.33fr;
+    --first: 2fr;
   }
 
   section {

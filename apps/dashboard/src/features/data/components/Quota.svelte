@@ -38,3 +38,12 @@
 {#if share >= almostFullFrom}<p class="warning">A full store rejects writes that add data.</p>{/if}
 {#if cause?.kind === 'heap'}<p class="warning">{quotaAdvice(cause)}</p>{/if}
 {#each shortMembers as id (id)}<p class="warning">{shortMemberAdvice(id)}</p>{/each}
+
+<style>
+  /* On its own line, so that a changing number does not move the page. */
+  @media (max-width: 30rem) {
+    button {
+      width: 100%;
+    }
+  }
+</style>

@@ -31,7 +31,7 @@ interface Value {
 export class Previews {
   readonly #shown = new SvelteSet<ListedKey>();
   readonly #store = useLiveStore();
-  readonly #read: LiveRead<ReadonlyMap<string, Value>> = new LiveRead(
+  readonly #read = new LiveRead(
     () =>
       JSON.stringify([
         this.#store.refreshes,

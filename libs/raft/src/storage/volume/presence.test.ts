@@ -2,7 +2,7 @@ import { mkdir, readdir, realpath, symlink, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
-import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { isPresent, showPresence } from './presence.js';
 
 const { platform } = process;
@@ -14,6 +14,7 @@ beforeEach(() => {
 
 afterEach(() => {
   Object.defineProperty(process, 'platform', { value: platform });
+  vi.unstubAllEnvs();
 });
 
 test.runIf(platform !== 'win32').each([platform, 'darwin'])(
@@ -29,6 +30,22 @@ test.runIf(platform !== 'win32').each([platform, 'darwin'])(
     await presence!.end();
     expect(await isPresent(deep, 'sign')).toBe(false);
     expect(await readdir(deep)).toEqual([]);
+  },
+);
+
+test.runIf(platform !== 'win32')(
+  'on macOS, a process with a long TMPDIR sees the socket of a running process',
+  async () => {
+    Object.defineProperty(process, 'platform', { value: 'darwin' });
+    const name = `lock.${'0'.repeat(36)}`;
+    const presence = await showPresence(dir, name);
+    expect(await readdir(dir)).toEqual([name]);
+    const long = join(dir, 't'.repeat(49));
+    await mkdir(long);
+    vi.stubEnv('TMPDIR', long);
+    expect(await isPresent(dir, name)).toBe(true);
+    await presence!.end();
+    expect(await isPresent(dir, name)).toBe(false);
   },
 );
 

@@ -30,7 +30,7 @@ export async function showPresence(dir: string, name: string): Promise<Presence 
     await removeIfThere(diskFiles, join(dir, name));
   };
   try {
-    await withShortPath(dir, (short) => listen(server, join(short, name)));
+    await withShortPath(dir, name, (path) => listen(server, path));
   } catch {
     return null;
   }
@@ -43,9 +43,9 @@ export async function showPresence(dir: string, name: string): Promise<Presence 
 
 /** Whether the process that created this socket still runs. True for a paused process too. */
 export function isPresent(dir: string, name: string): Promise<boolean> {
-  return withShortPath(dir, async (short) => {
+  return withShortPath(dir, name, async (path) => {
     try {
-      await connectOnce(join(short, name));
+      await connectOnce(path);
       return true;
     } catch (error) {
       // Other errors, such as a full queue or a missing permission, do not prove that it has ended.
@@ -77,20 +77,29 @@ function connectOnce(path: string): Promise<void> {
   });
 }
 
-/** Node.js silently cuts the path of a socket after 107 bytes (103 on macOS), so longer ones need an alias. */
-async function withShortPath<T>(dir: string, use: (short: string) => Promise<T>): Promise<T> {
+/** The limit on macOS. Node.js may silently truncate a longer path, which then names another socket. */
+const maxSocketPathBytes = 103;
+
+/** Reaches the socket through an alias of its directory, so that the path stays within the limit. */
+async function withShortPath<T>(
+  dir: string,
+  name: string,
+  use: (path: string) => Promise<T>,
+): Promise<T> {
   if (process.platform === 'linux') {
     const handle = await open(dir, 'r');
     try {
-      return await use(`/proc/self/fd/${handle.fd}`);
+      return await use(`/proc/self/fd/${handle.fd}/${name}`);
     } finally {
       await handle.close();
     }
   }
-  const alias = join(tmpdir(), `q-${randomUUID().slice(0, 8)}`);
+  const link = `q-${randomUUID().slice(0, 8)}`;
+  const fits = Buffer.byteLength(join(tmpdir(), link, name)) <= maxSocketPathBytes;
+  const alias = join(fits ? tmpdir() : '/tmp', link);
   await symlink(dir, alias);
   try {
-    return await use(alias);
+    return await use(join(alias, name));
   } finally {
     await unlink(alias);
   }

@@ -1,16 +1,13 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
 import { pathOf } from '../entries.js';
 import { brokenLinks } from './links.js';
+import { repositoryFiles } from './repository-files.js';
 
 it('each link of each Markdown page in the repository leads to a file or a heading', () => {
-  const list = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
-  const files = execFileSync('git', list, { cwd: pathOf('.'), encoding: 'utf8' })
-    .split('\0')
-    .filter((file) => file !== '' && existsSync(pathOf(file)));
+  const files = repositoryFiles();
   expect(files).toContain('README.md');
   expect(brokenLinks(pathOf('.'), files).join('\n')).toBe('');
 });

@@ -42,7 +42,7 @@ describe('members and names', () => {
     chmodSync(pathOf('n1/node.env'), 0o644);
     const { output } = await init('--add', 'n4=d', '--retire', ' N3,');
     expect(output).toMatch(
-      /on d\n.*members add n4 d:9000\n.*members remove n3\n.*n1\/node.env to a\n.*--replace-tokens all/s,
+      /On d:\n.*members add n4 d:9000\n.*members remove n3\n.*n1\/node.env to a\n.*--replace-tokens all/s,
     );
     for (const id of ['n1', 'n2', 'n4']) expect(listOf(id)).toBe('n1=a:9000,n2=b:9000,n4=d:9000');
     expect(textOf('n1/node.env')).toContain('LOG_LEVEL=debug');

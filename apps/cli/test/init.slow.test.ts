@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { shellWord } from '@quorate/contract';
 import fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import { readNodeConfig } from '../../node/src/config/config-file.js';
@@ -100,4 +101,14 @@ it('refuses a list, or writes settings that need no quotes', () => {
       }
     }),
   );
+});
+
+it('each `quorate init` command that a change suggests names the same folder', async () => {
+  await init('--members', 'n1=a,n2=b');
+  for (const change of ['--retire=n2', '--replace-tokens=all', '--replace-authority=1']) {
+    const { output } = await init(change);
+    for (const command of output.match(/quorate init .*/g)!) {
+      expect(command).toContain(` --dir ${shellWord(dir)}`);
+    }
+  }
 });

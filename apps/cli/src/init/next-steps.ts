@@ -3,11 +3,15 @@ import { shellWord } from '@quorate/contract';
 import type { FolderChanges, Outcome } from './cluster-folder.js';
 import { findNode, peerAddressOf, type PlannedNode } from './plan.js';
 
-const afterAuthorityStep: Readonly<Record<string, string>> = {
-  1: 'Give the new ca.pem to all clients. When they and all nodes have it: quorate init --replace-authority 2',
-  2: 'When all nodes have their new certificates: quorate init --replace-authority 3',
+/** Without `--dir`, the command could change the folder of another cluster. */
+const initCommand = (dir: string, change: string) =>
+  `quorate init ${change} --dir ${shellWord(dir)}`;
+
+const afterAuthorityStep = (dir: string): Readonly<Record<string, string>> => ({
+  1: `Give the new ca.pem to all clients. When they and all nodes have it: ${initCommand(dir, '--replace-authority 2')}`,
+  2: `When all nodes have their new certificates: ${initCommand(dir, '--replace-authority 3')}`,
   3: 'Give the new ca.pem to all clients. Restart the nodes one at a time, which ends connections with old certificates.',
-};
+});
 
 export function stepsAfterCreation(dir: string, nodes: readonly PlannedNode[]): string[] {
   return [
@@ -27,7 +31,7 @@ export function stepsAfterChange(dir: string, outcome: Outcome, changes: FolderC
     changes.replaceAuthority === '3' && ![...files.values()].flat().includes('ca.pem');
   const authorityStep = hasNoOldAuthority
     ? undefined
-    : afterAuthorityStep[changes.replaceAuthority ?? ''];
+    : afterAuthorityStep(dir)[changes.replaceAuthority ?? ''];
   const added = after.nodes.filter(({ id }) => findNode(before, id) === undefined);
   const retired = before.nodes.filter(({ id }) => findNode(after, id) === undefined);
   const steps = [
@@ -36,14 +40,14 @@ export function stepsAfterChange(dir: string, outcome: Outcome, changes: FolderC
       : [...startSteps(added), ...memberSteps(added, retired), ...copySteps(outcome)]),
     ...section('These old tokens stop working on each node that gets the file tokens:', withdrawn),
     ...section(
-      'When all nodes have the file tokens, give the clients these new tokens. Then run: quorate init --withdraw-tokens',
+      `When all nodes have the file tokens, give the clients these new tokens. Then run: ${initCommand(dir, '--withdraw-tokens')}`,
       newTokens,
     ),
     ...(authorityStep === undefined ? [] : [authorityStep]),
     ...section(
       'A retired machine has all tokens, and a valid certificate. Stop its node. Unless you erase its disk, replace them:',
       retired.length > 0
-        ? ['quorate init --replace-tokens all', 'quorate init --replace-authority 1']
+        ? [initCommand(dir, '--replace-tokens all'), initCommand(dir, '--replace-authority 1')]
         : [],
     ),
   ];

@@ -8,6 +8,7 @@ import { verify } from './commands/backup.js';
 import { addCompletionCommand } from './completion.js';
 import type { Context } from './context.js';
 import { CommandError, escaped, exitCodeOf, exitCodes, messageOf } from './errors.js';
+import { addSynonymHints, groupCommands } from './help.js';
 import { addInitCommand } from './init/init-command.js';
 import { refuseUsedInput } from './input.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
@@ -76,6 +77,8 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
     code = await io.run(which, itsArgs);
   });
   addCompletionCommand(program, (text) => io.print(text));
+  addSynonymHints(program);
+  groupCommands(program);
   handleRepeatedOptions(program, warn);
 
   checkSeparator(program, args, (text) => io.printError(text));

@@ -36,8 +36,7 @@ it.each(['bash', 'zsh', 'fish'])(
   'the script for %s has all commands of the help',
   async (shell) => {
     const help = await outputOf('--help');
-    const [, list = ''] = help.split('Commands:\n');
-    const commands = [...list.matchAll(/^ {2}(\w+)/gm)].map(([, name]) => name);
+    const commands = [...help.matchAll(/^ {2}(\w+)/gm)].map(([, name]) => name);
     expect(commands.length).toBeGreaterThan(10);
     const script = await outputOf('completion', shell);
     expect(commands.filter((name) => !script.includes(` ${name}`))).toEqual([]);

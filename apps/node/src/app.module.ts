@@ -30,7 +30,6 @@ import { AccessController } from './controllers/access.controller.js';
 import { BatchController } from './controllers/batch.controller.js';
 import { ClusterController } from './controllers/cluster.controller.js';
 import { FaultsController } from './controllers/faults.controller.js';
-import { FormsController } from './controllers/forms.controller.js';
 import { HealthController } from './controllers/health.controller.js';
 import { KeysController } from './controllers/keys.controller.js';
 import { LeadershipController } from './controllers/leadership.controller.js';
@@ -42,6 +41,7 @@ import { MembershipController } from './controllers/membership.controller.js';
 import { MetricsController } from './controllers/metrics.controller.js';
 import { NoRouteController } from './controllers/no-route.controller.js';
 import { OpenApiController } from './controllers/openapi.controller.js';
+import { SetGetRemoveController } from './controllers/set-get-remove.controller.js';
 import { SnapshotsController } from './controllers/snapshots.controller.js';
 import { StatesController } from './controllers/states.controller.js';
 import { TxnController } from './controllers/txn.controller.js';
@@ -63,7 +63,7 @@ import { ApiDocument } from './openapi/api-document.js';
     AccessController,
     NoRouteController,
     KeysController,
-    FormsController,
+    SetGetRemoveController,
     UsageController,
     LimitsController,
     BatchController,

@@ -99,6 +99,21 @@ it('each operation has its own id, and each reference has its schema', () => {
   );
 });
 
+it('the first section of /docs has set, get, remove and join', () => {
+  const first = operations.filter(({ tags }) => tags.includes(document.tags![0]!.name));
+  expect([...new Set(first.map(({ route }) => route))]).toEqual([
+    '/set',
+    '/get',
+    '/remove',
+    '/join',
+  ]);
+});
+
+it('join keeps `members` as its first tag, after which generated clients name its module', () => {
+  const joins = operations.filter(({ route }) => route === '/join');
+  expect(joins.map(({ tags }) => tags[0])).toEqual(['members', 'members']);
+});
+
 it('the page /docs gets its script and style from the node', async () => {
   const page = await (await node.fetch('/docs')).text();
   const files = [...page.matchAll(/(?:src|href)="(?!data:)([^"]+)"/g)].map(([, file]) => file);

@@ -7,6 +7,7 @@ export interface Operation {
   /** With a value for each parameter. */
   readonly path: string;
   readonly operationId: string;
+  readonly tags: readonly string[];
   readonly parameters: readonly {
     readonly name: string;
     readonly in: string;

@@ -37,12 +37,14 @@ export class MembershipController {
   }
 
   @Post('join')
+  @ApiTags('short forms')
   @Endpoint(routes.join, 'Add a node', { body: formBody(), errors })
   join(@Query({ schema: routes.join.query }) query: JoinQuery): Promise<Written> {
     return this.joining.join(query);
   }
 
   @Get('join')
+  @ApiTags('short forms')
   @Endpoint(routes.joinByGet, 'Add a node', { body: formBody(), errors })
   joinByGet(@Query({ schema: routes.joinByGet.query }) query: JoinQuery): Promise<Written> {
     return this.join(query);

@@ -24,8 +24,11 @@ export function createDocument(app: INestApplication): OpenAPIObject {
     .setLicense('MIT', 'https://opensource.org/license/mit')
     .addServer('.', 'this node')
     .addBearerAuth({ type: 'http', bearerFormat: 'token' })
+    .addTag(
+      'short forms',
+      'Start here: set, get, remove and join. They take their parameters in the query, in a form or in JSON.',
+    )
     .addTag('keys', 'Read, write, list and watch keys.')
-    .addTag('short forms', 'They also take their parameters in a form or in JSON.')
     .build();
   // An answer that is not only JSON can only refer to its schemas, so they are added here.
   const { components } = convertSchema(z.object({ ...listings, WatchEvent }));

@@ -27,7 +27,7 @@ const removing = { body: formBody() };
 /** The short forms, for example `/set?key=a&value=1`, with parameters in the query or in the body. */
 @ApiTags('short forms')
 @Controller()
-export class FormsController {
+export class SetGetRemoveController {
   constructor(private readonly kv: KvService) {}
 
   @Post('set')

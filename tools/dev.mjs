@@ -11,7 +11,7 @@ const args = process.argv.slice(2);
 await runTool(async () => {
   await prepare();
   const { port } = await optionsOf(args);
-  const page = await serveSources(`http://localhost:${port}`);
+  const page = await serveSources(`http://127.0.0.1:${port}`);
   say(`The dashboard with hot reload: ${page.resolvedUrls.local[0]}`);
   try {
     return await supervise(args);

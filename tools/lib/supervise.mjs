@@ -5,6 +5,8 @@ import { root, say, ToolError } from './workspace.mjs';
 
 const supervisor = join(root, 'apps', 'supervisor', 'dist');
 const compileCache = join(root, 'node_modules', '.cache', 'quorate');
+/** The supervisor's errors suggest options, which npm would take as its own. */
+const npmHint = 'With npm, options go after two dashes, as in: npm start -- --help';
 
 /**
  * Runs the supervisor until it ends, and returns its exit code. If the supervisor was killed, ends the
@@ -19,6 +21,7 @@ export async function supervise(args) {
   const { code, signal } = await ended(
     fork(join(supervisor, 'main.js'), args, { env, execArgv: [] }),
   );
+  if (code !== 0 && !signal) console.error(npmHint);
   if (connect !== null) return code;
   if (signal) say(`The supervisor was ended by ${signal}. Ending its nodes.`);
   await endNodes(dataDir);
@@ -31,13 +34,16 @@ export async function optionsOf(args) {
   try {
     return readOptions(args);
   } catch (error) {
-    throw new ToolError(error.message);
+    throw new ToolError(`${error.message}\n${npmHint}`);
   }
 }
 
 async function endNodes(dataDir) {
   const { endLeftovers } = await import(join(supervisor, 'pid-file.js'));
-  for (const { id, pid } of await endLeftovers(dataDir)) {
+  const leftovers = await endLeftovers(dataDir).catch((error) => {
+    throw new ToolError(`Cannot end leftover nodes: ${error.message}`);
+  });
+  for (const { id, pid } of leftovers) {
     say(`Ended ${id} (pid ${pid}).`);
   }
 }

@@ -19,7 +19,7 @@ it('waits until new nodes have founded their cluster, and at later starts only f
   await startAll(fleet);
   const leader = await form({ fleet, ...init });
   expect(leader.id).toBe('n1');
-  const members = (await leader.client.status())!.members;
+  const { members } = leader;
   expect(members.map(({ id }) => id)).toEqual(['n1', 'n2', 'n3']);
   expect(members[2]!.address).toBe(`127.0.0.1:${fleet.list()[2]!.raftPort}`);
   expect(said).toEqual(['New cluster: n1, n2, n3.']);

@@ -27,10 +27,10 @@ interface Answer {
 }
 
 /**
- * Forms one cluster from nodes that are starting, and returns its leader. The remaining steps follow from the
+ * Forms one cluster from nodes that are starting, and returns its leader's status. The remaining steps follow from the
  * status of the nodes, so an interrupted formation continues at the next start.
  */
-export function form(init: FormationInit): Promise<NodeProcess> {
+export function form(init: FormationInit): Promise<Status> {
   return new Formation(init).run();
 }
 
@@ -46,7 +46,7 @@ class Formation {
     this.#signal = signal;
   }
 
-  async run(): Promise<NodeProcess> {
+  async run(): Promise<Status> {
     const answers = await this.#firstAnswers();
     if (answers.every(({ status }) => status.clusterId === null)) this.#checkFounders();
     const waiting = this.#fleet.nodes.filter(({ place }) => place.toJoin);
@@ -54,7 +54,7 @@ class Formation {
       await this.#join(await this.#reportFounders(waiting));
       await this.#awaitVoters(waiting);
     }
-    return (await this.#leader()).node;
+    return (await this.#leader()).status;
   }
 
   /** Waits until every node has started or ended. On a busy machine, a running node can miss a request for its status. */

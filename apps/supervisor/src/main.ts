@@ -1,18 +1,20 @@
 #!/usr/bin/env node
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
+import { isIPv6 } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { LineOutput } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
 import { helpText } from './cli/option-list.js';
 import { readOptions, type Options } from './cli/options.js';
-import { DataDirectory } from './data/data-directory.js';
+import { readyText } from './cli/ready-text.js';
+import { DataDirectory, explainFileError } from './data/data-directory.js';
 import { endLeftovers, PidFile } from './data/pid-file.js';
 import { planPlaces, type Place } from './data/place.js';
 import { messageOf, SupervisorError } from './errors.js';
 import { Fleet } from './fleet/fleet.js';
 import type { NodeProcess } from './fleet/node-process.js';
-import { checkPorts, type WantedPort } from './fleet/ports.js';
+import { checkPorts, isServedOnIpv6, loopback, type WantedPort } from './fleet/ports.js';
 import { form } from './formation.js';
 import { supervisorInfo } from './info.js';
 import { RemoteCluster } from './remote-cluster.js';
@@ -25,7 +27,6 @@ const pageDirs = { dashboard: built('dashboard/dist'), playground: built('playgr
 const output = outputTo(process.stdout);
 const errors = outputTo(process.stderr);
 
-/** Reserves the data directory, and runs its cluster until a request to stop. */
 async function main(): Promise<void> {
   const options = readOptions(process.argv.slice(2));
   if (options.help) {
@@ -39,6 +40,15 @@ async function main(): Promise<void> {
   if (!existsSync(nodeScript)) {
     throw new SupervisorError('usage', `${nodeScript} is not built: run 'npm run build'.`);
   }
+  try {
+    await reserveAndRun(options);
+  } catch (error) {
+    throw explainFileError(error, options.dataDir);
+  }
+}
+
+/** Reserves the data directory, and runs its cluster until a request to stop. */
+async function reserveAndRun(options: Options): Promise<void> {
   const data = new DataDirectory(options.dataDir);
   for (const { id, pid } of await endLeftovers(data.path)) {
     say(`Ended ${id} (pid ${pid}), which was still running after its supervisor had been killed.`);
@@ -54,14 +64,16 @@ async function main(): Promise<void> {
 /** Serves a dashboard for a cluster that runs elsewhere, until a request to stop. */
 async function showElsewhere(nodes: readonly URL[], { host, port, token }: Options): Promise<void> {
   const stop = stopRequest(() => process.exit(1));
-  await checkPorts([{ port, purpose: 'the dashboard' }]);
+  const ports = wantedPorts(port, []);
+  await checkPorts(ports, 'choose another port with --port');
+  const linkHost = await chooseLinkHost(ports, host);
   const cluster = await RemoteCluster.atAnyOf(nodes, token);
   const { serve } = await import('./api/server.js');
   // The nodes do not know this page, so it reaches all of them through this process.
   const info = { ...supervisorInfo('', port, token), origins: [] };
   const api = await serve({ fleet: cluster, info, host, port, token, pageDirs, failed });
   const ids = cluster.report().elsewhere?.map(({ id }) => id);
-  say(`The dashboard of ${ids?.join(', ') ?? 'the cluster'}: http://localhost:${port}`);
+  say(`The dashboard of ${ids?.join(', ') ?? 'the cluster'}: http://${linkHost}:${port}`);
   if (host !== undefined) {
     say(
       `It listens on ${host} without a password. Everyone who reaches it has its access to the cluster.`,
@@ -73,8 +85,17 @@ async function showElsewhere(nodes: readonly URL[], { host, port, token }: Optio
 }
 
 async function run(options: Options, data: DataDirectory, pids: PidFile): Promise<void> {
-  const places = planPlaces(options.fresh ? [] : data.load(), options);
-  await checkPorts(wantedPorts(options.port, places));
+  const existing = options.fresh ? [] : data.load();
+  const places = planPlaces(existing, options);
+  const ports = wantedPorts(options.port, places);
+  await checkPorts(
+    ports,
+    existing.length === 0
+      ? 'choose other ports with --port, --http-port and --raft-port'
+      : "choose other ports. --port moves the dashboard. This cluster's nodes keep their ports, but you can\n" +
+          'start a separate cluster with --data-dir, --http-port and --raft-port together',
+  );
+  const linkHost = await chooseLinkHost(ports);
   if (options.fresh) data.empty();
   data.save(places);
 
@@ -84,6 +105,7 @@ async function run(options: Options, data: DataDirectory, pids: PidFile): Promis
     pids,
     places,
     script: nodeScript,
+    linkHost,
     dashboardPort,
     token,
     crashed,
@@ -99,7 +121,7 @@ async function run(options: Options, data: DataDirectory, pids: PidFile): Promis
     // Loading the HTTP server's libraries takes time, so start the nodes first.
     const { serve } = await import('./api/server.js');
     api = await serve({ fleet, info, port: dashboardPort, token, pageDirs, failed });
-    await runUntilStopped(fleet, dashboardPort, stop);
+    await runUntilStopped(fleet, `http://${linkHost}:${dashboardPort}`, token !== null, stop);
   } finally {
     say('Stopping the nodes.');
     await fleet.close();
@@ -107,43 +129,34 @@ async function run(options: Options, data: DataDirectory, pids: PidFile): Promis
   }
 }
 
-async function runUntilStopped(fleet: Fleet, port: number, stop: StopRequest): Promise<void> {
+async function runUntilStopped(
+  fleet: Fleet,
+  dashboardUrl: string,
+  needsToken: boolean,
+  stop: StopRequest,
+): Promise<void> {
   try {
-    say(readyText(fleet, await form({ fleet, say, signal: stop.signal }), port));
+    const leader = await form({ fleet, say, signal: stop.signal });
+    say(readyText({ nodes: fleet.nodes, leader, dashboardUrl, needsToken }));
   } catch (error) {
     if (!stop.signal.aborted) throw error;
   }
   await stop.asked;
 }
 
-/** The text that is printed when the cluster has a leader: addresses and first commands. */
-function readyText(fleet: Fleet, leader: NodeProcess, port: number): string {
-  const urls = fleet.nodes.map((node) => node.client.url);
-  const at = (n: number) => urls[n % urls.length] ?? '';
-  const rows = [
-    ['Dashboard', `http://localhost:${port}`],
-    ['Playground', `http://localhost:${port}/playground/`],
-    ...fleet.nodes.map(({ id, client }) => [`Node ${id}`, client.url]),
-  ];
-  return `
-The cluster has a leader: ${leader.id}.
-
-${rows.map(([name = '', url = '']) => `  ${name.padEnd(12)}${url}`).join('\n')}
-
-Set, get and remove a key, at any node:
-
-  curl -X PUT ${at(0)}/kv/greeting -d hello
-  curl ${at(1)}/kv/greeting
-  curl -X DELETE ${at(2)}/kv/greeting
-
-The same in the short form:
-
-  curl '${at(0)}/set?key=greeting&value=hello'
-  curl '${at(1)}/get?key=greeting'
-  curl '${at(2)}/remove?key=greeting'
-
-Ctrl-C stops everything. The data stays.
-`;
+/** The host for printed URLs: `localhost`, unless that name would not reach our servers. Call it before they listen. */
+async function chooseLinkHost(
+  ports: readonly WantedPort[],
+  listenHost = loopback,
+): Promise<string> {
+  if (![loopback, '0.0.0.0', '::'].includes(listenHost)) {
+    return isIPv6(listenHost) ? `[${listenHost}]` : listenHost;
+  }
+  const served = await Promise.all(ports.map(({ port }) => isServedOnIpv6(port)));
+  const taken = ports.filter((_, at) => served[at]).map(({ port }) => `[::1]:${port}`);
+  if (taken.length === 0) return 'localhost';
+  say(`Another program listens on ${taken.join(', ')}. Use ${loopback} in place of localhost.`);
+  return loopback;
 }
 
 /** One Ctrl-C can arrive as two signals. A second signal within this many milliseconds is ignored. */

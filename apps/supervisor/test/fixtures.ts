@@ -27,6 +27,7 @@ export async function fakeFleet(nodes: number, atEnd: AtEnd = onTestFinished) {
     pids,
     places,
     script: fakeNode,
+    linkHost: 'localhost',
     dashboardPort: 1,
     token: null,
     crashed: ({ id }) => crashes.push(id),

@@ -4,7 +4,8 @@ import type { NodeProcess } from '@quorate/contract';
 import { freePorts, Program } from '@quorate/test-kit';
 
 const main = fileURLToPath(new URL('../dist/main.js', import.meta.url));
-const launcher = new URL('../../../tools/lib/supervise.mjs', import.meta.url).href;
+const tool = (name: string) =>
+  JSON.stringify(new URL(`../../../tools/lib/${name}.mjs`, import.meta.url));
 
 /** Arguments for a supervisor with its own ports and data directory. */
 export async function ownPlace(dataDir: string) {
@@ -43,8 +44,9 @@ export function startSupervisor(args: readonly string[], dataDir: string, env?: 
 
 /** Starts the supervisor with the launcher that `npm start` uses. */
 export function launchSupervisor(args: readonly string[], dataDir: string): Program {
-  const script = `import { supervise } from ${JSON.stringify(launcher)};
-    process.exit(await supervise(process.argv.slice(1)));`;
+  const script = `import { supervise } from ${tool('supervise')};
+    import { runTool } from ${tool('workspace')};
+    await runTool(() => supervise(process.argv.slice(1)));`;
   return start(['--input-type=module', '-e', script, '--', ...args], dataDir);
 }
 

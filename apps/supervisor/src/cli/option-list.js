@@ -58,6 +58,6 @@ ${optionLines.join('\n')}
 
 Nodes keep their data and their ports between starts. Ctrl-C stops everything.
 The nodes also read LOG_LEVEL and LOG_FORMAT. The dashboard works through an SSH tunnel
-(ssh -L 9000:localhost:8080 host, then http://localhost:9000). Behind a reverse proxy, set
+(ssh -L 8080:127.0.0.1:8080 host, then http://localhost:8080). Behind a reverse proxy, set
 QUORATE_ALLOWED_ORIGINS to the address of the page, for example https://ops.example.
 `;

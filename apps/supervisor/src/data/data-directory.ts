@@ -78,3 +78,14 @@ export function readJson<T>(file: string, schema: z.ZodType<T>, advice: string):
     throw new SupervisorError('data-directory', `${file} is invalid. ${advice}\n${reason}`);
   }
 }
+
+/** Adds advice to a file system error about the data directory, its parents or its files. Returns other errors unchanged. */
+export function explainFileError(error: unknown, dataDir: string): unknown {
+  const path = error instanceof Error && 'path' in error ? String(error.path) : null;
+  if (path === null || !(path.startsWith(dataDir) || dataDir.startsWith(path))) return error;
+  return new SupervisorError(
+    'data-directory',
+    `Cannot use the data directory ${dataDir} (${messageOf(error)}). ` +
+      'Make it a directory that this user can write to, or choose another one with --data-dir.',
+  );
+}

@@ -33,7 +33,7 @@ it('refuses a second supervisor, and names the first one and its dashboard', () 
   const pids = PidFile.acquire(directory, 8080);
   const second = () => PidFile.acquire(directory, 8081);
   expect(second).toThrow(`pid ${process.pid}`);
-  expect(second).toThrow('http://localhost:8080');
+  expect(second).toThrow('http://127.0.0.1:8080');
   pids.release();
   expect(readdirSync(directory)).toEqual([]);
   second().release();

@@ -118,11 +118,11 @@ function read(file: string): Contents | null {
 
 function alreadyRunning(dataDir: string, holder: Contents | null): SupervisorError {
   const who = holder
-    ? `(pid ${holder.supervisor.pid}) already runs on ${dataDir}; its dashboard is http://localhost:${holder.port}`
+    ? `(pid ${holder.supervisor.pid}) already runs on ${dataDir}; its dashboard is http://127.0.0.1:${holder.port}`
     : `is starting or stopping on ${dataDir}`;
   return new SupervisorError(
     'already-running',
-    `A supervisor ${who}. Stop it first, or choose another directory with --data-dir.`,
+    `A supervisor ${who}. Stop it first, or start a separate cluster with its own --data-dir, --port, --http-port and --raft-port.`,
   );
 }
 

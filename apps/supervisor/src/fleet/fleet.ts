@@ -19,6 +19,8 @@ export interface FleetInit {
   places: readonly Place[];
   /** Path of the program that each node runs. */
   script: string;
+  /** The host in the URLs that users and the dashboard get. */
+  linkHost: string;
   /** The port of the dashboard. Its pages are allowed to send requests to the nodes. */
   dashboardPort: number;
   /** The token for the nodes; null if they need none. */
@@ -175,6 +177,7 @@ export class Fleet {
     const node: NodeProcess = new NodeProcess({
       place,
       script: this.#init.script,
+      linkHost: this.#init.linkHost,
       token: this.#init.token,
       env: this.#environmentOf(place),
       changed: (what) => {

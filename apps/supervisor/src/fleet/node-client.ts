@@ -28,10 +28,11 @@ export class NodeClient {
 
   constructor(
     readonly id: string,
+    linkHost: string,
     httpPort: number,
     token: ClientToken,
   ) {
-    this.url = `http://localhost:${httpPort}`;
+    this.url = `http://${linkHost}:${httpPort}`;
     this.#client = connectNode(`http://${loopback}:${httpPort}`, { token });
   }
 

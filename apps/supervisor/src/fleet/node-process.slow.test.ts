@@ -11,6 +11,7 @@ async function nodeProcess(misbehaviour = '') {
   const node: NodeProcess = new NodeProcess({
     place: { id: 'n1', httpPort: port, raftPort: port, toJoin: false },
     script: fakeNode,
+    linkHost: 'localhost',
     token: null,
     env: {
       ...process.env,

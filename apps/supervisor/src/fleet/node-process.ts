@@ -24,6 +24,8 @@ export interface NodeProcessInit {
   place: Place;
   /** Path of the program. It runs with the same Node.js as the supervisor. */
   script: string;
+  /** The host in the URLs that users and the dashboard get. */
+  linkHost: string;
   /** Sent with requests to the node; null for none. */
   token: ClientToken;
   /** The environment of the process. */
@@ -64,7 +66,7 @@ export class NodeProcess {
   constructor(init: NodeProcessInit) {
     this.#init = init;
     this.place = init.place;
-    this.client = new NodeClient(init.place.id, init.place.httpPort, init.token);
+    this.client = new NodeClient(init.place.id, init.linkHost, init.place.httpPort, init.token);
   }
 
   get id(): string {

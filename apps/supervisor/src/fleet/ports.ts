@@ -1,4 +1,4 @@
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { SupervisorError } from '../errors.js';
 
 /** The supervisor and its nodes listen on this address only. */
@@ -17,10 +17,14 @@ export interface WantedPort {
 
 /**
  * Checks all ports before anything is started.
+ * @param alternative how to get other ports, as the end of a sentence. It must name only options that the caller accepts
  * @throws SupervisorError `port-in-use` or `usage` that names every port that cannot be used
  */
-export async function checkPorts(wanted: readonly WantedPort[]): Promise<void> {
-  refuseDuplicates(wanted);
+export async function checkPorts(
+  wanted: readonly WantedPort[],
+  alternative: string,
+): Promise<void> {
+  refuseDuplicates(wanted, alternative);
   const problems = (await Promise.all(wanted.map(problemWith))).filter((line) => line !== null);
   if (problems.length === 0) return;
   throw new SupervisorError(
@@ -28,7 +32,7 @@ export async function checkPorts(wanted: readonly WantedPort[]): Promise<void> {
     [
       ...problems,
       "Nothing was started. Stop the program that uses it ('lsof -i :PORT' or 'ss -ltnp' shows it), or",
-      'choose other ports with --port, --http-port and --raft-port.',
+      `${alternative}.`,
     ].join('\n'),
     { retryable: true },
   );
@@ -36,24 +40,33 @@ export async function checkPorts(wanted: readonly WantedPort[]): Promise<void> {
 
 /** Whether no program uses the port now. */
 export async function isFree(port: number): Promise<boolean> {
-  return (await listenError(port)) === null;
+  return (await listenError(port)) === null && !(await isServedOnIpv6(port));
 }
 
-function refuseDuplicates(wanted: readonly WantedPort[]): void {
+/**
+ * Whether a program accepts connections on `::1`, which clients try first for `localhost`. Trying to listen would not
+ * show that on macOS, where `::1` stays free while a program listens on all addresses.
+ */
+export function isServedOnIpv6(port: number): Promise<boolean> {
+  const socket = connect({ host: '::1', port, timeout: 1000 });
+  return new Promise<boolean>((resolve) => {
+    socket.on('connect', () => resolve(true));
+    socket.on('error', () => resolve(false));
+    socket.on('timeout', () => resolve(false));
+  }).finally(() => socket.destroy());
+}
+
+function refuseDuplicates(wanted: readonly WantedPort[], alternative: string): void {
   const purposes = new Map<number, string>();
   for (const { port, purpose } of wanted) {
     if (port > 65535) {
-      throw new SupervisorError(
-        'usage',
-        `There is no port ${port} (${purpose}): choose lower ones.`,
-      );
+      throw new SupervisorError('usage', `There is no port ${port} (${purpose}): ${alternative}.`);
     }
     const other = purposes.get(port);
     if (other !== undefined) {
       throw new SupervisorError(
         'usage',
-        `Port ${port} is wanted twice, for ${other} and for ${purpose}: ` +
-          'choose others with --port, --http-port or --raft-port.',
+        `Port ${port} is wanted twice, for ${other} and for ${purpose}: ${alternative}.`,
       );
     }
     purposes.set(port, purpose);

@@ -1,0 +1,44 @@
+import type { Status } from '../fleet/node-client.js';
+import type { NodeProcess } from '../fleet/node-process.js';
+
+interface ReadyCluster {
+  nodes: readonly NodeProcess[];
+  leader: Status;
+  dashboardUrl: string;
+  needsToken: boolean;
+}
+
+/** The text that is printed when the cluster has a leader: addresses and first commands. */
+export function readyText({ nodes, leader, dashboardUrl, needsToken }: ReadyCluster): string {
+  const problemOf = ({ id, state }: NodeProcess) => {
+    if (state !== 'running') return ` (${state})`;
+    return leader.members.some((member) => member.id === id) ? '' : ' (not a member)';
+  };
+  const urls = nodes.filter((node) => problemOf(node) === '').map(({ client }) => client.url);
+  const at = (n: number) => urls[n % urls.length] ?? '';
+  const curl = needsToken ? 'curl -H "Authorization: Bearer $QUORATE_TOKEN"' : 'curl';
+  const rows = [
+    ['Dashboard', dashboardUrl],
+    ['Playground', `${dashboardUrl}/playground/`],
+    ...nodes.map((node) => [`Node ${node.id}`, node.client.url + problemOf(node)]),
+  ];
+  return `
+The cluster has a leader: ${leader.id}.
+
+${rows.map(([name = '', url = '']) => `  ${name.padEnd(11)} ${url}`).join('\n')}
+
+Set, get and remove a key, at any member${needsToken ? ', with your token in QUORATE_TOKEN' : ''}:
+
+  ${curl} -X PUT ${at(0)}/kv/greeting -d hello
+  ${curl} ${at(1)}/kv/greeting
+  ${curl} -X DELETE ${at(2)}/kv/greeting
+
+The same in the short form:
+
+  ${curl} '${at(0)}/set?key=greeting&value=hello'
+  ${curl} '${at(1)}/get?key=greeting'
+  ${curl} '${at(2)}/remove?key=greeting'
+
+Ctrl-C stops everything. The data stays.
+`;
+}

@@ -1,0 +1,124 @@
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { networkInterfaces } from 'node:os';
+import { join } from 'node:path';
+import { Program, temporaryFolder } from '@quorate/test-kit';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { DataDirectory } from '../src/data/data-directory.js';
+import { placeAt } from '../src/data/place.js';
+import {
+  Api,
+  endSupervisors,
+  launchSupervisor,
+  ownPlace,
+  startSupervisor,
+} from './supervisor-process.js';
+
+const hasIpv6 = Object.values(networkInterfaces())
+  .flat()
+  .some((each) => each?.address === '::1');
+
+let dataDir: string;
+let port: number;
+let args: string[];
+
+beforeEach(async () => {
+  dataDir = temporaryFolder(onTestFinished);
+  ({ port, args } = await ownPlace(dataDir));
+});
+
+afterEach(endSupervisors);
+
+async function occupy(taken: number, host = '127.0.0.1'): Promise<void> {
+  const server = createServer((_, response) => response.end('another program'));
+  onTestFinished(() => void server.close());
+  await once(server.listen(taken, host), 'listening');
+}
+
+async function failureOf(supervisor: Program): Promise<string> {
+  expect((await supervisor.exit).code, supervisor.output).toBe(1);
+  expect(supervisor.output).not.toMatch(/^\s+at /m);
+  return supervisor.output;
+}
+
+async function ready(options: readonly string[], env?: NodeJS.ProcessEnv): Promise<Program> {
+  const supervisor = startSupervisor(options, dataDir, env);
+  await supervisor.printed('Ctrl-C stops everything');
+  return supervisor;
+}
+
+async function expectCommandsWork({ output }: Program, env?: NodeJS.ProcessEnv): Promise<void> {
+  const script = output.match(/^ {2}curl .*/gm)!.map((line) => `${line} --silent --fail-with-body`);
+  const shell = new Program('sh', ['-ec', script.join('\n')], { env: { ...process.env, ...env } });
+  expect((await shell.exit).code, shell.output).toBe(0);
+  expect(shell.stdout.match(/hello/g)).toHaveLength(2);
+}
+
+it('starts with the options that it suggests when a port of an existing node is in use', async () => {
+  new DataDirectory(dataDir).save([placeAt(0, { httpPort: port + 1, raftPort: port + 10 })]);
+  await occupy(port + 1);
+  const advice = await failureOf(startSupervisor(args, dataDir));
+  const { args: others } = await ownPlace(join(dataDir, 'other'));
+  const suggested = advice
+    .match(/--[\w-]+/g)!
+    .flatMap((name) => [name, others[others.indexOf(name) + 1]!]);
+  await ready([...args, '--nodes=1', ...suggested]);
+});
+
+it("suggests only --port when the dashboard's port is in use with --connect", async () => {
+  await occupy(port);
+  const supervisor = startSupervisor([`--connect=127.0.0.1:${port}`, `--port=${port}`], dataDir);
+  expect((await failureOf(supervisor)).match(/--[\w-]+/g)).toEqual(['--port']);
+});
+
+it('explains an unwritable data directory without a stack trace, and how npm takes the option', async () => {
+  // Permissions would not stop root.
+  const file = join(dataDir, 'file');
+  writeFileSync(file, '');
+  const output = await failureOf(launchSupervisor([...args, '--data-dir', file], dataDir));
+  expect(output).toMatch(/Cannot use the data directory .*--data-dir.*npm start -- /s);
+});
+
+it('explains a corrupt process list without a stack trace', async () => {
+  writeFileSync(join(dataDir, 'processes.json'), '{');
+  expect(await failureOf(launchSupervisor(args, dataDir))).toContain('remove the file');
+});
+
+it('prints no command for a node that was removed from the cluster', async () => {
+  const first = await ready([...args, '--nodes=2']);
+  const removal = await fetch(`http://127.0.0.1:${port + 1}/members/n2`, { method: 'DELETE' });
+  expect(removal.status).toBe(200);
+  await first.stop();
+  const second = await ready(args);
+  await expectCommandsWork(second);
+  expect(second.output).toMatch(/Node n2 .*not a member/);
+});
+
+it('prints commands that send the token if the nodes require one', async () => {
+  const env = { QUORATE_TOKEN: '3f9c'.repeat(8), QUORATE_TOKENS_FILE: join(dataDir, 'tokens') };
+  writeFileSync(env.QUORATE_TOKENS_FILE, `operator ${env.QUORATE_TOKEN} admin\n`);
+  const supervisor = await ready([...args, '--nodes=1'], env);
+  await expectCommandsWork(supervisor, env);
+  expect(supervisor.output).not.toContain(env.QUORATE_TOKEN);
+});
+
+it.runIf(hasIpv6)('links to 127.0.0.1 when another program holds its ports on ::1', async () => {
+  await occupy(port, '::1');
+  await occupy(port + 1, '::1');
+  const supervisor = await ready([...args, '--nodes=1']);
+  expect(supervisor.output).not.toContain('http://localhost');
+  await expectCommandsWork(supervisor);
+  const { url } = await new Api(port).post('/n1/start');
+  expect(url).toBe(`http://127.0.0.1:${port + 1}`);
+});
+
+it.runIf(hasIpv6)('links to the address in --host', async () => {
+  await ready([...args, '--nodes=1']);
+  const options = [`--connect=127.0.0.1:${port + 1}`, `--port=${port + 2}`, '--host=::1'];
+  const dashboard = startSupervisor(options, dataDir);
+  await dashboard.printed('without a password');
+  expect(dashboard.output).toContain(`http://[::1]:${port + 2}\n`);
+  expect((await fetch(`http://[::1]:${port + 2}/nodes/n1/status`)).status).toBe(200);
+  await dashboard.stop();
+});

@@ -1,3 +1,4 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   freePorts,
@@ -79,3 +80,22 @@ it('three nodes in three terminals answer /join, /set, /get and /remove', async 
   const output = await outputOf(terminalWith(calls!.replaceAll('curl', 'curl --fail-with-body')));
   expect(output).toMatch(/\}hello\{.*"existed":true\}$/);
 });
+
+it('examples/join forms a cluster from the installed package, and pump.sh writes 1,000 keys', async () => {
+  const examples = 'node_modules/quorate/examples';
+  const page = join(project, examples, 'join/README.md');
+  const scripts = ['join/startn1', 'join/startn2', 'join/startn3', 'three-terminals/pump'];
+  const files = [page, ...scripts.map((name) => join(project, examples, `${name}.sh`))];
+  const texts = await withFreePorts(files.map((file) => readFileSync(file, 'utf8')));
+  for (const [at, file] of files.entries()) writeFileSync(file, texts[at]!);
+
+  const [starts, ...calls] = samplesOf(page, 'shell').map((block) =>
+    block.replaceAll('examples', examples).replaceAll('curl', 'curl --fail-with-body'),
+  );
+  const nodes = starts!.match(/.+/g)!.map(terminalWith);
+  await Promise.all(nodes.map((node) => node.printed('listening')));
+  expect(await outputOf(terminalWith(calls.join('')))).toMatch(/1000 keys are written\n1000$/);
+  for (const line of samplesOf(page, 'output').join('').match(/.+/g)!) {
+    await nodes[0]!.printed(line);
+  }
+}, 300_000);

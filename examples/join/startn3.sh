@@ -1,0 +1,8 @@
+#!/usr/bin/env bash
+# Runs node n3 in this terminal until Ctrl-C.
+export HTTP_SERVER_PORT=8002
+export RAFT_SERVER_PORT=9002
+export RAFT_NODE_ID=n3
+export RAFT_VOLUME_DIR=.quorate/join/n3
+
+exec bash "$(dirname "$0")/run-node.sh" "$@"

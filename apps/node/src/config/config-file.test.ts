@@ -62,3 +62,25 @@ it('warns about a shortened name in the environment, unless its setting is set t
 it('says that --config names a folder', () => {
   expect(() => readNodeConfig(import.meta.dirname, {}, false)).toThrow('is a folder');
 });
+
+it.each([
+  ['RAFT_VOLUME_DIR=/srv/c#/data', /line 1: # starts a comment.*RAFT_VOLUME_DIR/],
+  ['RAFT_VOLUME_DIR=/srv/node #1', /# starts a comment/],
+  ['QUORATE_TOKENS_FILE=team #a/tokens', /# starts a comment/],
+  ['RAFT_VOLUME_DIR=“/srv/my data”', /line 1: RAFT_VOLUME_DIR has curly quotes/],
+  ['RAFT_VOLUME_DIR=‘data’ # n1', /curly quotes/],
+])('warns that the path in %j is not read as it was meant', (content, warning) => {
+  const { warnings } = readNodeConfig(fileWith(content), {}, false);
+  expect(warnings).toEqual([expect.stringMatching(warning)]);
+});
+
+it.each(['"c#/data"', 'data # see c#/docs', 'data #comment', '"data"#comment', 'node’s/data'])(
+  'does not warn about the path %s',
+  (path) => {
+    expect(readNodeConfig(fileWith(`RAFT_VOLUME_DIR=${path}`), {}, false).warnings).toEqual([]);
+  },
+);
+
+it('names curly quotes as the cause of an invalid value', () => {
+  expect(() => readNodeConfig(fileWith('RAFT_NODE_ID=“n1”'), {}, false)).toThrow('curly quotes');
+});

@@ -4,6 +4,10 @@ import { parseArgs, parseEnv } from 'node:util';
 import { type Config, ConfigError, readConfig, shortenedNames } from '@quorate/embed/internals';
 import { decodeText, meantPath, readTextFile } from '@quorate/http';
 
+const pathName = /_(FILE|DIR)$/;
+/** An unquoted `#` that does not look like a comment: in `c#/data`, `node #1` or `team #a/tokens`. */
+const cutPath = /^(?!["'`])[^#]*(?:(?<!\s)#|#\d|#\S+\/)/;
+
 /** Takes `--config FILE` out of the arguments. */
 export function splitConfigOption(args: readonly string[]) {
   const { tokens } = parseArgs({
@@ -34,11 +38,14 @@ export function readNodeConfig(
   const warnings: string[] = [];
   const ofFile = file === null ? {} : variablesIn(file, warnings);
   const variables = { ...ofFile, ...env };
-  const config = readConfig(variables, terminal, [
-    ...Object.keys(ofFile),
-    ...shortenedNames(variables),
-  ]);
-  return { ...config, warnings: [...warnings, ...config.warnings] };
+  const meant = [...Object.keys(ofFile), ...shortenedNames(variables)];
+  try {
+    const config = readConfig(variables, terminal, meant);
+    return { ...config, warnings: [...warnings, ...config.warnings] };
+  } catch (error) {
+    // A warning may name the cause.
+    throw error instanceof ConfigError ? new ConfigError([error.message, ...warnings]) : error;
+  }
 }
 
 /**
@@ -56,7 +63,9 @@ export function variablesIn(file: string, warnings: string[] = []): Record<strin
       throw new ConfigError([`${place}: Node.js reads ${name} only from the environment`]);
     }
     const { value = '' } = parseEnv(`value=${text}\n`) as { value?: string };
-    const isPath = /_(FILE|DIR)$/.test(name) && /^[^~]/.test(value);
+    const isPath = pathName.test(name) && /^[^~]/.test(value);
+    const mistake = quotingMistake(name, text, value);
+    if (mistake !== null) warnings.push(`${place}: ${mistake}`);
     if (Object.hasOwn(variables, name)) {
       warnings.push(`${place}: ${name} is set more than once. Only its last value counts.`);
     }
@@ -66,6 +75,18 @@ export function variablesIn(file: string, warnings: string[] = []): Record<strin
     throw new ConfigError([`--config ${file} has no settings`]);
   }
   return variables;
+}
+
+/** Does not repeat the value, which may be a secret in the wrong place. */
+function quotingMistake(name: string, text: string, value: string): string | null {
+  const keepData = name.endsWith('_DIR')
+    ? ' That changes the directory, so first stop the node and move any existing data there.'
+    : '';
+  if (/^[“”„‘’‚]|[“”‘’]$/.test(value)) {
+    return `${name} has curly quotes, which become part of its value. Use straight quotes (").${keepData}`;
+  }
+  if (!pathName.test(name) || !cutPath.test(text)) return null;
+  return `# starts a comment, so the path in ${name} ends before it. If # is part of the path, put the path in quotes (").${keepData}`;
 }
 
 function linesOf(file: string): string[] {

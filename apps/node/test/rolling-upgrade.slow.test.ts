@@ -13,6 +13,7 @@ import { Writers } from './writers.js';
 const releases = [
   { version: '0.3', commit: 'a8feca17' },
   { version: '0.4', commit: '7766f20a' },
+  { version: '0.5', commit: 'cc114777' },
 ];
 
 it.each(releases)(

@@ -159,6 +159,8 @@ export const NodeStatus = z.object({
   isTokensFileInvalid: z.boolean().optional(),
   /** The numbers of the first lines in its tokens file that give no access, because of a slip. Missing likewise. */
   ignoredTokenLines: z.array(z.number().int()).optional(),
+  /** The new features that this node keeps disabled. Only present with `RAFT_HOLD_FEATURES`. */
+  heldFeatures: z.array(z.string()).optional(),
   /** The version of Quorate that this node runs. Missing in the status of an older node. */
   version: z.string().optional(),
   /** Missing in the status of an older node. */

@@ -254,3 +254,9 @@ it.each([
   expect(error).toBeInstanceOf(StartError);
   expect(String(error)).toContain(text);
 });
+
+it('a new node with RAFT_HOLD_FEATURES reports the setting, and has all features', async () => {
+  const { app } = await start({ inMemory: true, variables: { RAFT_HOLD_FEATURES: 'on' } });
+  await app.db.setLimit('cache/', '1MiB');
+  expect((await app.db.status()).heldFeatures).toEqual([]);
+});

@@ -47,6 +47,7 @@ export interface Config {
   /** 0 to 10. The lower it is, the later this node campaigns. 0: only on request. */
   readonly priority: number;
   readonly leaseReads: boolean;
+  readonly holdFeatures: boolean;
   readonly snapshots: { readonly everyEntries: number | null; readonly trailingEntries: number };
   /** Log positions of commands that are not applied. */
   readonly skipCommands: readonly FailedEntry[];
@@ -124,6 +125,7 @@ export function readConfig(
     timing: { heartbeatMs: values.RAFT_HEARTBEAT_MS, electionMs: values.RAFT_ELECTION_MS },
     priority: values.RAFT_PRIORITY,
     leaseReads: values.RAFT_LEASE_READS,
+    holdFeatures: values.RAFT_HOLD_FEATURES,
     snapshots: {
       everyEntries: values.RAFT_SNAPSHOT_ENTRIES ?? null,
       trailingEntries: values.RAFT_TRAILING_ENTRIES,

@@ -181,6 +181,9 @@ export const Environment = z.object({
   RAFT_SKIP_COMMANDS: LogPositions.prefault('').describe(
     'Commands to skip because no node can apply them: index/term, separated by commas. Use the same value on all nodes.',
   ),
+  RAFT_HOLD_FEATURES: Switch.prefault('off').describe(
+    'Keeps new cluster features disabled after an upgrade, so that you can still downgrade. Use the same value on all nodes.',
+  ),
   RAFT_AUTOPILOT: AutopilotMode.prefault('off').describe(
     'With on, the leader removes silent members, but never one that the majority needs. With dry-run, it only logs them.',
   ),

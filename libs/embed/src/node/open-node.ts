@@ -70,6 +70,7 @@ export async function openNode(
       isPeerPortOpen: config.isPeerPortOpen,
       memberAdvice: memberAdvice(listed, node.status),
       awaited: node.status.awaited,
+      ...(config.holdFeatures && { heldFeatures: heldFeatures(node) }),
     }),
   });
   void logEvents(node, log);
@@ -97,9 +98,19 @@ export async function openNode(
     ...memberAdvice(listed, node.status),
     ...shortage.warnings,
     ...machine.warnings,
+    ...(config.holdFeatures ? heldFeatures(node).map(holdWarning) : []),
   ];
   logWarnings(node, warnings, log, ended);
   return { ...services, machine, quota };
+}
+
+/** A node without a committed configuration does not know yet which features are enabled. */
+function heldFeatures({ status, features }: RaftNode<unknown>): string[] {
+  return status.commitIndex === 0 ? [] : features.status.waiting.map(({ feature }) => feature);
+}
+
+function holdWarning(feature: string): string {
+  return `RAFT_HOLD_FEATURES holds back ${feature}: calls that need this feature fail, and options that need it have no effect. Remove the setting from all members when you no longer need to downgrade.`;
 }
 
 function logQuota(bytes: number, reading: Reading, { memory }: Config, log: Log): void {

@@ -52,6 +52,7 @@ export function settingsOf(config: Config, hasServer: boolean) {
       trailingEntries: config.snapshots.trailingEntries,
     },
     leaseReads: config.leaseReads,
+    holdFeatures: config.holdFeatures,
     skipCommands: config.skipCommands,
     ...(config.autopilot !== null && { autopilot: config.autopilot }),
   } satisfies Partial<Options>;

@@ -15,6 +15,8 @@ export class ClusterIdentity {
   address = '';
   /** See `RaftExtensions.features`. */
   features: readonly string[] = [];
+  /** See `RaftNodeOptions.holdFeatures`. */
+  holdFeatures = false;
   /** See `exchangeDigests`. */
   digest: string | undefined;
 
@@ -91,6 +93,7 @@ export class ClusterIdentity {
       attributes,
       run,
       ...(features.length > 0 && { features }),
+      ...(this.holdFeatures && { holdFeatures: true }),
       ...(digest !== undefined && { digest }),
     };
     return address === '' ? identity : { ...identity, address };

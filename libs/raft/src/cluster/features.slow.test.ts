@@ -1,4 +1,4 @@
-import { temporaryFolder } from '@quorate/test-kit';
+import { eventually, temporaryFolder } from '@quorate/test-kit';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { decodeConfiguration, encodeConfiguration } from '../core/configuration.js';
 import { fileLog } from '../storage/disk-stores.js';
@@ -28,9 +28,9 @@ async function open(id: string, features: string[], more: Partial<RaftNodeOption
   return { ...(await cluster.open(id, { ...options, stateMachine })), options, stateMachine };
 }
 
-async function restart({ id, node, options }: Opened, features: string[]) {
+async function restart({ id, node, options }: Opened, features: string[], holdFeatures = false) {
   await node.close();
-  return open(id, features, options);
+  return open(id, features, { ...options, holdFeatures });
 }
 
 async function found(first: string[], second: string[], third: string[]) {
@@ -89,6 +89,46 @@ it('a feature stays off under an older leader, and while a learner is older or d
   );
   await Promise.all([n1, n2, await restart(upgraded, ['x'])].map(untilOn));
 });
+
+it('one member with holdFeatures keeps a new feature disabled, whichever member leads', async () => {
+  const old = await found([], [], []);
+  const holder = await restart(old[0], ['x'], true);
+  const [n2, n3] = await Promise.all([restart(old[1], ['x']), restart(old[2], ['x'])]);
+  for (const leader of [holder, n2]) {
+    await until(leader, ({ connections }) => connections.every(({ connected }) => connected));
+    await eventually(async () => {
+      const present = [holder, n2, n3].find(({ node }) => node.status.role === 'leader');
+      if (present !== leader) await present?.node.transferLeadership(leader.id, patient);
+      expect(leader.node.status.role).toBe('leader');
+    });
+    await write(leader, leader.id);
+    await expect(leader.node.features.require('x', patient)).rejects.toMatchObject(
+      refusal('RAFT_HOLD_FEATURES (holdFeatures in the library) from n1,'),
+    );
+    expect(leader.node.features.status.waiting).toEqual([{ feature: 'x', members: ['n1'] }]);
+  }
+  const downgraded = await restart(n3, []);
+  await write(downgraded, 'a');
+  const upgraded = await Promise.all([restart(downgraded, ['x']), restart(holder, ['x'])]);
+  await Promise.all(upgraded.map(untilOn));
+});
+
+it.each([{ initialMembers: [] }, { initialMembers: listOf('n1') }])(
+  'with holdFeatures, a new cluster gets all features, and a restored one those of its backup: %j',
+  async ({ initialMembers }) => {
+    const options = { initialMembers, holdFeatures: true };
+    const { node } = await open('n1', ['x'], options);
+    if (initialMembers.length === 0) await node.bootstrap(patient);
+    await node.features.require('x', patient);
+    const volume = { log: memoryLog(), snapshots: memorySnapshots() };
+    await RaftNode.restore({ id: 'n1', ...volume, source: node.exportSnapshot() });
+    await node.close();
+
+    const restored = await open('n1', ['x', 'y'], { ...options, ...volume });
+    await write(restored, 'a');
+    expect(restored.node.features.status.enabled).toEqual(['x']);
+  },
+);
 
 it('an older program cannot join, or open a log or snapshot with the feature', async () => {
   const n1 = await open('n1', ['x']);

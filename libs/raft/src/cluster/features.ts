@@ -7,8 +7,8 @@ import { sleep } from '../driver/clock.js';
 import type { Driver } from '../driver/driver.js';
 import type { CallOptions } from '../driver/options.js';
 import { checkedNeeds, must } from '../driver/settings.js';
-import type { Peers } from './peers.js';
-import { lacking, notPostponed, type WithFeatures } from '../replica/features.js';
+import type { Peers, Program } from './peers.js';
+import { lacking, notPostponed } from '../replica/features.js';
 
 const retryMs = 50;
 /** Members dial each other every second. A member that is not connected after this time counts as down. */
@@ -17,7 +17,7 @@ const connectMs = 1500;
 /** Which features of this program can be used. */
 export interface FeaturesStatus {
   readonly enabled: readonly string[];
-  /** The features that are off, each with the members that lack the feature or are not connected to this node. */
+  /** The features that are off, each with the members that lack the feature, have `holdFeatures`, or are not connected to this node. */
   readonly waiting: readonly { readonly feature: string; readonly members: readonly NodeId[] }[];
 }
 
@@ -28,12 +28,12 @@ export interface Features {
   has(name: string): boolean;
   /**
    * Resolves when the feature is on. Call it before you propose a command that needs the feature.
-   * @throws RaftError `older-member`, which names the members to upgrade or start; the errors of a read
+   * @throws RaftError `older-member`, which names the members to upgrade or start, or those with `holdFeatures`; the errors of a read
    */
   require(name: string, options?: CallOptions): Promise<void>;
 }
 
-/** On the leader, switches a feature on as soon as all members have it, and the state machine does not postpone it. */
+/** On the leader, switches a feature on as soon as all members have it, none holds it back, and the state machine does not postpone it. */
 export class FeatureSwitch implements Features {
   private cancelTimer: (() => void) | null = null;
   private readonly stopped = new AbortController();
@@ -41,7 +41,7 @@ export class FeatureSwitch implements Features {
   private complete: PlacedConfiguration | null = null;
 
   constructor(
-    private readonly program: WithFeatures,
+    private readonly program: Program,
     private readonly driver: Driver,
     private readonly caller: Caller<unknown>,
     private readonly peers: Peers,
@@ -64,7 +64,7 @@ export class FeatureSwitch implements Features {
 
   async require(name: string, options: CallOptions = {}): Promise<void> {
     if (this.has(name)) return;
-    const { program, caller, peers } = this;
+    const { program, caller } = this;
     const { clock } = this.driver;
     const isOwn = program.features?.includes(name) === true;
     must(isOwn, `the feature ${name}`, 'listed in raftExtensions.features');
@@ -74,7 +74,9 @@ export class FeatureSwitch implements Features {
       await this.catchUp(terms);
       if (this.has(name)) return;
       const members = this.membersWithout(name);
-      const older = members.filter((id) => peers.programOf(id) !== undefined);
+      const holding = members.filter((id) => this.programOf(id)?.holdFeatures);
+      if (holding.length > 0) throw heldBack(name, holding);
+      const older = members.filter((id) => this.programOf(id) !== undefined);
       if (older.length > 0 || (members.length > 0 && clock.now() >= downAt)) {
         throw stillOff(name, members, older);
       }
@@ -101,6 +103,7 @@ export class FeatureSwitch implements Features {
 
   /** The features that this node can switch on now. */
   private ready(): readonly string[] {
+    if (this.program.holdFeatures) return [];
     const { id, core, replica } = this.driver;
     const { configuration, leader } = core;
     if (leader !== id || configuration === this.complete || this.stopped.signal.aborted) return [];
@@ -110,12 +113,18 @@ export class FeatureSwitch implements Features {
     return notPostponed(replica.extensions, common);
   }
 
-  /** Includes members that are not connected, because they may return with any program. */
+  /** Includes members that hold features back, and those that are not connected, which may return with any program. */
   private membersWithout(name: string): readonly NodeId[] {
-    const { id: self, core } = this.driver;
-    return everyMember(core.configuration)
+    return everyMember(this.driver.core.configuration)
       .map(({ id }) => id)
-      .filter((id) => id !== self && this.peers.programOf(id)?.features?.includes(name) !== true);
+      .filter((id) => {
+        const { features = [], holdFeatures = false } = this.programOf(id) ?? {};
+        return holdFeatures || !features.includes(name);
+      });
+  }
+
+  private programOf(id: NodeId): Program | undefined {
+    return id === this.driver.id ? this.program : this.peers.programOf(id);
   }
 
   private async switchOn(): Promise<void> {
@@ -138,6 +147,13 @@ export class FeatureSwitch implements Features {
     this.cancelTimer = null;
     this.look(retryMs);
   }
+}
+
+function heldBack(name: string, members: readonly NodeId[]): RaftError {
+  const message =
+    `the feature ${name} is held back, so that the upgrade can be rolled back. Nothing was changed. To enable it permanently, ` +
+    `remove RAFT_HOLD_FEATURES (holdFeatures in the library) from ${members.join(', ')}, and restart one member at a time.`;
+  return new RaftError('older-member', message, { outcome: 'not-applied', retryable: true });
 }
 
 function stillOff(name: string, members: readonly NodeId[], older: readonly NodeId[]): RaftError {

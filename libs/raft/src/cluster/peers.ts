@@ -14,6 +14,9 @@ export interface PeerConnection extends PeerState {
   readonly id: NodeId;
 }
 
+/** What a node announces about its features. */
+export type Program = Pick<LocalIdentity, 'features' | 'holdFeatures'>;
+
 const unconnected: PeerState = { connected: false, error: null, protocol: null };
 
 /** The connections that carry this node's requests: one to each other member. */
@@ -22,7 +25,7 @@ export class Peers {
   private readonly peers = new Map<NodeId, { address: PeerAddress; connection: PeerConnection }>();
   private cluster: WithFeatures = {};
   /** What each peer has announced on its latest connection. */
-  private readonly programs = new Map<NodeId, WithFeatures>();
+  private readonly programs = new Map<NodeId, Program>();
   /** The peers whose programs lack a feature of the cluster, with the explanation. */
   private readonly tooOld = new Map<NodeId, string>();
 
@@ -48,7 +51,7 @@ export class Peers {
   }
 
   /** undefined while the peer is not connected. */
-  programOf(id: NodeId): WithFeatures | undefined {
+  programOf(id: NodeId): Program | undefined {
     return this.isConnected(id) ? this.programs.get(id) : undefined;
   }
 

@@ -36,6 +36,7 @@ export const nodeOptions: Names<
   elections: true,
   limits: true,
   leaseReads: true,
+  holdFeatures: true,
   autopilot: true,
   failedCommands: true,
   skipCommands: true,

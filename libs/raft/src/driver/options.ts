@@ -73,6 +73,11 @@ export interface RaftNodeOptions<Result> extends FailureOptions {
    * broke or it has just started. Do not lower `electionMs` while this is on. Default false.
    */
   readonly leaseReads?: boolean;
+  /**
+   * Keeps new features disabled after an upgrade, so that the previous release can still start. The cluster enables them
+   * when no member has this option. A new cluster still starts with all features. Default false.
+   */
+  readonly holdFeatures?: boolean | undefined;
   /** Lets the leader remove dead servers automatically. Default off. */
   readonly autopilot?: AutopilotOptions;
   readonly clock?: Clock;

@@ -43,6 +43,7 @@ export interface Settings extends Tuning {
   readonly elections: Elections;
   readonly attributes: Readonly<Record<string, string>>;
   readonly features: readonly string[];
+  readonly holdFeatures: boolean;
   readonly initialMembers: readonly InitialMember[];
   readonly foundingWaitMs: number;
   /** null when it is off. */
@@ -85,7 +86,8 @@ export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
   const bytes = Buffer.byteLength(JSON.stringify(attributes));
   must(bytes <= maxAttributesBytes, 'attributes', `at most ${maxAttributesBytes} bytes as JSON`);
   const autopilot = rulesOf(options.autopilot, timing);
-  const { initialMembers = [], foundingWaitMs = quietMs } = options;
+  const { initialMembers = [], foundingWaitMs = quietMs, holdFeatures = false } = options;
+  must(typeof holdFeatures === 'boolean', 'holdFeatures', 'true or false');
   must(Number.isFinite(foundingWaitMs) && foundingWaitMs >= 0, 'foundingWaitMs', '0 or more');
   checkInitialMembers(initialMembers);
   const machine = snapshotMachine(options);
@@ -95,6 +97,7 @@ export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
     limits,
     attributes,
     features: checkedFeatures(options.stateMachine.raftExtensions?.features),
+    holdFeatures,
     initialMembers,
     foundingWaitMs,
     autopilot,

@@ -238,6 +238,6 @@ function movedElsewhere(name: string, formerState: string): CannotApplyError {
 function storeNotOpen(): RaftError {
   const message =
     'the store takes no writes until all replicas run with formerState, and their state has moved. Nothing was ' +
-    'changed. Finish the release, and try again.';
+    'changed. Finish the release, remove RAFT_HOLD_FEATURES if it is set, and try again.';
   return new RaftError('older-member', message, tryAgain);
 }

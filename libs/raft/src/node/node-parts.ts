@@ -143,6 +143,7 @@ export class NodeParts<Result> {
 
     const identity = new ClusterIdentity(stored.identity, attributes, log);
     identity.features = settings.features;
+    identity.holdFeatures = settings.holdFeatures;
     const notes = new Notes(log, clock, event, stored.notes);
     const tuning = { timing, elections, limits, leaseReads };
     const { createCore = standardCore }: SimulatedNodeOptions<Result> = options;

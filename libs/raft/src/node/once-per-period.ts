@@ -80,7 +80,7 @@ function warnOfMissingFeature(
   const isListed = features.status.waiting.some(({ feature }) => feature === oncePerPeriodFeature);
   if (isListed && waitForCompletion !== true && end - start <= sessionRules.keyTtlMs) return;
   const advice = isListed
-    ? 'Upgrade and start all members.'
+    ? 'Upgrade and start all members. Remove RAFT_HOLD_FEATURES (holdFeatures in the library) if it is set.'
     : 'Add it to raftExtensions.features of the state machine.';
   warnOnce(
     `The feature ${oncePerPeriodFeature} is off, so the job ${job} may run twice if its period is longer than a day or its schedule changes, and waitForCompletion does not hold between nodes. ${advice}`,

@@ -27,7 +27,13 @@ test('quotes, spaces and line ends in variables do not matter', () => {
   });
 });
 
+test('RAFT_HOLD_FEATURES sets holdFeatures, also on a single node', () => {
+  expect(fromEnvironment({ RAFT_HOLD_FEATURES: 'ON' }).holdFeatures).toBe(true);
+  expect(fromEnvironment({ ...member, RAFT_HOLD_FEATURES: 'off' }).holdFeatures).toBe(false);
+});
+
 test.each([
+  ['RAFT_HOLD_FEATURES', { RAFT_HOLD_FEATURES: 'maybe' }],
   ['RAFT_INITIAL_MEMBERS', { RAFT_INITIAL_MEMBERS: '' }],
   ['RAFT_INITIAL_MEMBERS', { RAFT_INITIAL_MEMBERS: 'a=localhost:1,b' }],
   ['RAFT_NODE_ID', { RAFT_NODE_ID: '' }],

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf } from '../any-error.js';
-import { quietMs } from '../driver/options.js';
+import { quietMs, type RaftNodeOptions } from '../driver/options.js';
 import { checkId, invalid, must } from '../driver/settings.js';
 import { warn } from '../platform.js';
 import { fileLog, fileSnapshots } from '../storage/disk-stores.js';
@@ -19,6 +19,7 @@ const names = [
   'RAFT_HOST',
   'RAFT_SERVER_PORT',
   'RAFT_ADVERTISE_HOST',
+  'RAFT_HOLD_FEATURES',
   ...tlsNames,
 ] as const;
 
@@ -27,17 +28,29 @@ type Environment = Readonly<Record<string, string | undefined>>;
 type Variables = Partial<Record<(typeof names)[number], string>>;
 
 /**
- * The options of a node from `RAFT_NODE_ID`, `RAFT_INITIAL_MEMBERS`, `RAFT_VOLUME_DIR` and the variables for its address
- * and TLS. Without variables, it is a single node that opens no port.
+ * The options of a node from `RAFT_NODE_ID`, `RAFT_INITIAL_MEMBERS`, `RAFT_VOLUME_DIR`, `RAFT_HOLD_FEATURES` and the
+ * variables for its address and TLS. Without variables, it is a single node that opens no port.
  * @throws RaftError `invalid-argument`, which names the variable
  */
-export function fromEnvironment(environment: Environment = process.env): Placement {
-  const { RAFT_VOLUME_DIR: volume, ...variables } = variablesOf(environment);
+export function fromEnvironment(
+  environment: Environment = process.env,
+): Placement & Pick<RaftNodeOptions<unknown>, 'holdFeatures'> {
+  const {
+    RAFT_VOLUME_DIR: volume,
+    RAFT_HOLD_FEATURES: hold,
+    ...variables
+  } = variablesOf(environment);
+  must(
+    /^(on|off|true|false)$/i.test(hold ?? 'off'),
+    'RAFT_HOLD_FEATURES',
+    'on, off, true or false',
+  );
   const member = Object.keys(variables).length === 0 ? inMemory() : memberOf(variables);
   // Not `.quorate`, where the command `quorate` keeps the volumes of its key-value store.
   const dir = volume?.replace(/^~(?=\/|$)/, homedir) ?? join('.quorate-state', member.id);
   return {
     ...member,
+    ...(hold !== undefined && { holdFeatures: /^(on|true)$/i.test(hold) }),
     log: fileLog({ dir }),
     snapshots: fileSnapshots({ dir: join(dir, 'snapshots') }),
   };

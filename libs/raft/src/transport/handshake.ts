@@ -218,6 +218,7 @@ function identityOf(value: unknown, name: string): LocalIdentity {
       ? {}
       : { acknowledged: listOf(acknowledged, 'acknowledged').map(acknowledgedOf) }),
     ...(identity.isRemoved === true && { isRemoved: true }),
+    ...(identity.holdFeatures === true && { holdFeatures: true }),
     ...(isRolledBack === undefined
       ? {}
       : { isRolledBack: booleanOf(isRolledBack, 'isRolledBack') }),

@@ -30,6 +30,8 @@ export interface LocalIdentity {
   readonly hasLeader?: boolean;
   /** See `RaftExtensions.features`. Missing if the node has none. */
   readonly features?: readonly string[];
+  /** See `RaftNodeOptions.holdFeatures`. Missing unless it is set. */
+  readonly holdFeatures?: boolean;
   /**
    * See `exchangeDigests`. Never log or store it. Missing if the node has none.
    * @internal

@@ -124,7 +124,13 @@ export class Founder {
     });
     const { incarnation, address, attributes } = identity;
     const member = { id, address, incarnation, attributes, role: 'voter', promote: false } as const;
-    await caller.order({ type: 'bootstrap', member, features: identity.features }, terms);
+    const features = this.holdsFeatures ? [] : identity.features;
+    await caller.order({ type: 'bootstrap', member, features }, terms);
+  }
+
+  /** Only restored data has a previous release to return to. It keeps the features of its backup. */
+  private get holdsFeatures(): boolean {
+    return this.identity.holdFeatures && this.driver.core.configuration.restored !== undefined;
   }
 
   // --- founding with a list ------------------------------------------------------------------------
@@ -177,7 +183,7 @@ export class Founder {
       const ids = members.map(({ id }) => id);
       if (reasons.isNew(clusterId)) driver.tell({ type: 'founding', clusterId, members: ids });
       // A restored volume already has a state.
-      const features = notPostponed(driver.replica.extensions, common);
+      const features = this.holdsFeatures ? [] : notPostponed(driver.replica.extensions, common);
       await caller.order({ type: 'bootstrap', member, others, features }, caller.begin({}));
     } catch (error) {
       // After a timeout the first entry is in the log, and the core continues when a majority answers.

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { temporaryFolder } from '@quorate/test-kit';
+import { eventually, temporaryFolder } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
@@ -102,6 +102,19 @@ it('`status` reports nodes behind mapped ports', async () => {
 it('`status` says why a member has no answer, and what to do behind a proxy', async () => {
   const { errors } = await quorateAt(await portFor([leader]), ['status']);
   expect(errors.match(/^n\d: No answer from .* name a URL for each member/gm)).toHaveLength(2);
+});
+
+it('`status` counts the voters that only the leader can reach as available', () =>
+  eventually(async () => {
+    const { output } = await quorateAt(await portFor([leader]), ['status']);
+    expect(output).toContain('3 of 3 voters');
+  }));
+
+it('`status` does not count a voter that is running but partitioned', async () => {
+  await cutOffFollower();
+  await eventually(async () =>
+    expect((await quorateAt(leader.url, ['status'])).output).toContain('2 of 3 voters'),
+  );
 });
 
 it('`members` removes a node, adds it as a learner, and promotes it', async () => {

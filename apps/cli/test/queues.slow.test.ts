@@ -98,3 +98,17 @@ it('`queues` shows a limited reader only its own queues, and changes nothing for
   const { output } = await quorate('queues --json', 'some');
   expect(JSON.parse(output)).toMatchObject({ prefix: 'team/', waiting: 1, workers: 0 });
 });
+
+it('`queues` shows that a queue is paused', async () => {
+  await db.set('paused/bullmq/v1/queues/bull:mail/meta', '{"paused":1}');
+  expect((await quorate('queues --prefix paused/')).output).toMatch(/PAUSED\nbull:mail .* yes\n/);
+});
+
+it('`status` warns about a full prefix, and `queues` does so for the queues under it', async () => {
+  for (const prefix of ['full/', 'free/']) await queue(db.withPrefix(prefix), 'q').add(1);
+  await db.setLimit('full/', '1B');
+  const warning = /'full\/' is full.*quorate limit set full\/ SIZE/;
+  await eventually(async () => expect((await quorate('status')).errors).toMatch(warning));
+  expect((await quorate('queues --prefix full/')).errors).toMatch(warning);
+  expect((await quorate('queues --prefix free/')).errors).toBe('');
+});

@@ -13,12 +13,13 @@ import {
   type TokenCheck,
 } from '@quorate/contract';
 import { show, showChange, type Context } from '../context.js';
-import { CommandError, exitCodes, messageOf } from '../errors.js';
+import { CommandError, exitCodes, hasCode, messageOf } from '../errors.js';
 import { olderNodeExplainsWait } from '../legacy/index.js';
 import { table } from '../output.js';
+import { prefixWarnings, warningRead } from './full-prefixes.js';
+import { hasContact, idsOf, isImpaired, newestStatus, quorumOf, removalNotice } from './quorum.js';
 
-/** The status is complete without the largest folder, so it does not wait long for it. */
-const folderTimeoutMs = 5000;
+const diagnosisTimeoutMs = 2000;
 
 /** A member with its status, or with the error if it does not answer. */
 type Report = { readonly member: Member } & (
@@ -26,26 +27,81 @@ type Report = { readonly member: Member } & (
   | { readonly error: string }
 );
 
-/** Prints the status of each member, as reported by the member itself. Fails if the node is in no cluster. */
+/** Prints the status of each member, and the failure tolerance. Fails if the node is in no cluster. */
 export async function status(context: Context): Promise<void> {
-  const reports = (await context.client.memberStatuses()).map((report): Report =>
-    'error' in report ? { member: report.member, error: messageOf(report.error) } : report,
-  );
-  if (reports.length === 0) {
-    throw new CommandError(exitCodes.failed, whyWaiting(await context.client.status()));
+  const { client } = context;
+  const [own, listed] = await Promise.all([contactedStatus(client), client.memberStatuses()]);
+  if (listed.length === 0) {
+    throw new CommandError(exitCodes.failed, whyWaiting(await client.status()));
   }
-  const header = ['NODE', 'ROLE', 'TERM', 'COMMITTED', 'APPLIED', 'KEYS', 'ADDRESS', 'QUOTA'];
-  await show(context, reports, table(header, reports.map(row)));
+  // The contacted node has listed the members, but it may have missed membership changes.
+  const newest =
+    newestStatus(listed.flatMap((one) => ('status' in one ? one.status : []))) ??
+    (await client.status());
+  const reports = newest.members.map((member): Report => {
+    const report = listed.find((one) => one.member.id === member.id);
+    if (report === undefined) {
+      return {
+        member,
+        error: 'Not queried, because the node in --url has an outdated member list.',
+      };
+    }
+    return 'error' in report ? { member, error: messageOf(report.error) } : { ...report, member };
+  });
   const statuses = reports.flatMap((report) => ('status' in report ? [report.status] : []));
+  const { failureTolerance, text: quorumText } = quorumOf(newest, statuses);
+  const header = ['NODE', 'ROLE', 'TERM', 'COMMITTED', 'APPLIED', 'KEYS', 'ADDRESS', 'QUOTA'];
+  await show(
+    context,
+    reports.map((report) => ({ ...report, failureTolerance })),
+    [table(header, reports.map(row)), '', quorumText, ...heldFeaturesText(statuses)].join('\n'),
+  );
   const advice = new Set([
+    ...(own ? removalNotice(own, newest) : []),
     ...reports.flatMap(adviceOn),
-    ...(await memoryAdvice(context.client, statuses)),
+    ...reports.flatMap((report) => learnerAdvice(report, failureTolerance)),
+    ...(await memoryAdvice(client, statuses)),
+    ...(await prefixWarnings(client)),
     ...tokenAdvice(statuses),
+    ...holdAdvice(statuses),
+    ...(statuses.every(({ leader }) => leader === null)
+      ? [whyNoLeader(statuses, reports)]
+      : statuses.filter(isImpaired).flatMap(({ unreadiness }) => unreadiness ?? [])),
   ]);
   for (const text of advice) context.printError(`${text}\n`);
-  if (statuses.every(({ leader }) => leader === null)) {
-    context.printError(`${whyNoLeader(statuses, reports)}\n`);
+}
+
+/** The status of the first node in `--url` that responds. It only explains a result, so a failure yields null. */
+function contactedStatus(client: Client): Promise<NodeStatus | null> {
+  const timeoutMs = Math.min(client.timeoutMs, diagnosisTimeoutMs);
+  return client.status({ timeoutMs }).catch(() => null);
+}
+
+/** A learner may be intended, so it is named only if the table lacks its role, or the cluster is short of voters. */
+function learnerAdvice(report: Report, failureTolerance: number | null): string[] {
+  const { id, role } = report.member;
+  if (role === 'voter') return [];
+  const fact = `${id} is a learner, and does not count towards the quorum.`;
+  if ('error' in report) {
+    return [`${fact} If it has left permanently: quorate members remove ${id}`];
   }
+  if (failureTolerance !== 0 || report.status.unreadiness) return [];
+  return [`${fact} To make it a voter: quorate members promote ${id}`];
+}
+
+function heldFeaturesText(statuses: readonly NodeStatus[]): string[] {
+  if (!statuses.some(({ heldFeatures }) => heldFeatures)) return [];
+  const held = new Set(statuses.flatMap(({ heldFeatures = [] }) => heldFeatures));
+  return [`RAFT_HOLD_FEATURES holds back ${[...held].join(', ') || 'no feature'}.`];
+}
+
+function holdAdvice(statuses: readonly NodeStatus[]): string[] {
+  const holding = statuses.filter(({ heldFeatures }) => heldFeatures).map(({ id }) => id);
+  const others = statuses.map(({ id }) => id).filter((id) => !holding.includes(id));
+  if (holding.length === 0 || others.length === 0) return [];
+  return [
+    `RAFT_HOLD_FEATURES is on at ${holding.join(', ')}, but not at ${others.join(', ')}. To keep a downgrade possible, run all members with it, on version 0.6 or later. To enable new features, remove it from all members.`,
+  ];
 }
 
 /** For a node without members. */
@@ -91,9 +147,9 @@ async function memoryAdvice(client: Client, statuses: readonly NodeStatus[]): Pr
   ];
 }
 
-/** Names no folder if the token is limited or the node is too old. A local read needs no quorum. */
+/** Names no folder if the token is limited or the node is too old. */
 async function storeWarning(client: Client, quota: QuotaStatus): Promise<string> {
-  const options = { limit: 1, consistency: 'local', timeoutMs: folderTimeoutMs } as const;
+  const options = { limit: 1, ...warningRead(client) };
   const folder = (await client.usage('', options).catch(() => null))?.largestFolders[0];
   return [
     `The store uses ${sizeText(quota.usedBytes)} of ${sizeText(quota.limitBytes ?? 0)}.`,
@@ -108,7 +164,7 @@ function row(report: Report): readonly string[] {
   const { role, term, commitIndex, appliedIndex, keys } = report.status;
   return [
     id,
-    role,
+    role === 'follower' && report.member.role === 'learner' ? 'learner' : role,
     ...[term, commitIndex, appliedIndex, keys].map(String),
     url ?? '-',
     quotaText(report.status),
@@ -131,10 +187,23 @@ export async function health(context: Context): Promise<void> {
         return context.client.request({ path: '/states' }, StateList);
       });
   } catch (cause) {
-    const message = `No quorum has answered. ${messageOf(cause)}`;
+    const message = `No quorum has answered. ${await whyUnhealthy(context.client, cause)}`;
     throw new CommandError(exitCodes.failed, message, { cause });
   }
   await show(context, { healthy: true }, 'healthy: the cluster has a leader and a quorum');
+}
+
+/** A node holds a read until it has a quorum, so a timeout does not mean that the node is down. */
+async function whyUnhealthy(client: Client, cause: unknown): Promise<string> {
+  const isOutage = ['timeout', 'unreachable', 'no-leader'].some((code) => hasCode(cause, code));
+  const own = isOutage ? await contactedStatus(client) : null;
+  if (own === null) return messageOf(cause);
+  const lost = idsOf(own.members, 'voter').filter((id) => !hasContact(own, id));
+  return [
+    `${own.id} is running, but ${lost.length > 0 ? `cannot reach ${lost.join(', ')}` : 'could not confirm a read in time'}.`,
+    ...(own.unreadiness ? [own.unreadiness] : []),
+    'A majority of the voters must run and reach each other. See `quorate status`.',
+  ].join(' ');
 }
 
 export async function transfer(context: Context, to: string | undefined): Promise<void> {

@@ -15,6 +15,7 @@ import { jsonOf, printable } from '@quorate/transfer';
 import { type Context, show, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { table } from '../output.js';
+import { prefixWarnings } from './full-prefixes.js';
 
 type Address = Omit<QueueAddress, 'kind'>;
 
@@ -36,11 +37,15 @@ export async function listQueues(context: Context, { prefix }: { prefix?: string
     for (const row of rows) await show(context, { ...row, oldestDueMs: dueForMs(row) }, '');
   } else {
     const counts = jobStates.map((state) => state.toUpperCase());
-    const header = ['QUEUE', 'PREFIX', 'KIND', ...counts, 'WORKERS', 'OLDEST DUE'];
+    const header = ['QUEUE', 'PREFIX', 'KIND', ...counts, 'WORKERS', 'OLDEST DUE', 'PAUSED'];
     await context.print(`${table(header, rows.map(cellsOfQueue))}\n`);
   }
   if (rows.length === 0) {
     context.printError('quorate: No queue was found. A queue appears with its first job.\n');
+  }
+  const roots = queues.map(({ root }) => root);
+  for (const text of await prefixWarnings(client, roots)) {
+    context.printError(`quorate: warning: ${text}\n`);
   }
   if (isComplete) return;
   context.printError(
@@ -134,6 +139,7 @@ function cellsOfQueue(row: QueueRow): string[] {
     ...jobStates.map((state) => String(row[state])),
     row.workers === 0 ? 'no worker' : String(row.workers ?? 'unknown'),
     dueMs === null ? '-' : duration(dueMs),
+    row.isPaused ? 'yes' : 'no',
   ];
 }
 

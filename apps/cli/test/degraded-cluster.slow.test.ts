@@ -1,7 +1,9 @@
 import { eventually } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it, onTestFinished } from 'vitest';
 import { containing } from './fixtures.js';
 import { quorateAt } from './quorate.js';
@@ -38,6 +40,14 @@ it('`status` reports how many more failures the cluster tolerates', async () => 
   );
   await n2.stop();
   await statusShows(n1, 'No quorum');
+});
+
+it('`status` does not count a voter that has just begun to hang', async () => {
+  await using cluster = await Cluster.start(NodeProcess, 3, quickElections);
+  const leader = await cluster.settled();
+  cluster.nodes.find((node) => node !== leader)!.signal('SIGSTOP');
+  // A busy machine may be in an election.
+  expect((await quorateAt(leader.url, ['status'])).output).toMatch(/2 of 3 voters|No quorum/);
 });
 
 it('`status` shows a learner, and advises its promotion only while it is running', async () => {

@@ -34,10 +34,12 @@ export async function status(context: Context): Promise<void> {
   if (listed.length === 0) {
     throw new CommandError(exitCodes.failed, whyWaiting(await client.status()));
   }
+  // While this command waited for a hanging member, the leader may have noticed its silence too.
+  const later = listed.some((one) => 'error' in one && one.error.code === 'timeout')
+    ? await client.memberStatuses(diagnosisOptions(client)).catch(() => [])
+    : [];
   // The contacted node has listed the members, but it may have missed membership changes.
-  const newest =
-    newestStatus(listed.flatMap((one) => ('status' in one ? one.status : []))) ??
-    (await client.status());
+  const newest = newestStatus([...later, ...listed]) ?? (await client.status());
   const reports = newest.members.map((member): Report => {
     const report = listed.find((one) => one.member.id === member.id);
     if (report === undefined) {
@@ -73,8 +75,11 @@ export async function status(context: Context): Promise<void> {
 
 /** The status of the first node in `--url` that responds. It only explains a result, so a failure yields null. */
 function contactedStatus(client: Client): Promise<NodeStatus | null> {
-  const timeoutMs = Math.min(client.timeoutMs, diagnosisTimeoutMs);
-  return client.status({ timeoutMs }).catch(() => null);
+  return client.status(diagnosisOptions(client)).catch(() => null);
+}
+
+function diagnosisOptions({ timeoutMs }: Client) {
+  return { timeoutMs: Math.min(timeoutMs, diagnosisTimeoutMs) };
 }
 
 /** A learner may be intended, so it is named only if the table lacks its role, or the cluster is short of voters. */

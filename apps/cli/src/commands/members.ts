@@ -10,7 +10,7 @@ export async function listMembers(context: Context): Promise<void> {
   // A node without a leader may have missed membership changes.
   const reports =
     own.leader === null || own.removed ? await client.memberStatuses().catch(() => []) : [];
-  const newest = newestStatus(reports.flatMap((one) => ('status' in one ? one.status : []))) ?? own;
+  const newest = newestStatus(reports) ?? own;
   const rows = newest.members.map(({ id, role, address, url }) => [id, role, address, url ?? '-']);
   const header = ['NODE', 'ROLE', 'RAFT ADDRESS', 'HTTP ADDRESS'];
   await show(context, MemberList.parse(newest), table(header, rows));

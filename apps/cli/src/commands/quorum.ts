@@ -1,3 +1,4 @@
+import type { MemberStatus } from '@quorate/client';
 import type { Member, NodeStatus } from '@quorate/contract';
 
 export interface Quorum {
@@ -7,10 +8,11 @@ export interface Quorum {
 }
 
 /** The status to trust about the cluster: the leader's, or else the one with the most up-to-date log. */
-export function newestStatus(statuses: readonly NodeStatus[]): NodeStatus | undefined {
+export function newestStatus(reports: readonly MemberStatus[]): NodeStatus | undefined {
   const rank = ({ role, leader }: NodeStatus) =>
     Number(role === 'leader') + Number(leader !== null);
-  return statuses
+  return reports
+    .flatMap((report) => ('status' in report ? report.status : []))
     .filter(({ members }) => members.length > 0)
     .toSorted(
       (a, b) => b.lastTerm - a.lastTerm || rank(b) - rank(a) || b.lastIndex - a.lastIndex,

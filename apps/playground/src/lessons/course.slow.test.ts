@@ -135,7 +135,7 @@ const cases: Record<string, Case> = {
   'replace-two-nodes': {
     step: 2,
     check: (cluster) => {
-      expect(terms(cluster)).toEqual(['1222', '122', '122', '1222', '1222']);
+      expect(terms(cluster)).toEqual(['12222', '1222', '1222', '12222', '12222']);
       expect(cluster.status('n1')?.configurationCommitted).toBe(false);
     },
     tooEarly: [wait(30)],

@@ -24,6 +24,56 @@ const roles = ({ configuration }: RaftStatus) => {
   return configuration.members.map(({ id, role }) => `${id} ${role}`);
 };
 
+describe('a change of voters that no quorum has confirmed', () => {
+  it.each([
+    ['leader', 0],
+    ['follower', 1],
+  ])(
+    'fails at the %s as not applied, names the stopped voter, and blocks no write',
+    async (_, at) => {
+      const nodes = await cluster.form(3);
+      const { node } = nodes[at]!;
+      await node.propose(word('before'));
+      await nodes[2]!.node.close();
+      const removal = node.membership
+        .remove('n2', { timeoutMs: 1500 })
+        .catch((error: unknown) => error);
+      await node.propose(word('during'));
+      expect(await removal).toMatchObject({
+        code: 'peer-unreachable',
+        outcome: 'not-applied',
+        message: expect.stringContaining('without a quorum: n3 did not store') as string,
+      });
+      await node.membership.remove('n3');
+      await node.propose(word('after'));
+      expect(roles(node.status)).toEqual(['n1 voter', 'n2 voter']);
+    },
+  );
+
+  it('has an unknown outcome if the leader does not respond to the forwarded request', async () => {
+    const transport = cluster.network.transport('n2:1');
+    const [first] = await cluster.form(1);
+    const { node } = await cluster.join(await cluster.open('n2', { transport }), first);
+    await node.propose(word('before'));
+    const send = transport.send.bind(transport);
+    vi.spyOn(transport, 'send').mockImplementation((...sent) => {
+      if (sent[1].type !== 'membership-request') send(...sent);
+    });
+    const removal = node.membership.remove('n1', { timeoutMs: 300 });
+    await expect(removal).rejects.toMatchObject({ code: 'deadline', outcome: 'unknown' });
+  });
+
+  it('succeeds if the missing voter returns before the timeout', async () => {
+    const [first, , third] = await cluster.form(3);
+    await third!.node.close();
+    const removal = first.node.membership.remove('n2', { timeoutMs: 50_000 });
+    await first.node.propose(word('during'));
+    await cluster.open('n3', { log: third!.log });
+    await removal;
+    expect(roles(first.node.status)).toEqual(['n1 voter', 'n3 voter']);
+  });
+});
+
 describe('adding a member', () => {
   it('a new member becomes a voter automatically, and the cluster records its attributes', async () => {
     const first = await cluster.open('n1');
@@ -277,7 +327,7 @@ describe('several changes at once', () => {
     await expect(twice).rejects.toThrow('n2');
   });
 
-  it('a change rejects at the deadline with an unknown outcome if the new voters do not answer', async () => {
+  it('a change is not applied if the new voters do not respond', async () => {
     const [first] = await cluster.form(1);
     const [second, third] = [await cluster.open('n2'), await cluster.open('n3')];
     for (const id of ['n2', 'n3']) {
@@ -286,7 +336,8 @@ describe('several changes at once', () => {
     await second.node.close();
     await third.node.close();
     const stuck = first.node.membership.change({ promote: ['n2', 'n3'] }, { timeoutMs: 300 });
-    await expect(stuck).rejects.toMatchObject({ code: 'deadline', outcome: 'unknown' });
+    await expect(stuck).rejects.toMatchObject({ code: 'peer-unreachable', outcome: 'not-applied' });
+    await first.node.propose(word('after'));
   });
 });
 

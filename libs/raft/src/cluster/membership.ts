@@ -58,7 +58,8 @@ export interface MembershipPeers extends Pick<Transport, 'probe'> {
 
 /**
  * Changes the members of the cluster. Each change resolves when its configuration is committed. It waits while another
- * change is in progress.
+ * change is in progress. A change of voters also waits until a majority of the new voters has confirmed that it can store
+ * entries. Otherwise it fails at its timeout with `peer-unreachable`, and is never applied.
  */
 export class Membership {
   constructor(
@@ -75,10 +76,10 @@ export class Membership {
    * completes even if the leader fails.
    *
    * Additions are applied first, then promotions, demotions and removals. The servers to add are probed before. A
-   * server that is added and promoted in one change votes before it has caught up. This is safe, but the cluster may
-   * have to wait for it.
+   * server that is added and promoted in one change may vote before it has caught up. If the new majority needs it,
+   * the change waits until it has.
    * @throws RaftError `configuration-changed` (see `expectedIndex`), `unknown-member`, `last-voter`, `address-in-use`,
-   * `invalid-argument`, and the errors of `add`: nothing was changed; `deadline`: its `outcome` says whether the change
+   * `peer-unreachable`, `invalid-argument`, and the errors of `add`: nothing was changed; `deadline`: its `outcome` says whether the change
    * may still happen
    */
   async change(

@@ -60,6 +60,16 @@ export function nullable<T>(field: Field<T>): Field<T | null> {
   };
 }
 
+/** The last field of a message, which earlier versions neither write nor read. undefined takes no bytes. */
+export function trailing<T>(field: Field<T>): Field<T | undefined> {
+  return {
+    bytes: (value) => (value === undefined ? 0 : field.bytes(value)),
+    write: (buffer, offset, value) =>
+      value === undefined ? offset : field.write(buffer, offset, value),
+    read: (reader) => (reader.isAtEnd ? undefined : field.read(reader)),
+  };
+}
+
 /** u32 length, bytes. */
 export const blob: Field<Uint8Array> = {
   bytes: (value) => 4 + value.length,

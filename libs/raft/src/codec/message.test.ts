@@ -300,7 +300,9 @@ describe('encoding of messages', () => {
   test.prop([anyMessage, fc.uint8Array({ maxLength: 40 })])(
     'a message is read even when a later version has appended fields to it',
     (message, more) => {
-      expect(read(Buffer.concat([encode(message), more]))).toEqual(message);
+      const optional = message.type === 'membership-response' && { unconfirmed: ['n2', 'n3'] };
+      const complete = { ...message, ...optional };
+      expect(read(Buffer.concat([encode(complete), more]))).toEqual(complete);
     },
   );
 

@@ -8,8 +8,11 @@ import {
   entries,
   enumeration,
   flag,
+  list,
   nullable,
   number,
+  shortText,
+  trailing,
 } from './field.js';
 import { union } from './layout.js';
 import { MalformedMessageError } from './malformed.js';
@@ -142,7 +145,14 @@ const anyMessage = union<Message>({
   },
   'membership-response': {
     tag: 13,
-    fields: { term: number, id: number, refusal, index: number, entryTerm: number },
+    fields: {
+      term: number,
+      id: number,
+      refusal,
+      index: number,
+      entryTerm: number,
+      unconfirmed: trailing(list(number, shortText)),
+    },
   },
   'snapshot-request': {
     tag: 14,

@@ -1,4 +1,4 @@
-import type { Entries, HardState, LogIndex, Term } from './entry.js';
+import type { Entries, HardState, LogIndex, NodeId, Term } from './entry.js';
 import type { CoreEvent } from './event.js';
 import type { Outbound, Refusal } from './message.js';
 import type { LogBase, SnapshotTask } from './snapshot.js';
@@ -35,7 +35,13 @@ export type Answer =
   | { readonly type: 'readable'; readonly id: number; readonly index: LogIndex }
   | { readonly type: 'done'; readonly id: number }
   /** The request was not executed and will not be. */
-  | { readonly type: 'refused'; readonly id: number; readonly refusal: Refusal };
+  | {
+      readonly type: 'refused';
+      readonly id: number;
+      readonly refusal: Refusal;
+      /** See `MembershipResponse`. */
+      readonly unconfirmed?: readonly NodeId[];
+    };
 
 /** What the runner must do after one step. Each message has the id of the write that must be durable before it is sent. */
 export interface Effects {

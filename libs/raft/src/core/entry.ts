@@ -21,7 +21,7 @@ export interface NewCommand {
 
 /**
  * Type of an entry: a caller's command, a cluster configuration (thesis §4.1), or `noop`, which every leader appends first
- * (thesis §6.4).
+ * (thesis §6.4), and before a change of voters.
  */
 export type EntryType = CommandType | 'configuration' | 'noop';
 

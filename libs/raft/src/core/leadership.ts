@@ -16,7 +16,14 @@ export interface Transfer {
   sent: boolean;
 }
 
-/** Compared by identity: `leaving` is this object exactly while it is empty. */
+/** The no-op that a quorum must store before a change of voters. See `quorum-check.ts`. */
+export interface QuorumCheck {
+  readonly index: LogIndex;
+  /** Confirmations count until this time. */
+  readonly deadline: number;
+}
+
+/** Compared by identity: `nonMembers` is this object exactly while it is empty. */
 export const noMembers: readonly Member[] = [];
 
 /**
@@ -24,17 +31,19 @@ export const noMembers: readonly Member[] = [];
  * leadership gets a new object, so no state of an earlier one can affect it.
  */
 export class Leadership {
-  /** The replication to each other member of the current and the outgoing configuration, and of `leaving`. */
+  /** The replication to each other member of the current and the outgoing configuration, and of `nonMembers`. */
   readonly progress = new Map<NodeId, Progress>();
   readonly reads = new Reads();
+  /** By the voters after the requested change. */
+  readonly checks = new Map<string, QuorumCheck>();
   transfer: Transfer | null = null;
   /**
    * Whether TimeoutNow was sent in this term. Its target may win at any later time of the term, whatever its voters
    * have promised, so the leader must not rely on a lease any more.
    */
   sentTimeoutNow = false;
-  /** Removed members to which the leader still replicates, so that they learn about their removal. */
-  leaving: readonly Member[] = noMembers;
+  /** The leader also replicates to removed members until they learn of their removal, and to new voters that it checks. */
+  nonMembers: readonly Member[] = noMembers;
 
   constructor(
     /**

@@ -9,7 +9,9 @@ import {
   voters,
   withFeatures,
 } from './configuration.js';
+import type { NodeId } from './entry.js';
 import type { Refusal } from './message.js';
+import { unconfirmedVoters } from './quorum-check.js';
 import type { RaftState } from './raft-state.js';
 import { restartProgress, trackPeers } from './streams.js';
 
@@ -105,11 +107,16 @@ function differingVoters(before: readonly Member[], after: readonly Member[]): n
   return old.size + young.size - 2 * inBoth;
 }
 
-/** Appends the changed configuration. Returns its index and term, or the reason for a refusal (thesis §4.1, §4.3). */
+/**
+ * Appends the changed configuration (thesis §4.1, §4.3). Returns its index and term, the reason for a refusal, or the
+ * voters whose confirmation is missing.
+ */
 export function changeMembership(
   raft: RaftState,
   request: ChangeRequest,
-): { index: number; term: number } | Refusal {
+): { index: number; term: number } | Refusal | { unconfirmed: readonly NodeId[] } {
+  const { leadership } = raft;
+  if (leadership === null) return 'not-leader';
   const isDouble = (change: MembershipChange) =>
     change.type === 'add' && raft.isOtherSelf(change.member);
   if (request.changes.some(isDouble)) return 'id-in-use';
@@ -124,6 +131,11 @@ export function changeMembership(
   const refusal = unreadyForChange(raft);
   if (refusal !== null) return refusal;
   if (typeof next === 'string') return next;
+  if (differingVoters(raft.configuration.members, next.members) > 0) {
+    const unconfirmed = unconfirmedVoters(raft, leadership, next);
+    if (unconfirmed.length > 0) return { unconfirmed };
+    leadership.checks.clear();
+  }
   appendConfiguration(raft, next);
   return { index: raft.configuration.index, term: raft.term };
 }

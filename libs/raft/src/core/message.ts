@@ -207,6 +207,8 @@ export interface MembershipResponse {
   readonly refusal: Refusal | null;
   readonly index: LogIndex;
   readonly entryTerm: Term;
+  /** With `change-in-progress`: the voters that have not confirmed that they can store entries. Versions up to 0.5 ignore it. */
+  readonly unconfirmed?: readonly NodeId[] | undefined;
 }
 
 /** A message between nodes. The connection identifies the sender. */

@@ -42,8 +42,8 @@ export class Progress {
    */
   catchUpTarget = Infinity;
   /**
-   * Set after the removal of this member was committed. The leader stops replicating to it when the member has
-   * the entry at `index`, which removes it, or at the time `deadline`.
+   * Set for a server outside the committed configuration. The leader stops replicating to it at the time
+   * `deadline`, or when it has the entry at `index`, which removes it.
    */
   removal: { readonly index: LogIndex; readonly deadline: number } | null = null;
   /** The highest read position that the follower has confirmed. */
@@ -85,6 +85,11 @@ export class Progress {
 
   get inflightCount(): number {
     return this.state === 'replicate' ? this.inflight.length : Number(this.probing);
+  }
+
+  /** Whether the follower durably has the entry at `index`, and has responded after the time `since`. */
+  hasStored(index: LogIndex, since: number): boolean {
+    return this.match >= index && this.lastContact > since;
   }
 
   /** Whether the limits allow another request with entries. */

@@ -179,9 +179,9 @@ export class RaftCore {
     return this.state.configuration;
   }
 
-  /** Removed members to which this leader still replicates. Returns the same array until it changes. */
-  get leaving(): readonly Member[] {
-    return this.state.leadership?.leaving ?? noMembers;
+  /** Servers outside the configuration to which this leader replicates. Returns the same array until it changes. */
+  get nonMembers(): readonly Member[] {
+    return this.state.leadership?.nonMembers ?? noMembers;
   }
 
   get committedConfiguration(): PlacedConfiguration {

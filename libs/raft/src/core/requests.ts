@@ -157,7 +157,8 @@ export function handleForwarded(
   response: ProposeResponse | MembershipResponse | ReadResponse,
 ): void {
   const { id, refusal, index } = response;
-  if (refusal !== null) raft.refuse(id, refusal);
+  const unconfirmed = response.type === 'membership-response' ? response.unconfirmed : undefined;
+  if (refusal !== null) answerPlaced(raft, id, unconfirmed?.length ? { unconfirmed } : refusal);
   else if (response.type === 'read-response') raft.answer({ type: 'readable', id, index });
   else raft.answer({ type: 'appended', id, index, term: response.entryTerm });
 }
@@ -167,16 +168,27 @@ interface Placed {
   readonly term: number;
 }
 
-function answerPlaced(raft: RaftState, id: number, placed: Placed | Refusal): void {
+type Placement = ReturnType<typeof changeMembership>;
+
+/** Every version can decode this code, and retries after it. */
+const awaitsQuorum = 'change-in-progress';
+
+function answerPlaced(raft: RaftState, id: number, placed: Placement): void {
   if (typeof placed === 'string') raft.refuse(id, placed);
-  else raft.answer({ type: 'appended', id, ...placed });
+  else if ('unconfirmed' in placed) {
+    raft.answer({ type: 'refused', id, refusal: awaitsQuorum, ...placed });
+  } else raft.answer({ type: 'appended', id, ...placed });
 }
 
-function placement(raft: RaftState, id: number, placed: Placed | Refusal) {
+function placement(
+  raft: RaftState,
+  id: number,
+  placed: Placement,
+): Omit<MembershipResponse, 'type'> {
   const { term } = raft;
-  return typeof placed === 'string'
-    ? { term, id, refusal: placed, index: 0, entryTerm: 0 }
-    : { term, id, refusal: null, index: placed.index, entryTerm: placed.term };
+  if (typeof placed === 'string') return { term, id, refusal: placed, index: 0, entryTerm: 0 };
+  if ('unconfirmed' in placed) return { ...placement(raft, id, awaitsQuorum), ...placed };
+  return { term, id, refusal: null, index: placed.index, entryTerm: placed.term };
 }
 
 /** Forwards a request to the leader if the caller allows it. Forwarded requests are not forwarded again. */

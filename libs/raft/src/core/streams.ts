@@ -18,9 +18,23 @@ export function trackPeers(raft: RaftState): void {
   }
   const isRemoved = ({ id }: Member) => id !== raft.id && !peers.includes(id);
   const before = raft.configurationCommitted ? [] : everyMember(log.previousConfiguration);
-  const leaving = [...leadership.leaving, ...before].filter(isRemoved);
-  leadership.leaving = leaving.length > 0 ? leaving : noMembers;
-  for (const { id } of leaving) if (!leadership.progress.has(id)) restartProgress(raft, id);
+  const nonMembers = [...leadership.nonMembers, ...before].filter(isRemoved);
+  leadership.nonMembers = nonMembers.length > 0 ? nonMembers : noMembers;
+  for (const { id } of nonMembers) if (!leadership.progress.has(id)) restartProgress(raft, id);
+}
+
+/** Replicates to a server outside the configuration, until it becomes a member or the deadline passes. */
+export function replicateToNonMember(raft: RaftState, server: Member, deadline: number): void {
+  const { leadership } = raft;
+  if (leadership === null) return;
+  const known = leadership.nonMembers.find(({ id }) => id === server.id);
+  const isSame = known?.incarnation === server.incarnation && known.address === server.address;
+  if (!isSame) {
+    leadership.nonMembers = [...leadership.nonMembers.filter((other) => other !== known), server];
+    restartProgress(raft, server.id);
+  }
+  const progress = leadership.progress.get(server.id);
+  if (progress !== undefined) progress.removal = { index: Infinity, deadline };
 }
 
 /** Starts a new session with a peer: the leader assumes nothing about its log and ignores answers to earlier requests. */
@@ -42,9 +56,9 @@ function restartStream(raft: RaftState, peer: NodeId): Progress {
  */
 export function stopReplicatingToRemoved(raft: RaftState): void {
   const { leadership, configuration, now, timing } = raft;
-  if (leadership === null || leadership.leaving === noMembers) return;
+  if (leadership === null || leadership.nonMembers === noMembers) return;
   const { progress: streams } = leadership;
-  for (const { id } of leadership.leaving) {
+  for (const { id } of leadership.nonMembers) {
     const { removal = null, match = 0 } = streams.get(id) ?? {};
     if (removal !== null && (match >= removal.index || now >= removal.deadline)) {
       streams.delete(id);
@@ -54,7 +68,7 @@ export function stopReplicatingToRemoved(raft: RaftState): void {
       restartStream(raft, id).removal = { index, deadline: now + timing.electionMs[1] };
     }
   }
-  const remaining = leadership.leaving.filter(({ id }) => streams.has(id));
-  if (remaining.length === leadership.leaving.length) return;
-  leadership.leaving = remaining.length > 0 ? remaining : noMembers;
+  const remaining = leadership.nonMembers.filter(({ id }) => streams.has(id));
+  if (remaining.length === leadership.nonMembers.length) return;
+  leadership.nonMembers = remaining.length > 0 ? remaining : noMembers;
 }

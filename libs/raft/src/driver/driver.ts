@@ -87,7 +87,7 @@ export class Driver<Result = unknown> implements NodeContext {
   private currentTuning: Tuning;
   /** The values of the core at the last `follow`. */
   private configuration: PlacedConfiguration | null = null;
-  private leaving: readonly Member[] = [];
+  private nonMembers: readonly Member[] = [];
   private leader: NodeId | null = null;
   /** The peers that the node was last given. */
   private linked: readonly Member[] = [];
@@ -242,12 +242,12 @@ export class Driver<Result = unknown> implements NodeContext {
   }
 
   private followPeers(): void {
-    const { configuration, leaving } = this.core;
-    const isSame = configuration === this.configuration && leaving === this.leaving;
+    const { configuration, nonMembers } = this.core;
+    const isSame = configuration === this.configuration && nonMembers === this.nonMembers;
     if (isSame && this.removedPeers.every(this.needsLink)) return;
     this.configuration = configuration;
-    this.leaving = leaving;
-    const members = [...everyMember(configuration), ...leaving];
+    this.nonMembers = nonMembers;
+    const members = [...everyMember(configuration), ...nonMembers];
     const removed = this.linked.filter(({ id }) => !members.some((member) => member.id === id));
     this.removedPeers = removed.filter(this.needsLink);
     this.linked = [...members, ...this.removedPeers];

@@ -137,7 +137,14 @@ const fieldsOf: {
   'read-request': { term: small, id: small },
   'read-response': { term: small, id: small, refusal, index: small },
   'membership-request': { term: small, id: small, change },
-  'membership-response': { term: small, id: small, refusal, index: small, entryTerm: small },
+  'membership-response': {
+    term: small,
+    id: small,
+    refusal,
+    index: small,
+    entryTerm: small,
+    unconfirmed: fc.constant(undefined),
+  },
 };
 
 export const anyMessage: fc.Arbitrary<Message> = fc.oneof(

@@ -98,8 +98,20 @@ export class Network extends Machines {
     return this.server(id).staleness(this.now);
   }
 
+  /** Like `attemptChange`. While this leader checks the new quorum, delivers all messages and retries. */
+  change(...request: Parameters<Network['attemptChange']>): number {
+    // Members confirm in the first round, and new servers in the second.
+    for (let round = 1; round <= 3; round++) {
+      const attempt = this.attemptChange(...request);
+      const answer = this.answer(request[0], attempt);
+      if (answer?.type !== 'refused' || answer.unconfirmed === undefined) return attempt;
+      this.settle();
+    }
+    throw new Error('no quorum has confirmed the change');
+  }
+
   /** Requests one membership change, or several as one atomic change. */
-  change(
+  attemptChange(
     id: NodeId,
     wanted: MembershipChange | readonly MembershipChange[],
     expectedIndex: LogIndex | null = null,

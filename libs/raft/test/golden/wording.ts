@@ -153,7 +153,9 @@ export function describeAnswer(answer: Answer): string {
     case 'done':
       return 'done';
     case 'refused':
-      return `refused: ${answer.refusal}`;
+      return answer.unconfirmed
+        ? `retry after a quorum has stored the no-op`
+        : `refused: ${answer.refusal}`;
   }
 }
 

@@ -3,7 +3,7 @@ import type { Message } from '../../src/core/message.js';
 import type { SnapshotInfo } from '../../src/core/snapshot.js';
 import { noTrailingEntries, withLaggingFollower } from '../cluster/lagging-follower.js';
 import { appendRequest, command, heartbeat, snapshotRequest } from '../cluster/messages.js';
-import { Network, roles } from '../cluster/network.js';
+import { joining, Network, roles } from '../cluster/network.js';
 
 describe('§7 InstallSnapshot, receiver implementation in figure 13', () => {
   /** S1 follows S2 in term 4. The entries of its log have these terms. */
@@ -137,13 +137,11 @@ describe('§7 InstallSnapshot, receiver implementation in figure 13', () => {
   test('8. installing a snapshot also discards a later configuration of the old log', () => {
     const net = new Network({ limits: noTrailingEntries });
     net.elect('S1');
-    net.isolate('S1');
-    net.change('S1', { type: 'remove', id: 'S3' });
-    expect(roles(net, 'S1')).not.toHaveProperty('S3');
+    net.change('S1', joining('S4'));
+    expect(roles(net, 'S1')).toHaveProperty('S4');
     net.take();
-    net.heal();
     net.receive('S1', 'S2', snapshotRequest({ ...whole, term: 9 }));
-    expect(roles(net, 'S1')).toHaveProperty('S3');
+    expect(roles(net, 'S1')).not.toHaveProperty('S4');
     expect(net.status('S1').configuration.index).toBe(1);
   });
 

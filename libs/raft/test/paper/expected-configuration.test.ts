@@ -17,7 +17,7 @@ describe('a membership change with an expected configuration', () => {
   test('a change that expects the current configuration is made', () => {
     const net = withLearner();
     const request = net.change('S1', promoteS4, 1);
-    expect(net.answer('S1', request)).toMatchObject({ type: 'appended', index: 3 });
+    expect(net.answer('S1', request)).toMatchObject({ type: 'appended', index: 4 });
   });
 
   test('a change that expects an older configuration is refused and changes nothing', () => {
@@ -26,7 +26,7 @@ describe('a membership change with an expected configuration', () => {
     net.settle();
     const request = net.change('S1', removeS2, 1);
     expect(net.answer('S1', request)).toMatchObject({ refusal: 'configuration-changed' });
-    expect(net.log('S1')).toEqual([1, 2, 2]);
+    expect(net.log('S1')).toEqual([1, 2, 2, 2]);
   });
 
   test('a change is refused as in progress while a newer configuration is not committed', () => {

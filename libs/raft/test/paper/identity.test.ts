@@ -81,10 +81,11 @@ describe('a server that has lost its data', () => {
   });
 
   test('a new voter without a log helps to elect a leader after a network failure', () => {
-    const net = new Network({ members: ['S1'] });
-    net.expire('S1');
+    const net = new Network({ members: ['S1', 'S3'] });
+    net.elect('S1');
     net.addBlank('S2');
     net.change('S1', [joining('S2'), { type: 'promote', id: 'S2' }]);
+    net.crash('S3');
     net.isolate('S1');
     net.elapse(1500);
     expect(net.status('S1').role).not.toBe('leader');
@@ -92,10 +93,10 @@ describe('a server that has lost its data', () => {
     net.heal();
     net.elapse(5000);
     expect(net.status('S1').role).toBe('leader');
-    expect(roles(net, 'S2')).toEqual({ S1: 'voter', S2: 'voter' });
+    expect(roles(net, 'S2')).toEqual({ S1: 'voter', S2: 'voter', S3: 'voter' });
   });
 
-  test('replacing all voters by new ones without a log completes after a network failure', () => {
+  test('replacing all voters by new servers completes after a network failure', () => {
     const net = withLeader();
     const [added, removed] = [
       ['S4', 'S5', 'S6'],

@@ -45,8 +45,8 @@ test('a rolled-back follower confirms no read', () => {
 test('an emptied member gets no entry until the change that takes it back is committed', () => {
   const net = withLeader();
   net.wipe('S3');
-  net.isolate('S2');
   net.change('S1', joining('S3', { incarnation: 'S3#2' }));
+  net.isolate('S2');
   net.elapse(300);
   expect(net.status('S3').lastIndex).toBe(0);
   net.heal();

@@ -29,8 +29,8 @@ describe('thesis §4.2.3 the leader informs a removed server', () => {
     net.change('S1', remove('S3'));
     net.settle();
     net.elapse(100);
-    expect(net.status('S3')).toMatchObject({ removed: true, commitIndex: 3 });
-    expect(net.events('S3', 'removed')).toEqual([{ type: 'removed', index: 3 }]);
+    expect(net.status('S3')).toMatchObject({ removed: true, commitIndex: 4 });
+    expect(net.events('S3', 'removed')).toEqual([{ type: 'removed', index: 4 }]);
   });
 
   test('the leader replicates to a removed server until the server knows about its removal', () => {
@@ -77,7 +77,7 @@ describe('thesis §4.2.3 the leader informs a removed server', () => {
     net.isolate('S2', 'S3');
     net.propose('S1', 'x');
     net.settle();
-    expect(net.status('S1').commitIndex).toBe(3);
+    expect(net.status('S1').commitIndex).toBe(4);
   });
 
   test('the higher term of a removed server does not depose the leader', () => {
@@ -117,11 +117,11 @@ describe('thesis §4.2.3 voters inform a removed server that requests votes', ()
     net.expire('S3');
     net.deliver({ to: 'S2' });
     expect(net.sent({ from: 'S2', to: 'S3' })).toMatchObject([
-      { refusal: 'not-a-member', configurationIndex: 3 },
+      { refusal: 'not-a-member', configurationIndex: 4 },
     ]);
     net.settle();
     expect(net.status('S3')).toMatchObject({ removed: true, role: 'follower', electionInMs: null });
-    expect(net.events('S3', 'removed')).toEqual([{ type: 'removed', index: 3 }]);
+    expect(net.events('S3', 'removed')).toEqual([{ type: 'removed', index: 4 }]);
     const before = net.events('S3', 'election-started').length;
     net.elapse(20_000);
     expect(net.events('S3', 'election-started')).toHaveLength(before);
@@ -194,7 +194,6 @@ describe('thesis §4.2.3 voters inform a removed server that requests votes', ()
 describe('thesis §4.2.3 a server that may be a member is not treated as removed', () => {
   test('voters do not report a removal that is not committed', () => {
     const net = withLeader();
-    net.isolate('S2');
     net.change('S1', remove('S3'));
     net.take();
     net.receive('S1', 'S3', voteRequest({ term: 3, lastIndex: 2, lastTerm: 2 }));
@@ -253,13 +252,13 @@ describe('thesis §4.2.3 a server that may be a member is not treated as removed
 describe('a removal leaves nothing waiting', () => {
   test('the leader appends nothing for a server after the entry that removes it', () => {
     const net = withLeader();
-    const requests = [net.propose('S3', 'x'), net.change('S3', remove('S2'))];
     net.change('S1', remove('S3'));
+    const requests = [net.propose('S3', 'x'), net.change('S3', remove('S2'))];
     net.settle();
     for (const request of requests) {
       expect(net.answer('S3', request)).toMatchObject({ refusal: 'change-in-progress' });
     }
-    expect(net.status('S1').lastIndex).toBe(3);
+    expect(net.status('S1').lastIndex).toBe(4);
   });
 
   test.each(['remove', 'demote'] as const)(

@@ -59,17 +59,17 @@ describe('thesis §4.3 joint consensus', () => {
     net.change('S1', replaceTwo);
     for (const id of holding) net.deliver({ to: id });
     for (const id of holding) net.deliver({ from: id });
-    expect(net.status('S1').commitIndex >= 3).toBe(isCommitted);
+    expect(net.status('S1').commitIndex >= 4).toBe(isCommitted);
   });
 
   test('after the joint configuration is committed, the leader appends the new configuration', () => {
     const net = withLearners();
     const request = net.change('S1', replaceTwo);
-    expect(net.answer('S1', request)).toMatchObject({ type: 'appended', index: 3 });
+    expect(net.answer('S1', request)).toMatchObject({ type: 'appended', index: 4 });
     for (const id of ['S3', 'S4']) net.deliver({ to: id });
     for (const id of ['S3', 'S4']) net.deliver({ from: id });
-    expect(net.log('S1')).toEqual([1, 2, 2, 2]);
-    expect(net.status('S1').configuration).toMatchObject({ index: 4, outgoing: null });
+    expect(net.log('S1')).toEqual([1, 2, 2, 2, 2]);
+    expect(net.status('S1').configuration).toMatchObject({ index: 5, outgoing: null });
   });
 
   test('a majority of the new configuration alone commits the final configuration', () => {
@@ -176,7 +176,7 @@ describe('thesis §4.3 joint consensus', () => {
     net.deliver({ to: 'S2' });
     net.deliver({ to: 'S4' });
     net.deliver();
-    expect(net.status('S1').configuration).toMatchObject({ index: 4, outgoing: null });
+    expect(net.status('S1').configuration).toMatchObject({ index: 5, outgoing: null });
     const late = net.change('S1', remove('S2'));
     expect(net.answer('S1', late)).toMatchObject({ refusal: 'change-in-progress' });
     net.settle();
@@ -188,7 +188,7 @@ describe('thesis §4.3 joint consensus', () => {
     net.change('S1', [{ type: 'demote', id: 'S3' }, promote('S4')]);
     for (const id of ['S3', 'S4']) net.deliver({ to: id });
     for (const id of ['S3', 'S4']) net.deliver({ from: id });
-    expect(net.status('S1').commitIndex).toBe(3);
+    expect(net.status('S1').commitIndex).toBe(4);
   });
 
   test('a server that lost its data does not count in an old configuration with its old incarnation', () => {
@@ -199,7 +199,7 @@ describe('thesis §4.3 joint consensus', () => {
     net.isolate('S2');
     net.elapse(400);
     // S1 and S4 are two of the three new voters, but S1 is only one of the three old ones.
-    expect(net.status('S1').commitIndex).toBe(2);
+    expect(net.status('S1').commitIndex).toBe(3);
     net.heal();
     net.elapse(1000);
     expect(net.status(leaderOf(net)!)).toMatchObject({ configurationCommitted: true });
@@ -226,7 +226,7 @@ describe('thesis §4.3 a leader that is not part of the new configuration', () =
     net.change('S1', replaceTwo);
     for (const id of ['S2', 'S4']) net.deliver({ to: id });
     for (const id of ['S2', 'S4']) net.deliver({ from: id });
-    expect(net.status('S1').commitIndex).toBe(2);
+    expect(net.status('S1').commitIndex).toBe(3);
   });
 
   test('the leader refuses a transfer to a server that is no voter of the new configuration', () => {

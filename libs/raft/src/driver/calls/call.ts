@@ -1,4 +1,4 @@
-import type { LogIndex, NewCommand, Term } from '../../core/entry.js';
+import type { LogIndex, NewCommand, NodeId, Term } from '../../core/entry.js';
 import type { Input } from '../../core/input.js';
 import type { Refusal } from '../../core/message.js';
 import type { Outcome, RaftError } from '../../errors.js';
@@ -112,6 +112,8 @@ export class Read extends BaseCall {
 /** A call that is sent to the core by itself: bootstrap, membership change, leadership transfer, campaign. */
 export class Single extends BaseCall {
   readonly kind = 'single';
+  /** The voters that the leader waited for, if that was its latest response to this membership change. */
+  unconfirmed: readonly NodeId[] | undefined;
 
   constructor(
     readonly order: Order,

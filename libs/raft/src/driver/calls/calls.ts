@@ -119,6 +119,7 @@ export class Calls<Result> implements CallOwner<Result> {
           ...orders.answered(id),
           ...reads.answered(id),
         ]) {
+          if (call.kind === 'single') call.unconfirmed = answer.unconfirmed;
           this.refuse(call, answer.refusal);
         }
         return;
@@ -127,6 +128,8 @@ export class Calls<Result> implements CallOwner<Result> {
 
   applied(entry: Entry, applied: Applied<Result>): void {
     this.placed.applied(entry, applied, this.hasUnansweredWrites);
+    // The leader's quorum check for a waiting membership change may be complete now.
+    if (entry.type === 'noop') this.orders.retry();
   }
 
   /** The state was replaced by a snapshot that covers all entries up to `index`. */
@@ -245,6 +248,7 @@ export class Calls<Result> implements CallOwner<Result> {
     for (const [position, write] of writes.entries()) {
       if (!write.open) continue;
       if (write.kind === 'proposal') write.placed?.(index + position, term);
+      else write.unconfirmed = undefined;
       this.placed.place(write, index + position, term);
     }
   }
@@ -305,6 +309,9 @@ export class Calls<Result> implements CallOwner<Result> {
   /** The error for a call that has reached its deadline. */
   private lateness(call: Call<Result>): RaftError {
     const { failures } = this.driver;
+    if (call.kind === 'single' && call.unconfirmed) {
+      return failures.noQuorum(call, call.unconfirmed);
+    }
     if (call.refusal !== null) return failures.refused(call.refusal, call.outcome);
     if (call.kind !== 'read') return failures.deadline(call);
     const { consistency, maxStaleMs, minIndex } = call.needs;

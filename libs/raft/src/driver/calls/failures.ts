@@ -61,6 +61,20 @@ export class Failures {
     return this.error(code, outcome, retryable, message);
   }
 
+  /** A change of voters has timed out. Its outcome is `unknown` if the leader has not responded to the last retry. */
+  noQuorum({ outcome }: FailedCall, unconfirmed: readonly NodeId[]): RaftError {
+    const message =
+      `the membership change would leave the cluster without a quorum: ${unconfirmed.join(', ')} did not store a new log entry in time ` +
+      `(down, unreachable, out of disk space or still catching up). ${outcomeOfAttempts(outcome)} ` +
+      'Repair or wait for each named node, or remove it if it is permanently lost, and then try again.';
+    return this.error(
+      outcome === 'unknown' ? 'deadline' : 'peer-unreachable',
+      outcome,
+      true,
+      message,
+    );
+  }
+
   transferUnfinished(refusal: Refusal): RaftError {
     const [code, retryable] = refusalCodes[refusal];
     const message = `${this.explain(refusal)} The target may still become the leader, so check first which node leads.`;

@@ -76,3 +76,17 @@ test('a node added on Nodes receives all keys, and can be demoted and promoted',
   await dashboard.actAndConfirm('n4', 'Promote');
   await expect(row).toHaveAttribute('data-membership', 'voter');
 });
+
+test('a removal that would lose the quorum is explained instead of offered', async ({
+  cluster,
+  dashboard,
+}) => {
+  const { page } = dashboard;
+  await dashboard.expectHealthy();
+  const [leader, failed] = [await dashboard.leader(), await dashboard.follower()];
+  await cluster.act(failed, 'kill');
+  await dashboard.openNode(leader);
+  await page.getByRole('button', { name: `More actions on ${leader}` }).click();
+  await expect(page.getByRole('button', { name: `Remove ${leader}` })).toBeDisabled();
+  await expect(page.getByText(`a quorum needs 2. First repair or remove ${failed}.`)).toBeVisible();
+});

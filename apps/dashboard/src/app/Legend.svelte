@@ -18,7 +18,7 @@
     ],
     Logs: [
       ['⚙', 'a change of the members'],
-      ['∅', 'no-op: the first entry of a term'],
+      ['∅', 'no-op: begins a term, or checks new voters'],
       ['◷', 'the leader’s clock, and renewed leases'],
       ['● ○', 'the leader’s match index and next index', 'leader'],
     ],

@@ -6,6 +6,7 @@ import type { Cluster } from '../../state/cluster.svelte.js';
 import type { Membership } from './membership.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
 import { remainingText } from '../../actions/impact-texts.js';
+import { count } from '../../text/phrases.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
@@ -86,6 +87,7 @@ function changing(type: keyof typeof changeNames, id: string, deps: Dependencies
   const isOnlyVoter = present.configuration.members.every(
     (one) => one.id === id || one.role !== 'voter',
   );
+  const whatIf = ifVotes(present, id, type === 'promote');
   return action({
     id: `${type}:${id}`,
     group: 'member',
@@ -93,11 +95,24 @@ function changing(type: keyof typeof changeNames, id: string, deps: Dependencies
     label,
     name: `${label} ${id}`,
     loses: type === 'remove',
-    confirm: memberConfirm(ifVotes(present, id, type === 'promote'), `Confirm ${type} ${id}`, id),
+    confirm: memberConfirm(whatIf, `Confirm ${type} ${id}`, id),
     busy: deps.membership.isPending(type, id) ? `${doing} ${id}…` : null,
-    unavailable: isOnlyVoter ? 'A cluster needs one voter.' : whyNoChange(present),
+    unavailable: isOnlyVoter
+      ? 'A cluster needs one voter.'
+      : (whyNoChange(present) ?? whyNoQuorum(id, whatIf)),
     run: () => void deps.membership.change({ type, id }, configurationIndex(present)),
   });
+}
+
+/** Why the leader would reject a change of voters; null if the new voters have a quorum. */
+function whyNoQuorum(
+  member: string,
+  { after: { voters, working, quorum, tolerance } }: WhatIf,
+): string | null {
+  if (tolerance >= 0) return null;
+  const failed = voters.filter((id) => !working.includes(id)).join(', ');
+  const change = voters.includes(member) ? 'promoting' : 'demoting or removing';
+  return `The leader would reject ${change} ${member}: ${working.length} of ${count(voters.length, 'voter')} would be up, and a quorum needs ${quorum}. First repair or remove ${failed}.`;
 }
 
 /** Offered for each working voter while another one leads. */

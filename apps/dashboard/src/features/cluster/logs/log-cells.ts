@@ -51,7 +51,11 @@ export function describeCell(log: NodeLog, index: number, cell: LogCell): string
 export const marks = {
   configuration: { sign: '⚙', label: '⚙ config', text: 'a membership configuration' },
   joint: { sign: '⚙⚙', label: '⚙ joint', text: 'a joint configuration of old and new members' },
-  'no-op': { sign: '∅', label: 'no-op', text: 'the empty entry that begins a leader’s term' },
+  'no-op': {
+    sign: '∅',
+    label: 'no-op',
+    text: 'the empty entry that begins a leader’s term or precedes a change of voters',
+  },
   session: { sign: '◷', label: '◷ clock', text: 'the leader’s clock, sessions and renewed leases' },
 };
 

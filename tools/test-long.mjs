@@ -23,6 +23,7 @@ const deep = (project, filter = '', depth = 10) =>
 const parts = {
   seeds: [8, `${sim} --seeds 1500 --nodes 1..7`],
   'more-seeds': [8, `${sim} --seeds 1500 --from 1501 --nodes 1..7`],
+  careless: [8, `${sim} --careless --seeds 2000`],
   'store-seeds': [13, `${sim} --store --seeds 1500 --nodes 1..5`],
   'more-store-seeds': [13, `${sim} --store --seeds 1500 --from 1501 --nodes 1..5`],
   planted: [

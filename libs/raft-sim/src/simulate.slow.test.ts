@@ -4,7 +4,7 @@ import { type Effects, type Input, RaftCore } from '@quorate/raft/internals';
 import { addCounts, noCounts } from './journal.js';
 import { faultKinds, formatReport, simulate } from './index.js';
 import { rules } from './oracles/rules.js';
-import { plannedWeather } from './planned/planned-weather.js';
+import { carelessWeather, plannedWeather } from './planned/planned-weather.js';
 import { Timeline } from './time/timeline.js';
 import type { Process } from './world/world.js';
 
@@ -43,6 +43,15 @@ test('without faults, members and leaders change, and nothing waits for a timeou
   expect(report.counts.configurationsCommitted).toBeGreaterThan(10);
   expect(report.counts.electionsWon).toBeGreaterThan(3);
 });
+
+test.each([3, 4, 5])(
+  'a careless operator cannot stop %i nodes of which a minority has failed',
+  async (nodes) => {
+    const report = await simulate({ seed: nodes, nodes, weather: carelessWeather });
+    expect(report.verdict, formatReport(report)).toBe('passed');
+    expect(report.counts.configurationsCommitted).toBeGreaterThan(10);
+  },
+);
 
 test('different seeds lead to different runs', async () => {
   const [one, other] = [

@@ -8,6 +8,7 @@ import { Caller } from './load/caller.js';
 import { keyLoad } from './load/key-clients.js';
 import { Oracles } from './oracles/oracles.js';
 import { rules } from './oracles/rules.js';
+import { CarelessOperator } from './planned/careless-operator.js';
 import { Operator } from './planned/operator.js';
 import { type Product, product } from './product.js';
 import { ActionClients } from './programs/action-clients.js';
@@ -91,7 +92,8 @@ export async function simulate<Machine extends StateMachine<unknown>>(
     : keyLoad(cluster, caller, random, weather, workload?.workload);
   const releases = programs && new Releases(cluster, programs.releases.length - 1, random.fork());
   const context = { cluster, administrator, caller, random: random.fork() };
-  const faults = weather.isPlanned ? new Operator(context) : new Faults(context, weather.faults);
+  const operator = weather.isCareless ? new CarelessOperator(context) : new Operator(context);
+  const faults = weather.isPlanned ? operator : new Faults(context, weather.faults);
   oracles.features.watch(cluster.nodes);
   const isBroken = () => journal.violation !== null;
   spectator?.clusterCreated(cluster);

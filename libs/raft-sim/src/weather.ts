@@ -25,6 +25,8 @@ export interface Weather extends NodeSettings {
   readonly faults: FaultsOptions;
   /** Whether the run has planned changes instead of faults. */
   readonly isPlanned?: boolean;
+  /** Whether the operator makes those changes at random, while a minority has failed. */
+  readonly isCareless?: boolean;
   /** Virtual milliseconds before the first fault: 0, or enough for the cluster to form. */
   readonly faultsFromMs: number;
 }

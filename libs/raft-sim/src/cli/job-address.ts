@@ -30,6 +30,7 @@ export function queryOf({ job, until }: PausedJob, version: string): string {
     if (steps !== undefined) query.set('steps', String(steps));
     if (job.store === true) query.set('store', '1');
     if (job.planned === true) query.set('planned', '1');
+    if (job.careless === true) query.set('careless', '1');
   }
   query.set('pauseMs', String(until));
   query.set('version', version);
@@ -54,6 +55,7 @@ export function jobIn(query: URLSearchParams): (PausedJob & { readonly version: 
           run: steps === undefined ? sized : { ...sized, steps },
           ...(query.has('store') && { store: true }),
           ...(query.has('planned') && { planned: true }),
+          ...(query.has('careless') && { careless: true }),
         }
       : { type: 'planted', seed, name };
   return { job, until: number('pauseMs') ?? 0, version: query.get('version') ?? 'unknown' };

@@ -1,4 +1,4 @@
-import { plannedWeather } from '../planned/planned-weather.js';
+import { carelessWeather, plannedWeather } from '../planned/planned-weather.js';
 import { allPlanted } from '../planted/all.js';
 import type { SimulationReport } from '../report.js';
 import { simulate, type SimulationOptions } from '../simulate.js';
@@ -13,13 +13,15 @@ export type Job =
       readonly run: Omit<SimulationOptions, 'workload'>;
       readonly store?: boolean;
       readonly planned?: boolean;
+      readonly careless?: boolean;
     }
   | { readonly type: 'planted'; readonly seed: number; readonly name: string };
 
 /** @param spectator see `SimulationOptions` */
 export async function runJob(job: Job, spectator?: Spectator): Promise<SimulationReport> {
   if (job.type === 'seed') {
-    const kind = job.planned ? { weather: plannedWeather } : job.store && storeRun();
+    const weather = job.careless ? carelessWeather : job.planned && plannedWeather;
+    const kind = weather ? { weather } : job.store && storeRun();
     return simulate({ ...kind, ...job.run, spectator });
   }
   const planted = allPlanted.find(({ name }) => name === job.name);

@@ -14,6 +14,8 @@ the rules of Raft after each step. The same seed always leads to the same run.
                  expiry, locks and limits
   --no-faults    all runs have planned changes instead of faults, and nothing may wait for a timeout
                  (default: every eighth seed, and none with --store)
+  --careless     a minority fails permanently, an operator changes members and leaders at random, and the
+                 cluster must remain available
   --seed N       one seed only
   --trace        with --seed: prints all events of the run, one line each
   --planted      tests the simulator: builds each known bug into the library and searches for a seed that finds it
@@ -45,6 +47,9 @@ export function readOptions(args: readonly string[], cores: number) {
   if (values['no-faults'] === true && values.store === true) {
     throw new UsageError('--no-faults does not work together with --store.');
   }
+  if (values.careless === true && (values['no-faults'] === true || values.store === true)) {
+    throw new UsageError('--careless does not work together with --no-faults or --store.');
+  }
   return {
     seeds: seed === undefined ? (integer('--seeds', values.seeds) ?? 1000) : 1,
     from: seed ?? integer('--from', values.from) ?? 1,
@@ -52,6 +57,7 @@ export function readOptions(args: readonly string[], cores: number) {
     steps: integer('--steps', values.steps),
     store: values.store ?? false,
     noFaults: values['no-faults'] ?? false,
+    careless: values.careless ?? false,
     trace: values.trace ?? false,
     planted: values.planted ?? false,
     record: values.record ?? false,
@@ -77,6 +83,7 @@ function parse(args: readonly string[]) {
         seed: { type: 'string' },
         store: { type: 'boolean' },
         'no-faults': { type: 'boolean' },
+        careless: { type: 'boolean' },
         trace: { type: 'boolean' },
         planted: { type: 'boolean' },
         record: { type: 'boolean' },

@@ -36,9 +36,10 @@ export async function runSeeds(runners: readonly Runner[], options: Options): Pr
 
 export function jobOf(
   seed: number,
-  { nodes, steps, store, noFaults }: Options,
+  { nodes, steps, store, noFaults, careless }: Options,
 ): Extract<Job, { type: 'seed' }> {
   const run = { seed, nodes: nodesOf(seed, nodes), ...(steps !== undefined && { steps }) };
+  if (careless) return { type: 'seed', careless, run };
   const planned = noFaults || (!store && seed % plannedEvery === 0);
   return { type: 'seed', store, planned, run };
 }
@@ -51,9 +52,9 @@ function waysToRepeat(report: SimulationReport, options: Options): string {
 /** The command that repeats a run exactly. */
 function commandFor(
   { seed, nodes }: SimulationReport,
-  { steps, store, noFaults }: Options,
+  { steps, store, noFaults, careless }: Options,
 ): string {
-  const kind = store ? ' --store' : noFaults ? ' --no-faults' : '';
+  const kind = store ? ' --store' : noFaults ? ' --no-faults' : careless ? ' --careless' : '';
   const bound = steps === undefined ? '' : ` --steps ${steps}`;
   return `npm run sim -- --seed ${seed} --nodes ${nodes}${bound}${kind} --trace`;
 }

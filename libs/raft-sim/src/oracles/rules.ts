@@ -61,6 +61,10 @@ export const rules = {
   everyCallEnds: rule('every call ends in bounded time', 'the deadline of a call'),
   noTimeouts: rule('without faults, no call reaches its time limit', guarantees),
   quickHandover: rule('without faults, no hand-over takes an election timeout', 'thesis §3.10'),
+  staysAvailable: rule(
+    'without a further failure, the cluster remains available',
+    'core/quorum-check.ts',
+  ),
   goodMessages: rule('no correct node sends a bad message', 'the event bad-message'),
   wireForm: rule('a message is decoded as it was encoded', 'codec/message.ts'),
   nodesKeepRunning: rule('no node stops by itself', 'the event failed'),

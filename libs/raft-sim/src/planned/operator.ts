@@ -16,9 +16,9 @@ const togetherChance = 0.3;
 
 /** Takes the place of the faults: makes one planned change after another, and always leaves a majority running. */
 export class Operator {
-  private isOver = false;
+  protected isOver = false;
 
-  constructor(private readonly context: FaultContext) {}
+  constructor(protected readonly context: FaultContext) {}
 
   start(): void {
     void this.work();
@@ -31,17 +31,17 @@ export class Operator {
   }
 
   private async work(): Promise<void> {
-    const { administrator, cluster } = this.context;
+    const { administrator } = this.context;
     await this.until(() => administrator.isMembershipRestored && this.isSettled);
     if (this.isOver) return;
     administrator.isPaused = true;
-    cluster.world.oracles.delays.start(cluster.world);
     await this.makeChanges();
     administrator.isPaused = false;
   }
 
-  private async makeChanges(): Promise<void> {
-    const { random } = this.context;
+  protected async makeChanges(): Promise<void> {
+    const { cluster, random } = this.context;
+    cluster.world.oracles.delays.start(cluster.world);
     while (!this.isOver) {
       const kind = random.pick(['members', 'members', 'transfer', 'restart'] as const);
       if (kind === 'members') await this.changeMembers();
@@ -84,7 +84,7 @@ export class Operator {
     );
   }
 
-  private async transfer(): Promise<void> {
+  protected async transfer(): Promise<void> {
     const { cluster, random } = this.context;
     const leader = cluster.leader();
     const to = random.chance(0.5) ? undefined : random.pick(cluster.nodes).id;
@@ -105,7 +105,7 @@ export class Operator {
     node.start();
   }
 
-  private order(
+  protected order(
     process: Process,
     name: string,
     call: (raft: Process['raft']) => Promise<unknown>,
@@ -120,7 +120,7 @@ export class Operator {
     while (!holds()) await this.sleep(checkMs);
   }
 
-  private sleep(ms: number): Promise<void> {
+  protected sleep(ms: number): Promise<void> {
     return new Promise((resolve) => this.context.cluster.world.timeline.after(ms, resolve));
   }
 }

@@ -23,3 +23,12 @@ export const plannedWeather: Partial<Weather> = {
   clients: { count: 4, keys: 4, maxBytes: 64, thinkMs: [0, 200] },
   sessionClients: { count: 1, keys: 4, ttlMs: 10_000, thinkMs: [0, 400] },
 };
+
+/** The conditions of a run with the careless operator. Clients pause often, because an idle node hides a failed disk. */
+export const carelessWeather: Partial<Weather> = {
+  ...plannedWeather,
+  isCareless: true,
+  timing: defaultTiming,
+  callTimeoutMs: [100, 1000],
+  clients: { count: 4, keys: 4, maxBytes: 64, thinkMs: [0, 600] },
+};

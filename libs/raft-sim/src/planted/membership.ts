@@ -1,4 +1,5 @@
 import { encodeConfiguration, isVoter } from '@quorate/raft/internals';
+import { carelessWeather } from '../planned/planned-weather.js';
 import { beforeStep, commitByCounting, type Planted, withCore, withNode } from './planted.js';
 import { changingMembers, movingNodes, upgrades } from './conditions.js';
 
@@ -50,6 +51,28 @@ export const membershipFaults: readonly Planted[] = [
       Object.defineProperty(raft, 'configurationCommitted', { get: () => true }),
     ),
     breaks: ['oneChange'],
+  },
+  {
+    name: 'changes-voters-unchecked',
+    what: 'changes the voters without checking that the new majority responds',
+    product: beforeStep((raft) => {
+      for (const progress of raft.leadership?.progress.values() ?? []) {
+        progress.hasStored = () => true;
+      }
+    }),
+    breaks: ['staysAvailable'],
+    weather: carelessWeather,
+  },
+  {
+    name: 'trusts-heartbeats',
+    what: 'changes the voters if the new majority responds, even if it cannot store entries',
+    product: beforeStep((raft) => {
+      for (const progress of raft.leadership?.progress.values() ?? []) {
+        progress.hasStored = () => raft.now - progress.lastContact < raft.timing.heartbeatMs;
+      }
+    }),
+    breaks: ['staysAvailable'],
+    weather: carelessWeather,
   },
   {
     name: 'asks-only-the-new-half',

@@ -16,7 +16,13 @@ import {
   unlock,
 } from './commands/leases-and-locks.js';
 import { limitExample, listLimits, removeLimit, setLimit } from './commands/limits.js';
-import { addMember, listMembers, promoteMember, removeMember } from './commands/members.js';
+import {
+  addMember,
+  demoteMember,
+  listMembers,
+  promoteMember,
+  removeMember,
+} from './commands/members.js';
 import { changeFailedJobs, changeJob, listJobs, listQueues } from './commands/queues.js';
 import { increment, txn } from './commands/transactions.js';
 import { usage } from './commands/usage.js';
@@ -213,6 +219,10 @@ function addMemberCommands(program: Command, withClient: WithClient): void {
     .command('promote <node>')
     .description('make a learner a voter')
     .action(withClient(promoteMember));
+  members
+    .command('demote <node>')
+    .description('make a voter a learner')
+    .action(withClient(demoteMember));
 }
 
 /** Adds the commands for transactions, leases and locks. */

@@ -117,7 +117,7 @@ it('`status` does not count a voter that is running but partitioned', async () =
   );
 });
 
-it('`members` removes a node, adds it as a learner, and promotes it', async () => {
+it('`members` removes a node, adds it as a learner, and promotes and demotes it', async () => {
   const { id, raftPort } = cluster.nodes.find((each) => each !== leader)!;
   const membersAfter = async (...args: string[]) => {
     await indexOf(leader.url, 'members', ...args);
@@ -127,5 +127,7 @@ it('`members` removes a node, adds it as a learner, and promotes it', async () =
   expect(await membersAfter('add', id, `127.0.0.1:${raftPort}`, '--learner')).toMatch(
     new RegExp(`${id} +learner`),
   );
+  expect(await membersAfter('promote', id)).toMatch(new RegExp(`${id} +voter`));
+  expect(await membersAfter('demote', id)).toMatch(new RegExp(`${id} +learner`));
   expect(await membersAfter('promote', id)).toMatch(new RegExp(`${id} +voter`));
 });

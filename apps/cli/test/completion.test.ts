@@ -21,7 +21,7 @@ it.each([
   ['quorate leases ', 'grant renew revoke show'],
   ['quorate limit ', 'set list remove'],
   ['quorate lock a --w', '--wait'],
-  ['quorate members ', 'add remove promote'],
+  ['quorate members ', 'add remove promote demote'],
   ['quorate members add n4 --l', '--learner'],
 ])('bash completes `%s` with: %s', async (line, expected) => {
   const script = `${await outputOf('completion', 'bash')}

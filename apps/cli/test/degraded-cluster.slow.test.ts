@@ -26,7 +26,7 @@ it('`members add --learner` reports that a voter still votes', async () => {
   expect(await quorate(n1, `members add n2 127.0.0.1:${n2.raftPort} --learner`)).toMatchObject({
     code: 0,
     output: containing('n2 is a voter\nvoters: n1, n2, n3\n'),
-    errors: containing('POST /members/n2/demote'),
+    errors: containing('quorate members demote n2'),
   });
 });
 

@@ -36,7 +36,7 @@ export async function addMember(
   await showMembers(context, answer, members, role ? texts[role] : `added ${id}`);
   if (!learner || role !== 'voter') return;
   context.printError(
-    `quorate: warning: ${id} was already a voter, and --learner does not demote a voter. To demote it, send POST /members/${id}/demote to a member.\n`,
+    `quorate: warning: ${id} was already a voter, and --learner does not demote a voter. To demote it, run: quorate members demote ${id}\n`,
   );
 }
 
@@ -48,6 +48,11 @@ export async function removeMember(context: Context, id: string): Promise<void> 
 export async function promoteMember(context: Context, id: string): Promise<void> {
   const answer = await context.client.changeMembers([{ type: 'promote', id }]);
   await showMembers(context, answer, await membersAfter(context, answer), `${id} is a voter`);
+}
+
+export async function demoteMember(context: Context, id: string): Promise<void> {
+  const answer = await context.client.changeMembers([{ type: 'demote', id }]);
+  await showMembers(context, answer, await membersAfter(context, answer), `${id} is a learner`);
 }
 
 /** undefined if the read fails or reaches a lagging node. Never rejects, because the change has been applied. */

@@ -17,6 +17,7 @@ const [install] = samplesOf(tutorialPage, 'shell');
 const tutorials = [
   { name: 'the tutorial', page: tutorialPage },
   { name: 'the tutorial of 0.4', page: join(await releasedCheckout('7766f20a'), tutorialPage) },
+  { name: 'the tutorial of 0.5', page: join(await releasedCheckout('cc114777'), tutorialPage) },
 ];
 
 /** The package has no dependencies, so npm needs no registry. */

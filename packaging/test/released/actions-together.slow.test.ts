@@ -21,10 +21,10 @@ const actions = {
 };
 const words = ['tea', 'Constructors', 'the constructor is late', 'constructor', '__proto__'];
 
-it('replicas of two releases and of this one agree, and this one replays their logs and snapshots', async () => {
+it('replicas of the releases since 0.3 and of this one agree, and this one replays their logs and snapshots', async () => {
   ignoreWarnings();
   const dir = temporaryFolder(onTestFinished);
-  const folders = [...releases.slice(-2).map(({ folder }) => folder), presentFolder];
+  const folders = [...releases.slice(1).map(({ folder }) => folder), presentFolder];
   const port = await freePorts(folders.length);
   const start = async (folder: string, n: number) => {
     const { Replicated, replicate, fromEnvironment } = packageIn(folder);
@@ -55,7 +55,7 @@ it('replicas of two releases and of this one agree, and this one replays their l
   await write('log');
   const [expected, ...others] = await Promise.all(mixed.map(({ text }) => text()));
   expect(expected).toContain("'log 2 constructor counts': { total: 1, constructor: 1 }");
-  expect(others).toEqual([expected, expected]);
+  expect(others).toEqual(others.map(() => expected));
 
   await Promise.all(mixed.map(({ node }) => node.close()));
   const upgraded = await Promise.all(folders.map((_, n) => start(presentFolder, n)));

@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import { fc, runs } from '@quorate/test-kit/properties';
 import { expect, it } from 'vitest';
-import { intendedActions } from './differences.js';
+import { mayDiffer } from './differences.js';
 import { ignoreWarnings, packageIn, presentFolder, releases } from './packages.js';
 
 type Fields = Record<string, unknown>;
@@ -125,7 +125,7 @@ it.each(releases)(
         try {
           for (const action of actions) {
             const facts = { ...action, version, isNew: action.place.startsWith('new') };
-            if (Object.values(intendedActions).some((applies) => applies(facts))) continue;
+            if (mayDiffer(facts)) continue;
             // An action that fails changes nothing, so the two states stay equal.
             const expected = await earlier.run(action).catch(() => null);
             if (expected === null) continue;

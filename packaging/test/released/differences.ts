@@ -21,7 +21,15 @@ export interface ActionCase {
   readonly word: string;
 }
 
-export const intendedActions: Record<string, (action: ActionCase) => boolean> = {
+/** Actions have not changed since 0.5. */
+export function mayDiffer(action: ActionCase): boolean {
+  return (
+    /^0\.[2-4]$/.test(action.version) &&
+    Object.values(intendedActions).some((applies) => applies(action))
+  );
+}
+
+const intendedActions: Record<string, (action: ActionCase) => boolean> = {
   'a key of a new object finds no inherited value, as it did in 0.2': ({
     version,
     isNew,

@@ -11,6 +11,7 @@ export const releases = [
   { version: '0.2', folder: await releasedCheckout('141a84fc') },
   { version: '0.3', folder: await releasedCheckout('a8feca17') },
   { version: '0.4', folder: await releasedCheckout('7766f20a') },
+  { version: '0.5', folder: await releasedCheckout('cc114777') },
 ];
 /** `npm run prepare` builds its package. */
 export const presentFolder = pathOf('.');

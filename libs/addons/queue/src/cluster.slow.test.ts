@@ -12,6 +12,7 @@ import { count, hasCounts, startWorker } from './test/workers.js';
 
 let node: NodeProcess;
 const [release03, release04] = [await programOf('a8feca17'), await programOf('7766f20a')];
+const release05 = await programOf('cc114777');
 
 async function programOf(commit: string) {
   const built = join(await releasedCheckout(commit), 'built');
@@ -45,6 +46,8 @@ it.each([
   ['a rollback to 0.3', undefined, release03],
   ['an upgrade from 0.4', release04, undefined],
   ['a rollback to 0.4', undefined, release04],
+  ['an upgrade from 0.5', release05, undefined],
+  ['a rollback to 0.5', undefined, release05],
 ])('keeps the jobs in every state through %s', async (name, first, second) => {
   const [from, to] = [open(name, first), open(name, second)];
   const fail = () => Promise.reject(new Error('no route'));
@@ -75,10 +78,9 @@ it.each([
   ]);
 });
 
-it('runs beside workers of 0.3 and 0.4, and loses and doubles no job when one of each ends', async () => {
-  const programs = [release03, release04, undefined, release03, release04, undefined].map((one) =>
-    open('mixed', one),
-  );
+it('runs beside workers of 0.3 to 0.5, and loses and doubles no job when one of each ends', async () => {
+  const releases = [release03, release04, release05, undefined];
+  const programs = [...releases, ...releases].map((one) => open('mixed', one));
   const { db } = open('mixed');
   const start = gate();
   const handle = async ({ data, attempt }: Job) => {
@@ -87,12 +89,14 @@ it('runs beside workers of 0.3 and 0.4, and loses and doubles no job when one of
     return count(`done/${String(data)}`);
   };
   const workers = programs.map(({ jobs }, i) =>
-    startWorker(jobs, i < 3 ? never : handle, { concurrency: 8 }),
+    startWorker(jobs, i < releases.length ? never : handle, { concurrency: 8 }),
   );
-  await Promise.all(Array.from({ length: 600 }, (_, i) => programs[i % 6]!.jobs.add(i)));
+  await Promise.all(
+    Array.from({ length: 600 }, (_, i) => programs[i % programs.length]!.jobs.add(i)),
+  );
   await until('all workers to have jobs', () => workers.every(({ seen }) => seen.length > 0));
   start.open();
-  await Promise.all(programs.slice(0, 3).map((program) => program.db.close()));
+  await Promise.all(programs.slice(0, releases.length).map((program) => program.db.close()));
   await until(
     'only the notification key is left',
     async () => (await db.count('queues/mixed/')) === 1,

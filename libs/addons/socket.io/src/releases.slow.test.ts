@@ -12,7 +12,8 @@ import { Browser, startReplica, untilAllJoined } from './test/servers.js';
 const present = { connect, createAdapter };
 const entries = ['quorate/client', 'quorate/socket.io'];
 const older = await releasedEntries<typeof present>('a8feca17', entries);
-const last = await releasedEntries<typeof present>('7766f20a', entries);
+const release04 = await releasedEntries<typeof present>('7766f20a', entries);
+const release05 = await releasedEntries<typeof present>('cc114777', entries);
 
 let url: string;
 beforeAll(async () => {
@@ -38,8 +39,10 @@ async function start(release: typeof present, topic: string) {
 describe.each([
   ['a deploy from release 0.3', older, present],
   ['a rollback to release 0.3', present, older],
-  ['a deploy from release 0.4', last, present],
-  ['a rollback to release 0.4', present, last],
+  ['a deploy from release 0.4', release04, present],
+  ['a rollback to release 0.4', present, release04],
+  ['a deploy from release 0.5', release05, present],
+  ['a rollback to release 0.5', present, release05],
 ])('during %s', (_, first, second) => {
   async function both(topic: string) {
     const [a, b] = [await start(first, topic), await start(second, topic)];
@@ -84,20 +87,24 @@ describe.each([
   });
 });
 
-it('servers of release 0.4 and of this release exchange events and answers above 1 MiB', async ({
-  task,
-}) => {
-  const replicas = [await start(last, task.id), await start(present, task.id)];
-  await untilAllJoined(replicas);
-  const text = randomBytes(2 ** 20).toString('base64');
-  for (const { io } of replicas) {
-    io.on('echo', (value: string, answer: (value: string) => void) => answer(value));
-  }
-  for (const { io } of replicas) {
-    const [echo] = (await io.serverSideEmitWithAck('echo', text)) as string[];
-    expect(echo === text).toBe(true);
-  }
-});
+it.for([
+  ['0.4', release04],
+  ['0.5', release05],
+] as const)(
+  'servers of release %s and of this release exchange events and answers above 1 MiB',
+  async ([, release], { task }) => {
+    const replicas = [await start(release, task.id), await start(present, task.id)];
+    await untilAllJoined(replicas);
+    const text = randomBytes(2 ** 20).toString('base64');
+    for (const { io } of replicas) {
+      io.on('echo', (value: string, answer: (value: string) => void) => answer(value));
+    }
+    for (const { io } of replicas) {
+      const [echo] = (await io.serverSideEmitWithAck('echo', text)) as string[];
+      expect(echo === text).toBe(true);
+    }
+  },
+);
 
 it('a socket of release 0.3 recovers at a server that starts after its own has closed', async ({
   task,

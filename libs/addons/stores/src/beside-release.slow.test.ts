@@ -8,13 +8,16 @@ import { Keyv } from 'keyv';
 import { describe, expect, it } from 'vitest';
 import * as current from './index.js';
 
-const folder = await releasedCheckout('7766f20a');
-const released = (await import(join(folder, 'built/stores.js'))) as typeof current;
+const storesOf = async (commit: string) =>
+  (await import(join(await releasedCheckout(commit), 'built/stores.js'))) as typeof current;
+const [release04, release05] = [await storesOf('7766f20a'), await storesOf('cc114777')];
 const newClient = oneNode();
 
 describe.each([
-  ['0.4 writes first', released, current],
-  ['0.4 writes second', current, released],
+  ['0.4 writes first', release04, current],
+  ['0.4 writes second', current, release04],
+  ['0.5 writes first', release05, current],
+  ['0.5 writes second', current, release05],
 ])('replicas of two releases share their keys if %s', (_, first, second) => {
   it.each(['short', 'long'.repeat(100)])('for Keyv, logins and both limiters (%#)', async (key) => {
     const db = newClient();

@@ -7,6 +7,7 @@ import { eventually, releasedCheckout } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
+import { releasedEntries } from '@quorate/test-kit/released-entries';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { topic, type TopicOptions } from './index.js';
 import { codeOf, contentOf, loseHistory, numbers, read, take } from './test/reading.js';
@@ -16,6 +17,7 @@ const releases = [
   ['0.3', await releasedCheckout('a8feca17')],
   ['0.4', await releasedCheckout('7766f20a')],
 ];
+const release05 = await releasedEntries<{ topic: typeof topic }>('cc114777', ['quorate/topic']);
 const parts = 'topics/news/v1/parts/';
 const usedBy = async (db: Client) => (await db.usage('topics/news/')).usedBytes;
 
@@ -237,3 +239,14 @@ it.each(releases)(
     expect({ type, data }).toEqual(json);
   },
 );
+
+it.each([
+  ['publisher', release05.topic, topic],
+  ['subscriber', topic, release05.topic],
+])('a %s of release 0.5 exchanges each kind of message with this release', async (_, from, to) => {
+  const db = newClient();
+  const start = await from(db, 'news').cursor();
+  const messages = [{ a: 1 }, Buffer.from([7]), new Uint8Array(1), 'x'.repeat(2 ** 20)];
+  for (const message of messages) await from(db, 'news').publish(message);
+  expect((await read(to(db, 'news'), start, 4)).map(shown)).toEqual(messages.map(shown));
+});

@@ -11,9 +11,10 @@ import { connect } from 'quorate/client';
 import { createAdapter } from 'quorate/socket.io';
 import { keyvStore, rateLimitStore, sessionStore } from 'quorate/stores';
 import { Server } from 'socket.io';
+import { fill, runawaysOf } from './runaways.mjs';
 
-const [urls, port] = process.argv.slice(2);
-const db = connect(urls);
+const [urls, port, adaptersFile] = process.argv.slice(2);
+const db = connect(urls, { strict: true });
 const app = express();
 const http = createServer(app);
 
@@ -21,7 +22,7 @@ const limiter = rateLimit({
   windowMs: 60_000,
   limit: 10,
   keyGenerator: (request) => request.params.user,
-  store: rateLimitStore(db),
+  store: rateLimitStore(db, { prefix: 'login-limit/' }),
 });
 const logins = session({
   secret: 'only for this test',
@@ -61,6 +62,23 @@ app.post('/worker', async (_, response) => {
   response.send('started');
 });
 app.get('/backlog', async (_, response) => response.send(`${await mail.count()}`));
+
+const adapters = await (await import(adaptersFile)).default(db);
+const runaways = runawaysOf(db, adapters);
+app.post('/fill', async (request, response) => {
+  response.send(await fill(runaways[request.query.prefix]));
+});
+app.post('/graphql', async (_, response) => {
+  await adapters.pubsub.publish('changed', 'g'.repeat(10_000));
+  response.send('published');
+});
+app.post('/getdel', async (_, response) => {
+  await db.get('ping');
+  const { value: watched } = await db.watch({ key: 'app/last' }).next();
+  const then = ['get', 'remove'].map((type) => ({ type, key: 'app/last' }));
+  const { results } = await db.txn({ then });
+  response.send(results[0].found.value === watched.items[0].value ? 'taken' : 'differs');
+});
 
 app.use((error, _request, response, _next) => response.status(500).send(error.code ?? `${error}`));
 

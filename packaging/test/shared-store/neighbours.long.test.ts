@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
@@ -30,11 +30,24 @@ beforeAll(async () => {
   mkdirSync(installed, { recursive: true });
   await run(installed, 'tar', '-xzf', packBuiltPackage(project), '--strip-components=1');
   const peers = 'bullmq cache-manager express express-rate-limit express-session keyv socket.io';
-  for (const peer of [...peers.split(' '), 'socket.io-adapter']) {
+  const others = ['socket.io-adapter', 'rate-limiter-flexible', 'graphql-subscriptions'];
+  for (const peer of [...peers.split(' '), ...others]) {
     symlinkSync(pathOf(`node_modules/${peer}`), join(project, 'node_modules', peer));
   }
-  cpSync(pathOf('packaging/test/shared-store/app.mjs'), join(project, 'app.mjs'));
+  cpSync(pathOf('packaging/test/shared-store'), project, { recursive: true });
+  writeFileSync(join(project, 'adapters.mjs'), adaptersModule());
 });
+
+/** The adapters of the manual as a function of a client, without the examples that open and close their own. */
+function adaptersModule(): string {
+  const code = samplesOf('docs/applications/adapters.md', 'code').slice(1, -1).join('');
+  const imports = /^import .*/gm;
+  return `${code.match(imports)!.join('')}
+    export default async (db) => {
+      ${code.replaceAll(imports, '').replaceAll(/^console\.log.*/gm, '')}
+      return { RateLimiterQuorate, secondaryStorage, pubsub };
+    };`;
+}
 
 async function startNodes(cluster: Cluster<NodeProcess>): Promise<void> {
   const { nodes } = cluster;
@@ -53,10 +66,18 @@ async function runCommandsOf(page: string, urls: string): Promise<void> {
 /** Returns the URL of the replica. */
 async function startApp(urls: string): Promise<string> {
   const port = await freePorts(1);
-  const app = Program.node(['app.mjs', urls, `${port}`], { cwd: project });
+  const app = Program.node(['app.mjs', urls, `${port}`, './adapters.mjs'], { cwd: project });
   onTestFinished(() => app.signal('SIGKILL'));
   await app.printed('listening');
   return `http://127.0.0.1:${port}`;
+}
+
+/** Starts the nodes with the guide's limits, and returns the URLs of two replicas. */
+async function setUp(cluster: Cluster<NodeProcess>): Promise<string[]> {
+  await startNodes(cluster);
+  const urls = cluster.nodes.map(({ url }) => url).join();
+  await runCommandsOf('docs/applications/coming-from-redis.md', urls);
+  return [await startApp(urls), await startApp(urls)];
 }
 
 async function ask(method: string, url: string, cookie = ''): Promise<string> {
@@ -93,10 +114,7 @@ it(
   { timeout: loadMs + 600_000 },
   async () => {
     await using cluster = await Cluster.prepare(NodeProcess, 3);
-    await startNodes(cluster);
-    const urls = cluster.nodes.map(({ url }) => url).join();
-    await runCommandsOf('docs/applications/coming-from-redis.md', urls);
-    const apps = [await startApp(urls), await startApp(urls)];
+    const apps = await setUp(cluster);
     const app = (n: number) => apps[n % 2]!;
 
     const [speaker, listener] = [openBrowser(app(0)), openBrowser(app(1))];
@@ -107,7 +125,7 @@ it(
     const lobby: Socket[] = [];
     let mostUsed = 0;
 
-    const [logins, locks, messages, joins, pages, jobs] = await Promise.all([
+    const [logins, locks, messages, joins, pages, jobs, events] = await Promise.all([
       repeat(100, async (n) => {
         const name = await logIn(`user${n}`, [app(n), app(n + 1)]);
         return name === `user${n}` ? 'known' : name;
@@ -122,6 +140,7 @@ it(
       }),
       repeat(20, (n) => ask('GET', `${app(n)}/page/${n}`)),
       repeat(20, (n) => ask('POST', `${app(n)}/mail`)),
+      repeat(100, (n) => ask('POST', `${app(n)}/graphql`)),
       repeat(1000, async (n) => {
         const { usedBytes, limitBytes } = (await cluster.nodes[n % 3]!.status()).quota!;
         mostUsed = Math.max(mostUsed, usedBytes / limitBytes!);
@@ -130,13 +149,14 @@ it(
     ]);
     const peaks = await Promise.all(cluster.nodes.map((node) => node.residentBytes('VmHWM')));
     const peakMiB = Math.round(Math.max(...peaks) / MIB);
-    console.info({ logins, locks, messages, joins, pages, jobs, mostUsed, peakMiB });
+    console.info({ logins, locks, messages, joins, pages, jobs, events, mostUsed, peakMiB });
 
     expect(Object.keys(logins)).toEqual(['known']);
     expect(Object.keys(locks)).toEqual(['held']);
     expect(Object.keys(joins)).toEqual(['counted']);
     expect(Object.keys(pages)).toEqual(['miss']);
     expect(Object.keys(jobs)).toEqual(['added', 'quota-exceeded']);
+    expect(Object.keys(events)).toEqual(['published']);
     expect(Math.max(...peaks)).toBeLessThan(memory);
     await eventually(() => expect(heard).toBe(messages.sent));
 
@@ -166,5 +186,27 @@ it(
       'the lobby is empty',
       async () => (await speaker.emitWithAck('join', 'lobby')) === 1,
     );
+  },
+);
+
+it(
+  'each workload of "Coming from Redis" stops at its own limit, while logins and locks continue',
+  { timeout: 600_000 },
+  async () => {
+    await using cluster = await Cluster.prepare(NodeProcess, 3);
+    const apps = await setUp(cluster);
+    const post = (path: string) => ask('POST', `${apps[0]}${path}`);
+    const folders = 'bullmq queues topics cache keyv rate-limit throttler limiter auth app';
+    for (const folder of folders.split(' ')) {
+      expect(await post(`/fill?prefix=${folder}/`)).toContain(`'${folder}/'`);
+      expect(await logIn(folder, apps)).toBe(folder);
+      expect(await post('/lock/report')).toBe('held');
+    }
+
+    const login = await fetch(`${apps[0]}/login/ann`, { method: 'POST' });
+    expect(await post('/fill?prefix=sessions/')).toContain("'sessions/'");
+    expect(await ask('GET', `${apps[1]}/me`, login.headers.getSetCookie()[0])).toBe('ann');
+    expect([await post('/lock/report'), await post('/getdel')]).toEqual(['held', 'taken']);
+    console.info((await cluster.nodes[0]!.status()).quota);
   },
 );

@@ -46,7 +46,7 @@ function copyExamples(checkout: string, project: string): void {
   }
   for (const name of readdirSync(join(project, 'examples/library'))) {
     const path = join(project, 'examples/library', name);
-    write(path, readFileSync(path, 'utf8').replaceAll("'@quorate/", "'quorate/"));
+    write(path, readFileSync(path, 'utf8').replaceAll(/'@quorate\/(?!test-kit)/g, "'quorate/"));
   }
 }
 

@@ -23,7 +23,7 @@ export function pageProgramsIn(root: string): PageProgram[] {
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith(extension) && !/^api\/|node_modules/.test(name))
       .map((name) => `${folder}/${name}`);
-  const examples = filesIn('examples', '.ts').map((file) =>
+  const examples = [...filesIn('examples', '.ts'), streamPage].map((file) =>
     withoutIndent(readFileSync(join(root, file), 'utf8')),
   );
   // A sample may leave out what an example has between its paragraphs, such as the lines after the imports.

@@ -8,11 +8,12 @@ import { repositoryFiles } from './repository-files.js';
 const files = repositoryFiles();
 const textOf = (file: string) => readFileSync(pathOf(file), 'utf8');
 
-/** Their `#` lines go into scripts, settings, Markdown or Prometheus metrics, which nobody pastes into a shell. */
-const fileGenerators = new Set([
+/** These write or explain the `#` of scripts, settings, Markdown or Prometheus metrics, which nobody pastes into a shell. */
+const exemptSources = new Set([
   'apps/cli/src/completion.ts',
   'apps/cli/src/init/settings.ts',
   'apps/cli/src/init/tokens-file.ts',
+  'apps/node/src/config/config-file.ts',
   'apps/node/src/metrics/exposition.ts',
   'libs/addons/job-admin/src/metrics.ts',
   'tools/rolldown/notices.js',
@@ -50,7 +51,7 @@ it('no program or web page prints a shell comment', () => {
     (file) =>
       /\.(ts|m?js|svelte|html)$/.test(file) &&
       !/\.(test|spec)\.|\/test\//.test(file) &&
-      !fileGenerators.has(file),
+      !exemptSources.has(file),
   );
   expect(sources).toContain('apps/supervisor/src/main.ts');
   const comments = sources.flatMap((file) =>

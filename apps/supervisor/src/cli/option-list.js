@@ -58,6 +58,7 @@ ${optionLines.join('\n')}
 
 Nodes keep their data and their ports between starts. Ctrl-C stops everything.
 The nodes also read LOG_LEVEL and LOG_FORMAT. The dashboard works through an SSH tunnel
-(ssh -L 8080:127.0.0.1:8080 host, then http://localhost:8080). Behind a reverse proxy, set
+(ssh -L 8080:127.0.0.1:8080 host, then http://localhost:8080). To open it under a host name,
+put that name into QUORATE_ALLOWED_HOSTS. Behind a reverse proxy, also set
 QUORATE_ALLOWED_ORIGINS to the address of the page, for example https://ops.example.
 `;

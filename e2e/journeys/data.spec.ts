@@ -162,6 +162,7 @@ test("the supervisor's playground works behind a proxy, and shows its keys while
   await playground.goTo('data?key=simulated/colour');
   await expect(page.getByRole('group', { name: 'Value' })).toHaveText('red');
   await expect(page.getByRole('treeitem').first()).toContainText('1 key');
+  await expect(page.getByRole('treeitem', { selected: true })).toContainText('red');
   expect(page.url()).toContain('/quorate/playground/');
   expect(await cluster.get('n1', 'simulated/colour')).toBeNull();
   await page.close();

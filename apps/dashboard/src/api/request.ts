@@ -4,6 +4,7 @@ import { backend } from './backend.js';
 import type * as ClientModule from './client.js';
 import type { Address } from './node-stream.js';
 import { nodeToken } from './node-token.js';
+import { inReadSlot } from './read-slots.js';
 
 const defaultTimeoutMs = 10_000;
 /** The time of a simulation may be paused. It ends its requests itself. */
@@ -69,7 +70,8 @@ export function clientOptions(url: string) {
     fetch(target: string, init: RequestInit): Promise<Response> {
       const headers = Object.fromEntries(new Headers(init.headers));
       if (toSupervisor && token !== null) headers[pageTokenHeader] = token;
-      return backend().fetch(target, { ...init, headers, cache: 'no-store' });
+      const send = () => backend().fetch(target, { ...init, headers, cache: 'no-store' });
+      return toSupervisor && (init.method ?? 'GET') === 'GET' ? inReadSlot(url, send) : send();
     },
   };
 }

@@ -1,0 +1,24 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { clientOptions } from './request.js';
+
+test('reads that hang at one node leave connections for writes and for other nodes', async () => {
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const [paused, other] = ['http://localhost/nodes/n1', 'http://localhost/nodes/n2'];
+  let fail = (_error: Error): void => undefined;
+  const hanging = new Promise<Response>((_resolve, reject) => (fail = reject));
+  let sent = 0;
+  vi.stubGlobal('location', { href: 'http://localhost/' });
+  vi.stubGlobal('fetch', (url: string, { method }: RequestInit) => {
+    if (url === other || method === 'PUT') return Promise.resolve(new Response());
+    sent += 1;
+    return hanging;
+  });
+  const send = (url: string, method = 'GET') => clientOptions(url).fetch(url, { method });
+
+  const reads = Promise.allSettled(Array.from({ length: 10 }, () => send(paused)));
+  await Promise.all([send(other), send(paused, 'PUT')]);
+  expect(sent).toBe(3);
+  fail(new Error('timeout'));
+  await reads;
+  expect(sent).toBe(10);
+});

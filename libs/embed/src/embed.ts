@@ -86,6 +86,7 @@ export async function embed(options: EmbedOptions = {}): Promise<Embedded> {
   const removals = new RemovalWatch(node);
   const states = Object.values(options.states ?? {});
   setOwnReplica(db, {
+    stopping: stop.begun,
     refusal: () => removals.removal ?? states.map(refusalOf).find((one) => one !== null) ?? null,
     watchRemoval: (listener, signal) => removals.watch(listener, signal),
     finishing: (work) => stop.joint.finishing(work),
@@ -103,7 +104,7 @@ export async function embed(options: EmbedOptions = {}): Promise<Embedded> {
     db,
     node,
     get unreadiness() {
-      if (stop.hasBegun) return `${config.id} is stopping.`;
+      if (stop.begun.aborted) return `${config.id} is stopping.`;
       return node.unreadiness ?? machine.unreadinessOfStates;
     },
     ready: (limits) => untilReady(app, log, limits),

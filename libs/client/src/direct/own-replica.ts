@@ -2,6 +2,8 @@ import type { Client } from '../client.js';
 
 /** What a worker needs of the replica whose embedded node it uses. */
 export interface OwnReplica {
+  /** Aborts when the replica's shutdown begins. */
+  readonly stopping: AbortSignal;
   /** Why this replica must take no jobs: it was removed, or cannot use one of its typed states. Otherwise null. */
   refusal(): Error | null;
   /**

@@ -14,7 +14,8 @@ export const defaultCloseMs = 8000;
 /** The stop of an embedded node, for a restart or for good. `Embedded` describes the methods. */
 export class Stop {
   readonly joint: JointStop;
-  hasBegun = false;
+  readonly #begun = new AbortController();
+  readonly begun: AbortSignal = this.#begun.signal;
   /** Resolves with whether `leave` has given up the vote. `close` then removes the member, also if a signal has caused that call. */
   #isForGood = Promise.resolve(false);
   #leaving: Promise<void> | undefined;
@@ -30,12 +31,12 @@ export class Stop {
   }
 
   announce(): void {
-    if (!this.hasBegun) this.joint.finishing();
-    this.hasBegun = true;
+    if (!this.begun.aborted) this.joint.finishing();
+    this.#begun.abort();
   }
 
   close(timeoutMs: number): Promise<void> {
-    this.hasBegun = true;
+    this.#begun.abort();
     return (this.#closing ??= this.#close(timeoutMs));
   }
 

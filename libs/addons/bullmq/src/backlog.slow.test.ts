@@ -1,7 +1,6 @@
 import type { Client } from '@quorate/client';
 import { eventually } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
-import { warnings } from '@quorate/test-kit/warnings';
 import type { JobsOptions, Processor, Queue } from 'bullmq';
 import { describe, expect, it } from 'vitest';
 import { jobs, newProcess } from './test/in-process.js';
@@ -73,30 +72,6 @@ describe.each(['app/bullmq/', folder])('a backlog under the limited prefix %s', 
 });
 
 describe('a BullMQ worker without room', () => {
-  it('removes only jobs that have a count or an age, oldest first, and warns once', async () => {
-    const texts = warnings();
-    const db = await smallStore();
-    const { queue, work, hasCounts } = newProcess(db, 'early');
-    const add = (count: number, name: string, opts?: JobsOptions) =>
-      queue.addBulk(jobs(count, opts).map((job) => ({ ...job, name })));
-    await add(110, 'for ever', { removeOnComplete: false });
-    await add(3, 'fails');
-    await add(30, 'large');
-    await fill(db);
-    const processor: Processor = ({ name }) =>
-      name === 'fails'
-        ? Promise.reject(new Error('Broken.'))
-        : Promise.resolve(name === 'large' ? text(5000) : 0);
-    work(processor, { removeOnComplete: { age: 3600 } });
-    await hasCounts({ waiting: 0, active: 0, failed: 3 });
-    const kept = await queue.getJobs('completed', 0, -1, true);
-    const large = kept.filter(({ name }) => name === 'large').map(({ data }) => data as number);
-    expect(kept.length - large.length).toBe(110);
-    expect(large).toEqual([...Array(30).keys()].slice(-large.length));
-    expect(large.length).toBeLessThan(30);
-    expect(texts.filter((one) => /'bull:early'.*earlier than/.test(String(one)))).toHaveLength(1);
-  });
-
   it('removes no job of its queue if the queue of a parent is full', async () => {
     const root = newClient();
     const { queue, flows, work, errors, hasCounts } = newProcess(root, 'children');

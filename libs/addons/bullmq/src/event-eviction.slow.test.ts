@@ -3,7 +3,7 @@ import { eventually } from '@quorate/test-kit';
 import { all } from '@quorate/test-kit/promises';
 import { QueueEvents } from 'bullmq';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { jobs, newProcess } from './test/in-process.js';
+import { jobs, newProcess, noAnswer } from './test/in-process.js';
 import { fill, quotaBytes, smallStore } from './test/small-store.js';
 
 const eventBytes = 10_000;
@@ -123,4 +123,34 @@ it('a listener that has missed removed events learns that, and waitUntilFinished
     { value: 'later' },
   ]);
   expect(failed).not.toHaveBeenCalled();
+});
+
+it('a listener that resumes learns of the events that a full store did not keep, also right after another error', async () => {
+  const db = await smallStore();
+  const { queue, work, backend, hasCounts, completions, db: own } = newProcess(db);
+  const seen = await completions();
+  await queue.addBulk(jobs(4));
+  const worker = work(null);
+  const finish = async () => (await worker.getNextJob('a')).moveToCompleted('', 'a', false);
+  await finish();
+  await fill(db);
+  await finish();
+  await db.removePrefix('filler/');
+  newProcess(db).work(() => Promise.resolve());
+  await hasCounts({ completed: 4 });
+  await eventually(() => expect(seen).toHaveLength(4));
+
+  const errorsAfter = async (lastEventId: string) => {
+    vi.spyOn(own, 'watch').mockImplementationOnce(() => {
+      throw noAnswer;
+    });
+    const events = new QueueEvents('q', { connection: {}, lastEventId }, backend);
+    onTestFinished(() => events.close());
+    const errors: Error[] = [];
+    events.on('error', (error) => errors.push(error));
+    await new Promise((resolve) => events.once('completed', resolve));
+    return errors;
+  };
+  expect(await errorsAfter(seen[0]![1])).toMatchObject([noAnswer, { code: 'history-missing' }]);
+  expect(await errorsAfter(seen[2]![1])).toEqual([noAnswer]);
 });

@@ -14,7 +14,7 @@ import type { JobState } from 'bullmq';
 //     attached/FOLDER/logs/NUMBER      a row of the log of the job whose record names the folder
 //     attached/FOLDER/LINK/CHILD       a link from that job to a child, with the child's result or error
 //     attached/FOLDER/pending          the number of links for which that job waits
-//     events/NAME-WEIGHT, events-weight  the events of one transaction, and the sum of all weights
+//     events/NAME-WEIGHT, events-weight  the events of one transaction, and the sum of all weights: see steps/streams.ts
 //     schedulers/ID, schedule/TIME/ID  a job scheduler, and the time of its next job
 //     deduplication/ID, metrics/…, limiter, meta, last-id
 //   PREFIX%reserve                     the reserve of a limited prefix, such as a queue's folder: see steps/reserve.ts
@@ -22,7 +22,7 @@ import type { JobState } from 'bullmq';
 //   clients/QUEUE/KIND/NAME            a running Worker or QueueEvents, with a TTL
 //   batches, batches/BATCH/…           additions that need several transactions: see tasks/batches.ts
 //   receipts/NAME                      shows whether a transaction was applied: see steps/committer.ts
-//   turns/QUEUE/…                      a step that keeps losing conflicts on that key is next, with a TTL: see steps/turns.ts
+//   turns/KEY                          a step that keeps losing conflicts on that key is next, with a TTL: see steps/turns.ts
 //   reserve                            keeps room for workers in a full store: see steps/reserve.ts
 //
 // A ticket is an empty key that gives a job its position in a state. A job has exactly one ticket, which its record names.
@@ -36,6 +36,8 @@ export const queuesRoot = `${root}queues/`;
 export const reserveSuffix = '%reserve';
 
 export const trash = `${root}trash/`;
+
+const turns = `${root}turns/`;
 
 export const states = [
   'active',
@@ -95,13 +97,17 @@ export function queueRootOf(key: string): string | undefined {
   return key.startsWith(queuesRoot) && end !== -1 ? key.slice(0, end + 1) : undefined;
 }
 
-/** Returns the key of the turn for a job's record or a deduplication id. Other keys have no turns. */
-export function turnKeyOf(key: string): string | undefined {
-  const queueRoot = queueRootOf(key);
-  const hasTurn = ['jobs/', 'deduplication/'].some(
-    (folder) => queueRoot !== undefined && key.startsWith(folder, queueRoot.length),
-  );
-  return hasTurn ? `${root}turns/${key.slice(queuesRoot.length)}` : undefined;
+export function isJobRecord(key: string): boolean {
+  return key.startsWith('/jobs/', key.indexOf('/', queuesRoot.length));
+}
+
+/** The turns of queues and of shared keys never clash, because only a queue's name contains a colon. */
+export function turnKeyOf(key: string): string {
+  return turns + key.slice((key.startsWith(queuesRoot) ? queuesRoot : root).length);
+}
+
+export function isTurn(key: string): boolean {
+  return key.startsWith(turns);
 }
 
 /** Whether a prefix contains whole queues, but not the keys that all queues share. */

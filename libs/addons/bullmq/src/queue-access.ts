@@ -29,16 +29,18 @@ export class QueueAccess {
   }
 
   run<T>(step: Step<T>, purpose: Purpose = 'other'): Promise<T> {
-    return this.transactions.run(
+    const result = this.transactions.run(
       (draft, conflicts) => step(new QueueDraft(draft, this.keys), conflicts),
       purpose,
       this.retryPolicy,
     );
+    return this.retryPolicy.limit?.(result) ?? result;
   }
 
   /** Repeats the call during an outage, so the call must be harmless if it happens twice. */
   call<T>(call: (db: Client, options: CallOptions) => Promise<T>): Promise<T> {
-    return callWithRetries(this.store.db, this.retryPolicy, call);
+    const result = callWithRetries(this.store.db, this.retryPolicy, call);
+    return this.retryPolicy.limit?.(result) ?? result;
   }
 
   /** Reads a JSON value. Returns undefined if the key does not exist. */
@@ -75,12 +77,12 @@ export class QueueAccess {
     );
   }
 
-  async *pages(prefix: string): AsyncGenerator<string[], void> {
+  async *pages(prefix: string, limit = pageLength, after?: string): AsyncGenerator<string[], void> {
     let page: string[] = [];
     do {
-      page = await this.list(prefix, { after: page.at(-1), limit: pageLength });
+      page = await this.list(prefix, { after: page.at(-1) ?? after, limit });
       yield page;
-    } while (page.length === pageLength);
+    } while (page.length === limit);
   }
 
   /** Removes all keys with a prefix. It avoids `removePrefix`, which writes a line to the audit log for each call. */

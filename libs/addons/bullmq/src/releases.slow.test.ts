@@ -8,10 +8,11 @@ import { createBackend } from './index.js';
 import { jobs, newProcess } from './test/in-process.js';
 
 const present = { connect, createBackend };
-const released = await releasedEntries<typeof present>('7766f20a', [
-  'quorate/client',
-  'quorate/bullmq',
-]);
+const entries = ['quorate/client', 'quorate/bullmq'];
+const released = {
+  '0.4': await releasedEntries<typeof present>('7766f20a', entries),
+  '0.5': await releasedEntries<typeof present>('cc114777', entries),
+};
 
 let url: string;
 beforeAll(async () => {
@@ -30,7 +31,7 @@ it.each(['app/bullmq/', 'app/bullmq/v1/queues/bull:q/'])(
   'processes of release 0.4 share a queue with new ones, while its events give way under %s',
   async (limited) => {
     const prefix = `${limited.length}/`;
-    const both = [processOf(released, prefix), processOf(present, prefix)];
+    const both = [processOf(released['0.4'], prefix), processOf(present, prefix)];
     await using db = connect(url);
     await db.setLimit(prefix + limited, '1MiB');
     const listeners = await Promise.all(both.map(({ completions }) => completions()));
@@ -60,3 +61,42 @@ it.each(['app/bullmq/', 'app/bullmq/v1/queues/bull:q/'])(
     expect(await both[0]!.db.getJson('bullmq/v1/queues/bull:q/events-weight')).toBe(0);
   },
 );
+
+it('workers of release 0.5 and new ones run each job once, within a limiter and a global concurrency', async () => {
+  const all = [released['0.5'], present, present].map((release) => processOf(release, 'turns/'));
+  await all[0]!.queue.setGlobalConcurrency(10);
+  const runs: unknown[] = [];
+  const ranIn = new Set<number>();
+  let [active, mostActive] = [0, 0];
+  for (const [i, { work }] of all.entries()) {
+    work(
+      async ({ id }) => {
+        runs.push(id);
+        ranIn.add(i);
+        mostActive = Math.max(mostActive, ++active);
+        await until('each process has run a job', () => ranIn.size === all.length);
+        active--;
+      },
+      { concurrency: 4, limiter: { max: 200, duration: 3_600_000 } },
+    );
+  }
+  await Promise.all(all.map(({ queue }) => queue.addBulk(jobs(70))));
+  await all[0]!.hasCounts({ completed: 200, active: 0, waiting: 10 });
+  expect([runs.length, new Set(runs).size]).toEqual([200, 200]);
+  expect(mostActive).toBeLessThanOrEqual(10);
+  expect(all.flatMap(({ errors }) => errors)).toEqual([]);
+});
+
+it('release 0.5 reads and trims an event stream with a gap', async () => {
+  const [old, now] = [processOf(released['0.5'], 'gap/'), processOf(present, 'gap/')];
+  await now.queue.addBulk(jobs(2));
+  await now.db.setLimit('bullmq/', 60_000);
+  await (await now.work(null).getNextJob('a')).moveToCompleted('', 'a', false);
+  expect(await now.keys('queues/bull:q/events/~')).toHaveLength(1);
+  await now.db.removeLimit('bullmq/');
+  const seen = await old.completions('0');
+  await (await old.work(null).getNextJob('a')).moveToCompleted('', 'a', false);
+  await eventually(() => expect(seen.at(-1)?.[0]).toBe('2'));
+  await old.queue.trimEvents(0);
+  expect(await old.keys('queues/bull:q/events/')).toEqual([]);
+});

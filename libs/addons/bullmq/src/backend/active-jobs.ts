@@ -1,4 +1,5 @@
 import { QuorateError } from '@quorate/client';
+import { isRefusal } from '@quorate/client/internals';
 import type {
   FinishedStatus,
   KeepJobs,
@@ -7,14 +8,16 @@ import type {
   WorkerOptions,
 } from 'bullmq';
 import { isTooLarge, jsonOf } from '../job-record.js';
+import { isFromProxy } from '../proxy.js';
 import { type Claim, promoteDue } from '../rules/claim.js';
 import type { Failure } from '../rules/failure.js';
 import { announceIfDrained, complete, fail, type FinishOptions } from '../rules/finish.js';
 import * as giveBack from '../rules/give-back.js';
 import { limitedMs } from '../rules/limits.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
+import { isStoreFull } from '../steps/retry-policy.js';
 import { keepOf } from '../tasks/retention.js';
-import { type Connection, interruption } from './connection.js';
+import type { Connection } from './connection.js';
 import type { JobFetcher } from './job-fetcher.js';
 
 /** After this many conflicts, a step stops claiming the next job, because other workers seem to want that job too. */
@@ -41,6 +44,10 @@ export class ActiveJobs {
 
   async complete(request: FinishRequest, result: unknown) {
     const removal = request.removal ?? this.options.removeOnComplete;
+    const { interruptedJobs } = this.connection;
+    const { id = '' } = request.job;
+    // The processor has succeeded despite a timeout, which may have hit another job.
+    if (!isStoreFull(interruptedJobs.get(id))) interruptedJobs.delete(id);
     try {
       const json = jsonOf('result', result);
       return await this.#finish(
@@ -50,7 +57,8 @@ export class ActiveJobs {
         (queue, options) => complete(queue, options, json),
       );
     } catch (error) {
-      throw isTooLarge(error) ? withoutRetry(error) : error;
+      const isForbidden = isFromProxy(error, 403) && isRefusal(error);
+      throw isForbidden || isTooLarge(error) ? withoutRetry(error) : error;
     }
   }
 
@@ -75,14 +83,16 @@ export class ActiveJobs {
   }
 
   retryNow(job: giveBack.ClaimedJob, isFirst: boolean, failure?: Failure): Promise<void> {
-    return this.#release(job, (queue) => {
-      if (this.connection.role === 'worker') promoteDue(queue, this.fetcher.watcher.tickets);
+    return this.#release(job, (queue, _claimNext, conflicts) => {
+      const promotes = this.connection.role === 'worker' && conflicts === 0;
+      if (promotes) promoteDue(queue, this.fetcher.watcher.tickets);
       giveBack.retryNow(queue, job, isFirst, failure);
     });
   }
 
   /** Returns how long the rate limit still lasts. */
   putBack(job: giveBack.ClaimedJob): Promise<number> {
+    this.connection.interruptedJobs.delete(job.id);
     return this.#release(job, (queue) => {
       giveBack.putBack(queue, job);
       return limitedMs(queue, 0);
@@ -122,31 +132,33 @@ export class ActiveJobs {
 
   /**
    * Runs a step that takes a job from this worker. After a refusal for lack of room, the step claims no next job.
-   * A job whose wait for room was interrupted goes back to the queue instead, because BullMQ would count the error as its failure.
+   * An interrupted job goes back to the queue instead, because BullMQ would count the error as its failure.
    */
   async #release<T>(
     { id, token }: giveBack.ClaimedJob,
-    step: (queue: QueueDraft, claimNext: () => Claim | undefined) => T,
+    step: (queue: QueueDraft, claimNext: () => Claim | undefined, conflicts: number) => T,
   ): Promise<T> {
     const { connection, fetcher } = this;
     let mayClaim = true;
     connection.runningJobs.delete({ id, token });
     connection.endingJobs.add(id);
+    const interruption = connection.interruptedJobs.get(id);
     try {
-      if (connection.interruptedJobs.has(id)) throw interruption();
+      if (interruption) throw interruption;
       const released = connection.runForJob(
         id,
-        (queue, conflicts) =>
-          step(queue, () =>
-            mayClaim && conflicts <= maxConflictsWithClaim
-              ? fetcher.claim(queue, token, conflicts)
-              : undefined,
-          ),
+        (queue, conflicts) => {
+          const claims = mayClaim && conflicts <= maxConflictsWithClaim;
+          const claimNext = () => (claims ? fetcher.claim(queue, token, conflicts) : undefined);
+          return step(queue, claimNext, conflicts);
+        },
         () => (mayClaim = false),
       );
       return await fetcher.locks.whileReleasing({ id, token }, released);
     } catch (error) {
-      if (connection.interruptedJobs.has(id)) {
+      // A step that has timed out may still be applied.
+      mayClaim = false;
+      if (interruption ?? isStoreFull(connection.interruptedJobs.get(id))) {
         // If this fails too, the job stalls.
         await connection.run((queue) => giveBack.putBack(queue, { id, token }));
         connection.interruptedJobs.delete(id);
@@ -160,7 +172,7 @@ export class ActiveJobs {
 
 /** Another attempt would repeat the job's work, and its result would be refused again. BullMQ recognises the error by its name. */
 export function withoutRetry(cause: QuorateError): QuorateError {
-  const message = `${cause.message} The job has run, and is not tried again. Store a large result elsewhere, and return its address.`;
+  const message = `${cause.message} The job has run, and is not tried again. Store such a result elsewhere, and return its address.`;
   const error = new QuorateError(cause.code, message, { status: cause.status, cause });
   return Object.assign(error, { name: 'UnrecoverableError' });
 }

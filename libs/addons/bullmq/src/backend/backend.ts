@@ -97,6 +97,10 @@ export class Backend extends EventEmitter implements IQueueBackend {
     return [...this.#connection.endingJobs];
   }
 
+  beginShutdown(): void {
+    this.#connection.shutdown?.begin();
+  }
+
   get #access(): QueueAccess {
     return this.#connection.access;
   }

@@ -12,6 +12,7 @@ import { EarlyRemoval } from '../tasks/early-removal.js';
 import { Readiness } from './readiness.js';
 import type { Role } from './role.js';
 import { RunningJobs } from './running-jobs.js';
+import { Shutdown } from './shutdown.js';
 
 const minMsBetweenReports = 10_000;
 /** How long `close` waits for background tasks. */
@@ -24,8 +25,9 @@ export class Connection {
   access: QueueAccess;
   /** Whether the worker is being closed or paused. BullMQ then waits for its running jobs, so they must not wait for room. */
   isStopping = false;
-  /** The ids of the jobs that have stopped waiting for room, and are not yet back in the queue. */
-  readonly interruptedJobs = new Set<string>();
+  /** By job id, the error with which a stopping worker gave up waiting for space or for the store. It must cost no attempt. */
+  readonly interruptedJobs = new Map<string, QuorateError>();
+  readonly shutdown: Shutdown | undefined;
   readonly runningJobs = new RunningJobs();
   readonly endingJobs = new Set<string>();
   readonly #ended = new AbortController();
@@ -49,11 +51,19 @@ export class Connection {
     // Each running job may wait on this signal.
     setMaxListeners(0, signal);
     const report = (error: unknown) => this.report(error);
+    if (role === 'worker') {
+      // A read does not reveal which job has made it.
+      this.shutdown = new Shutdown(this.queue.forWorkers.store.db, signal, (error) => {
+        for (const { id } of this.runningJobs.all) this.interruptedJobs.set(id, error);
+        for (const id of this.endingJobs) this.interruptedJobs.set(id, error);
+      });
+    }
+    const limit = this.shutdown?.limit;
     this.access =
       role === 'worker' || role === 'events'
-        ? this.queue.forWorkers.with({ timeoutMs: Infinity, signal, onRetry: report })
+        ? this.queue.forWorkers.with({ timeoutMs: Infinity, signal, onRetry: report, limit })
         : this.queue.forOthers;
-    this.#events = new EventReader(this.access, report);
+    this.#events = new EventReader(this.access, onError);
     if (role === 'events') this.queue.eventReaders.add(this.#events);
     if (role !== 'sibling') queues.eviction.useUntil(signal);
     // `FlowProducer.add` calls `waitUntilReady`, but must fail within the client's time limit.
@@ -101,7 +111,7 @@ export class Connection {
   async run<T>(step: Step<T>, purpose?: Purpose, access = this.access): Promise<T> {
     const attempt = () => this.queues.eviction.withRoom(() => access.run(step, purpose));
     const earlyRemoval = purpose === 'work' ? this.#earlyRemoval : undefined;
-    const result = await (earlyRemoval ? earlyRemoval.withRoom(attempt) : attempt());
+    const result = await (earlyRemoval ? earlyRemoval.withRoom(step, attempt) : attempt());
     this.queue.cleanup.afterEvents();
     return result;
   }
@@ -122,7 +132,7 @@ export class Connection {
         const error = new QuorateError(cause.code, message, { prefix: cause.prefix, cause });
         await this.pauseAfterError(error, this.signal);
         if (!this.isStopping || this.signal.aborted) continue;
-        if (id !== undefined) this.interruptedJobs.add(id);
+        if (id !== undefined) this.interruptedJobs.set(id, interruption(cause));
         throw interruption(cause);
       }
     }
@@ -169,7 +179,7 @@ export function connectionClosed(): QuorateError {
   return new QuorateError('closed', 'Connection is closed.', { outcome: 'unknown' });
 }
 
-export function interruption(cause?: QuorateError): QuorateError {
+function interruption(cause: QuorateError): QuorateError {
   const message = 'The worker is stopping, and its job has no room. The job will run again.';
-  return new QuorateError('quota-exceeded', message, { prefix: cause?.prefix, cause });
+  return new QuorateError('quota-exceeded', message, { prefix: cause.prefix, cause });
 }

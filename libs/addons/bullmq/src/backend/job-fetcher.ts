@@ -6,6 +6,7 @@ import {
   claim,
   type Claim,
   defaultLockMs,
+  maxConflictsWithPromotion,
   maxPromotedInClaim,
   promoteTicket,
 } from '../rules/claim.js';
@@ -63,7 +64,9 @@ export class JobFetcher {
     if (!hasWaited && waiting.known.length === 0) waiting.forget();
     try {
       this.connection.signal.throwIfAborted();
-      const access = this.connection.access.with({ ...this.connection.access.retryPolicy, signal });
+      // A claim must not outlive its caller, or its job would stall. In a shutdown, `interrupt` ends it.
+      const policy = { ...this.connection.access.retryPolicy, signal, limit: undefined };
+      const access = this.connection.access.with(policy);
       this.promoteManyDue();
       const step = (queue: QueueDraft, conflicts: number) => this.claim(queue, token, conflicts);
       const next = await this.nextJobOf(
@@ -112,7 +115,7 @@ export class JobFetcher {
   claim(queue: QueueDraft, token: string, conflicts: number): Claim {
     const { tickets, unblockCount } = this.watcher;
     if (conflicts > 0) tickets.partitions.noteConflict();
-    const result = claim(queue, tickets, token, this.options);
+    const result = claim(queue, tickets, token, this.options, conflicts);
     this.#blockedAt = result.type === 'blocked' ? unblockCount : -1;
     return result;
   }
@@ -126,7 +129,9 @@ export class JobFetcher {
     this.#isPromoting = true;
     const due = known.slice(0, 1000).filter(isDue);
     const steps = due.map((ticket) =>
-      this.connection.run((queue) => promoteTicket(queue, ticket), 'work'),
+      this.connection.run((queue, conflicts) => {
+        if (conflicts <= maxConflictsWithPromotion) promoteTicket(queue, ticket);
+      }, 'work'),
     );
     // Errors are ignored here, because the claim meets the same cause and reports it.
     void Promise.allSettled(steps).then(() => (this.#isPromoting = false));

@@ -11,6 +11,8 @@ export interface WithRunningJobs {
   readonly runningJobs: readonly RunningJob[];
   /** The ids of the jobs that have ended, while their end is being stored. */
   readonly endingJobs: readonly string[];
+  /** From now on, each call of the worker fails after the client's timeout. */
+  beginShutdown(): void;
 }
 
 /** The jobs that a worker has got, and whose end it has not begun to store. */

@@ -2,7 +2,7 @@ import { type Entry, QuorateError, type WatchEvent } from '@quorate/client';
 import { closedError } from '@quorate/client/internals';
 import { isFinished } from '../job-record.js';
 import type { QueueAccess } from '../queue-access.js';
-import { weightKeyOf } from '../steps/streams.js';
+import { gapKeyOf, weightKeyOf } from '../steps/streams.js';
 
 /** An event as BullMQ reads it: its id, and a flat list in which each field's name is followed by its value. */
 type Event = [id: string, fields: string[]];
@@ -73,7 +73,7 @@ export class EventReader {
     ]);
     if (value.type === 'reset') {
       try {
-        await this.#reportIfLost(index, entries[0]);
+        if (await this.#mayHaveMissed([index, number], entries)) this.report(missed(keys.name));
         for (const fields of await this.#missedEnds()) result.push([`${value.index}-0`, fields]);
       } catch (error) {
         void watch.return();
@@ -85,16 +85,17 @@ export class EventReader {
     return result;
   }
 
-  /** Events are removed oldest first. So none is missing if one that was read is still stored, or if the stream has not changed. */
-  async #reportIfLost(readIndex: number, oldestStored: Entry | undefined): Promise<void> {
-    if (readIndex === 0 || (oldestStored?.index ?? Infinity) <= readIndex) return;
+  async #mayHaveMissed([readIndex, number]: Position, stored: Entry[]): Promise<boolean> {
     const { keys } = this.access;
+    const firstUnread = number === Infinity ? readIndex + 1 : readIndex;
+    const gap = stored.find(({ key }) => key === gapKeyOf(keys.events));
+    if (gap && gap.index >= firstUnread) return true;
+    // Events are removed oldest first. So none is missing if one that was read is still stored, or if the stream has not changed.
+    if (readIndex === 0 || (stored[0]?.index ?? Infinity) <= readIndex) return false;
     const weight = await this.access.call((db, options) =>
       db.getEntry(weightKeyOf(keys.events), options),
     );
-    if (weight === null || weight.index <= readIndex) return;
-    const message = `QueueEvents of '${keys.name}' may have missed events, because old events were removed before it read them. It continues with the stored events. Read the jobs for their present state.`;
-    this.report(new QuorateError('history-missing', message));
+    return weight !== null && weight.index > readIndex;
   }
 
   /**
@@ -116,6 +117,11 @@ export class EventReader {
       return [['event', `failed:${id}`, 'failedReason', job ? (job.failedReason ?? '') : lost]];
     });
   }
+}
+
+function missed(queue: string): QuorateError {
+  const message = `QueueEvents of '${queue}' may have missed events, because they were removed before it read them, or there was no space to store them. It continues with the stored events. Read the jobs for their present state.`;
+  return new QuorateError('history-missing', message);
 }
 
 /** An id from Redis or from another cluster lies in the future. The reader then begins with new events. */

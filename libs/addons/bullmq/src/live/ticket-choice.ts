@@ -8,6 +8,7 @@ import { Partitions } from './partitions.js';
 const recordsReadAhead = 128;
 /** The next records are read long before the cached ones are used up, because all steps of a worker wait for a missing record. */
 const choicesBetweenReads = recordsReadAhead / 2;
+const dueSoonMs = 2000;
 const maxSkipped = 2000;
 
 /** Chooses the jobs that the workers of this process try to claim. */
@@ -29,6 +30,13 @@ export class TicketChoice implements Tickets {
   *due(queue: QueueDraft): Generator<string> {
     for (const ticket of freeTickets(queue, this.delayed)) {
       if (this.keys.numberIn(ticket) > queue.now) return;
+      if (!queue.draft.preload(this.#recordOf(ticket))) {
+        // Otherwise, a distant worker would find another due job after each read.
+        for (const next of this.delayed.known.slice(0, recordsReadAhead)) {
+          if (this.keys.numberIn(next) > queue.now + dueSoonMs) break;
+          queue.draft.preload(this.#recordOf(next));
+        }
+      }
       yield ticket;
     }
   }

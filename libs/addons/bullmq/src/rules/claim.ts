@@ -9,6 +9,8 @@ export const defaultLockMs = 30_000;
 /** These two limits keep a claim within one transaction, also if the same step finishes the previous job. */
 export const maxPromotedInClaim = 8;
 const maxOutdatedTickets = 24;
+/** One conflict may come from an outdated cache. After more, a faster worker is probably promoting each due job first. */
+export const maxConflictsWithPromotion = 1;
 
 /** The tickets that a worker knows of, in the order in which it should take them. Some may be outdated. */
 export interface Tickets {
@@ -28,8 +30,9 @@ export function claim(
   tickets: Tickets,
   token: string,
   worker: Partial<WorkerOptions>,
+  conflicts = 0,
 ): Claim {
-  promoteDue(queue, tickets);
+  if (conflicts <= maxConflictsWithPromotion) promoteDue(queue, tickets);
   const meta = queue.meta();
   const rateLimit = rateLimitOf(meta, worker.limiter);
   const ms = rateLimit ? limitedMs(queue, rateLimit.max) : 0;

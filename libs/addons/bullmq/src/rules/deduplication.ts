@@ -72,7 +72,5 @@ export function release(queue: QueueDraft, id: string, jobId?: string): boolean 
 function hold(queue: QueueDraft, id: string, holder: Holder): void {
   const lifetime =
     holder.until === undefined ? {} : { ttlMs: closestTtl(holder.until - queue.now) };
-  const key = queue.keys.key('deduplication', id);
-  queue.draft.giveWayOn(key);
-  queue.draft.setJson(key, holder, lifetime);
+  queue.draft.setJson(queue.keys.key('deduplication', id), holder, lifetime);
 }

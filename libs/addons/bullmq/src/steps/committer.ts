@@ -8,7 +8,7 @@ import { root } from '../layout.js';
 import { uniqueName } from '../unique-name.js';
 import type { Draft, Write } from './draft.js';
 import { isStoreFull } from './retry-policy.js';
-import type { Reserve } from './reserve.js';
+import { NoSpaceError, type Reserve } from './reserve.js';
 import type { Store } from './store.js';
 import { writesOfEvents } from './streams.js';
 
@@ -32,6 +32,8 @@ export interface Sent {
   readonly receipt: string | undefined;
   readonly purpose: Purpose;
   readonly reserves: readonly Reserve[];
+  /** The bytes that it needs under the prefix of each reserve. */
+  readonly needs: ReadonlyMap<Reserve, number>;
   /** Resolves with undefined if there was nothing to send. */
   readonly answer: Promise<TransactionResult | undefined>;
   hasSucceeded: boolean;
@@ -78,13 +80,16 @@ export class Committer {
       transaction.then.push(this.#write(receipt));
     }
     if (purpose === 'addition') await this.store.headroom.check(transaction.then, options);
-    for (const reserve of reserves) await reserve.payFor(transaction, purpose === 'work', options);
+    const needs = new Map<Reserve, number>();
+    for (const reserve of reserves) {
+      needs.set(reserve, await reserve.payFor(transaction, purpose === 'work', options));
+    }
 
     const { if: conditions, then: writes } = transaction;
     const answer =
       conditions.length > 0 ? this.store.db.txn(transaction, options) : Promise.resolve(undefined);
     const state = { hasSucceeded: false, isInDoubt: false };
-    const sent = { conditions, writes, receipt, purpose, reserves, answer, ...state };
+    const sent = { conditions, writes, receipt, purpose, reserves, needs, answer, ...state };
     // `isCommitted` handles an error, unless an earlier transaction has failed. This one cannot be applied then.
     answer.then((result) => (sent.hasSucceeded = result?.succeeded ?? true)).catch(() => null);
     return sent;
@@ -102,7 +107,8 @@ export class Committer {
       const reserve = !sent.isInDoubt && isStoreFull(error) && reserves.forRefusal(error.prefix);
       if (!reserve || sent.reserves.includes(reserve) || !mayUse(reserve, sent.purpose)) {
         this.endAttempts();
-        throw error;
+        const neededBytes = reserve && sent.needs.get(reserve);
+        throw neededBytes ? new NoSpaceError(error, neededBytes) : error;
       }
       // A new reserve does not know its size until its first refill.
       if (reserve.needsRefill) await reserve.refill(options());
@@ -181,8 +187,8 @@ function mayUse({ prefix }: Reserve, purpose: Purpose): boolean {
 function writesOf(draft: Draft, reservesInUse: readonly Reserve[]): Write[] {
   const writes = [...draft.writes.values()].filter((one) => !('by' in one) || one.by !== 0);
   for (const [stream, events] of draft.events) {
-    const isKept = !reservesInUse.some(({ prefix }) => stream.startsWith(prefix));
-    writes.push(...writesOfEvents(stream, events, isKept));
+    const paying = reservesInUse.filter(({ prefix }) => stream.startsWith(prefix));
+    writes.push(...writesOfEvents(stream, events, paying));
   }
   return writes;
 }

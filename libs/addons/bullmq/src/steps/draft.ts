@@ -28,7 +28,7 @@ export class Draft {
   /** The keys to load and the listings to make before the steps run again. */
   readonly unknownKeys: Set<string>;
   readonly preparations: Set<(options: CallOptions) => Promise<void>>;
-  /** The existing keys that the step rewrites in a way that callers may repeat without a break. See turns.ts. */
+  /** The job records that the step rewrites in a way that callers may repeat without a break. See turns.ts. */
   readonly rewritten: string[] = [];
   /** The results of `keysSet`, kept up to date, because each claim asks for them. */
   readonly #setByPrefix = new Map<string, Set<string>>();
@@ -140,7 +140,7 @@ export class Draft {
     this.set(key, JSON.stringify(value), lifetime);
   }
 
-  /** Lets a step that keeps losing conflicts on this key go first. Call this where a caller may rewrite the key again and again. */
+  /** Lets a step that keeps losing conflicts on this job record go first. Call this where a caller may rewrite it again and again. */
   giveWayOn(key: string): void {
     if (this.cache.get(key)) this.rewritten.push(key);
   }

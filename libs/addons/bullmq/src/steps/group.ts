@@ -1,7 +1,8 @@
 import { maxTxnOperations } from '@quorate/client/internals';
+import { isTurn } from '../layout.js';
 import type { Draft } from './draft.js';
 import type { Step } from './step.js';
-import { mustGiveWay } from './turns.js';
+import type { Turns } from './turns.js';
 
 /** The steps that share a transaction. */
 export class Group {
@@ -18,6 +19,7 @@ export class Group {
   constructor(
     readonly draft: Draft,
     line: Iterable<Step>,
+    private readonly turns: Turns,
   ) {
     for (const step of line) {
       if (step.state === 'sent') continue;
@@ -33,10 +35,10 @@ export class Group {
     if (first && step.purpose !== first.purpose) return false;
     this.isShared = first !== undefined;
     const own = this.draft.forNextStep();
-    step.run(own);
+    step.run(own, first);
     if (this.#mustKeepOrder(step)) this.#pass(step);
     else if (own.readsOpenWrite) return false;
-    else if (mustGiveWay(step, own)) {
+    else if (this.turns.mustGiveWay(own)) {
       this.givingWay.push(step);
       this.#pass(step);
     } else if (first && !this.draft.hasRoomFor(own)) return false;
@@ -57,6 +59,6 @@ export class Group {
 
   #pass({ purpose, draft }: Step): void {
     this.#hasPassedAddition ||= purpose === 'addition';
-    for (const key of draft?.keys ?? []) this.#passedKeys.add(key);
+    for (const key of draft?.keys ?? []) if (!isTurn(key)) this.#passedKeys.add(key);
   }
 }

@@ -1,5 +1,4 @@
 import { type CallOptions, type Client, QuorateError } from '@quorate/client';
-import { isRefusal } from '@quorate/client/internals';
 import { type Limits, type QueueLimit, readLimits } from '../prefix-limits.js';
 import { costOf } from './reserve.js';
 import type { Write } from './draft.js';
@@ -45,13 +44,7 @@ export class Headroom {
       const usedBytes = limit.usedBytes + this.#addedBytes + bytes;
       return bytes > 0 && usedBytes > limit.limitBytes * shareWithoutReading;
     };
-    if (this.#limits?.some(isNear) ?? true) {
-      await this.readLimits(options).catch((error: unknown) => {
-        // A proxy may not know this route. The store still enforces the limits themselves.
-        if (!isRefusal(error)) throw error;
-        this.#limits = [];
-      });
-    }
+    if (this.#limits?.some(isNear) ?? true) await this.readLimits(options);
     if (!this.#limits?.length) return;
     for (const limit of this.#limits.toReversed()) {
       checkHeadroom(limit, this.#bytesUnder(limit.prefix, writes));

@@ -1,6 +1,12 @@
-import type { CallOptions, Client, Condition, Lifetime } from '@quorate/client';
+import {
+  type CallOptions,
+  type Client,
+  type Condition,
+  type Lifetime,
+  QuorateError,
+} from '@quorate/client';
 import { isRefusal, keyCosts } from '@quorate/client/internals';
-import { readLimits } from '../prefix-limits.js';
+import { readLimits, unreadableLimits } from '../prefix-limits.js';
 import type { Write } from './draft.js';
 import { isStoreFull } from './retry-policy.js';
 
@@ -10,12 +16,25 @@ const minBytes = 8 * 1024;
 const shareOfLimit = 1 / 16;
 /** Workers leave this share of a reserve, so that jobs can always be removed. */
 const shareForCleaning = 1 / 8;
+/** Covers a few small keys, such as receipts. */
+const marginBytes = 1024;
 const refillMs = 1000;
 const refillAfterRefusalMs = 60_000;
 
 export interface PlannedTransaction {
   readonly if: Condition[];
   readonly then: Write[];
+}
+
+/** `quota-exceeded` for a transaction that no reserve could pay for. */
+export class NoSpaceError extends QuorateError {
+  /** @param neededBytes what the transaction would add to the full store or prefix */
+  constructor(
+    error: QuorateError,
+    readonly neededBytes: number,
+  ) {
+    super(error.code, error.message, error);
+  }
 }
 
 /**
@@ -45,6 +64,10 @@ export class Reserve {
     return this.isInUse && this.#bytes < this.#fullBytes / 2;
   }
 
+  get isEmpty(): boolean {
+    return this.#bytes < marginBytes;
+  }
+
   get needsRefill(): boolean {
     return performance.now() >= this.#refillsAt;
   }
@@ -52,6 +75,14 @@ export class Reserve {
   use(): void {
     this.isInUse = true;
     this.#refillsAt = performance.now() + refillMs;
+  }
+
+  /** How much must be removed for a worker's write to fit. Freed space first fills the reserve, which pays for a whole write or not at all. */
+  missingFor(neededBytes: number, freeBytes: number): number {
+    const withoutReserve = neededBytes + marginBytes - freeBytes;
+    if (withoutReserve <= 0) return 0;
+    const paying = neededBytes + this.#fullBytes * shareForCleaning;
+    return (paying <= this.#fullBytes ? paying : this.#fullBytes + withoutReserve) - this.#bytes;
   }
 
   /** Gives the key its full size. If there is no room for that, the reserve is in use afterwards. */
@@ -76,17 +107,17 @@ export class Reserve {
     }
   }
 
-  /** Adds the change of the reserve to a transaction, unless the reserve is too small. */
+  /** Adds the change of the reserve to a transaction, unless the reserve is too small. Returns the bytes that the transaction needs. */
   async payFor(
     transaction: PlannedTransaction,
     isForWorker: boolean,
     options: CallOptions,
-  ): Promise<void> {
+  ): Promise<number> {
     const { key } = this;
     const writes = transaction.then.filter((write) => write.key.startsWith(this.prefix));
     const lastWrites = new Map(writes.map((write) => [write.key, write]));
     // `obliterate` removes the reserve of the queue's folder.
-    if (lastWrites.has(key)) return;
+    if (lastWrites.has(key)) return 0;
     const growths = await Promise.all(
       [...lastWrites.values()].map((write) => this.#growthBy(write, options)),
     );
@@ -97,15 +128,17 @@ export class Reserve {
     const growth = growths.reduce((sum, bytes) => sum + bytes, 0);
     const left = Math.min(this.#bytes - costOfKey - growth, this.#fullBytes);
     const least = isForWorker && growth > 0 ? this.#fullBytes * shareForCleaning : 0;
-    if (left < least || left === this.#bytes) return;
+    if (left < least || left === this.#bytes) return growth;
     transaction.if.push(stored ? { key, index: stored.index } : { key, exists: false });
     transaction.then.push({ type: 'set', key, value: ' '.repeat(left) });
+    return growth;
   }
 
   /** Returns the size that the reserve of this limited prefix should have, or 0 if the limit was removed. */
   async #sizeForLimit(options: CallOptions): Promise<number> {
-    const { ofQueues } = await readLimits(this.db, options);
-    const limit = ofQueues.find(({ prefix }) => prefix === this.prefix);
+    const limits = await readLimits(this.db, options);
+    if (limits === unreadableLimits) return this.#fullBytes;
+    const limit = limits.ofQueues.find(({ prefix }) => prefix === this.prefix);
     if (limit === undefined) return 0;
     return Math.min(Math.max(Math.floor(limit.limitBytes * shareOfLimit), minBytes), maxBytes);
   }

@@ -8,6 +8,8 @@ export interface RetryPolicy {
   readonly signal?: AbortSignal;
   /** Is called with each error that is followed by a retry. */
   readonly onRetry?: (error: unknown) => void;
+  /** Wraps each call, and may reject it before it has ended. */
+  readonly limit?: (<T>(call: Promise<T>) => Promise<T>) | undefined;
 }
 
 /** The backoff does not grow, because workers must renew their locks soon after an outage. */

@@ -3,7 +3,7 @@ import type { Purpose } from './committer.js';
 import type { Draft } from './draft.js';
 import type { RetryPolicy } from './retry-policy.js';
 
-/** @param conflicts how many transactions with this step have failed */
+/** @param conflicts how often the step's transaction has lost, so that it can drop optional work. Infinity after a proxy's 403. */
 export type Decide<T> = (draft: Draft, conflicts: number) => T;
 
 export type Outcome = { readonly value: unknown } | { readonly error: unknown };
@@ -14,6 +14,8 @@ export class Step {
   draft: Draft | undefined;
   outcome: Outcome = { value: undefined };
   conflicts = 0;
+  /** How often in a row a proxy has forbidden the step's transaction while it passed another write. */
+  timesForbidden = 0;
   /** The keys that others had changed at the step's latest conflict. */
   lostKeys: readonly string[] = [];
   /** The keys of the turns that this step has taken. */
@@ -37,10 +39,12 @@ export class Step {
     this.#stopListening = signal && onAbort(signal, () => this.end({ error: signal.reason }));
   }
 
-  run(draft: Draft): void {
+  /** @param first the first step of the transaction. The optional work of new steps must not make it lose again and again. */
+  run(draft: Draft, first: Step = this): void {
+    const conflicts = Math.max(this.conflicts, first.conflicts);
     this.draft = draft;
     try {
-      this.outcome = { value: this.decide(draft, this.conflicts) };
+      this.outcome = { value: this.decide(draft, this.timesForbidden > 0 ? Infinity : conflicts) };
     } catch (error) {
       this.outcome = { error };
       draft.dropChanges();

@@ -1,8 +1,9 @@
 import { uniqueName } from '../unique-name.js';
 import type { Write } from './draft.js';
+import type { Reserve } from './reserve.js';
 
 // A stream has one key for the events of each transaction. Their order is that of the keys' indexes, so writers need no shared
-// sequence number. Each transaction also writes the stream's weight, so no two keys of a stream have the same index.
+// sequence number. Each transaction also writes the stream's weight or its gap, so no two keys of a stream have the same index.
 
 /** An event has the weight 1. A larger event counts once for each such length, so a limit on the weight also limits the bytes. */
 const charactersOfOneEvent = 512;
@@ -19,14 +20,20 @@ export function weightIn(key: string): number {
   return Number(key.slice(key.lastIndexOf('-') + 1));
 }
 
-/** @param isKept if false, the same transaction removes the events again. They then take no room, and reach only running listeners. */
-export function writesOfEvents(stream: string, events: string[], isKept: boolean): Write[] {
+/** An entry without events, whose index is that of the latest events that were not stored. It is trimmed like any other entry. */
+export function gapKeyOf(stream: string): string {
+  return `${stream}/~gap-0`;
+}
+
+/** @param paying if a reserve must pay, the same transaction removes the events again. They then reach only running listeners. */
+export function writesOfEvents(stream: string, events: string[], paying: Reserve[]): Write[] {
   const value = `[${events.join()}]`;
   const weight = Math.max(events.length, Math.floor(value.length / charactersOfOneEvent));
   const key = `${stream}/${uniqueName()}-${weight}`;
-  return [
-    { type: 'set', key, value },
-    { type: 'increment', key: weightKeyOf(stream), by: isKept ? weight : 0 },
-    ...(isKept ? [] : [{ type: 'remove', key } as const]),
-  ];
+  const set: Write = { type: 'set', key, value };
+  const count = (by: number): Write => ({ type: 'increment', key: weightKeyOf(stream), by });
+  if (paying.length === 0) return [set, count(weight)];
+  const gap: Write = { type: 'set', key: gapKeyOf(stream), value: '[]' };
+  // `clean` must work even if the gap cannot be paid for.
+  return [set, paying.some(({ isEmpty }) => isEmpty) ? count(0) : gap, { type: 'remove', key }];
 }

@@ -1,13 +1,14 @@
 import { setImmediate } from 'node:timers/promises';
 import { type CallOptions, QuorateError } from '@quorate/client';
 import { backoffMs, Deadline, isOutage, pause } from '@quorate/client/internals';
+import { isFromProxy, proxyPassesWrites } from '../proxy.js';
 import { Committer, type Purpose, type Sent } from './committer.js';
 import { Draft } from './draft.js';
 import { Group } from './group.js';
 import { attemptWithin, backoff, mayRepeat, type RetryPolicy } from './retry-policy.js';
 import { type Decide, type Outcome, Step } from './step.js';
 import type { Store } from './store.js';
-import { endTurns, giveWay, takeTurnOrPause } from './turns.js';
+import { Turns } from './turns.js';
 
 const maxSteps = 250_000;
 /** The client sends no more requests at a time. */
@@ -16,6 +17,8 @@ const maxOpenTransactions = 4;
 const maxLoads = 8;
 /** A worker has no time limit, so it reports that it waits after this many lost races for a reserve. */
 const maxSilentRaces = 10;
+/** One 403 may end an outage, and another may be meant for a different call in the same request of the client. */
+const maxTimesForbidden = 3;
 // Keeps the real function, because an application's tests may install fake timers later.
 const nextTurn = setImmediate;
 
@@ -32,6 +35,7 @@ interface OpenTransaction {
  */
 export class TransactionQueue {
   readonly #committer: Committer;
+  readonly #turns: Turns;
   /** All steps that have not ended, in the order of their calls. */
   readonly #line = new Set<Step>();
   /** The oldest comes first. If it fails, the Committer guarantees that all later ones fail too. */
@@ -43,6 +47,7 @@ export class TransactionQueue {
 
   constructor(private readonly store: Store) {
     this.#committer = new Committer(store);
+    this.#turns = new Turns(store);
   }
 
   /** Each commit extends the time limit, so no step times out while the line of steps moves. */
@@ -55,7 +60,7 @@ export class TransactionQueue {
     const outcome = await new Promise<Outcome>((resolve) => {
       const step = new Step(decide, purpose, retryPolicy, (last) => {
         this.#line.delete(step);
-        endTurns(this.store, step);
+        this.#turns.end(step);
         resolve(last);
       });
       this.#line.add(step);
@@ -129,8 +134,8 @@ export class TransactionQueue {
   #nextGroup(): Group {
     const { cache, reserves } = this.store;
     const open = this.#open.map(({ group }) => group.draft);
-    const group = new Group(new Draft(cache, reserves.isLowFor, open), this.#line);
-    for (const step of group.givingWay) this.#pause(step, () => giveWay(this.store, step));
+    const group = new Group(new Draft(cache, reserves.isLowFor, open), this.#line, this.#turns);
+    for (const step of group.givingWay) this.#pause(step, () => this.#turns.giveWay(step));
     return group;
   }
 
@@ -143,15 +148,30 @@ export class TransactionQueue {
 
   async #settle(oldest: OpenTransaction): Promise<void> {
     const { group, sent } = oldest;
+    const wasInDoubt = sent.isInDoubt;
     try {
-      if (sent.isInDoubt) await this.#resolveDoubt(oldest);
+      if (wasInDoubt) await this.#resolveDoubt(oldest);
       else if (await this.#isCommitted(sent)) this.#committed(group);
       else this.#afterConflict(oldest);
     } catch (error) {
       if (!sent.isInDoubt) this.#dropOpen();
+      else if (!wasInDoubt && isFromProxy(error, 403)) await this.#afterForbidden(oldest, error);
       if (mayRepeat(error, this.store.db)) await this.#afterOutage(error);
       else if (sent.isInDoubt) oldest.refusal = error as QuorateError;
       else this.#afterRefusal(group, error);
+    }
+  }
+
+  /** A firewall may forbid the content of one step, which would block all others if it were retried like an outage. */
+  async #afterForbidden(oldest: OpenTransaction, error: QuorateError): Promise<void> {
+    const othersPass = await proxyPassesWrites(this.store.db, this.#optionsFor());
+    const { steps, isShared } = oldest.group;
+    for (const step of steps) {
+      step.isAlone ||= othersPass;
+      step.timesForbidden = othersPass && !isShared ? step.timesForbidden + 1 : 0;
+      if (step.timesForbidden < maxTimesForbidden) continue;
+      const message = `A proxy at ${error.url ?? 'the node'} rejects this change with 403, but accepts other writes. Nothing was changed. Check the proxy's rules.`;
+      oldest.refusal = new QuorateError(error.code, message, { about: 'call', status: 403 });
     }
   }
 
@@ -176,11 +196,10 @@ export class TransactionQueue {
     const staysTogether = !isCauseKnown && sent.reserves.length > 0;
     for (const [i, step] of steps.entries()) {
       const lostKeys = lostByStep[i] ?? [];
-      const lostTwice = lostKeys.filter((key) => step.lostKeys.includes(key));
-      step.lostKeys = lostKeys;
+      const contested = this.#turns.noteConflict(step, lostKeys);
       if (++step.conflicts === 1 || (isCauseKnown && lostKeys.length === 0)) continue;
       this.#pause(step, async () => {
-        if (!staysTogether) await takeTurnOrPause(this.store, step, lostTwice);
+        if (!staysTogether) await this.#turns.takeOrPause(step, contested);
       });
     }
     const starved = staysTogether && steps.find(({ conflicts }) => conflicts > maxSilentRaces);

@@ -1,70 +1,95 @@
 import { pause } from '@quorate/client/internals';
-import { turnKeyOf } from '../layout.js';
+import { isJobRecord, isTurn, turnKeyOf } from '../layout.js';
 import type { Draft } from './draft.js';
 import type { Step } from './step.js';
 import type { Store } from './store.js';
-
-// A process that rewrites a key without a break, such as a job's record for its progress, would win each conflict. So a step that
-// has lost twice on the same key takes the turn for that key. Steps that would rewrite the key then pause until the turn has ended.
-// A turn only decides who is next. Conditions still keep the data correct.
 
 /** If a process dies with a turn, others wait this long. */
 const turnMs = 2000;
 const maxPauseMs = 50;
 const pollMs = 5;
 
-/** Makes the draft conflict with turns that other steps take. Returns whether such a turn is known already. */
-export function mustGiveWay(step: Step, draft: Draft): boolean {
-  return turnsFor(step, draft).some(
-    (turn) => draft.hasRoomForCondition && draft.get(turn, 'probably missing') !== null,
-  );
-}
-
-/** Waits a moment, and reads again whether the turns have ended. Never rejects. */
-export async function giveWay({ cache }: Store, step: Step): Promise<void> {
-  const turns = step.draft ? turnsFor(step, step.draft) : [];
-  await pause(pollMs, { realTime: true });
-  await cache.load(turns, {}).catch(() => {
-    // The step's transaction then meets the cause, and handles it.
-    for (const turn of turns) cache.set(turn, null);
-  });
-}
-
 /**
- * Resolves when a step that has lost a conflict should run again. Never rejects.
- * @param keys the keys on which the step has lost twice in a row
+ * The turns of one TransactionQueue. A nearby process that keeps rewriting a key, such as a limiter, would win every conflict. So a
+ * step that has lost twice takes the turn for that key, and other processes pause the steps that would rewrite it.
+ * A turn only decides who is next. Conditions still keep the data correct.
  */
-export async function takeTurnOrPause(store: Store, step: Step, keys: string[]): Promise<void> {
-  // Without a turn, for example in a full store, the step still has a chance after a random pause.
-  const taken = await Promise.all(keys.map((key) => takeTurn(store, step, key).catch(() => false)));
-  if (step.state === 'ended') endTurns(store, step);
-  if (taken.includes(true)) return;
-  await pause(Math.random() * Math.min(step.conflicts, maxPauseMs), { realTime: true });
-}
+export class Turns {
+  /** The turns that steps hold or are requesting. */
+  readonly #own = new Set<string>();
 
-export function endTurns({ db, cache }: Store, { turns }: Step): void {
-  for (const turn of turns.splice(0)) {
-    cache.set(turn, null);
-    // If this fails, the TTL ends the turn.
-    db.remove(turn).catch(() => null);
+  constructor(private readonly store: Store) {}
+
+  /** Makes the draft conflict with the turns of others. Returns whether such a turn is known already. */
+  mustGiveWay(draft: Draft): boolean {
+    // All steps share the holder's transaction, and two holders never wait for each other.
+    if (this.#own.size > 0) return false;
+    return rewrittenBy(draft).some(
+      (key) => draft.hasRoomForCondition && draft.get(turnKeyOf(key), 'probably missing') !== null,
+    );
+  }
+
+  /** Waits a moment, and reads again whether the turns have ended. Never rejects. */
+  async giveWay({ draft }: Step): Promise<void> {
+    const { cache } = this.store;
+    const turns = draft?.keys.filter(isTurn) ?? [];
+    await pause(pollMs, { realTime: true });
+    await cache.load(turns, {}).catch(() => {
+      // The step's transaction then meets the cause, and handles it.
+      for (const turn of turns) cache.set(turn, null);
+    });
+  }
+
+  /** Records a conflict, and returns the keys whose turns the step should take. */
+  noteConflict(step: Step, outdatedKeys: readonly string[]): string[] {
+    const { draft, lostKeys: before } = step;
+    // A turn lasts for one attempt. Earlier releases ignore it, so keeping it would only block the processes that respect it.
+    step.lostKeys = step.turns.length > 0 ? [] : outdatedKeys.filter((key) => !isTurn(key));
+    this.end(step);
+    if (draft === undefined || before.length === 0 || step.lostKeys.length === 0) return [];
+    const lostTwice = step.lostKeys.filter((key) => before.includes(key));
+    if (lostTwice.length > 0) return lostTwice;
+    // Under global concurrency, each claim loses another job, while the shared count keeps its value.
+    return rewrittenBy(draft).filter((key) => draft.keys.includes(key));
+  }
+
+  /** Resolves when a step that has lost a conflict should run again. Never rejects. */
+  async takeOrPause(step: Step, keys: string[]): Promise<void> {
+    await Promise.allSettled(keys.map((key) => this.#take(step, key)));
+    if (step.state === 'ended') this.end(step);
+    if (step.turns.length > 0) return;
+    // Without a turn, for example in a full store, the step still has a chance after a random pause.
+    await pause(Math.random() * Math.min(step.conflicts, maxPauseMs), { realTime: true });
+  }
+
+  end({ turns }: Step): void {
+    for (const turn of turns.splice(0)) {
+      this.#own.delete(turn);
+      this.store.cache.set(turn, null);
+      // If this fails, the TTL ends the turn.
+      this.store.db.remove(turn).catch(() => null);
+    }
+  }
+
+  async #take(step: Step, key: string): Promise<void> {
+    const { db, cache } = this.store;
+    const turn = turnKeyOf(key);
+    if (this.#own.has(turn)) return;
+    this.#own.add(turn);
+    const then = [{ type: 'set', key: turn, value: '', ttlMs: turnMs } as const];
+    const result = await db.txn({ if: [{ key: turn, exists: false }], then }).catch(() => null);
+    if (!result?.succeeded) return void this.#own.delete(turn);
+    step.turns.push(turn);
+    await cache.load([key], {});
   }
 }
 
-async function takeTurn({ db, cache }: Store, step: Step, key: string): Promise<boolean> {
-  const turn = turnKeyOf(key);
-  if (turn === undefined) return false;
-  const { succeeded } = await db.txn({
-    if: [{ key: turn, exists: false }],
-    then: [{ type: 'set', key: turn, value: '', ttlMs: turnMs }],
-  });
-  if (!succeeded) return false;
-  step.turns.push(turn);
-  await cache.load([key], {});
-  return true;
-}
-
-function turnsFor(step: Step, { rewritten }: Draft): string[] {
-  return rewritten
-    .flatMap((key) => turnKeyOf(key) ?? [])
-    .filter((turn) => !step.turns.includes(turn));
+/** The keys that a step reads and sets. A job's record counts only after `giveWayOn`, which saves a condition for each state change. */
+function rewrittenBy({ rewritten, conditions, writes }: Draft): string[] {
+  const keys = [...rewritten];
+  for (const key of conditions.keys()) {
+    const write = writes.get(key);
+    if (write && write.type !== 'remove' && !isJobRecord(key)) keys.push(key);
+  }
+  return keys;
 }

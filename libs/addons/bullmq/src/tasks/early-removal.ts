@@ -1,26 +1,36 @@
-import { warnOnce } from '@quorate/client/internals';
+import { QuorateError, type Usage } from '@quorate/client';
+import { pause } from '@quorate/client/internals';
 import type { FinishedStatus, WorkerOptions } from 'bullmq';
 import type { JobRecord } from '../job-record.js';
 import type { QueueAccess } from '../queue-access.js';
 import { discard } from '../rules/remove.js';
-import { isStoreFull } from '../steps/retry-policy.js';
+import { costOf, NoSpaceError } from '../steps/reserve.js';
 import { BackgroundTask } from './background-task.js';
 import { isForEver, keepOf, removalOptions } from './retention.js';
 import { changeEach } from './sweeps.js';
 
-/** One round lists this many of the oldest jobs, and removes up to a tenth of the listed ones. */
-const maxListed = 100;
-const removedShare = 1 / 10;
+const states = ['completed', 'failed'] as const;
+const pageLength = 16;
+/** Measuring a queue visits all its keys, so writes share the result for this long. */
+const usageMs = 1000;
+const msBetweenWarnings = 60_000;
+/** Other data includes the shared reserve and the receipts, which may grow by this much without another workload. */
+const toleratedBytes = 80 * 1024;
 
 /**
- * Removes the oldest finished jobs of a worker's queue when the worker has no room. Otherwise, a queue would stop for ever
- * if fewer jobs fit than `removeOnComplete` or `removeOnFail` allows. Jobs without a count or an age always stay.
+ * Removes the oldest finished jobs of a queue that has filled its space itself. Otherwise, the queue would stop forever if fewer
+ * jobs fit than `removeOnComplete` or `removeOnFail` allows. These jobs are users' data, so they stay in every other case.
  */
 export class EarlyRemoval {
-  readonly #round = new BackgroundTask(() => this.#removeSome());
-  #successfulRounds = 0;
-  /** The jobs up to these tickets are kept for ever, so no round reads them again. */
+  /** Rejected writes are retried one at a time, so that each gets the space that was freed for it. */
+  #line: Promise<unknown> = Promise.resolve();
+  #measured: { readonly usage: Usage; readonly at: number } | undefined;
+  /** The size of all other data at the first removal for a step. If it grows, another workload is taking the freed space. */
+  readonly #otherBytes = new WeakMap<object, number>();
+  /** The jobs up to these tickets are kept forever, so they are not read again. */
   readonly #keptUntil: Partial<Record<FinishedStatus, string | undefined>> = {};
+  readonly #removed = { completed: 0, failed: 0 };
+  readonly #warning = new BackgroundTask(() => this.#warn());
 
   constructor(
     private readonly access: QueueAccess,
@@ -28,55 +38,122 @@ export class EarlyRemoval {
     private readonly trashRemoval: BackgroundTask,
   ) {}
 
-  /** Repeats a call that is refused for lack of room, as long as finished jobs give way. */
-  async withRoom<T>(call: () => Promise<T>): Promise<T> {
-    const { store, keys } = this.access;
-    for (;;) {
-      const roundsBefore = this.#successfulRounds;
-      try {
-        return await call();
-      } catch (error) {
-        if (!isStoreFull(error) || error.outcome === 'unknown') throw error;
-        // If the full prefix is the queue of a parent, removing jobs here frees nothing there.
-        if (!(store.db.prefix + keys.root).startsWith(error.prefix ?? '')) throw error;
-        await this.#round.done;
-        if (this.#successfulRounds === roundsBefore) await this.#round.request();
-        if (this.#successfulRounds === roundsBefore) throw error;
+  /** Retries the call of a step that does not fit, as long as finished jobs may be removed for it. */
+  withRoom<T>(step: object, call: () => Promise<T>): Promise<T> {
+    const retry = (): Promise<T> =>
+      call().catch(async (error: unknown) => {
+        if (!this.#mayHelp(error)) throw error;
+        const obstacle = await this.#removeFor(step, error).catch(
+          (cause: unknown) => `a call has failed (${String(cause)})`,
+        );
+        if (obstacle === undefined) return retry();
+        const message = `${error.message} Finished jobs are kept, because ${obstacle}.`;
+        throw new QuorateError(error.code, message, error);
+      });
+    return call().catch((error: unknown) => {
+      if (!this.#mayHelp(error)) throw error;
+      return (this.#line = this.#line.then(retry, retry));
+    });
+  }
+
+  #mayHelp(error: unknown): error is NoSpaceError {
+    return error instanceof NoSpaceError && this.#isUnder(error.prefix);
+  }
+
+  #isUnder(fullPrefix = ''): boolean {
+    return (this.access.store.db.prefix + this.access.keys.root).startsWith(fullPrefix);
+  }
+
+  /** Returns why no job may be removed, or undefined after a removal. */
+  async #removeFor(step: object, { neededBytes }: NoSpaceError): Promise<string | undefined> {
+    const otherBefore = this.#otherBytes.get(step);
+    const own = await this.#usage(otherBefore === undefined ? usageMs : 0);
+    const full = await this.#spacesWithout(neededBytes);
+    if (full.length === 0) return 'space has just become available';
+    // Leases, locks and transaction results may exceed the quota, so they do not show that it was lowered.
+    const { keys, states: typedStates } = own.quota.parts;
+    if (full.some((one) => (one.prefix ? one.usedBytes : keys + typedStates) > one.limitBytes)) {
+      return 'the limit is below the current usage';
+    }
+    const otherBytes = Math.max(...full.map(({ usedBytes }) => usedBytes)) - own.usedBytes;
+    if (otherBytes >= Math.min(own.usedBytes, (otherBefore ?? Infinity) + toleratedBytes)) {
+      return 'other data is filling the space';
+    }
+    const tickets = await this.#choose(Math.max(...full.map(({ missingBytes }) => missingBytes)));
+    if (tickets === undefined) return 'removing those with a count or an age would not free enough';
+    this.#otherBytes.set(step, otherBefore ?? otherBytes);
+    for (const state of states) {
+      this.#removed[state] += (await changeEach(this.access, tickets[state], discard)).length;
+    }
+    void this.#warning.request();
+    // The logs of the removed jobs take space until the trash is empty.
+    await this.trashRemoval.done;
+    return undefined;
+  }
+
+  async #usage(maxAgeMs: number): Promise<Usage> {
+    if (this.#measured === undefined || performance.now() - this.#measured.at >= maxAgeMs) {
+      const usage = await this.access.store.db.usage(this.access.keys.root);
+      this.#measured = { usage, at: performance.now() };
+    }
+    return this.#measured.usage;
+  }
+
+  /** Of the store and the limited prefixes around the queue, returns those in which a write of this size does not fit. */
+  async #spacesWithout(neededBytes: number) {
+    const { db, reserves } = this.access.store;
+    const { quota, items } = await db.limits(this.access.keys.root);
+    return [{ ...quota, prefix: '' }, ...items].flatMap(({ prefix, usedBytes, limitBytes }) => {
+      if (limitBytes === null || !this.#isUnder(prefix)) return [];
+      const freeBytes = limitBytes - usedBytes;
+      const missingBytes = reserves.forRefusal(prefix)?.missingFor(neededBytes, freeBytes) ?? 0;
+      return missingBytes > 0 ? [{ prefix, usedBytes, limitBytes, missingBytes }] : [];
+    });
+  }
+
+  /** Returns the tickets of the oldest removable jobs that take this much space, or undefined if all of them take less. */
+  async #choose(bytes: number): Promise<Record<FinishedStatus, string[]> | undefined> {
+    const { access } = this;
+    const { keys } = access;
+    const chosen = { completed: Array<string>(), failed: Array<string>() };
+    let leftBytes = bytes;
+    for (const state of states) {
+      const option = removalOptions[state];
+      for await (const page of access.pages(
+        keys.tickets(state),
+        pageLength,
+        this.#keptUntil[state],
+      )) {
+        for (const job of await Promise.all(page.map((ticket) => access.job(keys.idIn(ticket))))) {
+          if (job?.state !== state) continue;
+          if (isForEver(keepOf(job.opts[option] ?? this.options[option]))) continue;
+          chosen[state].push(keys.ticket(job));
+          if ((leftBytes -= await this.#sizeOf(job)) <= 0) return chosen;
+        }
+        if (chosen[state].length === 0 && page.length > 0) this.#keptUntil[state] = page.at(-1);
       }
     }
+    return undefined;
   }
 
-  async #removeSome(): Promise<void> {
-    if (!(await this.#removeOldest('completed')) && !(await this.#removeOldest('failed'))) return;
-    // The logs of the removed jobs take room until the trash is empty.
-    await this.trashRemoval.done;
-    this.#successfulRounds++;
-    warnOnce(
-      `The BullMQ queue '${this.access.keys.name}' has no room, so its oldest finished jobs are removed earlier than removeOnComplete or removeOnFail asks. Keep fewer jobs, or give the queue more room.`,
+  async #sizeOf(job: JobRecord): Promise<number> {
+    const { keys } = this.access;
+    const { db } = this.access.store;
+    const cost = (key: string, value: string) => costOf(db.prefix + key, { value });
+    const dataKey = keys.key('data', job.id);
+    let bytes = cost(keys.key('jobs', job.id), JSON.stringify(job)) + cost(keys.ticket(job), '');
+    if (job.data === undefined) bytes += cost(dataKey, (await db.get(dataKey)) ?? '');
+    if (job.folder) bytes += (await db.usage(keys.key('attached', `${job.folder}/`))).usedBytes;
+    return bytes;
+  }
+
+  async #warn(): Promise<void> {
+    const { keys, retryPolicy } = this.access;
+    const { completed, failed } = this.#removed;
+    process.emitWarning(
+      `The BullMQ queue '${keys.name}' has filled its space. So far, this worker has removed ${completed} completed and ${failed} failed jobs earlier than removeOnComplete or removeOnFail asks. Keep fewer jobs, or give the queue more space.`,
+      'QuorateWarning',
     );
-  }
-
-  /** Returns false if no job of this state may be removed. */
-  async #removeOldest(state: FinishedStatus): Promise<boolean> {
-    const { access } = this;
-    for (;;) {
-      const range = { after: this.#keptUntil[state], limit: maxListed };
-      const listed = await access.list(access.keys.tickets(state), range);
-      if (listed.length === 0) return false;
-      const oldest = listed.slice(0, Math.ceil(listed.length * removedShare));
-      const kept = await changeEach(access, oldest, (queue, job) => {
-        const isKept = this.#isKeptForEver(job, state);
-        if (!isKept) discard(queue, job);
-        return isKept;
-      });
-      // A job that another process has just removed has made room too.
-      if (kept.length < oldest.length) return true;
-      this.#keptUntil[state] = oldest.at(-1);
-    }
-  }
-
-  #isKeptForEver({ opts }: JobRecord, state: FinishedStatus): boolean {
-    const option = removalOptions[state];
-    return isForEver(keepOf(opts[option] ?? this.options[option]));
+    await pause(msBetweenWarnings, { signal: retryPolicy.signal, unref: true, realTime: true });
   }
 }

@@ -1,7 +1,7 @@
 import type { CallOptions } from '@quorate/client';
 import { hasCode, pause, roomShortage, waitAtMost } from '@quorate/client/internals';
 import { queuesRoot } from '../layout.js';
-import type { QueueLimit } from '../prefix-limits.js';
+import { type QueueLimit, unreadableLimits } from '../prefix-limits.js';
 import type { QueueAccess } from '../queue-access.js';
 import type { Write } from '../steps/draft.js';
 import { isStoreFull } from '../steps/retry-policy.js';
@@ -89,9 +89,11 @@ export class EventEviction {
 
   async #checkRooms(): Promise<void> {
     const options = { signal: this.#running.signal };
-    const { ofQueues, smallestBytes = 0 } = await this.#readLimits(options);
+    const limits = await this.#readLimits(options);
+    const { ofQueues, smallestBytes = 0 } = limits;
     const bytesBetweenChecks = Math.max(smallestBytes * shareBetweenChecks, minBytesBetweenChecks);
     this.#nextCheckAtBytes = this.#writtenBytes + bytesBetweenChecks;
+    if (limits === unreadableLimits) return;
     const halfFull = ofQueues.filter(({ usedBytes, limitBytes }) => usedBytes > limitBytes / 2);
     await this.#fillReserves(halfFull, options);
     for (const prefix of new Set([queuesRoot, ...halfFull.map((limit) => limit.prefix)])) {

@@ -6,7 +6,7 @@ import { isLocked } from '../rules/locks.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import { purge } from '../rules/remove.js';
 import { isLatestOfScheduler } from '../rules/scheduler-record.js';
-import { weightKeyOf } from '../steps/streams.js';
+import { gapKeyOf, weightKeyOf } from '../steps/streams.js';
 import { trimEvents } from './trim-events.js';
 
 // Changes of many jobs. Each job is a step of its own, so workers continue meanwhile, and an interrupted call can be repeated.
@@ -76,6 +76,7 @@ export async function obliterate(access: QueueAccess, force: boolean): Promise<v
   for (const state of states) await sweep(access, state, purge);
   await trimEvents(access, 0);
   await access.run(({ draft }) => {
+    draft.remove(gapKeyOf(keys.events));
     for (const key of [keys.meta, keys.limiter, keys.lastId, keys.root + reserveSuffix]) {
       draft.remove(key);
     }

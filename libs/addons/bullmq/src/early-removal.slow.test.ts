@@ -1,0 +1,85 @@
+import { eventually } from '@quorate/test-kit';
+import { warnings } from '@quorate/test-kit/warnings';
+import type { JobsOptions } from 'bullmq';
+import { describe, expect, it } from 'vitest';
+import { intercept, newProcess, writes } from './test/in-process.js';
+import { fill, smallStore } from './test/small-store.js';
+
+const text = (length: number) => 'x'.repeat(length);
+
+/** A queue in a store of 1 MiB. Each retained job takes 30 kB, and the result of the one waiting job will take 100 kB. */
+async function retaining({ forever = 0, failed = 0, completed = 0 }) {
+  const root = await smallStore();
+  const process = newProcess(root);
+  const { queue, work, hasCounts, errors } = process;
+  const add = async (count: number, name: string, opts?: JobsOptions) => {
+    for (let i = 0; i < count; i++) {
+      await queue.add(name, text(15_000), { ...opts, jobId: `${name}-${i}` });
+    }
+  };
+  await add(forever, 'forever', { removeOnComplete: false });
+  await add(failed, 'failed');
+  await add(completed, 'completed');
+  const retention = { removeOnComplete: { age: 3600 }, removeOnFail: { count: 1000 } };
+  const first = work(async (job) => {
+    await job.log(text(15_000));
+    if (job.name === 'failed') throw new Error('Broken.');
+  }, retention);
+  await hasCounts({ failed, completed: forever + completed });
+  await first.close();
+  await queue.trimEvents(0);
+  await queue.add('large', 0, { jobId: 'large' });
+  const runLarge = () => work(() => Promise.resolve(text(100_000)), retention);
+  const waitsBecause = async (reason: string) => {
+    runLarge();
+    await eventually(() => expect(errors[0]?.message).toContain(reason));
+  };
+  return { ...process, root, runLarge, waitsBecause };
+}
+
+describe('a worker whose result does not fit', () => {
+  it('removes only the jobs that it needs, oldest first and failed ones last, and reports how many', async () => {
+    const texts = warnings();
+    const { root, queue, runLarge } = await retaining({ forever: 17, failed: 4, completed: 2 });
+    await fill(root);
+    runLarge();
+    await eventually(async () => expect(await queue.getJobState('large')).toBe('completed'));
+    expect(await queue.getFailed()).toMatchObject([{ id: 'failed-3' }, { id: 'failed-2' }]);
+    expect(await queue.getCompletedCount()).toBe(17 + 1);
+    expect(texts).toContainEqual(expect.stringContaining('2 completed and 2 failed jobs'));
+  });
+
+  it.each(['', 'app/bullmq/'])('removes no job if another workload fills "%s"', async (prefix) => {
+    const { root, waitsBecause, hasCounts } = await retaining({ failed: 4, completed: 4 });
+    if (prefix) await root.setLimit(prefix, 800_000);
+    await fill(root, undefined, prefix);
+    await waitsBecause('other data');
+    await hasCounts({ failed: 4, completed: 4, active: 1 });
+    await root.removePrefix(`${prefix}filler/`);
+    await hasCounts({ failed: 4, completed: 5 });
+  });
+
+  it('removes no job for a limit below the current usage', async () => {
+    const { root, waitsBecause, hasCounts } = await retaining({ completed: 15 });
+    await root.setLimit('app/bullmq/', 400_000);
+    await waitsBecause('below the current usage');
+    await hasCounts({ completed: 15, active: 1 });
+  });
+
+  it('removes no job if the result would still not fit', async () => {
+    const { root, waitsBecause, hasCounts } = await retaining({ forever: 20, completed: 2 });
+    await fill(root);
+    await waitsBecause('would not free enough');
+    await hasCounts({ completed: 22, active: 1 });
+  });
+
+  it('stops removing jobs if another workload takes the freed space', async () => {
+    const { root, db, waitsBecause, hasCounts } = await retaining({ completed: 28 });
+    intercept(db, async (send, sent) => {
+      if (writes(sent, 'set', '/completed/')) await fill(root);
+      return send();
+    });
+    await waitsBecause('other data');
+    await hasCounts({ completed: 24, active: 1 });
+  });
+});

@@ -17,7 +17,7 @@ export type StateClass = Type<Pick<ReplicatedState, 'read'>>;
 export interface ApplicationOptions {
   /**
    * At shutdown, jobs of queues get this time to end, and then open requests get it again. Default 10,000, but then BullMQ's
-   * processors have no limit, as with Redis.
+   * processors have no limit, and your shutdown hooks run only after them.
    */
   readonly drainMs?: number;
   /** Whether to log elections, connections and faults with Nest's logger. Default true. */

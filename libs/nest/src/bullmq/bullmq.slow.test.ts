@@ -16,6 +16,7 @@ import { Test } from '@nestjs/testing';
 import { freePorts, temporaryFolder, until } from '@quorate/test-kit';
 import { type FlowProducer, type Job, Queue, QueueEvents, Worker } from 'bullmq';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { Host } from '../hosts/host.js';
 import { Client, RaftModule, RaftService } from '../index.js';
 import { start, twoPlaces } from '../test/application.js';
 import { QuorateBullModule } from './index.js';
@@ -219,6 +220,33 @@ it('names a job that has ended, if an outage keeps the shutdown from storing tha
   await until('the result is sent', () => JSON.stringify(txn.mock.calls).includes('sent'));
   await close();
   expect(logger.warn).toHaveBeenCalledWith(expect.stringMatching(/one of 'mail'.*may run again/));
+});
+
+it('without drainMs, names the job that a long shutdown waits for', async () => {
+  const logger = { info: vi.fn(), warn: vi.fn(), error: vi.fn() };
+  const raft = RaftModule.forRoot({ store: true, inMemory: true, logger });
+  const { app, close } = await start({ imports: [...mailModules(), raft] });
+  // Shortens the default, without setting the option.
+  Object.assign(app.get(Host), { drainMs: 50 });
+  const work = () => until('the warning', () => logger.warn.mock.calls.join().includes('drainMs'));
+  const worker = new Worker('mail', work, { connection });
+  await Promise.all([once(worker, 'active'), mailOf(app).add('ann', {}, { jobId: 'one' })]);
+  await close();
+  expect(logger.warn).toHaveBeenCalledWith(expect.stringMatching(/'mail'.*: one\..*Set drainMs/));
+});
+
+it("ends a worker's call to a cluster that is down when the shutdown has begun", async () => {
+  const url = `http://127.0.0.1:${await freePorts(1)}`;
+  const imports = [QuorateBullModule.forRoot(), RaftModule.forRoot({ url, drainMs: 600_000 })];
+  const { app, close } = await start({ imports });
+  vi.spyOn(app.get(Client), 'timeoutMs', 'get').mockReturnValue(50);
+  const worker = new Worker('mail', null, { connection }).on('error', () => undefined);
+  const isRunning = vi.spyOn(worker, 'isRunning').mockReturnValue(true);
+  const call = worker
+    .getBackend()
+    .updateProgress('one', 1)
+    .finally(() => isRunning.mockRestore());
+  await Promise.all([expect(call).rejects.toMatchObject({ code: 'timeout' }), close()]);
 });
 
 it('a removed replica cancels its jobs and pauses its workers until it is added again, and stops at once', async () => {

@@ -38,8 +38,10 @@ export class Workers {
   /** `worker.close()` would also wait for the jobs, but nothing could end that wait in an outage, and Nest would wait with it. */
   async #stop(worker: Worker, backend: Backend): Promise<void> {
     const { drainMs, hasDrainLimit, logger } = this.host;
+    backend.beginShutdown();
     worker.pause().catch(() => null);
     let end = now() + drainMs;
+    let warnsAt = end;
     let isReported = false;
     while (worker.isRunning() && now() < end && this.#pausedByRemoval === null) {
       await pause(pollMs);
@@ -48,6 +50,12 @@ export class Workers {
       end = now() + drainMs;
       if (!isReported) logger.info(`the shutdown waits for the running jobs of '${worker.name}'`);
       isReported = true;
+      if (now() < warnsAt) continue;
+      warnsAt = Infinity;
+      const ids = backend.runningJobs.map(({ id }) => id).join(', ');
+      logger.warn(
+        `The shutdown is still waiting for these jobs of '${worker.name}' after ${drainMs} ms: ${ids}. Your onModuleDestroy hooks run only after the jobs have ended. Set drainMs in RaftModule to limit this wait.`,
+      );
     }
     const isCut = worker.isRunning() && this.#pausedByRemoval === null;
     const unfinished = isCut ? backend.runningJobs : [];

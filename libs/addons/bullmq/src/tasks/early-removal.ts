@@ -75,7 +75,9 @@ export class EarlyRemoval {
     if (full.some((one) => (one.prefix ? one.usedBytes : keys + typedStates) > one.limitBytes)) {
       return 'the limit is below the current usage';
     }
-    const otherBytes = Math.max(...full.map(({ usedBytes }) => usedBytes)) - own.usedBytes;
+    // Both sizes must come from one response, or the queue's own changes would count as other data.
+    const outermost = own.limits?.find(({ prefix }) => prefix === full[0]?.prefix) ?? own.quota;
+    const otherBytes = outermost.usedBytes - own.usedBytes;
     if (otherBytes >= Math.min(own.usedBytes, (otherBefore ?? Infinity) + toleratedBytes)) {
       return 'other data is filling the space';
     }
@@ -99,7 +101,7 @@ export class EarlyRemoval {
     return this.#measured.usage;
   }
 
-  /** Of the store and the limited prefixes around the queue, returns those in which a write of this size does not fit. */
+  /** Of the store and the limited prefixes around the queue, returns those in which a write of this size does not fit, outermost first. */
   async #spacesWithout(neededBytes: number) {
     const { db, reserves } = this.access.store;
     const { quota, items } = await db.limits(this.access.keys.root);

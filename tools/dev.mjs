@@ -20,10 +20,10 @@ await runTool(async () => {
   }
 });
 
-/** Serves the dashboard's sources. Passes the page's requests on to the supervisor, as if they came from its own page. */
+/** Serves the dashboard's sources. Proxied requests keep Host and Origin, so that the supervisor's origin guard checks them. */
 async function serveSources(supervisor) {
   const { createServer } = await import('vite');
-  const toSupervisor = { target: supervisor, changeOrigin: true, headers: { origin: supervisor } };
+  const toSupervisor = { target: supervisor };
   const server = await createServer({
     root: join(root, 'apps', 'dashboard'),
     clearScreen: false,

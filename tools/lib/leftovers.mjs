@@ -14,7 +14,8 @@ const exitTimeoutMs = 5000;
  */
 export class LeftoverWatch {
   #marker = `QUORATE_RUN=${randomUUID()}`;
-  #tempFolder = mkdtempSync(join(tmpdir(), 'quorate-test-'));
+  /** The name is short, because Chromium creates a socket below it, whose path may have only 107 bytes. */
+  #tempFolder = mkdtempSync(join(tmpdir(), 'q-'));
 
   /** Environment variables that the watched commands need. */
   get env() {

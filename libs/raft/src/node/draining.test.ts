@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { eventsOf, TestCluster, type TestNode, until, word } from './test/cluster.js';
 
 /** Writes in several loops until the change has ended. Returns how many writes succeeded, and the errors of the others. */
@@ -19,12 +19,20 @@ it('a follower answers the removal of its leader and all forwarded writes, and t
   await using cluster = new TestCluster();
   const [n1, n2, n3] = await cluster.form(3);
   await until(n1, ({ configurationCommitted }) => configurationCommitted);
-  // Without n3, the removal is appended but not committed.
-  cluster.isolate(n3!);
+  // n3 confirms the quorum, and is cut off before it acknowledges the removal, which thus stays uncommitted.
+  const write = n3!.log.write.bind(n3!.log);
+  vi.spyOn(n3!.log, 'write').mockImplementation((writes, ...rest) => {
+    const { index, members } = n3!.node.status.configuration;
+    const hasEntry = writes.some(({ entries }) => [...entries].some((one) => one.index === index));
+    if (hasEntry && members.length === 2) cluster.isolate(n3!);
+    return write(writes, ...rest);
+  });
   const writing = writeDuring(n2!, n2!.node.membership.remove('n1'));
   await until(n1, ({ configuration }) => configuration.members.length === 2);
   const { index } = n1.node.status.configuration;
   const appended = await until(n2!, ({ configuration }) => configuration.index === index);
+  await until(n3!, ({ durableIndex }) => durableIndex >= index);
+  expect(n1.node.status.configurationCommitted).toBe(false);
   cluster.network.heal();
   const { written, errors } = await writing;
   expect(appended.connections.find(({ id }) => id === 'n1')?.connected).toBe(true);

@@ -288,9 +288,7 @@ describe('a WebSocket connection', () => {
     expect(await outcome(late)).toBe('open');
     await until('the last connection closes', () => late.disconnected);
     expect(await refusal).toMatchObject({ event: 'connect', error: { code: 'overloaded' } });
-    await until('the refusal is logged', () =>
-      node.output.includes('refused a dashboard connection'),
-    );
+    await until('the refusal is logged', () => node.output.includes('refused a stream connection'));
   });
 });
 

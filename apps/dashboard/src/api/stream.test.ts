@@ -65,3 +65,17 @@ test("a supervisor that rejects the page's origin is not taken for a proxy witho
   vi.stubGlobal('window', Object.assign(new EventTarget(), { origin: 'http://localhost' }));
   expect(await causeOf((_url, { method }) => (method === 'POST' ? 403 : 200))).toBe('origin');
 });
+
+test("a disconnect is reported with the node's reason for rejecting the connection", () => {
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response()));
+  const socket = Object.assign(new EventEmitter(), { connect: vi.fn(), close: vi.fn() });
+  vi.spyOn(realBackend, 'socket').mockReturnValue(socket);
+  const onLink = vi.fn();
+  stream = openStream('http://localhost', '/', onLink);
+  socket.emit('refused', { event: 'connect', error: { message: '100 are open.' } });
+  socket.emit('disconnect', 'io server disconnect');
+  expect(onLink.mock.lastCall?.[1]).toMatch(/100 are open$/);
+  socket.emit('connect');
+  socket.emit('disconnect', 'ping timeout');
+  expect(onLink.mock.lastCall?.[1]).toMatch(/ping timeout$/);
+});

@@ -1,4 +1,4 @@
-import { probeHeader, SocketAccess } from '@quorate/contract';
+import { type NodeToClient, probeHeader, SocketAccess } from '@quorate/contract';
 import type { Link, Refusal } from '../history/cluster/observation.js';
 import { backend, type BackendSocket, type ConnectError } from './backend.js';
 import { nodeToken } from './node-token.js';
@@ -37,6 +37,7 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
   let closed = false;
   let wasOpen = false;
   let timeouts = 0;
+  let rejection: string | null = null;
 
   async function attempt(): Promise<void> {
     const problem = await whyUnreachable(`${url}${probe}`);
@@ -76,6 +77,7 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
   socket.on('connect', () => {
     waitMs = firstWaitMs;
     wasOpen = true;
+    rejection = null;
     onLink('open', null);
   });
   socket.on('connect_error', (error) => {
@@ -88,7 +90,13 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
     const access = SocketAccess.safeParse(message);
     if (access.success) nodeToken.accepted(token, access.data);
   });
-  socket.on('disconnect', (reason) => lost(`the connection to ${url} was lost: ${reason}`));
+  socket.on('refused', (message) => {
+    const { event, error } = message as Parameters<NodeToClient['refused']>[0];
+    if (event === 'connect') rejection = error.message.replace(/\.$/, '');
+  });
+  socket.on('disconnect', (reason) =>
+    lost(`the connection to ${url} was lost: ${rejection ?? reason}`),
+  );
   window.addEventListener('online', online);
   onLink('connecting', null);
   void attempt();

@@ -96,7 +96,7 @@ export class NodeGateway
       return;
     }
     const reason = size <= MAX_SOCKETS ? 'the budget has no room' : `${MAX_SOCKETS} are open`;
-    this.log.warn(`refused a dashboard connection: ${reason}`);
+    this.log.warn(`refused a stream connection: ${reason}`);
     const message = `This node accepts no more stream connections: ${reason}. Connect again later.`;
     const error = errorBody('overloaded', message, { retryable: true });
     socket.emit('refused', { event: 'connect', error });

@@ -150,6 +150,7 @@ export class Driver<Result = unknown> implements NodeContext {
   start(restored: SnapshotInfo | null): void {
     this.running = true;
     this.stopWatchingLog = this.log.watchForLoss?.((reason) => this.volumeLost(reason));
+    this.snapshots?.taker.watchStore();
     if (restored !== null) this.stateRestored(restored);
     this.step({ type: 'tick' });
     this.brake.started();

@@ -52,6 +52,12 @@ export interface SnapshotStore {
    */
   receive(snapshot: SnapshotInfo, offset: number, data: Uint8Array): Promise<number>;
 
+  /**
+   * Calls `lost` repeatedly while the next `open` would not find the latest snapshot. The node then saves a new one.
+   * @returns a function that stops watching
+   */
+  watchForLoss?(lost: (reason: string) => void): () => void;
+
   /** Waits for calls in flight, then closes the files. */
   close(): Promise<void>;
 }

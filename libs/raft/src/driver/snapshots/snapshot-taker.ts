@@ -48,6 +48,17 @@ export class SnapshotTaker {
     private readonly applier: Pick<Applier, 'appliedIndex' | 'isHeld'>,
   ) {}
 
+  /** Replaces the latest snapshot whenever it is deleted, because the log may lack the entries that it covered. */
+  watchStore(): void {
+    const stop = this.options.store.watchForLoss?.((error) => {
+      if (this.latest === null) return;
+      this.latest = null;
+      this.driver.tell({ type: 'snapshot-failed', attempt: 'take', error });
+      this.take();
+    });
+    if (stop) this.stopped.signal.addEventListener('abort', stop);
+  }
+
   applied(entry: Entry): void {
     this.sinceSnapshot.add(entry);
     this.sinceEviction.add(entry);

@@ -22,6 +22,7 @@ export class FileSnapshots implements SnapshotStore {
   private opened: Opened | null = null;
   private saving: Promise<unknown> | null = null;
   private receiving: Promise<unknown> | null = null;
+  private needsRepair = false;
 
   /** @throws RangeError for a retention below 1 */
   constructor(place: SnapshotPlace) {
@@ -100,6 +101,20 @@ export class FileSnapshots implements SnapshotStore {
     }
   }
 
+  watchForLoss(lost: (reason: string) => void): () => void {
+    const { directory } = this.mustBeOpen();
+    let previous: string | null = null;
+    const report = (path: string | null) => {
+      // Wait for a second check. If the whole volume is being deleted, the log reports that first, and nothing is recreated.
+      if (path !== null && path === previous) {
+        this.needsRepair = true;
+        lost(`${path} was deleted`);
+      }
+      previous = path;
+    };
+    return this.place.poll?.(() => directory.findLostPath(), report) ?? (() => undefined);
+  }
+
   /** A save in flight stops after its current chunk, and rejects. */
   async close(): Promise<void> {
     const { opened } = this;
@@ -114,6 +129,8 @@ export class FileSnapshots implements SnapshotStore {
     meta: SnapshotMeta,
     chunks: Iterable<Uint8Array>,
   ): Promise<SnapshotInfo> {
+    if (this.needsRepair) await attempt(`cannot repair ${this.place.dir}`, directory.repair());
+    this.needsRepair = false;
     const path = directory.ownPath;
     const writer = await SnapshotWriter.create(directory.files, path, meta);
     try {

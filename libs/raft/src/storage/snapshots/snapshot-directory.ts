@@ -3,11 +3,12 @@ import { StorageError } from '../../errors.js';
 import { join } from '../../platform.js';
 import { closeFailed } from '../files/close-failed.js';
 import { readIfThere, removeIfThere } from '../files/if-there.js';
+import type { poll } from '../files/poll.js';
 import { replaceFile } from '../files/replace-file.js';
 import type { VolumeFiles } from '../files/volume-files.js';
 import type { VolumeIdentity } from '../log-store.js';
 import type { DurableLog } from '../snapshot-store.js';
-import { afterDamage, attempt, corrupt, missing } from '../storage-fault.js';
+import { afterDamage, attempt, corrupt, isCode, missing } from '../storage-fault.js';
 import { checkOwner, identityPath, readIdentity, writeIdentity } from '../volume/identity.js';
 import { indexOf, newestFirst, snapshotFileName, snapshotsAmong } from './names.js';
 import { SnapshotReader } from './snapshot-reader.js';
@@ -17,6 +18,8 @@ export interface SnapshotPlace {
   readonly files: VolumeFiles;
   /** Number of snapshots to keep. Snapshots that are being read are kept in addition. */
   readonly retain: number;
+  /** Absent on simulated disks, which no other process can change. */
+  readonly poll?: typeof poll;
 }
 
 /**
@@ -38,6 +41,7 @@ export class SnapshotDirectory {
     { dir, files, retain }: SnapshotPlace,
     ids: readonly string[],
     isLogWrittenFirst: boolean,
+    private readonly volume: VolumeIdentity,
   ) {
     this.dir = dir;
     this.isLogWrittenFirst = isLogWrittenFirst;
@@ -59,7 +63,7 @@ export class SnapshotDirectory {
     const names = await files.list(dir);
     const ids = snapshotsAmong(names, 'snapshot');
     await checkSnapshotOwner(place, volume, ids);
-    const directory = new SnapshotDirectory(place, ids, log !== undefined);
+    const directory = new SnapshotDirectory(place, ids, log !== undefined, volume);
     const [newest] = ids;
     const latest = newest === undefined ? null : await directory.check(newest);
     if (log !== undefined && latest !== null) await directory.checkLog(log, latest);
@@ -102,6 +106,32 @@ export class SnapshotDirectory {
       // A removal that fails is repeated after the next snapshot.
       await this.files.remove(this.path(surplus)).catch(() => this.stored.add(surplus));
     }
+  }
+
+  /** A deleted file that is needed to open the latest snapshot, or null. Never rejects. */
+  async findLostPath(): Promise<string | null> {
+    const {
+      dir,
+      files,
+      stored: { latest },
+    } = this;
+    if (latest === null) return null;
+    try {
+      const paths = (await files.list(dir)).map((name) => join(dir, name));
+      return [identityPath(dir), this.path(latest)].find((path) => !paths.includes(path)) ?? null;
+    } catch (error) {
+      return isCode(error, 'ENOENT') ? dir : null;
+    }
+  }
+
+  /** Makes the directory usable again after a deletion. @throws StorageError `foreign` if it now belongs to another volume */
+  async repair(): Promise<void> {
+    const { dir, files, stored } = this;
+    await files.makeDirectory(dir);
+    const present = snapshotsAmong(await files.list(dir), 'snapshot');
+    stored.keepOnly(present);
+    const unknown = present.filter((id) => !stored.has(id));
+    await checkSnapshotOwner({ dir, files }, this.volume, unknown);
   }
 
   /** Removes a file and ignores errors. What remains is removed when the store is opened again. */
@@ -202,6 +232,10 @@ class StoredSnapshots {
 
   add(id: string): void {
     this.ids = [...this.ids, id].sort(newestFirst);
+  }
+
+  keepOnly(ids: readonly string[]): void {
+    this.ids = this.ids.filter((id) => ids.includes(id));
   }
 
   /** Prevents the removal of this snapshot until the returned function is called. */

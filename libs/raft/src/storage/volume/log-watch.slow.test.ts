@@ -32,6 +32,7 @@ function replaceByCopy(dir: string): void {
 
 const mistakes: Record<string, (given: Awaited<ReturnType<typeof watchedLog>>) => unknown> = {
   'a deleted volume': ({ dir }) => rmSync(dir, { recursive: true }),
+  'a deleted identity': ({ dir }) => rmSync(join(dir, 'identity.json')),
   'a volume that was replaced by an identical copy': ({ dir }) => replaceByCopy(dir),
   'a truncated segment': ({ first }) => writeFileSync(first, ''),
   'a segment that was overwritten in place with an older copy': async ({ first, write }) => {

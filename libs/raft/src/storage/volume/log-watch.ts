@@ -1,15 +1,12 @@
 import { open, readdir, stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
-import * as timers from 'node:timers';
+import { basename, dirname, join } from 'node:path';
 import { diskFiles } from '../files/disk-files.js';
+import { poll } from '../files/poll.js';
 import type { VolumeFile, VolumeFiles } from '../files/volume-files.js';
 import { parseSegmentName } from '../segments/segment.js';
 import { isCode } from '../storage-fault.js';
+import { identityPath } from './identity.js';
 
-/** The fake timers of an application's tests do not replace these. */
-const { setTimeout, clearTimeout } = timers;
-
-const checkIntervalMs = 1000;
 /** Covers the header of a frame, with its sequence number and checksum. */
 const sampleBytes = 64;
 
@@ -50,21 +47,18 @@ export class LogWatch {
 
   /** See `LogStore.watchForLoss`. */
   start(lost: (reason: string) => void): () => void {
-    let isStopped = false;
-    const check = async () => {
-      const path = await this.findLostPath();
-      if (isStopped) return;
-      if (path === null) timer.refresh();
-      else lost(`${path} was deleted or replaced`);
-    };
-    const timer = setTimeout(() => void check(), checkIntervalMs).unref();
-    return () => {
-      isStopped = true;
-      clearTimeout(timer);
-    };
+    const stop = poll(
+      () => this.findLostPath(),
+      (path) => {
+        if (path === null) return;
+        stop();
+        lost(`${path} was deleted or replaced`);
+      },
+    );
+    return stop;
   }
 
-  /** null if the log is in place. */
+  /** null if the log is in place, with the identity that is needed to open it. */
   async findLostPath(): Promise<string | null> {
     const expected = [...this.segments];
     let names: string[];
@@ -85,7 +79,8 @@ export class LogWatch {
       if (!isIntact) return path;
       if (wasClosed) this.segments.set(name, null);
     }
-    return null;
+    const identity = identityPath(dirname(this.dir));
+    return (await stat(identity).then(() => false, isGone)) ? identity : null;
   }
 
   private async openSegment(path: string): Promise<VolumeFile> {

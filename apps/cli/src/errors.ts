@@ -55,6 +55,7 @@ export function escaped(text: string): string {
 
 function adviceFor({ status, code, url, cause }: QuorateError): string {
   if (status === 401) return ' Use --token-file or QUORATE_TOKEN.';
+  if (code === 'not-bootstrapped') return ' `quorate status` says what the node is waiting for.';
   // A TLS server closes a connection that begins with plain HTTP.
   if (code === 'unreachable' && url?.startsWith('http:') && isClosedConnection(cause)) {
     return ' If the node uses TLS, begin its address in --url or QUORATE_URL with https://.';

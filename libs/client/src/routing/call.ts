@@ -137,7 +137,11 @@ export class Call<T = unknown> {
 function messageOf(error: QuorateError, outcome: QuorateError['outcome']): string {
   const isFromNode = error.status !== null && error.code !== 'not-a-node';
   if (isFromNode && error.outcome === outcome) return error.message;
-  const what = isFromNode ? `${error.url ?? 'The node'} answered '${error.code}'.` : error.message;
+  const doubt =
+    outcome === 'unknown' ? ' to one attempt, but the outcome of another attempt is unknown' : '';
+  const what = isFromNode
+    ? `${error.url ?? 'The node'} answered '${error.code}'${doubt}.`
+    : error.message;
   return outcome === 'unknown'
     ? `${what} The write may have been applied. Check before you repeat it.`
     : `${what} Nothing was changed.`;

@@ -1,4 +1,4 @@
-import { eventually } from '@quorate/test-kit';
+import { eventually, freePorts } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
@@ -95,5 +95,86 @@ it('`status` warns about the members that lack RAFT_HOLD_FEATURES', async () => 
     n1,
     'holds back no feature',
     'RAFT_HOLD_FEATURES is on at n2, but not at n1, n3.',
+  );
+});
+
+/** An empty node with free ports. */
+async function startSpare(env: NodeJS.ProcessEnv) {
+  const cluster = await Cluster.prepare(HostedNode, 1, env);
+  onTestFinished(() => cluster[Symbol.asyncDispose]());
+  await cluster.nodes[0]!.start();
+  return cluster.nodes[0]!;
+}
+
+async function replaceRunningVoter() {
+  const [n1, n2, n3] = await startThree();
+  await n3.stop();
+  await quorate(n1, 'members remove n3');
+  const duplicate = await startSpare({ RAFT_NODE_ID: 'n2' });
+  const added = await quorate(n1, `members add n2 127.0.0.1:${duplicate.raftPort}`);
+  expect(added.code).toBe(0);
+  await statusShows(n1, '2 of 2 voters');
+  return { n1, n2, duplicate, warning: added.errors };
+}
+
+it('`members add` and the log warn that a member was replaced, with a command that undoes it', async () => {
+  const { n1, n2, duplicate, warning } = await replaceRunningVoter();
+  const undo = `members add n2 127.0.0.1:${n2.raftPort}`;
+  for (const text of [warning, n1.output]) expect(text).toContain(`\`quorate ${undo}\``);
+  expect(await quorateAt(`${n2.url},${n1.url}`, undo.split(' '))).toMatchObject({ code: 0 });
+  await duplicate.stop();
+  await statusShows(n2, '2 of 2 voters');
+});
+
+it('`status` does not mistake a replaced node for the member with its id', async () => {
+  const { n1, n2, duplicate } = await replaceRunningVoter();
+  const { configurationIndex } = await n2.status();
+  for (const urls of [n2.url, `${n2.url},${n1.url}`, `${n1.url},${n2.url},${duplicate.url}`]) {
+    const { output } = await quorateAt(urls, ['status', '--json']);
+    expect(output).not.toContain(`"configurationIndex":${configurationIndex},`);
+  }
+  await statusShows(n2, '2 of 2 voters', 'has been replaced');
+});
+
+it('`status` says that the node at the URL of a member belongs to another cluster', async () => {
+  const [n1, , n3] = await startThree();
+  await n3.stop();
+  await n3.start({
+    RAFT_VOLUME_DIR: `${n3.volumeDir}-other`,
+    RAFT_BOOTSTRAP: 'on',
+    RAFT_SERVER_PORT: String(await freePorts(1)),
+  });
+  await statusShows(n1, '2 of 3 voters', 'n3 responds, but belongs to another cluster');
+  expect((await quorate(n1, 'status')).errors).not.toMatch(/Add its URL|may be down/);
+});
+
+it('a node warns that it listens on another port than it advertises, and `status` says who cannot reach it', async () => {
+  const [n1, n2, n3] = await startThree();
+  await Promise.all([n1.stop(), n2.stop(), n3.stop()]);
+  const RAFT_INITIAL_MEMBERS = [n1, n2, n3].map((n) => `${n.id}=127.0.0.1:${n.raftPort}`).join();
+  await n1.start({ RAFT_INITIAL_MEMBERS });
+  await n2.start({ RAFT_INITIAL_MEMBERS, RAFT_SERVER_PORT: String(await freePorts(1)) });
+  expect.soft(n2.output).toContain('Unless that port is mapped');
+  expect(n1.output).not.toContain('RAFT_SERVER_PORT');
+  await statusShows(n1, 'No quorum', `n1 cannot reach n2 at 127.0.0.1:${n2.raftPort}, n3 at`);
+});
+
+it('`members add` warns if the quota of the new member leaves the store full', async () => {
+  const [n1, n2] = await startThree();
+  for (const key of 'abc') {
+    await success(n1.fetch(`/kv/${key}`, { method: 'PUT', body: 'x'.repeat(500_000) }));
+  }
+  const n4 = await startSpare({ RAFT_NODE_ID: 'n4', QUORATE_QUOTA: '1MiB' });
+  expect(await quorate(n2, `members add n4 127.0.0.1:${n4.raftPort} --learner`)).toMatchObject({
+    code: 0,
+    errors: containing('give n4 more memory or a higher QUORATE_QUOTA'),
+  });
+});
+
+it('a membership command says if it leaves fewer than three voters', async () => {
+  const [n1, , n3] = await startThree();
+  expect((await quorate(n1, 'members remove n3')).output).toContain('tolerates no failure');
+  expect((await quorate(n1, `members add n3 127.0.0.1:${n3.raftPort}`)).output).not.toContain(
+    'tolerates',
   );
 });

@@ -1,4 +1,11 @@
-import { MemberList, NodeStatus, Written, type Member, type MemberChange } from '@quorate/contract';
+import {
+  isSameNode,
+  MemberList,
+  NodeStatus,
+  Written,
+  type Member,
+  type MemberChange,
+} from '@quorate/contract';
 import { checkOptions, checkFields } from './arguments/check-options.js';
 import { warnOrReject } from './arguments/warn-once.js';
 import { closedError, must, needsServer, QuorateError } from './error.js';
@@ -223,21 +230,31 @@ async function memberStatuses(
 
   return Promise.all(
     members.map(async (member) => {
-      // A member with an emptied volume has no cluster yet.
-      const isOwn = (answer: NodeStatus | QuorateError | null): answer is NodeStatus =>
-        answer !== null &&
-        'id' in answer &&
-        answer.id === member.id &&
-        (answer.clusterId ?? clusterId) === clusterId;
+      const hasId = (answer: NodeStatus | QuorateError | null): answer is NodeStatus =>
+        answer !== null && 'id' in answer && answer.id === member.id;
+      const isOwn = (status: NodeStatus) =>
+        status.clusterId === clusterId && isSameNode(status, member);
       const published = nodes.publishedAt(member.url);
       const answer =
-        answers.find(isOwn) ??
+        answers.filter(hasId).find(isOwn) ??
         (published && (answers[nodes.given.indexOf(published)] ?? (await ask(published))));
-      if (isOwn(answer)) return { member, status: answer };
+      const candidates = [answer, ...answers].filter(hasId);
+      // A member with an emptied volume has no cluster yet.
+      const status = candidates.find((one) => isOwn(one) || one.clusterId === null);
+      if (status) return { member, status };
       if (answer instanceof QuorateError) return { member, error: answer };
-      return { member, error: noWayTo(member, nodes) };
+      const foreign = candidates.find((one) => one.clusterId !== clusterId);
+      return { member, error: foreign ? inOtherCluster(foreign) : noWayTo(member, nodes) };
     }),
   );
+}
+
+/** The member itself is unreachable. The cause tells this case from a missing response. */
+function inOtherCluster({ id, clusterId }: NodeStatus): QuorateError {
+  const message = `${id} responds, but belongs to another cluster, ${clusterId}. Check its URL. If it was recovered, restored or bootstrapped again, see "Two clusters" in docs/operations/repair.md.`;
+  return new QuorateError('unreachable', message, {
+    cause: new QuorateError('wrong-cluster', message),
+  });
 }
 
 function noWayTo({ id }: Member, nodes: Nodes): QuorateError {

@@ -16,6 +16,8 @@ export const Member = z.object({
   address: z.string(),
   role: z.enum(['voter', 'learner']),
   url: z.string().nullable(),
+  /** Random id of the member's volume. Missing in the status of an older node. */
+  incarnation: z.string().optional(),
 });
 export type Member = z.infer<typeof Member>;
 
@@ -93,6 +95,8 @@ export type TokenComparison = z.infer<typeof TokenComparison>;
 /** The state of a node as the node itself sees it: answer of `GET /status`, and part of each status frame. */
 export const NodeStatus = z.object({
   id: z.string(),
+  /** Random id of this node's volume. Missing in the status of an older node. */
+  incarnation: z.string().optional(),
   /** null for a node without a cluster. */
   clusterId: z.string().nullable(),
   role: Role,

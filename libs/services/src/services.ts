@@ -25,6 +25,8 @@ interface Host {
   readonly inTurn?: <T>(query: () => T) => T | Promise<T>;
   /** See `MembershipService`. */
   readonly findPeer?: ((address: string) => Promise<LocalIdentity>) | undefined;
+  /** Writes a warning to the node's log. */
+  readonly warn?: ((text: string) => void) | undefined;
 }
 
 export type Services = ReturnType<typeof createServices>;
@@ -45,7 +47,7 @@ export function createServices(node: RaftNode<KvResult>, store: KvStateMachine, 
     limits: new LimitService(kv, store),
     leases: new LeaseService(kv, store, budget),
     locks: new LockService(node, kv, store, budget?.streams),
-    membership: new MembershipService(node, host.findPeer),
+    membership: new MembershipService(node, host.findPeer, host.warn),
     leadership: new LeadershipService(node, status),
   };
 }

@@ -1,30 +1,26 @@
 import { type Client, QuorateError } from '@quorate/client';
 import {
-  almostFullFrom,
-  largestFolderText,
-  quotaAdvice,
-  shortMemberAdvice,
+  isSameNode,
   sizeText,
   StateList,
-  usedShare,
   type Member,
   type NodeStatus,
-  type QuotaStatus,
   type TokenCheck,
 } from '@quorate/contract';
 import { show, showChange, type Context } from '../context.js';
 import { CommandError, exitCodes, hasCode, messageOf } from '../errors.js';
 import { olderNodeExplainsWait } from '../legacy/index.js';
 import { table } from '../output.js';
-import { prefixWarnings, warningRead } from './full-prefixes.js';
-import { hasContact, idsOf, isImpaired, newestStatus, quorumOf, removalNotice } from './quorum.js';
+import { prefixWarnings } from './full-prefixes.js';
+import { memoryAdvice } from './memory-advice.js';
+import { isImpaired, lostVoters, newestStatus, quorumOf, removalNotice } from './quorum.js';
 
 const diagnosisTimeoutMs = 2000;
 
 /** A member with its status, or with the error if it does not answer. */
 type Report = { readonly member: Member } & (
   | { readonly status: NodeStatus }
-  | { readonly error: string }
+  | { readonly error: string; readonly inOtherCluster?: true }
 );
 
 /** Prints the status of each member, and the failure tolerance. Fails if the node is in no cluster. */
@@ -41,14 +37,16 @@ export async function status(context: Context): Promise<void> {
   // The contacted node has listed the members, but it may have missed membership changes.
   const newest = newestStatus([...later, ...listed]) ?? (await client.status());
   const reports = newest.members.map((member): Report => {
-    const report = listed.find((one) => one.member.id === member.id);
+    const report = listed.find((one) => isSameNode(one.member, member));
     if (report === undefined) {
       return {
         member,
         error: 'Not queried, because the node in --url has an outdated member list.',
       };
     }
-    return 'error' in report ? { member, error: messageOf(report.error) } : { ...report, member };
+    if ('status' in report) return { ...report, member };
+    const inOtherCluster = hasCode(report.error.cause, 'wrong-cluster');
+    return { member, error: messageOf(report.error), ...(inOtherCluster && { inOtherCluster }) };
   });
   const statuses = reports.flatMap((report) => ('status' in report ? [report.status] : []));
   const { failureTolerance, text: quorumText } = quorumOf(newest, statuses);
@@ -119,10 +117,16 @@ function whyWaiting(status: NodeStatus): string {
 }
 
 function whyNoLeader(statuses: readonly NodeStatus[], reports: readonly Report[]): string {
-  const silent = reports.filter((report) => 'error' in report).map(({ member }) => member.id);
+  const silent = reports
+    .filter((report) => 'error' in report && !report.inOtherCluster)
+    .map(({ member }) => member.id);
   return [
     'No member that has answered knows a leader. A majority of the voters must run and reach each other.',
     ...(silent.length > 0 ? [`No answer from ${silent.join(', ')}.`] : []),
+    ...statuses.flatMap((one) => {
+      const lost = lostVoters(one).map(({ id, address }) => `${id} at ${address}`);
+      return lost.length > 0 ? `${one.id} cannot reach ${lost.join(', ')}.` : [];
+    }),
     ...statuses.flatMap(({ unreadiness }) => unreadiness ?? []),
   ].join(' ');
 }
@@ -132,35 +136,11 @@ function adviceOn(report: Report): readonly string[] {
     const { members, memberAdvice = [] } = report.status;
     return members.length === 0 ? [whyWaiting(report.status)] : memberAdvice;
   }
+  if (report.inOtherCluster) return [report.error];
   return [
     `${report.member.id}: ${report.error} It may be down, or only out of reach from here. ` +
       'Behind a proxy or mapped ports, name a URL for each member in --url.',
   ];
-}
-
-/** As the member that has applied the most reports it. */
-async function memoryAdvice(client: Client, statuses: readonly NodeStatus[]): Promise<string[]> {
-  const [newest] = statuses.toSorted((one, other) => other.appliedIndex - one.appliedIndex);
-  const quota = newest?.quota;
-  if (!quota) return [];
-  const { cause, shortMembers = [] } = quota;
-  const isAlmostFull = usedShare(quota) >= almostFullFrom;
-  return [
-    ...(isAlmostFull ? [await storeWarning(client, quota)] : []),
-    ...(isAlmostFull || cause?.kind === 'heap' ? [quotaAdvice(cause)] : []),
-    ...shortMembers.map(shortMemberAdvice),
-  ];
-}
-
-/** Names no folder if the token is limited or the node is too old. */
-async function storeWarning(client: Client, quota: QuotaStatus): Promise<string> {
-  const options = { limit: 1, ...warningRead(client) };
-  const folder = (await client.usage('', options).catch(() => null))?.largestFolders[0];
-  return [
-    `The store uses ${sizeText(quota.usedBytes)} of ${sizeText(quota.limitBytes ?? 0)}.`,
-    ...(folder ? [largestFolderText(folder)] : []),
-    'A full store refuses writes that add data. Remove keys, or limit a prefix with `quorate limit set`.',
-  ].join(' ');
 }
 
 function row(report: Report): readonly string[] {
@@ -203,7 +183,7 @@ async function whyUnhealthy(client: Client, cause: unknown): Promise<string> {
   const isOutage = ['timeout', 'unreachable', 'no-leader'].some((code) => hasCode(cause, code));
   const own = isOutage ? await contactedStatus(client) : null;
   if (own === null) return messageOf(cause);
-  const lost = idsOf(own.members, 'voter').filter((id) => !hasContact(own, id));
+  const lost = lostVoters(own).map(({ id }) => id);
   return [
     `${own.id} is running, but ${lost.length > 0 ? `cannot reach ${lost.join(', ')}` : 'could not confirm a read in time'}.`,
     ...(own.unreadiness ? [own.unreadiness] : []),

@@ -1,6 +1,14 @@
-import { type Member, MemberList, NodeStatus, type Written } from '@quorate/contract';
+import {
+  type Member,
+  MemberList,
+  NodeStatus,
+  replacementWarnings,
+  type Written,
+} from '@quorate/contract';
 import { type Context, show, showChange } from '../context.js';
 import { table } from '../output.js';
+import { warningRead } from './full-prefixes.js';
+import { memoryAdvice } from './memory-advice.js';
 import { idsOf, newestStatus, removalNotice } from './quorum.js';
 
 export async function listMembers(context: Context): Promise<void> {
@@ -26,14 +34,25 @@ export async function addMember(
   address: string,
   { learner = false }: { learner?: boolean },
 ): Promise<void> {
-  const answer = await context.client.changeMembers([{ type: 'add', id, address, learner }]);
+  const { client } = context;
+  const before = await statusForWarnings(context);
+  const answer = await client.changeMembers([{ type: 'add', id, address, learner }]);
   const members = await membersAfter(context, answer);
-  const role = members?.find((member) => member.id === id)?.role;
+  const added = members?.filter((member) => member.id === id) ?? [];
+  const role = added[0]?.role;
   const texts = {
     voter: `${id} is a voter`,
     learner: learner ? `added ${id} as a learner` : `added ${id}; it votes when it has caught up`,
   };
-  await showMembers(context, answer, members, role ? texts[role] : `added ${id}`);
+  const futureVoters = role === 'learner' && !learner ? 1 : 0;
+  await showMembers(context, answer, members, role ? texts[role] : `added ${id}`, futureVoters);
+  const after = await statusForWarnings(context);
+  const warnings = [
+    ...replacementWarnings(before?.members ?? [], added),
+    // The smallest quota of all members applies, even that of a learner.
+    ...(after ? await memoryAdvice(client, [after]) : []),
+  ];
+  for (const text of warnings) context.printError(`quorate: warning: ${text}\n`);
   if (!learner || role !== 'voter') return;
   context.printError(
     `quorate: warning: ${id} was already a voter, and --learner does not demote a voter. To demote it, run: quorate members demote ${id}\n`,
@@ -55,6 +74,12 @@ export async function demoteMember(context: Context, id: string): Promise<void> 
   await showMembers(context, answer, await membersAfter(context, answer), `${id} is a learner`);
 }
 
+/** Prefers the leader. null on failure, because the command is complete without its warnings. */
+function statusForWarnings({ client }: Context): Promise<NodeStatus | null> {
+  const { timeoutMs } = warningRead(client);
+  return client.request({ path: '/status' }, NodeStatus, { timeoutMs }).catch(() => null);
+}
+
 /** undefined if the read fails or reaches a lagging node. Never rejects, because the change has been applied. */
 async function membersAfter(context: Context, { index }: Written): Promise<Member[] | undefined> {
   const list = await context.client.members().catch(() => null);
@@ -65,15 +90,20 @@ async function membersAfter(context: Context, { index }: Written): Promise<Membe
   return undefined;
 }
 
+/** @param futureVoters the number of learners that will be promoted automatically */
 function showMembers(
   context: Context,
   answer: Written,
   members: readonly Member[] | undefined,
   summary: string,
+  futureVoters = 0,
 ): Promise<void> {
   const lines = (['voter', 'learner'] as const).flatMap((role) => {
     const ids = idsOf(members ?? [], role);
     return ids.length > 0 ? `${role}s: ${ids.join(', ')}` : [];
   });
+  if (members && idsOf(members, 'voter').length + futureVoters < 3) {
+    lines.push('With fewer than three voters, the cluster tolerates no failure.');
+  }
   return showChange(context, { ...answer, members }, [summary, ...lines].join('\n'));
 }

@@ -1,5 +1,5 @@
 import type { MemberStatus } from '@quorate/client';
-import type { Member, NodeStatus } from '@quorate/contract';
+import { isSameNode, type Member, type NodeStatus } from '@quorate/contract';
 
 export interface Quorum {
   /** How many more voters may fail; null if there is no quorum. */
@@ -50,12 +50,16 @@ export function isImpaired({ id, leader, storageFault, rolledBack }: NodeStatus)
 }
 
 /** A connection stays open for a while after its peer hangs. Only a leader also knows the time of the last response. */
-export function hasContact(status: NodeStatus, id: string): boolean {
+function hasContact(status: NodeStatus, id: string): boolean {
   if (id === status.id) return true;
   const { connections, peers, timing } = status;
   const { lastContactMs = 0 } = peers.find((peer) => peer.id === id) ?? {};
   const isConnected = connections.some((peer) => peer.id === id && peer.connected);
   return isConnected && lastContactMs !== null && lastContactMs <= timing.electionMs[1];
+}
+
+export function lostVoters(status: NodeStatus): Member[] {
+  return status.members.filter(({ id, role }) => role === 'voter' && !hasContact(status, id));
 }
 
 export function idsOf(members: readonly Member[], role: Member['role']): string[] {
@@ -64,8 +68,13 @@ export function idsOf(members: readonly Member[], role: Member['role']): string[
 
 /** A node that was removed while it was down still lists itself as a member, so only `newest` can tell. */
 export function removalNotice(own: NodeStatus, newest: NodeStatus): string[] {
-  const isMember = [...newest.members, ...(newest.outgoing ?? [])].some(({ id }) => id === own.id);
-  if (isMember || own.clusterId !== newest.clusterId) return [];
+  const member = [...newest.members, ...(newest.outgoing ?? [])].find(({ id }) => id === own.id);
+  if ((member && isSameNode(member, own)) || own.clusterId !== newest.clusterId) return [];
+  if (member) {
+    return [
+      `The ${own.id} in --url is no longer a member: it has been replaced by the node at ${member.address}. Use the URL of a member.`,
+    ];
+  }
   return [
     `${own.id} has been removed from the cluster. Stop it, or add it again with \`quorate members add\` and the --url of a member.`,
   ];

@@ -16,20 +16,20 @@ export class JoinService {
   ) {}
 
   /** Adds a member. A node without a cluster first creates one, but only if the new member can be reached. */
-  async join(query: JoinQuery): Promise<Written> {
+  async join(query: JoinQuery, signal: AbortSignal): Promise<Written> {
     const { nodeId: id, host = this.config.raft.advertise, raftPort, learner } = query;
     if (!isHost(host)) throw badRequest(`host='${host}' is not a host name or IP address.`);
     const changes: MemberChange[] = [
       { type: 'add', id, address: addressOf(host, raftPort), learner },
     ];
     try {
-      return await this.membership.change({ changes }, query);
+      return await this.membership.change({ changes }, query, signal);
     } catch (error) {
       if (!(error instanceof RaftError && error.code === 'not-bootstrapped')) throw error;
     }
     await this.raft.bootstrapIfBlank();
     try {
-      return await this.membership.change({ changes }, query);
+      return await this.membership.change({ changes }, query, signal);
     } catch (cause) {
       if (!(cause instanceof RaftError)) throw cause;
       // A part of the request is applied, whatever the outcome of the rest.

@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Param, Post, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type {
   AutopilotStatus,
@@ -12,9 +12,11 @@ import type {
 } from '@quorate/contract';
 import { MembershipService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
+import type { FastifyReply } from 'fastify';
 import { ClusterService } from '../cluster/cluster.service.js';
 import { JoinService } from '../cluster/join.service.js';
 import { formBody } from '../http/bodies.js';
+import { disconnectSignal } from '../http/disconnect-signal.js';
 import { clusterErrors, Endpoint, WithoutQuery } from '../http/endpoint.js';
 
 const errors = [404, 422, ...clusterErrors] as const;
@@ -39,15 +41,21 @@ export class MembershipController {
   @Post('join')
   @ApiTags('short forms')
   @Endpoint(routes.join, 'Add a node', { body: formBody(), errors })
-  join(@Query({ schema: routes.join.query }) query: JoinQuery): Promise<Written> {
-    return this.joining.join(query);
+  join(
+    @Query({ schema: routes.join.query }) query: JoinQuery,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<Written> {
+    return this.joining.join(query, disconnectSignal(reply));
   }
 
   @Get('join')
   @ApiTags('short forms')
   @Endpoint(routes.joinByGet, 'Add a node', { body: formBody(), errors })
-  joinByGet(@Query({ schema: routes.joinByGet.query }) query: JoinQuery): Promise<Written> {
-    return this.join(query);
+  joinByGet(
+    @Query({ schema: routes.joinByGet.query }) query: JoinQuery,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<Written> {
+    return this.join(query, reply);
   }
 
   @Post('probe')
@@ -64,8 +72,9 @@ export class MembershipController {
   changeMembers(
     @Body({ schema: routes.changeMembers.body }) body: MemberChanges,
     @Query({ schema: routes.changeMembers.query }) query: WriteQuery,
+    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Written> {
-    return this.membership.change(body, query);
+    return this.membership.change(body, query, disconnectSignal(reply));
   }
 
   @Delete('members/:id')
@@ -73,8 +82,13 @@ export class MembershipController {
   removeMember(
     @Param('id') id: string,
     @Query({ schema: routes.removeMember.query }) query: WriteQuery,
+    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Written> {
-    return this.membership.change({ changes: [{ type: 'remove', id }] }, query);
+    return this.membership.change(
+      { changes: [{ type: 'remove', id }] },
+      query,
+      disconnectSignal(reply),
+    );
   }
 
   @Post('members/:id/promote')
@@ -82,8 +96,13 @@ export class MembershipController {
   promoteMember(
     @Param('id') id: string,
     @Query({ schema: routes.promoteMember.query }) query: WriteQuery,
+    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Written> {
-    return this.membership.change({ changes: [{ type: 'promote', id }] }, query);
+    return this.membership.change(
+      { changes: [{ type: 'promote', id }] },
+      query,
+      disconnectSignal(reply),
+    );
   }
 
   @Post('members/:id/demote')
@@ -91,8 +110,13 @@ export class MembershipController {
   demoteMember(
     @Param('id') id: string,
     @Query({ schema: routes.demoteMember.query }) query: WriteQuery,
+    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Written> {
-    return this.membership.change({ changes: [{ type: 'demote', id }] }, query);
+    return this.membership.change(
+      { changes: [{ type: 'demote', id }] },
+      query,
+      disconnectSignal(reply),
+    );
   }
 
   @Get('autopilot')

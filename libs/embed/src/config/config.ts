@@ -11,6 +11,7 @@ import {
   listedHost,
   type PeerEndpoint,
   peerEndpoint,
+  portWarnings,
 } from './endpoints.js';
 import { Environment, isHost, type LogFormat, type LogLevel } from './environment.js';
 import { memoryOfProcess, memoryWarnings, planMemory, type MemoryPlan } from './memory.js';
@@ -117,6 +118,7 @@ export function readConfig(
       ...unknown,
       ...(volume.warning === null ? [] : [volume.warning]),
       ...allowed.warnings,
+      ...portWarnings(peerEndpoint(values)),
       ...memoryWarnings(memory),
     ],
     bootstrap: values.RAFT_BOOTSTRAP && values.RAFT_INITIAL_MEMBERS.length === 0,

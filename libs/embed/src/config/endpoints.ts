@@ -58,6 +58,14 @@ export function peerEndpoint(values: Environment): PeerEndpoint {
   return { host, port, advertise, address: isListed ? listed : addressOf(advertise, port) };
 }
 
+/** Only a warning, because a port mapping makes different ports legitimate. */
+export function portWarnings({ port, address }: PeerEndpoint): string[] {
+  if (port === portOf(address)) return [];
+  return [
+    `RAFT_SERVER_PORT is ${port}, but RAFT_INITIAL_MEMBERS has this node at ${address}. Unless that port is mapped to ${port}, the other members cannot reach this node: set RAFT_SERVER_PORT=${portOf(address)} and restart it.`,
+  ];
+}
+
 /** Whether the host means all addresses of a machine. A server can listen on it, but clients cannot connect to it. */
 export function isWildcard(host: string): boolean {
   return host === '0.0.0.0' || host === '::';

@@ -62,6 +62,7 @@ export async function openNode(
   const services = startServices(node, machine.store, config, {
     faults,
     states: machine,
+    warn: (text) => log.warn(text),
     findPeer: (address) =>
       config.placement === 'cluster' ? findPeer(node, address, log) : Promise.reject(noPeerPort()),
     status: () => ({

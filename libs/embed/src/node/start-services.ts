@@ -38,6 +38,8 @@ interface ServicesHost {
   readonly status?: () => Partial<NodeStatus>;
   /** See `MembershipService`. */
   readonly findPeer?: (address: string) => Promise<LocalIdentity>;
+  /** Writes a warning to the node's log. */
+  readonly warn?: (text: string) => void;
   /** Injected faults on the connections to the peers; null without `QUORATE_CHAOS=on`. */
   readonly faults?: Faults | null;
   /** The named states, whose actions the trace names. */
@@ -49,7 +51,7 @@ export function startServices(
   node: RaftNode<KvResult>,
   store: KvStateMachine,
   { timing, memory }: Pick<Config, 'timing' | 'memory'>,
-  { status, findPeer, faults = null, states }: ServicesHost = {},
+  { status, findPeer, warn, faults = null, states }: ServicesHost = {},
 ): RunningServices {
   const run = randomUUID();
   const budget = new NodeBudget(memory.budgetBytes);
@@ -61,6 +63,7 @@ export function startServices(
     budget,
     inTurn,
     findPeer,
+    warn,
   });
   const watches = new WatchService(node, store, budget, {
     ...watchLimits(memory),

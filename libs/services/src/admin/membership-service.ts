@@ -1,10 +1,11 @@
-import type {
-  MemberChange,
-  MemberChanges,
-  Probed,
-  ProbeRequest,
-  WriteQuery,
-  Written,
+import {
+  type MemberChange,
+  type MemberChanges,
+  type Probed,
+  type ProbeRequest,
+  replacementWarnings,
+  type WriteQuery,
+  type Written,
 } from '@quorate/contract';
 import type { LocalIdentity, MembershipChanges, RaftNode } from '@quorate/raft';
 import { urlOf } from '../requests/raft-http-error.js';
@@ -13,24 +14,34 @@ import { urlOf } from '../requests/raft-http-error.js';
 export class MembershipService {
   /** @param findPeer tries each address first, so that a client sees its errors instead of those of the library */
   constructor(
-    private readonly node: Pick<RaftNode<unknown>, 'membership'>,
+    private readonly node: Pick<RaftNode<unknown>, 'membership' | 'status'>,
     private readonly findPeer?: (address: string) => Promise<LocalIdentity>,
+    private readonly warn?: (text: string) => void,
   ) {}
 
-  /** Resolves once all changes are committed. They are committed together. */
+  /** Resolves once all changes are committed. They are committed together. `signal` stops further attempts. */
   async change(
     { changes, ...condition }: MemberChanges,
     { forward }: WriteQuery,
+    signal?: AbortSignal,
   ): Promise<Written> {
-    const { findPeer } = this;
     const wanted = byKind(changes);
-    if (findPeer !== undefined) {
-      await Promise.all(wanted.add.map(({ address }) => findPeer(address)));
-    }
+    const { findPeer } = this;
+    const { members } = this.node.status.configuration;
+    const added = findPeer
+      ? await Promise.all(
+          wanted.add.map(async (member) => ({
+            ...member,
+            incarnation: (await findPeer(member.address)).incarnation,
+          })),
+        )
+      : [];
     const { index, term } = await this.node.membership.change(wanted, {
       forward,
       ...condition,
+      ...(signal && { signal }),
     });
+    for (const text of replacementWarnings(members, added)) this.warn?.(text);
     return { index, term };
   }
 

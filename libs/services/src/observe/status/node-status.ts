@@ -11,6 +11,7 @@ export function nodeStatus(
   const { configuration } = status;
   return {
     id: status.id,
+    incarnation: status.incarnation,
     clusterId: status.clusterId,
     role: status.role,
     term: status.term,
@@ -44,6 +45,6 @@ export function nodeStatus(
   };
 }
 
-function asMember({ id, address, role, attributes }: Member): PublicMember {
-  return { id, address, role, url: urlOf(attributes) };
+function asMember({ id, address, role, attributes, incarnation }: Member): PublicMember {
+  return { id, address, role, url: urlOf(attributes), incarnation };
 }

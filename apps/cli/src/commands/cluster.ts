@@ -123,11 +123,11 @@ function whyNoLeader(statuses: readonly NodeStatus[], reports: readonly Report[]
   return [
     'No member that has answered knows a leader. A majority of the voters must run and reach each other.',
     ...(silent.length > 0 ? [`No answer from ${silent.join(', ')}.`] : []),
+    ...statuses.flatMap(({ unreadiness }) => unreadiness ?? []),
     ...statuses.flatMap((one) => {
       const lost = lostVoters(one).map(({ id, address }) => `${id} at ${address}`);
       return lost.length > 0 ? `${one.id} cannot reach ${lost.join(', ')}.` : [];
     }),
-    ...statuses.flatMap(({ unreadiness }) => unreadiness ?? []),
   ].join(' ');
 }
 

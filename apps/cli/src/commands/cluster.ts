@@ -113,7 +113,7 @@ function whyWaiting(status: NodeStatus): string {
   const explainsWait =
     awaited === undefined ? olderNodeExplainsWait(status) : awaited !== null || installing !== null;
   if (unreadiness && explainsWait) return unreadiness;
-  return `${id} belongs to no cluster yet. It waits for the others in its RAFT_INITIAL_MEMBERS. Without that list, add it at a node of its cluster: quorate members add ${id} HOST:PORT`;
+  return `${id} belongs to no cluster yet. It waits for the others in its RAFT_INITIAL_MEMBERS. Without that list, bootstrap a new cluster by joining another running node to it: GET /join?nodeId=ID&raftPort=PORT. Or add it at a node of its cluster: quorate members add ${id} HOST:PORT`;
 }
 
 function whyNoLeader(statuses: readonly NodeStatus[], reports: readonly Report[]): string {

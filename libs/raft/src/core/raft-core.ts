@@ -179,8 +179,8 @@ export class RaftCore {
     return this.state.configuration;
   }
 
-  /** Servers outside the configuration to which this leader replicates. Returns the same array until it changes. */
-  get nonMembers(): readonly Member[] {
+  /** Removed members, and new voters under a quorum check, to which this leader replicates. Returns the same array until it changes. */
+  get leaving(): readonly Member[] {
     return this.state.leadership?.nonMembers ?? noMembers;
   }
 

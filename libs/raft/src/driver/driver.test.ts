@@ -17,7 +17,7 @@ class ScriptedCore {
   leader: string | null = null;
   term = 1;
   storageFault = null;
-  readonly nonMembers = [];
+  readonly leaving = [];
   deadline = Infinity;
   readonly inputs: Input[] = [];
   readonly plan: Partial<Record<Input['type'], (input: Input) => Partial<Effects>>> = {};

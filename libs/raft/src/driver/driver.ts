@@ -87,7 +87,7 @@ export class Driver<Result = unknown> implements NodeContext {
   private currentTuning: Tuning;
   /** The values of the core at the last `follow`. */
   private configuration: PlacedConfiguration | null = null;
-  private nonMembers: readonly Member[] = [];
+  private leaving: readonly Member[] = [];
   private leader: NodeId | null = null;
   /** The peers that the node was last given. */
   private linked: readonly Member[] = [];
@@ -243,12 +243,12 @@ export class Driver<Result = unknown> implements NodeContext {
   }
 
   private followPeers(): void {
-    const { configuration, nonMembers } = this.core;
-    const isSame = configuration === this.configuration && nonMembers === this.nonMembers;
+    const { configuration, leaving } = this.core;
+    const isSame = configuration === this.configuration && leaving === this.leaving;
     if (isSame && this.removedPeers.every(this.needsLink)) return;
     this.configuration = configuration;
-    this.nonMembers = nonMembers;
-    const members = [...everyMember(configuration), ...nonMembers];
+    this.leaving = leaving;
+    const members = [...everyMember(configuration), ...leaving];
     const removed = this.linked.filter(({ id }) => !members.some((member) => member.id === id));
     this.removedPeers = removed.filter(this.needsLink);
     this.linked = [...members, ...this.removedPeers];

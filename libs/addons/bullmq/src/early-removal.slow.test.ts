@@ -1,10 +1,11 @@
 import { eventually } from '@quorate/test-kit';
 import { warnings } from '@quorate/test-kit/warnings';
 import type { JobsOptions } from 'bullmq';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { intercept, newProcess, writes } from './test/in-process.js';
 import { fill, smallStore } from './test/small-store.js';
 
+const folder = 'app/bullmq/v1/queues/bull:q/';
 const text = (length: number) => 'x'.repeat(length);
 
 /** A queue in a store of 1 MiB. Each retained job takes 30 kB, and the result of the one waiting job will take 100 kB. */
@@ -41,7 +42,7 @@ describe('a worker whose result does not fit', () => {
   it('removes only the jobs that it needs, oldest first and failed ones last, and reports how many', async () => {
     const texts = warnings();
     const { root, queue, runLarge } = await retaining({ forever: 17, failed: 4, completed: 2 });
-    await fill(root);
+    await fill(root, undefined, folder);
     runLarge();
     await eventually(async () => expect(await queue.getJobState('large')).toBe('completed'));
     expect(await queue.getFailed()).toMatchObject([{ id: 'failed-3' }, { id: 'failed-2' }]);
@@ -50,25 +51,42 @@ describe('a worker whose result does not fit', () => {
   });
 
   it.each(['', 'app/bullmq/'])('removes no job if another workload fills "%s"', async (prefix) => {
-    const { root, waitsBecause, hasCounts } = await retaining({ failed: 4, completed: 4 });
-    if (prefix) await root.setLimit(prefix, 800_000);
+    const { root, waitsBecause, hasCounts } = await retaining({ failed: 4, completed: 16 });
+    if (prefix) await root.setLimit(prefix, 900_000);
     await fill(root, undefined, prefix);
     await waitsBecause('other data');
-    await hasCounts({ failed: 4, completed: 4, active: 1 });
+    await hasCounts({ failed: 4, completed: 16, active: 1 });
     await root.removePrefix(`${prefix}filler/`);
-    await hasCounts({ failed: 4, completed: 5 });
+    await hasCounts({ failed: 4, completed: 17 });
   });
 
   it('removes no job for a limit below the current usage', async () => {
     const { root, waitsBecause, hasCounts } = await retaining({ completed: 15 });
     await root.setLimit('app/bullmq/', 400_000);
-    await waitsBecause('below the current usage');
+    await waitsBecause('set below the usage');
     await hasCounts({ completed: 15, active: 1 });
+  });
+
+  it('keeps jobs after usage has dropped just below a limit that was set too low, until it is raised', async () => {
+    const { root, db, waitsBecause, hasCounts } = await retaining({ completed: 15 });
+    await root.set(`${folder}filler`, text(30_000));
+    const { usedBytes } = await root.usage('app/bullmq/');
+    await root.setLimit('app/bullmq/', usedBytes - 10_000);
+    const usage = db.usage.bind(db);
+    // The space is freed just before the worker considers a removal, as it is when events are evicted.
+    vi.spyOn(db, 'usage').mockImplementation(async (...args) => {
+      await root.remove(`${folder}filler`);
+      return usage(...args);
+    });
+    await waitsBecause('set below the usage');
+    await hasCounts({ completed: 15, active: 1 });
+    await root.setLimit('app/bullmq/', usedBytes + 10_000);
+    await hasCounts({ active: 0, waiting: 0, failed: 0 });
   });
 
   it('removes no job if the result would still not fit', async () => {
     const { root, waitsBecause, hasCounts } = await retaining({ forever: 20, completed: 2 });
-    await fill(root);
+    await fill(root, undefined, folder);
     await waitsBecause('would not free enough');
     await hasCounts({ completed: 22, active: 1 });
   });

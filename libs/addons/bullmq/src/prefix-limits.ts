@@ -1,12 +1,15 @@
 import type { CallOptions, Client, PrefixLimitList } from '@quorate/client';
 import { hasCode, isOutage, isRefusal } from '@quorate/client/internals';
 import { isPrefixOfQueues, queuesRoot, root } from './layout.js';
-import { isFromProxy, proxyPassesWrites } from './proxy.js';
+import { trackLoweredLimits } from './lowered-limits.js';
+import { proxyPassesWrites } from './proxy.js';
 
 /** The client retries a proxy's 404 until the call times out, so the first attempt is short. */
 const firstAttemptMs = 1000;
 /** How long a client leaves the route alone after a proxy has blocked it. */
 const blockedMs = 60_000;
+/** The same after any other failure, which may come from a busy node. */
+const failedMs = 5000;
 const blockedUntil = new WeakMap<Client, number>();
 
 /** A limit on a prefix that contains whole queues. */
@@ -26,29 +29,22 @@ export interface Limits {
   readonly smallestBytes: number | undefined;
 }
 
-/** The result if the route is forbidden or missing. The store still enforces its limits. */
+/** The result if the route is forbidden, missing or failing. The store still enforces its limits. */
 export const unreadableLimits: Limits = { aboveQueues: [], ofQueues: [], smallestBytes: undefined };
 
 /** Reads the limits that affect BullMQ's queues. This is cheap, because the node visits no key. */
 export async function readLimits(db: Client, options: CallOptions): Promise<Limits> {
-  if (performance.now() < (blockedUntil.get(db) ?? 0)) return unreadableLimits;
-  const timeoutMs = Math.min(firstAttemptMs, (options.timeoutMs ?? db.timeoutMs) / 4);
-  let list: PrefixLimitList;
+  let list: PrefixLimitList | undefined;
   try {
-    list = await db.limits(queuesRoot, { ...options, timeoutMs }).catch((error: unknown) => {
-      if (isBlocked(error) || !isOutage(error)) throw error;
-      const leftMs = (options.timeoutMs ?? db.timeoutMs) - timeoutMs;
-      return db.limits(queuesRoot, { ...options, timeoutMs: leftMs });
-    });
+    list = await listUnlessBlocked(db, options);
   } catch (error) {
     if (hasCode(error, 'older-member')) {
       return { aboveQueues: [], ofQueues: [], smallestBytes: undefined };
     }
-    if (isRefusal(error)) return unreadableLimits;
-    if (!isBlocked(error) || !(await proxyPassesWrites(db, options))) throw error;
-    blockedUntil.set(db, performance.now() + blockedMs);
-    return unreadableLimits;
+    if (!isRefusal(error)) throw error;
   }
+  if (list === undefined) return unreadableLimits;
+  trackLoweredLimits(db, list.items);
   const limits = list.items.flatMap(({ prefix: fullPrefix, usedBytes, limitBytes }) => {
     const prefix = fullPrefix.slice(db.prefix.length);
     return limitBytes === null ? [] : [{ prefix, fullPrefix, usedBytes, limitBytes }];
@@ -61,6 +57,31 @@ export async function readLimits(db: Client, options: CallOptions): Promise<Limi
   };
 }
 
-function isBlocked(error: unknown): boolean {
-  return [401, 403, 404, 405].some((status) => isFromProxy(error, status));
+/** The route counts as blocked if it fails both before and after a successful write, which rules out a failover. */
+async function listUnlessBlocked(
+  db: Client,
+  options: CallOptions,
+): Promise<PrefixLimitList | undefined> {
+  const startedAt = performance.now();
+  if (startedAt < (blockedUntil.get(db) ?? 0)) return undefined;
+  const quarterMs = Math.ceil((options.timeoutMs ?? db.timeoutMs) / 4);
+  const listWithin = (ms: number) =>
+    db.limits(queuesRoot, { ...options, timeoutMs: Math.min(Math.ceil(ms), quarterMs) });
+  try {
+    return await listWithin(firstAttemptMs);
+  } catch (error) {
+    const probeOptions = { ...options, timeoutMs: 2 * quarterMs };
+    if (!isOutage(error) || !(await proxyPassesWrites(db, probeOptions))) throw error;
+  }
+  // A busy node gets as much extra time as the write took.
+  return listWithin(Math.max(performance.now() - startedAt, firstAttemptMs)).catch(
+    (error: unknown) => {
+      if (!isOutage(error)) throw error;
+      blockedUntil.set(
+        db,
+        performance.now() + (hasCode(error, 'not-a-node') ? blockedMs : failedMs),
+      );
+      return undefined;
+    },
+  );
 }

@@ -88,9 +88,22 @@ it.each([false, true])(
   },
 );
 
-it.each([403, 404])('jobs are added if a proxy responds to /limits with %i', async (status) => {
-  const { queue } = await behindProxy(status, (request) => request.includes('/limits'));
-  await queue.add('job', 0);
-  await queue.addBulk(jobs(100));
-  expect(await queue.count()).toBe(101);
+it.each([403, 404, 429, 502])(
+  'jobs are added if a proxy responds to /limits with %i',
+  async (status) => {
+    const { queue } = await behindProxy(status, (request) => request.includes('/limits'));
+    await queue.add('job', 0);
+    await queue.addBulk(jobs(100));
+    expect(await queue.count()).toBe(101);
+  },
+);
+
+it('an outage that ends with the next write does not disable the headroom check', async () => {
+  let isDown = true;
+  const { db, queue } = await behindProxy(404, (request) => {
+    if (request.includes('probe')) isDown = false;
+    return isDown && request.includes('/limits') && request.includes('queues');
+  });
+  await db.setLimit('bullmq/', 800_000);
+  await expect(queue.add('job', 'x'.repeat(710_000))).rejects.toThrow('kept for workers');
 });

@@ -2,6 +2,7 @@ import { QuorateError, type Usage } from '@quorate/client';
 import { pause } from '@quorate/client/internals';
 import type { FinishedStatus, WorkerOptions } from 'bullmq';
 import type { JobRecord } from '../job-record.js';
+import { trackLoweredLimits } from '../lowered-limits.js';
 import type { QueueAccess } from '../queue-access.js';
 import { discard } from '../rules/remove.js';
 import { costOf, NoSpaceError } from '../steps/reserve.js';
@@ -16,6 +17,8 @@ const usageMs = 1000;
 const msBetweenWarnings = 60_000;
 /** Other data includes the shared reserve and the receipts, which may grow by this much without another workload. */
 const toleratedBytes = 80 * 1024;
+/** Beyond that, a queue has filled a space itself only if other data takes less than this share of it. */
+const shareOfOthers = 1 / 8;
 
 /**
  * Removes the oldest finished jobs of a queue that has filled its space itself. Otherwise, the queue would stop forever if fewer
@@ -69,16 +72,17 @@ export class EarlyRemoval {
     const otherBefore = this.#otherBytes.get(step);
     const own = await this.#usage(otherBefore === undefined ? usageMs : 0);
     const full = await this.#spacesWithout(neededBytes);
-    if (full.length === 0) return 'space has just become available';
+    if (full[0] === undefined) return 'space has just become available';
     // Leases, locks and transaction results may exceed the quota, so they do not show that it was lowered.
     const { keys, states: typedStates } = own.quota.parts;
-    if (full.some((one) => (one.prefix ? one.usedBytes : keys + typedStates) > one.limitBytes)) {
-      return 'the limit is below the current usage';
+    if (full.some((one) => (one.prefix ? one.isLowered : keys + typedStates > one.limitBytes))) {
+      return 'the limit was set below the usage at that time';
     }
     // Both sizes must come from one response, or the queue's own changes would count as other data.
     const outermost = own.limits?.find(({ prefix }) => prefix === full[0]?.prefix) ?? own.quota;
     const otherBytes = outermost.usedBytes - own.usedBytes;
-    if (otherBytes >= Math.min(own.usedBytes, (otherBefore ?? Infinity) + toleratedBytes)) {
+    const allowedBytes = Math.min(full[0].limitBytes * shareOfOthers, otherBefore ?? Infinity);
+    if (otherBytes >= Math.min(own.usedBytes, allowedBytes + toleratedBytes)) {
       return 'other data is filling the space';
     }
     const tickets = await this.#choose(Math.max(...full.map(({ missingBytes }) => missingBytes)));
@@ -105,11 +109,14 @@ export class EarlyRemoval {
   async #spacesWithout(neededBytes: number) {
     const { db, reserves } = this.access.store;
     const { quota, items } = await db.limits(this.access.keys.root);
+    const lowered = trackLoweredLimits(db, items);
     return [{ ...quota, prefix: '' }, ...items].flatMap(({ prefix, usedBytes, limitBytes }) => {
       if (limitBytes === null || !this.#isUnder(prefix)) return [];
       const freeBytes = limitBytes - usedBytes;
       const missingBytes = reserves.forRefusal(prefix)?.missingFor(neededBytes, freeBytes) ?? 0;
-      return missingBytes > 0 ? [{ prefix, usedBytes, limitBytes, missingBytes }] : [];
+      return missingBytes > 0
+        ? [{ prefix, limitBytes, missingBytes, isLowered: lowered.has(prefix) }]
+        : [];
     });
   }
 

@@ -99,7 +99,8 @@ describe('a lease', () => {
       .map(({ value }) => value as NodeJS.Timeout)
       .filter((timer) => !cleared.has(timer))
       .map((timer) => timer.hasRef());
-    for (const spy of [timers, clear]) spy.mockRestore();
+    // After `mockRestore`, a later `restoreAllMocks` would install these fake timers again.
+    vi.restoreAllMocks();
     expect(new Set(isKept)).toEqual(new Set([true]));
   });
 

@@ -92,11 +92,8 @@ export class Application {
   /** Lets all jobs end, stops the processes, and compares their reports with the stored jobs. */
   async finishAndCheck(): Promise<void> {
     await this.producer.stop('SIGTERM');
-    const waiting = until('all jobs have ended, and their events have arrived', () =>
-      this.#isDone(),
-    );
     // The checks below say what is missing.
-    await expect.soft(waiting).resolves.toBe(true);
+    await expect.soft(this.#drain()).resolves.toBeUndefined();
     await Promise.all(this.#apps.map((app) => app.stop('SIGTERM')));
     const results: Result[] = [];
     for (const queue of this.#queues) {
@@ -113,6 +110,17 @@ export class Application {
     }
     console.log(this.reports.summary());
     expectNone(this.reports.faults(results));
+  }
+
+  /** A busy machine needs minutes for the backlog, so only a lack of progress times out. */
+  async #drain(): Promise<void> {
+    while (!(await this.#isDone())) {
+      const goal = this.reports.of('event').length + 1000;
+      await until(
+        '1,000 more jobs or all jobs have ended, and their events have arrived',
+        async () => this.reports.of('event').length >= goal || (await this.#isDone()),
+      );
+    }
   }
 
   async #isDone(): Promise<boolean> {

@@ -97,6 +97,18 @@ export class SimulatedCluster {
     return results.length > 0;
   }
 
+  /** Resolves when the leader has appended the change, and no follower has received it, or when the call has ended. */
+  async beginDemotion(ids: string[]): Promise<void> {
+    const { leader } = this;
+    const { index } = leader.status.configuration;
+    const call = { isOpen: true };
+    const end = () => (call.isOpen = false);
+    leader.membership.change({ demote: ids }).then(end, end);
+    while (leader.status.configuration.index === index && call.isOpen) {
+      await vi.advanceTimersByTimeAsync(1);
+    }
+  }
+
   cut(links: readonly Way[]): void {
     this.#cuts.push(...links);
     for (const { from, to } of links) {

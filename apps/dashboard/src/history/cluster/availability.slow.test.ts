@@ -49,17 +49,15 @@ test.prop([scenarios, fc.noBias(fc.boolean())], { numRuns: runs(16), endOnFailur
   'verdict, tolerance and previews say what real nodes do after partitions and failures',
   ({ learners, cuts, hidesFaults, demoted, down, failing, ...setup }, exceedsTolerance) =>
     SimulatedCluster.run(setup, async (cluster) => {
-      const demote = (ids: string[]) =>
-        void cluster.leader.membership.change({ demote: ids }).catch(() => undefined);
       cluster.hidesFaults = hidesFaults;
-      if (learners.length > 0) demote(learners);
+      if (learners.length > 0) await cluster.beginDemotion(learners);
       await cluster.advance(300);
       const preview = ifLinks(
         cuts.map((link) => ({ ...link, effect: { type: 'cut' } })),
         cluster.view,
       ).after;
+      if (demoted) await cluster.beginDemotion(demoted);
       cluster.cut(cuts);
-      if (demoted) demote(demoted);
       cluster.kill(...down);
       const works = await commits(cluster);
       if (!demoted && down.length === 0) expect(preview.outage === null).toBe(works);
@@ -112,8 +110,8 @@ const followersOf = ({ ids, leader }: SimulatedCluster) =>
 test('a joint configuration has lost the quorum without a majority of its new voters', () =>
   SimulatedCluster.run({ voters: 5 }, async (cluster) => {
     const followers = followersOf(cluster);
+    await cluster.beginDemotion(followers.slice(2));
     cluster.kill(...followers.slice(0, 2));
-    cluster.leader.membership.change({ demote: followers.slice(2) }).catch(() => undefined);
     expect(await commits(cluster)).toBe(false);
     expect(verdictSaid(cluster.view).headline).toBe(
       'Quorum lost: 1 of 3 new voters available, 2 needed.',

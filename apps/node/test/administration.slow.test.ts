@@ -46,13 +46,16 @@ describe('GET /metrics', () => {
     const before = await figures(leader);
     await success(leader.fetch('/set?key=a&value=x'));
     await (await leader.fetch('/get?key=a')).text();
-    const after = await figures(leader);
+    // The followers alone can commit the entry.
+    const after = await until("the leader's own log write is counted", async () => {
+      const [now, writes] = [await figures(leader), 'quorate_log_write_duration_seconds_count'];
+      return now.get(writes)! > before.get(writes)! ? now : null;
+    });
     const grown = (name: string) => (after.get(name) ?? 0) - (before.get(name) ?? 0);
     expect(grown('quorate_proposals_total')).toBe(1);
     expect(grown('quorate_proposal_duration_seconds_count')).toBe(1);
     expect(grown('quorate_proposal_duration_seconds_bucket{le="+Inf"}')).toBe(1);
     expect(grown('quorate_reads_total{consistency="linearizable"}')).toBe(1);
-    expect(grown('quorate_log_write_duration_seconds_count')).toBeGreaterThan(0);
     expect(grown('quorate_messages_sent_total{type="append-request"}')).toBeGreaterThan(0);
     expect(grown('quorate_peer_sent_bytes_total')).toBeGreaterThan(0);
     expect(after.get('quorate_role{role="leader"}')).toBe(1);

@@ -1,5 +1,4 @@
 import { METHODS, type IncomingMessage } from 'node:http';
-import { UseInterceptors, type NestInterceptor } from '@nestjs/common';
 import { inTurn } from '@quorate/embed/internals';
 import {
   badRequest,
@@ -12,6 +11,7 @@ import {
 import type { RequestMemory } from '@quorate/services';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
+import { ParsesBody } from './body.guard.js';
 import { memoryOf } from './request-memory.js';
 import { settingsOf } from './route-settings.js';
 
@@ -61,7 +61,7 @@ export function readBody({ request }: FastifyReply, limit = DEFAULT_MAX_BYTES): 
 
 /** Like `readBody`, for JSON or a form. Parsing can take milliseconds, so it waits for its turn. */
 async function parseBody<T>(
-  { request }: FastifyReply,
+  request: FastifyRequest,
   parse: (bytes: Buffer) => T,
   limit = DEFAULT_MAX_BYTES,
 ): Promise<T> {
@@ -167,18 +167,13 @@ interface JsonLimits {
 
 /** Reads the JSON for `@Body({ schema })`. */
 export function jsonBody({ maxBytes, maxValues }: JsonLimits = {}): MethodDecorator {
-  return UseInterceptors({
-    async intercept(context, next) {
-      const reply = context.switchToHttp().getResponse<FastifyReply>();
-      const { request } = reply;
-      const parse = (bytes: Buffer) => {
-        if (mediaType(request) === 'application/json') return parseJson(bytes, maxValues);
-        throw unsupportedType('Send the request as application/json.');
-      };
-      request.body = await parseBody(reply, parse, maxBytes);
-      return next.handle();
-    },
-  } satisfies NestInterceptor);
+  return ParsesBody(async (request) => {
+    const parse = (bytes: Buffer) => {
+      if (mediaType(request) === 'application/json') return parseJson(bytes, maxValues);
+      throw unsupportedType('Send the request as application/json.');
+    };
+    request.body = await parseBody(request, parse, maxBytes);
+  });
 }
 
 /** Maximum number of fields in a form, including empty ones. */
@@ -198,15 +193,11 @@ const JsonFields = z.record(
  * @param maxBytes default 64 KiB
  */
 export function formBody(maxBytes?: number): MethodDecorator {
-  return UseInterceptors({
-    async intercept(context, next) {
-      const reply = context.switchToHttp().getResponse<FastifyReply<{ Querystring: RawQuery }>>();
-      const { request } = reply;
-      const fields = await parseBody(reply, (body) => fieldsOf(body, mediaType(request)), maxBytes);
-      request.query = queryOf([...Object.entries(request.query), ...fields]);
-      return next.handle();
-    },
-  } satisfies NestInterceptor);
+  return ParsesBody(async (request) => {
+    if (!hasBody(request)) return;
+    const fields = await parseBody(request, (body) => fieldsOf(body, mediaType(request)), maxBytes);
+    request.query = queryOf([...Object.entries(request.query as RawQuery), ...fields]);
+  });
 }
 
 function fieldsOf(body: Uint8Array, type: string): [name: string, value: string | null][] {

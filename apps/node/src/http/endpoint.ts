@@ -43,6 +43,7 @@ export function Endpoint(
   const settings: RouteSettings = {
     changesState: isChanging(users),
     takesBody: body !== undefined,
+    isAudited: role === 'operator',
   };
   const decorators: MethodDecorator[] = [
     NeedsRole(users),
@@ -62,8 +63,7 @@ export function Endpoint(
   if (role !== 'anyone') decorators.push(ApiBearerAuth(), ApiErrors(401));
   if (limited !== undefined) decorators.push(ApiExtension('x-limited', limited));
   if (details.lasts === true) decorators.push(UseGuards(lastingGuard));
-  // In this order, the audit also logs a request whose body is refused.
-  if (role === 'operator') decorators.push(UseInterceptors(AuditInterceptor));
+  if (settings.isAudited) decorators.push(UseInterceptors(AuditInterceptor));
   if (body !== undefined) decorators.push(body, ApiErrors(413, 415));
   return applyDecorators(...decorators);
 }

@@ -2,6 +2,7 @@
 export interface RouteSettings {
   readonly changesState?: boolean;
   readonly takesBody?: boolean;
+  readonly isAudited?: boolean;
 }
 
 export function settingsOf({ config = {} }: { readonly config?: object }): RouteSettings {

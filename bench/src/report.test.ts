@@ -23,7 +23,7 @@ test("the README's table has the median and the range of each npm client, with Q
     ...rounds('the floor', [1, 2, 3]),
   ];
   expect(readmeTableOf(figures)?.split('\n')).toEqual([
-    '| calls a second              | writes, 1 caller | reads, 256 callers     |',
+    '| operations/s                | writes, 1 client | reads, 256 clients     |',
     '| --------------------------- | ---------------- | ---------------------- |',
     '| Quorate with quorate/client | 612 (500–700)    | 30,100 (29,000–31,000) |',
     '| etcd with etcd3             | 400 (390–410)    |                        |',

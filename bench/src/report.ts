@@ -26,7 +26,7 @@ function readmeTable(cells: readonly NonNullable<Row['cell']>[]): string {
     cells.find((cell) => cell.row === row && cell.column === column)?.text ?? '';
   const rows = [...new Set(cells.map(({ row }) => row))];
   return table(
-    ['calls a second', ...columns],
+    ['operations/s', ...columns],
     rows.map((row) => [row, ...columns.map((column) => textAt(row, column))]),
   );
 }

@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { NodeStatus } from '@quorate/contract';
 import { eventually, until } from '@quorate/test-kit';
+import { value } from '../load/load.js';
 import { nodes, startChild } from './cluster.js';
 import { HttpCluster, type MemberState } from './http-cluster.js';
 import { directNetwork, type Network } from './network.js';
@@ -13,6 +14,12 @@ const { resolve } = createRequire(import.meta.url);
 /** Options of Node.js that `longestPause` needs. */
 export const pauseMeter = ['--import', new URL('../children/pause-meter.js', import.meta.url).href];
 const main = join(dirname(resolve('@quorate/node/package.json')), 'dist/split/main.js');
+
+const get = { method: 'GET', body: () => null, contentType: null } as const;
+export const setAndGet = {
+  write: { ...get, path: (key: string) => `/set?key=${key}&value=${value}` },
+  read: { ...get, path: (key: string) => `/get?key=${key}` },
+};
 
 /** A Quorate cluster with default options, started as a user would start it. */
 export class QuorateCluster extends HttpCluster {

@@ -1,13 +1,18 @@
 import { expect, test } from 'vitest';
 import { warmUp } from './warm-up.js';
 
-test('a warm-up continues after one slow step, and ends after two steps without a gain', async () => {
-  const coming = [200, 600, 590, 700, 770, 780, 760, 765];
-  const isSteady = await warmUp(() => Promise.resolve({ rate: coming.shift()! }));
-  expect({ isSteady, coming }).toEqual({ isSteady: true, coming: [765] });
-});
+test.each([110, 4000, 1e6])(
+  'a system with %i calls/s is warmed with 15,000 calls',
+  async (rate) => {
+    let made = 0;
+    await warmUp(({ calls, seconds }) => {
+      made += Math.min(calls, rate * seconds);
+      return Promise.resolve({ rate });
+    });
+    expect(made).toBe(15_000);
+  },
+);
 
-test('a warm-up whose rate keeps rising ends, and says that the rate is not steady', async () => {
-  let rate = 1;
-  expect(await warmUp(() => Promise.resolve({ rate: (rate *= 2) }))).toBe(false);
+test('a warm-up fails if no call succeeds', async () => {
+  await expect(warmUp(() => Promise.resolve({ rate: 0 }))).rejects.toThrow('No call');
 });

@@ -12,8 +12,9 @@ export const hasWrk = spawnSync('wrk', ['--version']).error === undefined;
 export async function wrkLoad(
   cluster: HttpCluster,
   { operation, callers, seconds, keys }: Load,
+  { write, read }: Pick<HttpCluster, 'write' | 'read'> = cluster,
 ): Promise<Outcome> {
-  const { method, path, body, contentType } = operation === 'writes' ? cluster.write : cluster.read;
+  const { method, path, body, contentType } = operation === 'writes' ? write : read;
   const lines = Array.from(
     { length: keys },
     (_, at) => `${path(keyOf(at))} ${body(keyOf(at)) ?? ''}\n`,

@@ -8,6 +8,5 @@ export async function delay(run: Run): Promise<Row[]> {
   if (process.platform !== 'linux') return [{ name: 'skipped', value: 'the relay needs Linux' }];
   const network = delayedNetwork(1);
   const starts = [...nats, ...quorateAndEtcd].map((system) => () => system.start(run.dir, network));
-  const { warnings, figures } = await measureRounds(run, starts, [1]);
-  return [...warnings, ...roundsOfEachLoad(figures).map(loadRow)];
+  return roundsOfEachLoad(await measureRounds(run, starts, [1])).map(loadRow);
 }

@@ -3,6 +3,7 @@ import type { HttpCluster } from '../clusters/http-cluster.js';
 import { EmbeddedCluster, FloorCluster, LibraryCluster } from '../clusters/in-process.js';
 import type { NatsCluster } from '../clusters/nats.js';
 import { hasEtcdLoad } from '../clusters/peers.js';
+import { setAndGet } from '../clusters/quorate.js';
 import { alone, httpSystems, nats, sideBySide } from '../clusters/side-by-side.js';
 import { goClientLoad } from '../load/go-client.js';
 import {
@@ -28,6 +29,7 @@ const setups = {
   'Quorate with quorate/client and TTLs': { writes: [256], reads: [] },
   'Quorate with quorate/client on fetch': { writes: [1], reads: [1] },
   'Quorate with wrk': { writes: [256], reads: [256] },
+  'Quorate with wrk on /set and /get': { writes: [256], reads: [256] },
   'Quorate embedded': { writes: [256, 1], reads: [1] },
   'Quorate embedded, local reads': { writes: [], reads: [1] },
   'the floor': { writes: [1], reads: [] },
@@ -96,16 +98,15 @@ export async function http(run: Run): Promise<Row[]> {
   // In this order, most loads run right after the load that they are compared with.
   const systems = [...nats, ...httpSystems, EmbeddedCluster, FloorCluster, LibraryCluster];
   const starts = systems.map((system) => () => system.start(run.dir));
-  const { warnings, figures } = await measureRounds(run, starts, [1, 8, 256]);
-  return [...warnings, ...httpRows(figures)];
+  return httpRows(await measureRounds(run, starts, [1, 8, 256]));
 }
 
-/** First one caller works until its rate is steady. Then the systems take turns, in all rounds for one number of callers before the next number. */
+/** For each concurrency, all loads are warmed up. Then the systems take turns in each round. */
 export async function measureRounds(
   { quick, rounds, seconds, keys, progress }: Run,
   starts: readonly (() => Promise<Compared>)[],
   callerCounts: readonly number[],
-): Promise<{ warnings: Row[]; figures: HttpFigure[] }> {
+): Promise<HttpFigure[]> {
   const startsWithKeys = starts.map((start) => async () => {
     const cluster = await start();
     if (cluster.name === 'library' || cluster.name === 'floor') return cluster;
@@ -114,19 +115,15 @@ export async function measureRounds(
     else await fill(cluster, keys);
     return cluster;
   });
-  const warnings: Row[] = [];
   const figures: HttpFigure[] = [];
   await sideBySide(startsWithKeys, async (clusters) => {
-    if (!quick) {
-      await forEachLoad(clusters, 1, async (load, run) => {
-        progress(`warming up: ${nameOf(load)}`);
-        const isSteady = await warmUp((limits) => run({ ...load, keys, ...limits }));
-        if (!isSteady) {
-          warnings.push({ name: nameOf(load), value: 'STILL RISING after the warm-up' });
-        }
-      });
-    }
     for (const callers of callerCounts) {
+      if (!quick) {
+        await forEachLoad(clusters, callers, async (load, run) => {
+          progress(`warming up: ${nameOf(load)}`);
+          await warmUp((limits) => run({ ...load, keys, ...limits }));
+        });
+      }
       for (let round = 1; round <= rounds; round++) {
         await forEachLoad(clusters, callers, async (load, run) => {
           // Warms up client and cluster, and lets an election after the pause end.
@@ -138,7 +135,7 @@ export async function measureRounds(
       }
     }
   });
-  return { warnings, figures };
+  return figures;
 }
 
 /** Visits writes and then reads with each client of these paused clusters that is listed for this number of callers. */
@@ -169,6 +166,10 @@ function clientsOf(cluster: Compared): [Setup, false | RunLoad][] {
         ['Quorate with quorate/client on fetch', (load) => fetchLoad(cluster, load)],
         ['Quorate with quorate/client and TTLs', (load) => ttlLoad(cluster, load)],
         ['Quorate with wrk', hasWrk && ((load) => wrkLoad(cluster, load))],
+        [
+          'Quorate with wrk on /set and /get',
+          hasWrk && ((load) => wrkLoad(cluster, load, setAndGet)),
+        ],
       ];
     case 'embedded':
       return [
@@ -271,7 +272,7 @@ function readmeCell(rounds: Rounds): Pick<Row, 'cell'> {
   const [{ setup, operation, callers }] = rounds;
   if (!inReadme.setups.includes(setup) || !inReadme.callers.includes(callers)) return {};
   if (rounds.length < inReadme.leastRounds || medianOutcome(rounds).errors > 0) return {};
-  const column = `${operation}, ${callers} ${callers === 1 ? 'caller' : 'callers'}`;
+  const column = `${operation}, ${callers} ${callers === 1 ? 'client' : 'clients'}`;
   return { cell: { row: setup, column, text: withRange(rates(rounds)) } };
 }
 

@@ -101,14 +101,14 @@ test('the feed reports a full prefix, and Retry all says how many jobs had room'
   await expect
     .soft(page.getByRole('dialog').locator('form'))
     .toHaveText(
-      'Stopped. 1 of 2 jobs retried. The prefix “queues/” is full. Make room, and run this again. OK',
+      'Stopped. 1 of 2 jobs retried. The prefix “queues/” is full. Free some space, and run this again. OK',
     );
   await page.keyboard.press('Escape');
 
   await dashboard.goTo('cluster');
   await expect.soft(dashboard.main).toContainText('The prefix “queues/” is full');
   await cluster.request('n1', 'DELETE', '/limits?prefix=queues/');
-  await expect(dashboard.main).toContainText('The prefix “queues/” has room again');
+  await expect(dashboard.main).toContainText('The prefix “queues/” has free space again');
 });
 
 test('Retry all continues at another node when the leader dies', async ({

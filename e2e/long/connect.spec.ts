@@ -93,9 +93,9 @@ test('with a mistyped token the verdict is unknown, also after a reload', async 
   await button('Use another token').click();
   await page.getByLabel('Token', { exact: true }).fill(`${operator}x`);
   await button('Use this token').click();
-  await expect(headline).toHaveText('Unknown: the token was refused.');
+  await expect(headline).toHaveText('Unknown: the token was rejected.');
   await page.reload();
-  await expect(headline).toHaveText('Unknown: the token was refused.');
+  await expect(headline).toHaveText('Unknown: the token was rejected.');
 });
 
 test('the verdict warns of a store that is almost full, and says when it is full', async ({
@@ -108,7 +108,7 @@ test('the verdict warns of a store that is almost full, and says when it is full
   await expect(page.getByTestId('verdict')).toContainText('At risk: the store is 85 % full.');
   await db.set('large', 'x'.repeat(1_045_000));
   await dashboard.expectHealth('full');
-  await expect(page.getByTestId('verdict')).toContainText(/are refused.*Remove keys/s);
+  await expect(page.getByTestId('verdict')).toContainText(/are rejected.*Remove keys/s);
   await db.remove('large');
   await dashboard.expectHealthy();
 });

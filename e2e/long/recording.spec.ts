@@ -64,7 +64,7 @@ test('the dashboard opens a recording from a static server, without cluster and 
   const server = await StaticServer.start();
   try {
     await page.goto(`${server.url}#/timeline`);
-    await expect(page.getByText('No cluster answers.')).toBeVisible();
+    await expect(page.getByText('No cluster is responding.')).toBeVisible();
     const chooser = page.waitForEvent('filechooser');
     await page
       .getByRole('region', { name: 'Open a recording' })

@@ -59,7 +59,7 @@ export function listenToNode({ id, url }: Address, listener: NodeListener): Node
   }
   hear('status', StatusFrame, (frame) => {
     isOtherNode = frame.status.id !== id;
-    if (isOtherNode) listener.onLink('closed', `another node answers at ${url}`, 'other-node');
+    if (isOtherNode) listener.onLink('closed', `another node responds at ${url}`, 'other-node');
     else listener.onFrame(frame);
   });
   hear('events', EventBatch, listener.onEvents);

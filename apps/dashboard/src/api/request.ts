@@ -88,7 +88,7 @@ function inWordsOfPage(
   if (status === null && code === 'timeout') {
     return reworded(
       'no-answer',
-      `${name} did not answer at ${origin} within ${timeoutMs / 1_000} s.`,
+      `${name} did not respond at ${origin} within ${timeoutMs / 1_000} s.`,
     );
   }
   if (status === null && code === 'unreachable') {
@@ -96,9 +96,9 @@ function inWordsOfPage(
   }
   if (code !== 'not-a-node') return error;
   return status !== null && status >= 300
-    ? reworded(`http-${status}`, `${name} answered with the status ${status}.`)
+    ? reworded(`http-${status}`, `${name} responded with status ${status}.`)
     : reworded(
         'unreadable',
-        `${name} sent an answer that this page cannot read. It may run another version.`,
+        `${name} sent a response that this page cannot read. It may run another version.`,
       );
 }

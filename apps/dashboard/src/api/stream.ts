@@ -132,11 +132,11 @@ async function whyUnreachable(url: string, mode: RequestMode = 'no-cors'): Promi
     const options = { method: 'HEAD', cache: 'no-store', signal, ...how } as const;
     const answer = await backend().fetch(url, options);
     const isDown = notServing.includes(answer.status) || answer.headers.has(probeHeader);
-    return isDown ? `${url} does not answer` : null;
+    return isDown ? `${url} is not responding` : null;
   } catch (error) {
     const late = error instanceof DOMException && error.name === 'TimeoutError';
     return late
-      ? `no answer from ${new URL(url).origin} within ${timeoutMs / 1_000} s`
-      : `no answer from ${new URL(url).origin}`;
+      ? `no response from ${new URL(url).origin} within ${timeoutMs / 1_000} s`
+      : `no response from ${new URL(url).origin}`;
   }
 }

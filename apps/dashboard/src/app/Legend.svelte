@@ -8,10 +8,10 @@
   const parts: Record<string, [sign: string, meaning: string, colour?: string][]> = {
     Ring: [
       ['●', 'a request, in the colour of its term', 'term-4'],
-      ['○', 'an answer', 'term-4'],
+      ['○', 'a response', 'term-4'],
       ['•', 'a heartbeat', 'term-4'],
       ['○', 'a granted vote (green)', 'ok'],
-      ['○', 'a refusal (red)', 'crit'],
+      ['○', 'a rejection (red)', 'crit'],
       ['✕', 'a lost message', 'crit'],
       ['╌', 'too many messages to draw'],
       ['◠', 'the election timer of a node', 'follower'],

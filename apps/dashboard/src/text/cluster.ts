@@ -36,7 +36,7 @@ const announcements: Sentences<Announcement> = {
   leader: ({ leader, term }) => `${leader} leads term ${term}.`,
   verdict: ({ headline }) => headlineText(headline),
   faults: ({ count: number }) =>
-    number === 0 ? 'All faults are healed.' : `${count(number, 'fault')} in force.`,
+    number === 0 ? 'All faults are healed.' : `${count(number, 'active fault')}.`,
 };
 
 export const announcementText = (announcement: Announcement): string =>

@@ -32,11 +32,11 @@ export const healthNames: Record<Health | 'damaged', string> = {
 };
 
 const refused: Record<Refusal, (who: string) => string> = {
-  token: () => 'the token was refused',
+  token: () => 'the token was rejected',
   'no-token': () => 'the nodes need a token',
   origin: (who) => `this page may not connect to ${who}`,
   websocket: (who) => `no WebSocket reaches ${who}`,
-  'other-node': (who) => `another node answers in place of ${who}`,
+  'other-node': (who) => `another node responds in place of ${who}`,
 };
 
 const originSetting = () => `QUORATE_ALLOWED_ORIGINS=${window.origin}`;
@@ -45,7 +45,7 @@ const letIn: Record<Refusal, () => string> = {
   token: () => 'Enter a token that all nodes know.',
   'no-token': () => 'Enter a token.',
   origin: () => `Start the nodes with ${originSetting()} in their environment.`,
-  websocket: () => 'Requests are answered, but WebSockets are not. Let your proxy pass them on.',
+  websocket: () => 'HTTP requests succeed, but WebSockets fail. Let your proxy forward them.',
   'other-node': () =>
     'Each node needs an address of its own, not that of a load balancer: see HTTP_ADVERTISE_HOST.',
 };
@@ -69,7 +69,7 @@ const reasons: Sentences<Reason> = {
     'The configuration is joint: each decision needs a majority of the old and of the new voters.',
   'links-needed': ({ quorum }) => `Nothing can be written until ${quorum} voters reach each other.`,
   'waiting-for-list': () => 'Waiting for the supervisor to list the nodes.',
-  'waiting-for': ({ nodes }) => `Waiting for ${list(nodes)} to answer.`,
+  'waiting-for': ({ nodes }) => `Waiting for ${list(nodes)} to respond.`,
   'last-attempt': ({ problem }) => `Last attempt: ${problem}.`,
   old: () => 'The page shows the last known state and reconnects automatically.',
   'start-cluster': () =>
@@ -97,19 +97,18 @@ const reasons: Sentences<Reason> = {
   'lost-if-down': ({ nodes }) =>
     `If ${list(nodes)} ${verb(nodes, 'is', 'are')} down, nothing can be written.`,
   'down-or-cut-off': ({ nodes }) =>
-    `This page gets no answer from ${list(nodes)} either. Unless ${verb(nodes, 'it works', 'they work')} behind a partition, nothing can be written.`,
+    `This page gets no response from ${list(nodes)} either. Unless ${verb(nodes, 'it works', 'they work')} behind a partition, nothing can be written.`,
   'other-tokens': ({ nodes, than }) => `The tokens of ${list(nodes)} differ from those of ${than}.`,
   'tokens-file-refused': ({ node }) =>
-    `The tokens file of ${node} was refused, so its former tokens stay valid.`,
+    `The tokens file of ${node} was rejected, so its previous tokens stay valid.`,
   'token-lines-ignored': ({ node, lines }) =>
     `The tokens file of ${node} gives no access in ${lines.length === 1 ? 'line' : 'lines'} ${list(lines.map(String))}.`,
   'correct-tokens': () => 'Correct the tokens file. The log of the node has the reason.',
-  'copy-tokens': () =>
-    'A withdrawn token may still work. Copy the right tokens file to all members.',
+  'copy-tokens': () => 'A revoked token may still work. Copy the right tokens file to all members.',
   'almost-full': ({ percent }) => `The store is ${percent} % full.`,
   full: ({ limitBytes, freeBytes }) =>
-    `Writes that add ${freeBytes > 0 ? `more than ${sizeText(freeBytes)}` : 'data'} are refused: the quota is ${sizeText(limitBytes)}.`,
-  'make-room': ({ cause }) => `Remove keys to make room. ${quotaAdvice(cause)}`,
+    `Writes that add ${freeBytes > 0 ? `more than ${sizeText(freeBytes)}` : 'data'} are rejected: the quota is ${sizeText(limitBytes)}.`,
+  'make-room': ({ cause }) => `Remove keys to free space. ${quotaAdvice(cause)}`,
   'no-server': ({ node }) => `${node} works, but has no server that reports to this page.`,
   newcomer: ({ node }) => `${node} is not a member yet.`,
   'add-voters': () => 'It takes three voters to tolerate the failure of one.',
@@ -127,14 +126,14 @@ const outages: Sentences<Outage> = {
 const headlines: Sentences<Headline> = {
   connecting: () => 'Connecting…',
   starting: () => 'The nodes are starting…',
-  disconnected: () => 'Disconnected: neither the supervisor nor any node answers.',
+  disconnected: () => 'Disconnected: neither the supervisor nor any node responds.',
   'no-nodes': () => 'No nodes.',
   'none-up': () => 'No node is up.',
   'no-cluster': () => 'No cluster yet.',
   late: () => 'No recent reports from the nodes.',
   unknown: ({ refusal, nodes }) => {
     const who = nodes ? list(nodes) : 'the supervisor';
-    return `Unknown: ${refusal ? refused[refusal](who) : `no answer from ${who}`}.`;
+    return `Unknown: ${refusal ? refused[refusal](who) : `no response from ${who}`}.`;
   },
   'no-quorum-seen': ({ seen, lost }) =>
     `No quorum seen: ${list(seen)} ${verb(seen, 'has', 'have')} no leader and cannot reach ${list(lost)}.`,

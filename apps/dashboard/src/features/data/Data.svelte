@@ -111,7 +111,7 @@
     </p>{/if}
   {#if source === null}
     <p class="card pane note">
-      No node answers. {drafts.unsaved.length > 0 ? 'Your draft is kept.' : ''}
+      No node is responding. {drafts.unsaved.length > 0 ? 'Your draft is kept.' : ''}
     </p>
   {:else if tab === 'keys'}
     {#key root}<KeysTab {prefix} />{/key}

@@ -132,7 +132,7 @@
     <QueueWarning {key} />
     {#if reading}
       {#await reading}
-        <p>Sent, no answer yet…</p>
+        <p>Sent, no response yet…</p>
       {:then found}
         {#if found}<p class="mono value" data-field="value">
             {textOf(found.value) ?? `${count(found.value.length, 'byte')}, not text`}

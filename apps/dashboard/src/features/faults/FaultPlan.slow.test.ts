@@ -136,7 +136,7 @@ test('while faults are off, none is offered, and a link to one says why', async 
     n2: { words: status('n2', off) },
     n3: { words: status('n3', off) },
   });
-  expect(plan().getByText(/Faults are switched off/)).toBeTruthy();
+  expect(plan().getByText(/Fault injection is disabled/)).toBeTruthy();
   await fireEvent.click(button('Cancel'));
   expect(screen.queryByText('Split the network')).toBeNull();
   expect(actions.all.filter(({ group }) => group === 'fault')).toEqual([]);

@@ -67,7 +67,7 @@
       </label>
     {/if}
   {:else}
-    <p class="problem">Faults are switched off: start the nodes with QUORATE_CHAOS=on.</p>
+    <p class="problem">Fault injection is disabled: start the nodes with QUORATE_CHAOS=on.</p>
   {/if}
   <div>
     {#if apply}<ActionButton action={apply} />{/if}

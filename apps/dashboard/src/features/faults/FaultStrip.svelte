@@ -45,7 +45,7 @@
 </script>
 
 {#if faults.length > 0}
-  <section aria-label="Faults in force" data-testid="fault-strip">
+  <section aria-label="Active faults" data-testid="fault-strip">
     <p>
       <strong>{sentences.join(' ')}</strong>
       {#if !playhead.isLive}These faults are active now; the page below shows the past.{/if}

@@ -46,7 +46,7 @@ function healAll(faults: readonly ActiveFault[], deps: Dependencies): Action {
     name: 'Heal all',
     key: 'h',
     busy: injector.isPending(healAllId) ? 'Healing all…' : null,
-    unavailable: faults.length === 0 ? 'No fault is in force now.' : null,
+    unavailable: faults.length === 0 ? 'No fault is active.' : null,
     inPast: true,
     run: () => void injector.healAll(healAllId),
   });

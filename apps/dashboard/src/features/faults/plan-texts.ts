@@ -41,5 +41,5 @@ function fateOfWrites({ after: { electable, quorum } }: WhatIf): string {
 export function whyUnplaced(why: Unplaceable, ways: readonly Way[]): string {
   return why === 'chaos-off'
     ? `${waysInWords(ways)}: neither node takes faults. Start them with QUORATE_CHAOS=on.`
-    : `${waysInWords(ways)}: neither node answers this page.`;
+    : `${waysInWords(ways)}: neither node responds to this page.`;
 }

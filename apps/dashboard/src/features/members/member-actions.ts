@@ -43,7 +43,7 @@ function addNode({ cluster, membership }: Dependencies): Action {
     name: 'Add a node',
     busy: membership.isStartingNode ? 'Adding a node…' : null,
     unavailable:
-      present.supervisor === 'open' ? whyNoChange(present) : 'The supervisor does not answer.',
+      present.supervisor === 'open' ? whyNoChange(present) : 'The supervisor is not responding.',
     run: () => void membership.startNode(),
   });
 }

@@ -96,7 +96,7 @@ export class Membership {
     const deadline = pageTime() + reachableWithinMs;
     while (!this.cluster.isLive(id)) {
       if (pageTime() > deadline) {
-        throw new Error(`${id} was started but does not answer. Its page shows its last lines.`);
+        throw new Error(`${id} was started but is not responding. Its page shows its last lines.`);
       }
       await new Promise((resolve) => setTimeout(resolve, pollMs));
     }

@@ -61,6 +61,6 @@ test('a new process that never answers is reported, and is not added', async () 
   const starting = membership.startNode();
   await vi.advanceTimersByTimeAsync(25_000);
   await starting;
-  expect(failures[0]?.message).toContain('n4 was started but does not answer');
+  expect(failures[0]?.message).toContain('n4 was started but is not responding');
   expect([asked.length, membership.isStartingNode]).toEqual([1, false]);
 });

@@ -61,7 +61,7 @@ function processAction(command: ProcessAction, node: NodeView, deps: Dependencie
     loses: command === 'wipe',
     confirm: isDisruption(command) ? confirmation(command, node, deps) : null,
     busy: deps.nodeCommands.pending(node.id) === command ? `${doing} ${node.id}…` : null,
-    unavailable: supervisor === 'open' ? null : 'The supervisor does not answer.',
+    unavailable: supervisor === 'open' ? null : 'The supervisor is not responding.',
     run: () => void deps.nodeCommands.perform(node.id, command),
   });
 }
@@ -89,7 +89,7 @@ function forgetting(id: string, deps: Dependencies): Action {
     },
     busy: deps.nodeCommands.pending(id) === 'forget' ? `Forgetting ${id}…` : null,
     unavailable:
-      deps.cluster.present.supervisor === 'open' ? null : 'The supervisor does not answer.',
+      deps.cluster.present.supervisor === 'open' ? null : 'The supervisor is not responding.',
     run: () => void deps.nodeCommands.perform(id, 'forget'),
   });
 }

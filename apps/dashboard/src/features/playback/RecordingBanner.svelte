@@ -73,7 +73,7 @@
   </section>
 {:else if alone}
   <section class="note" aria-label="Open a recording">
-    <p>No cluster answers. You can still open a recording.</p>
+    <p>No cluster is responding. You can still open a recording.</p>
     <button type="button" class="button primary" onclick={() => actions.find('time:open')?.run()}>
       Open a recording
     </button>

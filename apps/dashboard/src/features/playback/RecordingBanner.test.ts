@@ -47,7 +47,7 @@ test('where no cluster answers, a recording is offered', () => {
     at: 0,
   });
   renderWith(servicesSeeing(disconnected), RecordingBanner, {});
-  expect(screen.getByText(/No cluster answers/)).toBeTruthy();
+  expect(screen.getByText(/No cluster is responding/)).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Open a recording' })).toBeTruthy();
 });
 

@@ -74,7 +74,7 @@ function inWords(fault: RecordingFault): string {
     case 'newer':
       return `A later version of Quorate wrote this recording (format ${fault.version}): open it there.`;
     case 'damaged':
-      return `The recording is damaged in line ${fault.line}, at byte ${fault.byte} of its text. Nothing of it was opened.`;
+      return `The recording is corrupt in line ${fault.line}, at byte ${fault.byte} of its text. Nothing of it was opened.`;
     case 'too-large':
       return `The recording holds more than ${fault.limitBytes / 1024 / 1024} MiB, which is more than this page opens.`;
   }

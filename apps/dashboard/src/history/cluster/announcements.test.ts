@@ -30,7 +30,7 @@ test('a new leader is announced when a quorum agrees, not earlier', () => {
 
 test('the begin and the end of faults are announced', () => {
   const cut = observed({ n1: { words: leading('n1', { faults: [fault()] }) } });
-  expect(said(observed(), cut)).toContain('1 fault in force.');
+  expect(said(observed(), cut)).toContain('1 active fault.');
   expect(said(cut, observed())).toContain('All faults are healed.');
 });
 

@@ -20,7 +20,7 @@ test('the advice about a full store and the state of Raft have a paragraph each'
   const { view } = new Story(leading('n1', { quota }), status('n2'), status('n3'));
   renderWith(servicesSeeing(view), Verdict, {});
   expect(screen.getAllByRole('paragraph').map(({ textContent }) => textContent)).toEqual([
-    expect.stringMatching(/^Writes that add data are refused.*QUORATE_QUOTA\.$/),
+    expect.stringMatching(/^Writes that add data are rejected.*QUORATE_QUOTA\.$/),
     'n1 leads term 3; 3 of 3 voters agree, 2 needed.',
   ]);
 });

@@ -18,7 +18,7 @@ const field = (name: string, value: unknown, meaning: string): Field => ({
   meaning,
 });
 
-const answerTo = (name: string) => `Answer to ${name}`;
+const answerTo = (name: string) => `Response to ${name}`;
 
 const itsTerm = 'the term of that entry';
 
@@ -53,7 +53,7 @@ function withoutTerm(message: TracedMessage): PaperMessage {
         fields: [commit],
       };
     case 'heartbeat-response':
-      return { name: 'Answer to a heartbeat', fields: [] };
+      return { name: 'Response to a heartbeat', fields: [] };
     case 'vote-request':
       return {
         name: request,

@@ -50,7 +50,7 @@
         <p role="status"><b>{heading}</b> {describe(job.progress)}</p>
         {#if job.problem}<p class="problem" role="alert">
             {job.problem.code === 'quota-exceeded'
-              ? `${placeName(job.problem.prefix)} is full. Make room, and run this again.`
+              ? `${placeName(job.problem.prefix)} is full. Free some space, and run this again.`
               : `The request that failed: ${failureText(job.problem)}`}
           </p>{/if}
       {/if}

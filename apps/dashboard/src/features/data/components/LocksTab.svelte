@@ -38,7 +38,7 @@
   function release(lock: Lock) {
     const impact =
       `Takes the lock from lease ${lock.lease}${lock.waiters > 0 ? ' and gives it to the first waiter' : ''}. ` +
-      `The holder may still be working: only writes that are fenced with its token ${lock.token} are refused.`;
+      `The holder may still be working: only writes that are fenced with its token ${lock.token} are rejected.`;
     return action({
       id: `release:${lock.token}:${lock.name}`,
       group: 'data',

@@ -21,7 +21,7 @@
 
   const changes = [
     { change: 'retry', label: 'Retry all', done: 'retried', effect: 'gets all its attempts again' },
-    { change: 'remove', label: 'Remove all', done: 'removed', effect: 'is deleted for good' },
+    { change: 'remove', label: 'Remove all', done: 'removed', effect: 'is deleted permanently' },
   ] as const;
   const cluster = useCluster();
   const whyNot = useWhyNot();

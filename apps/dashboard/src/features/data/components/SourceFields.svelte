@@ -26,7 +26,7 @@
 <label class="field">
   {label}
   <select value={node ?? ''} onchange={({ currentTarget }) => onnode(currentTarget.value)}>
-    {#if node === undefined}<option value="" disabled>none answers</option>{/if}
+    {#if node === undefined}<option value="" disabled>none responding</option>{/if}
     {#each cluster.present.nodes.filter(({ url }) => url !== null) as { id, leads, liveness } (id)}
       {@const remark = liveness === 'live' ? leads && 'leader' : livenessNames[liveness]}
       <option value={id}>{remark ? `${id} (${remark})` : id}</option>

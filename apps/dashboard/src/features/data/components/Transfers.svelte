@@ -29,7 +29,7 @@
 
 <div class="buttons">
   {#each kinds as kind (kind)}
-    {@const reason = store.source === null ? 'No node answers.' : reasons[kind]}
+    {@const reason = store.source === null ? 'No node is responding.' : reasons[kind]}
     <button
       type="button"
       class="button"

@@ -26,7 +26,7 @@
           : failureText(problem)}
       </span>
     {:else if index === null}
-      Sent, no answer yet…
+      Sent, no response yet…
     {:else}
       {isSet ? 'Written' : 'Deleted'} by entry {integer(index)}.
     {/if}

@@ -65,7 +65,7 @@ test('the pre-votes of a long outage have no lines, and its end has its whole du
   });
   expect(feed.split('\n')).toEqual([
     'The network was cut: n1, n2 | n3, n4',
-    'n1 stepped down: no majority answered it',
+    'n1 stepped down: no majority responded',
     'The network was healed: n1, n2 | n3, n4',
     expect.stringMatching(/^n\d leads term \d, after 1[2-5]\.\d s without a working leader$/),
   ]);

@@ -9,9 +9,9 @@ import { type FeedLine, lineOf } from './line.js';
 
 /** The other reasons to step down belong to the election of another leader. */
 const stepDowns: Readonly<Record<string, string>> = {
-  'lost-quorum': 'no majority answered it',
+  'lost-quorum': 'no majority responded',
   removed: 'it is no longer a voter',
-  'storage-fault': 'its disk refuses writes',
+  'storage-fault': 'it cannot write to its disk',
 };
 
 /** An election that ends later than this after a failure has a line of its own, ms. */

@@ -35,8 +35,8 @@ test('the feed says when the store became full, and when it had room again', () 
   expect(sentences(record.history)).toEqual([
     'The store is almost full',
     'The store is full',
-    'The store has room again, but is almost full',
-    'The store has room again',
+    'The store has free space again, but is almost full',
+    'The store has free space again',
   ]);
   expect(sentences(record.history, record.t(2_000)).at(-1)).toBe('The store is full');
 });
@@ -46,7 +46,7 @@ test('a store that stays near its quota has one line', () => {
 });
 
 test('a full prefix has room again when its keys or its limit are removed', () => {
-  const [full, room] = ['The prefix “cache/” is full', 'The prefix “cache/” has room again'];
+  const [full, room] = ['The prefix “cache/” is full', 'The prefix “cache/” has free space again'];
   const history = prefixUsing(new Recorded(), 10, 100, 10, 100, null);
   expect(sentences(history)).toEqual([full, room, full, room]);
 });

@@ -16,6 +16,6 @@ export function roomLines(history: History, until: number, withPrefixes: boolean
 
 function inWords({ from, to }: Pick<RoomChange, 'from' | 'to'>): string {
   if (to === 'full') return 'is full';
-  if (to === 'room') return 'has room again';
-  return from === 'full' ? 'has room again, but is almost full' : 'is almost full';
+  if (to === 'room') return 'has free space again';
+  return from === 'full' ? 'has free space again, but is almost full' : 'is almost full';
 }

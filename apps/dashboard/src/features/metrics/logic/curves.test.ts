@@ -90,5 +90,5 @@ test('the use of the store is a share of the quota, also before the first status
   const quota = { usedBytes: 0, limitBytes: 1_200 };
   const history = sampled(new History(), 'n1', [1_000, 0]);
   history.take({ t: 9_000, kind: 'frame', node: 'n1', frame: frame(leading('n1', { quota })) });
-  expect(curvesOf(history, named('Use of the store'), [1_000]).cluster).toEqual([25]);
+  expect(curvesOf(history, named('Storage usage'), [1_000]).cluster).toEqual([25]);
 });

@@ -39,7 +39,7 @@ export const measures: readonly Measure[] = [
   },
   { name: 'Fsync', unit: 'ms, p99', combination: 'highest', read: ({ log }) => log.sync.p99 },
   {
-    name: 'Use of the store',
+    name: 'Storage usage',
     unit: '% of the quota',
     combination: 'highest',
     read: ({ store }, quotaBytes) =>

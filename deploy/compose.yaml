@@ -4,7 +4,7 @@ name: quorate
 x-service: &service # Without `image`, each service gets its own name for the same cached layers.
   build: { context: .., dockerfile: deploy/Dockerfile }
   restart: unless-stopped
-  # A stop hands leadership over and takes at most four seconds.
+  # A graceful shutdown transfers leadership and takes at most four seconds.
   stop_grace_period: 10s
   read_only: true
   cap_drop: [ALL]
@@ -16,7 +16,7 @@ x-node: &node
   # The link in a node's folder leads out of its container.
   environment: { QUORATE_TOKENS_FILE: /etc/quorate-tokens/tokens }
   depends_on: { tokens: { condition: service_healthy } }
-  # The quota of the store follows this limit: see docs/operations/memory.md.
+  # The storage quota follows this memory limit: see docs/operations/memory.md.
   mem_limit: 2g
 
 # A missing source is an error. Otherwise Docker would create an empty directory.

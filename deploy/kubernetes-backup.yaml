@@ -7,7 +7,7 @@ metadata:
 spec:
   accessModes: [ReadWriteOnce]
   resources:
-    # Room for 22 backups of a full store: those of 14 days, and some that you take in between.
+    # Space for 22 backups of a full store: those of 14 days, and some that you take in between.
     requests: { storage: 10Gi }
 ---
 apiVersion: batch/v1

@@ -54,7 +54,7 @@ metadata:
 spec:
   serviceName: quorate
   replicas: 3
-  # The cluster is founded, and a pod is ready, only when all listed nodes run.
+  # The cluster is bootstrapped, and a pod is ready, only when all listed nodes run.
   # An automatic rollout can then lose the quorum: follow "Rolling upgrade" in deploy.md for each change to the template.
   podManagementPolicy: Parallel
   selector:
@@ -65,7 +65,7 @@ spec:
       annotations:
         { prometheus.io/scrape: 'true', prometheus.io/port: '8000', prometheus.io/scheme: https }
     spec:
-      # A stop hands leadership over and takes at most four seconds.
+      # A graceful shutdown transfers leadership and takes at most four seconds.
       terminationGracePeriodSeconds: 10
       enableServiceLinks: false
       automountServiceAccountToken: false
@@ -106,7 +106,7 @@ spec:
             - { name: QUORATE_TLS_CERT_FILE, value: $(RAFT_TLS_CERT_FILE) }
             - { name: QUORATE_TLS_KEY_FILE, value: $(RAFT_TLS_KEY_FILE) }
             - { name: QUORATE_TOKENS_FILE, value: /etc/quorate/tokens }
-          # The quota of the store follows the memory limit: see docs/operations/memory.md.
+          # The storage quota follows the memory limit: see docs/operations/memory.md.
           # No CPU limit: a throttled leader sends its heartbeats late.
           resources:
             requests: { cpu: 500m, memory: 2Gi }

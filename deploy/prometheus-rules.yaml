@@ -7,7 +7,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: 'The node at {{ $labels.instance }} does not answer.'
+          summary: 'The node at {{ $labels.instance }} does not respond.'
           description: Start it again before another node fails. If its disk is lost, empty the volume and start it.
       - alert: QuorateAllNodesDown
         # Also fires when service discovery finds no node.
@@ -15,8 +15,8 @@ groups:
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: No node of the cluster answers.
-          description: Start the nodes. If they run, check the token and the authority that Prometheus uses.
+          summary: No node in the cluster responds.
+          description: Start the nodes. If they are running, check the token and the CA certificate that Prometheus uses.
       - alert: QuorateNoLeader
         expr: max(quorate_has_leader{job="quorate"}) == 0
         for: 30s
@@ -42,14 +42,14 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: 'One log write in a hundred takes over 250 ms at {{ $labels.instance }}.'
+          summary: 'The 99th percentile of log write latency exceeds 250 ms at {{ $labels.instance }}.'
           description: Every write to the cluster waits for the disks of a majority.
       - alert: QuorateFollowerBehind
         expr: scalar(max(quorate_commit_index{job="quorate"})) - min by (instance) (quorate_applied_index{job="quorate"}) > 100000
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: 'The state of {{ $labels.instance }} is more than 100,000 entries old.'
+          summary: 'The state of {{ $labels.instance }} is more than 100,000 entries behind.'
           description: The node may be too slow for the load, or may be receiving a snapshot.
       - alert: QuorateNoFailureTolerated
         expr: max(quorate_tolerated_failures{job="quorate"} and ignoring (role) quorate_role{job="quorate",role="leader"} == 1) == 0 and max(quorate_voters{job="quorate"}) > 2
@@ -57,7 +57,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: If one more node fails, the cluster accepts no writes.
-          description: Start the nodes that are down, or replace them. GET /status of the leader shows which do not answer.
+          description: Start the nodes that are down, or replace them. GET /status on the leader shows which nodes do not respond.
       - alert: QuorateDiskAlmostFull
         expr: quorate_volume_free_bytes{job="quorate"} / quorate_volume_size_bytes < 0.1
         for: 5m
@@ -71,21 +71,21 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The store uses {{ $value | humanizePercentage }} of its quota.'
-          description: A full store refuses writes that add data. `quorate usage` shows the largest folders. Remove keys, limit a prefix with `quorate limit set`, or give every member more memory or a higher QUORATE_QUOTA.
+          description: A full store rejects writes that add data. `quorate usage` shows the largest prefixes. Remove keys, limit a prefix with `quorate limit set`, or give every member more memory or a higher QUORATE_QUOTA.
       - alert: QuoratePrefixAlmostFull
-        # A limit of 0 is meant to refuse all growth.
+        # A limit of 0 is meant to reject all growth.
         expr: max by (prefix) (quorate_prefix_used_bytes{job="quorate"} / (quorate_prefix_limit_bytes > 0)) >= 0.8
         for: 1m
         labels: { severity: warning }
         annotations:
           summary: 'The prefix "{{ $labels.prefix }}" uses {{ $value | humanizePercentage }} of its limit.'
-          description: A full prefix refuses writes that add data. `quorate usage PREFIX` shows what fills it. Remove keys, or raise the limit with `quorate limit set PREFIX SIZE`.
+          description: A full prefix rejects writes that add data. `quorate usage PREFIX` shows what fills it. Remove keys, or raise the limit with `quorate limit set PREFIX SIZE`.
       - alert: QuorateSnapshotsFail
         expr: sum by (instance, attempt) (increase(quorate_snapshots_failed_total{job="quorate"}[15m])) > 0
         labels: { severity: warning }
         annotations:
           summary: 'A snapshot failed at {{ $labels.instance }} ({{ $labels.attempt }}).'
-          description: The node tries again. Until it succeeds, the log grows. Its own log says why it failed.
+          description: The node retries. Until it succeeds, the Raft log grows without compaction. The node logs the cause.
       - alert: QuorateBackupOld
         # Also fires if there has never been one, or if a wrong clock has dated it far ahead.
         expr: abs(time() - max(quorate_last_backup_seconds{job="quorate"})) > 26 * 3600
@@ -113,14 +113,14 @@ groups:
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: The members have different tokens, so a withdrawn token may still work.
+          summary: The members have different tokens, so a revoked token may still work.
           description: '`quorate status` names the members. Copy the right tokens file to all of them.'
       - alert: QuorateTokensFileInvalid
         expr: quorate_tokens_file_invalid{job="quorate"} == 1
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: '{{ $labels.instance }} cannot use its tokens file. A withdrawn token may still work, and the next start will fail.'
+          summary: '{{ $labels.instance }} cannot use its tokens file. A revoked token may still work, and the next start will fail.'
           description: Its log has the reason. Correct the file. The node reads it without a restart.
       - alert: QuorateCertificateExpires
         expr: quorate_certificate_expiry_seconds{job="quorate"} - time() < 30 * 86400

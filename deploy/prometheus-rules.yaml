@@ -71,7 +71,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The store uses {{ $value | humanizePercentage }} of its quota.'
-          description: A full store rejects writes that add data. `quorate usage` shows the largest prefixes. Remove keys, limit a prefix with `quorate limit set`, or give every member more memory or a higher QUORATE_QUOTA.
+          description: A full store rejects writes that add data. `quorate usage` shows the largest folders. Remove keys, limit a prefix with `quorate limit set`, or give every member more memory or a higher QUORATE_QUOTA.
       - alert: QuoratePrefixAlmostFull
         # A limit of 0 is meant to reject all growth.
         expr: max by (prefix) (quorate_prefix_used_bytes{job="quorate"} / (quorate_prefix_limit_bytes > 0)) >= 0.8

@@ -85,7 +85,12 @@ import { Watches } from './watch/watches.js';
 
 const defaultClaimTtlMs = 24 * 60 * 60 * 1000;
 
-/** Reads and changes a cluster. Every call ends within its time limit, with a result or a `QuorateError`. */
+/**
+ * Reads and changes a cluster. Every call ends within its timeout, with a result or a `QuorateError`.
+ *
+ * Methods list their typical error codes. Any request can also fail with a general code, such as `invalid-argument`, `unauthorized`,
+ * `no-leader` or `timeout`: see docs/reference/errors.md. The error's `outcome` says whether a write may have been applied.
+ */
 export class Client extends ClusterCalls {
   readonly #leases: Leases;
   readonly #locks: Locks;
@@ -117,8 +122,14 @@ export class Client extends ClusterCalls {
   }
 
   /**
-   * Returns a client that adds the prefix to the names of keys and locks, and removes the prefix from results. The new client shares
-   * this client's connections, and needs no `close`. Closing the new client ends only what was started through it.
+   * Returns a client that adds the prefix to keys and lock names, and strips it from results. The new client shares this client's
+   * connections, and needs no `close`. Closing the new client ends only what was started through it.
+   * @throws QuorateError `invalid-argument` if the prefix is empty
+   * @example
+   * ```ts
+   * const shop = db.withPrefix('shop/');
+   * await shop.set('open', 'yes'); // writes 'shop/open'
+   * ```
    */
   withPrefix(prefix: string): Client {
     return this.#within(this.scope.child(prefix));
@@ -129,12 +140,26 @@ export class Client extends ClusterCalls {
     return this.scope.prefix;
   }
 
-  /** The value as text; null if there is no such key. */
+  /**
+   * Reads a value as text. Returns null if the key does not exist. Reads are linearizable by default.
+   * @throws QuorateError `not-text` if the value is not UTF-8. Use `getBytes` for binary values
+   * @example
+   * ```ts
+   * const name = (await db.get('users/ann')) ?? 'unknown';
+   * ```
+   */
   async get(key: string, options?: ReadOptions): Promise<string | null> {
     return (await this.#read('get', key, options))?.text() ?? null;
   }
 
-  /** The parsed value; undefined if there is no such key, because null is a value of JSON. `T` is not checked. */
+  /**
+   * Reads and parses a JSON value. Returns undefined if the key does not exist, because null is valid JSON. `T` is not validated.
+   * @throws QuorateError `not-json` if the value is not JSON, or `not-text` if it is not UTF-8
+   * @example
+   * ```ts
+   * const settings = await db.getJson<{ uploads: number }>('settings');
+   * ```
+   */
   async getJson<T = unknown>(key: string, options?: ReadOptions): Promise<T | undefined> {
     return (await this.#read('getJson', key, options))?.json() as T | undefined;
   }
@@ -144,25 +169,64 @@ export class Client extends ClusterCalls {
     return (await this.#read('getBytes', key, options))?.bytes() ?? null;
   }
 
-  /** The value with its index and version; null if there is no such key. */
+  /**
+   * Reads a value with its metadata, such as the `index` for a compare-and-swap. Returns null if the key does not exist.
+   * @throws QuorateError `payload-too-large` if the key exceeds 1 KiB
+   * @example
+   * ```ts
+   * const entry = await db.getEntry('users/bob');
+   * await db.set('users/bob', 'Bob', { ifIndex: entry?.index ?? null });
+   * ```
+   */
   getEntry(key: string, options?: ReadOptions): Promise<Entry | null> {
     return this.#read('getEntry', key, options);
   }
 
-  /** Resolves when the write is committed. */
+  /**
+   * Writes text or bytes to a key, and resolves when the write is committed. Without `ttlMs`, `lease` or `keepTtl`, the key becomes
+   * permanent, even if it had a TTL.
+   * @throws QuorateError `condition-failed` if `ifIndex` or `ifAbsent` does not hold
+   * @throws QuorateError `lock-lost` if `fence` no longer holds its lock
+   * @throws QuorateError `lease-not-found` if `lease` has ended
+   * @throws QuorateError `payload-too-large` if the key exceeds 1 KiB, or the value 1 MiB
+   * @throws QuorateError `quota-exceeded` if the write would exceed the storage quota or a prefix limit
+   * @example
+   * ```ts
+   * await db.set('users/ann', 'Ann');
+   * await db.set('codes/ann', '4711', { ttlMs: 60_000, ifAbsent: true });
+   * ```
+   */
   async set(key: string, value: string | Uint8Array, options: SetOptions = {}): Promise<Written> {
     checkOptions('set', options, this.strict);
     return this.#set(key, value, options);
   }
 
+  /**
+   * Serializes a value as JSON and writes it, with the options and errors of `set`. A nested Map, Set or Error is stored as `{}` with a
+   * warning, or rejected by a strict client.
+   * @throws QuorateError `invalid-argument` if the value cannot be serialized, such as undefined, a BigInt or a Map
+   * @example
+   * ```ts
+   * await db.setJson('settings', { uploads: 3 });
+   * ```
+   */
   async setJson(key: string, value: unknown, options: SetOptions = {}): Promise<Written> {
     checkOptions('setJson', options, this.strict);
     return this.#set(key, jsonOf(value, this.strict), options);
   }
 
   /**
-   * Reads a JSON value, passes it to `change`, then writes and returns the new value. Starts again if another write changes the key
-   * between the read and the write.
+   * Atomically replaces a JSON value with the result of `change`, and returns the new value. Retries if another write changes the key
+   * in between, so `change` may run several times. If `change` throws, the call rejects with that error, and writes nothing.
+   * By default, the key keeps its TTL or lease.
+   * @throws QuorateError `contended` if conflicts continue until the timeout
+   * @throws QuorateError `not-json` if the current value is not JSON
+   * @throws QuorateError `lock-lost` if `fence` no longer holds its lock
+   * @throws QuorateError `quota-exceeded` if the write would exceed the storage quota or a prefix limit
+   * @example
+   * ```ts
+   * const visits = await db.update<number>('visits', (count = 0) => count + 1);
+   * ```
    */
   async update<T>(key: string, change: Update<T>, options: UpdateOptions = {}): Promise<T> {
     checkOptions('update', options, this.strict);
@@ -179,7 +243,15 @@ export class Client extends ClusterCalls {
     return (await this.#runAlone({ type: 'touch', key, ttlMs, lease }, options)).existed === true;
   }
 
-  /** Succeeds even if there is no such key. */
+  /**
+   * Deletes a key. A missing key is not an error: `existed` is then false.
+   * @throws QuorateError `condition-failed` if `ifIndex` or `ifAbsent` does not hold
+   * @throws QuorateError `lock-lost` if `fence` no longer holds its lock
+   * @example
+   * ```ts
+   * const { existed } = await db.remove('users/ann');
+   * ```
+   */
   async remove(key: string, options: WriteOptions = {}): Promise<Removed> {
     checkOptions('remove', options, this.strict);
     return this.#perform(
@@ -188,12 +260,24 @@ export class Client extends ClusterCalls {
     );
   }
 
-  /** The keys with a prefix, in the order of their bytes. Each page is a read of its own, with its own time limit. */
+  /** Iterates over the keys with a prefix in byte order, without their values. Each page is a separate read with its own timeout. */
   list(prefix: string, options: ListOptions & { keysOnly: true }): AsyncGenerator<ListedKey, void>;
+  /**
+   * Iterates over the entries with a prefix, in the byte order of their keys. Each page is a separate read with its own timeout, so a
+   * long list is not a consistent snapshot. For pagination, pass `limit`, and the last key of the previous page as `after`.
+   * @throws QuorateError `invalid-argument` during iteration, if `limit` is negative or fractional
+   * @example
+   * ```ts
+   * for await (const entry of db.list('users/', { limit: 20 })) {
+   *   console.log(entry.key, entry.text());
+   * }
+   * ```
+   */
   list(
     prefix?: string,
     options?: ListOptions & { keysOnly?: false | undefined },
   ): AsyncGenerator<Entry, void>;
+  /** Iterates over the keys with a prefix in byte order, with their values unless `keysOnly` is true. */
   list(prefix?: string, options?: ListOptions): AsyncGenerator<Entry | ListedKey, void>;
   async *list(prefix = '', options: ListOptions = {}): AsyncGenerator<Entry | ListedKey, void> {
     checkOptions('list', options, this.strict);
@@ -266,8 +350,22 @@ export class Client extends ClusterCalls {
   }
 
   /**
-   * Checks the conditions and runs one branch, all at one index. A false condition is no error. With a lost `fence`, neither branch
-   * runs. If `else` writes, the fence can only be checked beforehand: that gives a warning, and a strict client rejects it.
+   * Runs a transaction atomically: `then` if all conditions are true, otherwise `else`. A false condition is not an error, but sets
+   * `succeeded` to false. With conditions and an `else` that writes, or with 128 conditions, `fence` can only be checked beforehand.
+   * The client then warns, and a strict client rejects the call.
+   * @throws QuorateError `invalid-argument` if the transaction is malformed, or one of its lists has more than 128 items
+   * @throws QuorateError `lock-lost` if `fence` no longer holds its lock. Nothing is changed
+   * @throws QuorateError `quota-exceeded` if the write would exceed the storage quota or a prefix limit
+   * @example
+   * ```ts
+   * const { succeeded } = await db.txn({
+   *   if: [{ key: 'accounts/ann', atLeast: 30 }],
+   *   then: [
+   *     { type: 'increment', key: 'accounts/ann', by: -30 },
+   *     { type: 'increment', key: 'accounts/bob', by: 30 },
+   *   ],
+   * });
+   * ```
    */
   async txn(transaction: Transaction, options: FencedOptions = {}): Promise<TransactionResult> {
     checkOptions('txn', options, this.strict);
@@ -276,7 +374,17 @@ export class Client extends ClusterCalls {
     return this.#txn(transaction, { fence: fence ?? undefined, signal, timeoutMs });
   }
 
-  /** Adds to a decimal number, and returns the sum. A missing key counts as 0. */
+  /**
+   * Atomically adds `by` (default 1) to a decimal integer, and returns the new value. A missing key counts as 0. `ttlMs` and `lease`
+   * apply only if the call creates the key.
+   * @throws QuorateError `not-a-number` if the current value or the sum is not a safe integer
+   * @throws QuorateError `lock-lost` if `fence` no longer holds its lock
+   * @throws QuorateError `quota-exceeded` if the write would exceed the storage quota or a prefix limit
+   * @example
+   * ```ts
+   * const requests = await db.increment('requests/ann', { ttlMs: 60_000 });
+   * ```
+   */
   async increment(key: string, options: IncrementOptions = {}): Promise<number> {
     must(typeof options === 'object', 'Pass the amount as an option: increment(key, { by: 5 }).');
     checkOptions('increment', options, this.strict);
@@ -302,7 +410,18 @@ export class Client extends ClusterCalls {
     }
   }
 
-  /** A lease that renews itself. Keys and locks that are bound to it end with it. */
+  /**
+   * Creates a lease, which the client renews until you revoke it or close the client. Keys and locks that are attached to the lease end
+   * with it. Its `signal` aborts if it cannot be renewed in time.
+   * @throws QuorateError `invalid-argument` if `ttlMs` is below one second or above one year
+   * @throws QuorateError `limit-reached` if the cluster has the maximum number of leases
+   * @example
+   * ```ts
+   * const lease = await db.lease({ ttlMs: 10_000 });
+   * await db.set('services/api/1', 'api-1:3000', { lease });
+   * await lease.revoke(); // also deletes the key
+   * ```
+   */
   async lease(options: LeaseOptions = {}): Promise<Lease> {
     checkOptions('lease', options, this.strict);
     const ttlMs = options.ttlMs ?? defaultLeaseTtlMs;
@@ -310,8 +429,17 @@ export class Client extends ClusterCalls {
   }
 
   /**
-   * Waits for the lock, runs `work`, and releases the lock. Returns the result of `work`, or throws its error. If the lock was lost
-   * meanwhile, or may have been lost, throws `lock-lost` instead. A lock is not reentrant.
+   * Acquires a distributed lock, runs `work`, and releases the lock. Returns the result of `work`, or throws its error. A holder can
+   * lose its lock, so pass `fence` with each write, and stop when `signal` aborts. Locks are not reentrant.
+   * @throws QuorateError `lock-held` if the lock is still held after `waitMs`. `work` has not run
+   * @throws QuorateError `lease-lost` if the lease was lost while waiting. `work` has not run
+   * @throws QuorateError `lock-lost` instead of the result or error of `work`, if the lock was or may have been lost
+   * @example
+   * ```ts
+   * await db.lock('migration', async ({ fence, signal }) => {
+   *   await db.set('schema', '2', { fence, signal });
+   * });
+   * ```
    */
   async lock<T>(name: string, work: LockWork<T>, options: LockOptions = {}): Promise<T> {
     checkOptions('lock', options, this.strict);
@@ -360,7 +488,20 @@ export class Client extends ClusterCalls {
     return this.#locks.unlock(this.#lockName(name), options.ifToken, this.terms(options));
   }
 
-  /** The present state, and then every change once and in order. After a failure it resumes, at any node. */
+  /**
+   * Subscribes to a prefix, or to selected keys and locks. Yields the current state as a `reset` unless you pass `after`, and then every
+   * change once and in order. After a failure, the watch resumes on any node, with another `reset` if that node lacks the history.
+   * The loop ends without an error when `signal` aborts or the client closes.
+   * @throws QuorateError `history-missing` instead of a `reset`, if you pass `after` and `reset: false`
+   * @throws QuorateError `answer-too-large` if a `reset` exceeds 256 MiB
+   * @example
+   * ```ts
+   * for await (const event of db.watch('orders/')) {
+   *   if (event.type === 'reset') console.log(event.items);
+   *   if (event.type === 'change') console.log(event.changes);
+   * }
+   * ```
+   */
   async *watch(watched: Watched, options: WatchOptions = {}): AsyncGenerator<WatchEvent, void> {
     checkOptions('watch', options, this.strict);
     if (typeof watched === 'object') {
@@ -375,7 +516,17 @@ export class Client extends ClusterCalls {
     }
   }
 
-  /** All keys with a prefix, now and after each change. A slow loop skips states, but never sees half of a transaction. */
+  /**
+   * Yields a map of all keys with a prefix, first with the current state and then after each change. A slow loop skips intermediate
+   * states, but never sees part of a transaction.
+   * @throws QuorateError `answer-too-large` if the keys and values exceed 256 MiB of JSON
+   * @example
+   * ```ts
+   * for await (const config of db.mirror('config/')) {
+   *   console.log(config.get('config/colour')?.text());
+   * }
+   * ```
+   */
   mirror(
     prefix: string,
     options: FollowOptions = {},
@@ -408,8 +559,12 @@ export class Client extends ClusterCalls {
   }
 
   /**
-   * Refuses new calls, waits for open writes, and ends the client's watches, leases, locks and sessions. It aborts the work
-   * of each lock, and waits up to a second for it to stop. Never rejects.
+   * Closes the client gracefully: rejects new calls with `closed`, waits for pending writes, and ends the client's watches, leases, locks
+   * and sessions. It aborts the signal of each lock callback, and waits up to a second for the callback to stop. Never rejects.
+   * @example
+   * ```ts
+   * process.once('SIGTERM', () => void db.close());
+   * ```
    */
   async close(): Promise<void> {
     const closing = this.scope.close(Math.min(this.timeoutMs, maxTimeoutMs));

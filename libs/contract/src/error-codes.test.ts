@@ -5,10 +5,10 @@ import { errorKinds, scopeOf } from './error-codes.js';
 it('the reference page lists each code once, with its status and what it is about', () => {
   const page = readFileSync(new URL('../../../docs/reference/errors.md', import.meta.url), 'utf8');
   const documented = page
-    .split('\n## About the ')
+    .split('\n## ')
     .slice(1)
     .flatMap((section) => {
-      const about = section.slice(0, section.indexOf('\n'));
+      const about = /`about: '(\w+)'`/.exec(section)?.[1];
       const rows = [...section.matchAll(/^\| `([a-z-]+)` +\| (\d*) +\| \S/gm)];
       return rows.map(([, code, status]) => `${code} ${about} ${status}`);
     });

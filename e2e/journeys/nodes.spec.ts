@@ -36,7 +36,7 @@ test('a node is added by its address, and a wrong address gets its cause and the
   await add('somewhere');
   await expect(result).toContainText('host:port');
   await add(`127.0.0.1:${(await cluster.node('n1')).httpPort}`);
-  await expect(result).toContainText(/No node answers.*not its HTTP port/);
+  await expect(result).toContainText(/Cannot reach a Raft peer.*not its HTTP port/);
 
   await cluster.startNode();
   await add(`127.0.0.1:${(await cluster.node('n4')).raftPort}`);

@@ -33,7 +33,7 @@ it('a full prefix refuses only its own growth, and names itself and the command 
   expect(await refusal.json()).toMatchObject({
     ...isFull('jobs/'),
     message: expect.stringMatching(
-      /^The prefix 'jobs\/' is full: it uses 1000 bytes of 1000 bytes.* 54 bytes more.* quorate limit set jobs\/ SIZE/,
+      /^This write would exceed the limit of 'jobs\/': the prefix uses 1000 bytes of 1000 bytes.* 54 bytes more.* quorate limit set jobs\/ SIZE/,
     ) as string,
   });
   const set = (key: string) => ({ type: 'set', key, value: '' });

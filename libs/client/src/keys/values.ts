@@ -32,12 +32,19 @@ export function jsonOf(value: unknown, strict: boolean): string {
   try {
     json = JSON.stringify(value) as string | undefined;
   } catch (cause) {
-    throw new QuorateError('invalid-argument', `The value has no JSON: ${String(cause)}`, {
-      cause,
-    });
+    throw new QuorateError(
+      'invalid-argument',
+      `The value cannot be serialized as JSON: ${String(cause)}`,
+      {
+        cause,
+      },
+    );
   }
   const isLost = json === '{}' && /^(Map|Promise|Set)$/.test(tagOf(value));
-  must(json !== undefined && !isLost, `A value of the type ${tagOf(value)} has no JSON.`);
+  must(
+    json !== undefined && !isLost,
+    `A value of type ${tagOf(value)} cannot be serialized as JSON.`,
+  );
   // A replacer is slow, so it runs only if the content of an object may be missing.
   if (json.includes('{}')) reportLostContent(value, strict);
   return json;

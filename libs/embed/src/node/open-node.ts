@@ -173,7 +173,7 @@ async function findPeer(
     if (!(error instanceof RaftError) || !isAboutPeer(error)) throw error;
     log.info(`found no node at ${address}: ${error.message}`);
     await failureTime;
-    const message = `No node answers its peers at ${address}. Start the node, and name its peer port (RAFT_SERVER_PORT), not its HTTP port. Either all nodes use TLS, or none. The log of ${id} has the reason. Nothing was changed.`;
+    const message = `Cannot reach a Raft peer at ${address}. Start the node, and specify its peer port (RAFT_SERVER_PORT), not its HTTP port. Either all nodes use TLS, or none. The log of ${id} has the reason. Nothing was changed.`;
     throw new RaftError('peer-unreachable', message, { outcome: 'not-applied', retryable: true });
   }
 }

@@ -52,17 +52,17 @@ export function refusalError(
       );
     case 'quota-exceeded': {
       const { used = 0, limit: allowed = 0, added = 0 } = quota ?? {};
-      const use = `it uses ${sizeText(used)} of ${sizeText(allowed)}, and this write needs ${sizeText(added)} more`;
+      const use = `uses ${sizeText(used)} of ${sizeText(allowed)}, and this write needs ${sizeText(added)} more`;
       const again = 'Then send the write again, with a new idempotency key if it had one';
       if (subject !== '') {
-        const reason = `The prefix '${subject}' is full: ${use}`;
+        const reason = `This write would exceed the limit of '${subject}': the prefix ${use}`;
         return error(refused, reason, `${prefixAdvice(subject)} ${again}`, { prefix: subject });
       }
       // A kept result can be older than the present quota.
       const cause = present?.bytes === allowed ? present.cause : undefined;
       return error(
         refused,
-        `The store is full: ${use}`,
+        `The store is full: it ${use}`,
         `Remove keys to make room. ${quotaAdvice(cause)} ${again}`,
       );
     }

@@ -55,7 +55,7 @@ The input is the output of \`quorate export\`, \`consul kv export\` or \`etcdctl
   {"key":"greeting","value":"hello"}
   {"key":"logo","value":"AP8K","encoding":"base64"}
 
-All of it is checked before the first write. Existing keys are overwritten.`;
+The whole input is validated before the first write. Existing keys are overwritten.`;
 
 const txnHelp = `
 The input is JSON. If a condition is false, "else" runs and the exit code is 4.
@@ -65,17 +65,17 @@ The input is JSON. If a condition is false, "else" runs and the exit code is 4.
    "else": [{"type":"get","key":"owner"}]}`;
 
 const lockHelp = `
-The lock is held until the command and its child processes have ended. The exit code is that of the command, or 4 if
---wait has passed. If the lock is lost, these processes get SIGTERM and soon SIGKILL, and the exit code is 5. The command
-receives QUORATE_FENCING_TOKEN, and QUORATE_FENCE for the option --fence of writes.`;
+The lock is held until the command and its child processes have exited. The exit code is that of the command, or 4 if
+--wait times out. If the lock is lost, these processes get SIGTERM and soon SIGKILL, and the exit code is 5. The command
+receives QUORATE_FENCING_TOKEN, and QUORATE_FENCE to pass to --fence on writes.`;
 
 const limitHelp = `
-A size is written like 40MiB, 40MB or 60%. A percentage is a share of the quota. A number alone means bytes.
-Writes that would take the keys above the limit are refused. No key is removed.`;
+Write a size as 40MiB, 40MB or 60% (of the storage quota). A number without a unit means bytes.
+Writes that would exceed the limit are rejected. No keys are evicted.`;
 
 const ttlOption = new Option(
   '--ttl <time>',
-  'remove the key after this time, such as 30s or 7d',
+  'expire the key after this duration, such as 30s or 7d',
 ).argParser(ttlIn);
 
 const leaseOption = new Option('--lease <id>', 'remove the key when this lease ends')
@@ -84,7 +84,7 @@ const leaseOption = new Option('--lease <id>', 'remove the key when this lease e
 
 const fenceOption = new Option(
   '--fence <lock:token>',
-  'only if this grant still holds its lock',
+  'only if this fencing token still holds the lock',
 ).argParser(fenceIn);
 
 /** Adds the commands that send requests to a cluster. */
@@ -106,17 +106,18 @@ export function addClientCommands(program: Command, withClient: WithClient): voi
     .action(withClient(transfer));
   program
     .command('snapshot <file>')
-    .description(
-      'save a backup with every write that was acknowledged until now; - is standard output',
-    )
+    .description('save a backup that includes every acknowledged write; - is standard output')
     .option(
       '--keep <number>',
-      '<file> is a folder: add a dated backup, and keep this many; quick runs do not use up older ones',
+      'treat <file> as a directory: add a dated backup, and retain this many recent and this many hourly backups',
       keepIn,
     )
-    .option('--record', 'write its time into the cluster, for the alert; needs the role writer')
+    .option(
+      '--record',
+      'record the backup time in the cluster, for alerting; requires the writer role',
+    )
     .addOption(
-      new Option('--stale', 'save what a node has, also without a quorum').conflicts([
+      new Option('--stale', "save a node's local state, even without a quorum").conflicts([
         'keep',
         'record',
       ]),
@@ -131,7 +132,7 @@ function addKeyCommands(program: Command, withClient: WithClient): void {
     .command('get <key>')
     .description('print a value')
     .addOption(
-      new Option('--consistency <level>', 'how up to date the value must be')
+      new Option('--consistency <level>', 'read consistency level')
         .choices(Consistency.options)
         .default('linearizable'),
     )
@@ -139,11 +140,11 @@ function addKeyCommands(program: Command, withClient: WithClient): void {
   program
     .command('set <key> [value]')
     .description('write a value, or standard input if none is given')
-    .option('--if-index <index>', 'only if this log entry has written the present value', indexIn)
+    .option('--if-index <index>', "compare-and-swap: only if the key's index is this one", indexIn)
     .addOption(new Option('--if-absent', 'only if the key does not exist').conflicts('ifIndex'))
     .addOption(ttlOption)
     .addOption(leaseOption)
-    .option('--keep-ttl', 'a key that exists keeps its TTL or lease')
+    .option('--keep-ttl', 'keep the TTL or lease of an existing key')
     .addOption(fenceOption)
     .action(withClient(set));
   program
@@ -158,14 +159,18 @@ function addKeyCommands(program: Command, withClient: WithClient): void {
     .action(withClient(list));
   program
     .command('usage [prefix]')
-    .description('print what fills the store: the largest folders and keys, and the limits')
-    .option('--top <number>', 'how many of each, up to 100 (default: 10)', topIn)
+    .description('print storage usage: the largest folders and keys, and the prefix limits')
+    .option(
+      '--top <number>',
+      'number of folders and of keys to print, up to 100 (default: 10)',
+      topIn,
+    )
     .action(withClient(usage));
   program
     .command('watch [prefix...]')
     .description('print all keys with the prefixes, and then each change')
-    .option('--key', 'the arguments are whole keys')
-    .addOption(new Option('--lock', 'the arguments are names of locks').conflicts('key'))
+    .option('--key', 'treat the arguments as exact keys')
+    .addOption(new Option('--lock', 'treat the arguments as lock names').conflicts('key'))
     .option('--after <cursor>', 'print only the changes after this cursor or log index')
     .action(withClient(watch));
   program
@@ -174,9 +179,7 @@ function addKeyCommands(program: Command, withClient: WithClient): void {
     .action(withClient(exportKeys));
   program
     .command('import [file]')
-    .description(
-      'write the keys that Quorate, Consul or etcd has exported, from a file or standard input',
-    )
+    .description('import a Quorate, Consul or etcd export from a file or standard input')
     .addHelpText('after', importHelp)
     .action(withClient(importKeys));
 }
@@ -184,44 +187,44 @@ function addKeyCommands(program: Command, withClient: WithClient): void {
 function addLimitCommands(program: Command, withClient: WithClient): void {
   const limit = program
     .command('limit')
-    .description('set, list or remove the limits on the size of prefixes')
+    .description('set, list or remove size limits on key prefixes')
     .showHelpAfterError('`quorate limit --help` explains set, list and remove.');
   limit
     // A shell passes `40 MiB` as two arguments.
     .command('set <prefix> <size...>')
-    .description('limit the keys with a prefix, or change their limit; needs the role operator')
+    .description('set or change a prefix limit; requires the operator role')
     .addHelpText('after', limitHelp)
     .showHelpAfterError(limitExample)
     .action(withClient(setLimit));
   limit
     .command('list [prefix]')
-    .description('print the limits and their use: all, or those above, at and below a prefix')
+    .description('print prefix limits and their usage: all, or those above, at and below a prefix')
     .action(withClient(listLimits));
   limit
     .command('remove <prefix>')
-    .description('remove a limit, and keep its keys; needs the role operator')
+    .description('remove a prefix limit, but not the keys; requires the operator role')
     .action(withClient(removeLimit));
 }
 
 function addMemberCommands(program: Command, withClient: WithClient): void {
   const members = program
     .command('members')
-    .description('print the members of the cluster, or add, remove or promote one')
-    .showHelpAfterError('`quorate members --help` explains add, remove and promote.')
+    .description('list the cluster members, or add, remove, promote or demote one')
+    .showHelpAfterError('`quorate members --help` explains add, remove, promote and demote.')
     .action(withClient(listMembers));
   members
     .command('add <node> <address>')
     .description('add a running node by its id and peer address (host:port)')
-    .option('--learner', 'do not make it a voter when it has caught up')
+    .option('--learner', 'do not promote the node to voter after it catches up')
     .action(withClient(addMember));
   members.command('remove <node>').description('remove a member').action(withClient(removeMember));
   members
     .command('promote <node>')
-    .description('make a learner a voter')
+    .description('promote a learner to voter')
     .action(withClient(promoteMember));
   members
     .command('demote <node>')
-    .description('make a voter a learner')
+    .description('demote a voter to learner')
     .action(withClient(demoteMember));
 }
 
@@ -229,8 +232,10 @@ function addMemberCommands(program: Command, withClient: WithClient): void {
 function addCoordinationCommands(program: Command, withClient: WithClient): void {
   program
     .command('increment <key>')
-    .description('add to a number and print the sum; --ttl and --lease apply only to a new key')
-    .option('--by <number>', 'a whole number, also below 0 (default: 1)', wholeNumberIn)
+    .description(
+      'increment a counter and print its value; --ttl and --lease apply only to a new key',
+    )
+    .option('--by <number>', 'integer to add, which may be negative (default: 1)', wholeNumberIn)
     .addOption(ttlOption)
     .addOption(leaseOption)
     .addOption(fenceOption)
@@ -253,21 +258,21 @@ function addLeaseCommands(program: Command, withClient: WithClient): void {
   leases
     .command('grant')
     .description('create a lease and print its id')
-    .argument('<ttl>', 'how long it lasts without a renewal, such as 30s', ttlIn)
+    .argument('<ttl>', 'time to live without a renewal, such as 30s', ttlIn)
     .action(withClient(grantLease));
   leases
     .command('renew')
-    .description('start the TTL of a lease again')
+    .description("restart a lease's TTL")
     .addArgument(id)
     .action(withClient(renewLease));
   leases
     .command('revoke')
-    .description('end a lease with its keys and locks')
+    .description('revoke a lease, remove its keys and release its locks')
     .addArgument(id)
     .action(withClient(revokeLease));
   leases
     .command('show')
-    .description('print the time left, the keys and the locks of a lease')
+    .description("print a lease's remaining TTL, keys and locks")
     .addArgument(id)
     .action(withClient(showLease));
 }
@@ -276,14 +281,14 @@ function addLockCommands(program: Command, withClient: WithClient): void {
   program
     .command('lock <name> <command...>')
     .usage('[options] <name> -- <command...>')
-    .description('wait for a lock, and hold it while a command runs')
+    .description('acquire a distributed lock, and hold it while a command runs')
     .addOption(
       new Option('--ttl <time>', 'how long the lock outlives this process if it dies')
         .argParser(ttlIn)
         .default(10_000, '10s'),
     )
-    .option('--wait <time>', 'give up after this time; 0 takes only a free lock', waitIn)
-    .option('--value <text>', 'what others see as the value of the lock')
+    .option('--wait <time>', 'timeout for acquiring the lock; 0 does not wait', waitIn)
+    .option('--value <text>', 'lock value, visible to other clients')
     .addHelpText('after', lockHelp)
     .action(withClient(lock));
   program
@@ -292,7 +297,7 @@ function addLockCommands(program: Command, withClient: WithClient): void {
     .action(withClient(listLocks));
   program
     .command('unlock <name>')
-    .description('take a lock from its holder, which may still be working')
+    .description('force-release a lock; its holder may still be running')
     .option('--if-token <token>', 'only from the holder with this fencing token', wholeNumberIn)
     .action(withClient(unlock));
 }
@@ -314,20 +319,20 @@ function addQueueCommands(program: Command, withClient: WithClient): void {
     .command('list <queue>')
     .description('print the jobs in one state')
     .addArgument(new Argument('<state>').choices(jobStates))
-    .option('--limit <number>', 'the most jobs to print', limitIn, 100)
+    .option('--limit <number>', 'maximum number of jobs to print', limitIn, 100)
     .action(
       withClient((context, name: string, state: JobState, { limit }: { limit: number }) =>
         listJobs(context, named(name), state, limit),
       ),
     );
   for (const [change, description] of [
-    ['retry', 'give a failed job all its attempts again'],
+    ['retry', 'retry a failed job, and reset its attempts'],
     ['remove', 'remove a failed job'],
   ] as const) {
     queues
       .command(`${change} <queue> [id]`)
       .description(description)
-      .option('--all', 'all jobs that have failed until now')
+      .option('--all', 'all jobs that have failed so far')
       .action(
         withClient((context, name: string, id: string | undefined, options: { all?: true }) =>
           changeFailedJobs(context, named(name), change, { id, ...options }),

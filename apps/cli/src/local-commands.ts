@@ -26,13 +26,10 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
 
   const dashboard = program
     .command('dashboard')
-    .description('show a cluster that runs elsewhere in the browser')
-    .option(
-      '--connect <url>',
-      'HTTP addresses of its nodes; one is enough (default: those of --url)',
-    )
+    .description('serve the dashboard for an existing cluster')
+    .option('--connect <url>', 'node URLs; one is enough (default: those of --url)')
     .option('--host <address>', 'address to listen on, for a container (default: 127.0.0.1)')
-    .option('--port <number>', 'port of the dashboard on this machine (default: 8080)');
+    .option('--port <number>', 'port to listen on (default: 8080)');
   dashboard.action(({ connect }: { connect?: string }) => {
     const { url, lastUrls = url } = program.opts<{ url: string[]; lastUrls?: string[] }>();
     const address = connect === undefined ? [`--connect=${lastUrls.join()}`] : [];
@@ -41,7 +38,9 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
 
   program
     .command('node')
-    .description('run one node, with --config FILE or variables; --help lists them')
+    .description(
+      'run one node, configured by --config FILE or environment variables; --help lists them',
+    )
     .helpOption(false)
     .allowUnknownOption()
     .argument('[args...]')
@@ -51,7 +50,7 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
     const command = program
       .command(usage)
       .description(description)
-      .option('--config <file>', 'the settings of the node')
+      .option('--config <file>', "the node's configuration file")
       .addHelpText('after', offlineHelp);
     return command.action(() => {
       const json = program.getOptionValue('json') === true ? ['--json'] : [];
@@ -63,14 +62,17 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
   offline('restore <file>', 'create the first node of a new cluster from a backup').option(
     ...address,
   );
-  offline('recover', 'create a new cluster of one node after the majority is lost for good')
-    .option('--reason <text>', 'why the majority is lost. Without it, only print what the node has')
+  offline('recover', 'create a new single-node cluster after permanent quorum loss')
+    .option('--reason <text>', "why the quorum was lost; without it, only print the node's state")
     .option(...address);
-  offline('forget-cluster <id>', 'let a node serve again after a second cluster is gone for good');
+  offline(
+    'forget-cluster <id>',
+    'resume serving after a split brain, once the other cluster is permanently gone',
+  );
 }
 
 const offlineHelp = `
-This changes the volume of a node that is stopped. --config, or RAFT_NODE_ID and RAFT_VOLUME_DIR, name it, as for \`quorate node\`.`;
+This modifies a stopped node's volume. Select it with --config, or RAFT_NODE_ID and RAFT_VOLUME_DIR, as for \`quorate node\`.`;
 
 /** The options that the user has given, for another program. */
 function optionsOf(command: Command): string[] {

@@ -23,7 +23,7 @@ export interface ProcessIo extends Omit<Context, 'client' | 'json'> {
 const exitCodesHelp = `
 Without a command, quorate starts a local cluster with its dashboard, and takes the options of \`start\`.
 
-Exit codes: 0 done, 1 failed and nothing was changed, 2 invalid arguments, 3 key, lease, member, queue or job not found,
+Exit codes: 0 success, 1 failed and nothing was changed, 2 invalid arguments, 3 key, lease, member, queue or job not found,
 4 condition failed or lock held, 5 the change, or a part of it, may have been applied.`;
 
 /** How long a node of a repeated `--url` may take to name its cluster. */
@@ -69,7 +69,7 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
   addInitCommand(program, printer, withClient);
   program
     .command('verify <file>')
-    .description('check a backup, and print its index and number of keys; - is standard input')
+    .description('verify a backup, and print its index and number of keys; - is standard input')
     .action((file: string) => verify(printer(), file));
   // A word that is not a command is a mistake, and not an argument of `start`.
   const startsByDefault = args[0]?.startsWith('-') ?? true;
@@ -100,18 +100,18 @@ function rootCommand(): Command {
     .description('Reads, writes and manages a Quorate cluster.')
     .version(manifest.version, '--version', 'print the version')
     .addOption(
-      new Option('--url <urls>', 'HTTP addresses of one or more nodes, separated by commas')
+      new Option('--url <urls>', 'comma-separated URLs of one or more nodes')
         .env('QUORATE_URL')
         .default(['http://localhost:8000'], 'http://localhost:8000')
         .argParser(urlsIn),
     )
     .option(
       '--token-file <file>',
-      'file with your token, if the nodes want one (default: the token in QUORATE_TOKEN)',
+      'file with the access token for authentication (default: the token in QUORATE_TOKEN)',
     )
     .option(
       '--timeout <time>',
-      'how long to wait for each answer, such as 500ms or 2m (default: 15s; health: 5s; snapshot: 60s of silence)',
+      'timeout for each request, such as 500ms or 2m (default: 15s; health: 5s; snapshot: 60s idle)',
       millisecondsIn,
     )
     .option('--json', 'print JSON, one value per line')

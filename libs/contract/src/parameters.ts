@@ -6,7 +6,7 @@ import { z } from 'zod';
 export function parameters<Shape extends z.ZodRawShape>(own: Shape) {
   const shape = {
     ...own,
-    _: text().exactOptional().describe('Has no effect. Change it to get past a cache.'),
+    _: text().exactOptional().describe('Has no effect. Change it to bypass a cache.'),
   };
   return z.strictObject(shape, {
     error: (issue) =>

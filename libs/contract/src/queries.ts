@@ -9,23 +9,23 @@ import { Consistency, maxKeyBytes, nodeIdPattern } from './requests.js';
 // The parameters of a node's routes.
 
 /** Every route accepts `forward`, so that a client can add it to all its requests. */
-const local = { forward: text().exactOptional().describe('Has no effect on this route.') };
+const local = { forward: text().exactOptional().describe('Has no effect on this endpoint.') };
 
 const forwarded = {
   forward: trueOrFalse()
     .default(true)
     .describe(
-      'With false, a follower answers 421 instead of passing the request on to the leader.',
+      'With false, a follower responds with 421 instead of forwarding the request to the leader.',
     ),
 };
 
 const reading = {
   consistency: oneOf(Consistency.options)
     .default('linearizable')
-    .describe('How fresh the answer is. `linearizable` sees every write that was answered before.'),
+    .describe('Read consistency. `linearizable` sees every previously acknowledged write.'),
   maxStaleMs: wholeNumber(1)
     .exactOptional()
-    .describe('For `bounded`: the maximum age of the answer. Default 1000.'),
+    .describe('For `bounded`: the maximum staleness. Default 1000.'),
   minIndex: wholeNumber(0)
     .exactOptional()
     .describe('Waits until this node has applied the write with this index.'),
@@ -33,26 +33,26 @@ const reading = {
 };
 
 const key = text().describe(`One key: 1 to ${maxKeyBytes} bytes of UTF-8.`);
-const prefix = text().exactOptional().describe('Selects the keys that begin with this text.');
+const prefix = text().exactOptional().describe('Selects the keys with this prefix.');
 
 const counter = wholeNumber(1, maxCounter);
 
 const changing = {
-  lock: text().exactOptional().describe('Changes nothing unless `token` still holds this lock.'),
+  lock: text().exactOptional().describe('Fencing: writes only if `token` still holds this lock.'),
   token: counter.exactOptional().describe('The fencing token for `lock`.'),
   ...forwarded,
 };
 
 const lifetime = {
   ttlMs: wholeNumber(1, maxTtlMs).exactOptional().describe('The key expires after this time.'),
-  lease: counter.exactOptional().describe('Instead of `ttlMs`: the key ends with this lease.'),
+  lease: counter.exactOptional().describe('Instead of `ttlMs`: attaches the key to this lease.'),
 };
 
 const setting = {
   ...lifetime,
   keepTtl: trueOrFalse()
     .exactOptional()
-    .describe('A key that exists keeps its TTL or lease. Only a new one gets `ttlMs` or `lease`.'),
+    .describe('An existing key keeps its TTL or lease. Only a new key gets `ttlMs` or `lease`.'),
   ...changing,
 };
 
@@ -109,15 +109,15 @@ export type TouchKeyQuery = z.infer<typeof TouchKeyQuery>;
 
 const listing = {
   prefix,
-  after: text().exactOptional().describe('`next` of the previous page.'),
+  after: text().exactOptional().describe('Pagination: `next` from the previous page.'),
   limit: wholeNumber(1, 1000).exactOptional().describe('Maximum number of items. Default 100.'),
   delimiter: text('is empty').min(1).exactOptional().describe('Groups the keys like folders.'),
   contains: text().exactOptional().describe('Searches for the keys that contain this text.'),
   keysOnly: trueOrFalse().exactOptional().describe('Returns sizes instead of values.'),
-  reverse: trueOrFalse().exactOptional().describe('Lists from the last key to the first.'),
+  reverse: trueOrFalse().exactOptional().describe('Lists the keys in descending order.'),
   count: trueOrFalse()
     .exactOptional()
-    .describe('Returns only the number of keys that all pages have together.'),
+    .describe('Returns only the total number of keys across all pages.'),
 };
 
 /** `GET /kv` */
@@ -160,7 +160,7 @@ export type LimitsQuery = z.infer<typeof LimitsQuery>;
 
 const limitedPrefix = text('is empty, but the quota limits the whole store')
   .min(1)
-  .describe('The limit is for the keys that begin with this text.');
+  .describe('The key prefix to which the limit applies.');
 
 /** `PUT /limits` */
 export const SetLimitQuery = parameters({
@@ -168,7 +168,7 @@ export const SetLimitQuery = parameters({
   size: text(`is not ${limitSizeAdvice}`)
     .refine((size) => parseLimitSize(size) !== null)
     .transform((size) => parseLimitSize(size) ?? z.NEVER)
-    .describe('A size such as `40MiB`, or a share of the quota such as `60%`.'),
+    .describe('A size such as `40MiB`, or a share of the storage quota such as `60%`.'),
   ...forwarded,
 });
 export type SetLimitQuery = z.infer<typeof SetLimitQuery>;
@@ -196,7 +196,7 @@ export const RemoveKeysQuery = parameters({
 export type RemoveKeysQuery = z.infer<typeof RemoveKeysQuery>;
 
 /** All short forms accept `value`, so that a client can send the same fields to each of them. */
-const unusedValue = text().exactOptional().describe('Has no effect on this route.');
+const unusedValue = text().exactOptional().describe('Has no effect on this endpoint.');
 
 /** `/set` */
 export const SetQuery = parameters({ key, value: text(), ...setting });
@@ -212,16 +212,16 @@ export type RemoveQuery = z.infer<typeof RemoveQuery>;
 
 /** `POST /leases` */
 export const GrantLeaseQuery = parameters({
-  ttlMs: wholeNumber(minLeaseTtlMs, maxTtlMs).describe('How long it lasts without a renewal.'),
+  ttlMs: wholeNumber(minLeaseTtlMs, maxTtlMs).describe('Time to live without a renewal.'),
   ...forwarded,
 });
 export type GrantLeaseQuery = z.infer<typeof GrantLeaseQuery>;
 
 /** `GET /leases` */
 export const LeasesQuery = parameters({
-  after: counter.exactOptional().describe('`next` of the previous page.'),
+  after: counter.exactOptional().describe('Pagination: `next` from the previous page.'),
   limit: listing.limit,
-  contents: trueOrFalse().exactOptional().describe('Names some keys and locks of each lease.'),
+  contents: trueOrFalse().exactOptional().describe('Includes some keys and locks of each lease.'),
   ...reading,
 });
 export type LeasesQuery = z.infer<typeof LeasesQuery>;
@@ -230,7 +230,7 @@ const lockRequest = {
   lease: counter.describe('The request ends with this lease.'),
   request: wholeNumber(0, maxCounter)
     .default(0)
-    .describe('Numbers the requests of a lease, from 1. A number that has ended is refused.'),
+    .describe('Request number within the lease, from 1. An ended request cannot be reused.'),
   ...forwarded,
 };
 
@@ -238,7 +238,9 @@ const lockRequest = {
 export const AcquireQuery = parameters({
   waitMs: wholeNumber(0, 24 * 60 * 60 * 1000)
     .exactOptional()
-    .describe('Answers 409 after this time, but keeps the place. With 0 it takes no place.'),
+    .describe(
+      'After this timeout, the response is 409 but the request stays queued. With 0, it is never queued.',
+    ),
   ...lockRequest,
 });
 export type AcquireQuery = z.infer<typeof AcquireQuery>;
@@ -256,12 +258,12 @@ export type LockValueQuery = z.infer<typeof LockValueQuery>;
 
 /** `DELETE /lock-holders/{name}` */
 export const EvictQuery = parameters({
-  token: counter.exactOptional().describe('Ends only the grant with this fencing token.'),
+  token: counter.exactOptional().describe('Releases the lock only if this fencing token holds it.'),
   ...forwarded,
 });
 export type EvictQuery = z.infer<typeof EvictQuery>;
 
-const lockName = { name: text().describe(`The lock: 1 to ${maxKeyBytes} bytes of UTF-8.`) };
+const lockName = { name: text().describe(`The lock name: 1 to ${maxKeyBytes} bytes of UTF-8.`) };
 
 /** `POST /locks` */
 export const NamedAcquireQuery = parameters({ ...lockName, ...AcquireQuery.shape });
@@ -281,7 +283,7 @@ export type NamedEvictQuery = z.infer<typeof NamedEvictQuery>;
 
 /** `GET /locks` */
 export const LocksQuery = parameters({
-  prefix: text().exactOptional().describe('Selects the names that begin with this text.'),
+  prefix: text().exactOptional().describe('Selects the lock names with this prefix.'),
   after: listing.after,
   limit: listing.limit,
   ...reading,
@@ -296,7 +298,7 @@ const pathInState = text("is not a path of at most 100 steps, such as '/items/ap
 /** `GET /states/{name}` */
 export const StateQuery = parameters({
   path: pathInState,
-  start: wholeNumber(0).exactOptional().describe('`next` of the previous page.'),
+  start: wholeNumber(0).exactOptional().describe('Pagination: `next` from the previous page.'),
   limit: listing.limit,
   ...reading,
 });
@@ -305,7 +307,7 @@ export type StateQuery = z.infer<typeof StateQuery>;
 /** `GET /states/{name}/history` */
 export const StateHistoryQuery = parameters({
   path: pathInState,
-  from: wholeNumber(1).exactOptional().describe('`next` of the previous page.'),
+  from: wholeNumber(1).exactOptional().describe('Pagination: `next` from the previous page.'),
   ...reading,
 });
 export type StateHistoryQuery = z.infer<typeof StateHistoryQuery>;
@@ -314,8 +316,8 @@ export type StateHistoryQuery = z.infer<typeof StateHistoryQuery>;
 export const JoinQuery = parameters({
   nodeId: text('is not a node id: 1 to 63 characters of A-Z a-z 0-9 . _ -').regex(nodeIdPattern),
   raftPort: wholeNumber(1, 65_535).describe('The peer port of the new member.'),
-  host: text().exactOptional().describe('Its host. Default: the host of this node.'),
-  learner: trueOrFalse().default(false).describe('Whether it stays a learner after catching up.'),
+  host: text().exactOptional().describe("The new member's host. Default: this node's host."),
+  learner: trueOrFalse().default(false).describe('Keeps the node a learner after it catches up.'),
   ...forwarded,
 });
 export type JoinQuery = z.infer<typeof JoinQuery>;

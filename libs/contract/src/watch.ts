@@ -44,13 +44,13 @@ export function cursorText({ clusterId, index }: Cursor): string {
 
 /** `GET /watch` */
 export const WatchQuery = parameters({
-  prefix: repeatable().describe('Selects the keys that begin with this text.'),
+  prefix: repeatable().describe('Selects the keys with this prefix.'),
   key: repeatable().describe('Selects one key.'),
   lock: repeatable().describe('Selects the holder and value of a lock.'),
   after: text()
     .exactOptional()
     .describe('The id of an event, or a log index. The stream starts with the changes after it.'),
-  forward: text().exactOptional().describe('Has no effect on this route.'),
+  forward: text().exactOptional().describe('Has no effect on this endpoint.'),
 })
   .refine(
     (query) => namesOf(query).length > 0,

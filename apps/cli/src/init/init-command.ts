@@ -27,36 +27,38 @@ export function addInitCommand(
 ): void {
   const command = program
     .command('init')
-    .description('write certificates, tokens and settings for the nodes of a cluster')
+    .description('generate certificates, tokens and configuration files for a cluster')
     .option(
       '--members <list>',
       `the nodes of a new cluster: ${example}; host:port sets a peer port`,
     )
-    .option('--names <hosts>', 'further host names of a new cluster, such as a load balancer');
+    .option('--names <hosts>', 'additional host names for a new cluster, such as a load balancer');
   for (const option of [
-    new Option('--add <list>', 'write the files of more nodes'),
-    new Option('--retire <ids>', 'delete the files of nodes, and take them out of the list'),
-    new Option('--move <list>', 'give nodes another host or peer port: n2=host'),
+    new Option('--add <list>', 'generate files for additional nodes'),
+    new Option('--retire <ids>', "delete these nodes' files, and remove them from the member list"),
+    new Option('--move <list>', 'change the host or peer port of nodes: n2=host'),
     new Option(
       '--cluster-is-gone',
       'with --retire or --move: the old cluster will never run again',
     ),
     new Option('--add-names <hosts>', 'add host names that clients use'),
-    new Option('--remove-names <hosts>', 'remove such names'),
+    new Option('--remove-names <hosts>', 'remove host names that clients use'),
     new Option('--renew', 'issue new certificates'),
-    new Option('--replace-tokens <list>', 'add a new token beside each of these names, or: all'),
-    new Option('--withdraw-tokens', 'remove the replaced tokens').conflicts('replaceTokens'),
-    new Option('--replace-authority <step>', 'one step to a new authority').choices([
-      '1',
-      '2',
-      '3',
-    ]),
-    new Option('--update', 'mend a folder that was moved, or written by an earlier version'),
+    new Option(
+      '--replace-tokens <list>',
+      'rotate tokens: add a new token for each name, or for "all"',
+    ),
+    new Option('--withdraw-tokens', 'revoke the replaced tokens').conflicts('replaceTokens'),
+    new Option(
+      '--replace-authority <step>',
+      'run one step of rotating the certificate authority (CA)',
+    ).choices(['1', '2', '3']),
+    new Option('--update', 'repair a directory that was moved, or written by an earlier version'),
   ]) {
     command.addOption(option.conflicts(['members', 'names']));
   }
   command
-    .option('--dir <folder>', 'where the files are', 'quorate-cluster')
+    .option('--dir <folder>', 'directory for the generated files', 'quorate-cluster')
     .action((options: InitOptions) => init(printer(), options, withClient));
 }
 

@@ -10,7 +10,7 @@ import { Endpoint, WithoutQuery } from '../http/endpoint.js';
 @Controller('access')
 export class AccessController {
   @Get()
-  @Endpoint(routes.getAccess, 'Read the name, the role and the limits of your token')
+  @Endpoint(routes.getAccess, "Read your token's name, role and scope")
   getAccess(@Req() request: FastifyRequest, @WithoutQuery() _query: unknown): Access {
     return accessOf(request.token);
   }

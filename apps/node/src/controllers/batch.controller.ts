@@ -30,7 +30,7 @@ export class BatchController {
   ) {}
 
   @Post('batch')
-  @Endpoint(routes.runBatch, 'Read, write and remove many keys. Each write needs the role writer', {
+  @Endpoint(routes.runBatch, 'Run a batch of operations. Writes require the writer role', {
     body: jsonBody({ maxBytes: maxBatchBytes, maxValues: 20 * maxBatchOperations }),
   })
   async runBatch(
@@ -46,11 +46,9 @@ export class BatchController {
   }
 
   @Post('sessions')
-  @Endpoint(
-    routes.openSession,
-    'Open a session, in which the writes of a batch can be sent again',
-    { errors: clusterErrors },
-  )
+  @Endpoint(routes.openSession, 'Open a client session, which makes batch writes safe to retry', {
+    errors: clusterErrors,
+  })
   openSession(
     @Query({ schema: routes.openSession.query }) query: SessionQuery,
     @Req() request: FastifyRequest,
@@ -59,7 +57,7 @@ export class BatchController {
   }
 
   @Delete('sessions/:id')
-  @Endpoint(routes.closeSession, 'Close a session', {
+  @Endpoint(routes.closeSession, 'Close a client session', {
     answer: ApiNoContentResponse({ description: 'The session no longer exists.' }),
     errors: clusterErrors,
   })

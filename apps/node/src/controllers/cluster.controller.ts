@@ -12,7 +12,7 @@ export class ClusterController {
   constructor(private readonly cluster: ClusterService) {}
 
   @Get('status')
-  @Endpoint(routes.getStatus, 'Read what this node knows about itself')
+  @Endpoint(routes.getStatus, "Read this node's status")
   getStatus(@WithoutQuery() _query: unknown): NodeStatus {
     return this.cluster.status;
   }

@@ -28,13 +28,13 @@ export class FaultsController {
   }
 
   @Delete(':id')
-  @Endpoint(routes.healFault, 'End a fault', { errors: [404] })
+  @Endpoint(routes.healFault, 'Remove an injected fault', { errors: [404] })
   healFault(@Param('id') id: string, @WithoutQuery() _query: unknown): FaultList {
     return this.faults.heal(id);
   }
 
   @Delete()
-  @Endpoint(routes.healAllFaults, 'End all faults', { errors: [404] })
+  @Endpoint(routes.healAllFaults, 'Remove all injected faults', { errors: [404] })
   healAllFaults(@WithoutQuery() _query: unknown): FaultList {
     return this.faults.healAll();
   }

@@ -11,13 +11,15 @@ export class HealthController {
   constructor(private readonly cluster: ClusterService) {}
 
   @Get('live')
-  @Endpoint(routes.checkLive, 'Check that the process answers')
+  @Endpoint(routes.checkLive, 'Check liveness: the process responds')
   checkLive(@WithoutQuery() _query: unknown): Healthy {
     return { status: 'ok' };
   }
 
   @Get('ready')
-  @Endpoint(routes.checkReady, 'Check that this node serves and has caught up', { errors: [503] })
+  @Endpoint(routes.checkReady, 'Check readiness: this node is serving and has caught up', {
+    errors: [503],
+  })
   checkReady(@WithoutQuery() _query: unknown): Healthy {
     this.cluster.checkReady();
     return { status: 'ok' };

@@ -43,7 +43,7 @@ export class KeysController {
   ) {}
 
   @Post('touch/*')
-  @Endpoint(routes.touchKey, 'Give a key a new TTL or lease', { errors: [507] })
+  @Endpoint(routes.touchKey, "Set a key's TTL or lease", { errors: [507] })
   @ApiParam(keyInPath)
   @ApiWrite()
   touchKey(
@@ -55,7 +55,7 @@ export class KeysController {
   }
 
   @Post('touch')
-  @Endpoint(routes.touchNamedKey, 'Give the key in the query a new TTL or lease', { errors: [507] })
+  @Endpoint(routes.touchNamedKey, "Set a key's TTL or lease (key in the query)", { errors: [507] })
   @ApiWrite()
   touchNamedKey(
     @Query({ schema: routes.touchNamedKey.query }) query: TouchKeyQuery,
@@ -133,7 +133,7 @@ export class KeysController {
   }
 
   @Put('kv')
-  @Endpoint(routes.setNamedKey, 'Write the key in the query', setting)
+  @Endpoint(routes.setNamedKey, 'Write a key (key in the query)', setting)
   @ApiWrite()
   setNamedKey(
     @Value() value: Uint8Array,
@@ -144,7 +144,7 @@ export class KeysController {
   }
 
   @Post('kv')
-  @Endpoint(routes.setNamedKeyByPost, 'Write the key in the query with curl -d', setting)
+  @Endpoint(routes.setNamedKeyByPost, 'Write a key with curl -d (key in the query)', setting)
   @ApiWrite()
   setNamedKeyByPost(
     @Value() value: Uint8Array,

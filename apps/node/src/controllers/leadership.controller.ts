@@ -20,7 +20,7 @@ export class LeadershipController {
   ) {}
 
   @Post('bootstrap')
-  @Endpoint(routes.bootstrap, 'Make this blank node the first member of a new cluster', {
+  @Endpoint(routes.bootstrap, 'Bootstrap a new cluster from this empty node', {
     errors: clusterErrors,
   })
   bootstrap(@WithoutQuery() _query: unknown): Promise<NodeStatus> {
@@ -28,7 +28,7 @@ export class LeadershipController {
   }
 
   @Post('leadership/transfer')
-  @Endpoint(routes.transferLeadership, 'Hand leadership to another voter', {
+  @Endpoint(routes.transferLeadership, 'Transfer leadership to another voter', {
     body: formBody(),
     errors: [404, ...clusterErrors],
   })
@@ -45,9 +45,13 @@ export class LeadershipController {
   }
 
   @Post('election')
-  @Endpoint(routes.startElection, 'Let this node campaign, without waiting for the result', {
-    errors: clusterErrors,
-  })
+  @Endpoint(
+    routes.startElection,
+    'Start a leader election on this node, without waiting for the result',
+    {
+      errors: clusterErrors,
+    },
+  )
   startElection(@WithoutQuery() _query: unknown): Promise<ElectionStarted> {
     return this.leadership.elect();
   }

@@ -32,7 +32,7 @@ export class LeasesController {
   ) {}
 
   @Post()
-  @Endpoint(routes.grantLease, 'Get a new lease', { body: formBody(), errors: [507] })
+  @Endpoint(routes.grantLease, 'Grant a lease', { body: formBody(), errors: [507] })
   @ApiRepeatable()
   grantLease(
     @Query({ schema: routes.grantLease.query }) query: GrantLeaseQuery,
@@ -63,7 +63,7 @@ export class LeasesController {
   }
 
   @Post(':id/renew')
-  @Endpoint(routes.renewLease, 'Start the TTL of a lease again', {
+  @Endpoint(routes.renewLease, 'Renew a lease', {
     errors: [404, ...clusterErrors],
   })
   renewLease(
@@ -75,7 +75,7 @@ export class LeasesController {
   }
 
   @Post('renew')
-  @Endpoint(routes.renewLeases, 'Renew several leases, and list their requests for locks', {
+  @Endpoint(routes.renewLeases, 'Renew several leases, and list their lock requests', {
     errors: clusterErrors,
   })
   renewLeases(
@@ -87,7 +87,7 @@ export class LeasesController {
   }
 
   @Delete(':id')
-  @Endpoint(routes.revokeLease, 'End a lease, remove its keys and release its locks', {
+  @Endpoint(routes.revokeLease, 'Revoke a lease, remove its keys and release its locks', {
     errors: clusterErrors,
   })
   revokeLease(

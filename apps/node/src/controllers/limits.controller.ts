@@ -23,7 +23,7 @@ export class LimitsController {
   constructor(private readonly limits: LimitService) {}
 
   @Get('limits')
-  @Endpoint(routes.listLimits, 'List the limits on prefixes, with their use', {
+  @Endpoint(routes.listLimits, 'List prefix limits and their usage', {
     errors: clusterErrors,
   })
   listLimits(
@@ -34,7 +34,7 @@ export class LimitsController {
   }
 
   @Put('limits')
-  @Endpoint(routes.setLimit, 'Limit the keys with a prefix', { errors: changeErrors })
+  @Endpoint(routes.setLimit, 'Set a prefix limit', { errors: changeErrors })
   setLimit(
     @Query({ schema: routes.setLimit.query }) query: SetLimitQuery,
     @Req() request: FastifyRequest,
@@ -43,7 +43,7 @@ export class LimitsController {
   }
 
   @Delete('limits')
-  @Endpoint(routes.removeLimit, 'Remove the limit on a prefix', { errors: changeErrors })
+  @Endpoint(routes.removeLimit, 'Remove a prefix limit', { errors: changeErrors })
   removeLimit(
     @Query({ schema: routes.removeLimit.query }) query: RemoveLimitQuery,
     @Req() request: FastifyRequest,

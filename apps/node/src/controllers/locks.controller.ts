@@ -68,7 +68,7 @@ export class LocksController {
   }
 
   @Post('locks/*')
-  @Endpoint(routes.acquireLock, 'Wait for a lock. A repeated request keeps its place', acquiring)
+  @Endpoint(routes.acquireLock, 'Acquire a lock. A retry keeps its queue position', acquiring)
   @ApiName()
   acquireLock(
     @Param('*') name: string,
@@ -108,7 +108,7 @@ export class LocksController {
   }
 
   @Delete('lock-holders/*')
-  @Endpoint(routes.evictHolder, 'Take a lock from its holder', { errors })
+  @Endpoint(routes.evictHolder, 'Force-release a lock', { errors })
   @ApiName()
   evictHolder(
     @Param('*') name: string,
@@ -119,7 +119,7 @@ export class LocksController {
   }
 
   @Post('locks')
-  @Endpoint(routes.acquireNamedLock, 'Wait for the lock in the query', acquiring)
+  @Endpoint(routes.acquireNamedLock, 'Acquire a lock (name in the query)', acquiring)
   acquireNamedLock(
     @Value() value: Uint8Array,
     @Query({ schema: routes.acquireNamedLock.query }) query: NamedAcquireQuery,
@@ -129,7 +129,7 @@ export class LocksController {
   }
 
   @Put('locks')
-  @Endpoint(routes.setNamedLockValue, 'Change the value of the lock in the query', settingValue)
+  @Endpoint(routes.setNamedLockValue, "Change a lock's value (name in the query)", settingValue)
   setNamedLockValue(
     @Value() value: Uint8Array,
     @Query({ schema: routes.setNamedLockValue.query }) query: NamedLockValueQuery,
@@ -139,7 +139,7 @@ export class LocksController {
   }
 
   @Delete('locks')
-  @Endpoint(routes.releaseNamedLock, 'Release the lock in the query', { errors })
+  @Endpoint(routes.releaseNamedLock, 'Release a lock (name in the query)', { errors })
   releaseNamedLock(
     @Query({ schema: routes.releaseNamedLock.query }) query: NamedReleaseQuery,
     @Req() request: FastifyRequest,
@@ -148,7 +148,7 @@ export class LocksController {
   }
 
   @Delete('lock-holders')
-  @Endpoint(routes.evictNamedHolder, 'Take the lock in the query from its holder', { errors })
+  @Endpoint(routes.evictNamedHolder, 'Force-release a lock (name in the query)', { errors })
   evictNamedHolder(
     @Query({ schema: routes.evictNamedHolder.query }) query: NamedEvictQuery,
     @Req() request: FastifyRequest,

@@ -19,7 +19,7 @@ export class LogController {
   ) {}
 
   @Get()
-  @Endpoint(routes.getLog, "Read this node's log, committed or not")
+  @Endpoint(routes.getLog, "Read this node's log, including uncommitted entries")
   async getLog(
     @Query({ schema: routes.getLog.query }) query: LogQuery,
     @Req() request: FastifyRequest,

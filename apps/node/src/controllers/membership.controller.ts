@@ -32,7 +32,7 @@ export class MembershipController {
   ) {}
 
   @Get('members')
-  @Endpoint(routes.listMembers, "Read the latest configuration in this node's log")
+  @Endpoint(routes.listMembers, "List the members in this node's latest configuration")
   listMembers(@WithoutQuery() _query: unknown): MemberList {
     const { members, outgoing, configurationIndex, configurationCommitted } = this.cluster.status;
     return { members, outgoing, configurationIndex, configurationCommitted };
@@ -40,7 +40,7 @@ export class MembershipController {
 
   @Post('join')
   @ApiTags('short forms')
-  @Endpoint(routes.join, 'Add a node', { body: formBody(), errors })
+  @Endpoint(routes.join, 'Join a node to the cluster', { body: formBody(), errors })
   join(
     @Query({ schema: routes.join.query }) query: JoinQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
@@ -50,7 +50,7 @@ export class MembershipController {
 
   @Get('join')
   @ApiTags('short forms')
-  @Endpoint(routes.joinByGet, 'Add a node', { body: formBody(), errors })
+  @Endpoint(routes.joinByGet, 'Join a node to the cluster', { body: formBody(), errors })
   joinByGet(
     @Query({ schema: routes.joinByGet.query }) query: JoinQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
@@ -68,7 +68,7 @@ export class MembershipController {
   }
 
   @Post('members/changes')
-  @Endpoint(routes.changeMembers, 'Make several changes, all or none', { errors })
+  @Endpoint(routes.changeMembers, 'Apply several membership changes atomically', { errors })
   changeMembers(
     @Body({ schema: routes.changeMembers.body }) body: MemberChanges,
     @Query({ schema: routes.changeMembers.query }) query: WriteQuery,
@@ -92,7 +92,7 @@ export class MembershipController {
   }
 
   @Post('members/:id/promote')
-  @Endpoint(routes.promoteMember, 'Make a learner a voter', { errors })
+  @Endpoint(routes.promoteMember, 'Promote a learner to voter', { errors })
   promoteMember(
     @Param('id') id: string,
     @Query({ schema: routes.promoteMember.query }) query: WriteQuery,
@@ -106,7 +106,7 @@ export class MembershipController {
   }
 
   @Post('members/:id/demote')
-  @Endpoint(routes.demoteMember, 'Make a voter a learner', { errors })
+  @Endpoint(routes.demoteMember, 'Demote a voter to learner', { errors })
   demoteMember(
     @Param('id') id: string,
     @Query({ schema: routes.demoteMember.query }) query: WriteQuery,

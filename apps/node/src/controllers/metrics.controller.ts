@@ -27,7 +27,7 @@ export class MetricsController {
   }
 
   @Get('metrics')
-  @Endpoint(routes.getMetrics, 'Read the metrics for Prometheus', { answer: content('text/plain') })
+  @Endpoint(routes.getMetrics, 'Read Prometheus metrics', { answer: content('text/plain') })
   @Header('content-type', contentType)
   async getMetrics(
     @Req() { server: { connections }, token: caller }: FastifyRequest,

@@ -20,14 +20,14 @@ export class OpenApiController {
   constructor(private readonly api: ApiDocument) {}
 
   @Get('openapi.json')
-  @Endpoint(routes.getOpenApi, 'Read this document', { answer: z.looseObject({}) })
+  @Endpoint(routes.getOpenApi, 'Read this OpenAPI document', { answer: z.looseObject({}) })
   getOpenApi(@WithoutQuery() _query: unknown): Promise<OpenAPIObject> {
     return this.api.read();
   }
 
   /** The page can change the cluster, so no other page may show it in a frame. */
   @Get('docs')
-  @Endpoint(routes.getDocsPage, 'Show this document as a page', { answer: content('text/html') })
+  @Endpoint(routes.getDocsPage, 'Open Swagger UI', { answer: content('text/html') })
   @Header('content-type', 'text/html; charset=utf-8')
   @Header(
     'content-security-policy',
@@ -38,7 +38,9 @@ export class OpenApiController {
   }
 
   @Get('docs/swagger-ui.js')
-  @Endpoint(routes.getDocsScript, "Read the page's script", { answer: content('text/javascript') })
+  @Endpoint(routes.getDocsScript, 'Read the Swagger UI script', {
+    answer: content('text/javascript'),
+  })
   @Header('content-type', 'text/javascript; charset=utf-8')
   async getDocsScript(@WithoutQuery() _query: unknown): Promise<Buffer> {
     const script = await import('swagger-ui-dist/swagger-ui-bundle.js?raw');
@@ -46,7 +48,7 @@ export class OpenApiController {
   }
 
   @Get('docs/swagger-ui.css')
-  @Endpoint(routes.getDocsStyle, "Read the page's style", { answer: content('text/css') })
+  @Endpoint(routes.getDocsStyle, 'Read the Swagger UI stylesheet', { answer: content('text/css') })
   @Header('content-type', 'text/css; charset=utf-8')
   async getDocsStyle(@WithoutQuery() _query: unknown): Promise<Buffer> {
     const style = await import('swagger-ui-dist/swagger-ui.css?raw');

@@ -20,10 +20,10 @@ const DOWNLOAD_BYTES = 1024 * 1024;
 const MAX_DOWNLOADS = 32;
 
 const snapshotFile = content('application/octet-stream', {
-  'Quorate-Index': 'Index of the last entry that it covers.',
+  'Quorate-Index': 'Index of the last entry in the snapshot.',
   'Quorate-Term': 'Term of that entry.',
   'Quorate-Bytes': 'Length of the file. A proxy may drop `Content-Length`.',
-  'Last-Modified': 'When this node stored it.',
+  'Last-Modified': 'When this node stored the snapshot.',
 });
 
 /** Takes snapshots of this node's state, and sends them as files. */
@@ -75,7 +75,7 @@ export class SnapshotsController {
    * the next snapshot. They get the earlier snapshot only if nothing has been applied since.
    */
   @Get('backup')
-  @Endpoint(routes.getBackup, 'Download a backup with every write that was acknowledged before', {
+  @Endpoint(routes.getBackup, 'Download a backup that includes every acknowledged write', {
     answer: snapshotFile,
     lasts: true,
     errors: clusterErrors,

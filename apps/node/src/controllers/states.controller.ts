@@ -31,7 +31,7 @@ export class StatesController {
   ) {}
 
   @Get()
-  @Endpoint(routes.listStates, 'List the named states of applications', { errors: clusterErrors })
+  @Endpoint(routes.listStates, 'List typed states', { errors: clusterErrors })
   listStates(
     @Query({ schema: routes.listStates.query }) query: ReadQuery,
     @Req() { token }: FastifyRequest,

@@ -32,14 +32,10 @@ export class TxnController {
   ) {}
 
   @Post()
-  @Endpoint(
-    routes.transact,
-    'Check, read and change several keys at one index. A write needs the role writer',
-    {
-      body: jsonBody({ maxBytes: maxBatchBytes, maxValues: 40 * maxTxnOperations }),
-      errors: [404, 507],
-    },
-  )
+  @Endpoint(routes.transact, 'Run an atomic transaction. Writes require the writer role', {
+    body: jsonBody({ maxBytes: maxBatchBytes, maxValues: 40 * maxTxnOperations }),
+    errors: [404, 507],
+  })
   @ApiRepeatable()
   async transact(
     @Body({ schema: routes.transact.body }) txn: TxnRequest,

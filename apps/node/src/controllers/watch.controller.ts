@@ -27,7 +27,7 @@ export class WatchController {
   @Get()
   @Endpoint(
     routes.watch,
-    'Follow keys and locks as the server-sent events reset, change, progress and end',
+    'Watch keys and locks with server-sent events: reset, change, progress and end',
     { answer: events, lasts: true, errors: [413, ...clusterErrors] },
   )
   @ApiHeader({ name: 'Last-Event-ID', description: 'Like `after`, and takes precedence over it.' })

@@ -23,9 +23,9 @@ interface HttpDetails {
 }
 
 const limitedUses = {
-  checked: 'A limited token can use only its own part.',
-  allowed: 'A limited token can use it.',
-  refused: 'A limited token is refused.',
+  checked: 'A scoped token has access only within its scope.',
+  allowed: 'Scoped tokens are accepted.',
+  refused: 'Scoped tokens are rejected.',
 };
 
 /**
@@ -98,22 +98,22 @@ export function describeHeaders(descriptions: Readonly<Record<string, string>>) 
 }
 
 const errorDescriptions = {
-  400: 'A parameter, header or body is wrong. The message names it.',
-  401: 'The token is missing, or the node does not know it.',
-  403: 'The host or the origin is not allowed, or the role or the limits of the token do not suffice.',
-  404: 'What the request names does not exist.',
-  408: 'The request did not arrive completely in time.',
-  409: 'The state of the node or cluster does not allow this.',
-  412: 'The condition `If-Match` or `If-None-Match` does not hold.',
+  400: 'A parameter, header or body is invalid. The message identifies it.',
+  401: 'The access token is missing or unknown.',
+  403: "The host or origin is not allowed, or the token's role or scope does not permit the request.",
+  404: 'The requested resource does not exist.',
+  408: 'The node timed out while receiving the request.',
+  409: 'The request conflicts with the state of the node or cluster.',
+  412: 'The `If-Match` or `If-None-Match` precondition failed.',
   413: 'A key, value or body is too large.',
-  415: 'The route does not take this content type.',
-  421: 'This node is not the leader, and has not passed the request on. Or the request names another cluster.',
+  415: 'The endpoint does not accept this content type.',
+  421: 'This node is not the leader and did not forward the request, or the request is for another cluster.',
   422: 'The node to add cannot be reached, or the idempotency key belongs to another write.',
   429: 'The node is overloaded. See `Retry-After`.',
   431: 'The URL or the headers are too long.',
-  503: 'The node cannot serve now, for example because there is no leader. See `outcome`.',
-  504: 'There was no answer in time. See `outcome`.',
-  507: 'The store is full, or the limited prefix that `prefix` names. The message has its use and its limit. Nothing was changed.',
+  503: 'The node is unavailable, for example because there is no leader. See `outcome`.',
+  504: 'The request timed out. See `outcome`.',
+  507: 'The write would exceed the storage quota, or the limit of the prefix in `prefix`. The message gives the usage and the limit. Nothing was changed.',
 };
 
 type ErrorStatus = keyof typeof errorDescriptions;

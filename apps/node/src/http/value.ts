@@ -11,7 +11,7 @@ export const valueBodyUpTo = (limit: string) =>
   applyDecorators(
     ApiConsumes('application/octet-stream'),
     ApiBody({
-      description: `The value: up to ${limit}, stored as it is sent.`,
+      description: `The value: up to ${limit}, stored unchanged.`,
       required: false,
       schema: { type: 'string', format: 'binary' },
     }),

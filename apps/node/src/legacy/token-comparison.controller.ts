@@ -18,10 +18,7 @@ export class TokenComparisonController {
 
   /** Without `answer`, such a member shows the result of the comparison as unknown. */
   @Get('tokens/comparison')
-  @Endpoint(
-    routes.compareTokens,
-    'Deprecated: answers members of version 0.2, which compare tokens here',
-  )
+  @Endpoint(routes.compareTokens, 'Deprecated: token comparison for members that run version 0.2')
   compareTokens(@Query({ schema: routes.compareTokens.query }) _query: unknown): TokenComparison {
     return { id: this.open.node.status.id, ...(this.tokens === null && { answer: null }) };
   }

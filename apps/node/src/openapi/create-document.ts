@@ -12,9 +12,9 @@ import { listings } from './descriptions.js';
 import * as contract from '@quorate/contract';
 
 const description =
-  'A replicated key-value store. Every node takes every request: a follower passes on what only the leader can do. ' +
-  'In an error, `outcome` says whether the change may have been applied. Only a node with `QUORATE_TOKENS_FILE` needs a token. ' +
-  'A token can be limited to prefixes, which `GET /access` shows. A request beyond them gets 403 `outside-limits`.';
+  'A replicated key-value store. You can send any request to any node: followers forward requests that need the leader. ' +
+  'In an error, `outcome` says whether the change may have been applied. Only a node with `QUORATE_TOKENS_FILE` requires authentication. ' +
+  'A token can be scoped to key prefixes, which `GET /access` shows. A request outside that scope gets 403 `outside-limits`.';
 
 export function createDocument(app: INestApplication): OpenAPIObject {
   const head = new DocumentBuilder()
@@ -26,7 +26,7 @@ export function createDocument(app: INestApplication): OpenAPIObject {
     .addBearerAuth({ type: 'http', bearerFormat: 'token' })
     .addTag(
       'short forms',
-      'Start here: set, get, remove and join. They take their parameters in the query, in a form or in JSON.',
+      'Start here: set, get, remove and join. They accept parameters in the query string, or in a form or JSON body.',
     )
     .addTag('keys', 'Read, write, list and watch keys.')
     .build();

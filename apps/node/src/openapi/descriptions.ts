@@ -57,12 +57,12 @@ export function ApiRepeatable(): MethodDecorator {
       {
         name: 'Idempotency-Key',
         schema: { type: 'string', minLength: 1, maxLength: 255 },
-        description: 'A write that is repeated with it happens once.',
+        description: 'A write that is retried with the same idempotency key is applied once.',
       },
       {
         name: 'Quorate-Trace',
         schema: { type: 'string', minLength: 1, maxLength: 64 },
-        description: "The name of the write in the dashboard's trace.",
+        description: "Labels the write in the dashboard's trace.",
       },
     ]),
     ApiErrors(422, ...clusterErrors),
@@ -83,8 +83,8 @@ export const storedValue = ApiResponse({
     ETag: '`Quorate-Index` in quotes.',
     'Quorate-Index': 'Index of the entry that last wrote the key.',
     'Quorate-Created-Index': 'Index of the entry that created the key.',
-    'Quorate-Version': 'Number of writes since the key was created, that one included.',
-    'Quorate-Ttl-Ms': 'The time left, if the key expires.',
+    'Quorate-Version': 'Number of writes to the key, including the write that created it.',
+    'Quorate-Ttl-Ms': 'The remaining TTL, if the key expires.',
     'Quorate-Lease': 'The lease of the key, if it has one.',
   }),
 });

@@ -19,23 +19,23 @@ export const optionList = /** @type {const} */ ({
     value: '<n>',
     text: 'peer port of n1; n2 uses the next one, and so on (9000)',
   },
-  'data-dir': { type: 'string', value: '<dir>', text: 'directory of the data (.quorate)' },
+  'data-dir': { type: 'string', value: '<dir>', text: 'data directory (.quorate)' },
   connect: {
     type: 'string',
     value: '<url>',
-    text: 'show a cluster that runs elsewhere, and start no nodes: the HTTP address of one of its nodes is enough, for example http://n1:8000',
+    text: 'serve the dashboard for an existing cluster, and start no nodes. One node URL is enough, for example http://n1:8000',
   },
   host: {
     type: 'string',
     value: '<address>',
-    text: 'with --connect: IP address on which the dashboard listens, for a container (127.0.0.1). The page has no password',
+    text: 'with --connect: IP address on which the dashboard listens, for a container (127.0.0.1). The dashboard has no authentication',
   },
   'token-file': {
     type: 'string',
     value: '<f>',
-    text: 'file with the token for nodes that need one; or set QUORATE_TOKEN. The dashboard can then do what this token allows',
+    text: "file with the access token, if the nodes require one; or set QUORATE_TOKEN. The dashboard gets this token's permissions",
   },
-  help: { type: 'boolean', short: 'h', text: 'show this' },
+  help: { type: 'boolean', short: 'h', text: 'show this help' },
 });
 
 /** The same options as a help shows them, for example with the flags `--port <n>`. */
@@ -60,5 +60,5 @@ Nodes keep their data and their ports between starts. Ctrl-C stops everything.
 The nodes also read LOG_LEVEL and LOG_FORMAT. The dashboard works through an SSH tunnel
 (ssh -L 8080:127.0.0.1:8080 host, then http://localhost:8080). To open it under a host name,
 put that name into QUORATE_ALLOWED_HOSTS. Behind a reverse proxy, also set
-QUORATE_ALLOWED_ORIGINS to the address of the page, for example https://ops.example.
+QUORATE_ALLOWED_ORIGINS to the dashboard's origin, for example https://ops.example.
 `;

@@ -16,7 +16,7 @@ function impossible(message: string): never {
 }
 
 function booleanOf(value: unknown): boolean {
-  return typeof value === 'boolean' ? value : wrongType('The answer must be true or false.');
+  return typeof value === 'boolean' ? value : wrongType('The result must be true or false.');
 }
 
 function fieldsOf(value: unknown, what: string): Record<string, unknown> {
@@ -25,14 +25,11 @@ function fieldsOf(value: unknown, what: string): Record<string, unknown> {
 }
 
 function integerOf(value: unknown, what: string): number {
-  return Number.isInteger(value) ? Number(value) : wrongType(`${what} must be a whole number.`);
+  return Number.isInteger(value) ? Number(value) : wrongType(`${what} must be an integer.`);
 }
 
 function voteOf(term: unknown, votedFor: unknown) {
   const currentTerm = integerOf(term, 'currentTerm');
-  if (currentTerm < 0 || currentTerm > limits.term) {
-    impossible(`currentTerm must be from 0 to ${limits.term}.`);
-  }
   if (votedFor === null || (typeof votedFor === 'string' && votedFor.length <= limits.nameLength)) {
     return { currentTerm, votedFor };
   }
@@ -49,13 +46,12 @@ function commitIndexOf(
       `The node cannot commit entry ${index}, because its log ends at index ${log.length - 1}.`,
     );
   }
-  return Math.max(0, index);
+  return index;
 }
 
-/** Entry 1 always stays, because it lists the servers. */
 function logOf(value: unknown, own: LogEntry[], sent: LogEntry[] = []): LogEntry[] {
   if (!Array.isArray(value)) wrongType('The log must be an array of entries.');
-  const log = own.slice(0, 2);
+  const log: LogEntry[] = [];
   for (let index = 0; index < value.length; index++) {
     const entry = value[index] as Partial<LogEntry> | null | undefined;
     if (entry?.index !== index) {
@@ -65,10 +61,8 @@ function logOf(value: unknown, own: LogEntry[], sent: LogEntry[] = []): LogEntry
         `Position ${index} of the log has ${found}. Each entry must be at the position of its index.`,
       );
     }
-    const known =
-      entry.term === own[index]?.term
-        ? own[index]
-        : sent.find((one) => one.index === index && one.term === entry.term);
+    const received = sent[index - (sent[0]?.index ?? 0)];
+    const known = [own[index], received].find((one) => one?.term === entry.term);
     log[index] =
       known ?? impossible(`The node has neither stored nor received this entry ${index}.`);
   }
@@ -79,7 +73,7 @@ const forms: { [D in Decision]: (value: unknown, args: Arguments<D>) => Answer<D
   grantVote: booleanOf,
   hasWon: booleanOf,
   seeTerm(value, [server]) {
-    const { currentTerm, votedFor, state } = fieldsOf(value, 'The answer');
+    const { currentTerm, votedFor, state } = fieldsOf(value, 'The result');
     const vote = voteOf(currentTerm, votedFor);
     if (state === 'follower') return { ...vote, state };
     if (state === server.state) return { ...vote, state: server.state };
@@ -89,7 +83,7 @@ const forms: { [D in Decision]: (value: unknown, args: Arguments<D>) => Answer<D
     if (value === false) return false;
     return Array.isArray(value)
       ? logOf(value, log, entries)
-      : wrongType('The answer must be the new log, or false.');
+      : wrongType('The result must be the new log, or false.');
   },
   leaderCommit: (value, [server]) => commitIndexOf(value, server),
   followerCommit: (value, [server]) => commitIndexOf(value, server),
@@ -97,9 +91,9 @@ const forms: { [D in Decision]: (value: unknown, args: Arguments<D>) => Answer<D
     const {
       currentTerm = 0,
       votedFor = null,
-      log = [],
+      log = server.log.slice(0, 1),
       commitIndex = 0,
-    } = fieldsOf(value, 'The answer');
+    } = fieldsOf(value, 'The result');
     return {
       ...voteOf(currentTerm, votedFor),
       log: logOf(log, server.log),
@@ -118,4 +112,25 @@ export function answerOf<D extends Decision>(
   value: unknown,
 ): Answer<D> {
   return forms[decision](value, args);
+}
+
+/**
+ * Adapts an answer to a simulated run, which limits terms, and always keeps entry 1 because it lists the servers.
+ * @throws ImpossibleAnswer
+ */
+export function fitToRun(
+  answer: Answer<Decision>,
+  [server]: Arguments<Decision>,
+): Answer<Decision> {
+  const fitLog = (log: LogEntry[]) =>
+    log.length < 2 && 'log' in server ? server.log.slice(0, 2) : log;
+  if (typeof answer === 'boolean') return answer;
+  if (typeof answer === 'number') return Math.max(0, answer);
+  if (Array.isArray(answer)) return fitLog(answer);
+  const { currentTerm = 0 } = answer;
+  if (currentTerm < 0 || currentTerm > limits.term) {
+    impossible(`currentTerm must be from 0 to ${limits.term}.`);
+  }
+  if (!('log' in answer)) return answer;
+  return { ...answer, log: fitLog(answer.log), commitIndex: Math.max(0, answer.commitIndex ?? 0) };
 }

@@ -1,22 +1,33 @@
-import { answerOf, ImpossibleAnswer, WrongType } from './answer-forms.js';
+import { answerOf, fitToRun, ImpossibleAnswer, WrongType } from './answer-forms.js';
 import type { Ask } from './cores.js';
-import { type Answer, type Arguments, type Decision, figure2, type LogEntry } from './decisions.js';
+import {
+  alternatives,
+  type Answer,
+  type Arguments,
+  type Decision,
+  figure2,
+  type LogEntry,
+} from './decisions.js';
 import type { PackedAnswer, Run } from './run.js';
 
 /** A student's functions. Figure 2 answers for the other decisions. */
 export type Answers = Partial<Record<Decision, (...args: never[]) => unknown>>;
 
-/** A call of a student's function. */
-export interface Call {
-  /** The position of its move in the run. */
-  readonly move: number;
+/** A call of a student's function, compared with figure 2. */
+export interface Comparison {
   readonly node: string;
   readonly decision: Decision;
   readonly args: readonly unknown[];
   readonly answer: Answer<Decision>;
   /** The answer of figure 2. */
   readonly expected: Answer<Decision>;
+  /** Figure 2 does not permit the answer. It may permit others than `expected`. */
   readonly differs: boolean;
+}
+
+export interface Call extends Comparison {
+  /** The position of its move in the run. */
+  readonly move: number;
 }
 
 /** A call that gave no usable answer. */
@@ -34,44 +45,44 @@ export class CallFailed extends Error {
 }
 
 /** Asks a student's functions, and passes on each call. The result throws `CallFailed`. */
-export function askOf(answers: Answers, onCall?: (call: Omit<Call, 'move'>) => void): Ask {
+export function askOf(answers: Answers, onCall?: (call: Comparison) => void): Ask {
   return <D extends Decision>(node: string, decision: D, ...args: Arguments<D>) => {
-    const paper = Reflect.apply(figure2[decision], undefined, args) as Answer<D>;
     const decide = answers[decision];
-    if (decide === undefined) return paper;
-    const given = copyOf(args);
-    let value: unknown;
-    let answer: Answer<D>;
-    try {
-      value = Reflect.apply(decide, undefined, given);
-      if (value instanceof Promise) value.catch(() => undefined);
-      answer = answerOf(decision, args, value instanceof Promise ? undefined : value);
-    } catch (error) {
-      throw new CallFailed({
-        node,
-        decision,
-        args,
-        isImpossible: error instanceof ImpossibleAnswer,
-        message: messageOf(error, value, !isEqual(args, given)),
-        stack: error instanceof Error ? (error.stack ?? null) : null,
-      });
-    }
-    const expected = decision === 'persist' ? answerOf(decision, args, paper) : paper;
-    // Figure 2 can give a follower a lower commit index, which the core ignores. To keep the index is the same answer.
-    const keepsIndex =
-      'commitIndex' in args[0] &&
-      answer === args[0].commitIndex &&
-      Number(expected) < Number(answer);
-    onCall?.({
+    if (decide === undefined) return Reflect.apply(figure2[decision], undefined, args) as Answer<D>;
+    const call = callOf(decide, { node, decision, args }, fitToRun);
+    onCall?.(call);
+    return call.answer as Answer<D>;
+  };
+}
+
+/** Calls a student's function with a copy of the arguments. @throws CallFailed */
+export function callOf<D extends Decision>(
+  decide: (...args: never[]) => unknown,
+  { node, decision, args }: { node: string; decision: D; args: Arguments<D> },
+  fit: typeof fitToRun = (answer) => answer,
+): Comparison {
+  const given = copyOf(args);
+  let value: unknown;
+  let answer: Answer<D>;
+  try {
+    value = Reflect.apply(decide, undefined, given);
+    if (value instanceof Promise) value.catch(() => undefined);
+    const returned = answerOf(decision, args, value instanceof Promise ? undefined : value);
+    answer = fit(returned, args) as Answer<D>;
+  } catch (error) {
+    throw new CallFailed({
       node,
       decision,
       args,
-      answer,
-      expected,
-      differs: !keepsIndex && !isEqual(expected, answer),
+      isImpossible: error instanceof ImpossibleAnswer,
+      message: messageOf(error, value, !isEqual(args, given)),
+      stack: error instanceof Error ? (error.stack ?? null) : null,
     });
-    return answer;
-  };
+  }
+  const paper = Reflect.apply(figure2[decision], undefined, args) as Answer<D>;
+  const expected = decision === 'persist' ? answerOf(decision, args, paper) : paper;
+  const differs = !isEqual(expected, answer) && !alternatives[decision]?.(answer, ...args);
+  return { node, decision, args, answer, expected, differs };
 }
 
 function messageOf(error: unknown, value: unknown, hasChangedArguments: boolean): string {
@@ -113,10 +124,11 @@ function isEqual(one: unknown, other: unknown): boolean {
       one.every((item, at) => isEqual(item, other[at]))
     );
   }
-  return Object.entries(one).every(([key, value]) => isEqual(value, Reflect.get(other, key)));
+  for (const key in one) if (!isEqual(Reflect.get(one, key), Reflect.get(other, key))) return false;
+  return true;
 }
 
-/** The answers that differ from figure 2, as a run holds them. */
+/** The answers that `figure2` would not reproduce, permitted or not, as a run holds them. */
 export function recordOf(calls: readonly Call[]): Run['answers'] {
   const termsOf = (log: LogEntry[]) => log.map(({ term }) => term);
   function pack(answer: Answer<Decision>): unknown {
@@ -125,8 +137,8 @@ export function recordOf(calls: readonly Call[]): Run['answers'] {
       ? { ...answer, log: termsOf(answer.log) }
       : answer;
   }
-  return calls.flatMap(({ answer, differs }, at): Run['answers'] =>
-    differs ? [[at, pack(answer) as PackedAnswer]] : [],
+  return calls.flatMap(({ answer, expected }, at): Run['answers'] =>
+    isEqual(expected, answer) ? [] : [[at, pack(answer) as PackedAnswer]],
   );
 }
 

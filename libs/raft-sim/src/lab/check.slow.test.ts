@@ -10,9 +10,10 @@ import {
   Run,
   type Verdict,
 } from './index.js';
-import { mistakes } from './test/answers.js';
+import { edgeCaseMistakes, mistakes } from './test/answers.js';
 
-const mistake = (name: string) => mistakes.find((one) => one.name === name)!.answers;
+const mistake = (name: string) =>
+  [...mistakes, ...edgeCaseMistakes].find((one) => one.name === name)!.answers;
 const votesTwice = mistake('grantVote votes twice');
 
 function runOf(verdict: Verdict): Run {
@@ -23,7 +24,7 @@ test('figure 2 agrees with itself in the given number of runs, each of which is 
   const reported: number[] = [];
   const verdict = check(figure2, { runs: 50, onProgress: (count) => reported.push(count) });
   expect(verdict).toEqual({ type: 'agrees', runs: 50 });
-  expect(reported).toEqual(Array.from({ length: 50 }, (_, at) => at + 1));
+  expect([...new Set(reported)]).toEqual(Array.from({ length: 50 }, (_, at) => at + 1));
 });
 
 test('the same seed gives the same verdict, and another seed another search', () => {
@@ -38,6 +39,18 @@ test('a harmless difference comes with a call that shows it', () => {
     type: 'differs',
     example: { decision: 'persist', differs: true, expected: { commitIndex: 0 } },
   });
+});
+
+test('the smallest differing call is reported', () => {
+  expect(check(mistake('hasWon always wins with three votes'), { runs: 1 })).toMatchObject({
+    example: { args: [{ servers: 6 }, { replies: [{}, {}] }], answer: true, expected: false },
+  });
+});
+
+test('the reference followerCommit never lowers commitIndex', () => {
+  const log = [0, 1, 1, 1].map((term, index) => ({ index, term }));
+  const request = { term: 1, prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 3 };
+  expect(figure2.followerCommit({ commitIndex: 2, log }, request)).toBe(2);
 });
 
 test('a vote for any log is shown by the loss of a confirmed write', () => {
@@ -108,11 +121,11 @@ describe('a function without a usable answer', () => {
   const cases: [Answers, string][] = [
     [{ grantVote: () => JSON.parse('{') as unknown }, 'SyntaxError: '],
     [{ hasWon: overflow }, 'RangeError: '],
-    [{ hasWon: () => undefined }, 'returned nothing. The answer must be true or false.'],
+    [{ hasWon: () => undefined }, 'returned nothing. The result must be true or false.'],
     [{ grantVote: () => Promise.reject(new Error('late')) }, 'must not be async'],
     [{ grantVote: () => 'true' }, "returned 'true'"],
     [{ appendEntries: () => true }, 'the new log, or false'],
-    [{ leaderCommit: () => NaN }, 'returned NaN. The commit index must be a whole number.'],
+    [{ leaderCommit: () => NaN }, 'returned NaN. The commit index must be an integer.'],
     [{ seeTerm: () => ({ currentTerm: 2, state: 'follower' }) }, 'votedFor must be null'],
     [{ persist: () => ['log'] }, 'must be an object'],
     [{ seeTerm: (node: object) => ({ ...node, state: 'leader' }) }, 'can only keep its state'],

@@ -1,12 +1,13 @@
 import { Random } from '../time/random.js';
-import type { Answers, Call, CodeError } from './calls.js';
+import type { Answers, Call, CodeError, Comparison } from './calls.js';
 import { Cluster, type Step } from './cluster.js';
+import { smallestDifference } from './comparison.js';
 import { type Damage, severities } from './damage.js';
 import { Episodes } from './episodes.js';
 import { type Failure, isBetter, judge, shortRun } from './failure.js';
 import { drawOpening, simplestOpening } from './openings.js';
 import { clusterAfter, replay } from './replay.js';
-import { limits, type Opening, type Run } from './run.js';
+import { limits, type Opening, type Run, type Scenario } from './run.js';
 import { shrink } from './shrink.js';
 
 interface CheckOptions {
@@ -16,22 +17,24 @@ interface CheckOptions {
   readonly runs?: number;
   /** Failing runs of earlier checks. They are tried first. */
   readonly earlierRuns?: readonly Run[];
-  /** Called after each run, also after those that only shorten a failing run. */
+  /** Written to explain a known bug. If it ends in a clear safety violation, it is reported without a search. */
+  readonly scenario?: Scenario | undefined;
+  /** Called after each run, and with an unchanged count while a run is shortened or single calls are compared. */
   readonly onProgress?: (runs: number) => void;
 }
 
 /** `runs` counts the runs that were tried. No number of runs is a proof. */
 export type Verdict = { readonly runs: number } & (
   | { readonly type: 'agrees' }
-  | { readonly type: 'differs'; readonly example: Call }
+  | { readonly type: 'differs'; readonly example: Comparison }
   | {
       readonly type: 'unsafe' | 'no-progress';
       readonly run: Run;
       readonly damage: Damage;
       readonly isEarlierRun: boolean;
     }
-  /** The run ends before the move with the failing call. */
-  | { readonly type: 'error'; readonly error: CodeError; readonly run: Run }
+  /** The run ends before the move with the failing call. It is missing if the call was not part of a run. */
+  | { readonly type: 'error'; readonly error: CodeError; readonly run?: Run }
 );
 
 /** Rounds of an ending. A stall must outlast many, but few are enough to recognize it again. */
@@ -69,16 +72,34 @@ class Search {
       if (this.#best) break;
     }
     const isEarlierRun = this.#best !== null;
-    if (!isEarlierRun) this.#search();
-    const [runs, best, example] = [this.#runs, this.#best, this.#example];
-    if (best === null) {
-      return example ? { type: 'differs', runs, example } : { type: 'agrees', runs };
-    }
+    this.#best ??= this.#playScenario();
+    if (this.#best === null) this.#search();
+    const [runs, best] = [this.#runs, this.#best];
+    if (best === null) return this.#compare();
     if (best.error) return { type: 'error', runs, error: best.error, run: best.run };
     const damage = replay(best.run)?.damage;
     if (!damage) throw new Error('The lab found a failing run, but cannot repeat it.');
     const type = best.severity === severities.stall ? 'no-progress' : 'unsafe';
     return { type, runs, run: best.run, damage, isEarlierRun };
+  }
+
+  #playScenario(): Failure | null {
+    const { scenario } = this.options;
+    if (scenario === undefined) return null;
+    this.#runs++;
+    const failure = judge(new Cluster(scenario, this.answers).follow(scenario.moves), 0);
+    return failure && failure.severity >= severities.commands ? failure : null;
+  }
+
+  #compare(): Verdict {
+    const runs = this.#runs;
+    const { seed = 1, onProgress } = this.options;
+    const found =
+      smallestDifference(this.answers, new Random(seed), () => onProgress?.(runs)) ?? this.#example;
+    if (found === null) return { type: 'agrees', runs };
+    return 'message' in found
+      ? { type: 'error', runs, error: found }
+      : { type: 'differs', runs, example: found };
   }
 
   #search(): void {
@@ -108,7 +129,10 @@ class Search {
   #draw(): Cluster {
     const [random, best] = [this.#random, this.#best];
     const play = (cluster: Cluster, lengths: number[]) => {
-      new Episodes(cluster, random).play(random.pick(lengths));
+      // A rule that commits too little with few pending entries may commit too much with many.
+      new Episodes(cluster, random, best?.severity === severities.stall ? ['burst'] : []).play(
+        random.pick(lengths),
+      );
       return cluster;
     };
     if (best && best.severity >= severities.rule && random.chance(0.5)) {

@@ -123,6 +123,19 @@ export class Cluster {
     });
   }
 
+  /** Plays moves in the notation of the puzzle board, and skips those that are impossible. */
+  follow(moves: readonly string[]): this {
+    for (const move of moves) {
+      const [action, id = ''] = move.split(' ');
+      const [, from = '', to = '', position = 1] = /(n\d)>(n\d)(?:#(\d+))?/.exec(move) ?? [];
+      const mail = this.onLink(from, to)[Number(position) - 1];
+      const node = this.node(id);
+      if (mail) this.deliver(mail, action === 'copy' ? 'copy' : 'deliver');
+      else if (node && action !== 'copy') this.act(action as Action, node);
+    }
+    return this;
+  }
+
   /** Repeats the steps of another run as far as they are possible. If a message is missing, takes the newest of its type. */
   repeat(steps: readonly Step[]): this {
     for (const step of steps) {

@@ -105,11 +105,24 @@ export const figure2: Decisions = {
   },
 
   followerCommit({ commitIndex }, { prevLogIndex, entries, leaderCommit }) {
-    if (leaderCommit <= commitIndex) return commitIndex;
-    return Math.min(leaderCommit, prevLogIndex + entries.length);
+    return Math.max(commitIndex, Math.min(leaderCommit, prevLogIndex + entries.length));
   },
 
   persist: ({ currentTerm, votedFor, log }) => ({ currentTerm, votedFor, log }),
+};
+
+/** Whether figure 2 also permits this answer, where `figure2` gives another. */
+export const alternatives: {
+  [D in Decision]?: (answer: Answer<D>, ...args: Arguments<D>) => boolean;
+} = {
+  // "If there exists an N": it need not be the highest.
+  leaderCommit: (index, leader) =>
+    index > leader.commitIndex &&
+    index <= figure2.leaderCommit(leader) &&
+    leader.log[index]?.term === leader.currentTerm,
+  // The paper's literal rule can lower commitIndex, which the core ignores.
+  followerCommit: (index, { commitIndex }, { prevLogIndex, entries, leaderCommit }) =>
+    leaderCommit > commitIndex && index === Math.min(leaderCommit, prevLogIndex + entries.length),
 };
 
 /** In the order of the exercises. */

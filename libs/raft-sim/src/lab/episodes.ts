@@ -15,7 +15,7 @@ const optional = [
   'restart',
   'crash',
 ] as const;
-type Episode = (typeof optional)[number];
+type Episode = (typeof optional)[number] | 'burst';
 
 /**
  * Draws whole elections and exchanges, because single random moves rarely get anything committed. Each run uses only
@@ -30,8 +30,9 @@ export class Episodes {
   constructor(
     private readonly cluster: Cluster,
     private readonly random: Random,
+    extraKinds: readonly Episode[],
   ) {
-    this.#kinds = ['elect', 'exchange', ...random.some(optional, 0.5)];
+    this.#kinds = ['elect', 'exchange', ...extraKinds, ...random.some(optional, 0.5)];
     this.#copyShare = random.pick([0, 0, 0.3]);
     this.#delayShare = random.pick([0.05, 0.1, 0.4]);
   }
@@ -93,11 +94,8 @@ export class Episodes {
 
   #lead(leader: Node, kind: Episode): void {
     const { cluster, random } = this;
-    // The ending needs the last write.
-    const mayWrite = cluster.writes < limits.writes - 1;
-    if (mayWrite && (kind === 'write' || (kind === 'commit' && random.chance(0.6)))) {
-      cluster.act('write', leader);
-    }
+    if (kind === 'burst') return this.#burst(leader);
+    if (kind === 'write' || (kind === 'commit' && random.chance(0.6))) this.#write(leader);
     if (kind === 'heartbeat') cluster.act('heartbeat', leader);
     const count = kind === 'commit' ? random.integer([1, Math.floor(cluster.nodes.length / 2)]) : 1;
     for (const follower of this.#others(leader).slice(0, count)) {
@@ -108,6 +106,17 @@ export class Episodes {
         this.#exchange(leader, follower);
       }
     }
+  }
+
+  /** Contacts every follower, and then gets several entries ahead of them all. */
+  #burst(leader: Node): void {
+    for (const follower of this.#others(leader)) this.#exchange(leader, follower);
+    for (let count = 0; count < limits.writes; count++) this.#write(leader);
+  }
+
+  #write(leader: Node): void {
+    // The ending needs the last write.
+    if (this.cluster.writes < limits.writes - 1) this.cluster.act('write', leader);
   }
 
   #deliverLate(): void {

@@ -4,4 +4,4 @@ export { check, type Verdict } from './check.js';
 export type { Damage, EntryName } from './damage.js';
 export { type Decision, type Decisions, decisions, figure2 } from './decisions.js';
 export { recordedCores, replay, type Replay } from './replay.js';
-export { Run } from './run.js';
+export { Run, type Scenario } from './run.js';

@@ -1,6 +1,6 @@
 import type { CoreOptions, RaftCore } from '@quorate/raft/internals';
 import { askOf, type Call, recordedAnswers } from './calls.js';
-import { type Action, Cluster } from './cluster.js';
+import { Cluster } from './cluster.js';
 import { coresOf } from './cores.js';
 import { type Damage, severityOf } from './damage.js';
 import { stallOf } from './ending.js';
@@ -27,14 +27,7 @@ export function recordedCores(run: Run): (options: CoreOptions) => RaftCore {
 export function clusterAfter(run: Run): Cluster | null {
   const cluster = new Cluster(run, recordedAnswers(run));
   if (cluster.watch.worst !== null) return null;
-  for (const move of run.moves) {
-    const [action, id = ''] = move.split(' ');
-    const [, from = '', to = '', position = 1] = /(n\d)>(n\d)(?:#(\d+))?/.exec(move) ?? [];
-    const mail = cluster.onLink(from, to)[Number(position) - 1];
-    const node = cluster.node(id);
-    if (mail) cluster.deliver(mail, action === 'copy' ? 'copy' : 'deliver');
-    else if (node && action !== 'copy') cluster.act(action as Action, node);
-  }
+  cluster.follow(run.moves);
   return cluster.error === null && cluster.steps.length === run.moves.length ? cluster : null;
 }
 

@@ -54,3 +54,6 @@ export const Run = z.object({
 export type Run = z.infer<typeof Run>;
 
 export type Opening = Pick<Run, 'logs' | 'batchSize'>;
+
+/** A run without answers, which can be played with any code. */
+export type Scenario = Opening & Pick<Run, 'moves'>;

@@ -15,6 +15,10 @@ export interface Sample {
   readonly verdict: Verdict['type'];
 }
 
+/** The most common index fails in 20 moves on five nodes, but only some seeds find a run that short. */
+export const maxMovesOf = (name: string): number =>
+  name === 'leaderCommit takes the most common index' ? 24 : 20;
+
 type Table<D extends Decision> = Partial<Record<Verdict['type'], Record<string, Decisions[D]>>>;
 
 function samples<D extends Decision>(decision: D, table: Table<D>): Sample[] {
@@ -231,6 +235,10 @@ export const mistakes: readonly Sample[] = [
         const ranked = leader.matchIndex.toSorted((a, b) => countOf(b) - countOf(a) || a - b);
         return ifOwnTerm(leader, ranked[0]!);
       },
+      'takes the mean of the indexes': (leader) => {
+        const sum = leader.matchIndex.reduce((total, match) => total + match);
+        return ifOwnTerm(leader, Math.floor(sum / leader.matchIndex.length));
+      },
       'sorts the indexes as text': (leader) =>
         ifOwnTerm(leader, leader.matchIndex.sort()[(leader.matchIndex.length - 1) >> 1]!),
     },
@@ -248,11 +256,6 @@ export const mistakes: readonly Sample[] = [
         leader.log[leader.commitIndex + 1]?.term === leader.currentTerm
           ? figure2.leaderCommit(leader)
           : leader.commitIndex,
-      // It is unsafe too, but the search finds only the stall.
-      'takes the mean of the indexes': (leader) => {
-        const sum = leader.matchIndex.reduce((total, match) => total + match);
-        return ifOwnTerm(leader, Math.floor(sum / leader.matchIndex.length));
-      },
       'never commits its last entry': (leader) =>
         figure2.leaderCommit({ ...leader, log: leader.log.slice(0, -1) }),
     },
@@ -300,9 +303,109 @@ export const mistakes: readonly Sample[] = [
   }),
 ];
 
+/** Mistakes that need a new cluster, an unusual cluster size, or large numbers. */
+export const edgeCaseMistakes: readonly Sample[] = [
+  ...[10, 1_000, 2 ** 32].flatMap((factor) =>
+    samples('grantVote', {
+      differs: {
+        [`compares term * ${factor} + index`]: comparing(
+          (theirs, own) => theirs.term * factor + theirs.index >= own.term * factor + own.index,
+        ),
+      },
+    }),
+  ),
+  ...samples('grantVote', {
+    differs: {
+      'rejects an empty log': (server, request) =>
+        request.lastLogIndex > 0 && figure2.grantVote(server, request),
+    },
+    error: {
+      'reads entry 1': (server, request) =>
+        server.log[1]!.term > 0 && figure2.grantVote(server, request),
+    },
+  }),
+  ...samples('hasWon', {
+    differs: {
+      'always wins with three votes': winning(
+        (votes, servers) => votes >= 3 || votes > servers / 2,
+      ),
+      'always wins among two servers': winning(
+        (votes, servers) => servers === 2 || votes > servers / 2,
+      ),
+      'drops only adjacent duplicate votes': ({ currentTerm, servers }, { replies }) =>
+        1 +
+          replies
+            .filter(({ term, voteGranted }) => voteGranted && term === currentTerm)
+            .filter(({ from }, at, votes) => from !== votes[at - 1]?.from).length >
+        servers / 2,
+    },
+  }),
+  ...samples('seeTerm', {
+    differs: {
+      'stays in term 0': (server, message) =>
+        server.currentTerm ? figure2.seeTerm(server, message) : server,
+      'truncates terms to 32 bits': (server, { type, term }) =>
+        figure2.seeTerm(server, { type, term: term | 0 }),
+    },
+  }),
+  ...samples('appendEntries', {
+    differs: {
+      'takes term 0 for a missing entry': (server, request) =>
+        !!server.log[request.prevLogIndex]?.term && figure2.appendEntries(server, request),
+      'clears its log on a heartbeat at index 0': (server, request) =>
+        figure2.appendEntries(
+          request.prevLogIndex === 0 && server.log.length === 2
+            ? { ...server, log: server.log.slice(0, 1) }
+            : server,
+          request,
+        ),
+      'stores at most 1,000 entries of a request': (server, request) =>
+        figure2.appendEntries(server, { ...request, entries: request.entries.slice(0, 1_000) }),
+    },
+  }),
+  ...samples('leaderCommit', {
+    differs: {
+      'never commits alone': committing(
+        (copies, servers, isOwnTerm) => isOwnTerm && copies > Math.max(1, servers / 2),
+      ),
+      'returns -1 for an empty log': (leader) =>
+        leader.log.length > 1 ? figure2.leaderCommit(leader) : -1,
+      'looks only at its last 500 entries': (leader) =>
+        figure2.leaderCommit({ ...leader, log: leader.log.slice(-500) }),
+    },
+  }),
+  ...samples('followerCommit', {
+    differs: {
+      'takes index 0 for a missing index': (
+        { commitIndex, log },
+        { leaderCommit, prevLogIndex, entries },
+      ) =>
+        Math.max(
+          commitIndex,
+          Math.min(leaderCommit, prevLogIndex + entries.length || log.length - 1),
+        ),
+    },
+  }),
+  ...samples('persist', {
+    differs: {
+      'forgets a log of one entry': ({ currentTerm, votedFor, log }) => ({
+        currentTerm,
+        votedFor,
+        ...(log.length > 2 && { log }),
+      }),
+      'keeps at most 1,024 entries': (server) =>
+        figure2.persist({ ...server, log: server.log.slice(0, 1_024) }),
+    },
+  }),
+];
+
 const correctParts = [
   ...samples('grantVote', {
     agrees: {
+      'relies on seeTerm, and on a candidate having no entry of its own term': (server, request) =>
+        request.term === server.currentTerm &&
+        server.log.at(-1)!.term < request.term &&
+        figure2.grantVote(server, request),
       'subtracts the last entries': comparing(
         (theirs, own) => (theirs.term - own.term || theirs.index - own.index) >= 0,
       ),
@@ -316,6 +419,9 @@ const correctParts = [
   }),
   ...samples('hasWon', {
     agrees: {
+      'relies on the election ending at the deciding vote': (server, election) =>
+        election.replies.at(-1)!.voteGranted &&
+        winning((votes, servers) => votes === (servers >> 1) + 1)(server, election),
       'rounds the majority': winning((votes, servers) => votes >= Math.floor(servers / 2) + 1),
     },
     differs: {
@@ -346,6 +452,12 @@ const correctParts = [
   }),
   ...samples('appendEntries', {
     agrees: {
+      'relies on Log Matching': changing((log, { prevLogIndex, entries }) => {
+        const last = entries.at(-1);
+        return !last || log[last.index]?.term === last.term
+          ? log
+          : [...log.slice(0, prevLogIndex + 1), ...entries];
+      }),
       'changes its log entry by entry': changing((log, { entries }) => {
         for (const entry of entries) {
           if (log[entry.index]?.term !== entry.term) log.splice(entry.index, Infinity, entry);
@@ -363,6 +475,10 @@ const correctParts = [
   }),
   ...samples('leaderCommit', {
     agrees: {
+      'commits the smallest valid index': (leader) =>
+        leader.log
+          .slice(leader.commitIndex + 1, figure2.leaderCommit(leader) + 1)
+          .find(({ term }) => term === leader.currentTerm)?.index ?? leader.commitIndex,
       'takes the median': (leader) =>
         ifOwnTerm(leader, leader.matchIndex.sort((a, b) => b - a)[leader.matchIndex.length >> 1]!),
     },
@@ -376,6 +492,10 @@ const correctParts = [
   }),
   ...samples('followerCommit', {
     agrees: {
+      'follows the paper literally': ({ commitIndex }, { leaderCommit, prevLogIndex, entries }) =>
+        leaderCommit > commitIndex
+          ? Math.min(leaderCommit, prevLogIndex + entries.length)
+          : commitIndex,
       'never goes back': ({ commitIndex }, { leaderCommit, prevLogIndex, entries }) =>
         Math.max(commitIndex, Math.min(leaderCommit, entries.at(-1)?.index ?? prevLogIndex)),
     },

@@ -77,7 +77,7 @@ test('code that never ends can be cancelled, and is stopped otherwise', async ({
   await expect(page.locator('iframe')).toHaveCount(0);
   await expect(verdict(page)).toBeHidden();
   await check(page);
-  await expect(verdict(page)).toContainText('gave no answer for 10 seconds');
+  await expect(verdict(page)).toContainText('did not return within 10 seconds');
   await expect(page.locator('iframe')).toHaveCount(0);
 });
 
@@ -93,10 +93,23 @@ test('the page survives code that fills its memory, shows a message, and keeps t
   await Promise.all([lab.waitForEvent('crash'), button(lab, 'Check').dispatchEvent('click')]);
   await expect
     .poll(() => labWindow.evaluate((other) => other?.document.body.innerText))
-    .toContain('It may loop without end, or fill the memory.');
+    .toContain('It may have an infinite loop, or have run out of memory.');
   await page.reload();
   await expect(editor(page)).toContainText('kept.push');
   await expect(page.locator('iframe')).toHaveCount(0);
   await check(page, 'const persist = () => ({})');
   await expect(verdict(page)).toContainText('Unsafe');
+});
+
+test('the command palette opens the lab from the dashboard and from the playground', async ({
+  page,
+  shared,
+}) => {
+  for (const path of ['/', '/playground/']) {
+    await page.goto(shared.url + path);
+    await page.getByRole('button', { name: 'Search all actions' }).click();
+    await page.getByRole('combobox', { name: 'Search all actions' }).fill('lab');
+    await page.keyboard.press('Enter');
+    await expect(editor(page)).toContainText('grantVote');
+  }
 });

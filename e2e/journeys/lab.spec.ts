@@ -67,7 +67,7 @@ test('a student sees the starting answer fail, takes the hints, passes, and keep
   await expect((await opened).locator(':target')).toContainText('lastTerm > this.lastTerm');
 
   await check(page, answer);
-  await expect(verdict(page)).toContainText(/Agrees with figure 2[^]*That is no proof/);
+  await expect(verdict(page)).toContainText(/Agrees with figure 2[^]*That is not a proof/);
   await expect(board(page)).toBeHidden();
   await page.reload();
   await expect(editor(page)).toContainText('request.lastLogTerm > last.term');
@@ -79,9 +79,9 @@ test('a student sees the starting answer fail, takes the hints, passes, and keep
   await check(page);
   await expect(verdict(page)).toContainText('Unsafe');
   await page.goBack();
-  await button(page, 'Start again').click();
+  await button(page, 'Reset code').click();
   await expect(editor(page)).not.toContainText('lastLogTerm');
-  await button(page, 'Bring my code back').click();
+  await button(page, 'Undo reset').click();
   await expect(editor(page)).toContainText('lastLogTerm');
 });
 
@@ -99,7 +99,7 @@ test('the board steps through a run, marks the harmful call, and names the damag
   await expect(story).toContainText('Step 1 of');
   await button(page, 'Harmful call').click();
   await expect(page.getByTestId('call')).toContainText(
-    /persist\s+harmful[^]*after the restart[^]*the paper/,
+    /persist\s+harmful[^]*after the restart[^]*figure 2/,
   );
   await expect(verdict(page)).toContainText('Click Play to watch it.');
   await expect(page.getByTestId('damage')).toBeHidden();
@@ -113,6 +113,85 @@ test('the board steps through a run, marks the harmful call, and names the damag
   await board(page).getByRole('button', { name: 'End' }).click();
   await expect(board(page).getByTestId('call')).toContainText(/persist\s+fails/);
   await expect(page.getByTestId('damage')).toContainText('No disk.');
+});
+
+test('a differing answer replaces the tick of 0.5 with its own mark, and offers a longer search', async ({
+  page,
+}) => {
+  await page.addInitScript(() => {
+    localStorage.setItem('quorate.lesson.lab.persist', 'finished');
+    localStorage.setItem(
+      'quorate.lab.code.persist',
+      'const persist = (n) => ({ ...n, commitIndex: 0, log: n.log.slice(0, 1000) })',
+    );
+  });
+  await page.goto(`${server.url}?lab=persist`);
+  await expect(exercise(page, 'persist')).toContainText('✓');
+  await check(page);
+  await expect(exercise(page, 'persist')).toHaveText(/persist\s+≠/);
+  await expect(verdict(page).getByTestId('call')).toContainText(/…[^]*index 999/);
+  await expectAccessible(page);
+  await button(page, 'Search longer with a new seed').click();
+  await expect(page.getByText(/([5-9]|\d\d),\d+ runs…|40,000 runs/)).toBeVisible();
+  await page.reload();
+  await expect(exercise(page, 'persist')).toContainText('≠');
+});
+
+test('the first counterexample draws the overwritten entry, and names the violated property', async ({
+  page,
+}) => {
+  await page.goto(`${server.url}?lab=grantVote`);
+  await check(page);
+  await board(page).getByRole('button', { name: 'End' }).click();
+  await expect.soft(page.getByText('The starting code contains a bug.')).toBeVisible();
+  await expect
+    .soft(page.getByTestId('damage'))
+    .toContainText(/“red” is lost[^]*Leader Completeness/);
+  await expect(page.getByTestId('deleted')).toContainText(/n2 deleted[^]*red/);
+  await expectAccessible(page);
+});
+
+test('the harmful step names and highlights the field that differs', async ({ page }) => {
+  await page.goto(`${server.url}?lab=seeTerm`);
+  await check(page);
+  await button(page, 'Harmful call').click();
+  await expect(page.getByTestId('cause')).toContainText(
+    'votedFor = null, but figure 2 gives votedFor = "n1"',
+  );
+  await expect(page.getByTestId('call').locator('dt mark')).toHaveText(['votedFor', 'votedFor']);
+  await expectAccessible(page);
+});
+
+test('console output appears as bounded text on the card of its call, and nowhere else', async ({
+  page,
+}) => {
+  let printed = 0;
+  page.on('console', (message) => (printed += Number(message.text().includes('<b>'))));
+  await page.goto(`${server.url}?lab=hasWon`);
+  await check(
+    page,
+    'function hasWon(_, { replies }) { console.log("<b>", replies[0].from, "x".repeat(2000)); return true }',
+  );
+  await button(page, 'Harmful call').click();
+  await expect(page.getByTestId('call')).toContainText(/console: <b> n4 x{993}…/);
+  expect(printed).toBe(0);
+});
+
+test('a type annotation gets the advice to write plain JavaScript', async ({ page }) => {
+  await page.goto(`${server.url}?lab=persist`);
+  await check(page, 'function persist(node: Server) { return node }');
+  await expect(verdict(page)).toContainText(/line 1: SyntaxError.*plain JavaScript/);
+});
+
+test('a lesson and a puzzle link to their exercise', async ({ page }) => {
+  for (const [query, name] of [
+    ['lesson=cut-off&step=99', 'seeTerm'],
+    ['puzzle=figure-8', 'leaderCommit'],
+  ] as const) {
+    await page.goto(`${server.url}?${query}`);
+    await page.getByRole('link', { name: `Lab: ${name}` }).click();
+    await expect(editor(page)).toContainText(name);
+  }
 });
 
 test('the lessons, the puzzles and the lab fit a small laptop without scrolling', async ({
@@ -141,9 +220,9 @@ test('the keyboard alone completes a field, leaves the editor and checks', async
     expect(await editor(page).innerText()).toContain('node.votedFor');
   }).toPass();
   await page.keyboard.press('ControlOrMeta+Enter');
-  await expect(verdict(page)).toContainText('Differs from figure 2, but no harm was found');
+  await expect(verdict(page)).toContainText('Differs from figure 2');
   await expect(editor(page)).toBeFocused();
-  await tabTo(page, button(page, 'Start again'));
+  await tabTo(page, button(page, 'Reset code'));
   await page.keyboard.press('Enter');
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Enter');
@@ -279,9 +358,9 @@ test('a link’s code runs only after a click, and its verdict is only a claim',
 
 test('a damaged, huge or later link gets a message', async ({ page }) => {
   for (const [link, message] of [
-    [linkTo({ codes: { persist: '// cut off' } }).slice(0, -6), 'incomplete or damaged'],
-    [linkTo({ codes: { persist: ' '.repeat(20_000_000) } }), 'more than the lab can open'],
-    [linkTo({ codes: {} }), 'incomplete or damaged'],
+    [linkTo({ codes: { persist: '// cut off' } }).slice(0, -6), 'incomplete or corrupt'],
+    [linkTo({ codes: { persist: ' '.repeat(20_000_000) } }), 'size limit'],
+    [linkTo({ codes: {} }), 'incomplete or corrupt'],
     [linkTo({ version: 2 }), 'later version'],
     [`${server.url}?lab=vote`, 'There is no exercise “vote”.'],
   ] as const) {

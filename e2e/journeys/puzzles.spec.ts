@@ -42,7 +42,7 @@ async function press(page: Page, name: string): Promise<void> {
 test('a puzzle is solved by keyboard, and its link replays the moves', async ({ page }) => {
   await page.goto(`${server.url}?lesson=elect-a-leader&step=99`);
   await button(page, 'Puzzle: Pick the leader').press('Enter');
-  await press(page, 'n3: Let its timer run out');
+  await press(page, 'n3: Expire its timer');
   await press(page, 'Drop n3 to n1');
   await expect(panel(page)).toContainText('Moves: 2.');
   await expectAccessible(page);
@@ -66,14 +66,14 @@ test('a puzzle is solved by keyboard, and its link replays the moves', async ({ 
   await button(page, 'All puzzles').click();
   await expect(page.getByRole('img', { name: 'finished' })).toHaveCount(1);
   await page.goto(link.slice(0, link.indexOf('replay=') + 60));
-  await expect(page.getByRole('alert')).toContainText('incomplete or damaged');
+  await expect(page.getByRole('alert')).toContainText('incomplete or corrupt');
 });
 
 test('a puzzle offers no action of the dashboard that leaves it or changes its cluster', async ({
   page,
 }) => {
   await page.goto(`${server.url}?puzzle=make-n3-leader`);
-  await expect(button(page, 'n3: Let its timer run out')).toBeVisible();
+  await expect(button(page, 'n3: Expire its timer')).toBeVisible();
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('option', { name: /Settings/ })).toBeVisible();
   await expect(page.getByRole('option', { name: /Kill|Go to/ })).toHaveCount(0);
@@ -86,7 +86,7 @@ test('on a phone, a solution plays, and its replay stops where the rule decides'
   await page.goto(`${server.url}?puzzle=lose-a-write-unnoticed`);
   for (const name of ['Hint 1', 'Hint 2', 'Play the solution']) await button(page, name).click();
   await button(page, 'Replay with the rule on').click();
-  await expect(panel(page)).toContainText('With it: n2 refuses to vote for n3');
+  await expect(panel(page)).toContainText('With it: n2 denies its vote to n3');
   await expect(panel(page)).toContainText('Moves: 5.');
   await expect(page.getByText('Here the rule decides')).toBeInViewport();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
@@ -134,8 +134,8 @@ for (const viewport of [
 
 test('the label of a link counts its messages, and opens the newest', async ({ page }) => {
   await page.goto(`${server.url}?puzzle=make-n3-leader`);
-  await button(page, 'n3: Let its timer run out').click();
-  await button(page, 'n3: Let its timer run out').click();
+  await button(page, 'n3: Expire its timer').click();
+  await button(page, 'n3: Expire its timer').click();
   await button(page, 'vote? from n3 to n1, term 3, and 1 more').click();
   await page.getByRole('button', { name: 'Deliver', exact: true }).click();
   await expect(page.getByText('n1 votes for n3 in term 3.').last()).toBeVisible();
@@ -148,7 +148,7 @@ test('Back and Forward lead through the list, puzzles and lessons, and keep the 
   await page.goto(server.url);
   await button(page, 'Lessons').click();
   await page.getByRole('link', { name: 'Pick the leader' }).click();
-  await button(page, 'n3: Let its timer run out').click();
+  await button(page, 'n3: Expire its timer').click();
   await expect(page).toHaveURL(/replay=/);
   await page.goBack();
   await expect(page.getByRole('link', { name: 'Pick the leader' })).toBeVisible();

@@ -227,12 +227,12 @@ test('a visitor who tries again and answers right earns the tick', async ({ page
   await page.goto(`${server.url}?lesson=split-vote`);
   await choose(page, 0, 'n2');
   await choose(page, 1, 'n3');
-  await expect(stop(page, 2)).toContainText('Right answers: 1 of 2');
+  await expect(stop(page, 2)).toContainText('Correct: 1 of 2');
   await button(page, 'Try again').click();
   await choose(page, 0, 'Neither');
   await expect(stop(page, 1)).toContainText('Which node wins term 3? Neither. You were right.');
   await choose(page, 1, 'n3');
-  await expect(stop(page, 2)).toContainText('Right answers: 2 of 2');
+  await expect(stop(page, 2)).toContainText('Correct: 2 of 2');
   await button(page, 'Lessons').click();
   await expect(panel(page).getByRole('link', { name: /finished/ })).toHaveText([
     /Two candidates at once/,
@@ -274,7 +274,7 @@ test.describe('in a dark lecture hall', () => {
     await page.keyboard.press('PageDown');
     await expect(stop(page, 2)).toContainText('Does the write succeed without n3? Yes.');
     await page.keyboard.press('ArrowRight');
-    await expect(stop(page, 3)).toContainText('Right answers: 0 of 2');
+    await expect(stop(page, 3)).toContainText('Correct: 0 of 2');
     await page.keyboard.press('ArrowRight');
     await expect(stop(page, 0)).toContainText('Both followers have just crashed');
     await page.keyboard.press('PageUp');

@@ -141,7 +141,7 @@ for (const rule of [
   'Forget the vote at a restart',
   'Stay leader in a later term',
   'Vote for any log',
-  'Count refused votes',
+  'Count denied votes',
   'Commit without comparing logs',
   'Commit an old term’s entry',
 ]) {
@@ -234,14 +234,14 @@ test('a link that cannot be replayed exactly says why, and an old one offers its
 }) => {
   const alert = bar(page).getByRole('alert');
   await page.goto(`${server.url}?replay=H4sI`);
-  await expect(alert).toContainText('incomplete or damaged');
+  await expect(alert).toContainText('incomplete or corrupt');
   await page.goto(`${server.url}?seed=1&planted=nope&pauseMs=1000&version=0.1.0`);
   await expect(alert).toContainText('“nope”');
   await page.goto(`${server.url}?${json('src/links/links-0.1.0.json').writeAndKill}#/chaos`);
   await expect(alert).toContainText('the run may differ');
   await stopTime(page);
   await expectAccessible(page);
-  await button(page, 'Repeat its actions').click();
+  await button(page, 'Replay its actions').click();
   await expect(leader(page)).toHaveAccessibleName(/^n[23]/);
   await expect(page.getByTestId('logs')).toContainText('grün');
   await expect(button(page, 'Run')).toBeEnabled();
@@ -256,10 +256,10 @@ test('a seed of the simulator runs in the page until it breaks a rule', async ({
   const seed = json('../../libs/raft-sim/recorded-seeds.json')[planted];
   await page.goto(`${server.url}?seed=${seed}&planted=${planted}&pauseMs=1000&version=${version}`);
   await expect(clock(page)).toHaveText('1.000 s');
-  const rules = page.getByRole('list', { name: 'Safety rules of Raft' });
+  const rules = page.getByRole('list', { name: 'Safety properties of Raft' });
   await expect(rules).not.toContainText('✕');
   await bar(page).getByLabel('Speed').selectOption('10×');
   await button(page, 'Run').click();
-  await expect(rules.getByText('Broken at')).toContainText('Leader Completeness');
+  await expect(rules.getByText('Violated at')).toContainText('Leader Completeness');
   await expect(button(page, 'Run')).toBeVisible();
 });

@@ -1,5 +1,6 @@
 // The parts of the Cluster page, from which an embedding can make a page of its own.
 export { default as Logs } from './features/cluster/logs/Logs.svelte';
+export { default as Square } from './features/cluster/logs/Square.svelte';
 export { default as MessageCard } from './features/cluster/messages/MessageCard.svelte';
 export {
   along,

@@ -19,8 +19,8 @@ export async function check(page: Page, code?: string): Promise<void> {
 
 /** Opens the hints, and returns the answer that follows them. */
 export async function shownAnswer(page: Page): Promise<string> {
-  for (const name of ['Hint 1 of 2', 'Hint 2 of 2', 'Show our answer']) {
+  for (const name of ['Hint 1 of 2', 'Hint 2 of 2', 'Show the solution']) {
     await button(page, name).click();
   }
-  return page.getByRole('textbox', { name: 'Our answer' }).innerText();
+  return page.getByRole('textbox', { name: 'Solution' }).innerText();
 }

@@ -50,3 +50,8 @@ test('the palette says when no action matches', async () => {
   expect(screen.queryAllByRole('option')).toEqual([]);
   expect(screen.getByText('No matching action.')).toBeTruthy();
 });
+
+test('searching for “lab” finds the lab first', async () => {
+  await type('lab');
+  expect(chosen()).toBe('Open the Raft lab');
+});

@@ -1,3 +1,5 @@
+import { backend } from '../api/backend.js';
+import { tabStorage } from '../api/node-token.js';
 import { type Page, pages } from '../state/route.js';
 import type { Cluster } from '../state/cluster.svelte.js';
 import type { Overlay, OverlayName } from '../state/overlay.svelte.js';
@@ -10,7 +12,7 @@ import {
 import type { Router } from '../state/router.svelte.js';
 import { action, type Action } from '../actions/action.js';
 import { elementIds } from '../actions/element-ids.js';
-import { pageName } from './shown-name.js';
+import { pageName, wayBackKey } from './shown-name.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
@@ -40,7 +42,14 @@ function navigation({ cluster, router }: Dependencies): Action[] {
       go(`go:${id}`, `Go to ${id}`, at < 9 ? String(at + 1) : null, () => router.go('nodes', id)),
     ),
     go('add', 'Add a node step by step', 'a', () => router.go('nodes', null, { add: 'node' })),
+    go('lab', 'Open the Raft lab', null, openLab),
   ];
+}
+
+function openLab(): void {
+  const { isSimulated } = backend();
+  if (!isSimulated) tabStorage()?.setItem(wayBackKey, location.href);
+  location.assign(isSimulated ? '?lab' : 'playground/?lab');
 }
 
 function overlays({ overlay }: Dependencies): Action[] {

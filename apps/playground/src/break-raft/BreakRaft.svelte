@@ -26,7 +26,7 @@
       <span>Violates {violates}</span>
     </button>
   {/each}
-  <p>To cause the damage by your own moves, try the <a href="?lesson">puzzles</a>.</p>
+  <p>To cause the violation with your own moves, try the <a href="?lesson">puzzles</a>.</p>
 </section>
 
 <style>

@@ -28,15 +28,17 @@
     Step.
   </p>
 {:else}
-  <h2>Safety rules of Raft</h2>
+  <h2>Safety properties of Raft</h2>
 {/if}
-{#if broken}<p>All nodes have the fault “{broken.title}”. Time stops when a rule breaks.</p>{/if}
-<ul aria-label="Safety rules of Raft">
+{#if broken}<p>
+    All nodes have the fault “{broken.title}”. Time stops when a property is violated.
+  </p>{/if}
+<ul aria-label="Safety properties of Raft">
   {#each violations as { rule, at, detail } (rule)}
     <li class="broken">
       <b>✕ {rule}</b>
       {meanings[rule]}
-      Broken at {(at / 1_000).toFixed(3)} s: {detail}.
+      Violated at {(at / 1_000).toFixed(3)} s: {detail}.
     </li>
   {/each}
   {#each kept as rule (rule)}

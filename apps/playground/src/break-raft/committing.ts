@@ -54,13 +54,13 @@ export const commitsWithoutComparing: BrokenRule = {
   moves: [wait(60), loseEntriesTo('n1'), heal, until(follows('n1', 'n2')), loseNothing],
   damage: {
     goal: all(committedOn('red', 'n1'), succeeded('red'), committedOn('blue', 'n2', 'n3')),
-    seen: 'The nodes now have different data. n1 heard “committed up to 4”, and applied its own entry 3. It has confirmed “red”, which no other node will ever have.',
+    seen: 'The nodes now have different data. n1 heard “committed up to 4”, and applied its own entry 3. It has acknowledged “red”, which no other node will ever have.',
     pointers: atEntry(['n1', 'n2', 'n3'], 3, 'committed, but different', 'bad'),
     clients: [writer('n1', 'red', 'done')],
   },
   noDamage: {
     goal: all(isGone('red'), not(succeeded('red')), logsAgree),
-    seen: 'All nodes have the same data. n1 first replaced “red” by the leader’s entries, and committed only then. “red” was never confirmed.',
+    seen: 'All nodes have the same data. n1 first replaced “red” by the leader’s entries, and committed only then. “red” was never acknowledged.',
     pointers: atEntry(['n1', 'n2', 'n3'], 3, 'the same everywhere', 'good'),
   },
 };

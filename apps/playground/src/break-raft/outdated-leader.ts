@@ -45,7 +45,7 @@ const outdatedCandidate = {
   ],
   noDamage: {
     goal: all(refused('n2', 'n3', 'log-behind'), leads('n2', 4), committedOn('red', 'n2', 'n3')),
-    seen: 'Nothing is lost. n2 refused n3, so n3 had no majority. Then n2 won, and copied “red” to n3.',
+    seen: 'Nothing is lost. n2 rejected n3, so n3 had no majority. Then n2 won, and copied “red” to n3.',
     pointers: atEntry(['n2', 'n3'], 3, '“red” is kept', 'good'),
     clients,
   },
@@ -58,7 +58,7 @@ export const votesForAnyLog: BrokenRule = {
   ...outdatedCandidate,
   fault: 'votes-for-any-log',
   title: 'Vote for any log',
-  rule: 'A node refuses a candidate whose log is older than its own.',
+  rule: 'A node rejects a candidate whose log is older than its own.',
   section: '§5.4.1',
   damage: {
     goal: all(redIsLost, happened({ type: 'vote-cast', node: 'n2', refusal: null })),
@@ -71,12 +71,12 @@ export const votesForAnyLog: BrokenRule = {
 export const countsRefusals: BrokenRule = {
   ...outdatedCandidate,
   fault: 'takes-refusals-for-votes',
-  title: 'Count refused votes',
-  rule: 'A candidate needs granted votes from a majority, not just answers.',
+  title: 'Count denied votes',
+  rule: 'A candidate needs granted votes from a majority, not just replies.',
   section: '§5.2',
   damage: {
     goal: all(redIsLost, refused('n2', 'n3', 'log-behind')),
-    seen: 'The committed write “red” is lost. n2 refused n3, but n3 counted the answer as a vote. So n3 leads without “red”, and has overwritten it.',
+    seen: 'The committed write “red” is lost. n2 rejected n3, but n3 counted the reply as a vote. So n3 leads without “red”, and has overwritten it.',
     pointers: [atNode('n3', 'counted “no” as a vote', 'bad'), ...overwritten],
     clients,
   },

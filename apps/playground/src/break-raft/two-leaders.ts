@@ -81,9 +81,9 @@ export const forgetsItsVote: BrokenRule = {
       campaigns('n3', 3),
       isGone('blue'),
     ),
-    seen: 'Term 3 has one leader. n1 read its vote from its disk, and refused n3. So n3 cannot append “blue”.',
+    seen: 'Term 3 has one leader. n1 read its vote from its disk, and rejected n3. So n3 cannot append “blue”.',
     pointers: [
-      atNode('n1', 'refuses a second vote', 'good'),
+      atNode('n1', 'denies a second vote', 'good'),
       atNode('n2', 'the only leader', 'good'),
     ],
   },
@@ -92,7 +92,7 @@ export const forgetsItsVote: BrokenRule = {
 export const staysLeader: BrokenRule = {
   fault: 'leads-on-in-a-later-term',
   title: 'Stay leader in a later term',
-  rule: 'A leader that sees a higher term becomes a follower at once.',
+  rule: 'A leader that sees a higher term becomes a follower immediately.',
   section: '§5.1',
   violates: 'Election Safety',
   setup: paperCluster(3),

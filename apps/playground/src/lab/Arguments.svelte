@@ -5,7 +5,7 @@
 </script>
 
 <section class="card">
-  <h2>What <code>{rule.id}</code> gets</h2>
+  <h2>Arguments of <code>{rule.id}</code></h2>
   <dl>
     {#each Object.entries(rule.parameters) as [parameter, fields] (parameter)}
       {#each Object.entries(fields) as [field, text] (field)}
@@ -13,7 +13,7 @@
         <dd>{text}</dd>
       {/each}
     {/each}
-    <dt><b>It returns</b></dt>
+    <dt><b>Returns</b></dt>
     <dd>{rule.result}</dd>
   </dl>
 </section>

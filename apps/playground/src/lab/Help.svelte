@@ -10,8 +10,8 @@
 
   const { exercise, shownHints } = $derived(bench);
   const rule = $derived(rules.find((one) => one === exercise));
-  const steps = $derived(['Hint 1 of 2', 'Hint 2 of 2', ...(rule ? ['Show our answer'] : [])]);
-  const answer = $derived(rule && shownHints > 2 && createViewer(rule.answer, 'Our answer'));
+  const steps = $derived(['Hint 1 of 2', 'Hint 2 of 2', ...(rule ? ['Show the solution'] : [])]);
+  const answer = $derived(rule && shownHints > 2 && createViewer(rule.answer, 'Solution'));
 
   $effect(() => {
     const view = answer;
@@ -34,14 +34,15 @@
     </button>
   </div>
   <small>
-    All nodes and runs share variables outside your function. <code>console.log</code> prints to the browser’s
-    console.
+    Write plain JavaScript. All nodes and runs share variables outside your function. <code>
+      console.log
+    </code> output appears on each call’s card.
   </small>
   <div aria-live="polite">
     {#each exercise.hints.slice(0, shownHints) as text (text)}<p><Prose {text} /></p>{/each}
     {#if rule && answer}
       <p>
-        Our answer is below. The library has the same rule in
+        The solution is below. The library has the same rule in
         <a href="{sourcePage(rule)}#rule" target="_blank">
           {rule.source.name}, {rule.source.file}
         </a>.

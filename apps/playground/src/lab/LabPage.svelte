@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { isFinished } from '../lessons/finished.js';
   import { usePlayground } from '../page/context.js';
   import ProblemLine from '../page/ProblemLine.svelte';
   import Arguments from './Arguments.svelte';
@@ -7,6 +6,7 @@
   import type { Exercise } from './exercises/exercise.js';
   import Help from './Help.svelte';
   import { addressOf, lab } from './lab.svelte.js';
+  import { loadVerdict } from './storage.js';
   import Task from './Task.svelte';
 
   const playground = usePlayground();
@@ -30,6 +30,7 @@
       <h1>Lab</h1>
       {#key bench.outcome}
         {#each exercises as exercise, position (exercise.id)}
+          {@const verdict = loadVerdict(exercise)}
           <a
             href={addressOf(exercise)}
             aria-current={exercise === bench.exercise && 'page'}
@@ -37,7 +38,11 @@
           >
             {position + 1}
             <span class="name">{exercise.id === 'all' ? 'all seven' : exercise.id}</span>
-            {#if isFinished(`lab.${exercise.id}`)}<b role="img" aria-label="finished">✓</b>{/if}
+            {#if verdict === 'agrees'}
+              <b role="img" aria-label="finished">✓</b>
+            {:else if verdict === 'differs'}
+              <b class="differs" role="img" aria-label="differs from figure 2">≠</b>
+            {/if}
           </a>
         {/each}
       {/key}
@@ -106,6 +111,10 @@
 
   b {
     color: var(--ok);
+  }
+
+  .differs {
+    color: var(--warn);
   }
 
   .button {

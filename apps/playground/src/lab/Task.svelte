@@ -15,13 +15,13 @@
   const playground = usePlayground();
   const { exercise, editors, link, progress, isTooLong } = $derived(bench);
   let note = $state('');
-  /** The code before Start again. A phone has no key for undo. */
+  /** The code before a reset. A phone has no key for undo. */
   let replaced = $state('');
   const canUndo = $derived(replaced !== '' && bench.isAtStart);
 
   async function copy(): Promise<void> {
     const address = new URL(addressOf(exercise, await bench.pack()), location.href);
-    note = await copyLink(address.href, 'It holds this code, and the result of its check.');
+    note = await copyLink(address.href, 'It contains this code, and the result of its check.');
   }
 
   function startAgainOrUndo({ rule, view }: (typeof editors)[number]): void {
@@ -51,6 +51,8 @@
         Show my own code
       </button>
     </p>
+  {:else if editors.length === 1}
+    <p><b>The starting code contains a bug.</b> Click Check to see it fail, and then fix it.</p>
   {/if}
   {#each editors as { rule, view } (rule.id)}
     {#if editors.length === 1}
@@ -82,7 +84,7 @@
     <span>{progress === null ? '' : `${progress.toLocaleString('en')} runs…`}</span>
     {#each editors.length === 1 && !link ? editors : [] as editor (editor)}
       <button type="button" class="button" onclick={() => startAgainOrUndo(editor)}>
-        {canUndo ? 'Bring my code back' : 'Start again'}
+        {canUndo ? 'Undo reset' : 'Reset code'}
       </button>
     {/each}
     <button type="button" class="button" disabled={isTooLong} onclick={copy}>Copy link</button>

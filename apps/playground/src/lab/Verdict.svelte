@@ -8,9 +8,9 @@
   const titles = {
     unsafe: 'Unsafe',
     'no-progress': 'Makes no progress',
-    differs: 'Differs from figure 2, but no harm was found',
-    agrees: 'Agrees with figure 2 in every run',
-    error: 'The code gave no usable answer',
+    differs: 'Differs from figure 2',
+    agrees: 'Agrees with figure 2',
+    error: 'Error in the code',
   };
 
   const { outcome, link, isEdited } = $derived(bench);
@@ -21,12 +21,15 @@
       return decision ? `In ${decision}${line ? `, line ${line}` : ''}: ${message}` : message;
     }
     const tried = runs === 1 ? '1 run was tried.' : `${runs.toLocaleString('en')} runs were tried.`;
-    if (verdict === 'agrees' || verdict === 'differs') {
-      return `${tried} That is no proof: another run may still fail.`;
+    if (verdict === 'agrees') {
+      return `${tried} Thousands of single calls with edge cases also agree. That is not a proof.`;
+    }
+    if (verdict === 'differs') {
+      return `${tried} None failed, but runs cover only small clusters and short logs, so the code may still be unsafe. This is the smallest call found whose result figure 2 does not permit:`;
     }
     return isEarlierRun
       ? `${tried} An earlier failing run still fails.`
-      : `${tried} The board has the shortest failure that was found. Click Play to watch it.`;
+      : `${tried} The board shows a counterexample. Click Play to watch it.`;
   }
 
   function placeFocus(box: HTMLElement): void {
@@ -47,6 +50,18 @@
         </p>
       {/if}
       {#if outcome.call}<CallCard call={outcome.call} isOpen />{/if}
+      {#if outcome.verdict === 'differs'}
+        <p>
+          <button
+            type="button"
+            class="button"
+            aria-disabled={bench.progress !== null}
+            onclick={() => bench.searchLonger()}
+          >
+            Search longer with a new seed
+          </button>
+        </p>
+      {/if}
       {#if isEdited}<p><b>The code has changed since this check.</b></p>{/if}
     </div>
   {/key}
@@ -55,7 +70,7 @@
     <h3>Not checked on this page</h3>
     <p>
       {#if link.verdict}The link says: “{titles[link.verdict]}”.{/if}
-      {#if link.run}The board replays the link’s recorded answers, which need not come from this
+      {#if link.run}The board replays the link’s recorded results, which need not come from this
         code.{/if}
       Click Check to see for yourself.
     </p>

@@ -8,8 +8,8 @@ import type { Exercise } from './exercises/exercise.js';
 import { Workbench } from './workbench.svelte.js';
 
 const linkProblems = {
-  damaged: 'This link is incomplete or damaged.',
-  'too-long': 'This link holds more than the lab can open.',
+  damaged: 'This link is incomplete or corrupt.',
+  'too-long': 'This link exceeds the lab’s size limit.',
   newer: 'This link is from a later version of the lab.',
 };
 

@@ -1,7 +1,9 @@
 // A student's work in this browser. Where storage is forbidden or full, it lasts until the page is closed.
 import { Run } from '@quorate/raft-sim/lab';
 import * as z from 'zod/mini';
+import { isFinished } from '../lessons/finished.js';
 import type { Exercise, Rule } from './exercises/exercise.js';
+import type { Verdict } from './sandbox/outcome.js';
 
 const maxEarlierRuns = 5;
 const unsaved = new Map<string, string>();
@@ -29,6 +31,13 @@ export const loadCode = ({ id, start }: Rule): string => load(`code.${id}`) ?? s
 
 /** @returns whether the browser keeps the code */
 export const saveCode = ({ id }: Rule, code: string): boolean => save(`code.${id}`, code);
+
+/** The verdict of the latest check. Release 0.5 stored only that an exercise was finished. */
+export const loadVerdict = ({ id }: Exercise): string | null =>
+  load(`verdict.${id}`) ?? (isFinished(`lab.${id}`) ? 'agrees' : null);
+
+export const saveVerdict = ({ id }: Exercise, verdict: Verdict): boolean =>
+  save(`verdict.${id}`, verdict);
 
 /** The latest failing runs, the newest first. */
 export function loadRuns({ id }: Exercise): Run[] {

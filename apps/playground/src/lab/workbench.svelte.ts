@@ -1,14 +1,14 @@
 import type { EditorView } from '@codemirror/view';
 import type { Decision, Run } from '@quorate/raft-sim/lab';
-import { markFinished } from '../lessons/finished.js';
 import { maxCodeLength, packWork, type Work } from '../links/lab-link.js';
 import { createEditor, replaceCode } from './editor/editor.js';
 import { countTurns, hasOuterVariable } from './editor/syntax.js';
 import { rulesOf } from './exercises/catalogue.js';
 import type { Exercise, Rule } from './exercises/exercise.js';
-import type { Codes, Outcome } from './sandbox/outcome.js';
+import { scenarios } from './exercises/scenarios.js';
+import type { Codes, Job, Outcome } from './sandbox/outcome.js';
 import { checkInSandbox } from './sandbox/sandbox.js';
-import { loadCode, loadRuns, saveCode, saveRun } from './storage.js';
+import { loadCode, loadRuns, saveCode, saveRun, saveVerdict } from './storage.js';
 
 /** One open exercise, with the visitor's own code or that of a link. It outlives the components, which each run mounts anew. */
 export class Workbench {
@@ -30,6 +30,7 @@ export class Workbench {
   /** The code that `outcome`, or else the link's verdict, is about. */
   #judged = $state.raw<Codes>({});
   #checking = new AbortController();
+  #seed = 1;
 
   /** @param link its code is never saved, and runs only in `check` */
   constructor(
@@ -66,7 +67,12 @@ export class Workbench {
     return Object.values(this.#codes).some((code) => code.length > maxCodeLength);
   }
 
-  async check(): Promise<void> {
+  /** Checks with ten times as many runs, and with a new seed each time. */
+  searchLonger(): Promise<void> {
+    return this.check({ seed: ++this.#seed, runs: 40_000 });
+  }
+
+  async check(search: Pick<Job, 'seed' | 'runs'> = {}): Promise<void> {
     if (this.progress !== null || this.isTooLong) return;
     const { exercise, link } = this;
     const judged = this.#codes;
@@ -78,14 +84,15 @@ export class Workbench {
     this.#checking = new AbortController();
     this.progress = 0;
     const onProgress = (runs: number) => (this.progress = runs);
-    const outcome = await checkInSandbox({ codes, earlierRuns }, this.#checking.signal, onProgress);
+    const job = { codes, earlierRuns, scenario: scenarios[exercise.id], ...search };
+    const outcome = await checkInSandbox(job, this.#checking.signal, onProgress);
     this.progress = null;
     if (outcome === null) return;
 
     const { verdict, run, problem } = outcome;
     if (problem?.decision) this.unfolded[problem.decision] = true;
     if (!link && run && !problem) saveRun(exercise, run);
-    if (!link && ['agrees', 'differs'].includes(verdict)) markFinished(`lab.${exercise.id}`);
+    if (!link && !outcome.hasNotStarted) saveVerdict(exercise, verdict);
     this.focus = this.editors.find(({ view }) => view.hasFocus)?.view ?? 'verdict';
     this.#judged = judged;
     this.outcome = outcome;

@@ -7,6 +7,7 @@
 
 <script lang="ts">
   import { usePlayhead } from '@quorate/dashboard/parts';
+  import { exerciseLink } from '../lab/exercises/related.js';
   import { usePlayground } from '../page/context.js';
   import { drawId, puzzles } from '../puzzles/catalogue.js';
   import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
@@ -43,6 +44,8 @@
       : null,
   );
   const following = $derived(lessonAfter(lesson));
+
+  const exercise = $derived(exerciseLink(lesson.id));
 
   let view = $state<HTMLElement>();
 
@@ -149,12 +152,13 @@
         )}
       {:else}
         <p class="score">
-          Right answers: {rightCount} of {questions.length}
+          Correct: {rightCount} of {questions.length}
           {#if rightCount === questions.length}<strong class="right">✓</strong>{:else}
             <button type="button" class="button" onclick={() => playground.openLesson(lesson.id)}>
               Try again
             </button>
           {/if}
+          <a href={exercise.href}>{exercise.label}</a>
         </p>
         {@render primary(`Next: ${following?.title ?? rulesTitle}`, openFollowing)}
         {#each puzzles.filter((puzzle) => puzzle.lesson === lesson.id) as puzzle (puzzle.id)}
@@ -218,7 +222,11 @@
   .score {
     display: flex;
     align-items: center;
-    justify-content: space-between;
+    gap: var(--space-2);
+  }
+
+  .score a {
+    margin-left: auto;
   }
 
   .prompt {

@@ -38,7 +38,7 @@
         {/each}
       </tbody>
     </table>
-    <p>For each node: the next entry to send, and the last one that it has confirmed.</p>
+    <p>For each node: the next entry to send, and the last one that it has acknowledged.</p>
   {/if}
 {:else}
   <p>{node.id} is down. Only its disk is left, with currentTerm, votedFor and the log.</p>

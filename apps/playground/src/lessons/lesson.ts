@@ -75,7 +75,7 @@ export const no = 'No';
 export const results = {
   waiting: { result: 'waiting' },
   done: { result: 'done', tone: 'good' },
-  unanswered: { result: 'no answer', tone: 'bad' },
+  unanswered: { result: 'no response', tone: 'bad' },
 } as const;
 
 /** The client of the move `write`. */

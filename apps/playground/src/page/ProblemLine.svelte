@@ -8,13 +8,13 @@
   const text = $derived.by(() => {
     switch (problem.type) {
       case 'damaged':
-        return 'This link is incomplete or damaged. A new cluster was started instead.';
+        return 'This link is incomplete or corrupt. A new cluster was started instead.';
       case 'unknown-fault':
         return `This link names the fault “${problem.name}”, which this version does not know. A new cluster was started instead.`;
       case 'other-version':
-        return 'This link is from another version of the playground. Its actions can be repeated, but the run may differ.';
+        return 'This link is from another version of the playground. Its actions can be replayed, but the run may differ.';
       case 'long-link':
-        return 'This run has so much data that a web server may refuse its link.';
+        return 'This run has so much data that a web server may reject its link.';
       case 'failed':
         return `The simulation has stopped: ${problem.reason ?? 'its code could not be loaded'}. Open the playground again.`;
     }
@@ -25,7 +25,7 @@
   <p>{text}</p>
   {#if problem.type === 'other-version'}
     <button type="button" class="button primary" onclick={() => playground.open(problem.moment)}>
-      Repeat its actions
+      Replay its actions
     </button>
   {/if}
   <button type="button" class="button" onclick={() => (playground.problem = null)}>Close</button>

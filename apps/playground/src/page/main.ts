@@ -6,4 +6,6 @@ import SidePanel from './SidePanel.svelte';
 
 const target = document.getElementById('app');
 if (!target) throw new Error('index.html has no element #app');
-void new Playground(target, Bar, SidePanel, LessonPageLoader).openAddress();
+const openLab = async (playground: Playground) =>
+  (await import('../lab/open-lab.js')).openLab(playground);
+void new Playground(target, Bar, SidePanel, LessonPageLoader, openLab).openAddress();

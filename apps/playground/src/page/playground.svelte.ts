@@ -50,12 +50,13 @@ export class Playground implements Embedding {
   #run = 0;
   #closePage: (() => Promise<void>) | null = null;
 
-  /** The components are passed in, because they import this class. */
+  /** The components and the lab are passed in, because they import this class. */
   constructor(
     private readonly target: Element,
     readonly timeBar: Component,
     private readonly sidePanel: Component,
     private readonly lessonPage: Component,
+    private readonly openLab: (playground: Playground) => Promise<void>,
   ) {
     worker.onerror = ({ message }) => (this.problem = { type: 'failed', reason: message });
     followHistory(() => this.openAddress());
@@ -153,7 +154,7 @@ export class Playground implements Embedding {
     const query = new URLSearchParams(location.search);
     const isOldLessonLink = /[?&]lessons=/.test(location.hash);
     if (['replay', 'run', 'seed'].some((name) => query.has(name))) await this.#openLink(query);
-    else if (query.has('lab')) await (await import('../lab/open-lab.js')).openLab(this);
+    else if (query.has('lab')) await this.openLab(this);
     else if (query.has('lesson') || isOldLessonLink) {
       await this.#showLesson(query.get('lesson') ?? '', Number(query.get('step')) - 1);
     } else if (query.has('puzzle')) {

@@ -12,7 +12,7 @@ test('each step of a write has a sentence, with the cause before its effects', a
   expect(sentences).toEqual(
     expect.arrayContaining([
       'n2 receives AppendEntries from n1 and appends up to entry 3.',
-      'n2 has its log on disk up to entry 3 and sends an answer to AppendEntries to n1.',
+      'n2 has its log on disk up to entry 3 and sends an AppendEntries reply to n1.',
       'n1 sends a heartbeat to n2 and n3.',
     ]),
   );

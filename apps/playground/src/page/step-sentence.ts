@@ -9,9 +9,9 @@ const roles = {
 
 const messages = {
   'vote-request': 'RequestVote',
-  'vote-response': 'an answer to RequestVote',
+  'vote-response': 'a RequestVote reply',
   'append-request': 'AppendEntries',
-  'append-response': 'an answer to AppendEntries',
+  'append-response': 'an AppendEntries reply',
   heartbeat: 'a heartbeat',
   'heartbeat-response': 'a heartbeat response',
   'snapshot-request': 'a part of a snapshot',

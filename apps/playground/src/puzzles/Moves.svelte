@@ -48,7 +48,7 @@
 </ul>
 <header>
   <h3 tabindex="-1" bind:this={heading}>
-    Messages that wait for you{hasMessages ? `: ${board.messages.length}` : ''}
+    Pending messages{hasMessages ? `: ${board.messages.length}` : ''}
   </h3>
   {#if board.messages.length > 1}{@render button('all', 'Deliver all', 'Deliver all')}{/if}
 </header>
@@ -65,7 +65,7 @@
     <li>
       <span>
         None.
-        {#if count > 0}A candidate asks again after a timeout, and a leader repeats a lost entry
+        {#if count > 0}A candidate asks again after a timeout, and a leader resends a lost entry
           after
           {session.puzzle.actions.includes('heartbeat')
             ? 'a heartbeat'

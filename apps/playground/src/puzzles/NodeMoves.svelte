@@ -10,7 +10,7 @@
   const session = useSession();
 
   const labels: Readonly<Record<NodeAction, string>> = {
-    timer: 'Let its timer run out',
+    timer: 'Expire its timer',
     write: 'Write',
     read: 'Read',
     heartbeat: 'Send heartbeats',
@@ -37,7 +37,7 @@
       {label}
     </button>
   {:else}
-    {node.liveness === 'live' ? 'only answers messages' : 'stays down'}
+    {node.liveness === 'live' ? 'only replies to messages' : 'stays down'}
   {/each}
 </div>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
+  import { exerciseLink } from '../lab/exercises/related.js';
   import { markFinished } from '../lessons/finished.js';
   import { usePlayground } from '../page/context.js';
   import { type Call, maxMoves } from './board.js';
@@ -15,6 +16,7 @@
   const { decision, plannedMove, shownHints } = $derived(session);
   const listed = listedPuzzle(puzzle.id) ?? puzzle;
   const position = puzzles.indexOf(listed);
+  const exercise = exerciseLink(listed.id, puzzle.lesson);
   const next = puzzles[position + 1];
   // The length of a solution would give the variant away.
   const best = $derived(
@@ -32,8 +34,8 @@
       const result = state === 'confirmed' ? (value ?? 'no value') : state;
       return `Read at ${node}: ${state === 'unanswered' ? 'no result' : result}`;
     }
-    const unknown = 'no answer. For all its client knows, it may still commit';
-    return `Write “${value}” at ${node}: ${state === 'unanswered' ? unknown : state}`;
+    const unknown = 'no response. For all its client knows, it may still commit';
+    return `Write “${value}” at ${node}: ${state === 'unanswered' ? unknown : state.replace('confirmed', 'acknowledged')}`;
   }
 
   function focusTitle(title: HTMLElement): void {
@@ -105,14 +107,17 @@
     {/if}
     {#if board.turns.length > 0}
       <details class="soft">
-        <summary>What has happened so far</summary>
+        <summary>Move history</summary>
         <p hidden={!isFolded}>At the start: {puzzle.situation}</p>
         <ol>
           {#each board.turns as { story }, at (at)}<li>{story}</li>{/each}
         </ol>
       </details>
     {/if}
-    <a class="soft" href="?lesson={puzzle.lesson}">The lesson before this puzzle</a>
+    <p class="row">
+      <a class="soft" href="?lesson={puzzle.lesson}">The lesson before this puzzle</a>
+      <a class="soft" href={exercise.href}>{exercise.label}</a>
+    </p>
   {/if}
 </section>
 

@@ -12,12 +12,12 @@ export const puzzles: readonly Puzzle[] = [
     opening: [],
     actions: ['timer', 'heartbeat'],
     situation:
-      'You are the network and the clock: nothing happens until you make a move. Use the buttons, or click a node or a message in the picture.',
+      'You are the network and the clock: nothing happens until you make a move. Use the buttons, or click a node or a message in the diagram.',
     goal: 'Make n3 the leader.',
     isWon: isLeader('n3'),
     hints: [
-      'A follower becomes a candidate when its election timer runs out.',
-      'n3 votes for itself, so it needs one more vote. Deliver a request, and then its answer.',
+      'A follower becomes a candidate when its election timer expires.',
+      'n3 votes for itself, so it needs one more vote. Deliver a request, and then its reply.',
     ],
     solution: moves('timer n3, n3>n1, n1>n3'),
     remember: 'Two of three votes are enough. The third node need not even hear of the election.',
@@ -30,11 +30,11 @@ export const puzzles: readonly Puzzle[] = [
     opening: n1Leads,
     actions: ['heartbeat', 'write'],
     situation: 'n1 leads. A client can send it a write.',
-    goal: 'Get a write confirmed that n3 has not stored.',
+    goal: 'Get a write acknowledged that n3 has not stored.',
     isWon: ({ clients }) => clients.confirmed.some((value) => !clients.isStoredOn('n3', value)),
     hints: [
-      'The leader confirms a write when it knows that a majority stores the entry.',
-      'Deliver the entry to n2 only, and then the answer of n2.',
+      'The leader acknowledges a write when it knows that a majority stores the entry.',
+      'Deliver the entry to n2 only, and then the reply from n2.',
     ],
     solution: moves('write n1, n1>n2, n2>n1'),
     remember: 'A leader waits for a majority, not for all. So one slow node delays no write.',
@@ -58,7 +58,7 @@ export const puzzles: readonly Puzzle[] = [
       );
     },
     hints: [
-      'Let two timers run out before you deliver anything. Then both candidates are in the same term.',
+      'Let two timers expire before you deliver anything. Then both candidates are in the same term.',
       'Each candidate has its own vote. Let each of the other two nodes hear a different candidate first.',
     ],
     solution: moves('timer n1, timer n2, n1>n3, n2>n4'),
@@ -73,7 +73,7 @@ export const puzzles: readonly Puzzle[] = [
     opening: n1Leads,
     actions: ['timer', 'heartbeat', 'write'],
     situation: 'n1 leads term 2.',
-    goal: 'Get a write confirmed by a new leader, while n1 still leads term 2 and has a write that waits.',
+    goal: 'Get a write acknowledged by a new leader, while n1 still leads term 2 and has a write that waits.',
     isWon: (cluster) =>
       cluster.status('n1')?.term === 2 &&
       cluster.clients.writes.some(({ node, state }) => node === 'n1' && state === 'waiting') &&
@@ -84,7 +84,7 @@ export const puzzles: readonly Puzzle[] = [
     ],
     solution: moves('timer n2, n2>n3, n3>n2, write n1, write n2, n2>n3, n3>n2, n2>n3, n3>n2'),
     remember:
-      'Raft allows two leaders, but never in the same term. The old leader can commit no new write: each majority has a node that voted in a later term, and that node refuses it.',
+      'Raft allows two leaders, but never in the same term. The old leader can commit no new write: each majority has a node that voted in a later term, and that node rejects it.',
   },
   {
     id: 'the-last-copy',
@@ -94,7 +94,7 @@ export const puzzles: readonly Puzzle[] = [
     opening: n1Leads,
     actions: ['timer', 'heartbeat', 'write', 'crash'],
     situation: 'n1 leads five nodes. A node that crashes stays down.',
-    goal: 'Have n1 confirm a write. End with three running nodes, of which only a new leader stores that write.',
+    goal: 'Have n1 acknowledge a write. End with three running nodes, of which only a new leader stores that write.',
     isWon: (cluster) => {
       const running = cluster.machines.filter(({ isUp }) => isUp).map(({ id }) => id);
       const newLeaders = leadersOf(cluster).filter((id) => id !== 'n1');
@@ -105,15 +105,15 @@ export const puzzles: readonly Puzzle[] = [
       });
     },
     hints: [
-      'How few copies does n1 need before it confirms the write?',
-      'Deliver the entry to two followers only. When it is confirmed, crash n1 and one of them, and elect the other.',
+      'How few copies does n1 need before it acknowledges the write?',
+      'Deliver the entry to two followers only. When it is acknowledged, crash n1 and one of them, and elect the other.',
     ],
     solution: moves(
       'write n1, n1>n2, n1>n3, n2>n1, n3>n1, crash n1, crash n2',
       'timer n3, n3>n4, n3>n5, n4>n3, n5>n3',
     ),
     remember:
-      'At least three of five nodes store a confirmed write, so two crashes always leave a copy.',
+      'At least three of five nodes store an acknowledged write, so two crashes always leave a copy.',
   },
   {
     id: 'catch-up-and-win',
@@ -138,20 +138,20 @@ export const puzzles: readonly Puzzle[] = [
   },
   {
     id: 'lose-a-write-unnoticed',
-    title: 'Lose a confirmed write',
+    title: 'Lose an acknowledged write',
     lesson: 'an-entry-is-removed',
     nodes: 3,
     without: {
       fault: 'votes-for-any-log',
-      rule: 'A node refuses a candidate whose log is older than its own.',
+      rule: 'A node rejects a candidate whose log is older than its own.',
     },
     opening: n1Leads,
     actions: everything,
-    situation: 'n1 leads. One rule is switched off: these nodes vote without comparing logs.',
-    goal: 'Lose a confirmed write: a new leader deletes a copy before the old leader reaches a new term.',
+    situation: 'n1 leads. One rule is disabled: these nodes vote without comparing logs.',
+    goal: 'Lose an acknowledged write: a new leader deletes a copy before the old leader reaches a new term.',
     isWon: ({ clients }) => clients.hasLostWriteUnnoticed,
     hints: [
-      'A write is confirmed with two copies. The third node need not have it.',
+      'A write is acknowledged with two copies. The third node need not have it.',
       'Elect the node that lacks the write, and deliver its first entry to the follower that has the write.',
     ],
     solution: moves('write n1, n1>n2, n2>n1, timer n3, n3>n2, n2>n3, n3>n2'),
@@ -166,11 +166,11 @@ export const puzzles: readonly Puzzle[] = [
     opening: [...n1Leads, ...moves('write n1, all, all')],
     actions: [...everything, 'read'],
     situation:
-      'n1 leads, and the value is “red”. One rule is switched off: a leader answers a read without asking the others.',
-    goal: 'Get a value confirmed by a new leader, and then read an older one at the old leader.',
+      'n1 leads, and the value is “red”. One rule is disabled: a leader serves a read without asking the others.',
+    goal: 'Get a value acknowledged by a new leader, and then read an older one at the old leader.',
     isWon: ({ clients }) => clients.hasReadAtOldLeader,
     hints: [
-      'A leader that was replaced, and does not know it, still answers reads.',
+      'A leader that was replaced, and does not know it, still serves reads.',
       'Let n2 and n3 elect a leader and commit a write. Deliver nothing to n1, and then read there.',
     ],
     solution: moves('timer n2, n2>n3, n3>n2, write n2, n2>n3, n3>n2, n2>n3, n3>n2, read n1'),
@@ -198,7 +198,7 @@ export const puzzles: readonly Puzzle[] = [
       'n1>n3#3, timer n3, n3>n2#2, n2>n3, n3>n2#2, n2>n3, n3>n2#2',
     ),
     remember:
-      'Copies alone do not commit an entry of an old term. That is why n1 never confirmed this write.',
+      'Copies alone do not commit an entry of an old term. That is why n1 never acknowledged this write.',
   },
   {
     id: 'find-the-rule',

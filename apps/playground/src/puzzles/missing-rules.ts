@@ -2,7 +2,7 @@ import { moves, type Variant } from './puzzle.js';
 
 export const withoutReadCheck = {
   fault: 'reads-without-proof',
-  rule: 'A leader answers a read only after a majority has confirmed that it still leads.',
+  rule: 'A leader serves a read only after a majority has confirmed that it still leads.',
 };
 
 /** The variants of the last puzzle. To do damage, each needs a crash, or a message that is held back. */
@@ -21,7 +21,7 @@ export const missingRules: readonly [Variant, ...Variant[]] = [
       'timer n1, n1>n2, n2>n1, timer n2, n2>n3, n3>n2, write n2',
       'n2>n3, n3>n2, n2>n3, n3>n2, read n1',
     ),
-    remember: 'A leader that was replaced answered a read without asking a majority.',
+    remember: 'A leader that was replaced served a read without asking a majority.',
   },
   {
     without: {

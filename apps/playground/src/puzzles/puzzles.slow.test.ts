@@ -60,10 +60,10 @@ describe.each(withVariants(puzzles))('the puzzle $id', ({ id, solution, lesson, 
 
 /** What the nodes do with the rule, at the move at which it decides. */
 const decisions: Readonly<Record<string, string>> = {
-  'lose-a-write-unnoticed': 'n2 refuses to vote for n3: its own log is newer.',
+  'lose-a-write-unnoticed': 'n2 denies its vote to n3: its own log is newer.',
   'read-at-the-old-leader':
     'A client asks n1 for the value. n1 waits until a majority confirms that it still leads.',
-  'find-the-rule.0': 'n3 refuses to vote for n2: it has already voted in this term.',
+  'find-the-rule.0': 'n3 denies its vote to n2: it has already voted in this term.',
   'find-the-rule.1':
     'A client asks n1 for the value. n1 waits until a majority confirms that it still leads.',
   'find-the-rule.2': 'n1 sees a higher term, and stops leading.',

@@ -61,7 +61,7 @@ export function storyOf({ cause, before, after, events, sent }: Step): string[] 
       (id) => id !== cause.node && !sent.some(({ to }) => to === id),
     );
     effects.push(
-      ...busy.map((id) => `${id} gets the entry after it has answered an earlier message.`),
+      ...busy.map((id) => `${id} gets the entry after it has replied to an earlier message.`),
     );
   }
   if (cause.action === 'restart' || cause.action === 'deliver') {
@@ -92,7 +92,7 @@ function rangeOf({ prevIndex, entries: { length } }: Message & { type: 'append-r
 export function causeSentence(cause: Cause, after: Snapshot): string {
   switch (cause.action) {
     case 'timer':
-      return `The timer of ${cause.node} runs out.`;
+      return `The election timer of ${cause.node} expires.`;
     case 'heartbeat':
       return `${cause.node} sends heartbeats.`;
     case 'write':
@@ -117,13 +117,13 @@ function arrivalSentence(
   receiver: NodeState | undefined,
 ): string {
   if (message.type === 'heartbeat' || message.type === 'append-request') {
-    return `${to} hears from ${from}, and answers.`;
+    return `${to} hears from ${from}, and replies.`;
   }
   if (message.type === 'append-response' && message.match !== null) {
     const reason = whyNoCommit(receiver, message.term, message.match);
     return `${to} hears that ${from} has the entries up to ${message.match}. That commits nothing new: ${reason}.`;
   }
-  return `${to} gets the answer of ${from}.`;
+  return `${to} gets the reply from ${from}.`;
 }
 
 function whyNoCommit(node: NodeState | undefined, term: number, index: number): string {
@@ -149,7 +149,7 @@ function eventSentence(event: NodeEvent): string | null {
     case 'vote-cast':
       return event.refusal === null
         ? `${node} votes for ${event.candidate} in term ${event.term}.`
-        : `${node} refuses to vote for ${event.candidate}: ${voteRefusals[event.refusal] ?? event.refusal}.`;
+        : `${node} denies its vote to ${event.candidate}: ${voteRefusals[event.refusal] ?? event.refusal}.`;
     case 'vote-received':
       if (event.from === node) return null;
       return `${node} gets a ${event.refusal === null ? 'yes' : 'no'} from ${event.from}, and has ${event.tally} of the ${event.votesNeeded} votes that it needs.`;
@@ -170,7 +170,7 @@ function refusalSentence({ from, to, message }: SentMessage, cause: Cause): stri
   if (cause.action !== 'deliver') return null;
   if (message.type !== 'append-response' && message.type !== 'heartbeat-response') return null;
   if (message.term > cause.message.term) {
-    return `${from} refuses ${to}, because it is already in term ${message.term}.`;
+    return `${from} rejects ${to}, because it is already in term ${message.term}.`;
   }
   if (message.type === 'heartbeat-response' || message.match !== null) return null;
   return `${from} says no, because its log lacks entry ${message.rejectedIndex} of ${to}.`;
@@ -207,10 +207,10 @@ export function callSentence(
   }
   if (state === 'unanswered') {
     if (type === 'read') return `The read at ${node} ends without a result.`;
-    return `The client of “${value}” gets no answer. For all it knows, the write may still commit.`;
+    return `The client of “${value}” gets no response. For all it knows, the write may still commit.`;
   }
-  if (type === 'write') return `${node} confirms “${value}” to its client.`;
-  return `${node} answers the read with ${value ? `“${value}”` : 'no value'}.`;
+  if (type === 'write') return `${node} acknowledges “${value}” to its client.`;
+  return `${node} responds to the read with ${value ? `“${value}”` : 'no value'}.`;
 }
 
 /** What a message says, in a few words. @param state of the nodes when it was sent */
@@ -223,7 +223,7 @@ function contentOf(message: Message, log: NodeState['log']): string {
     case 'vote-request':
       return `vote for me? My last entry is ${message.lastIndex}, of term ${message.lastTerm}`;
     case 'vote-response':
-      return message.refusal === null ? 'yes, I vote for you' : 'no, I refuse my vote';
+      return message.refusal === null ? 'yes, I vote for you' : 'no, vote denied';
     case 'append-request': {
       const { prevIndex, entries } = message;
       if (entries.length === 0) return `do you have entry ${prevIndex}?`;
@@ -235,7 +235,7 @@ function contentOf(message: Message, log: NodeState['log']): string {
     case 'heartbeat':
       return 'heartbeat';
     case 'heartbeat-response':
-      return 'answer to a heartbeat';
+      return 'heartbeat reply';
     default:
       return message.type;
   }

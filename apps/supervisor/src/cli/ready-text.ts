@@ -20,6 +20,7 @@ export function readyText({ nodes, leader, dashboardUrl, needsToken }: ReadyClus
   const rows = [
     ['Dashboard', dashboardUrl],
     ['Playground', `${dashboardUrl}/playground/`],
+    ['Raft lab', `${dashboardUrl}/playground/?lab`],
     ...nodes.map((node) => [`Node ${node.id}`, node.client.url + problemOf(node)]),
   ];
   return `

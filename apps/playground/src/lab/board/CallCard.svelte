@@ -1,14 +1,20 @@
 <script lang="ts">
   import type { ShownCall } from '../sandbox/outcome.js';
+  import { differingFields } from './difference.js';
   import Value from './Value.svelte';
 
   /** One call of a student's function: its arguments, and its answer if it gave one. */
   const { call, isOpen }: { call: ShownCall & { isHarmful?: boolean }; isOpen: boolean } = $props();
   const hasAnswer = $derived(call.answer !== undefined);
   const isHarmful = $derived(!hasAnswer || call.isHarmful);
+  const marked = $derived(call.differs ? differingFields(call) : []);
 </script>
 
-<details class={{ harmful: isHarmful }} open={isOpen || isHarmful} data-testid="call">
+<details
+  class={{ harmful: isHarmful }}
+  open={isOpen || isHarmful || !!call.output}
+  data-testid="call"
+>
   <summary>
     {call.node} calls <b class="mono">{call.decision}</b>
     {#if isHarmful}<mark>{hasAnswer ? 'harmful' : 'fails'}</mark>{/if}
@@ -18,13 +24,14 @@
     <div class="mono answer">
       <!-- The answer of persist includes the defaults of the fields that were not saved. -->
       <span>{call.decision === 'persist' ? 'after the restart' : 'returns'}</span>
-      <div><Value value={call.answer} /></div>
+      <div><Value value={call.answer} {marked} /></div>
       {#if call.differs}
-        <span>the paper</span>
-        <div><Value value={call.expected} /></div>
+        <span>figure 2</span>
+        <div><Value value={call.expected} {marked} /></div>
       {/if}
     </div>
   {/if}
+  {#if call.output}<div class="mono output"><b>console:</b> {call.output}</div>{/if}
 </details>
 
 <style>
@@ -65,6 +72,10 @@
   .answer > span {
     align-self: end;
     font-family: var(--sans);
+  }
+
+  .output {
+    white-space: pre-wrap;
   }
 
   .harmful {

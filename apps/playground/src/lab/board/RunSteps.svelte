@@ -11,6 +11,8 @@
   import type { Outcome } from '../sandbox/outcome.js';
   import CallCard from './CallCard.svelte';
   import { type Ending, endingOf } from './damage.js';
+  import DeletedEntries from './DeletedEntries.svelte';
+  import { differenceOf } from './difference.js';
   import type { PlayedRun } from './playback.js';
   import StepBar from './StepBar.svelte';
 
@@ -31,7 +33,12 @@
     steps.findIndex(({ calls }) => calls.some(({ isHarmful }) => isHarmful)),
   );
   const step = $derived(steps[position]);
-  const calls = $derived(step?.calls ?? (failing ? [failing] : []));
+  const deleted = $derived((step ?? steps.at(-1))?.deleted ?? []);
+  const cause = $derived(steps[harmful]?.calls.find(({ isHarmful }) => isHarmful));
+  const calls = $derived(
+    step?.calls.map((call) => ({ ...call, output: outcome?.outputs?.[call.position] })) ??
+      (failing ? [failing] : []),
+  );
   const ending = $derived(position === last ? endingOfRun() : null);
   const pointers = $derived(
     ending?.pointers ??
@@ -42,13 +49,13 @@
 
   function endingOfRun(): Ending {
     if (failing) {
-      const title = `${failing.node} gets no answer that it can use, so it stops`;
+      const title = `${failing.node} stops, because the call failed`;
       const detail = outcome?.problem?.message ?? '';
       return { title, detail, pointers: [atNode(failing.node, undefined, 'bad')] };
     }
-    if (damage) return endingOf(damage);
+    if (damage) return endingOf(damage, deleted);
     const detail = 'Check the code again to get a new run.';
-    return { title: 'This run shows no damage', detail, pointers: [] };
+    return { title: 'This run shows no violation', detail, pointers: [] };
   }
 
   function show(wanted: number): void {
@@ -80,10 +87,20 @@
         <b>{position === 0 ? `${last} steps.` : `Step ${position} of ${last}.`}</b>
         {step?.story}
       </p>
+      {#if cause && position === harmful && !ending}
+        <p class="ending" data-testid="cause"><b>The bug:</b> {differenceOf(cause)}</p>
+      {/if}
       {#if ending}
         <div class="ending" data-testid="damage">
           <h2>{ending.title}</h2>
-          <p>{ending.detail}</p>
+          <p>
+            {ending.detail}
+            {#if ending.property}This violates <b>{ending.property}</b> (figure 3).{/if}
+          </p>
+          {#if cause}<p data-testid="cause">
+              <b>The bug, in step {harmful}:</b>
+              {differenceOf(cause)}
+            </p>{/if}
         </div>
       {/if}
     </div>
@@ -104,7 +121,11 @@
     {/each}
   </div>
   <div class="logs">
-    <LessonLogs logs={logsOf(cluster.history, cluster.view)} {pointers} hasContents />
+    <LessonLogs logs={logsOf(cluster.history, cluster.view)} {pointers} hasContents>
+      {#snippet belowLog(id, indexes)}
+        <DeletedEntries entries={deleted.filter(({ node }) => node === id)} {indexes} />
+      {/snippet}
+    </LessonLogs>
     <NodeCard />
   </div>
 </div>

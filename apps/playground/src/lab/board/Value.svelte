@@ -2,8 +2,8 @@
   import { termStyle } from '@quorate/dashboard/cluster-parts';
   import * as z from 'zod/mini';
 
-  /** An argument or an answer. A list of entries is drawn as a log. */
-  const { value }: { value: unknown } = $props();
+  /** An argument or an answer. A list of entries is drawn as a log, and the `marked` fields are highlighted. */
+  const { value, marked = [] }: { value: unknown; marked?: string[] } = $props();
 
   const Entries = z.array(z.object({ index: z.int(), term: z.int() })).check(z.minLength(1));
   const isObject = $derived(typeof value === 'object' && !Array.isArray(value));
@@ -19,6 +19,7 @@
   {#if entries}
     <ol>
       {#each entries as { index, term }, at (at)}
+        {#if index > (entries[at - 1]?.index ?? index) + 1}<li>…</li>{/if}
         <li class={{ placeholder: index === 0 }} title="index {index}, term {term}">
           <small><span class="hidden-text">index</span> {index}</small>
           <b style:--term={termStyle(term)}><span class="hidden-text">term</span> {term}</b>
@@ -35,7 +36,9 @@
 {#if value && isObject}
   <dl>
     {#each Object.entries(value) as [name, field] (name)}
-      <dt>{name}</dt>
+      <dt>
+        {#if marked.includes(name)}<mark>{name}</mark>{:else}{name}{/if}
+      </dt>
       <dd>{@render plain(field)}</dd>
     {/each}
   </dl>
@@ -53,6 +56,13 @@
 
   dt {
     color: var(--ink-soft);
+  }
+
+  mark {
+    outline: 2px solid var(--crit);
+    border-radius: 1px;
+    background: var(--crit);
+    color: var(--surface);
   }
 
   /* A long log gets the whole width. */

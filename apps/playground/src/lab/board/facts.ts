@@ -19,7 +19,7 @@ export function factsOf({ cause, before, after, sent }: Step): string[] {
   ]);
   const answers = sent
     .filter(({ message }) => message.type.endsWith('-response'))
-    .map((answer) => `${answer.from} answers “${labelOf(answer, after)}”.`);
+    .map((answer) => `${answer.from} replies “${labelOf(answer, after)}”.`);
   const results = after.calls.flatMap((call, at) => callSentence(call, before.calls[at]) ?? []);
   return [opening, ...changes, ...answers, ...results];
 }

@@ -19,13 +19,13 @@ test('each step has the calls of its move, and a story that gives no reason for 
     damage: null,
     steps: [
       { calls: [], waiting: [] },
-      { story: 'The timer of n1 runs out. n1 is now a candidate in term 3.', calls: [] },
+      { story: 'The election timer of n1 expires. n1 is now a candidate in term 3.', calls: [] },
       {
-        story: `n3 gets a copy of ${request}. n1 sent it in step 1. n3 is now a follower in term 3. n3 answers “Term 3: no, I refuse my vote”.`,
+        story: `n3 gets a copy of ${request}. n1 sent it in step 1. n3 is now a follower in term 3. n3 replies “Term 3: no, vote denied”.`,
         calls: [{ node: 'n3', answer: false, expected: true }],
       },
       {
-        story: `n3 gets ${request}. n1 sent it in step 1. n3 answers “Term 3: yes, I vote for you”.`,
+        story: `n3 gets ${request}. n1 sent it in step 1. n3 replies “Term 3: yes, I vote for you”.`,
         calls: [{ node: 'n3', answer: true, differs: false }],
       },
     ],

@@ -3,9 +3,9 @@ import { startTime } from '../../protocol.js';
 import type { Board } from '../../puzzles/board.js';
 import { everything, type Game } from '../../puzzles/puzzle.js';
 import { PuzzleSimulation } from '../../puzzles/puzzle-simulation.js';
-import type { Step } from '../../puzzles/story.js';
+import { snapshotOf, type Step } from '../../puzzles/story.js';
 import { factsOf } from './facts.js';
-import type { Playback, RunStep } from './playback.js';
+import type { DeletedEntry, Playback, RunStep } from './playback.js';
 
 function gameOf(run: Run | undefined): Game {
   const game = { nodes: 3, opening: [], actions: everything, hasCopies: true, isWon: () => false };
@@ -23,6 +23,8 @@ export class LabSimulation extends PuzzleSimulation {
   readonly #sentIn = new Map<object, number>();
   /** For each link, the latest such step among its delivered messages. */
   readonly #latestDelivered = new Map<string, number>();
+  /** Every entry that each node has stored so far. */
+  readonly #stored = new Map<string, DeletedEntry>();
 
   /**
    * @param data a run from a link or from a student's code, so it may be anything
@@ -55,6 +57,7 @@ export class LabSimulation extends PuzzleSimulation {
     yield this.timeline.now;
     const calls = expected.calls.map((call, at) => ({
       ...call,
+      position: at,
       isHarmful: at === expected.harmfulCall,
     }));
     for await (const now of super.play(run.moves)) {
@@ -88,7 +91,16 @@ export class LabSimulation extends PuzzleSimulation {
   }
 
   #stepNow(story: string, calls: RunStep['calls']): RunStep {
-    return { at: startTime + this.timeline.now, story, waiting: this.waiting, calls };
+    const { nodes } = snapshotOf(this);
+    for (const [node, { log }] of Object.entries(nodes)) {
+      for (const [at, entry] of log.entries()) {
+        this.#stored.set(`${node}/${at}/${entry.term}`, { ...entry, node, index: at + 1 });
+      }
+    }
+    const deleted = [...this.#stored.values()].filter(
+      ({ node, index, term }) => nodes[node] && nodes[node].log[index - 1]?.term !== term,
+    );
+    return { at: startTime + this.timeline.now, story, waiting: this.waiting, calls, deleted };
   }
 
   /** Otherwise the page would name a damage that its picture does not show. */

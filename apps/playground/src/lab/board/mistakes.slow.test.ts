@@ -1,5 +1,5 @@
 import { check, replay } from '@quorate/raft-sim/lab';
-import { mistakes } from '@quorate/raft-sim/lab-answers';
+import { maxMovesOf, mistakes } from '@quorate/raft-sim/lab-answers';
 import { describe, expect, test } from 'vitest';
 import { onBoard } from '../../../test/lab-runs.js';
 import { endingOf } from './damage.js';
@@ -15,13 +15,13 @@ function nodesOf(board: LabSimulation) {
 }
 
 describe.each(mistakes.filter(({ verdict }) => verdict !== 'differs'))('$name', (mistake) => {
-  test('has a run of at most 20 moves that ends on the board as on bare cores', async () => {
+  test('has a short run that ends on the board as on bare cores', async () => {
     const verdict = check(mistake.answers);
     if (!('run' in verdict)) return expect.fail(`the verdict is ${verdict.type}`);
     const board = await onBoard(verdict.run);
     const { playback, count, calls } = board.board;
     expect(count).toBe(verdict.run.moves.length);
-    expect(count).toBeLessThanOrEqual(20);
+    expect(count).toBeLessThanOrEqual(maxMovesOf(mistake.name));
     expect(nodesOf(board)).toEqual(replay(verdict.run)?.nodes);
     if (typeof playback !== 'object') return expect.fail(`the run is ${playback}`);
     expect(playback.steps.map(({ story }) => story).join(' ')).not.toMatch(/because|newer|needs/);
@@ -34,6 +34,7 @@ describe.each(mistakes.filter(({ verdict }) => verdict !== 'differs'))('$name', 
     if (verdict.type === 'unsafe') expect(board.violations).not.toEqual([]);
     if (verdict.damage.type !== 'lost-write') return;
     const { value, state } = calls[verdict.damage.entry.write ?? -1] ?? {};
-    expect(endingOf(verdict.damage).title).toBe(`The ${state} write “${value}” is gone`);
+    expect(state).toBe('confirmed');
+    expect(endingOf(verdict.damage, []).title).toBe(`The acknowledged write “${value}” is lost`);
   });
 });

@@ -3,6 +3,14 @@
 import type { MessageInFlight } from '@quorate/dashboard/embedding';
 import type { Call, Damage } from '@quorate/raft-sim/lab';
 
+export interface DeletedEntry {
+  readonly node: string;
+  readonly index: number;
+  readonly term: number;
+  /** null for a no-op. */
+  readonly value: string | null;
+}
+
 /** The start of a run, or the moment after one of its moves. */
 export interface RunStep {
   /** The time at which the dashboard's history has this moment. */
@@ -10,7 +18,10 @@ export interface RunStep {
   readonly story: string;
   /** The messages that wait, oldest first. */
   readonly waiting: readonly MessageInFlight[];
-  readonly calls: readonly (Call & { readonly isHarmful: boolean })[];
+  /** `position` counts the calls of the whole run. */
+  readonly calls: readonly (Call & { readonly position: number; readonly isHarmful: boolean })[];
+  /** The entries that a log held earlier in the run, and lacks now. */
+  readonly deleted: readonly DeletedEntry[];
 }
 
 export interface PlayedRun {

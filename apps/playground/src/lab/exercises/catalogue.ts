@@ -16,10 +16,10 @@ const all: Exercise = {
   id: 'all',
   title: 'Your own Raft',
   question:
-    'So far, each of your functions ran beside our other six. Now your seven answers run together. Does your Raft keep every write that it has confirmed?',
+    'So far, each of your functions ran beside our other six. Now your seven answers run together. Does your Raft keep every write that it has acknowledged?',
   lesson: 'rules',
   hints: [
-    'Solve the seven exercises first. A run with one mistake is easier to follow.',
+    'Solve the seven exercises first. A run with one bug is easier to follow.',
     'Two answers that differ from figure 2 can be harmless alone and unsafe together. Look at the call that did the harm.',
   ],
 };

@@ -6,7 +6,7 @@ export const grantVote: Rule = {
   id: 'grantVote',
   title: 'Grant a vote',
   question:
-    'A candidate asks this node for its vote. If the request had a higher term, the node has already taken that term. Does it vote for the candidate?',
+    'A candidate asks this node for its vote. If the request had a higher term, the node has already adopted that term. Does it vote for the candidate?',
   lesson: 'why-nothing-is-lost',
   parameters: {
     node: { currentTerm, votedFor, log },
@@ -46,13 +46,13 @@ export const hasWon: Rule = {
   id: 'hasWon',
   title: 'Count the votes',
   question:
-    'A candidate has voted for itself, and now a reply to RequestVote arrives. The network may delay replies, and a voter may answer more than once. Has the candidate won the election?',
+    'A candidate has voted for itself, and now a reply to RequestVote arrives. The network may delay replies, and a voter may reply more than once. Has the candidate won the election?',
   lesson: 'two-of-four',
   parameters: {
-    node: { currentTerm, servers: 'The number of nodes in the cluster, with this one.' },
+    node: { currentTerm, servers: 'The number of nodes in the cluster, including this one.' },
     election: {
       replies:
-        'The replies so far, each { from, term, voteGranted }. The candidate’s own vote is not among them.',
+        'The replies so far, each { from, term, voteGranted }. The candidate’s own vote is not among them. Never empty: a single-node cluster wins without this call.',
     },
   },
   result: 'true to become the leader, or false.',
@@ -78,7 +78,7 @@ export const hasWon: Rule = {
 
 export const seeTerm: Rule = {
   id: 'seeTerm',
-  title: 'See a term',
+  title: 'Update the term',
   question:
     'Every request and every reply carries the term of its sender. A node looks at that term before it handles the message. What are its term, its vote and its state afterwards?',
   lesson: 'cut-off',

@@ -17,7 +17,7 @@ export const appendEntries: Rule = {
     'A leader sends entries to this node, or none as a heartbeat. Requests may arrive late and out of order. Does the node accept this one, and what is its log afterwards?',
   lesson: 'the-consistency-check',
   parameters: { node: { currentTerm, log }, request },
-  result: 'false to refuse, or the whole new log, with its placeholder.',
+  result: 'false to reject the request, or the whole new log, with its placeholder.',
   start: `function appendEntries(node, request) {
   const { prevLogIndex, prevLogTerm, entries } = request;
   if (request.term < node.currentTerm) return false;
@@ -43,7 +43,7 @@ export const leaderCommit: Rule = {
   id: 'leaderCommit',
   title: 'Commit as the leader',
   question:
-    'The leader knows how far each log matches its own. A committed entry is applied and confirmed to its client, so no later leader may lack it. Up to which index does the leader commit?',
+    'The leader knows how far each log matches its own. A committed entry is applied and acknowledged to its client, so no later leader may lack it. Up to which index does the leader commit?',
   lesson: 'an-entry-of-an-old-term',
   parameters: {
     node: {
@@ -98,8 +98,9 @@ export const followerCommit: Rule = {
   ],
   answer: `function followerCommit(node, request) {
   const { leaderCommit, prevLogIndex, entries } = request;
-  if (leaderCommit <= node.commitIndex) return node.commitIndex;
-  return Math.min(leaderCommit, prevLogIndex + entries.length);
+  const lastNew = prevLogIndex + entries.length;
+  const known = Math.min(leaderCommit, lastNew);
+  return Math.max(node.commitIndex, known);
 }`,
   source: { file: 'following.ts', name: 'handleAppendRequest' },
 };

@@ -1,21 +1,28 @@
-import { check, figure2 } from '@quorate/raft-sim/lab';
+import { check } from '@quorate/raft-sim/lab';
 import { describe, expect, test } from 'vitest';
 import { sourceAsPage } from '../../../raft-source.config.js';
 import { findLesson } from '../../lessons/catalogue.js';
 import { rulesId } from '../../lessons/figure-2.js';
+import { compile } from '../sandbox/compile.js';
 import { exercises, rules } from './catalogue.js';
+import { followerCommit } from './logs.js';
+import { exerciseLink } from './related.js';
 
 test.each(exercises)('$id has a question of three sentences, and a lesson', (exercise) => {
   expect(exercise.question.match(/[.?]( |$)/g)).toHaveLength(3);
   expect(findLesson(exercise.lesson)?.id ?? rulesId).toBe(exercise.lesson);
 });
 
-describe.each(rules)('$id', ({ id, parameters, source }) => {
+describe.each(rules)('$id', ({ id, parameters, source, lesson }) => {
+  test('is linked from its lesson', () => {
+    expect(exerciseLink(lesson).href).toBe(`?lab=${id}`);
+  });
+
   test('describes exactly the fields that the function gets', () => {
     let given: object[] = [];
     const spy = (...args: object[]): unknown => {
       given = args;
-      return Reflect.apply(figure2[id], undefined, args);
+      throw new Error('One call is enough.');
     };
     check({ [id]: spy }, { runs: 20 });
     const names = (fields: object) => Object.keys(fields).sort();
@@ -32,4 +39,9 @@ describe.each(rules)('$id', ({ id, parameters, source }) => {
 
 test('a link to a function that the library lacks fails the build', () => {
   expect(() => sourceAsPage({ file: 'election.ts', name: 'judge' })).toThrow('does not have it');
+});
+
+test('the solution of followerCommit never lowers commitIndex', async () => {
+  const decide = await compile('followerCommit', followerCommit.answer);
+  expect(decide({ commitIndex: 2 }, { leaderCommit: 3, prevLogIndex: 1, entries: [] })).toBe(2);
 });

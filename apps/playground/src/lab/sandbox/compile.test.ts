@@ -42,6 +42,13 @@ test('each call may make as many turns as the first', async () => {
   expect([answer(), answer()]).toEqual([true, true]);
 });
 
+test('two nested loops over a long log are not taken for an infinite loop', async () => {
+  const answer = await withBody(
+    'const [{ log }] = arguments; for (const a of log) for (const b of log); return true',
+  );
+  expect(answer({ log: Array(1_000).fill(0) })).toBe(true);
+});
+
 test('an arrow function works, with a BOM, no-break spaces, a helper and a last comment', async () => {
   const code = '\uFEFFconst yes =\u00A0true\r\nconst hasWon = () => yes // done';
   expect((await compile('hasWon', countTurns(code)))()).toBe(true);

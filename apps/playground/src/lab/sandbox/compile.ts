@@ -1,13 +1,22 @@
 // Turns a student's text into a function. It runs the text, so the page must never import this file.
 import type { Decision } from '@quorate/raft-sim/lab';
 
-/** No rule needs a hundredth of this in one call. */
+/** No rule needs a hundredth of this in one call with a short log. */
 const maxTurns = 100_000;
-let turns = 0;
+let turnsLeft = 0;
+
+/** A correct answer may nest two loops over a long log. */
+function turnsFor(args: unknown[]): number {
+  let entries = 0;
+  for (const arg of args) {
+    for (const field of Object.values(arg ?? {})) if (Array.isArray(field)) entries += field.length;
+  }
+  return Math.max(maxTurns, 20 * entries ** 2);
+}
 
 /** See `countTurns`. */
 function $turn(): void {
-  if (++turns > maxTurns) throw new RangeError('This loop does not seem to end.');
+  if (--turnsLeft < 0) throw new RangeError('This loop does not seem to end.');
 }
 
 /** Loads the code as a module. Rejects with what it throws meanwhile, or with an error that names the missing function. */
@@ -20,13 +29,13 @@ export async function compile(
   const text = encodeURIComponent(`${code}\n;${result}\n//# sourceURL=lab-${decision}.js`);
   const url = `data:text/javascript;charset=utf-8,${text}`;
   Object.assign(globalThis, { $turn });
-  turns = 0;
+  turnsLeft = maxTurns;
   const { $found: found } = (await import(/* @vite-ignore */ url)) as { $found: unknown };
   if (typeof found !== 'function') {
     throw new ReferenceError(`There is no function named ${decision}. Keep that name.`);
   }
   return (...args) => {
-    turns = 0;
+    turnsLeft = turnsFor(args);
     return Reflect.apply(found, undefined, args) as unknown;
   };
 }

@@ -1,5 +1,5 @@
 // What the page and the worker of the sandbox tell each other.
-import { type Decision, decisions, Run } from '@quorate/raft-sim/lab';
+import { type Decision, decisions, Run, type Scenario } from '@quorate/raft-sim/lab';
 import * as z from 'zod/mini';
 
 export type Codes = Partial<Record<Decision, string>>;
@@ -7,6 +7,9 @@ export type Codes = Partial<Record<Decision, string>>;
 export interface Job {
   readonly codes: Codes;
   readonly earlierRuns: readonly Run[];
+  readonly scenario: Scenario | undefined;
+  readonly seed?: number;
+  readonly runs?: number;
 }
 
 export const maxTextLength = 2_000;
@@ -28,6 +31,8 @@ const Call = z.object({
   answer: z.optional(Value),
   expected: z.optional(Value),
   differs: z.optional(z.boolean()),
+  /** What the call has printed to the console. */
+  output: z.optional(Text),
 });
 export type ShownCall = z.infer<typeof Call>;
 
@@ -38,6 +43,8 @@ const Outcome = z.object({
   hasNotStarted: z.optional(z.boolean()),
   /** The failing run. */
   run: z.optional(Run),
+  /** What each call of `run` has printed to the console. */
+  outputs: z.optional(z.array(Text)),
   isEarlierRun: z.optional(z.boolean()),
   /** A call whose answer differs from figure 2, or the call that fails after the moves of `run`. */
   call: z.optional(Call),
@@ -51,6 +58,18 @@ const Outcome = z.object({
 export type Outcome = z.infer<typeof Outcome>;
 
 const Report = z.union([Count, Outcome]);
+
+/** A long list of entries keeps only the first and last two of each term, so that it fits a report and a card. */
+export function writeReport(report: number | Outcome): string {
+  return JSON.stringify(report, (_, value: unknown) => {
+    if (!Array.isArray(value) || value.length <= 30) return value;
+    const list = value as { index?: number; term?: number }[];
+    return list.filter(
+      ({ index, term }, at) =>
+        index === undefined || list[at - 2]?.term !== term || list[at + 2]?.term !== term,
+    );
+  });
+}
 
 /** The worker sends the JSON of its count of runs, or of its outcome. A student's code may have changed it. */
 export function readReport(data: unknown): number | Outcome | null {

@@ -21,7 +21,7 @@ const maxReports = 10_000;
 const reasons = {
   notLoaded: 'The checker could not be loaded. Check your connection, and try again.',
   notStarted: 'The checker did not start. This browser or server may forbid sandboxed frames.',
-  silent: `The code gave no answer for ${maxSilenceMs / 1_000} seconds, and was stopped. It may loop without end, or fill the memory.`,
+  silent: `The code did not return within ${maxSilenceMs / 1_000} seconds, and was stopped. It may have an infinite loop, or have run out of memory.`,
   unreadable: 'The check gave no readable result. The code may have changed built-in objects.',
 };
 

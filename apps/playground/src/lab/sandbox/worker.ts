@@ -1,18 +1,29 @@
 // Runs inside the sandbox, for one check.
-import { check, type Decision, decisions } from '@quorate/raft-sim/lab';
+import { check, type Decision, decisions, replay } from '@quorate/raft-sim/lab';
 import { compile, lineIn } from './compile.js';
-import { type Job, maxTextLength, maxWarnings, type Outcome } from './outcome.js';
+import { muteConsole, outputOf } from './console.js';
+import {
+  type Job,
+  maxTextLength,
+  maxWarnings,
+  type Outcome,
+  type ShownCall,
+  writeReport,
+} from './outcome.js';
 import { watchFields } from './unknown-fields.js';
 
 const reportEveryMs = 100;
+/** Characters of console output. */
+const maxOutput = { call: 1_000, run: 50_000 };
 
 const warnings = new Set<string>();
 
 const cut = (message: string) => message.slice(0, maxTextLength);
 
 onmessage = async ({ data, ports: [port] }: MessageEvent<Job>) => {
-  const report = (value: number | Outcome) => port?.postMessage(JSON.stringify(value));
+  const report = (value: number | Outcome) => port?.postMessage(writeReport(value));
   let reportedAt = 0;
+  muteConsole(console);
   report(0);
   const outcome = await checkCodes(data, (runs) => {
     if (Date.now() - reportedAt < reportEveryMs) return;
@@ -23,10 +34,10 @@ onmessage = async ({ data, ports: [port] }: MessageEvent<Job>) => {
 };
 
 async function checkCodes(
-  { codes, earlierRuns }: Job,
+  { codes, ...options }: Job,
   onProgress: (runs: number) => void,
 ): Promise<Outcome> {
-  const answers: Partial<Record<Decision, () => unknown>> = {};
+  const answers: Partial<Record<Decision, (...args: unknown[]) => unknown>> = {};
   for (const decision of decisions) {
     const code = codes[decision];
     if (code === undefined) continue;
@@ -38,16 +49,25 @@ async function checkCodes(
       return { verdict: 'error', runs: 0, problem: { decision, line, message: cut(message) } };
     }
   }
-  const found = check(answers, { earlierRuns, onProgress });
-  const outcome = { ...found, verdict: found.type };
-  if (found.type === 'differs') return { ...outcome, call: found.example };
+  const found = check(answers, { ...options, onProgress });
+  const calls = 'run' in found ? (replay(found.run)?.calls ?? []) : [];
+  const limit = Math.min(maxOutput.call, maxOutput.run / calls.length);
+  // Only the calls that the page shows are repeated for their output.
+  const print = ({ decision, args }: ShownCall) =>
+    outputOf(() => answers[decision]?.(...structuredClone(args)), limit);
+  const outputs = calls.map(print);
+  const outcome = { ...found, verdict: found.type, outputs };
+  if (found.type === 'differs') {
+    return { ...outcome, call: { ...found.example, output: print(found.example) } };
+  }
   if (found.type !== 'error') return outcome;
   const { error, run } = found;
   return {
     verdict: 'error',
     runs: found.runs,
-    run: run.moves.length > 0 ? run : undefined,
-    call: { node: error.node, decision: error.decision, args: error.args },
+    run: run?.moves.length ? run : undefined,
+    outputs,
+    call: { node: error.node, decision: error.decision, args: error.args, output: print(error) },
     problem: { decision: error.decision, message: cut(error.message), line: lineIn(error.stack) },
   };
 }
@@ -64,10 +84,10 @@ function loadingProblem(code: string, error: unknown): NonNullable<Outcome['prob
   if (at > lines.length) {
     return { message: 'The code ends too early. A closing }, ), ] or ` may be missing.' };
   }
-  return {
-    line: at || undefined,
-    message: `${String(error)}.${oddCharacter(lines[at - 1] ?? '')}`,
-  };
+  const advice =
+    oddCharacter(lines[at - 1] ?? '') ||
+    ' The lab takes plain JavaScript, without type annotations.';
+  return { line: at || undefined, message: `${String(error)}.${advice}` };
 }
 
 /** No stack has this line, but the event that reports the error does. 0 if it is unknown. */

@@ -54,7 +54,7 @@ export const commitAWrite: Lesson = {
         hasValue('red', 'n1'),
         succeeded('red'),
       ),
-      seen: 'A majority stores the entry, so it is *committed*: it will never be lost. n1 raises its *commit index* to 3, *applies* the entry to its value, and answers. n2 does not know this yet, so its box is still dashed.',
+      seen: 'A majority stores the entry, so it is *committed*: it will never be lost. n1 raises its *commit index* to 3, *applies* the entry to its value, and replies. n2 does not know this yet, so its box is still dashed.',
       pointers: atEntry(['n2', 'n1'], 3, 'on 2 of 3: committed', 'good'),
       clients: [writer('n1', 'red', 'done')],
     },

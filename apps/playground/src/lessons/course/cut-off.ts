@@ -44,7 +44,7 @@ export const cutOff: Lesson = {
         happened({ type: 'stepped-down', node: 'n1', reason: 'higher-term' }),
         leads('n2', 3),
       ),
-      seen: 'Every message carries the term of its sender. n1 sees term 3, and becomes a follower at once.',
+      seen: 'Every message carries the term of its sender. n1 sees term 3, and becomes a follower immediately.',
       pointers: [atNode('n1', 'sees term 3: steps down')],
     },
   ],

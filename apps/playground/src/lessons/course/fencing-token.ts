@@ -91,7 +91,7 @@ export const fencingToken: Lesson = {
       ),
       seen: 'The entry is committed, but changes nothing: each node sees that its token no longer holds the lock.',
       pointers: atEntry(['n1', 'n2', 'n3'], b.token + 2, `old token ${a.token}: no effect`, 'bad'),
-      clients: [{ ...writer('A', a.token, 'red'), result: 'refused', tone: 'bad' }, wroteBlue],
+      clients: [{ ...writer('A', a.token, 'red'), result: 'rejected', tone: 'bad' }, wroteBlue],
     },
   ],
   remember:

@@ -48,7 +48,7 @@ export const figure7: Lesson = {
       button: 'Let n1 win term 8',
       moves: [fastUntil(campaigns('n1', 8)), until(leads('n1', 8)), halfway],
       goal: all(asksAfter(10, 6), ...['n4', 'n5'].map((id) => refused(id, 'n1', 'log-behind'))),
-      seen: 'n4 and n5 have newer logs and refused, but the other five nodes are a majority. Now n1 sends its entry 11. Each AppendEntries names the *previous entry*: here index 10, term 6.',
+      seen: 'n4 and n5 have newer logs and voted no, but the other five nodes are a majority. Now n1 sends its entry 11. Each AppendEntries names the *previous entry*: here index 10, term 6.',
       pointers: [atMessage('n1', 'n7', 'previous: 10, term 6'), ...atEntry(['n1'], 10)],
     },
     {

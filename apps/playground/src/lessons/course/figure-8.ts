@@ -72,7 +72,7 @@ const b: Step = {
     refused('n2', 'n5', 'log-behind'),
     is('n5', { durableIndex: 3, lastTerm: 3 }),
   ),
-  seen: '(b) n2 refuses, but n3 and n4 elect n5 for term 3. n5 appends a different entry 3.',
+  seen: '(b) n2 votes no, but n3 and n4 elect n5 for term 3. n5 appends a different entry 3.',
   pointers: atEntry(['n5'], 3, 'another entry, of term 3'),
 };
 
@@ -117,7 +117,7 @@ const otherEnding: Lesson = {
         noLeader,
         storedOn('red', 'n2', 'n3'),
       ),
-      seen: 'n2 and n3 refuse: their logs end in term 4, that of n5 in term 3. n4 agrees, but that is no majority. Only a node with “red” can win now.',
+      seen: 'n2 and n3 vote no: their logs end in term 4, that of n5 in term 3. n4 agrees, but that is no majority. Only a node with “red” can win now.',
       pointers: [
         atMessage('n2', 'n5', undefined, 'bad'),
         atMessage('n3', 'n5', undefined, 'bad'),

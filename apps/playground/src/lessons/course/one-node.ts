@@ -45,7 +45,7 @@ const threeNodes: Lesson = {
     },
     {
       question: 'n1 crashes again. What does a read get now?',
-      answers: ['No answer', '“red”', 'An empty value'],
+      answers: ['No response', '“red”', 'An empty value'],
       right: '“red”',
       moves: [
         crash('n1'),
@@ -55,7 +55,7 @@ const threeNodes: Lesson = {
         fastUntil(succeeded('read')),
       ],
       goal: all(isDown('n1'), succeeded('read', 'red'), hasValue('red', 'n2', 'n3')),
-      seen: 'The other two have chosen a new leader, n2. It answers the client.',
+      seen: 'The other two have chosen a new leader, n2. It serves the client.',
       pointers: [atNode('n2', 'new leader', 'good')],
       clients: [reader('n2', 'red')],
     },
@@ -80,8 +80,8 @@ export const oneNode: Lesson = {
     },
     {
       question: 'n1 crashes. What does a read get?',
-      answers: ['“red”', 'No answer', 'An empty value'],
-      right: 'No answer',
+      answers: ['“red”', 'No response', 'An empty value'],
+      right: 'No response',
       moves: [crash('n1'), read('n1'), halfway],
       goal: all(isDown('n1'), failed('read')),
       seen: 'The only copy is on n1. The client must wait until n1 is repaired. If its disk is broken, “red” is lost.',

@@ -19,7 +19,7 @@ export const preVote: Lesson = {
     {
       moves: [founded, split('n3'), timers({ n3: 520 }), wait(300)],
       goal: all(leads('n1', 2), is('n3', { role: 'follower' })),
-      seen: 'n3 is cut off, so its timer will run out again and again. This lesson adds a rule: before an election, a node asks the others whether they would vote for it. That is a *pre-vote*.',
+      seen: 'n3 is cut off, so its timer will expire again and again. This lesson adds a rule: before an election, a node asks the others whether they would vote for it. That is a *pre-vote*.',
       pointers: [atTimer('n3', 'hears no heartbeat')],
     },
     {

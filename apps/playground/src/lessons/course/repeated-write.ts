@@ -31,7 +31,7 @@ export const repeatedWrite: Lesson = {
     {
       moves: [founded, increment('n1')],
       goal: all(is('n2', { durableIndex: 3 }), is('n3', { durableIndex: 3 }), isWaiting('at n1')),
-      seen: 'A client adds 1 to a new counter. It has given its request a unique id. All nodes store the entry, but n1 has not answered yet.',
+      seen: 'A client adds 1 to a new counter. It has given its request a unique id. All nodes store the entry, but n1 has not replied yet.',
       pointers: atEntry(['n1', 'n2', 'n3'], 3, 'id visit-7'),
       clients: [{ ...client('n1'), ...results.waiting }],
     },

@@ -86,7 +86,7 @@ export const replaceTwoNodes: Lesson = {
         is('n2', { lastIndex: 5 }),
         is('n3', { lastIndex: 4 }),
       ),
-      seen: 'It names only the new voters, and counts as soon as it is in the log. So the new voters commit it alone. n2 and n3 can be switched off.',
+      seen: 'It names only the new voters, and counts as soon as it is in the log. So the new voters commit it alone. n2 and n3 can be shut down.',
       pointers: atEntry(['n5', 'n4', 'n1'], 6, 'only new voters', 'good'),
     },
   ],

@@ -22,7 +22,7 @@ export const splitVote: Lesson = {
     {
       moves: [founded, crash('n1'), timers({ n2: 640, n3: 644 }), wait(400)],
       goal: all(isDown('n1'), noLeader),
-      seen: 'The leader has crashed. By bad luck, the timers of n2 and n3 will run out almost together.',
+      seen: 'The leader has crashed. By bad luck, the timers of n2 and n3 will expire almost together.',
       pointers: [atTimer('n2', 'almost equal'), atTimer('n3')],
     },
     {
@@ -36,7 +36,7 @@ export const splitVote: Lesson = {
         wait(8),
       ],
       goal: all(is('n2', { term: 3, votedFor: 'n2' }), is('n3', { term: 3, votedFor: 'n3' })),
-      seen: 'Each voted for itself before the request of the other arrived. So both answers, the hollow messages, say no. This is a *split vote*: term 3 has no leader. Both have started a new random timer. A red ✕ is a lost message.',
+      seen: 'Each voted for itself before the request of the other arrived. So both replies, the hollow messages, say no. This is a *split vote*: term 3 has no leader. Both have started a new random timer. A red ✕ is a lost message.',
       pointers: [atNode('n2', votedForItself, 'bad'), atNode('n3', votedForItself, 'bad')],
     },
     {

@@ -40,7 +40,7 @@ export const staleRead: Lesson = {
       pointers: atEntry(['n2'], 5, 'committed', 'good'),
     },
     {
-      question: 'n1 answers a read from its own data. What does the client get?',
+      question: 'n1 serves a read from its own data. What does the client get?',
       answers: ['“red”', '“blue”', 'An error'],
       right: '“red”',
       moves: [call('local', 'n1', 'GET /kv/colour?consistency=local'), halfway],
@@ -50,12 +50,12 @@ export const staleRead: Lesson = {
       clients: [{ node: 'n1', request: 'local read', result: '“red”', tone: 'bad' }],
     },
     {
-      question: 'Both leaders get a linearizable read. Which one answers?',
+      question: 'Both leaders get a linearizable read. Which one responds?',
       answers: ['n1', 'n2', 'Both'],
       right: 'n2',
       moves: [call('at n1', 'n1', 'GET /kv/colour'), call('at n2', 'n2', 'GET /kv/colour')],
       goal: all(leads('n1', 2), isWaiting('at n1'), succeeded('at n2', 'blue')),
-      seen: 'n3 confirms n2, which answers “blue”. No node confirms n1, so it does not return its old value.',
+      seen: 'n3 confirms n2, which returns “blue”. No node confirms n1, so it does not return its old value.',
       pointers: [atNode('n1', 'not confirmed'), atNode('n2', 'confirmed', 'good')],
       clients: [
         { name: 'A', node: 'n1', request: 'read', call: 'at n1', ...results.waiting },

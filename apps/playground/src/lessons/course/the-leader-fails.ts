@@ -29,7 +29,7 @@ export const theLeaderFails: Lesson = {
     {
       moves: [founded, commit('n1', 'red')],
       goal: all(storedOn('red', 'n1', 'n2', 'n3'), committedOn('red', 'n1')),
-      seen: 'n1 has just committed “red” and answered the client. The followers store the entry, but do not know yet that it is committed.',
+      seen: 'n1 has just committed “red” and replied to the client. The followers store the entry, but do not know yet that it is committed.',
       pointers: atEntry(['n1'], 3, 'only n1 knows: committed'),
       clients: [writer('n1', 'red', 'done')],
     },
@@ -54,7 +54,7 @@ export const theLeaderFails: Lesson = {
       pointers: atEntry(['n2'], 3, 'kept by the new leader'),
     },
     {
-      question: 'n3 confirms the no-op. What does n2 mark as committed?',
+      question: 'n3 acknowledges the no-op. What does n2 mark as committed?',
       answers: ['Both entries', 'Only the no-op'],
       right: 'Both entries',
       moves: [],
@@ -66,6 +66,6 @@ export const theLeaderFails: Lesson = {
       ],
     },
   ],
-  remember: 'A write that was answered with success survives its leader.',
+  remember: 'An acknowledged write survives its leader.',
   source: { paper: '§5.3, §8' },
 };

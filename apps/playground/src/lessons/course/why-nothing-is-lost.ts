@@ -67,7 +67,7 @@ export const whyNothingIsLost: Lesson = {
       right: no,
       moves: [until(refusal), halfway],
       goal: all(refusal, noLeader, storedOn('red', 'n2')),
-      seen: 'n2 refuses, because its own log is *newer*: the last entries have the same term, and its log is longer. A higher last term would count before the length. If n3 won, “red” would be lost.',
+      seen: 'n2 votes no, because its own log is *newer*: the last entries have the same term, and its log is longer. A higher last term would count before the length. If n3 won, “red” would be lost.',
       pointers: [
         atMessage('n2', 'n3', '“no, my log is newer”', 'bad'),
         ...atEntry(['n2'], 3, 'newer', 'good'),
@@ -85,6 +85,6 @@ export const whyNothingIsLost: Lesson = {
     },
   ],
   remember:
-    'A commit needs a majority, and so does an election. Two majorities always share a node, and that node refuses a candidate without the committed entry.',
+    'A commit needs a majority, and so does an election. Two majorities always share a node, and that node rejects a candidate without the committed entry.',
   source: { paper: '§5.4.1' },
 };

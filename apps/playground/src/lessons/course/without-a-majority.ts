@@ -46,7 +46,7 @@ export const withoutAMajority: Lesson = {
         isUncommitted('red'),
         not(succeeded('red')),
       ),
-      seen: 'One copy is no majority. After a second without answers, n1 also *steps down*: it cannot know whether the others are down or have a new leader.',
+      seen: 'One copy is no majority. After a second without replies, n1 also *steps down*: it cannot know whether the others are down or have a new leader.',
       pointers: [
         atNode('n1', 'stepped down', 'bad'),
         ...atEntry(['n1'], 3, 'on 1 of 3: not committed', 'bad'),
@@ -59,7 +59,7 @@ export const withoutAMajority: Lesson = {
       right: yes,
       moves: [timers({ n1: 560 }), restart('n2'), fastUntil(campaigns('n1', 3))],
       goal: all(leads('n1', 3), isDown('n3'), committedOn('red', 'n1', 'n2')),
-      seen: 'Two of three are a quorum. They elect a leader, and “red” is committed after all. So a write without an answer may still take effect.',
+      seen: 'Two of three are a quorum. They elect a leader, and “red” is committed after all. So a write without a response may still take effect.',
       pointers: atEntry(['n1', 'n2'], 3, 'committed after all', 'good'),
     },
   ],

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { LogEntry } from '@quorate/contract';
   import { Logs, type NodeLog } from '@quorate/dashboard/cluster-parts';
+  import type { Snippet } from 'svelte';
   import type { Pointer } from '../lesson.js';
   import { colourOfTone, colourOfValue } from './colours.js';
   import Label from './Label.svelte';
@@ -11,10 +12,12 @@
     pointers: readonly Pointer[];
     /** Without them, each entry shows only its term. */
     hasContents: boolean;
+    /** Further grid items below a node's log, which shows these indexes. */
+    belowLog?: Snippet<[node: string, indexes: number[]]>;
   }
 
   /** The dashboard's logs, with the values in their colours and the pointers of a step. */
-  const { logs, pointers, hasContents }: Props = $props();
+  const { logs, pointers, hasContents, belowLog }: Props = $props();
 
   const pointersAt = (node: string) =>
     pointers.flatMap((one) => (one.kind === 'entry' && one.node === node ? one : []));
@@ -32,6 +35,10 @@
 
 <Logs {logs} {lookOf} detail={hasContents ? 'entries' : 'terms'}>
   {#snippet belowRow(node, columns)}
+    {@render belowLog?.(
+      node,
+      columns.map(({ to }) => to),
+    )}
     {#each pointersAt(node).filter(({ label }) => label) as pointer (pointer.index)}
       {@const column = columns.findIndex(({ to }) => to === pointer.index)}
       {@const caret = (column + 1) / (columns.length + 1)}

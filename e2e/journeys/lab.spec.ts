@@ -119,6 +119,7 @@ test('a differing answer replaces the tick of 0.5 with its own mark, and offers 
   page,
 }) => {
   await page.addInitScript(() => {
+    if (window !== top) return;
     localStorage.setItem('quorate.lesson.lab.persist', 'finished');
     localStorage.setItem(
       'quorate.lab.code.persist',

@@ -17,9 +17,9 @@ const panel = (page: Page) => page.getByRole('region', { name: 'Puzzle' });
 
 /** The shortest known solution of the puzzle, with the names of its buttons. */
 const figure8 = [
-  'n1: Write, n3: Let its timer, n3>n2, n2>n3, n1>n2, n2>n1',
-  'n1: Let its timer, n1>n2, n2>n1, n1>n2, n2>n1, n1>n2',
-  'n1>n3#3, n3: Let its timer, n3>n2#2, n2>n3, n3>n2#2, n2>n3, n3>n2#2',
+  'n1: Write, n3: Expire its timer, n3>n2, n2>n3, n1>n2, n2>n1',
+  'n1: Expire its timer, n1>n2, n2>n1, n1>n2, n2>n1, n1>n2',
+  'n1>n3#3, n3: Expire its timer, n3>n2#2, n2>n3, n3>n2#2, n2>n3, n3>n2#2',
 ].flatMap((line) => line.split(', '));
 
 async function expectAccessible(page: Page): Promise<void> {

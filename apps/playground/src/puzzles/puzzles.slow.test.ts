@@ -156,13 +156,13 @@ test('a request of the page cannot change a puzzle', async () => {
 
 /** The words that show a rule at work, and the lesson that teaches the rule. */
 const lessonsOfRules = {
-  'confirms “': 'commit-a-write',
+  'acknowledges “': 'commit-a-write',
   'its own log is newer': 'why-nothing-is-lost',
   'sees a higher term': 'cut-off',
   'deletes its log': 'an-entry-is-removed',
   'from an old term': 'an-entry-of-an-old-term',
   'ignores candidates': 'pre-vote',
-  'answers the read': 'stale-read',
+  'responds to the read': 'stale-read',
 };
 
 test.each(withVariants(puzzles))('$id needs no rule of a later lesson', async (puzzle) => {

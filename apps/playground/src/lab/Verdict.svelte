@@ -25,7 +25,7 @@
       return `${tried} Thousands of single calls with edge cases also agree. That is not a proof.`;
     }
     if (verdict === 'differs') {
-      return `${tried} None failed, but runs cover only small clusters and short logs, so the code may still be unsafe. This is the smallest call found whose result figure 2 does not permit:`;
+      return `${tried} None failed, but the runs do not cover every case, so the code may still be unsafe or make no progress. This is the smallest call found whose result figure 2 does not permit:`;
     }
     return isEarlierRun
       ? `${tried} An earlier failing run still fails.`

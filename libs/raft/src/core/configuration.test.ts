@@ -6,10 +6,12 @@ import {
   encodeConfiguration,
   everyMember,
   findMember,
+  firstClusterOf,
   isVoter,
   type Member,
   noConfiguration,
   voters,
+  withFeatures,
 } from './configuration.js';
 
 const member: fc.Arbitrary<Member> = fc.record({
@@ -92,8 +94,17 @@ describe('encoding a configuration', () => {
     ['outgoing members without fields', '{"members":[],"outgoing":[{}]}'],
     ['attributes that are null', json({ attributes: null })],
     ['an attribute that is a number', json({ attributes: { http: 80 } })],
+    ['one valid and one invalid attribute', json({ attributes: { zone: 'a', http: 80 } })],
+    ['an address that is a number', json({ address: 1 })],
+    ['an incarnation that is a number', json({ incarnation: 1 })],
+    ['a `promote` that is a number', json({ promote: 1 })],
+    ['two members with one id', json({}).replace(/\[(.*)]/, '[$1,$1]')],
+    ['features that are not a list', '{"members":[],"features":"a"}'],
+    ['a feature that is a number', '{"members":[],"features":["a",1]}'],
   ])('decoding %s throws a SyntaxError', (_, text) => {
-    expect(() => decodeConfiguration(bytesOf(text))).toThrow(SyntaxError);
+    expect(() => decodeConfiguration(bytesOf(text))).toThrow(
+      new SyntaxError('not a configuration'),
+    );
   });
 });
 
@@ -150,3 +161,44 @@ function expectConfigurationOrSyntaxError(bytes: Uint8Array): void {
     expect(error).toBeInstanceOf(SyntaxError);
   }
 }
+
+describe('the features of a configuration', () => {
+  const upgraded = { members: [], outgoing: null, features: ['a'] };
+
+  test('each feature is added once, and known features change nothing', () => {
+    expect(withFeatures(noConfiguration, ['a']).features).toEqual(['a']);
+    expect(withFeatures(upgraded, ['b', 'a']).features).toEqual(['a', 'b']);
+    expect(withFeatures(upgraded, ['a'])).toBe(upgraded);
+  });
+
+  test('a configuration with features is nested, so that versions without features reject it', () => {
+    const data = encodeConfiguration(upgraded);
+    expect(Buffer.from(data).toString()).toBe('{"upgraded":{"members":[],"features":["a"]}}');
+    expect(decodeConfiguration(data)).toEqual(upgraded);
+  });
+});
+
+describe('the cluster in which the data began', () => {
+  const restored = { backup: 'backup', address: '' };
+  const recovery = { at: '', reason: '', from: 'lost' };
+
+  test.each([
+    ['this cluster by default', {}, 'this'],
+    ['the recorded cluster', { firstClusterId: 'first', recovery }, 'first'],
+    ['the recovered cluster if none is recorded', { recovery }, 'lost'],
+    ['unknown after a restore that records none', { restored }, null],
+    ['never a restored cluster itself', { firstClusterId: 'this', restored }, null],
+  ])('is %s', (_, fields, expected) => {
+    expect(firstClusterOf({ ...noConfiguration, ...fields }, 'this')).toBe(expected);
+  });
+});
+
+test('decoding rejects invalid UTF-8 instead of replacing it, and keeps the cause', () => {
+  const data = Buffer.from(json({ id: '\xff' }), 'latin1');
+  expect(() => decodeConfiguration(data)).toThrow(
+    expect.objectContaining({
+      message: 'not JSON in UTF-8',
+      cause: expect.any(TypeError) as unknown,
+    }),
+  );
+});

@@ -112,3 +112,39 @@ describe('EntryList', () => {
     expect(list.at(128)?.data.buffer).toBe(large.at(0)?.data.buffer);
   });
 });
+
+test('a batch ends at an entry that does not fit, even if a later one would', () => {
+  const list = new EntryList();
+  for (const [i, bytes] of [0, 100, 0].entries()) {
+    list.append(EntryRun.of([entry(i + 1, 1, bytes)]));
+  }
+  expect(list.batch(0, 100, 3)).toHaveLength(1);
+  expect(list.batch(0, 100, 3).bytes.buffer).toBe(list.at(0)?.data.buffer);
+});
+
+test('a list is not copied when a list is created from it', () => {
+  const list = new EntryList();
+  expect(EntryList.of(list)).toBe(list);
+});
+
+test.each([
+  ['128 entries', 128, 0],
+  ['8 KiB', 1, 8192 - 17],
+])('a run of %s is not copied, and merges the small runs before it', (_, length, bytes) => {
+  const list = new EntryList();
+  const large = EntryRun.of(Array.from({ length }, (_none, i) => entry(i + 3, 1, bytes)));
+  for (const index of [1, 2]) list.append(EntryRun.of([entry(index, 1, 1)]));
+  list.append(large);
+  expect(list.at(0)?.data.buffer).toBe(list.at(1)?.data.buffer);
+  expect(list.at(2)?.data.buffer).toBe(large.bytes.buffer);
+});
+
+test('dropping entries does not cause a large run to be copied later', () => {
+  const list = new EntryList();
+  const large = EntryRun.of([entry(1, 1, 10_000), entry(2, 1, 10_000)]);
+  list.append(large);
+  list.drop(1);
+  list.append(EntryRun.of([entry(3, 1, 1)]));
+  list.append(EntryRun.of([entry(4, 1, 10_000)]));
+  expect(list.at(0)?.data.buffer).toBe(large.bytes.buffer);
+});

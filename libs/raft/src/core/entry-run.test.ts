@@ -1,5 +1,6 @@
 import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
+import { command } from '../../test/cluster/messages.js';
 import { type Entry, entrySize, type EntryType } from './entry.js';
 import { EntryRun } from './entry-run.js';
 
@@ -96,4 +97,48 @@ describe('EntryRun', () => {
     expect([...compacted]).toEqual([...inOwnBuffer]);
     expect(compacted.at(0)?.data.buffer.byteLength).toBe(bytes.length);
   });
+});
+
+describe('reading corrupt entries', () => {
+  const { bytes } = EntryRun.of([command(1, 1, 'x'.repeat(20)), command(2, 1, '')]);
+
+  test.each([
+    ['more entries than the bytes can hold', bytes, 4, 'truncated entries'],
+    ['a truncated header', bytes.subarray(0, -1), 2, 'truncated entry'],
+    ['truncated data', bytes.subarray(0, 36), 1, 'truncated entry'],
+    ['an unknown type', bytes.with(12, 4), 1, 'unknown entry type'],
+  ])('throws a RangeError for %s', (_, corrupt, count, message) => {
+    expect(() => EntryRun.read(corrupt, count)).toThrow(new RangeError(message));
+  });
+
+  test('an entry without data at the end of the bytes is not truncated', () => {
+    expect(EntryRun.read(bytes.subarray(37), 1).indexAt(0)).toBe(2);
+  });
+});
+
+test('a run of more than 1 GiB is rejected', () => {
+  const large = { ...command(1, 1), data: new Uint8Array(1024 ** 2) };
+  expect(() => EntryRun.of(Array<Entry>(1024).fill(large))).toThrow('over the limit');
+});
+
+test('a run is not copied when it is encoded again, joined alone or sliced whole', () => {
+  const run = EntryRun.of([command(1, 1)]);
+  for (const same of [EntryRun.of(run), EntryRun.join([run]), run.slice(0, 1)]) {
+    expect(same).toBe(run);
+  }
+});
+
+test('JSON represents a run as an array of entries', () => {
+  expect(JSON.parse(JSON.stringify(EntryRun.of([command(7, 2)])))).toMatchObject([
+    { index: 7, term: 2 },
+  ]);
+});
+
+test('no entry fits into a size that is already exceeded', () => {
+  expect(EntryRun.of([command(1, 1)]).fitting(-1)).toBe(0);
+});
+
+test('a run that uses exactly half of its buffer is not copied', () => {
+  const half = EntryRun.of([command(1, 1), command(2, 1)]).slice(0, 1);
+  expect(half.compacted()).toBe(half);
 });

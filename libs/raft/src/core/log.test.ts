@@ -239,3 +239,28 @@ describe('RaftLog', () => {
     expect(log.termAt(1)).toBeUndefined();
   });
 });
+
+describe('a log with configurations at the entries 1 and 2', () => {
+  const entries = [1, 2].map((index) => entry(index, 1, 'configuration', 0));
+
+  test('uses the configuration of its snapshot, not those of trailing entries', () => {
+    const ofSnapshot = { index: 2, members: [], outgoing: null };
+    expect(new RaftLog(entries, undefined, ofSnapshot).configuration).toBe(ofSnapshot);
+  });
+
+  test('forgets a replaced configuration when its successor is compacted', () => {
+    const log = new RaftLog(entries);
+    log.compact(2);
+    expect([log.previousConfiguration.index, log.configuration.index]).toEqual([0, 2]);
+  });
+
+  test('keeps an entry whose size is exactly the limit', () => {
+    expect(new RaftLog(entries).baseKeeping(9, entrySize(entries[1]!), 2)).toBe(1);
+  });
+});
+
+test('entries of one term that are evicted together are kept or dropped as one span', () => {
+  const log = new RaftLog([1, 2, 3].map((index) => entry(index, 1, 'command', 0)));
+  log.evict(3);
+  expect(log.evicted.baseKeeping(64, 3)).toBe(3);
+});

@@ -138,3 +138,31 @@ describe('a snapshot transfer', () => {
     expect(send(outgoing)).toEqual([0]);
   });
 });
+
+test('no chunk is sent while exactly `maxInflightBytes` are in flight', () => {
+  expect(transferAt(200, { ...defaultLimits, maxInflightBytes: 20 }).next).toBe(220);
+});
+
+describe('the timeout of a snapshot transfer', () => {
+  test('is not extended by sending further chunks', () => {
+    const outgoing = transferAt(10);
+    outgoing.received(20, 0);
+    send(outgoing, 400);
+    outgoing.heartbeatAnswered(500);
+    expect(send(outgoing, 500)).toEqual([20]);
+  });
+
+  test('does not run while no chunk is in flight', () => {
+    const outgoing = transferAt(0);
+    outgoing.received(10, 0);
+    outgoing.heartbeatAnswered(500);
+    expect(send(outgoing, 500)).toEqual([10, 20]);
+  });
+
+  test('starts no second read while one is running', () => {
+    const outgoing = transferAt(10);
+    outgoing.reading();
+    outgoing.heartbeatAnswered(500);
+    expect(outgoing.needsChunk(defaultLimits)).toBe(false);
+  });
+});

@@ -1,5 +1,6 @@
 import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
+import { heartbeatResponse } from '../../test/cluster/messages.js';
 import { defaultLimits, type Limits } from './options.js';
 import { Progress } from './progress.js';
 
@@ -169,4 +170,54 @@ describe('Progress', () => {
       }
     },
   );
+});
+
+test('no entries are sent while exactly `maxInflightBytes` are in flight', () => {
+  expect(send(replicating(10), 20, { ...window, maxInflightBytes: 2 * bytesOfEntry })).toBe(2);
+});
+
+test('a new follower has not caught up', () => {
+  expect(new Progress('S2', 10, 1).caughtUpAt).toBe(-Infinity);
+});
+
+test('a stored entry is confirmed only by a response after the given time', () => {
+  const progress = replicating(10);
+  progress.lastContact = 5;
+  expect([progress.hasStored(10, 4), progress.hasStored(10, 5)]).toEqual([true, false]);
+});
+
+test('neither a probe nor a retry may be delayed', () => {
+  expect(new Progress('S2', 10, 1).canWait).toBe(false);
+  const progress = replicating(10);
+  send(progress, 11);
+  expect(progress.canWait).toBe(true);
+  progress.heartbeatSent(0, 0);
+  progress.heartbeatAnswered();
+  expect(progress.canWait).toBe(false);
+});
+
+test('after any number of reconnections, the leader probes from the last acknowledged entry', () => {
+  const progress = replicating(10);
+  send(progress, 20);
+  for (const session of [2, 3]) {
+    progress.confirmAgain(session);
+    expect(progress).toMatchObject({ state: 'probe', match: 0, next: 11 });
+  }
+});
+
+test('a heartbeat response without a promise gives no lease', () => {
+  const progress = replicating(10);
+  progress.confirmed(heartbeatResponse({ term: 1, sentAt: 5 }));
+  expect(progress.leaseUntil).toBe(-Infinity);
+});
+
+test('a follower is catching up until it has the commit index of the previous heartbeat', () => {
+  const progress = replicating(10);
+  progress.isCatchingUp = true;
+  progress.heartbeatSent(11, 0);
+  progress.heartbeatSent(12, 0);
+  expect(progress.isCatchingUp).toBe(true);
+  progress.matched(12);
+  progress.heartbeatSent(13, 0);
+  expect(progress.isCatchingUp).toBe(false);
 });

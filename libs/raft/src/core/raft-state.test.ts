@@ -211,3 +211,31 @@ describe('committing', () => {
     },
   );
 });
+
+test('the log store is not read unless the runner supports it', () => {
+  expect(state().readsLog).toBe(false);
+});
+
+test('a step that commits twice returns all its entries in order', () => {
+  const raft = state(entries(1, 3, 1));
+  raft.commitTo(1);
+  raft.commitTo(3);
+  expect([...raft.takeEffects().committed]).toEqual(entries(1, 3, 1));
+});
+
+test('the lease clock starts at a random offset, far from the values of an earlier run', () => {
+  expect(state().clock.start).toBeGreaterThan(2 ** 32);
+});
+
+test('a lost leader is forgotten when another leader is known', () => {
+  const raft = state();
+  raft.lostLeader = 'S2';
+  raft.setLeader('S1');
+  expect(raft.lostLeader).toBeNull();
+});
+
+test('new timing keeps an election timeout that equals its maximum', () => {
+  const raft = state();
+  raft.reconfigure({ timing: { ...defaultTiming, electionMs: [500, 750] }, limits: defaultLimits });
+  expect(raft.electionDeadline).toBe(750);
+});

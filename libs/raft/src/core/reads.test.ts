@@ -74,3 +74,7 @@ describe('Reads', () => {
     expect(answered).toEqual(Array.from({ length: ids }, (_, i) => i + 1));
   });
 });
+
+test('`takeAll` returns nothing if no read waits', () => {
+  expect(new Reads().takeAll()).toEqual([]);
+});

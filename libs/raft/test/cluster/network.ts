@@ -149,6 +149,13 @@ export class Network extends Machines {
 
 type WithoutId<Request> = Request extends unknown ? Omit<Request, 'id'> : never;
 
+/** S1 has just been elected. With the default logs, it leads term 2 and has committed entry 2. */
+export function withLeader(options: NetworkOptions = {}): Network {
+  const net = new Network(options);
+  net.elect('S1');
+  return net;
+}
+
 /** Adds a server as a learner that the leader promotes once it has caught up. */
 export function joining(
   id: NodeId,

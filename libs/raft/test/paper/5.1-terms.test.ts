@@ -6,7 +6,7 @@ import {
   voteRequest,
   voteResponse,
 } from '../cluster/messages.js';
-import { Network } from '../cluster/network.js';
+import { Network, withLeader } from '../cluster/network.js';
 
 describe('§5.1 terms', () => {
   test('servers start as followers that know no leader', () => {
@@ -76,4 +76,10 @@ describe('§5.1 terms', () => {
     expect(net.status('S1')).toMatchObject({ role: 'follower', term: 3 });
     expect(net.applied('S2')).toEqual([]);
   });
+});
+
+test('a late pre-vote for a higher term does not depose a leader', () => {
+  const net = withLeader();
+  net.receive('S1', 'S2', voteResponse({ term: 3, preVote: true }));
+  expect(net.status('S1')).toMatchObject({ role: 'leader', term: 2 });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { appendRequest, command, heartbeat, voteResponse } from '../cluster/messages.js';
-import { Network } from '../cluster/network.js';
+import { Network, withLeader } from '../cluster/network.js';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
@@ -142,5 +142,57 @@ describe('§5.2 candidates', () => {
 
     net.elect('S2');
     expect(net.status('S2').term).toBe(3);
+  });
+});
+
+describe('§5.2 a candidate among five voters', () => {
+  /** S2 campaigns for term 3 after its connection to the leader S1 has closed. Its requests are lost. */
+  function campaigning(preVote = false): Network {
+    const net = withLeader({
+      members: ['S1', 'S2', 'S3', 'S4', 'S5'],
+      elections: { S2: { preVote } },
+    });
+    net.disconnect('S2', 'S1');
+    net.expire('S2');
+    net.take();
+    return net;
+  }
+
+  test('keeps a granted vote when a late rejection of the same voter arrives', () => {
+    const net = campaigning();
+    net.receive('S2', 'S3', voteResponse({ term: 3 }));
+    net.receive('S2', 'S3', voteResponse({ term: 2, refusal: 'leader-alive' }));
+    net.receive('S2', 'S4', voteResponse({ term: 3 }));
+    expect(net.status('S2').role).toBe('leader');
+  });
+
+  test('asks a voter again when its connection opens, unless the voter has responded', () => {
+    const net = campaigning();
+    net.receive('S2', 'S3', voteResponse({ term: 3 }));
+    net.step('S2', { type: 'connection-changed', peer: 'S3', connected: true });
+    net.step('S2', { type: 'connection-changed', peer: 'S4', connected: true });
+    net.step('S2', { type: 'connection-changed', peer: 'S5', connected: false });
+    expect(net.take()).toMatchObject([{ to: 'S4', message: { type: 'vote-request' } }]);
+  });
+
+  test('does not repeat a pre-vote request when a connection opens', () => {
+    const net = campaigning(true);
+    net.step('S2', { type: 'connection-changed', peer: 'S3', connected: true });
+    expect(net.sent()).toEqual([]);
+  });
+
+  test('reports a pre-vote with the term that it is for', () => {
+    expect(campaigning(true).events('S2', 'vote-received')).toMatchObject([{ term: 3 }]);
+  });
+
+  test.each([
+    ['retries early if only the lost leader could decide a split vote', 'already-voted', 55],
+    ['waits for its whole timeout if the voters reject its log', 'log-behind', 775],
+  ] as const)('%s', (_, refusal, electionInMs) => {
+    const net = campaigning();
+    net.receive('S2', 'S3', voteResponse({ term: 3, refusal }));
+    expect(net.status('S2').electionInMs).toBeCloseTo(775);
+    net.receive('S2', 'S4', voteResponse({ term: 3, refusal }));
+    expect(net.status('S2').electionInMs).toBeCloseTo(electionInMs);
   });
 });

@@ -126,3 +126,17 @@ describe('§5.2 voting', () => {
     expect(net.events('S4', 'election-started')).toEqual([]);
   });
 });
+
+test('a server that has not voted yet rejects a candidate of an earlier term', () => {
+  const net = new Network({ hardStates: { S1: { term: 5, votedFor: null } } });
+  net.receive('S1', 'S2', voteRequest({ term: 4 }));
+  expect(net.sent()).toEqual([voteResponse({ term: 5, refusal: 'stale-term' })]);
+});
+
+test('a repeated vote request causes no second write', () => {
+  const net = new Network();
+  net.slowDisk('S1');
+  net.receive('S1', 'S2', voteRequest({ term: 2 }));
+  net.receive('S1', 'S2', voteRequest({ term: 2 }));
+  expect(net.server('S1').writes).toHaveLength(1);
+});

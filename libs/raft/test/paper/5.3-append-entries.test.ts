@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { appendRequest, command, configuration, heartbeat } from '../cluster/messages.js';
-import { Network } from '../cluster/network.js';
+import { Network, withLeader } from '../cluster/network.js';
 
 describe('§5.3 AppendEntries, receiver implementation in figure 2', () => {
   /** S1 follows S2 in term 4. The entries of its log have the terms 1, 1, 2 and 2. */
@@ -151,4 +151,19 @@ describe('§5.3 AppendEntries, receiver implementation in figure 2', () => {
     );
     expect(net.status('S1').configuration).toMatchObject({ index: 1 });
   });
+});
+
+test('a follower with a storage fault still takes the commit index from a request without entries', () => {
+  const net = new Network();
+  net.stallDisk('S1');
+  net.receive('S1', 'S2', appendRequest({ term: 1, commit: 1 }));
+  expect(net.status('S1').commitIndex).toBe(1);
+});
+
+test('a follower reports a second leader of the same term, and names the first', () => {
+  const net = withLeader();
+  net.receive('S2', 'S3', appendRequest({ term: 2 }));
+  expect(net.events('S2', 'bad-message')).toMatchObject([
+    { peer: 'S3', reason: 'claims to lead term 2, which S1 leads' },
+  ]);
 });

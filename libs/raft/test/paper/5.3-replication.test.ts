@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { appendRequest, command } from '../cluster/messages.js';
-import { Network } from '../cluster/network.js';
+import { EntryRun } from '../../src/core/entry-run.js';
+import { appendRequest, appendResponse, command } from '../cluster/messages.js';
+import { Network, withLeader } from '../cluster/network.js';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
@@ -222,4 +223,55 @@ describe('§5.3 the leader', () => {
     expect(net.events('S1', 'bad-message')).toHaveLength(1);
     expect(net.status('S1').role).toBe('leader');
   });
+});
+
+test('the no-ops of a new leader and of a quorum check can be decoded from their bytes', () => {
+  const net = withLeader();
+  net.attemptChange('S1', { type: 'remove', id: 'S3' });
+  const { bytes } = net.server('S1').core.log.batch(2, Infinity, 2);
+  expect(EntryRun.read(bytes, 2).ofType('noop')).toHaveLength(2);
+});
+
+test('a leader still commits while its own disk is behind by exactly 4 MiB', () => {
+  const net = withLeader({ limits: { maxUncommittedBytes: 1 } });
+  net.slowDisk('S1');
+  for (const text of ['x'.repeat(4 * 1024 ** 2 - 32), 'y']) {
+    net.propose('S1', text);
+    const match = net.status('S1').lastIndex;
+    net.receive('S1', 'S2', appendResponse({ term: 2, session: 1, match }));
+    net.receive('S1', 'S3', appendResponse({ term: 2, session: 2, match }));
+  }
+  expect(net.status('S1').commitIndex).toBe(4);
+});
+
+test('a retry carries no entries while `maxInflight` is reached', () => {
+  const net = withLeader({ members: ['S1', 'S2'], limits: { maxInflight: 1 } });
+  net.propose('S1', 'lost');
+  net.propose('S1', 'waiting');
+  net.take();
+  net.expire('S1');
+  net.deliver();
+  net.deliver();
+  expect(net.sent()).toHaveProperty('0.entries.length', 0);
+});
+
+test('a request with entries is never delayed', () => {
+  const net = withLeader();
+  const commands = [{ type: 'command', data: Buffer.from('x') }] as const;
+  const { messages } = net
+    .server('S1')
+    .step(net.now, { type: 'propose', id: 1, commands, forward: false });
+  expect(messages.map(({ mayWait }) => mayWait)).toEqual([undefined, undefined]);
+});
+
+test('a leader throws instead of sending entries that would leave a gap', () => {
+  const net = withLeader();
+  net.server('S1').core.log.batch = () => EntryRun.of([command(4, 2)]);
+  expect(() => net.propose('S1', 'x')).toThrow('the log returned entry 4 instead of 3');
+});
+
+test('a leader rejects proposals when exactly `maxUncommittedBytes` are uncommitted', () => {
+  const net = withLeader({ limits: { maxUncommittedBytes: 33 } });
+  net.propose('S1', 'x');
+  expect(net.answer('S1', net.propose('S1', 'y'))).toMatchObject({ refusal: 'overloaded' });
 });

@@ -183,3 +183,53 @@ describe('the disk of a leader that sends a snapshot', () => {
     expect(diskBase(withLaggingFollower())).toBe(4);
   });
 });
+
+describe('a read from the leader’s disk', () => {
+  test('is not reported as failed if the log was compacted up to exactly its first entry', () => {
+    const net = withEvictedEntries();
+    const read = delayedRead(net);
+    net.takeSnapshot('S1');
+    net.step('S1', { type: 'drop-entries', upTo: read.from });
+    net.step('S1', { ...read, result: { error: 'ENOENT' } });
+    net.elapse(300);
+    expect(net.events('S1', 'log-read-failed')).toEqual([]);
+    expect(net.applied('S3')).toEqual(commands);
+  });
+
+  test('is limited to a quarter of `maxInflightBytes`', () => {
+    const net = withEvictedEntries({ limits: { ...limits, maxInflightBytes: 4 * 66 } });
+    expect(delayedRead(net).result).toHaveLength(2);
+  });
+
+  test('that returns other entries is reported with that reason', () => {
+    const net = withEvictedEntries();
+    net.step('S1', { ...delayedRead(net), result: EntryRun.none });
+    expect(net.events('S1', 'log-read-failed')).toMatchObject([
+      { error: 'the log store returned other entries' },
+    ]);
+  });
+});
+
+test('the disk keeps exactly the entries that a follower lacks, for ten election timeouts of silence', () => {
+  const net = withEvictedEntries();
+  delayedRead(net);
+  net.now += 10_000;
+  net.takeSnapshot('S1');
+  expect(net.server('S1').disk.base.index).toBe(2);
+});
+
+test('a leader ignores entries that it has read for a follower that is now removed', () => {
+  const net = withEvictedEntries();
+  const read = delayedRead(net);
+  net.change('S1', { type: 'remove', id: 'S3' });
+  net.elapse(1500);
+  net.step('S1', read);
+  expect(net.sent()).toEqual([]);
+});
+
+test('the disk keeps entries for a follower that lacks only the last evicted entry', () => {
+  const net = withEvictedEntries({ limits: { ...limits, snapshotEntries: 3 } });
+  delayedRead(net);
+  net.takeSnapshot('S1');
+  expect(net.server('S1').disk.base.index).toBe(2);
+});

@@ -3,7 +3,7 @@ import type { Message } from '../../src/core/message.js';
 import type { SnapshotInfo } from '../../src/core/snapshot.js';
 import { noTrailingEntries, withLaggingFollower } from '../cluster/lagging-follower.js';
 import { appendRequest, command, heartbeat, snapshotRequest } from '../cluster/messages.js';
-import { joining, Network, roles } from '../cluster/network.js';
+import { joining, Network, roles, withLeader } from '../cluster/network.js';
 
 describe('§7 InstallSnapshot, receiver implementation in figure 13', () => {
   /** S1 follows S2 in term 4. The entries of its log have these terms. */
@@ -267,4 +267,68 @@ describe('§7 InstallSnapshot, receiver implementation in figure 13', () => {
     expect(net.events('S1', 'bad-message')).toHaveLength(1);
     expect(net.status('S1')).toMatchObject({ installing: null, lastIndex: 1 });
   });
+});
+
+describe('§7 a follower with a slow snapshot store', () => {
+  const { snapshot } = snapshotRequest({ term: 1 });
+  const other = { ...snapshot, id: 'other' };
+
+  /** Passes a chunk of one byte to S1. Returns the tasks for its store, which do not run. */
+  function receiveChunk(net: Network, fields: Partial<ReturnType<typeof snapshotRequest>> = {}) {
+    const message = snapshotRequest({ term: 1, data: Uint8Array.of(0), ...fields });
+    return net.server('S1').step(0, { type: 'message', from: 'S2', incarnation: 'S2#1', message })
+      .snapshots;
+  }
+
+  test('responds in the latest session that has sent this snapshot', () => {
+    const net = new Network();
+    receiveChunk(net);
+    receiveChunk(net, { session: 2 });
+    receiveChunk(net, { session: 3, snapshot: other });
+    net.step('S1', { type: 'snapshot-stored', snapshot, received: 1 });
+    expect(net.sent()).toMatchObject([{ session: 2, received: 1 }]);
+  });
+
+  test('queues no chunk of another snapshot, even at the next offset', () => {
+    const net = new Network();
+    receiveChunk(net);
+    expect(receiveChunk(net, { snapshot: other, offset: 1 })).toEqual([]);
+  });
+
+  test('counts only the waiting chunks towards `maxInflightBytes`', () => {
+    const net = new Network({ limits: { maxInflightBytes: 2 } });
+    expect([4, 5, 6].map((offset) => receiveChunk(net, { offset }).length)).toEqual([1, 1, 0]);
+  });
+
+  test('adopts a stored snapshot only if it is complete and newer than its own', () => {
+    const net = new Network();
+    net.step('S1', { type: 'snapshot-stored', snapshot: other, received: 1 });
+    net.step('S1', { type: 'snapshot-stored', snapshot, received: snapshot.bytes });
+    net.step('S1', { type: 'snapshot-stored', snapshot: other, received: other.bytes });
+    expect(net.server('S1').core.snapshot).toBe(snapshot);
+  });
+
+  test('stops reporting a transfer once its entries are committed from the log', () => {
+    const net = new Network();
+    receiveChunk(net);
+    net.receive(
+      'S1',
+      'S2',
+      appendRequest({ term: 1, entries: [command(2, 1), command(3, 1)], commit: 3 }),
+    );
+    expect(net.status('S1').installing).toBeNull();
+  });
+
+  test('never stores a snapshot that ends at its commit index, even with another term', () => {
+    const net = withLeader();
+    expect(receiveChunk(net, { term: 3, snapshot: { ...snapshot, index: 2 } })).toEqual([]);
+  });
+});
+
+test('a follower reports its stored bytes again if the store repeats its result', () => {
+  const net = new Network();
+  const request = snapshotRequest({ term: 1, data: Uint8Array.of(0) });
+  net.receive('S1', 'S2', request);
+  net.step('S1', { type: 'snapshot-stored', snapshot: request.snapshot, received: 1 });
+  expect(net.sent()).toMatchObject([{ received: 1 }, { received: 1 }]);
 });

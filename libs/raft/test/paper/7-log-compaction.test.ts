@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { noTrailingEntries, withLaggingFollower } from '../cluster/lagging-follower.js';
 import { appendRequest, command, snapshotRequest } from '../cluster/messages.js';
-import { Network } from '../cluster/network.js';
+import { Network, withLeader } from '../cluster/network.js';
 
 describe('§7 compaction of the log', () => {
   test('a compacted log keeps the index and term of its last entry, and accepts new entries', () => {
@@ -117,3 +117,46 @@ describe('§7 a follower with a compacted log', () => {
     expect(net.sent({ to: 'S2' })).toMatchObject([{ conflictIndex: 3, conflictTerm: 1 }]);
   });
 });
+
+test('a second snapshot at the same index does not replace the first', () => {
+  const net = withLeader();
+  net.takeSnapshot('S1');
+  const { core } = net.server('S1');
+  const first = core.snapshot!;
+  net.step('S1', { type: 'snapshot-taken', snapshot: { ...first, id: 'second' } });
+  expect(core.snapshot).toBe(first);
+});
+
+test('neither a snapshot nor a storage fault compacts the disk if no entry can be freed', () => {
+  const server = withLeader().server('S1');
+  expect(server.step(0, server.takeSnapshot())).toMatchObject({ snapshots: [], events: [] });
+  expect(server.step(0, { type: 'disk-stalled' }).snapshots).toEqual([]);
+});
+
+test('entries leave the memory before the first snapshot, even if the log store cannot read', () => {
+  const net = withLeader({ readsLog: false, limits: { trailingEntries: 0, snapshotEntries: 1 } });
+  net.step('S1', { type: 'evict-entries', appliedIndex: 2 });
+  expect(net.status('S1').firstIndex).toBe(2);
+});
+
+test('a follower checks the term of a request that starts right after its last compacted entry', () => {
+  const net = withLeader({ limits: { trailingEntries: 0 } });
+  net.takeSnapshot('S2');
+  net.receive('S2', 'S1', appendRequest({ term: 2, prevIndex: 2, prevTerm: 1 }));
+  expect(net.sent()).toMatchObject([{ match: null }]);
+});
+
+test.each([
+  [1, 2],
+  [3, 3],
+])(
+  'with two durable entries, dropping up to entry %i leaves a log that starts at %i',
+  (upTo, firstIndex) => {
+    const net = withLeader();
+    net.slowDisk('S1');
+    net.propose('S1', 'x', 'y');
+    net.settle();
+    net.step('S1', { type: 'drop-entries', upTo });
+    expect(net.status('S1').firstIndex).toBe(firstIndex);
+  },
+);

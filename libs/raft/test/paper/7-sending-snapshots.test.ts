@@ -217,3 +217,65 @@ describe('a leader that has evicted entries after its latest snapshot, and whose
     expect(net.log('S1')).toHaveLength(1);
   });
 });
+
+describe('a chunk that the leader has read from its store', () => {
+  /** S1 is waiting for its store to read the second chunk for S3. */
+  function readingChunk() {
+    const net = sendingSnapshot();
+    net.deliver({ to: 'S3' });
+    const [response] = net.take({ type: 'snapshot-response' });
+    const leader = net.server('S1');
+    const [task] = leader.step(net.now, { type: 'message', ...response! }).snapshots;
+    const read = leader.outcome(task!);
+    if (read?.type !== 'snapshot-read') throw new Error('S1 reads no chunk');
+    return { net, read };
+  }
+
+  test.each([
+    ['empty', new Uint8Array()],
+    ['unreadable', null],
+  ])('is not sent if it is %s, and is read again after a timeout', (_, data) => {
+    const { net, read } = readingChunk();
+    net.step('S1', { ...read, data });
+    expect(chunkOffsets(net)).toEqual([]);
+    net.elapse(1000);
+    expect(net.applied('S3')).toEqual(['a', 'b', 'c']);
+    expect(net.events('S1', 'snapshot-sending')).toHaveLength(1);
+  });
+
+  test('is not sent if it belongs to another session, snapshot or follower', () => {
+    const { net, read } = readingChunk();
+    net.step('S1', { ...read, session: read.session + 1 });
+    net.step('S1', { ...read, snapshot: { ...read.snapshot, id: 'other' } });
+    net.step('S1', { ...read, to: 'S2', session: 1 });
+    expect(chunkOffsets(net)).toEqual([]);
+  });
+
+  test('is replaced by the next chunk if it has another offset', () => {
+    const { net, read } = readingChunk();
+    net.step('S1', { ...read, offset: 0 });
+    expect(chunkOffsets(net)).toEqual([8]);
+  });
+});
+
+test('a transfer without progress restarts with the latest snapshot after a reconnection', () => {
+  const net = sendingSnapshot();
+  net.takeSnapshot('S1');
+  net.step('S1', { type: 'connection-changed', peer: 'S3', connected: true });
+  expect(net.events('S1', 'snapshot-sending')).toMatchObject([{ index: 4 }, { index: 5 }]);
+});
+
+test('a server that has stepped down during the read of a chunk does not send it', () => {
+  const net = sendingSnapshot();
+  const [chunk] = net.sent().filter((sent) => sent.type === 'snapshot-request');
+  net.take();
+  net.stallDisk('S1');
+  net.step('S1', { ...chunk!, type: 'snapshot-read', to: 'S3' });
+  expect(net.sent()).toEqual([]);
+});
+
+test('the acknowledgement of a chunk of an earlier snapshot does not advance the transfer', () => {
+  const net = sendingSnapshot();
+  net.receive('S1', 'S3', snapshotResponse({ term: 2, session: 2, index: 3, received: 8 }));
+  expect(chunkOffsets(net)).toEqual([0]);
+});

@@ -3,7 +3,8 @@ import { describe, expect } from 'vitest';
 import type { Input } from '../../src/core/input.js';
 import type { SnapshotInfo } from '../../src/core/snapshot.js';
 import { anyInput } from '../cluster/arbitrary.js';
-import { Network } from '../cluster/network.js';
+import { appendResponse, heartbeatResponse, snapshotResponse } from '../cluster/messages.js';
+import { Network, withLeader } from '../cluster/network.js';
 
 /** Initial situations of server S1, which then receives arbitrary inputs. */
 const starts: Readonly<Record<string, () => Network>> = {
@@ -100,3 +101,14 @@ describe('arbitrary inputs, valid or not', () => {
 function range(from: number, to: number): readonly number[] {
   return Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i);
 }
+
+test.each([
+  ['acknowledges entry 9', appendResponse({ term: 2, match: 9 })],
+  ['confirms read position 9', heartbeatResponse({ term: 2, readPosition: 9 })],
+  ['answers a heartbeat that was never sent', heartbeatResponse({ term: 2, sentAt: 2 ** 47 })],
+  ['acknowledges 0 bytes of snapshot 9', snapshotResponse({ term: 2, index: 9 })],
+])('a leader reports that an invalid response %s', (reason, message) => {
+  const net = withLeader();
+  net.receive('S1', 'S2', message);
+  expect(net.events('S1', 'bad-message')[0]?.reason).toContain(reason);
+});

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { heartbeatResponse } from '../cluster/messages.js';
+import { noConfiguration } from '../../src/core/configuration.js';
+import { heartbeatResponse, voteRequest } from '../cluster/messages.js';
 import { Network, type NetworkOptions, roles } from '../cluster/network.js';
 import { member } from '../cluster/server.js';
 
@@ -93,5 +94,48 @@ describe('§5.2 bootstrap', () => {
       net.elapse(5000);
       expect(net.status('S1')).toMatchObject({ role: 'leader', commitIndex: 2 });
     });
+  });
+});
+
+describe('the first configuration', () => {
+  const input = { type: 'bootstrap', id: 1, member: member('S1') } as const;
+
+  function withBlankServer(): Network {
+    const net = new Network({ members: [] });
+    net.addBlank('S1');
+    return net;
+  }
+
+  test('is acknowledged with its index and term, and the election waits for connections', () => {
+    const net = withBlankServer();
+    net.step('S1', { ...input, others: [member('S2')] });
+    expect(net.answer('S1', 1)).toEqual({ type: 'appended', id: 1, index: 1, term: 1 });
+    expect(net.status('S1')).toMatchObject({ role: 'follower', electionInMs: 100 });
+    expect(net.status('S1').configuration).not.toHaveProperty('replacedAt');
+  });
+
+  test('of a single server starts an election without a pre-vote', () => {
+    const net = withBlankServer();
+    net.step('S1', input);
+    expect(net.events('S1', 'election-started')).toMatchObject([{ preVote: false }]);
+  });
+
+  test('is rejected by a blank server that has voted in another cluster', () => {
+    const net = withBlankServer();
+    net.receive('S1', 'S2', voteRequest({ term: 2 }));
+    net.step('S1', input);
+    expect(net.answer('S1', 1)).toMatchObject({ refusal: 'already-bootstrapped' });
+  });
+
+  test('after a restore records the index at which the new cluster begins', () => {
+    const net = withBlankServer();
+    const { snapshots, disk } = net.server('S1');
+    const base = { index: 7, term: 1 };
+    const restored = { backup: 'backup', address: '' };
+    snapshots.save({ ...base, configuration: { ...noConfiguration, restored } }, []);
+    disk.apply([{ id: 0, hardState: { term: 1, votedFor: null }, base, commit: 7, entries: [] }]);
+    net.restart('S1');
+    net.step('S1', input);
+    expect(net.status('S1').configuration).toMatchObject({ restored, replacedAt: 8 });
   });
 });

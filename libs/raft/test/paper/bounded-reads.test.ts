@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { heartbeat } from '../cluster/messages.js';
-import { Network } from '../cluster/network.js';
+import { Network, withLeader } from '../cluster/network.js';
 import { member } from '../cluster/server.js';
 
 /** S1 leads, and its heartbeats have been answered for 500 ms. */
@@ -132,4 +132,18 @@ describe('upper bound of the staleness of a server', () => {
     expect(net.staleness('S2')).toBe(Infinity);
     expect(net.status('S2').leader).toBe('S1');
   });
+});
+
+test('heartbeats carry no commit report before a quorum has confirmed one of them', () => {
+  const net = withLeader();
+  net.expire('S1');
+  expect(net.sent({ to: 'S2' })).toMatchObject([{ known: 0, quorumAgeMs: 0 }]);
+});
+
+test('an echo that arrives in the millisecond of the start is used for staleness', () => {
+  const net = new Network();
+  net.receive('S1', 'S2', heartbeat({ term: 1, commit: 1 }));
+  const [response] = net.sent().filter((sent) => sent.type === 'heartbeat-response');
+  net.receive('S1', 'S2', heartbeat({ term: 1, known: 1, echo: response!.clock, quorumAgeMs: 7 }));
+  expect(net.staleness('S1')).toBe(7);
 });

@@ -1,12 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { appendResponse, heartbeat, voteRequest } from '../cluster/messages.js';
-import { joining, Network, roles } from '../cluster/network.js';
-
-function withLeader(members = ['S1', 'S2', 'S3']): Network {
-  const net = new Network({ members });
-  net.elect('S1');
-  return net;
-}
+import { joining, Network, roles, withLeader } from '../cluster/network.js';
+import { member } from '../cluster/server.js';
 
 describe('a server that is removed and added again', () => {
   test('a leader ignores answers that a re-added server sent before its removal', () => {
@@ -172,4 +167,19 @@ describe('a server that has lost its data', () => {
     expect(net.status('S2').leader).toBe('S1');
     expect(net.events('S2', 'bad-message')).toHaveLength(1);
   });
+});
+
+test('a server does not take a member with the same incarnation and another id for itself', () => {
+  const net = withLeader({ members: ['S1', { ...member('S2'), incarnation: 'S1#1' }] });
+  net.propose('S1', 'x');
+  expect(net.applied('S1')).toEqual([]);
+});
+
+test.each([
+  ['S1#1', { type: 'appended' }],
+  ['S1#2', { refusal: 'id-in-use' }],
+])('adding the leader as %s together with another server results in %j', (incarnation, result) => {
+  const net = withLeader();
+  const request = net.change('S1', [joining('S4'), joining('S1', { incarnation })]);
+  expect(net.answer('S1', request)).toMatchObject(result);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { defaultTiming } from '../../src/core/options.js';
-import { Network, type NetworkOptions } from '../cluster/network.js';
+import { Network, type NetworkOptions, withLeader } from '../cluster/network.js';
 
 const leaderOf = (net: Network) =>
   net.ids.find((id) => net.server(id).isUp && net.status(id).role === 'leader');
@@ -90,4 +90,18 @@ describe('priority 0', () => {
     net.elapse(1);
     expect(leaderOf(net)).toBe('S1');
   });
+});
+
+test('the only voter leads again after a restart, even with priority 0', () => {
+  const net = withLeader({ members: ['S1'], elections: { S1: { priority: 0 } } });
+  net.propose('S1', 'x');
+  net.restart('S1');
+  net.elapse(0);
+  expect(net.status('S1').role).toBe('leader');
+});
+
+test('the priority also delays the early election after a closed connection', () => {
+  const net = withLeader({ elections: { S2: { priority: 8 } } });
+  net.disconnect('S2', 'S1');
+  expect(net.status('S2').electionInMs).toBeCloseTo(55 + 100);
 });

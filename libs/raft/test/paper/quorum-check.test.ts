@@ -1,17 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { MembershipChange } from '../../src/core/configuration.js';
-import type { Member, NodeId } from '../../src/index.js';
-import { joining, Network, roles } from '../cluster/network.js';
+import type { NodeId } from '../../src/index.js';
+import { joining, Network, roles, withLeader } from '../cluster/network.js';
 import { member } from '../cluster/server.js';
 
 const promote = (id: NodeId): MembershipChange => ({ type: 'promote', id });
 const remove = (id: NodeId): MembershipChange => ({ type: 'remove', id });
-
-function withLeader(members: readonly (NodeId | Member)[] = ['S1', 'S2', 'S3']): Network {
-  const net = new Network({ members });
-  net.elect('S1');
-  return net;
-}
 
 /** Retries like a caller, for up to two seconds. Returns the last response. */
 function call(net: Network, changes: readonly MembershipChange[], at = 'S1') {
@@ -51,14 +45,14 @@ describe.each([
   });
 
   test('its promotion beside a single voter is rejected', () => {
-    const net = withLeader(['S1', member('S2', 'learner')]);
+    const net = withLeader({ members: ['S1', member('S2', 'learner')] });
     fail(net, 'S2');
     expect(call(net, [promote('S2')])).toMatchObject(rejected('S2'));
     expectAvailable(net);
   });
 
   test('it is not promoted automatically, although it had caught up', () => {
-    const net = withLeader(['S1']);
+    const net = withLeader({ members: ['S1'] });
     net.addBlank('S2');
     net.change('S1', joining('S2'));
     net.settle();
@@ -69,7 +63,7 @@ describe.each([
   });
 
   test('it is not added as a voter that the majority needs, and the leader stops contacting it', () => {
-    const net = withLeader(['S1']);
+    const net = withLeader({ members: ['S1'] });
     net.addBlank('S2');
     fail(net, 'S2');
     expect(call(net, [joining('S2'), promote('S2')])).toMatchObject(rejected('S2'));
@@ -106,7 +100,7 @@ describe.each([
   });
 
   test('what it confirmed before an earlier change of voters does not count', () => {
-    const net = withLeader(['S1', member('S2', 'learner')]);
+    const net = withLeader({ members: ['S1', member('S2', 'learner')] });
     call(net, [promote('S2')]);
     call(net, [{ type: 'demote', id: 'S2' }]);
     fail(net, 'S2');
@@ -140,13 +134,13 @@ test('a rejected change is not applied when the missing voter returns, until the
 });
 
 test('a leader that remains the only voter needs no confirmation', () => {
-  const net = withLeader(['S1', 'S2']);
+  const net = withLeader({ members: ['S1', 'S2'] });
   net.crash('S2');
   expect(net.answer('S1', net.attemptChange('S1', remove('S2')))).toMatchObject(appended);
 });
 
 test('servers that the leader has never contacted are added and promoted in one change', () => {
-  const net = withLeader(['S1']);
+  const net = withLeader({ members: ['S1'] });
   for (const id of ['S2', 'S3']) net.addBlank(id);
   call(net, [joining('S2'), joining('S3'), promote('S2'), promote('S3')]);
   net.elapse(10_000);
@@ -177,4 +171,31 @@ test('a new server stays blank if the change would lack a quorum even with it', 
   const changes = [joining('S4'), promote('S4'), remove('S1'), remove('S2')];
   expect(call(net, changes)).toMatchObject(rejected('S3'));
   expect(net.log('S4')).toEqual([]);
+});
+
+test('the leader replicates to a new voter for as long as its check lasts', () => {
+  const net = withLeader({ members: ['S1'] });
+  // The first attempt only waits for the leader's own disk.
+  net.attemptChange('S1', [joining('S2'), promote('S2')]);
+  net.attemptChange('S1', [joining('S2'), promote('S2')]);
+  net.elapse(5000);
+  expect(net.status('S1').peers).toMatchObject([{ id: 'S2' }]);
+});
+
+test('a retry restarts the replication to a new voter only if its address has changed', () => {
+  const net = withLeader({ members: ['S1'] });
+  for (const address of ['old:1', 'old:1', 'old:1', 'new:1']) {
+    net.attemptChange('S1', [
+      joining('S2'),
+      promote('S2'),
+      { type: 'add', member: { ...member('S3'), address } },
+      promote('S3'),
+    ]);
+  }
+  expect(net.events('S1', 'replication-started').map(({ peer }) => peer)).toEqual([
+    'S2',
+    'S3',
+    'S3',
+  ]);
+  expect(net.server('S1').core.leaving).toMatchObject([{ id: 'S2' }, { address: 'new:1' }]);
 });

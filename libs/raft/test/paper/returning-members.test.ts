@@ -1,12 +1,6 @@
 import { expect, test } from 'vitest';
 import { heartbeat } from '../cluster/messages.js';
-import { joining, Network } from '../cluster/network.js';
-
-function withLeader(members = ['S1', 'S2', 'S3']): Network {
-  const net = new Network({ members });
-  net.elect('S1');
-  return net;
-}
+import { joining, withLeader } from '../cluster/network.js';
 
 test('a heartbeat commits no entry that the follower has from an earlier leader', () => {
   const net = withLeader();
@@ -19,7 +13,7 @@ test('a heartbeat commits no entry that the follower has from an earlier leader'
 });
 
 test('an acknowledgement does not count for a commit after its connection has closed', () => {
-  const net = withLeader(['S1', 'S2', 'S3', 'S4', 'S5']);
+  const net = withLeader({ members: ['S1', 'S2', 'S3', 'S4', 'S5'] });
   net.propose('S1', 'x');
   const acknowledge = (id: string) => {
     net.deliver({ to: id });

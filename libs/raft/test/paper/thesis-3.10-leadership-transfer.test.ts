@@ -1,13 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { heartbeat, timeoutNow } from '../cluster/messages.js';
-import { Network } from '../cluster/network.js';
+import { Network, withLeader } from '../cluster/network.js';
 import { member } from '../cluster/server.js';
-
-function withLeader(members = ['S1', 'S2', 'S3']): Network {
-  const net = new Network({ members });
-  net.elect('S1');
-  return net;
-}
 
 describe('thesis §3.10 leadership transfer', () => {
   test('the target is elected at once, although all servers still hear from the old leader', () => {
@@ -95,7 +89,7 @@ describe('thesis §3.10 leadership transfer', () => {
   });
 
   test('a transfer that a lost quorum interrupts is refused and does not affect the next leadership', () => {
-    const net = withLeader(['S1', 'S2']);
+    const net = withLeader({ members: ['S1', 'S2'] });
     net.isolate('S2');
     net.elapse(600);
     const request = net.transfer('S1', 'S2');
@@ -190,4 +184,51 @@ describe('thesis §3.10 leadership transfer', () => {
     net.receive('S2', from, message);
     expect(net.status('S2')).toMatchObject({ role: 'follower', term: 2, leader: 'S1' });
   });
+});
+
+test('the leader rejects a transfer to a rolled-back member', () => {
+  const net = withLeader();
+  net.step('S1', { type: 'peer-rolled-back', peer: 'S2' });
+  expect(net.answer('S1', net.transfer('S1', 'S2'))).toMatchObject({
+    refusal: 'transfer-target-unfit',
+  });
+  expect(net.sent()).toEqual([]);
+});
+
+test('the only voter rejects a transfer without a target', () => {
+  const net = withLeader({ members: ['S1'] });
+  expect(net.answer('S1', net.transfer('S1', null))).toMatchObject({
+    refusal: 'transfer-target-unfit',
+  });
+});
+
+test('a voter is no target after exactly the longest election timeout of silence', () => {
+  const net = withLeader();
+  net.isolate('S2');
+  net.elapse(1000);
+  expect(net.answer('S1', net.transfer('S1', 'S2'))).toMatchObject({
+    refusal: 'transfer-target-unfit',
+  });
+});
+
+test('the most up-to-date voter is still preferred after exactly the shortest election timeout of silence', () => {
+  const net = withLeader();
+  net.slowDisk('S2');
+  net.propose('S1', 'x');
+  net.settle();
+  net.isolate('S3');
+  net.elapse(500);
+  net.transfer('S1', null);
+  expect(net.status('S1').transferTo).toBe('S3');
+});
+
+test('a transfer times out if the leader has stepped down and hears from no successor', () => {
+  const net = withLeader();
+  const request = net.transfer('S1', 'S2');
+  net.deliver();
+  net.deliver({ to: 'S1' });
+  expect(net.status('S1').role).toBe('follower');
+  net.isolate('S1');
+  net.elapse(1000);
+  expect(net.answer('S1', request)).toMatchObject({ refusal: 'transfer-timed-out' });
 });

@@ -1,13 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { voteRequest } from '../cluster/messages.js';
-import { joining, Network, roles } from '../cluster/network.js';
+import { voteRequest, voteResponse } from '../cluster/messages.js';
+import { joining, Network, roles, withLeader } from '../cluster/network.js';
 import { member } from '../cluster/server.js';
-
-function withLeader(members = ['S1', 'S2', 'S3']): Network {
-  const net = new Network({ members });
-  net.elect('S1');
-  return net;
-}
 
 describe('thesis §4.1 single-server changes', () => {
   test('a server uses the latest configuration in its log, committed or not', () => {
@@ -26,7 +20,7 @@ describe('thesis §4.1 single-server changes', () => {
   });
 
   test('a majority of the new configuration commits the change', () => {
-    const net = withLeader(['S1', 'S2', 'S3', 'S4']);
+    const net = withLeader({ members: ['S1', 'S2', 'S3', 'S4'] });
     net.isolate('S4');
     net.change('S1', { type: 'remove', id: 'S4' });
     net.deliver({ to: 'S2' });
@@ -35,7 +29,7 @@ describe('thesis §4.1 single-server changes', () => {
   });
 
   test('the leader refuses a second membership change until the first is committed', () => {
-    const net = withLeader(['S1', 'S2', 'S3', 'S4', 'S5']);
+    const net = withLeader({ members: ['S1', 'S2', 'S3', 'S4', 'S5'] });
     net.change('S1', { type: 'remove', id: 'S5' });
     const second = net.change('S1', { type: 'remove', id: 'S4' });
     expect(net.answer('S1', second)).toMatchObject({ refusal: 'change-in-progress' });
@@ -77,7 +71,7 @@ describe('thesis §4.1 single-server changes', () => {
   });
 
   test('the leader refuses to change an unknown member and to remove or demote the last voter', () => {
-    const net = withLeader(['S1']);
+    const net = withLeader({ members: ['S1'] });
     const unknown = net.change('S1', { type: 'remove', id: 'S9' });
     expect(net.answer('S1', unknown)).toMatchObject({ refusal: 'unknown-member' });
     for (const type of ['remove', 'demote'] as const) {
@@ -98,7 +92,7 @@ describe('thesis §4.1 single-server changes', () => {
 
   test('if the leader crashes during a membership change, the next leader completes or undoes it', () => {
     for (const reached of [[], ['S2'], ['S2', 'S3']]) {
-      const net = withLeader(['S1', 'S2', 'S3', 'S4']);
+      const net = withLeader({ members: ['S1', 'S2', 'S3', 'S4'] });
       net.change('S1', { type: 'remove', id: 'S4' });
       for (const id of reached) net.deliver({ to: id, type: 'append-request' });
       net.crash('S1');
@@ -137,7 +131,7 @@ describe('thesis §4.2.1 catching up new servers', () => {
   });
 
   test('an unreachable new server is not promoted and does not block commits', () => {
-    const net = withLeader(['S1']);
+    const net = withLeader({ members: ['S1'] });
     net.addBlank('S4');
     net.isolate('S4');
     net.change('S1', joining('S4'));
@@ -234,7 +228,7 @@ describe('thesis §4.2.2 removing the current leader', () => {
   });
 
   test('a server may campaign until its removal is committed, as only it may have that entry', () => {
-    const net = withLeader(['S1', 'S2']);
+    const net = withLeader({ members: ['S1', 'S2'] });
     net.change('S1', { type: 'remove', id: 'S1' });
     net.crash('S1');
     net.restart('S1');
@@ -271,4 +265,45 @@ describe('thesis §4.2.3 disruptive servers', () => {
       expect(net.status('S1')).toMatchObject({ role: 'leader', term: 2 });
     },
   );
+});
+
+test('a request with several changes is rejected if one of them reuses an address', () => {
+  const net = withLeader();
+  const duplicate = { ...member('S5'), address: member('S2').address };
+  const request = net.change('S1', [joining('S4'), { type: 'add', member: duplicate }]);
+  expect(net.answer('S1', request)).toMatchObject({ refusal: 'address-in-use' });
+});
+
+test('the retry of an uncommitted change waits for the same entry', () => {
+  const net = withLeader();
+  net.change('S1', joining('S4'));
+  expect(net.answer('S1', net.change('S1', joining('S4')))).toMatchObject({ index: 3, term: 2 });
+});
+
+test('a new leader does not confirm an uncommitted configuration of an earlier term', () => {
+  const net = new Network({ elections: { S1: { preVote: false } } });
+  net.expire('S1');
+  net.receive('S1', 'S2', voteResponse({ term: 2 }));
+  expect(net.answer('S1', net.change('S1', joining('S2')))).toMatchObject({
+    refusal: 'leader-not-ready',
+  });
+});
+
+test('a leader ignores the connection of a server that is not a member', () => {
+  const net = withLeader();
+  net.step('S1', { type: 'connection-changed', peer: 'S9', connected: true });
+  expect(net.sent()).toEqual([]);
+});
+
+test('a learner that has never responded starts no promotion, even after a heartbeat with commit index 0', () => {
+  const net = new Network({
+    members: ['S1', 'S2', { ...member('S3', 'learner'), promote: true }],
+    elections: { S1: { preVote: false } },
+  });
+  net.isolate('S3');
+  net.expire('S1');
+  net.receive('S1', 'S2', voteResponse({ term: 2 }));
+  net.expire('S1');
+  net.settle();
+  expect(net.status('S1')).toMatchObject({ commitIndex: 2, lastIndex: 2 });
 });

@@ -1,17 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { MembershipChange } from '../../src/core/configuration.js';
 import type { NodeId } from '../../src/core/entry.js';
-import { voteRequest, voteResponse } from '../cluster/messages.js';
-import { joining, Network, roles } from '../cluster/network.js';
+import { heartbeat, voteRequest, voteResponse } from '../cluster/messages.js';
+import { joining, Network, roles, withLeader } from '../cluster/network.js';
 import { member } from '../cluster/server.js';
 
 const remove = (id: NodeId): MembershipChange => ({ type: 'remove', id });
-
-function withLeader(members = ['S1', 'S2', 'S3']): Network {
-  const net = new Network({ members });
-  net.elect('S1');
-  return net;
-}
 
 /** S3 was isolated when it was removed, so it does not know about its removal. */
 function withUninformedServer(): Network {
@@ -71,7 +65,7 @@ describe('thesis §4.2.3 the leader informs a removed server', () => {
   });
 
   test('a removed server that still receives entries does not count for commits', () => {
-    const net = withLeader(['S1', 'S2', 'S3', 'S4']);
+    const net = withLeader({ members: ['S1', 'S2', 'S3', 'S4'] });
     net.change('S1', remove('S4'));
     net.settle();
     net.isolate('S2', 'S3');
@@ -201,7 +195,7 @@ describe('thesis §4.2.3 a server that may be a member is not treated as removed
   });
 
   test('a voter with an older log than the candidate does not report the candidate as removed', () => {
-    const net = withLeader(['S1', 'S2', 'S3', 'S4']);
+    const net = withLeader({ members: ['S1', 'S2', 'S3', 'S4'] });
     net.change('S1', remove('S4'));
     net.elapse(200);
     net.isolate('S2');
@@ -275,7 +269,7 @@ describe('a removal leaves nothing waiting', () => {
   );
 
   test('a server learns of its removal if the next change arrives together with it', () => {
-    const net = withLeader(['S1', 'S2', 'S3', 'S4']);
+    const net = withLeader({ members: ['S1', 'S2', 'S3', 'S4'] });
     net.isolate('S4');
     for (const id of ['S4', 'S3']) {
       net.change('S1', remove(id));
@@ -298,4 +292,97 @@ describe('a removal leaves nothing waiting', () => {
     expect(net.status('S3')).toMatchObject({ removed: true, term: 2 });
     expect(net.events('S3', 'election-started')).toEqual([]);
   });
+});
+
+describe('a `not-a-member` response', () => {
+  const notAMember = voteResponse({ term: 1, refusal: 'not-a-member', configurationIndex: 1 });
+
+  test('is ignored by a server that has become the leader since its request', () => {
+    const net = withLeader();
+    net.receive('S1', 'S2', notAMember);
+    expect(net.status('S1')).toMatchObject({ role: 'leader', removed: false });
+  });
+
+  test('counts only if a voter has sent it', () => {
+    const net = new Network({ members: ['S1', 'S2', member('S3', 'learner')] });
+    net.receive('S1', 'S3', notAMember);
+    expect(net.server('S1').core.isRemoved).toBe(false);
+    net.receive('S1', 'S2', notAMember);
+    expect(net.server('S1').core.isRemoved).toBe(true);
+  });
+});
+
+describe('a learner without a leader', () => {
+  const members = ['S1', member('S2', 'learner'), member('S3', 'learner')];
+
+  test('asks only the voters about its removal, with a pre-vote for its current term', () => {
+    const net = withLeader({ members });
+    net.expire('S2');
+    expect(net.take()).toMatchObject([
+      { to: 'S1', message: { type: 'vote-request', term: 2, preVote: true, transfer: false } },
+    ]);
+  });
+
+  test('sends nothing and needs no timer while it has a storage fault', () => {
+    const net = withLeader({ members });
+    net.stallDisk('S2');
+    net.expire('S2');
+    expect(net.sent()).toEqual([]);
+    expect(net.server('S2').nextDeadline).toBe(Infinity);
+  });
+});
+
+describe('a server that another cluster claims', () => {
+  test('steps down and ignores all messages', () => {
+    const net = withLeader();
+    net.step('S1', { type: 'retire', isRetired: true });
+    net.receive('S1', 'S2', heartbeat({ term: 3 }));
+    expect(net.events('S1', 'stepped-down')).toMatchObject([{ reason: 'removed' }]);
+    expect(net.status('S1')).toMatchObject({ term: 2, leader: null, removed: true });
+    expect(net.sent()).toEqual([]);
+  });
+
+  test('campaigns within a heartbeat interval after the claim has ended', () => {
+    const net = withLeader();
+    net.step('S1', { type: 'retire', isRetired: true });
+    net.now += 10;
+    net.step('S1', { type: 'retire', isRetired: false });
+    expect(net.status('S1')).toMatchObject({ removed: false, electionInMs: 50 });
+  });
+});
+
+test('a voter does not report a candidate as removed whose log has the same length and a later term', () => {
+  const net = withLeader();
+  net.receive('S2', 'S9', voteRequest({ term: 4, lastIndex: 2, lastTerm: 3 }));
+  expect(net.events('S2', 'vote-cast').at(-1)).toMatchObject({ refusal: 'leader-alive' });
+});
+
+test.each([
+  ['`not-a-member` from an unknown server', 'S9', 'not-a-member', 1],
+  ['`not-a-member` for an older configuration', 'S2', 'not-a-member', 0],
+  ['another rejection that names a configuration', 'S2', 'log-behind', 1],
+] as const)('a campaign continues after %s', (_, from, refusal, configurationIndex) => {
+  const net = new Network();
+  net.expire('S1');
+  net.receive('S1', from, voteResponse({ term: 1, preVote: true, refusal, configurationIndex }));
+  expect(net.status('S1').role).toBe('pre-candidate');
+});
+
+test('a new leader replicates to a server whose removal is not committed yet', () => {
+  const net = withLeader({ elections: { S2: { preVote: false } } });
+  net.change('S1', remove('S3'));
+  net.deliver({ to: 'S2' });
+  net.expire('S2');
+  net.receive('S2', 'S1', voteResponse({ term: 3 }));
+  expect(net.sent({ from: 'S2', to: 'S3' })).toMatchObject([{ type: 'append-request' }]);
+});
+
+test('of two removed servers, the leader keeps contacting the unreachable one for an election timeout', () => {
+  const net = withLeader({ members: ['S1', member('S2', 'learner'), member('S3', 'learner')] });
+  net.isolate('S3');
+  net.change('S1', [remove('S2'), remove('S3')]);
+  net.elapse(999);
+  expect(net.status('S1').peers).toMatchObject([{ id: 'S3' }]);
+  net.elapse(1);
+  expect(net.status('S1').peers).toEqual([]);
 });

@@ -298,3 +298,12 @@ describe('thesis §4.3 a leader that crashes during a joint change', () => {
     expect(roles(net, leader)).toEqual({ S3: 'voter', S4: 'voter', S5: 'voter' });
   });
 });
+
+test('during both a joint change and a transfer, another change is rejected as `change-in-progress`', () => {
+  const net = withLearners();
+  net.change('S1', replaceTwo);
+  net.transfer('S1', 'S3');
+  expect(net.answer('S1', net.change('S1', remove('S5')))).toMatchObject({
+    refusal: 'change-in-progress',
+  });
+});

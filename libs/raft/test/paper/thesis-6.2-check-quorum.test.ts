@@ -1,15 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { heartbeat } from '../cluster/messages.js';
-import { joining, Network, type NetworkOptions, roles } from '../cluster/network.js';
+import { joining, Network, roles, withLeader } from '../cluster/network.js';
 import { member } from '../cluster/server.js';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
-
-function withLeader(options: NetworkOptions = {}): Network {
-  const net = new Network(options);
-  net.elect('S1');
-  return net;
-}
 
 describe('thesis §6.2 a leader without a majority steps down', () => {
   test('a leader steps down when it has had no majority for the longest election timeout', () => {
@@ -261,4 +255,11 @@ describe('a server whose disk fails', () => {
     net.elapse(300);
     expect(net.log('S2')).toEqual(net.log('S1'));
   });
+});
+
+test('a follower that was paused delays its election by one heartbeat interval', () => {
+  const net = withLeader();
+  net.now += 5000;
+  net.tick('S2');
+  expect(net.status('S2').electionInMs).toBe(100);
 });

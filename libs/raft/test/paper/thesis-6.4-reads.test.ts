@@ -1,13 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { heartbeatResponse } from '../cluster/messages.js';
-import { Network, type NetworkOptions } from '../cluster/network.js';
+import { Network, withLeader } from '../cluster/network.js';
 import { member } from '../cluster/server.js';
-
-function withLeader(options: NetworkOptions = {}): Network {
-  const net = new Network(options);
-  net.elect('S1');
-  return net;
-}
 
 const commands = [{ type: 'command', data: Buffer.from('x') }] as const;
 
@@ -292,4 +286,11 @@ describe('§8 client interaction', () => {
     }
     for (const id of net.ids) expect(net.applied(id)).toEqual(['0', '1', '2', '3', '4', '5']);
   });
+});
+
+test('a follower rejects the forwarded command of an unknown server with `not-leader`', () => {
+  const net = withLeader();
+  net.addBlank('S4');
+  net.receive('S2', 'S4', { type: 'propose-request', term: 2, id: 1, commands });
+  expect(net.sent()).toMatchObject([{ refusal: 'not-leader' }]);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { heartbeat, voteRequest, voteResponse } from '../cluster/messages.js';
-import { Network } from '../cluster/network.js';
+import { Network, withLeader } from '../cluster/network.js';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
@@ -145,4 +145,19 @@ describe('a closed connection', () => {
     net.disconnect('S2', 'S3');
     expect(net.status('S2').electionInMs).toBe(before);
   });
+});
+
+test('pre-vote requests do not wait for a pending write', () => {
+  const net = new Network();
+  net.slowDisk('S1');
+  net.receive('S1', 'S2', heartbeat({ term: 2 }));
+  net.expire('S1');
+  expect(net.sent({ type: 'vote-request' })).toHaveLength(2);
+});
+
+test('a follower grants pre-votes once its leader has been silent for the shortest election timeout', () => {
+  const net = withLeader();
+  net.now += 500;
+  net.receive('S2', 'S3', voteRequest({ term: 3, preVote: true, lastIndex: 2, lastTerm: 2 }));
+  expect(net.sent()).toMatchObject([{ refusal: null }]);
 });

@@ -83,3 +83,9 @@ test('a late pre-vote for a higher term does not depose a leader', () => {
   net.receive('S1', 'S2', voteResponse({ term: 3, preVote: true }));
   expect(net.status('S1')).toMatchObject({ role: 'leader', term: 2 });
 });
+
+test('a follower keeps its leader when a response meant for a leader arrives with a higher term', () => {
+  const net = withLeader();
+  net.receive('S2', 'S3', heartbeatResponse({ term: 3 }));
+  expect(net.status('S2')).toMatchObject({ leader: 'S1', term: 2 });
+});

@@ -225,6 +225,11 @@ describe('the audit', () => {
     expect(await linesOf(who, request.replace('PAD', padding))).toEqual([line]);
   });
 
+  it("has one line for an operator's request whose body cannot be parsed, and none for a writer's", async () => {
+    expect(await linesOf('operator', 'POST /join', '{')).toEqual(['POST /join {: 400 bad-request']);
+    expect(await linesOf('writer', 'POST /set', '{')).toEqual([]);
+  });
+
   it('has a line when a foreign page sends a known token', async () => {
     const lines = await linesOf('writer', 'PUT /kv/a', '', { origin: 'https://other.example' });
     expect(lines).toEqual(['PUT /kv/a: 403 forbidden']);

@@ -106,7 +106,7 @@ export function addClientCommands(program: Command, withClient: WithClient): voi
     .action(withClient(transfer));
   program
     .command('snapshot <file>')
-    .description('save a backup that includes every acknowledged write; - is standard output')
+    .description('save a backup with every write acknowledged so far; - is standard output')
     .option(
       '--keep <number>',
       'treat <file> as a directory: add a dated backup, and retain this many recent and this many hourly backups',

@@ -351,7 +351,7 @@ export class Client extends ClusterCalls {
 
   /**
    * Runs a transaction atomically: `then` if all conditions are true, otherwise `else`. A false condition is not an error, but sets
-   * `succeeded` to false. With conditions and an `else` that writes, or with 128 conditions, `fence` can only be checked beforehand.
+   * `succeeded` to false. With conditions and an `else` that writes, or with 128 conditions, the `fence` option is only checked beforehand.
    * The client then warns, and a strict client rejects the call.
    * @throws QuorateError `invalid-argument` if the transaction is malformed, or one of its lists has more than 128 items
    * @throws QuorateError `lock-lost` if `fence` no longer holds its lock. Nothing is changed
@@ -490,7 +490,7 @@ export class Client extends ClusterCalls {
 
   /**
    * Subscribes to a prefix, or to selected keys and locks. Yields the current state as a `reset` unless you pass `after`, and then every
-   * change once and in order. After a failure, the watch resumes on any node, with another `reset` if that node lacks the history.
+   * change once and in order. After a failure, the watch resumes on any node, and another `reset` can come at any time.
    * The loop ends without an error when `signal` aborts or the client closes.
    * @throws QuorateError `history-missing` instead of a `reset`, if you pass `after` and `reset: false`
    * @throws QuorateError `answer-too-large` if a `reset` exceeds 256 MiB

@@ -35,7 +35,10 @@ export function addInitCommand(
     .option('--names <hosts>', 'additional host names for a new cluster, such as a load balancer');
   for (const option of [
     new Option('--add <list>', 'generate files for additional nodes'),
-    new Option('--retire <ids>', "delete these nodes' files, and remove them from the member list"),
+    new Option(
+      '--retire <ids>',
+      "delete these nodes' files and their RAFT_INITIAL_MEMBERS entries",
+    ),
     new Option('--move <list>', 'change the host or peer port of nodes: n2=host'),
     new Option(
       '--cluster-is-gone',
@@ -48,7 +51,7 @@ export function addInitCommand(
       '--replace-tokens <list>',
       'rotate tokens: add a new token for each name, or for "all"',
     ),
-    new Option('--withdraw-tokens', 'revoke the replaced tokens').conflicts('replaceTokens'),
+    new Option('--withdraw-tokens', 'remove the replaced tokens').conflicts('replaceTokens'),
     new Option(
       '--replace-authority <step>',
       'run one step of rotating the certificate authority (CA)',

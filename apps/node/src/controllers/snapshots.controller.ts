@@ -75,7 +75,7 @@ export class SnapshotsController {
    * the next snapshot. They get the earlier snapshot only if nothing has been applied since.
    */
   @Get('backup')
-  @Endpoint(routes.getBackup, 'Download a backup that includes every acknowledged write', {
+  @Endpoint(routes.getBackup, 'Download a backup with every write acknowledged so far', {
     answer: snapshotFile,
     lasts: true,
     errors: clusterErrors,

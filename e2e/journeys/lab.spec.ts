@@ -144,7 +144,7 @@ test('the first counterexample draws the overwritten entry, and names the violat
   await page.goto(`${server.url}?lab=grantVote`);
   await check(page);
   await board(page).getByRole('button', { name: 'End' }).click();
-  await expect.soft(page.getByText('The starting code contains a bug.')).toBeVisible();
+  await expect.soft(page.getByText('The starting code contains at least one bug.')).toBeVisible();
   await expect
     .soft(page.getByTestId('damage'))
     .toContainText(/“red” is lost[^]*Leader Completeness/);
@@ -157,7 +157,7 @@ test('the harmful step names and highlights the field that differs', async ({ pa
   await check(page);
   await button(page, 'Harmful call').click();
   await expect(page.getByTestId('cause')).toContainText(
-    'votedFor = null, but figure 2 gives votedFor = "n1"',
+    'votedFor = null, but figure 2 of the Raft paper gives votedFor = "n1"',
   );
   await expect(page.getByTestId('call').locator('dt mark')).toHaveText(['votedFor', 'votedFor']);
   await expectAccessible(page);

@@ -52,7 +52,10 @@
       </button>
     </p>
   {:else if editors.length === 1}
-    <p><b>The starting code contains a bug.</b> Click Check to see it fail, and then fix it.</p>
+    <p>
+      <b>The starting code contains at least one bug.</b> Click Check to test it against figure 2 of the
+      Raft paper, and then fix it.
+    </p>
   {/if}
   {#each editors as { rule, view } (rule.id)}
     {#if editors.length === 1}

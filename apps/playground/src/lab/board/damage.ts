@@ -42,7 +42,7 @@ export function endingOf(damage: Damage, deleted: readonly DeletedEntry[]): Endi
       return {
         property: 'Election Safety',
         title: `Term ${damage.term} has two leaders`,
-        detail: `${names.format(damage.nodes)} have both won its election, so they can commit different entries at the same index.`,
+        detail: `${names.format(damage.nodes)} have both won the election, so they can commit different entries at the same index.`,
         pointers: atNodes(...damage.nodes),
       };
     case 'different-entries': {

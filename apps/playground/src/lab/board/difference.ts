@@ -18,7 +18,7 @@ export function differenceOf(call: ShownCall): string {
     names.map((name) => `${name} = ${textOf(fieldsOf(value)[name])}`).join(' and ') ||
     textOf(value);
   const verb = call.decision === 'persist' ? 'restores' : 'returns';
-  return `On ${call.node}, ${call.decision} ${verb} ${describe(call.answer)}, but figure 2 gives ${describe(call.expected)}.`;
+  return `On ${call.node}, ${call.decision} ${verb} ${describe(call.answer)}, but figure 2 of the Raft paper gives ${describe(call.expected)}.`;
 }
 
 function textOf(value: unknown): string {

@@ -124,7 +124,7 @@ describe('adding jobs', () => {
     ['an object with the options', (jobs: Queue<unknown>) => jobs.add('name', 'data' as never)],
     ['delayMs must be', (jobs: Queue<unknown>) => jobs.add(1, { delayMs: NaN })],
     ['id of a job', (jobs: Queue<unknown>) => jobs.add(1, { id: null as never })],
-    ['has no JSON', (jobs: Queue<unknown>) => jobs.add(undefined)],
+    ['cannot be serialized as JSON', (jobs: Queue<unknown>) => jobs.add(undefined)],
     ['no option id', (jobs: Queue<unknown>) => jobs.operationsToAdd(1, { id: 1 } as never)],
     ['not "8"', (jobs: Queue<unknown>) => jobs.work(never, { concurrency: '8' as never })],
     [

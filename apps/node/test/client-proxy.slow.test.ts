@@ -33,7 +33,8 @@ it.runIf(hasNginx)(
     await db.set('watched', 'yes');
     expect((await changes.next()).value).toMatchObject({ changes: [{ key: 'watched' }] });
 
-    const stream = io(proxy, { transports: ['websocket'] });
+    // Python's client sends the proxy's origin, which must match the forwarded host and port.
+    const stream = io(proxy, { transports: ['websocket'], extraHeaders: { origin: proxy } });
     onTestFinished(() => void stream.close());
     await until('the stream is connected', () => stream.connected);
   },

@@ -61,6 +61,10 @@ export class LongPolling {
     this.engine.handleRequest(request, reply.hijack().raw);
   }
 
+  abortPolls(): void {
+    for (const session of this.#sessions.values()) abortPoll(session);
+  }
+
   #begin(reply: FastifyReply): void {
     const { connections, budget } = reply.server;
     const { raw: request } = reply.request;
@@ -80,7 +84,7 @@ export class LongPolling {
     const session = this.#sessions.get(sid);
     if (session === undefined) return;
     // Otherwise a client could leave an unread response on each of many connections.
-    if (session.latestPoll?.writableFinished === false) session.latestPoll.destroy();
+    abortPoll(session);
     session.latestPoll = reply.raw;
     // The server allows half-closed connections, so it would not notice that the client has left.
     const { socket } = reply.request;
@@ -93,4 +97,8 @@ export class LongPolling {
     this.#sessions.get(key)?.release();
     this.#sessions.delete(key);
   }
+}
+
+function abortPoll({ latestPoll }: Session): void {
+  if (latestPoll?.writableFinished === false) latestPoll.destroy();
 }

@@ -160,3 +160,13 @@ it('a posted message above 16 KiB is rejected', async () => {
   const { path } = await openSession();
   expect(await statusOf(path, { method: 'POST', body: '4'.repeat(16 * 1024 + 1) })).toBe(413);
 });
+
+it('a shutdown aborts open polls without a close packet, after which some clients would not reconnect', async () => {
+  const { server, openSession, pollWithoutReading } = await serve();
+  const tcp = await pollWithoutReading(await openSession());
+  let response = '';
+  tcp.on('data', (chunk) => (response += String(chunk)));
+  await server.close();
+  await until('the poll has ended', () => response !== '' || tcp.closed);
+  expect(response).toBe('');
+});

@@ -14,27 +14,36 @@ const PATH = '/socket.io/';
 /** Clients only send short messages. */
 const MAX_MESSAGE_BYTES = 16 * 1024;
 
+class StreamEngine extends Engine {
+  readonly polling = new LongPolling(this);
+
+  /** An open poll would get a close packet, after which Python's client does not reconnect. */
+  override close(): this {
+    this.polling.abortPolls();
+    return super.close();
+  }
+}
+
 /**
  * Serves the transports of socket.io. The engine is not attached to the HTTP server: it would take polls away from
  * Fastify's limits and CORS, and its `allowRequest` sees only the first request of a session.
  */
 export function createStreamEngine(http: FastifyInstance, guard: OriginGuard): Engine {
   // Compression would take memory that nothing has reserved.
-  const engine = new Engine({ maxHttpBufferSize: MAX_MESSAGE_BYTES, httpCompression: false });
+  const engine = new StreamEngine({ maxHttpBufferSize: MAX_MESSAGE_BYTES, httpCompression: false });
   engine.on('connection', closeWhenFlooded);
   const checkOrigin = (request: IncomingMessage) => {
     const refusal = guard.refusal(request, true);
     if (refusal !== null) throw new HttpError(403, errorBody('forbidden', refusal));
   };
 
-  const polling = new LongPolling(engine);
   http.route<object, RouteSettings>({
     method: ['GET', 'POST'],
     url: PATH,
     config: { takesBody: true },
     handler: (request, reply) => {
       checkOrigin(request.raw);
-      polling.handle(reply);
+      engine.polling.handle(reply);
     },
   });
 

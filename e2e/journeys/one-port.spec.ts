@@ -44,6 +44,11 @@ for (const [where, host] of [
     await new ClusterPage(page).addNode('n4');
     await dashboard.set('colour', 'blue');
     expect(await cluster.get('n4', 'colour')).toBe('blue');
+    await page.getByRole('button', { name: 'Copy as curl' }).click();
+    await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
+    const value = dashboard.keyForm.getByRole('textbox', { name: 'Value' });
+    await value.press('ControlOrMeta+V');
+    await expect(value).toHaveValue(/curl .*colour/);
 
     const leader = await dashboard.leader();
     await dashboard.actAndConfirm(leader, 'Kill');

@@ -9,9 +9,21 @@
       await navigator.clipboard.writeText(text);
       result = 'Copied';
     } catch {
-      result = 'Not allowed';
+      result = copyByCommand() ? 'Copied' : 'Not allowed';
     }
     setTimeout(() => (result = null), 2_000);
+  }
+
+  /** Deprecated, but the only way to the clipboard for a page under a host name over plain HTTP. */
+  function copyByCommand(): boolean {
+    const fill = (event: ClipboardEvent) => {
+      event.clipboardData?.setData('text/plain', text);
+      event.preventDefault();
+    };
+    document.addEventListener('copy', fill);
+    const isCopied = document.execCommand('copy');
+    document.removeEventListener('copy', fill);
+    return isCopied;
   }
 </script>
 

@@ -175,6 +175,17 @@ test('a missing key can be created', async () => {
   expect(screen.getByLabelText<HTMLInputElement>('Key').value).toBe('absent');
 });
 
+test('a new key that exists already is not listed as changed', async () => {
+  await open('#/data?key=absent');
+  await screen.findByText('There is no such key.');
+  await fireEvent.click(button('Create it'));
+  store.set('absent', 'theirs');
+  await fireEvent.submit(screen.getByLabelText('Key').closest('form')!);
+  await eventually(() =>
+    expect(screen.getByTestId('write').textContent).toContain('The key exists already.'),
+  );
+});
+
 test('a newer value is compared line by line, and can be accepted', async () => {
   await open('#/data?key=greeting');
   await findValue('hi');

@@ -14,6 +14,9 @@
   const whyNot = useWhyNot();
   const { operation, problem, index } = $derived(write);
   const isSet = $derived(operation.verb === 'set');
+  const conflict = $derived(
+    write.before === null ? 'The key exists already.' : 'The key changed in the meantime.',
+  );
 </script>
 
 <div data-testid="write" data-state={problem ? 'failed' : index === null ? 'requested' : 'done'}>
@@ -21,9 +24,7 @@
     <b>{write.isUndo ? 'Undo: ' : ''}{isSet ? 'Write' : 'Delete'} {operation.key}</b>
     {#if problem}
       <span data-field="problem">
-        {isConflict(problem)
-          ? 'The key changed in the meantime. Nothing was written.'
-          : failureText(problem)}
+        {isConflict(problem) ? `${conflict} Nothing was written.` : failureText(problem)}
       </span>
     {:else if index === null}
       Sent, no response yet…

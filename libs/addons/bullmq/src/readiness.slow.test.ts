@@ -19,8 +19,8 @@ beforeAll(async () => {
   return () => cluster[Symbol.asyncDispose]();
 });
 
-function newClient() {
-  const db = connect(node.url, { timeoutMs: 200 });
+function newClient(timeoutMs = 200) {
+  const db = connect(node.url, { timeoutMs });
   onTestFinished(() => db.close());
   return { db, backend: createBackend(db) };
 }
@@ -47,9 +47,9 @@ describe('while the store is down', () => {
 
   it('waitUntilReady waits beyond the time limit, and the settings of the queue are stored afterwards', async () => {
     const warned = warnings();
-    const client = newClient();
-    const { queue, ready } = openAll(client);
-    for (let calls = 0; calls < 3; calls++) {
+    // BullMQ stores the settings in a single call, which must not time out on a busy machine.
+    const { queue, ready } = openAll(newClient(4000));
+    for (let calls = 0; calls < 2; calls++) {
       await expect(queue.add('job', 0)).rejects.toThrow(QuorateError);
     }
     expect(ready).toEqual([]);

@@ -108,3 +108,17 @@ describe('a full folder of one BullMQ queue', () => {
     expect(await keys('batches/')).toEqual([]);
   });
 });
+
+it('jobs with stack traces from earlier attempts can all fail in a full prefix', async () => {
+  const root = newClient();
+  const { queue, work, hasCounts } = newProcess(root);
+  await queue.addBulk(jobs(200, { attempts: 2, backoff: 3_600_000 }));
+  const fail = () => Promise.reject(new Error('The mail server is down.'));
+  const first = work(fail, { concurrency: 8 });
+  await hasCounts({ delayed: 200 });
+  await first.close();
+  await queue.promoteJobs();
+  await root.setLimit(folder, 1000);
+  newProcess(root).work(fail, { concurrency: 8 });
+  await hasCounts({ failed: 200 });
+});

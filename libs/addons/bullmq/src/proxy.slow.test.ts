@@ -72,6 +72,25 @@ it('a result that a proxy forbids fails only its own job, without a retry', asyn
   await worker.close();
 });
 
+it.each([0, 1])(
+  'a failure reason that a proxy forbids is replaced, and costs one attempt (backoff: %i ms)',
+  async (backoff) => {
+    const { queue, work, hasCounts } = await behindProxy(403, (request) =>
+      request.includes('blocked'),
+    );
+    await queue.add('job', 0, { attempts: 2, backoff });
+    work(() => Promise.reject(new Error('blocked')));
+    await hasCounts({ failed: 1 });
+    expect(await queue.getFailed()).toMatchObject([
+      {
+        attemptsMade: 2,
+        attemptsStarted: 2,
+        failedReason: expect.stringContaining('403') as string,
+      },
+    ]);
+  },
+);
+
 it.each([false, true])(
   'a proxy that forbids all requests for a while fails no job (open WebSocket: %s)',
   async (hasWebSocket) => {

@@ -57,16 +57,17 @@ export class ActiveJobs {
         (queue, options) => complete(queue, options, json),
       );
     } catch (error) {
-      const isForbidden = isFromProxy(error, 403) && isRefusal(error);
-      throw isForbidden || isTooLarge(error) ? withoutRetry(error) : error;
+      throw isForbidden(error) || isTooLarge(error) ? withoutRetry(error) : error;
     }
   }
 
   fail(request: FinishRequest, failure: Failure) {
     const length = failure.stacktrace?.length ?? 0;
     const removal = request.removal ?? this.options.removeOnFail;
-    return this.#finish('failed', { ...request, removal }, length, (queue, options) =>
-      fail(queue, options, failure),
+    return storeFailure(failure, (allowed) =>
+      this.#finish('failed', { ...request, removal }, length, (queue, options) =>
+        fail(queue, options, allowed),
+      ),
     );
   }
 
@@ -75,19 +76,23 @@ export class ActiveJobs {
     time: { from: number; delay: number },
     options: MoveToDelayedOpts,
   ) {
-    const next = await this.#release(job, (queue, claimNext) => {
-      giveBack.retryLater(queue, job, time, options);
-      return options.fetchNext ? claimNext() : undefined;
-    });
+    const next = await storeFailure(options.fieldsToUpdate, (fieldsToUpdate) =>
+      this.#release(job, (queue, claimNext) => {
+        giveBack.retryLater(queue, job, time, { ...options, fieldsToUpdate });
+        return options.fetchNext ? claimNext() : undefined;
+      }),
+    );
     return next === undefined || next.type === 'empty' ? [] : this.fetcher.nextJobOf(next);
   }
 
   retryNow(job: giveBack.ClaimedJob, isFirst: boolean, failure?: Failure): Promise<void> {
-    return this.#release(job, (queue, _claimNext, conflicts) => {
-      const promotes = this.connection.role === 'worker' && conflicts === 0;
-      if (promotes) promoteDue(queue, this.fetcher.watcher.tickets);
-      giveBack.retryNow(queue, job, isFirst, failure);
-    });
+    return storeFailure(failure, (allowed) =>
+      this.#release(job, (queue, _claimNext, conflicts) => {
+        const promotes = this.connection.role === 'worker' && conflicts === 0;
+        if (promotes) promoteDue(queue, this.fetcher.watcher.tickets);
+        giveBack.retryNow(queue, job, isFirst, allowed);
+      }),
+    );
   }
 
   /** Returns how long the rate limit still lasts. */
@@ -168,6 +173,21 @@ export class ActiveJobs {
       connection.endingJobs.delete(id);
     }
   }
+}
+
+function isForbidden(error: unknown): error is QuorateError {
+  return isFromProxy(error, 403) && isRefusal(error);
+}
+
+/** If a proxy forbids the text of a failure, stores that error instead. Otherwise, the job would stall. */
+function storeFailure<T>(
+  failure: Failure | undefined,
+  store: (failure: Failure) => Promise<T>,
+): Promise<T> {
+  return store(failure ?? {}).catch((error: unknown) => {
+    if (failure === undefined || !isForbidden(error)) throw error;
+    return store({ failedReason: `The failure reason could not be stored. ${error.message}` });
+  });
 }
 
 /** Another attempt would repeat the job's work, and its result would be refused again. BullMQ recognises the error by its name. */

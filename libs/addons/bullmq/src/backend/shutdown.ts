@@ -38,7 +38,7 @@ export class Shutdown {
     });
 
   #timeOut(): QuorateError {
-    const message = `The application is shutting down, and the store has not responded within ${this.db.timeoutMs} ms. The call may have been applied. An unfinished job will run again, and loses no attempt.`;
+    const message = `The application is shutting down, and the store has not responded within ${this.db.timeoutMs} ms. The call may have been applied. An unfinished job loses no attempt, but may stall, which counts towards maxStalledCount.`;
     const error = new QuorateError('timeout', message, { outcome: 'unknown' });
     this.onTimeout(error);
     return error;

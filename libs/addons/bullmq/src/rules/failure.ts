@@ -20,7 +20,10 @@ export function noteFailure(queue: QueueDraft, job: JobRecord, failure: Failure 
     const reason = typeof failedReason === 'string' ? failedReason : JSON.stringify(failedReason);
     job.failedReason = shortened(reason, isShortOfRoom ? shortReasonLength : maxTextLength);
   }
-  if (stacktrace !== undefined && !isShortOfRoom) job.stacktrace = latestOf(stacktrace);
+  if (stacktrace === undefined) return;
+  // The traces of earlier attempts may occupy the padding that the record needs to finish.
+  if (isShortOfRoom) delete job.stacktrace;
+  else job.stacktrace = latestOf(stacktrace);
 }
 
 function latestOf(json: string): string {

@@ -1,3 +1,4 @@
+import { rm } from 'node:fs/promises';
 import { eventually, freePorts } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
@@ -5,6 +6,7 @@ import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it, onTestFinished } from 'vitest';
+import { quorumOf } from '../src/commands/quorum.js';
 import { containing } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 
@@ -48,6 +50,38 @@ it('`status` does not count a voter that has just begun to hang', async () => {
   cluster.nodes.find((node) => node !== leader)!.signal('SIGSTOP');
   // A busy machine may be in an election.
   expect((await quorateAt(leader.url, ['status'])).output).toMatch(/2 of 3 voters|No quorum/);
+});
+
+it('a voter that lacks committed entries is available only while it is ready', async () => {
+  await using cluster = await Cluster.start(HostedNode, 3);
+  await eventually(async () => {
+    const leader = await (await cluster.settled()).status();
+    const statuses = await Promise.all(cluster.nodes.map((node) => node.status()));
+    const { id } = leader.peers[0]!;
+    const peers = leader.peers.map((peer) => (peer.id === id ? { ...peer, match: 0 } : peer));
+    const unready = statuses.map((one) =>
+      one.id === id ? { ...one, unreadiness: 'Behind.' } : one,
+    );
+    expect(quorumOf({ ...leader, peers }, statuses).failureTolerance).toBe(1);
+    expect(quorumOf(leader, unready).failureTolerance).toBe(1);
+    expect(quorumOf({ ...leader, peers }, unready).failureTolerance).toBe(0);
+  });
+});
+
+it('`health` warns about a member that cannot store writes', async () => {
+  const [n1, , n3] = await startThree();
+  await rm(n3.volumeDir, { recursive: true });
+  const warning = { code: 0, errors: containing('Writes fail if a majority needs n3') };
+  await eventually(async () => expect(await quorate(n1, 'health')).toMatchObject(warning));
+});
+
+it('`status` and the log warn about a member that skips commands', async () => {
+  const [n1, n2] = await startThree();
+  await n2.stop();
+  await n2.start({ RAFT_SKIP_COMMANDS: '900/1' });
+  const warning = 'n2 has RAFT_SKIP_COMMANDS=900/1';
+  await statusShows(n1, '3 of 3', warning);
+  await eventually(() => expect(n2.output).toContain(warning));
 });
 
 it('`status` shows a learner, and advises its promotion only while it is running', async () => {

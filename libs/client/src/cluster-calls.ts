@@ -251,7 +251,7 @@ async function memberStatuses(
 
 /** The member itself is unreachable. The cause tells this case from a missing response. */
 function inOtherCluster({ id, clusterId }: NodeStatus): QuorateError {
-  const message = `${id} responds, but belongs to another cluster, ${clusterId}. Check its URL. If it was recovered, restored or bootstrapped again, see "Two clusters" in docs/operations/repair.md.`;
+  const message = `${id} responds, but belongs to another cluster, ${clusterId}. Check its URL. If it was recovered, restored or bootstrapped again, see "Split brain" in docs/operations/repair.md.`;
   return new QuorateError('unreachable', message, {
     cause: new QuorateError('wrong-cluster', message),
   });
@@ -259,6 +259,6 @@ function inOtherCluster({ id, clusterId }: NodeStatus): QuorateError {
 
 function noWayTo({ id }: Member, nodes: Nodes): QuorateError {
   if (!nodes.isRemote) return needsServer(`The status of ${id}`);
-  const message = `No URL that the client may use leads to ${id}. Add its URL to the given ones.`;
+  const message = `No URL that the client may use leads to ${id}. Add its URL to the given ones. If it is already there, that node runs on another volume than the member, and its log says what to do.`;
   return new QuorateError('unreachable', message);
 }

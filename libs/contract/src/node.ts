@@ -151,7 +151,7 @@ export const NodeStatus = z.object({
   isUnprotected: z.boolean().optional(),
   /** Whether everybody in the network can act as a member, because the peer port has no TLS. Missing likewise. */
   isPeerPortOpen: z.boolean().optional(),
-  /** What to do where `RAFT_INITIAL_MEMBERS` of this node differs from the members. Missing likewise. */
+  /** What to do if this node's `RAFT_INITIAL_MEMBERS` differs from the members, or it has `RAFT_SKIP_COMMANDS`. Missing likewise. */
   memberAdvice: z.array(z.string()).optional(),
   /** What this node waits for to found its cluster; null if it has a cluster, or no initial members. Missing likewise. */
   awaited: z.string().nullable().optional(),

@@ -13,9 +13,11 @@ import { olderNodeExplainsWait } from '../legacy/index.js';
 import { table } from '../output.js';
 import { prefixWarnings } from './full-prefixes.js';
 import { memoryAdvice } from './memory-advice.js';
-import { isImpaired, lostVoters, newestStatus, quorumOf, removalNotice } from './quorum.js';
+import { impairedAmong, lostVoters, newestStatus, quorumOf, removalNotice } from './quorum.js';
 
 const diagnosisTimeoutMs = 2000;
+/** Short, because a hanging member must not delay a health check. */
+const healthWarningMs = 500;
 
 /** A member with its status, or with the error if it does not answer. */
 type Report = { readonly member: Member } & (
@@ -66,7 +68,7 @@ export async function status(context: Context): Promise<void> {
     ...holdAdvice(statuses),
     ...(statuses.every(({ leader }) => leader === null)
       ? [whyNoLeader(statuses, reports)]
-      : statuses.filter(isImpaired).flatMap(({ unreadiness }) => unreadiness ?? [])),
+      : impairedAmong(statuses, newest).flatMap(({ unreadiness }) => unreadiness ?? [])),
   ]);
   for (const text of advice) context.printError(`${text}\n`);
 }
@@ -176,6 +178,17 @@ export async function health(context: Context): Promise<void> {
     throw new CommandError(exitCodes.failed, message, { cause });
   }
   await show(context, { healthy: true }, 'healthy: the cluster has a leader and a quorum');
+  for (const text of await storageWarnings(context.client)) context.printError(`${text}\n`);
+}
+
+/** A member that cannot store entries still confirms reads. */
+async function storageWarnings(client: Client): Promise<string[]> {
+  const reports = await client.memberStatuses({ timeoutMs: healthWarningMs }).catch(() => []);
+  return reports.flatMap((report) => {
+    if (!('status' in report) || report.status.storageFault === null) return [];
+    const { id, storageFault } = report.status;
+    return `${id} has a storage fault (${storageFault}). Writes fail if a majority needs ${id}. See \`quorate status\`.`;
+  });
 }
 
 /** A node holds a read until it has a quorum, so a timeout does not mean that the node is down. */

@@ -24,7 +24,7 @@ export function newestStatus(reports: readonly MemberStatus[]): NodeStatus | und
  * @param statuses what members report about themselves
  */
 export function quorumOf(newest: NodeStatus, statuses: readonly NodeStatus[]): Quorum {
-  const impaired = [...newest.rolledBack, ...statuses.filter(isImpaired).map(({ id }) => id)];
+  const impaired = [...newest.rolledBack, ...impairedAmong(statuses, newest).map(({ id }) => id)];
   const count = (members: readonly Member[]) => {
     const voters = idsOf(members, 'voter');
     const available = voters.filter(
@@ -44,9 +44,18 @@ export function quorumOf(newest: NodeStatus, statuses: readonly NodeStatus[]): Q
   return { failureTolerance: spare, text };
 }
 
-/** Whether a running node cannot take part in a quorum. Its `unreadiness` says why. */
-export function isImpaired({ id, leader, storageFault, rolledBack }: NodeStatus): boolean {
-  return leader === null || storageFault !== null || rolledBack.includes(id);
+/** The running nodes that cannot take part in a quorum. Their `unreadiness` says why. */
+export function impairedAmong(statuses: readonly NodeStatus[], newest: NodeStatus): NodeStatus[] {
+  const lacksCommitted = (id: string) =>
+    newest.peers.some((peer) => peer.id === id && peer.match < newest.commitIndex);
+  return statuses.filter(
+    ({ id, leader, storageFault, rolledBack, unreadiness }) =>
+      leader === null ||
+      storageFault !== null ||
+      rolledBack.includes(id) ||
+      // Under load, a healthy follower also lacks the latest entries, but stays ready.
+      (Boolean(unreadiness) && lacksCommitted(id)),
+  );
 }
 
 /** A connection stays open for a while after its peer hangs. Only a leader also knows the time of the last response. */

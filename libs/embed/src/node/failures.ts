@@ -43,3 +43,13 @@ export function describeStop({ message, entry }: RaftError): string {
     `RAFT_SKIP_COMMANDS=${entry.index}/${entry.term}`
   );
 }
+
+/** No member can see what another has applied, so the setting itself gets the warning. */
+export function skipAdvice({ id, skipCommands }: Pick<Config, 'id' | 'skipCommands'>): string[] {
+  if (skipCommands.length === 0) return [];
+  const entries = skipCommands.map(({ index, term }) => `${index}/${term}`).join();
+  return [
+    `${id} has RAFT_SKIP_COMMANDS=${entries}. If all members skip these commands, remove the setting after each has taken a snapshot. ` +
+      `If another member has applied them, the data of ${id} differs from the cluster's: restart ${id} without the setting, and with an empty volume.`,
+  ];
+}

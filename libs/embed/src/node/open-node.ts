@@ -13,6 +13,7 @@ import * as realTimers from '../real-timers.js';
 import type { NodeMachine } from '../states/node-machine.js';
 import type { Certificates } from '../tls/certificate.js';
 import { withRepairSteps } from './corrupt-volume.js';
+import { skipAdvice } from './failures.js';
 import { HeapQuota, type Reading, watchHeap } from './heap-quota.js';
 import { HeapShortage } from './heap-shortage.js';
 import { memberAdvice } from './listed-members.js';
@@ -69,7 +70,7 @@ export async function openNode(
       faults: faults === null ? null : [...faults.list()],
       isUnprotected: config.isUnprotected,
       isPeerPortOpen: config.isPeerPortOpen,
-      memberAdvice: memberAdvice(listed, node.status),
+      memberAdvice: [...memberAdvice(listed, node.status), ...skipAdvice(config)],
       awaited: node.status.awaited,
       ...(config.holdFeatures && { heldFeatures: heldFeatures(node) }),
     }),
@@ -97,6 +98,7 @@ export async function openNode(
   watchHeap(quota, () => machine.store.quota.usedBytes, changed, ended);
   const warnings = () => [
     ...memberAdvice(listed, node.status),
+    ...skipAdvice(config),
     ...shortage.warnings,
     ...machine.warnings,
     ...(config.holdFeatures ? heldFeatures(node).map(holdWarning) : []),

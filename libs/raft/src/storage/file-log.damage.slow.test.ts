@@ -164,6 +164,14 @@ describe('a damaged log', () => {
     },
   );
 
+  test('succeeds when a missing spare is created again, as the error advises', async () => {
+    const files = await volume();
+    await files.remove(spare);
+    expect((await refusal(files)).message).toContain('create it again as an empty file');
+    await files.create(spare);
+    expect(asText(await openLog(files))).toBe(acknowledged);
+  });
+
   test('is refused when identity.json is missing', async () => {
     const files = await volume();
     await files.remove(identityFile);

@@ -43,7 +43,9 @@ export class SegmentList {
       throw missing(this.path(number, 'log'), `${next} exists`);
     }
     if (highest === this.last) {
-      const evidence = 'it always follows the last segment, so segments may be missing too';
+      const evidence =
+        'it always follows the last segment, so segments may be missing too. If you are certain that only this file ' +
+        'was lost, for example to a tool that skips empty files, create it again as an empty file, and ignore the advice below';
       throw missing(this.path(highest + 1, 'spare'), evidence);
     }
   }

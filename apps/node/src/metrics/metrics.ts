@@ -371,7 +371,7 @@ export function metricsOf(sources: Sources): Metric[] {
     ),
     gauge(
       'quorate_tokens_line_ignored',
-      '1 while a line of the tokens file gives no access, because of a slip.',
+      '1 while a line of the tokens file gives no access, because of a mistake.',
       Number(ignoredTokenLines.length > 0),
     ),
   ];

@@ -50,8 +50,8 @@ export class SnapshotDirectory {
   }
 
   /**
-   * Checks the latest snapshot before it changes anything. An older snapshot cannot replace a damaged latest snapshot,
-   * because the log continues after the latest.
+   * Checks the latest snapshot before it changes anything. It does not fall back to an older snapshot, because the log
+   * may lack the entries in between.
    */
   static async open(
     place: SnapshotPlace,

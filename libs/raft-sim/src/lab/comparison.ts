@@ -1,7 +1,7 @@
 import type { Random } from '../time/random.js';
 import { type Answers, CallFailed, callOf, type CodeError, type Comparison } from './calls.js';
 import { decisions } from './decisions.js';
-import { type Scale, Situations } from './situations.js';
+import { type Scale, self, Situations } from './situations.js';
 
 /** In ascending order, so that the first difference is easy to read. Long logs are slow, so they get fewer calls. */
 const rounds: readonly (Scale & { calls: number })[] = [
@@ -34,7 +34,7 @@ export function smallestDifference(
         if (smallest && sizeOf(args) >= sizeOf(smallest.args)) continue;
         onCall();
         try {
-          const call = callOf(decide, { node: 'n1', decision, args });
+          const call = callOf(decide, { node: self, decision, args });
           if (call.differs) smallest = call;
         } catch (error) {
           if (!(error instanceof CallFailed)) throw error;

@@ -18,10 +18,13 @@ export interface Scale {
 
 type Generators = { [D in Decision]: () => Arguments<D> };
 
+/** The node that makes each call. It is not n1, which `#candidate` needs as a peer. */
+export const self = 'n2';
+
 const lastTermOf = (log: LogEntry[]) => log.at(-1)?.term ?? 0;
 
 /**
- * Generates the arguments of a call on node n1. They must satisfy Raft's invariants, because a correct answer may rely
+ * Generates the arguments of a call. They must satisfy Raft's invariants, because a correct answer may rely
  * on them: for example, logs match, and `seeTerm` has already adopted a request's higher term.
  */
 export class Situations implements Generators {
@@ -37,8 +40,8 @@ export class Situations implements Generators {
     const first = log.find(({ term }) => term === lastLogTerm)?.index ?? 1;
     const lastLogIndex = lastLogTerm === 0 ? 0 : Math.max(first, this.#near(log.length - 1));
     const term = Math.max(lastLogTerm + 1, lastTermOf(log)) + this.#gap();
-    const candidateId = this.#peer();
-    const votedFor = this.random.pick([null, candidateId, this.#vote(term)]);
+    const [candidateId, rival] = [this.#candidate(), this.#candidate()];
+    const votedFor = this.random.pick([null, candidateId, rival, this.#vote(term)]);
     return [
       { currentTerm: term + this.#gap(), votedFor, log },
       { term, candidateId, lastLogIndex, lastLogTerm },
@@ -54,7 +57,11 @@ export class Situations implements Generators {
     // The election ends with the deciding vote.
     while (replies.length < count && !figure2.hasWon(server, { replies })) {
       const term = Math.max(1, server.currentTerm - this.#gap());
-      replies.push({ from: this.#peer(servers), term, voteGranted: random.chance(grantRate) });
+      const from = this.#peer(servers);
+      // A voter can reject a delayed request of an earlier term, and then grant its vote. Term 1 has no such request.
+      const earlier =
+        term === 1 ? replies.find((one) => one.from === from && one.term === 1) : null;
+      replies.push({ from, term, voteGranted: earlier?.voteGranted ?? random.chance(grantRate) });
     }
     return [server, { replies }];
   }
@@ -67,7 +74,7 @@ export class Situations implements Generators {
     const hasCampaigned = state !== 'follower' || type === 'reply';
     const hasTwoLeaders = state === 'leader' && type === 'AppendEntries' && term === currentTerm;
     if (hasTwoLeaders || (hasCampaigned && currentTerm === 0)) return this.seeTerm();
-    const votedFor = state === 'follower' ? this.#vote(currentTerm) : 'n1';
+    const votedFor = state === 'follower' ? this.#vote(currentTerm) : self;
     return [
       { currentTerm, votedFor, state },
       { type, term },
@@ -140,11 +147,17 @@ export class Situations implements Generators {
   }
 
   #peer(servers = this.scale.servers): string {
-    return `n${this.random.integer([2, servers])}`;
+    const id = `n${this.random.integer([2, servers])}`;
+    return id === self ? 'n1' : id;
+  }
+
+  /** Often n1, whose id is a prefix of others. */
+  #candidate(): string {
+    return this.random.pick(['n1', this.#peer()]);
   }
 
   #vote(term: number): string | null {
-    return term === 0 ? null : this.random.pick([null, 'n1', this.#peer()]);
+    return term === 0 ? null : this.random.pick([null, self, this.#peer()]);
   }
 
   #near(value: number): number {

@@ -318,6 +318,18 @@ export const edgeCaseMistakes: readonly Sample[] = [
     differs: {
       'rejects an empty log': (server, request) =>
         request.lastLogIndex > 0 && figure2.grantVote(server, request),
+      'takes a vote for n10 for a vote for n1': (server, request) =>
+        figure2.grantVote(
+          server.votedFor?.includes(request.candidateId) ? { ...server, votedFor: null } : server,
+          request,
+        ),
+      'takes a request of n10 for a request of n1': (server, request) =>
+        figure2.grantVote(
+          request.candidateId.includes(server.votedFor ?? '')
+            ? { ...server, votedFor: null }
+            : server,
+          request,
+        ),
     },
     error: {
       'reads entry 1': (server, request) =>

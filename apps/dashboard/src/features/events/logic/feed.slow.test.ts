@@ -115,6 +115,16 @@ test('a restart has one line, although the supervisor never reports the end of t
   expect(textsOf(history)).toEqual(['n2 was restarted']);
 });
 
+test('lines have distinct keys, even if a clock difference gives their events the same time', () => {
+  const story = new Story();
+  for (const id of ['n2', 'n3', 'n2']) {
+    story.process(3_000, process(id, { state: 'paused' })).process(3_000, process(id));
+  }
+  const keys = feedOf(story.history, Infinity).map(({ key }) => key);
+  expect(keys.length).toBeGreaterThan(2);
+  expect(keys).toEqual([...new Set(keys)]);
+});
+
 test('a recording of an earlier release has its failover, and the past does not show its end yet', async () => {
   const { history, header } = await recordedElection();
   expect(textsOf(history, header.from).slice(-2)).toEqual([

@@ -17,14 +17,24 @@ export const isOfWrites = ({ kind }: FeedLine): boolean => kind === 'store' || k
 /** The latest lines up to a time, newest first. Lines of writes have their own limit, so they push out no others. */
 export function feedOf(history: History, until: number, { withStore = true } = {}): FeedLine[] {
   let [writes, others] = [0, 0];
-  return [
+  return withDistinctKeys([
     ...clusterLines(history, until),
     ...roomLines(history, until, withStore),
     ...(withStore ? storeLines(history, until) : []),
-  ]
+  ])
     .sort((one, other) => one.t - other.t)
     .reverse()
     .filter((line) => (isOfWrites(line) ? writes++ : others++) < maxLines);
+}
+
+/** Keys contain times, which can coincide. Svelte throws on a repeated key. */
+function withDistinctKeys(lines: readonly FeedLine[]): FeedLine[] {
+  const counts = new Map<string, number>();
+  return lines.map((line) => {
+    const count = counts.get(line.key) ?? 0;
+    counts.set(line.key, count + 1);
+    return count === 0 ? line : { ...line, key: `${line.key}#${count}` };
+  });
 }
 
 /** A new event makes a new timeline, so the lines are not made again for each status of a node. */

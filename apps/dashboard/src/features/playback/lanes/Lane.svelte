@@ -37,11 +37,11 @@
       {term}
     </span>
   {/each}
-  {#each scale.visible(downSpans(timeline.processEvents, node)) as down (down.from)}
+  {#each scale.visible(downSpans(timeline.processEvents, node)) as down, at (at)}
     {@const name = `${node} is down`}
     <span class="down" style={scale.bar(down)} role="img" aria-label={name} title={name}></span>
   {/each}
-  {#each marks as mark (`${mark.kind} ${mark.t}`)}
+  {#each marks as mark, at (at)}
     {@const name = markInWords(mark)}
     <i class={mark.kind} style:left="{scale.at(mark.t)}%" role="img" aria-label={name} title={name}>
       {signs[mark.kind]}

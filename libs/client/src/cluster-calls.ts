@@ -259,6 +259,6 @@ function inOtherCluster({ id, clusterId }: NodeStatus): QuorateError {
 
 function noWayTo({ id }: Member, nodes: Nodes): QuorateError {
   if (!nodes.isRemote) return needsServer(`The status of ${id}`);
-  const message = `No URL that the client may use leads to ${id}. Add its URL to the given ones. If it is already there, that node runs on another volume than the member, and its log says what to do.`;
+  const message = `No URL that the client may use leads to ${id}. Add its URL to the given ones. If it is already there, that node is unreachable, or runs on another volume than the member: check its log.`;
   return new QuorateError('unreachable', message);
 }

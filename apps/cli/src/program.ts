@@ -5,6 +5,7 @@ import { Command, CommanderError, Option } from 'commander';
 import manifest from '../../../package.json' with { type: 'json' };
 import { addClientCommands, type WithClient } from './client-commands.js';
 import { verify } from './commands/backup.js';
+import { withLostVoters } from './commands/diagnosis.js';
 import { addCompletionCommand } from './completion.js';
 import type { Context } from './context.js';
 import { CommandError, escaped, exitCodeOf, exitCodes, messageOf } from './errors.js';
@@ -135,6 +136,8 @@ function withClientOf(program: Command, io: ProcessIo, warn: (text: string) => v
       const input = () => (tokenFile === '-' ? refuseUsedInput() : io.input());
       try {
         return await command({ ...io, input, client, json }, ...args);
+      } catch (error) {
+        throw await withLostVoters(client, error);
       } finally {
         await client.close();
       }

@@ -121,6 +121,19 @@ it('`health` without a quorum names the unreachable voters, not the running node
   });
 });
 
+it('a command that fails without a quorum names the unreachable voters', async () => {
+  const [n1, n2, n3] = await startThree();
+  await Promise.all([n2.stop(), n3.stop()]);
+  for (const command of ['set a b', 'get a', 'members remove n3', 'transfer']) {
+    await eventually(async () => {
+      const { code, errors } = await quorate(n1, `${command} --timeout=300ms`);
+      expect(code).not.toBe(0);
+      expect(errors).toMatch(/n1 is running, but cannot reach n2, n3\..* See `quorate status`/);
+      expect(errors).not.toContain('Send the request there');
+    });
+  }
+});
+
 it('`status` warns about the members that lack RAFT_HOLD_FEATURES', async () => {
   const [n1, n2] = await startThree();
   await n2.stop();

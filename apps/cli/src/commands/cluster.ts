@@ -11,13 +11,10 @@ import { show, showChange, type Context } from '../context.js';
 import { CommandError, exitCodes, hasCode, messageOf } from '../errors.js';
 import { olderNodeExplainsWait } from '../legacy/index.js';
 import { table } from '../output.js';
+import { contactedStatus, diagnosisOptions, warningTimeoutMs, whyUnhealthy } from './diagnosis.js';
 import { prefixWarnings } from './full-prefixes.js';
 import { memoryAdvice } from './memory-advice.js';
 import { impairedAmong, lostVoters, newestStatus, quorumOf, removalNotice } from './quorum.js';
-
-const diagnosisTimeoutMs = 2000;
-/** Short, because a hanging member must not delay a health check. */
-const healthWarningMs = 500;
 
 /** A member with its status, or with the error if it does not answer. */
 type Report = { readonly member: Member } & (
@@ -71,15 +68,6 @@ export async function status(context: Context): Promise<void> {
       : impairedAmong(statuses, newest).flatMap(({ unreadiness }) => unreadiness ?? [])),
   ]);
   for (const text of advice) context.printError(`${text}\n`);
-}
-
-/** The status of the first node in `--url` that responds. It only explains a result, so a failure yields null. */
-function contactedStatus(client: Client): Promise<NodeStatus | null> {
-  return client.status(diagnosisOptions(client)).catch(() => null);
-}
-
-function diagnosisOptions({ timeoutMs }: Client) {
-  return { timeoutMs: Math.min(timeoutMs, diagnosisTimeoutMs) };
 }
 
 /** A learner may be intended, so it is named only if the table lacks its role, or the cluster is short of voters. */
@@ -183,25 +171,12 @@ export async function health(context: Context): Promise<void> {
 
 /** A member that cannot store entries still confirms reads. */
 async function storageWarnings(client: Client): Promise<string[]> {
-  const reports = await client.memberStatuses({ timeoutMs: healthWarningMs }).catch(() => []);
+  const reports = await client.memberStatuses({ timeoutMs: warningTimeoutMs }).catch(() => []);
   return reports.flatMap((report) => {
     if (!('status' in report) || report.status.storageFault === null) return [];
     const { id, storageFault } = report.status;
     return `${id} has a storage fault (${storageFault}). Writes fail if a majority needs ${id}. See \`quorate status\`.`;
   });
-}
-
-/** A node holds a read until it has a quorum, so a timeout does not mean that the node is down. */
-async function whyUnhealthy(client: Client, cause: unknown): Promise<string> {
-  const isOutage = ['timeout', 'unreachable', 'no-leader'].some((code) => hasCode(cause, code));
-  const own = isOutage ? await contactedStatus(client) : null;
-  if (own === null) return messageOf(cause);
-  const lost = lostVoters(own).map(({ id }) => id);
-  return [
-    `${own.id} is running, but ${lost.length > 0 ? `cannot reach ${lost.join(', ')}` : 'could not confirm a read in time'}.`,
-    ...(own.unreadiness ? [own.unreadiness] : []),
-    'A majority of the voters must run and reach each other. See `quorate status`.',
-  ].join(' ');
 }
 
 export async function transfer(context: Context, to: string | undefined): Promise<void> {

@@ -179,7 +179,7 @@ export class Failures {
       leader === null ? 'no leader is known at the moment' : `the leader is ${leader.id}`;
     switch (refusal) {
       case 'not-leader':
-        return `${this.id} is not a leader: ${elsewhere}. Send the request there, or let this node forward it.`;
+        return `${this.id} is not a leader: ${elsewhere}. ${leader === null ? 'Try again.' : 'Send the request there, or let this node forward it.'}`;
       case 'no-leader':
         return leader === null
           ? `${this.id} knows no leader: ${this.node.refusal?.() ?? 'an election is in progress, or a majority of the voters cannot be reached. Try again.'}`

@@ -42,7 +42,7 @@ export function checkOwner(identity: VolumeIdentity, nodeId: string, place: stri
   throw new StorageError(
     'foreign',
     `${place} belongs to node ${identity.nodeId}, this is node ${nodeId}. ` +
-      'Give each node its own directory.',
+      'Correct the node id or the path. If both are correct, give this node an empty directory of its own.',
   );
 }
 

@@ -152,6 +152,6 @@ it('a failed /join that has founded a cluster does not claim that nothing was ch
   const { outcome, message } = await failure(join(n1, 'n2', String(n2.raftPort)), 422);
   expect([outcome, message]).toEqual([
     'unknown',
-    expect.stringContaining('n1 has founded a cluster'),
+    expect.stringContaining('n1 has bootstrapped a cluster'),
   ]);
 });

@@ -64,7 +64,7 @@ test('different seeds lead to different runs', async () => {
 test('a run without successful writes does not count', async () => {
   const { verdict, uncounted } = await simulate({ seed: 1, durationMs: 100 });
   expect(verdict).toBe('too-little-progress');
-  expect(uncounted).toMatch(/no cluster was founded within 100 ms/);
+  expect(uncounted).toMatch(/no cluster was bootstrapped within 100 ms/);
 });
 
 test('a violation is reported with its seed, its rule and the latest events, one line each', async () => {

@@ -145,7 +145,7 @@ export async function simulate<Machine extends StateMachine<unknown>>(
 
 /** @param servedMs how long the cluster existed */
 function whyIdle(writes: number, durationMs: number, servedMs: number): string | null {
-  if (servedMs <= 0) return `no cluster was founded within ${durationMs} ms`;
+  if (servedMs <= 0) return `no cluster was bootstrapped within ${durationMs} ms`;
   const least = (leastWritesPerSecond * servedMs) / 1000;
   return writes < least
     ? `${writes} writes were acknowledged, but at least ${least} are needed`

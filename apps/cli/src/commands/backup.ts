@@ -137,7 +137,7 @@ async function removeOld(printer: Printer, newest: string, keep: number): Promis
   for (const fault of faults) printer.printError(`${fault}\n`);
   if (ofOtherClusters > 0) {
     printer.printError(
-      `${folder} also has backups of other clusters: ${ofOtherClusters}. This cluster was founded, restored or recovered separately. They stay until you remove them.\n`,
+      `${folder} also has backups of other clusters: ${ofOtherClusters}. This cluster was bootstrapped, restored or recovered separately. They stay until you remove them.\n`,
     );
   }
   return removed;

@@ -110,7 +110,7 @@ export async function checkKeepsMember(
   if (after.retired.length === 0 || after.nodes.some(({ initial }) => initial)) return;
   if (before.nodes.every((node) => lists(after, node.id, peerAddressOf(node)))) return;
   const ids = after.nodes.map(({ id }) => id).join(', ');
-  const danger = `Only added or moved nodes would remain (${ids}). Unless one of them is a voter, they could found a second cluster`;
+  const danger = `Only added or moved nodes would remain (${ids}). Unless one of them is a voter, they could bootstrap a second cluster`;
   const present = await members().catch((cause: unknown) => {
     throw new Error(
       `${danger}, and the cluster cannot be asked, so no file was written: ${messageOf(cause)} If the cluster runs, load client.sh. If it is lost for good and you restore a backup, add --cluster-is-gone.`,

@@ -67,7 +67,7 @@ function restoreSteps(nodes: readonly PlannedNode[]): string[] {
   return [
     'Make sure that no node of the old cluster runs, or ever starts again with its volume.',
     'Keep a copy of each remaining volume, which may have newer data than your backup.',
-    'Unless you have restored already, empty all volumes and run this on one node before you start any. Otherwise they found an empty cluster:',
+    'Unless you have restored already, empty all volumes and run this on one node before you start any. Otherwise they bootstrap an empty cluster:',
     '  quorate restore --config NODE/node.env BACKUP',
     ...startSteps(nodes),
   ];
@@ -95,7 +95,7 @@ function copySteps({ before, after, files }: Outcome): string[] {
   }
   return [
     ...section(
-      'If it has run at its old host, stop it there, and take its files and its volume along. Without its volume it has no data, and needs a majority of the others. If all listed nodes start empty, they found a new, empty cluster:',
+      'If it has run at its old host, stop it there, and take its files and its volume along. Without its volume it has no data, and needs a majority of the others. If all listed nodes start empty, they bootstrap a new, empty cluster:',
       moves,
     ),
     ...section(

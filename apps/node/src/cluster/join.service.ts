@@ -34,7 +34,7 @@ export class JoinService {
       if (!(cause instanceof RaftError)) throw cause;
       // A part of the request is applied, whatever the outcome of the rest.
       const { status, body } = raftHttpError(cause);
-      const message = `${this.config.id} has founded a cluster. The next step, adding ${id}, has failed: ${body.message}`;
+      const message = `${this.config.id} has bootstrapped a cluster. The next step, adding ${id}, has failed: ${body.message}`;
       throw new HttpError(status, { ...body, message, outcome: 'unknown' }, { cause });
     }
   }

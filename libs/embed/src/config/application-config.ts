@@ -13,7 +13,7 @@ const ofCluster =
   /^RAFT_(NODE_ID|INITIAL_MEMBERS|BOOTSTRAP|(ADVERTISE_)?HOST|SERVER_PORT|TLS_\w+)$/;
 
 const noListWarning =
-  'RAFT_INITIAL_MEMBERS is not set, so with an empty volume this node serves nothing until a cluster adds it. To found a cluster, ' +
+  'RAFT_INITIAL_MEMBERS is not set, so with an empty volume this node serves nothing until a cluster adds it. To bootstrap a cluster, ' +
   'list its members there, or set RAFT_BOOTSTRAP=on. To run alone, set no id, peer address or RAFT_TLS variable.';
 
 /**

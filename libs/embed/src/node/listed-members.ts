@@ -15,7 +15,7 @@ export function memberAdvice(
     if (listed.some(({ id }) => id === own)) return [];
     const ids = listed.map(({ id }) => id).join(', ');
     return [
-      `RAFT_NODE_ID is ${own}, but RAFT_INITIAL_MEMBERS has only ${ids}. So this node waits until it is added with \`quorate members add\`. If it should found the cluster with them, correct its id or the list.`,
+      `RAFT_NODE_ID is ${own}, but RAFT_INITIAL_MEMBERS has only ${ids}. So this node waits until it is added with \`quorate members add\`. If it should bootstrap the cluster with them, correct its id or the list.`,
     ];
   }
   const missing = listed.filter(({ id }) => !members.some((member) => member.id === id));

@@ -59,7 +59,7 @@ export class ClusterIdentity {
     if (this.current === clusterId) return;
     throw new RaftError(
       'already-bootstrapped',
-      `${this.id} already belongs to the cluster ${this.current ?? ''} and cannot found another. Nothing was changed.`,
+      `${this.id} already belongs to the cluster ${this.current ?? ''} and cannot bootstrap another. Nothing was changed.`,
       { outcome: 'not-applied', retryable: false },
     );
   }

@@ -181,11 +181,11 @@ export class Membership {
       throw refusal('peer-mismatch', `${peer.nodeId} answers at ${address}, not ${id}.`);
     }
     if (peer.incarnation === incarnation && clusterId === null) {
-      const message = `${id} is this node itself, and it belongs to no cluster. To add it to a cluster, send the request to a member of that cluster. To found a new cluster with ${id}, bootstrap it.`;
+      const message = `${id} is this node itself, and it belongs to no cluster. To add it to a cluster, send the request to a member of that cluster. To create a new cluster with ${id}, bootstrap it.`;
       throw refusal('peer-mismatch', message);
     }
     if (peer.clusterId === null && peer.founding?.restored !== undefined) {
-      const message = `${id} at ${address} was restored from a backup, and founds a cluster of its own. To add it here, stop it, empty its volume and start it.`;
+      const message = `${id} at ${address} was restored from a backup, and bootstraps a cluster of its own. To add it here, stop it, empty its volume and start it.`;
       throw refusal('cluster-mismatch', message);
     }
     if (peer.clusterId !== null && peer.clusterId !== clusterId) {

@@ -82,7 +82,7 @@ export const electALeader: Lesson = {
       right: 'n4',
       moves: [fastUntil(happened({ type: 'election-started' })), halfway],
       goal: is('n4', { role: 'candidate', term: 3, votedFor: 'n4' }),
-      seen: 'The timer of n4 ran out first. As a *candidate*, it votes for itself and sends *RequestVote*. The circles beside it count its votes. Each election begins a new *term*: the cluster was founded in term 1, n1 won term 2, and this is term 3.',
+      seen: 'The timer of n4 ran out first. As a *candidate*, it votes for itself and sends *RequestVote*. The circles beside it count its votes. Each election begins a new *term*: the cluster was bootstrapped in term 1, n1 won term 2, and this is term 3.',
       pointers: [atNode('n4'), atMessage('n4', 'n2', 'RequestVote')],
     },
     {

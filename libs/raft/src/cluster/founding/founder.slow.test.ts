@@ -72,7 +72,7 @@ describe('nodes with the same list of initial members', () => {
     await expect(alone.node.propose(word('a'), { timeoutMs: 100 })).rejects.toMatchObject({
       code: 'not-bootstrapped',
       retryable: true,
-      message: expect.stringMatching(/when all initial members run.*n2 and n3/) as string,
+      message: expect.stringMatching(/when all initial members are running.*n2 and n3/) as string,
     });
     expect(alone.node.status.awaited).toContain('n2 and n3');
     await expect(alone.node.bootstrap()).rejects.toMatchObject({

@@ -260,15 +260,15 @@ function keyOf(obstacle: Obstacle): string {
 }
 
 function foundedFromList(id: NodeId, awaited: string | null): string {
-  return `${id} founds its cluster automatically, with the initial members in its list. ${awaited ?? ''} To found a cluster with only ${id}, start it without the list.`;
+  return `${id} bootstraps its cluster automatically, with the initial members in its list. ${awaited ?? ''} To bootstrap a cluster with only ${id}, start it without the list.`;
 }
 
 function knownElsewhere(id: NodeId, clusterId: string): string {
-  return `The cluster ${clusterId} has ${id} as a member with another volume, so ${id} does not found a new one. Add ${id} again at one of its members. If you no longer need that cluster, stop all its members. Then ${howToForget(id, clusterId)}.`;
+  return `The cluster ${clusterId} has ${id} as a member with another volume, so ${id} does not bootstrap a new one. Add ${id} again at one of its members. If you no longer need that cluster, stop all its members. Then ${howToForget(id, clusterId)}.`;
 }
 
 function notStored(id: NodeId, cause: unknown): RaftError {
-  const message = `${id} cannot store the id of its cluster: ${messageOf(cause)}. No cluster was founded. Repair its disk, and try again.`;
+  const message = `${id} cannot store the id of its cluster: ${messageOf(cause)}. No cluster was bootstrapped. Repair its disk, and try again.`;
   return new RaftError('storage-fault', message, {
     outcome: 'not-applied',
     retryable: true,

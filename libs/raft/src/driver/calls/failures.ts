@@ -191,7 +191,7 @@ export class Failures {
       case 'not-bootstrapped':
         return `${this.id} belongs to no cluster yet${this.wayIntoCluster()}`;
       case 'already-bootstrapped':
-        return `${this.id} already belongs to a cluster and cannot found another.`;
+        return `${this.id} already belongs to a cluster and cannot bootstrap another.`;
       case 'transfer-in-progress':
         return `a transfer of the leadership is in progress. Try again.`;
       case 'transfer-target-unfit':

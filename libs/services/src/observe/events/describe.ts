@@ -21,9 +21,9 @@ export function describe(event: DescribedEvent): Description {
         `the cluster has recorded this node at ${event.recorded}, but its own address is ${event.own}`,
       );
     case 'founding':
-      return info(`founding cluster ${event.clusterId} with ${event.members.join(', ')}`);
+      return info(`bootstrapping cluster ${event.clusterId} with ${event.members.join(', ')}`);
     case 'founding-failed':
-      return error(`could not found the cluster, will retry: ${event.error}`);
+      return error(`could not bootstrap the cluster, will retry: ${event.error}`);
     case 'founding-waits':
       return event.why === 'first-founds' ? info(event.message) : warn(event.message);
     case 'founded-twice':

@@ -68,10 +68,11 @@ const parts = {
   upgrades: [8, long('apps/node', 'upgrade')],
   'nest-upgrades': [10, long('apps/cli', 'nest/releases')],
   nest: [8, long('apps/cli', "test/nest --exclude '**/releases.*'")],
+  compatibility: [15, 'npm run --silent prepare', deep('packaging', 'test/released')],
   package: [
-    6,
+    10,
     'npm run --silent prepare',
-    deep('packaging'),
+    deep('packaging', "--exclude 'test/released/**'"),
     long('packaging', "--exclude 'test/{shared-store,scaling}/**'"),
     'npm run docs --workspace packaging -- --emit none --treatValidationWarningsAsErrors',
     deep('apps/cli'),

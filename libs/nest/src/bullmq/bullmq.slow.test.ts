@@ -16,7 +16,6 @@ import { Test } from '@nestjs/testing';
 import { freePorts, temporaryFolder, until } from '@quorate/test-kit';
 import { type FlowProducer, type Job, Queue, QueueEvents, Worker } from 'bullmq';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
-import { Host } from '../hosts/host.js';
 import { Client, RaftModule, RaftService } from '../index.js';
 import { start, twoPlaces } from '../test/application.js';
 import { QuorateBullModule } from './index.js';
@@ -226,9 +225,11 @@ it('without drainMs, names the job that a long shutdown waits for', async () => 
   const logger = { info: vi.fn(), warn: vi.fn(), error: vi.fn() };
   const raft = RaftModule.forRoot({ store: true, inMemory: true, logger });
   const { app, close } = await start({ imports: [...mailModules(), raft] });
-  // Shortens the default, without setting the option.
-  Object.assign(app.get(Host), { drainMs: 50 });
-  const work = () => until('the warning', () => logger.warn.mock.calls.join().includes('drainMs'));
+  // The warning comes after the default of 10 seconds.
+  const work = () =>
+    new Promise((resolve) =>
+      logger.warn.mockImplementation((text: string) => text.includes('drainMs') && resolve(null)),
+    );
   const worker = new Worker('mail', work, { connection });
   await Promise.all([once(worker, 'active'), mailOf(app).add('ann', {}, { jobId: 'one' })]);
   await close();

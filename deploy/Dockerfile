@@ -1,5 +1,5 @@
 # A node, the command `quorate`, the dashboard and the playground. Build it from the repository's root:
-#   docker build -f deploy/Dockerfile -t quorate-node:0.6.0 .
+#   docker build -f deploy/Dockerfile -t quorate-node:0.7.0 .
 FROM node:24-slim AS build
 WORKDIR /quorate
 COPY . .

@@ -34,7 +34,7 @@ test('if a key changes while it is edited, the user can overwrite the other valu
     const value = main.getByRole('textbox', { name: 'Value' });
     await value.fill(mine);
     await cluster.set('n1', 'stock/apples', theirs);
-    await expect(main.getByText(/^Changed in the meantime, by entry/)).toBeVisible();
+    await expect(main.getByText(/^Changed in the meantime, at index/)).toBeVisible();
     await main.getByRole('button', { name: 'Save', exact: true }).click();
     const conflict = main.getByTestId('conflict');
     await expect(conflict).toContainText('The key changed in the meantime. Nothing was written.');

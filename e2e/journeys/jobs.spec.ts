@@ -73,7 +73,7 @@ test('Jobs warns of paused and late queues, finds a job, and marks old figures',
 
   const leader = await dashboard.leader();
   for (const id of ['n1', 'n2', 'n3']) if (id !== leader) await cluster.act(id, 'pause');
-  await expect.soft(dashboard.main).toContainText('These are the last known figures');
+  await expect.soft(dashboard.main).toContainText('These are the last known counts');
   await expect.soft(age).toHaveText('unknown');
   for (const id of ['n1', 'n2', 'n3']) if (id !== leader) await cluster.act(id, 'resume');
   await expect(age).toContainText('min');

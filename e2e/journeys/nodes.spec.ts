@@ -1,3 +1,4 @@
+import { ClusterPage } from '../support/pages/cluster.js';
 import { expect, test } from '../support/test.js';
 
 test('a node that is cut off shows when the leader last heard it, and both terms', async ({
@@ -21,18 +22,15 @@ test('a node that is cut off shows when the leader last heard it, and both terms
   await expect(row).toContainText(`${term} (leader: ${term + 1})`);
 });
 
-test('a node is added by its address, and a wrong address gets its cause and the next step', async ({
+test('a node is joined by its address, and a wrong address gets its cause and the next step', async ({
   cluster,
   dashboard,
 }) => {
-  const { main } = dashboard;
+  const { main, page } = dashboard;
   await dashboard.expectHealthy();
   await dashboard.goTo('nodes?add=node');
-  const add = async (address: string) => {
-    await main.getByRole('textbox', { name: 'Peer address' }).fill(address);
-    await main.getByRole('button', { name: 'Add', exact: true }).click();
-  };
-  const result = main.getByRole('status');
+  const add = (address: string) => new ClusterPage(page).joinAt(address);
+  const result = page.getByRole('dialog').getByRole('status');
   await add('somewhere');
   await expect(result).toContainText('host:port');
   await add(`127.0.0.1:${(await cluster.node('n1')).httpPort}`);
@@ -40,24 +38,26 @@ test('a node is added by its address, and a wrong address gets its cause and the
 
   await cluster.startNode();
   await add(`127.0.0.1:${(await cluster.node('n4')).raftPort}`);
-  await expect(result).toHaveText('n4 was added.');
+  await expect(page.getByRole('dialog')).toBeHidden();
   await expect(main.locator('tr[data-node="n4"]')).toHaveAttribute('data-membership', 'voter');
 });
 
-test('"Make leader" shows its effect, and then transfers leadership', async ({ dashboard }) => {
+test('"Transfer leadership" shows its effect, and then transfers leadership', async ({
+  dashboard,
+}) => {
   const { page } = dashboard;
   await dashboard.expectHealthy();
   const [leader, next] = [await dashboard.leader(), await dashboard.follower()];
   await dashboard.goTo('nodes');
-  await page.getByRole('button', { name: `Make leader: ${next}` }).click();
-  const dialog = page.getByRole('dialog', { name: `Make leader: ${next}` });
+  await page.getByRole('button', { name: `Transfer leadership to ${next}` }).click();
+  const dialog = page.getByRole('dialog', { name: `Transfer leadership to ${next}` });
   await expect(dialog.getByRole('row', { name: 'Leader' })).toContainText(leader);
   await expect(dialog.getByRole('row', { name: 'Leader' })).toContainText(next);
-  await dialog.getByRole('button', { name: `Hand over to ${next}` }).click();
+  await dialog.getByRole('button', { name: `Confirm transfer to ${next}` }).click();
   await dashboard.expectHealthy(next);
 });
 
-test('a node added on Nodes receives all keys, and can be demoted and promoted', async ({
+test('a node joined on Nodes receives all keys, and can be demoted and promoted', async ({
   cluster,
   dashboard,
 }) => {
@@ -65,7 +65,9 @@ test('a node added on Nodes receives all keys, and can be demoted and promoted',
   await dashboard.expectHealthy();
   expect((await cluster.set('n1', 'before', 'n4 was here')).status).toBe(200);
   await dashboard.goTo('nodes');
-  await main.getByRole('button', { name: 'Add a node' }).click();
+  await main.getByRole('button', { name: 'Join a node' }).click();
+  await expect(dashboard.page.getByRole('button', { name: 'Join', exact: true })).toBeFocused();
+  await dashboard.page.keyboard.press('Enter');
   const row = main.locator('tr[data-node="n4"]');
   await expect(row).toHaveAttribute('data-membership', 'voter');
   await expect(row.locator('[data-label="Memory"]')).toContainText('MiB');

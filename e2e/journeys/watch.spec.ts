@@ -6,7 +6,7 @@ ownClusterTest(
   async ({ cluster, dashboard }) => {
     const leader = (await cluster.leader()) ?? '';
     await dashboard.expectHealthy(leader);
-    const events = dashboard.page.getByRole('list', { name: 'What happens' });
+    const events = dashboard.page.getByRole('list', { name: 'Events' });
     await expect(events.getByText(`${leader} leads`).first()).toBeVisible();
     await expect(dashboard.main.locator('[data-field="tolerance"]')).toHaveText(
       'Tolerates 1 failure.',

@@ -59,6 +59,6 @@ test('a node of the local cluster gives no advice about a variable that the user
   await expect.poll(async () => (await cluster.status('n1'))?.members).toHaveLength(4);
   expect((await cluster.status('n1'))?.memberAdvice).toEqual([]);
   await dashboard.openNode('n1');
-  const output = page.getByRole('group', { name: 'Output of its process' });
+  const output = page.getByRole('group', { name: 'Log output' });
   expect(await output.textContent()).not.toContain('RAFT_INITIAL_MEMBERS');
 });

@@ -60,11 +60,18 @@ test("a reader sees why actions are disabled, enters an operator's token, and fo
   await expect(button('Take a snapshot on n2')).toBeDisabled();
 });
 
-test('a cluster that runs elsewhere offers neither lessons nor a new process', async ({ page }) => {
-  await page.goto(`${url}/#/nodes?add=node`);
+test('a cluster that runs elsewhere offers Join by address, but neither lessons nor a new process', async ({
+  page,
+}) => {
+  await page.goto(url);
   await new Dashboard(page, url).expectHealthy();
-  await expect(page.getByRole('textbox', { name: 'Peer address' })).toBeVisible();
-  await expect(page.getByText(/^(Add a node|Lessons)$/)).toHaveCount(0);
+  await page.getByRole('button', { name: 'Role: reader' }).click();
+  await page.getByRole('button', { name: 'Use another token' }).click();
+  await page.getByLabel('Token', { exact: true }).fill(operator);
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'Join a node' }).click();
+  await expect(page.getByRole('textbox', { name: 'Peer address' })).toBeFocused();
+  await expect(page.getByText(/^\s*(Start a new local node|Lessons)$/)).toHaveCount(0);
 });
 
 test("a node that is killed elsewhere causes no errors in the browser's console", async ({

@@ -26,7 +26,7 @@ test('the Data page follows the use of each limit, and the Cluster page warns of
   const dashboard = new Dashboard(page, url);
   await dashboard.open();
   await dashboard.goTo('data');
-  const region = page.getByRole('region', { name: 'Limited prefixes' });
+  const region = page.getByRole('region', { name: 'Prefix limits' });
   const summary = page.getByTestId('limits');
   const items = region.getByRole('listitem');
   await expect(page.getByRole('treeitem', { name: 'greeting' })).toBeVisible();

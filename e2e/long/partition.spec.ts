@@ -9,10 +9,10 @@ test('clicks on the ring choose the sides of a partition, and another page can h
   const first = new ClusterPage(dashboard.page);
   await dashboard.expectHealthy();
   const [leader, follower] = [await dashboard.leader(), await dashboard.follower()];
-  await first.button('Split the network').click();
+  await first.button('Partition').click();
   await first.node(follower).click();
   await first.node(leader).click();
-  await expect(first.plan).toContainText(`Separate ${follower} from`);
+  await expect(first.plan).toContainText(`Partition ${follower} from`);
   await expect(first.plan).toContainText(`${leader} leads now and keeps its quorum.`);
   await first.button(/^Apply: /).click();
 
@@ -33,7 +33,7 @@ test('a leader can be isolated and reconnected with the keyboard only', async ({
   const first = new ClusterPage(dashboard.page);
   await dashboard.expectHealthy();
   const leader = await dashboard.leader();
-  await first.button('Split the network').press('Enter');
+  await first.button('Partition').press('Enter');
   await expect(first.plan).toBeFocused();
   await expect(first.plan).toContainText(`${leader} leads now and will be cut off`);
   await first.button(/^Apply: /).press('Enter');

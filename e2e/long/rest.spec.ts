@@ -17,7 +17,7 @@ const ringPaints = (page: Page) => paintsIn(page, '[data-testid="ring"]');
 test('an idle page rests until input or a write', async ({ cluster, dashboard, page }) => {
   await dashboard.expectHealthy();
   for (const wake of [() => page.mouse.move(9, 9), () => cluster.set('n1', 'colour', 'red')]) {
-    await expect(page.getByText('The animation rests')).toBeVisible({ timeout: 120_000 });
+    await expect(page.getByText('The animation is paused')).toBeVisible({ timeout: 120_000 });
     expect(await ringPaints(page)).toBeLessThan(10);
     await dashboard.expectHealthy();
     await wake();

@@ -42,7 +42,7 @@ test('the former address of the Timeline opens the lanes of a recording, which a
   dashboard,
 }) => {
   await dashboard.page.evaluate((hash) => (location.hash = hash), `#/${at('timeline', second)}`);
-  const lanes = dashboard.page.getByRole('region', { name: 'Lanes' });
+  const lanes = dashboard.page.getByRole('region', { name: 'Timeline' });
   for (const name of [`leads term ${first.term}`, 'is down', 'started']) {
     await expect(lanes.getByRole('img', { name: `${first.leader} ${name}` }).last()).toBeVisible();
   }

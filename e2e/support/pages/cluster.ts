@@ -46,13 +46,23 @@ export class ClusterPage {
   }
 
   async addNode(id: string): Promise<void> {
-    await this.button('Add a node').click();
+    await this.button('Join a node').click();
+    await this.button('Join').press('Enter');
     await expect(this.node(id)).toHaveAccessibleName(/Follower/);
+  }
+
+  /** Submits the peer address of a running node. The dialog stays open if the join fails. */
+  async joinAt(address: string): Promise<void> {
+    const dialog = this.page.getByRole('dialog', { name: 'Join a node' });
+    if (await dialog.isHidden()) await this.button('Join a node').click();
+    await dialog.getByRole('radio', { name: 'Join a running node' }).check();
+    await dialog.getByRole('textbox', { name: 'Peer address' }).fill(address);
+    await this.button('Join').click();
   }
 
   /** Separates the leader with the largest minority. */
   async split(): Promise<void> {
-    await this.button('Split the network').click();
+    await this.button('Partition').click();
     await this.button(/^Apply: /).click();
     await expect(this.faults).toContainText('Injected partition');
   }

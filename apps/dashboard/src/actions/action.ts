@@ -4,12 +4,12 @@ import type { WhatIf } from './what-if/what-if.js';
 /** The names of the groups of actions, in the order of the palette and the help. */
 export const groupNames = {
   go: 'Go to',
-  node: 'Nodes and their processes',
+  node: 'Nodes',
   member: 'Membership',
   fault: 'Faults',
   data: 'Keys',
-  time: 'Time',
-  view: 'This page',
+  time: 'Playback',
+  view: 'View',
 };
 export type Group = keyof typeof groupNames;
 
@@ -24,6 +24,8 @@ export interface Action {
   readonly label: string;
   /** The full name, for example `Kill n1`. Used by screen readers and tests. */
   readonly name: string;
+  /** Further words by which the palette finds it. */
+  readonly keywords?: string;
   /** The shortcut: one key, or two in succession such as `g c`; null for none. */
   readonly key: string | null;
   /** The confirmation that it needs; null for none. Healing and undoing never need one. */

@@ -61,7 +61,7 @@
     <div class="warn">
       <p>
         {access.hasOwnToken
-          ? 'The nodes do not know this token. It may have been replaced.'
+          ? 'The nodes do not know this token. It may have been rotated.'
           : 'The nodes of this cluster need a token.'}
       </p>
       <button type="button" class="button" onclick={access.ask}>Enter a token</button>

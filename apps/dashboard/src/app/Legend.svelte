@@ -17,7 +17,7 @@
       ['◠', 'the election timer of a node', 'follower'],
     ],
     Logs: [
-      ['⚙', 'a change of the members'],
+      ['⚙', 'a membership change'],
       ['∅', 'no-op: begins a term, or checks new voters'],
       ['◷', 'the leader’s clock, and renewed leases'],
       ['● ○', 'the leader’s match index and next index', 'leader'],
@@ -34,7 +34,7 @@
       [signs.started, 'a node started'],
       [signs.stopped, 'a node was stopped'],
       [`${signs.paused} ${signs.resumed}`, 'a node was paused, resumed'],
-      [signs.membership, 'the members changed'],
+      [signs.membership, 'a membership change'],
       [signs.gap, 'events are missing'],
     ],
   };

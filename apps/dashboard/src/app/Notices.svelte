@@ -13,7 +13,7 @@
     replaced: () => 'This is a new cluster. The history of the old one was cleared.',
     returned: ({ node, events, missing }) =>
       missing > 0
-        ? `Reconnected to ${node}: ${count(events, 'event')} received, ${count(missing, 'event')} missing. The feed shows where.`
+        ? `Reconnected to ${node}: ${count(events, 'event')} received, ${count(missing, 'event')} missing. Events shows where.`
         : `Reconnected to ${node}: ${count(events, 'event')} received, none missing.`,
   };
 </script>

@@ -12,6 +12,7 @@
 
   const dialogs: Readonly<Record<OverlayName, () => Promise<{ readonly default: Component }>>> = {
     help: () => import('./Shortcuts.svelte'),
+    join: () => import('../features/members/JoinDialog.svelte'),
     legend: () => import('./Legend.svelte'),
     palette: () => import('./Palette.svelte'),
     settings: () => import('./Settings.svelte'),

@@ -8,7 +8,7 @@
     if (access.neededRole) return `This needs a token with the role ${access.neededRole}.`;
     if (!access.isRefused) return 'The page uses this token instead of the present one.';
     return access.hasOwnToken
-      ? 'The nodes do not know this token. It may have been replaced.'
+      ? 'The nodes do not know this token. It may have been rotated.'
       : 'The nodes of this cluster need a token.';
   });
   let token = $state('');

@@ -73,8 +73,8 @@
     <button
       type="button"
       class="button icon help"
-      aria-label="Keyboard shortcuts"
-      title="Keyboard shortcuts"
+      aria-label="Help"
+      title="Help"
       onclick={() => overlay.show('help')}
     >
       <Icon name="help" />

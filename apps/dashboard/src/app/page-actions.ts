@@ -37,11 +37,10 @@ function navigation({ cluster, router }: Dependencies): Action[] {
       go(`page:${page}`, `Go to ${pageName(page)}`, `g ${chords[page]}`, () => router.go(page)),
     ),
     go('write', 'Write a key', 'w', () => goTo('cluster', elementIds.key, router)),
-    go('search', 'Search the keys', '/', () => goTo('data', elementIds.prefix, router)),
+    go('search', 'Search keys', '/', () => goTo('data', elementIds.prefix, router)),
     ...cluster.present.nodes.map(({ id }, at) =>
       go(`go:${id}`, `Go to ${id}`, at < 9 ? String(at + 1) : null, () => router.go('nodes', id)),
     ),
-    go('add', 'Add a node step by step', 'a', () => router.go('nodes', null, { add: 'node' })),
     go('lab', 'Open the Raft lab', null, openLab),
   ];
 }
@@ -56,7 +55,7 @@ function overlays({ overlay }: Dependencies): Action[] {
   const show = (id: OverlayName, name: string, key: string | null) =>
     action({ id, group: 'view', name, key, run: () => overlay.show(id) });
   return [
-    show('help', 'Show the shortcuts', '?'),
+    show('help', 'Help and keyboard shortcuts', '?'),
     show('legend', 'Show the legend', null),
     show('settings', 'Settings', null),
     show('palette', 'Search all actions', null),

@@ -10,7 +10,7 @@ export const stateNames: Record<NodeState['word'], string> = {
   'pre-candidate': 'Pre-candidate',
   follower: 'Follower',
   learner: 'Learner',
-  blank: 'Blank',
+  blank: 'Not joined',
   outsider: 'Not a member',
   dead: 'Down',
   paused: 'Paused',

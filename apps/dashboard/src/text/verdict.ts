@@ -19,7 +19,7 @@ const liveness: Record<Liveness, string> = {
 
 export const healthNames: Record<Health | 'damaged', string> = {
   healthy: 'Healthy',
-  damaged: 'Damaged',
+  damaged: 'Corrupt',
   'at-risk': 'At risk',
   full: 'Store full',
   unknown: 'Unknown',
@@ -74,9 +74,9 @@ const reasons: Sentences<Reason> = {
   old: () => 'The page shows the last known state and reconnects automatically.',
   'start-cluster': () =>
     'If you stopped Quorate or a tunnel to it, run the command that you used before. Omit --fresh to keep the data.',
-  'add-node': () => 'Add a node to begin.',
+  'add-node': () => 'Start a node to begin.',
   bootstrap: () =>
-    'No node belongs to a cluster. Make one the first member, then join the others to it.',
+    'No node belongs to a cluster. Bootstrap one, then use “Join a node” for the others.',
   'start-node': () => 'Start one.',
   'voters-needed': ({ missing }) =>
     `Nothing can be written until ${missing === 1 ? 'one more voter is' : `${missing} more voters are`} back.`,
@@ -86,9 +86,7 @@ const reasons: Sentences<Reason> = {
     `${leader} has just won term ${term}. Not all followers know it yet.`,
   'enough-to-elect': (share) => `${some(share)} available, ${share.quorum} needed to elect.`,
   campaign: ({ node, term, preVote }) =>
-    preVote
-      ? `${node} asks whether it could win an election.`
-      : `${node} asks for votes in term ${term}.`,
+    preVote ? `${node} has started a PreVote.` : `${node} requests votes in term ${term}.`,
   behind: ({ node, entries }) => `${node} is ${count(entries, 'entry', 'entries')} behind.`,
   learner: ({ node }) => `${node} is a learner: it becomes a voter once caught up.`,
   'heard-by-peers-only': ({ node }) => `${node} works, but does not report to this page.`,
@@ -110,14 +108,14 @@ const reasons: Sentences<Reason> = {
     `Writes that add ${freeBytes > 0 ? `more than ${sizeText(freeBytes)}` : 'data'} are rejected: the quota is ${sizeText(limitBytes)}.`,
   'make-room': ({ cause }) => `Remove keys to free space. ${quotaAdvice(cause)}`,
   'no-server': ({ node }) => `${node} works, but has no server that reports to this page.`,
-  newcomer: ({ node }) => `${node} is not a member yet.`,
+  newcomer: ({ node }) => `${node} has not joined yet.`,
   'add-voters': () => 'It takes three voters to tolerate the failure of one.',
 };
 
 const outages: Sentences<Outage> = {
   'voters-down': ({ set, ...share }) =>
     `${some(share, set === null ? 'voter' : `${set} voter`)} available, ${share.quorum} needed`,
-  split: ({ groups }) => `the network is split into ${groupList(groups)}`,
+  split: ({ groups }) => `the network is partitioned into ${groupList(groups)}`,
   'no-direct-links': () => 'no voter has working links to a majority',
   'logs-behind': ({ nodes }) =>
     `only ${list(nodes)} ${verb(nodes, 'reaches a majority, but its log is', 'reach a majority, but their logs are')} too old to win an election`,

@@ -48,7 +48,7 @@ const labels = (selector: string) =>
   [...document.querySelectorAll(selector)].map((button) => button.textContent.trim());
 
 test.each([
-  ['running', {}, ['Kill', 'Restart', 'Pause', 'Make leader']],
+  ['running', {}, ['Kill', 'Restart', 'Pause', 'Transfer leadership']],
   ['killed', { process: process('n3', killed) }, ['Start']],
   ['blank', { words: blank('n3') }, ['Join', 'Kill', 'Restart', 'Pause']],
 ])(

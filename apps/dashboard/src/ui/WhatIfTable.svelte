@@ -7,8 +7,8 @@
 
   const rows = $derived([
     { name: 'Voters', of: ({ voters }: Availability) => voters.join(', ') },
-    { name: 'Working', of: ({ working }: Availability) => String(working.length) },
-    { name: 'Needed for a quorum', of: ({ quorum }: Availability) => String(quorum) },
+    { name: 'Available voters', of: ({ working }: Availability) => String(working.length) },
+    { name: 'Quorum', of: ({ quorum }: Availability) => String(quorum) },
     { name: 'Tolerated failures', of: ({ tolerance }: Availability) => spare(tolerance) },
     { name: 'Leader', of: leaderOf },
   ]);
@@ -28,8 +28,8 @@
   <thead>
     <tr>
       <td></td>
-      <th scope="col">Now</th>
-      <th scope="col">Afterwards</th>
+      <th scope="col">Before</th>
+      <th scope="col">After</th>
     </tr>
   </thead>
   <tbody>

@@ -58,9 +58,9 @@
       <Majorities {logs} />
       {#if hasControls && !draft && !whyNoTrace() && nodes.length <= 5}<p class="eyebrow">
           {simulation
-            ? 'Click a message to read or drop it, or the timer around a node to let it run out.'
+            ? 'Click a message to read or drop it, or the timer around a node to expire it.'
             : playhead.isLive && cluster.attention.level === 'resting'
-              ? 'The animation rests until the next input or event. All values are live.'
+              ? 'The animation is paused until the next input or event. All values are live.'
               : 'Click a node to select it, or a message or entry to see its details.'}
         </p>{/if}
       <button type="button" class="button legend" onclick={() => overlay.show('legend')}>

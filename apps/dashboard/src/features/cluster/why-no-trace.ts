@@ -5,6 +5,6 @@ export function useWhyNoTrace(): () => string | null {
   const [access, cluster] = [useAccess(), useCluster()];
   return () =>
     access.limits && !cluster.recording
-      ? 'A token that is limited to prefixes gets no messages, log entries or backups.'
+      ? 'A scoped token gets no messages, log entries or backups.'
       : null;
 }

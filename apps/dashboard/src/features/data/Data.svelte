@@ -106,7 +106,7 @@
       Keys are shown as they are now: the history holds no values.
     </p>{/if}
   {#if access.limits && tab !== 'keys' && tab !== 'locks'}<p class="note">
-      Your token is limited, and sees only the
+      Your token is scoped, and sees only the
       {tab === 'leases' ? 'leases of its name' : `${tab} within its prefixes`}.
     </p>{/if}
   {#if source === null}

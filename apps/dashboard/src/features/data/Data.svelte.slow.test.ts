@@ -122,7 +122,7 @@ test('limits are marked from 80 % on, and those come first', async () => {
   await open('#/data');
   await fireEvent.click(await screen.findByRole('button', { name: '5 prefix limits' }));
   expect(screen.getByTestId('limits').textContent).toContain('c/ is full');
-  const region = await screen.findByRole('region', { name: 'Limited prefixes' });
+  const region = await screen.findByRole('region', { name: 'Prefix limits' });
   const items = within(region).getAllByRole('listitem');
   expect(items.map((item) => item.textContent.replaceAll(/\s+/g, ' ').trim())).toEqual([
     'b/ Almost full 80 bytes of 100 bytes (80 %)',

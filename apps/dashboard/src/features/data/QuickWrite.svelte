@@ -137,7 +137,7 @@
         {#if found}<p class="mono value" data-field="value">
             {textOf(found.value) ?? `${count(found.value.length, 'byte')}, not text`}
           </p>{/if}
-        <p>{found ? `Written by entry ${integer(found.index)}.` : 'There is no such key.'}</p>
+        <p>{found ? `Committed at index ${integer(found.index)}.` : 'There is no such key.'}</p>
       {:catch error}
         <p data-field="problem">{failureText(problemOf(error, 'read'))}</p>
       {/await}

@@ -45,7 +45,7 @@ test('a write names the entry that has written it', async () => {
   await form();
   await read();
   await write('new');
-  await screen.findByText('Written by entry 2.');
+  await screen.findByText('Committed at index 2.');
 });
 
 test('a write to a key that exists and was not read asks first, also if it is sent twice', async () => {
@@ -63,7 +63,7 @@ test('a write to a key that exists and was not read asks first, also if it is se
 test('Delete removes a key, and Undo restores it with its lease', async () => {
   const store = await form();
   await fireEvent.click(screen.getByText('Delete'));
-  await screen.findByText('Deleted by entry 2.');
+  await screen.findByText('Committed at index 2.');
   expect(store.get('k')).toBeFalsy();
   await fireEvent.click(screen.getByText('Undo'));
   await eventually(() => expect(store.get('k')).toBe('old'));

@@ -49,7 +49,7 @@ test('selected nodes are separated from the others after a preview', async () =>
   const services = await show('side=n2');
   await fireEvent.click(button(/^n1, /));
   await fireEvent.click(button(/^n2, /));
-  expect(plan().getByText('Separate n1 from n2 and n3')).toBeTruthy();
+  expect(plan().getByText('Partition n1 from n2 and n3')).toBeTruthy();
   expect(plan().getByText(/n1 leads now and will be cut off/)).toBeTruthy();
   expect(asked).toEqual([]);
 
@@ -81,12 +81,12 @@ test('a fault that loses the quorum needs a confirmation in the dialog before it
 test('the editor of a link plans effect, amount and direction', async () => {
   const services = await show('link=n1>n2&effect=cut');
   await fireEvent.change(screen.getByLabelText('Effect'), { target: { value: 'loss' } });
-  await fireEvent.input(screen.getByLabelText('Loss, %'), { target: { value: '35' } });
-  await fireEvent.click(screen.getByRole('checkbox', { name: 'both ways' }));
+  await fireEvent.input(screen.getByLabelText('Packet loss, %'), { target: { value: '35' } });
+  await fireEvent.click(screen.getByRole('checkbox', { name: 'both directions' }));
   expect(plan().getByText('n1 ↔ n2 35 % lost')).toBeTruthy();
   expect(services.router.params).toMatchObject({ link: 'n1>n2', effect: 'loss:35', both: '1' });
   // A figure that no node would take is not taken over.
-  await fireEvent.input(screen.getByLabelText('Loss, %'), { target: { value: '350' } });
+  await fireEvent.input(screen.getByLabelText('Packet loss, %'), { target: { value: '350' } });
   expect(services.router.params.effect).toBe('loss:35');
 });
 
@@ -138,7 +138,7 @@ test('while faults are off, none is offered, and a link to one says why', async 
   });
   expect(plan().getByText(/Fault injection is disabled/)).toBeTruthy();
   await fireEvent.click(button('Cancel'));
-  expect(screen.queryByText('Split the network')).toBeNull();
+  expect(screen.queryByText('Partition')).toBeNull();
   expect(actions.all.filter(({ group }) => group === 'fault')).toEqual([]);
 });
 

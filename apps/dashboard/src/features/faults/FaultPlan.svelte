@@ -74,7 +74,7 @@
     <button type="button" class="button" onclick={() => router.set(noDraft)}>Cancel</button>
   </div>
   {#if apply && draft.kind !== 'partition'}
-    <p class="eyebrow">Or disturb several links:</p>
+    <p class="eyebrow">Or choose a preset:</p>
     <ActionList actions={actions.all.filter(({ id }) => id.startsWith('preset:'))} />
   {/if}
 </section>

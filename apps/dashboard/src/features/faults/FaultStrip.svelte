@@ -58,7 +58,7 @@
       {/if}
     </p>
     {#if healAll}<ActionButton action={healAll} />{/if}
-    <Menu label="Each fault" name="Each fault">
+    <Menu label="Details" name="Fault details">
       {#each faults as fault (fault.key)}<FaultLine {fault} />{/each}
     </Menu>
   </section>

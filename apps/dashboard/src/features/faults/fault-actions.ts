@@ -79,13 +79,13 @@ function previews({ cluster: { present }, router }: Dependencies): Action[] {
       run: () => router.go('cluster', null, params),
     });
   return [
-    preview(splitId, 'Split the network', {
+    preview(splitId, 'Partition', {
       side: minorityOf(ends, present.leadership.leader).join(','),
     }),
     ...Object.entries(presets).map(([preset, { name }]) =>
       preview(`preset:${preset}`, name, { preset }),
     ),
-    preview(linkFaultId, 'Disturb a link', {
+    preview(linkFaultId, 'Inject a network fault', {
       link: ends.slice(0, 2).join('>'),
       effect: 'cut',
     }),

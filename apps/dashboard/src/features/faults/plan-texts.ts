@@ -11,7 +11,7 @@ export function draftName(draft: Draft): string {
     case 'preset':
       return presets[draft.preset].name;
     case 'partition':
-      return `Separate ${list(draft.one)} from ${list(draft.other)}`;
+      return `Partition ${list(draft.one)} from ${list(draft.other)}`;
     case 'link':
       return `${waysInWords(draft.rules)} ${effectInWords(draft.effect)}`;
   }
@@ -40,6 +40,6 @@ function fateOfWrites({ after: { electable, quorum } }: WhatIf): string {
 /** Why the fault cannot be applied to these links. */
 export function whyUnplaced(why: Unplaceable, ways: readonly Way[]): string {
   return why === 'chaos-off'
-    ? `${waysInWords(ways)}: neither node takes faults. Start them with QUORATE_CHAOS=on.`
+    ? `${waysInWords(ways)}: fault injection is disabled on both nodes. Start them with QUORATE_CHAOS=on.`
     : `${waysInWords(ways)}: neither node responds to this page.`;
 }

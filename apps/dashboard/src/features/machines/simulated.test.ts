@@ -32,7 +32,7 @@ test('the machine of a simulated node can be disturbed, and its power cut only w
 test('a simulated node has no process log and no charts of its process', async () => {
   const services = servicesSeeing(observed(seen));
   renderWith(services, NodePage, { id: 'n1' });
-  expect(screen.queryByText('Output of its process (times in UTC)')).toBeNull();
+  expect(screen.queryByText('Log output (times in UTC)')).toBeNull();
   renderWith(await servicesWithRecording(), Metrics, {});
   const charts = screen.getAllByRole('img').map((chart) => chart.getAttribute('aria-label'));
   expect(charts.some((name) => name?.startsWith('Fsync'))).toBe(true);

@@ -3,6 +3,7 @@ import { gradeOf } from '../../actions/what-if/grade.js';
 import { ifTransferred, ifVotes, type WhatIf } from '../../actions/what-if/what-if.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
+import type { Overlay } from '../../state/overlay.svelte.js';
 import type { Membership } from './membership.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
 import { remainingText } from '../../actions/impact-texts.js';
@@ -11,7 +12,10 @@ import { count } from '../../text/phrases.js';
 interface Dependencies {
   readonly cluster: Cluster;
   readonly membership: Membership;
+  readonly overlay: Overlay;
 }
+
+export const joinNodeId = 'add-node';
 
 const changeNames = {
   promote: { label: 'Promote', doing: 'Promoting' },
@@ -23,28 +27,29 @@ const changeNames = {
 export function memberActions(deps: Dependencies): Action[] {
   const { present } = deps.cluster;
   const { members } = present.configuration;
-  if (members.length === 0) return bootstrapActions(deps);
   return [
-    ...(deps.cluster.runsElsewhere ? [] : [addNode(deps)]),
-    ...candidatesOf(present).map(({ id, address }) => joining(id, address, deps)),
+    joinNode(deps),
+    ...(members.length === 0
+      ? bootstrapActions(deps)
+      : candidatesOf(present).map(({ id, address }) => joining(id, address, deps))),
     ...members.flatMap(({ id, role }) =>
       role === 'learner'
         ? [changing('promote', id, deps), changing('remove', id, deps)]
-        : [...handover(id, deps), changing('demote', id, deps), changing('remove', id, deps)],
+        : [...transfer(id, deps), changing('demote', id, deps), changing('remove', id, deps)],
     ),
   ];
 }
 
-function addNode({ cluster, membership }: Dependencies): Action {
-  const { present } = cluster;
+function joinNode({ cluster, membership, overlay }: Dependencies): Action {
   return action({
-    id: 'add-node',
+    id: joinNodeId,
     group: 'member',
-    name: 'Add a node',
-    busy: membership.isStartingNode ? 'Adding a node…' : null,
-    unavailable:
-      present.supervisor === 'open' ? whyNoChange(present) : 'The supervisor is not responding.',
-    run: () => void membership.startNode(),
+    name: 'Join a node',
+    keywords: 'add member',
+    key: 'a',
+    busy: membership.isStartingNode ? 'Joining a node…' : null,
+    unavailable: whyNoChange(cluster.present),
+    run: () => overlay.show('join'),
   });
 }
 
@@ -58,9 +63,9 @@ function bootstrapActions(deps: Dependencies): Action[] {
         group: 'member',
         node: id,
         key: 'j',
-        label: 'Make it the first member',
-        name: `Make ${id} the first member`,
-        busy: deps.membership.isPending('bootstrap', id) ? `${id} is creating a cluster…` : null,
+        label: 'Bootstrap',
+        name: `Bootstrap ${id}`,
+        busy: deps.membership.isPending('bootstrap', id) ? `Bootstrapping ${id}…` : null,
         run: () => void deps.membership.bootstrap(id),
       }),
     );
@@ -116,7 +121,7 @@ function whyNoQuorum(
 }
 
 /** Offered for each working voter while another one leads. */
-function handover(id: string, deps: Dependencies): Action[] {
+function transfer(id: string, deps: Dependencies): Action[] {
   const { present } = deps.cluster;
   const { leader } = present.leadership;
   if (leader === null || leader === id || !present.availability.working.includes(id)) return [];
@@ -126,10 +131,10 @@ function handover(id: string, deps: Dependencies): Action[] {
       group: 'member',
       node: id,
       key: 'l',
-      label: 'Make leader',
-      name: `Make leader: ${id}`,
-      confirm: memberConfirm(ifTransferred(present, id), `Hand over to ${id}`, id),
-      busy: deps.membership.isPending('transfer', id) ? `Handing over to ${id}…` : null,
+      label: 'Transfer leadership',
+      name: `Transfer leadership to ${id}`,
+      confirm: memberConfirm(ifTransferred(present, id), `Confirm transfer to ${id}`, id),
+      busy: deps.membership.isPending('transfer', id) ? `Transferring to ${id}…` : null,
       unavailable: whyNoChange(present),
       run: () => void deps.membership.transfer(id),
     }),
@@ -148,11 +153,12 @@ function memberConfirm(whatIf: WhatIf, name: string, word: string): Confirm {
 }
 
 /** Why the membership cannot change now; null when it can. */
-export function whyNoChange(present: ClusterView): string | null {
+function whyNoChange(present: ClusterView): string | null {
+  if (present.verdict.headline.kind === 'no-cluster') return 'Bootstrap a cluster first.';
   const status = memberStatus(present);
   if (status === null) return 'No member is up.';
   if (!present.leadership.confirmed) return 'There is no leader: the membership cannot change.';
   return status.configurationCommitted && status.outgoing === null
     ? null
-    : 'An earlier change of the membership is not committed yet.';
+    : 'An earlier membership change is not committed yet.';
 }

@@ -65,13 +65,12 @@ export class Membership {
     });
   }
 
-  /** Adds the node that answers at a peer address, and returns its id. The caller shows a failure. */
-  async addAt(address: string): Promise<string> {
+  /** Adds the node that answers at a peer address. The caller shows a failure. */
+  async addAt(address: string): Promise<void> {
     const probed = await probe(this.#member(), address);
     const reason = whyTaken(probed, address, this.cluster.present);
     if (reason !== null) throw new QuorateError('peer-mismatch', reason);
     await changeMembers(this.#member(), [{ type: 'add', id: probed.id, address }]);
-    return probed.id;
   }
 
   async #perform(key: Request, work: () => Promise<unknown>): Promise<void> {
@@ -96,7 +95,7 @@ export class Membership {
     const deadline = pageTime() + reachableWithinMs;
     while (!this.cluster.isLive(id)) {
       if (pageTime() > deadline) {
-        throw new Error(`${id} was started but is not responding. Its page shows its last lines.`);
+        throw new Error(`${id} was started but is not responding. Its page shows its log output.`);
       }
       await new Promise((resolve) => setTimeout(resolve, pollMs));
     }

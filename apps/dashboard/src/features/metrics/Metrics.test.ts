@@ -17,14 +17,14 @@ afterEach(() => window.history.replaceState(null, '', '#/'));
 test('each measure is a chart that says its figures in words', () => {
   const charts = screen.getAllByRole('img').map((chart) => chart.getAttribute('aria-label'));
   expect(charts).toHaveLength(9);
-  expect(charts[0]).toMatch(/^Writes: All nodes together [\d.–]+, at most [\d.–]+$/);
-  expect(charts).toContainEqual(expect.stringMatching(/^Memory: Highest of all nodes \d/));
+  expect(charts[0]).toMatch(/^Writes: Sum of all nodes [\d.–]+, at most [\d.–]+$/);
+  expect(charts).toContainEqual(expect.stringMatching(/^Memory: Maximum of all nodes \d/));
 });
 
 test('a node gets a line of its own on request', async () => {
   await fireEvent.click(screen.getByRole('button', { name: 'n2' }));
   expect(screen.getAllByRole('img')[0]?.getAttribute('aria-label')).toMatch(
-    /: All nodes together [^;]*; n2 [^;]*$/,
+    /: Sum of all nodes [^;]*; n2 [^;]*$/,
   );
   expect(services.router.params.of).toBe('n2');
 });

@@ -70,7 +70,7 @@ test('a row has address, version, uptime and memory, and the last two only while
   const cells = (id: string) => ['Version', 'Uptime', 'Memory'].map((label) => cell(id, label));
   expect(cells('n2')).toEqual(['1.2.3', '1 min 5 s', '80 MiB']);
   expect(cells('n3')).toEqual(['1.2.3', '–', '–']);
-  expect(cell('n2', 'Address')).toBe('http://127.0.0.1:8001 for peers: 127.0.0.1:9001');
+  expect(cell('n2', 'Address')).toBe('http://127.0.0.1:8001 peer address: 127.0.0.1:9001');
 });
 
 test('a node that reports to the page shows when the leader heard it, and a term that differs', () => {
@@ -79,15 +79,17 @@ test('a node that reports to the page shows when the leader heard it, and a term
     lastContactMs: peer.id === 'n2' ? 20_000 : null,
   }));
   show({ n1: { words: leading('n1', { peers }) }, n2: { words: status('n2', { term: 2 }) } });
-  expect(cell('n2', 'Heard by leader')).toBe('20 s ago');
-  expect(cell('n3', 'Heard by leader')).toBe('not in this term');
+  expect(cell('n2', 'Last contact')).toBe('20 s ago');
+  expect(cell('n3', 'Last contact')).toBe('not in this term');
   expect([cell('n2', 'Term'), cell('n3', 'Term')]).toEqual(['2 (leader: 3)', '3']);
 });
 
-test('only a working follower can be made leader, and Demote is in the menu', () => {
+test('only a working follower can receive leadership, and Demote is in the menu', () => {
   show({ n3: down('n3') });
-  expect(screen.getByRole('button', { name: /^Make leader/ }).closest('tr')).toBe(row('n2'));
-  expect(button('Make leader: n2').closest('[popover]')).toBeNull();
+  expect(screen.getByRole('button', { name: /^Transfer leadership/ }).closest('tr')).toBe(
+    row('n2'),
+  );
+  expect(button('Transfer leadership to n2').closest('[popover]')).toBeNull();
   expect(button('Demote n1').closest('[popover]')).not.toBeNull();
 });
 
@@ -106,7 +108,7 @@ test('a voter that the quorum needs is marked in words', () => {
 
 test('a learner shows how far it is, by the bytes of its snapshot', () => {
   show(learner);
-  expect(words(row('n4'))).toContain('snapshot 25 %, 1.5 KiB to go');
+  expect(words(row('n4'))).toContain('snapshot 25 %, 1.5 KiB left');
   expect(screen.getByRole('progressbar', { name: 'Replication progress of n4' })).toHaveProperty(
     'value',
     25,
@@ -128,9 +130,7 @@ test('removing a voter shows what would be left before it is asked for', async (
 test('changes are disabled, with the reason, until the last one is committed', () => {
   show({ n1: { words: leading('n1', { configurationCommitted: false }) } });
   expect(button('Demote n2')).toHaveProperty('disabled', true);
-  expect(button('Demote n2').title).toBe(
-    'An earlier change of the membership is not committed yet.',
-  );
+  expect(button('Demote n2').title).toBe('An earlier membership change is not committed yet.');
 });
 
 test('without a leader the membership cannot change', () => {
@@ -160,39 +160,14 @@ test('a refused change becomes a notice with the reason', async () => {
   expect(services.notices.all).toMatchObject([{ notice: { problem: { code: 'last-voter' } } }]);
 });
 
-async function add(address: string, id: string, clusterId: string | null): Promise<void> {
-  answers['/probe'] = () => Response.json({ id, clusterId, incarnation: 'i7', url: null });
-  show();
-  await fireEvent.input(screen.getByLabelText(/^Peer address/), { target: { value: address } });
-  await fireEvent.click(button('Add'));
-}
-
-test.each([
-  ['a new node', '10.0.0.7:9000', 'n7', null],
-  ['a node that was removed', '10.0.0.7:9000', 'n7', 'c1'],
-  ['a member with an emptied volume', '127.0.0.1:9001', 'n2', null],
-])('%s is added by its address alone', async (_, address, id, clusterId) => {
-  await add(address, id, clusterId);
-  await screen.findByText(`${id} was added.`);
-  expect(asked[1]).toContain(`{"changes":[{"type":"add","id":"${id}","address":"${address}"}]}`);
-});
-
-test.each([
-  ['a member', 'c1', 'n2 is already a member. Nothing was changed.'],
-  ['a new node with the id of a member', null, /Start it with an unused RAFT_NODE_ID/],
-])('%s is not added, and the page says why', async (_, clusterId, reason) => {
-  await add('10.0.0.7:9000', 'n2', clusterId);
-  await screen.findByText(reason);
-  expect(asked).toHaveLength(1);
-});
-
-test('without a cluster one node can be made the first member', () => {
+test('without a cluster one node can be bootstrapped, and Join says that this comes first', () => {
   show({
     n1: { words: blank('n1') },
     n2: { words: blank('n2') },
     n3: { words: blank('n3') },
   });
-  expect(button('Make n2 the first member')).toBeTruthy();
+  expect(button('Bootstrap n2')).toBeTruthy();
+  expect(button('Join a node').title).toBe('Bootstrap a cluster first.');
 });
 
 test('while the page shows the past nothing can be changed', () => {
@@ -200,5 +175,5 @@ test('while the page shows the past nothing can be changed', () => {
   services.playhead.seek(now - 5_000);
   renderWith(services, Nodes, {});
   expect(button('Remove n2')).toHaveProperty('disabled', true);
-  expect(button('Add')).toHaveProperty('disabled', true);
+  expect(button('Join a node')).toHaveProperty('disabled', true);
 });

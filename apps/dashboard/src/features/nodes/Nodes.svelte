@@ -1,8 +1,7 @@
 <script lang="ts">
-  import { backend } from '../../api/backend.js';
   import { useActions, useCluster, useRouter } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
-  import AddByAddress from '../members/AddByAddress.svelte';
+  import { joinNodeId } from '../members/member-actions.js';
   import NodePage from './components/NodePage.svelte';
   import NodeTable from './components/NodeTable.svelte';
 
@@ -10,9 +9,8 @@
   const actions = useActions();
   const cluster = useCluster();
   const router = useRouter();
-  const { nodes } = $derived(cluster.view);
-  const addNode = $derived(actions.find('add-node'));
-  const hasMembers = $derived(cluster.present.configuration.members.length > 0);
+  const { nodes, configuration } = $derived(cluster.view);
+  const joinNode = $derived(actions.find(joinNodeId));
 </script>
 
 {#if router.item !== null}
@@ -21,14 +19,16 @@
   <div>
     <header>
       <h1>Nodes</h1>
-      {#if addNode}<ActionButton action={addNode} />{/if}
+      {#if joinNode}<ActionButton action={joinNode} />{/if}
     </header>
     {#if nodes.length === 0}
       <p>There are no nodes yet.</p>
     {:else}
       <NodeTable {nodes} />
     {/if}
-    {#if hasMembers && !backend().isSimulated}<AddByAddress />{/if}
+    {#if configuration.clusterId}<p class="eyebrow">
+        Cluster id: <code>{configuration.clusterId}</code>
+      </p>{/if}
   </div>
 {/if}
 

@@ -97,7 +97,7 @@ test.each([
     cluster.isolate('n1', 'n2');
     expect(await commits(cluster)).toBe(false);
     expect(verdictSaid(cluster.view)).toMatchObject({
-      headline: 'Quorum lost: the network is split into n1, n2 | n3, n4.',
+      headline: 'Quorum lost: the network is partitioned into n1, n2 | n3, n4.',
       tolerance: -1,
     });
     expect(cluster.view.availability.working).toHaveLength(2);

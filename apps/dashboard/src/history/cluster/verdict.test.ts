@@ -54,7 +54,7 @@ test('a candidate means that an election is in progress', () => {
     }),
   );
   expect(verdict.headline).toMatch(/an election is in progress\.$/);
-  expect(verdict.reasons).toContain('n2 asks for votes in term 4.');
+  expect(verdict.reasons).toContain('n2 requests votes in term 4.');
 });
 
 test('with too few voters, the quorum is lost, even if a node reports that it leads', () => {
@@ -178,7 +178,7 @@ test('one or two voters tolerate no failure', () => {
     n3: { words: blank('n3') },
   });
   expect(verdictSaid(alone).reasons[0]).toMatch(/^It takes three voters/);
-  expect(verdictSaid(alone).reasons).toContain('n2 is not a member yet.');
+  expect(verdictSaid(alone).reasons).toContain('n2 has not joined yet.');
 
   const two = { members: three.slice(0, 2) };
   const pair = observed({

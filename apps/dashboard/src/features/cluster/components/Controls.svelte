@@ -9,6 +9,7 @@
   import QuickWrite from '../../data/QuickWrite.svelte';
   import { stateNames } from '../../../text/cluster.js';
   import { linkFaultId, splitId } from '../../faults/fault-actions.js';
+  import { joinNodeId } from '../../members/member-actions.js';
 
   /** Everything that changes the cluster. `node` is selected on the ring. */
   const { node }: { node: NodeView | undefined } = $props();
@@ -17,7 +18,7 @@
   const router = useRouter();
 
   const buttons = $derived(
-    ['add-node', splitId, linkFaultId].flatMap((id) => actions.find(id) ?? []),
+    [joinNodeId, splitId, linkFaultId].flatMap((id) => actions.find(id) ?? []),
   );
 
   /** The selection follows the leader until it is used: after Kill, the same node must offer Start. */

@@ -5,7 +5,7 @@ const reasons: Partial<Record<string, string>> = {
   'condition-failed': 'its condition failed',
   'lock-lost': 'its fencing token no longer holds the lock',
   'quota-exceeded': 'the store or a prefix was full',
-  repeat: 'it repeats an earlier write, which is applied only once',
+  repeat: 'it is a retry of an earlier write, which is applied only once',
   'not-found': 'its key, lease or lock did not exist',
   'nothing-to-change': 'it had nothing to change',
   'lease-not-found': 'its lease had ended',

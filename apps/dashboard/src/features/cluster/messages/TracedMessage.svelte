@@ -14,7 +14,7 @@
   function outcomeOf(flight: Flight): string {
     const ms = flightTime(flight);
     return {
-      flying: 'It is on its way.',
+      flying: 'It is in flight.',
       arrived: ms === null ? 'It has arrived.' : `It arrived after ${ms.toFixed(2)} ms.`,
       lost: `It was lost: ${flight.loss?.reason}.`,
       unreported: 'No node has reported its arrival.',

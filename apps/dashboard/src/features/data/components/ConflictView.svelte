@@ -37,7 +37,7 @@
           ? 'The key changed in the meantime. Nothing was written.'
           : 'The key exists already. Nothing was written.'}
       </b>
-      The current value was written by entry {integer(theirs.index)}.
+      The current value was committed at index {integer(theirs.index)}.
       {#if mayForce}If the key changes too often, you can overwrite any value. This cannot be
         undone.{/if}
     {:else}

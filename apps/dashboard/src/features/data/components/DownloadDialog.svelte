@@ -40,11 +40,11 @@
 >
   {#if kind === 'export'}
     <p class="note">
-      Keys, values and times to expiry as JSON Lines, for an import. Writes during the export may be
-      included in part.
+      Keys, values and TTLs as JSON Lines, for an import. Writes during the export may be included
+      in part.
     </p>
     <label class="field">
-      Keys that begin with<input
+      Key prefix<input
         bind:value={prefix}
         placeholder="All keys"
         autocapitalize="off"

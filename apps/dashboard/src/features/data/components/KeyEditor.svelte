@@ -29,7 +29,7 @@
     if (found === undefined || edit.isNew || edit.isSaving || edit.base === null) return null;
     if (found === null) return 'Deleted or expired in the meantime.';
     return found.index > edit.base.index
-      ? `Changed in the meantime, by entry ${integer(found.index)}.`
+      ? `Changed in the meantime, at index ${integer(found.index)}.`
       : null;
   });
   const problem = $derived(edit.problem ? failureText(edit.problem) : whyNot(edit.key));

@@ -15,11 +15,11 @@
 
 <dl>
   <div>
-    <dt>Written by entry</dt>
+    <dt>Committed at index</dt>
     <dd data-field="index" data-value={found.index}>{integer(found.index)}</dd>
   </div>
   <div>
-    <dt>First written by</dt>
+    <dt>Created at index</dt>
     <dd>{integer(found.createdIndex)}</dd>
   </div>
   <div>

@@ -27,7 +27,7 @@
   let failure = $state.raw<Problem | null>(null);
 
   function revocation({ id: revoked, keys, locks }: LeaseDetails) {
-    const impact = `Deletes ${count(keys.length, 'key')} and gives up ${count(locks.length, 'lock')}. This cannot be undone.`;
+    const impact = `Deletes ${count(keys.length, 'key')} and releases ${count(locks.length, 'lock')}. This cannot be undone.`;
     return action({
       id: `revoke:${revoked}`,
       group: 'data',

@@ -67,8 +67,8 @@
     <input
       type="search"
       value={prefix}
-      aria-label="Name begins with"
-      placeholder="Name begins with"
+      aria-label="Name prefix"
+      placeholder="Name prefix"
       autocapitalize="off"
       spellcheck="false"
       oninput={({ currentTarget: { value } }) => router.set({ lock: value === '' ? null : value })}

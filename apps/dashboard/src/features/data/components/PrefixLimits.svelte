@@ -31,7 +31,7 @@
 
 {#if limits.length > 0}
   <section aria-labelledby="limits-title">
-    <h3 id="limits-title" class="eyebrow">Limited prefixes</h3>
+    <h3 id="limits-title" class="eyebrow">Prefix limits</h3>
     <ul>
       {#each limits as limit (limit.prefix)}
         {@const use = storeUse(limit)}

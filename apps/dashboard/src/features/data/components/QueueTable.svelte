@@ -45,7 +45,7 @@
 
 {#if rows.problem}<ReadProblem problem={rows.problem} />{/if}
 {#if isOld && rows.answer}<p class="warning">
-    These are the last known figures, read {duration(cluster.present.at - readAt)} ago.
+    These are the last known counts, read {duration(cluster.present.at - readAt)} ago.
   </p>{/if}
 <table class={['rows', { old: isOld }]} aria-label="Queues">
   <thead>

@@ -25,7 +25,7 @@
   class="button"
   data-testid="quota"
   aria-haspopup="dialog"
-  title="Show what uses the storage"
+  title="Show storage usage"
   {onclick}
 >
   {#if limitBytes === null}

@@ -35,7 +35,7 @@
 </label>
 {#if consistency !== null}
   <label class="field">
-    Consistency of reads
+    Read consistency
     <select
       value={consistency}
       title={levels[consistency]}

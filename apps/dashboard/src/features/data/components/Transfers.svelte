@@ -21,9 +21,7 @@
   const reasons = $derived({
     import: whyNot(),
     export: null,
-    backup:
-      access.limits &&
-      'A token that is limited to prefixes gets no messages, log entries or backups.',
+    backup: access.limits && 'A scoped token gets no messages, log entries or backups.',
   });
 </script>
 

@@ -16,7 +16,7 @@
     leases: 'Leases',
     locks: 'Locks',
     states: 'States',
-    results: 'Kept results',
+    results: 'Idempotency results',
   };
   const minRestMs = 500;
   const store = useLiveStore();

@@ -29,7 +29,7 @@
     {:else if index === null}
       Sent, no response yet…
     {:else}
-      {isSet ? 'Written' : 'Deleted'} by entry {integer(index)}.
+      Committed at index {integer(index)}.
     {/if}
   </p>
   {#if write.canUndo && address}

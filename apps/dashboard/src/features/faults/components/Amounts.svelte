@@ -16,7 +16,7 @@
         return [{ name: 'ms', label: 'Delay, ms', value: effect.ms, min: 1, max: 60_000 }];
       case 'loss': {
         const percent = Math.round(effect.chance * 100);
-        return [{ name: 'chance', label: 'Loss, %', value: percent, min: 1, max: 100 }];
+        return [{ name: 'chance', label: 'Packet loss, %', value: percent, min: 1, max: 100 }];
       }
       case 'flap':
         return [

@@ -38,7 +38,7 @@
     >
       <option value="cut">Cut</option>
       <option value="delay">Delay</option>
-      <option value="loss">Loss</option>
+      <option value="loss">Packet loss</option>
       <option value="flap">Flap</option>
     </select>
   </label>
@@ -46,7 +46,7 @@
 <Amounts {effect} {change} />
 <label>
   <input type="checkbox" checked={both} onchange={() => router.set({ both: both ? null : '1' })} />
-  both ways
+  both directions
 </label>
 
 <style>

@@ -11,15 +11,15 @@ export const presets = {
   'deaf-ear': {
     name: 'One-way link',
     effect:
-      'One follower receives nothing, but the others receive its messages. Pre-votes keep it from disturbing the leader.',
+      'One follower receives nothing, but the others receive its messages. PreVote keeps it from disrupting the leader.',
   },
   'flapping-link': {
     name: 'Flapping link',
-    effect: 'The link between the leader and one follower is cut and restored again and again.',
+    effect: 'The link between the leader and one follower is repeatedly cut and restored.',
   },
   'slow-leader': {
     name: 'Slow leader',
-    effect: 'Each message of the leader arrives 300 ms late: writes take longer, and none is lost.',
+    effect: 'The leader’s messages are delayed by 300 ms: writes take longer, and none is lost.',
   },
 };
 export type Preset = keyof typeof presets;

@@ -38,7 +38,7 @@
   const range = useTimeRange();
   const lines = $derived([
     {
-      name: measure.combination === 'sum' ? 'All nodes together' : 'Highest of all nodes',
+      name: measure.combination === 'sum' ? 'Sum of all nodes' : 'Maximum of all nodes',
       figures: curves.cluster,
       dash: [],
       leads: times.map(() => false),

@@ -56,7 +56,7 @@ test("the lag is what the leader reports, however old the follower's own report 
     node: 'n2',
     frame: frame(status('n2', { commitIndex: 9 })),
   });
-  const { byNode } = curvesOf(history, named('Behind the commit index'), [1_500, 9_000]);
+  const { byNode } = curvesOf(history, named('Replication lag'), [1_500, 9_000]);
   expect([byNode.get('n1'), byNode.get('n2')]).toEqual([
     [0, null],
     [2, null],
@@ -70,7 +70,7 @@ test('a node that has never answered the leader is behind by what it reports its
   for (const one of [{ ...leader, peers }, status('n2', { commitIndex: 9 })]) {
     history.take({ t: 1_000, kind: 'frame', node: one.id, frame: frame(one) });
   }
-  expect(curvesOf(history, named('Behind the commit index'), [1_500]).cluster).toEqual([3]);
+  expect(curvesOf(history, named('Replication lag'), [1_500]).cluster).toEqual([3]);
 });
 
 test('a sample from before the page was opened fills its whole period', () => {

@@ -30,14 +30,19 @@ export const measures: readonly Measure[] = [
     combination: 'sum',
     read: ({ store, writes, reads }) => (store?.budgetRefusals ?? 0) + writes.failed + reads.failed,
   },
-  { name: 'Behind the commit index', unit: 'entries', combination: 'highest', read: 'lag' },
+  { name: 'Replication lag', unit: 'entries', combination: 'highest', read: 'lag' },
   {
     name: 'Write latency',
     unit: 'ms, p99',
     combination: 'highest',
     read: ({ writes }) => writes.latency.p99,
   },
-  { name: 'Fsync', unit: 'ms, p99', combination: 'highest', read: ({ log }) => log.sync.p99 },
+  {
+    name: 'Fsync latency',
+    unit: 'ms, p99',
+    combination: 'highest',
+    read: ({ log }) => log.sync.p99,
+  },
   {
     name: 'Storage usage',
     unit: '% of the quota',

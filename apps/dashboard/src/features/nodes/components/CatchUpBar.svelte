@@ -9,10 +9,10 @@
   const percent = $derived(Math.floor(catchUp.share * 100));
   const words = $derived(
     catchUp.missing === 0
-      ? 'complete'
+      ? 'up to date'
       : catchUp.by === 'snapshot'
-        ? `snapshot ${percent} %, ${sizeText(catchUp.missing)} to go`
-        : `${count(catchUp.missing, 'entry', 'entries')} to go`,
+        ? `snapshot ${percent} %, ${sizeText(catchUp.missing)} left`
+        : `${count(catchUp.missing, 'entry', 'entries')} behind`,
   );
 </script>
 

@@ -32,9 +32,9 @@
   {#if node}
     {@const { status, process, problem } = node}
     <NodeTable nodes={[node]} />
-    {#if status?.clusterId === null}<p>Its volume is empty: it belongs to no cluster yet.</p>{/if}
-    {#if status?.removed}<p>
-        The cluster has removed it. It is inactive until it is added again.
+    {#if status?.clusterId === null}<p>Its volume is empty: it has not joined a cluster.</p>{/if}
+    {#if node.membership === 'removed'}<p>
+        The cluster has removed it. It is inactive until it joins again.
       </p>{/if}
     {#if !process}<p>Started elsewhere: it cannot be stopped or started here.</p>{/if}
     {#if node.liveness === 'live'}

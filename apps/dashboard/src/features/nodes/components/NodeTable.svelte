@@ -54,7 +54,7 @@
     {status?.term ?? '–'}{differs.term && leader ? ` (leader: ${leader.term})` : ''}
   </td>
   <td data-label="Commit index" class="reported">{status ? integer(status.commitIndex) : '–'}</td>
-  <td data-label="Replicated">
+  <td data-label="Replication">
     {#if leader && progress}
       <CatchUpBar
         catchUp={catchUpOf(progress, reportedCommit ?? leader.commitIndex, status?.commitIndex)}
@@ -64,7 +64,7 @@
       –
     {/if}
   </td>
-  <td data-label="Heard by leader">
+  <td data-label="Last contact">
     {progress ? contactText(progress) : '–'}
   </td>
 {/snippet}
@@ -80,7 +80,7 @@
   <td data-label="Memory">{running?.rssBytes ? sizeText(running.rssBytes) : '–'}</td>
   <td data-label="Address" class="address">
     {url ?? '–'}
-    {#if member}<small>for peers: {member.address}</small>{/if}
+    {#if member}<small>peer address: {member.address}</small>{/if}
   </td>
 {/snippet}
 
@@ -93,8 +93,8 @@
           <th scope="col">Role</th>
           <th scope="col">Term</th>
           <th scope="col">Commit index</th>
-          <th scope="col">Replicated</th>
-          <th scope="col">Heard by leader</th>
+          <th scope="col">Replication</th>
+          <th scope="col">Last contact</th>
           {#if !isSimulated}
             <th scope="col">Version</th>
             <th scope="col">Uptime</th>

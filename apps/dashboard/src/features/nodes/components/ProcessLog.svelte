@@ -37,7 +37,7 @@
 
 <section class="card" aria-labelledby="log-title">
   <header>
-    <h2 id="log-title">Output of its process (times in UTC)</h2>
+    <h2 id="log-title">Log output (times in UTC)</h2>
     {#if all}
       <p class="eyebrow">
         {count(all.lines.length, 'line')}{all.earlier > 0

@@ -13,6 +13,7 @@ import { endLeftovers, PidFile } from './data/pid-file.js';
 import { planPlaces, type Place } from './data/place.js';
 import { messageOf, SupervisorError } from './errors.js';
 import { Fleet } from './fleet/fleet.js';
+import { followMembership } from './fleet/membership.js';
 import type { NodeProcess } from './fleet/node-process.js';
 import { checkPorts, isServedOnIpv6, loopback, type WantedPort } from './fleet/ports.js';
 import { form } from './formation.js';
@@ -116,8 +117,12 @@ async function run(options: Options, data: DataDirectory, pids: PidFile): Promis
   });
   let api: FastifyInstance | null = null;
   try {
-    say(`Starting ${places.map(({ id }) => id).join(', ')}. Their data is in ${data.path}.`);
-    for (const node of fleet.nodes) node.start().catch(startFailed);
+    // If only joined members are left, the removed nodes are the only way to find them.
+    const nodes = fleet.nodes.filter(
+      (node, _, all) => !node.removed || all.every(({ removed }) => removed),
+    );
+    say(`Starting ${nodes.map(({ id }) => id).join(', ')}. Their data is in ${data.path}.`);
+    for (const node of nodes) node.start().catch(startFailed);
     // Loading the HTTP server's libraries takes time, so start the nodes first.
     const { serve } = await import('./api/server.js');
     api = await serve({ fleet, info, port: dashboardPort, token, pageDirs, failed });
@@ -135,6 +140,7 @@ async function runUntilStopped(
   needsToken: boolean,
   stop: StopRequest,
 ): Promise<void> {
+  const following = followMembership(fleet, stop.signal).catch(failed);
   try {
     const leader = await form({ fleet, say, signal: stop.signal });
     say(readyText({ nodes: fleet.nodes, leader, dashboardUrl, needsToken }));
@@ -142,6 +148,7 @@ async function runUntilStopped(
     if (!stop.signal.aborted) throw error;
   }
   await stop.asked;
+  await following;
 }
 
 /** The host for printed URLs: `localhost`, unless that name would not reach our servers. Call it before they listen. */

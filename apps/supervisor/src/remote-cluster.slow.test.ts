@@ -40,7 +40,7 @@ it('finds all members through one node, and continues to follow them when that n
   ]);
   first.close();
   urls.n3 = 'http://n3.example:8000';
-  await eventually(() => expect(cluster.urlOf('n3').host).toBe('n3.example:8000'));
+  await eventually(() => expect(cluster.targetOf('n3').url.host).toBe('n3.example:8000'));
 });
 
 it('starts with the next address if the first does not answer, and fails if none does', async () => {
@@ -134,5 +134,5 @@ it('does not send its token to a published http address if it was given an https
   const cluster = new RemoteCluster(new URL('https://n1.example'), 'secret');
   await cluster.start();
   cluster.stop();
-  expect(cluster.urlOf('n2').protocol).toBe('https:');
+  expect(cluster.targetOf('n2').url.protocol).toBe('https:');
 });

@@ -2,7 +2,7 @@ import { connectNode, QuorateError } from '@quorate/client';
 import { type Member, type NodeAddress, NodeStatus, type ProcessList } from '@quorate/contract';
 import type { ClientToken } from '@quorate/http';
 import { SupervisorError } from './errors.js';
-import type { FleetListener } from './fleet/fleet.js';
+import type { FleetListener, Target } from './fleet/fleet.js';
 
 const Status = NodeStatus.pick({ id: true, members: true, clusterId: true }).partial({
   clusterId: true,
@@ -72,9 +72,9 @@ export class RemoteCluster {
     return { processes: [], elsewhere: [...this.#nodes] };
   }
 
-  urlOf(id: string): URL {
+  targetOf(id: string): Target {
     const node = this.#nodes.find((candidate) => candidate.id === id);
-    if (node !== undefined) return new URL(node.url);
+    if (node !== undefined) return { url: new URL(node.url), kind: 'elsewhere' };
     throw new SupervisorError('not-found', `The cluster has no node '${id}' with an address.`);
   }
 

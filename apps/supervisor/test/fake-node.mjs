@@ -45,6 +45,9 @@ function status() {
     lastIndex: 1,
     connections: [],
     members: founded ? members() : [],
+    outgoing: null,
+    configurationIndex: 1 + joined.length,
+    configurationCommitted: true,
   };
 }
 

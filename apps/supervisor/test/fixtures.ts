@@ -5,6 +5,7 @@ import { DataDirectory } from '../src/data/data-directory.js';
 import { PidFile } from '../src/data/pid-file.js';
 import { planPlaces } from '../src/data/place.js';
 import { Fleet } from '../src/fleet/fleet.js';
+import type { Status } from '../src/fleet/node-client.js';
 
 // Nx sets FORCE_COLOR. With both variables, Node.js would print a warning at the start of each process's log.
 delete process.env.NO_COLOR;
@@ -34,6 +35,24 @@ export async function fakeFleet(nodes: number, atEnd: AtEnd = onTestFinished) {
   });
   atEnd(() => fleet.kill());
   return { fleet, data, crashes };
+}
+
+/** The status of a leader whose committed configuration at this index has these members. */
+export function configuration(index: number, ids: string[], url: string | null = null): Status {
+  return {
+    id: 'n1',
+    clusterId: 'c',
+    role: 'leader',
+    leader: null,
+    term: 1,
+    lastTerm: 1,
+    lastIndex: index,
+    connections: [],
+    members: ids.map((id) => ({ id, address: '', role: 'voter', url })),
+    outgoing: null,
+    configurationIndex: index,
+    configurationCommitted: true,
+  };
 }
 
 export async function startAll(fleet: Fleet): Promise<void> {

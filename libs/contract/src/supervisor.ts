@@ -20,6 +20,8 @@ export const NodeProcess = z.object({
   exitSignal: z.string().nullable(),
   /** The last lines of output, oldest first. */
   log: z.array(z.string()),
+  /** Present while the node is removed from its cluster. The next start of the supervisor does not run it. */
+  removed: z.literal(true).optional(),
 });
 export type NodeProcess = z.infer<typeof NodeProcess>;
 
@@ -33,8 +35,10 @@ export type NodeAddress = z.infer<typeof NodeAddress>;
  */
 export const ProcessList = z.object({
   processes: z.array(NodeProcess),
-  /** Nodes that the supervisor has not started, but passes requests on to. Missing if there are none. */
+  /** With `--connect`: the nodes that the supervisor proxies. Such a supervisor cannot start a node. */
   elsewhere: z.array(NodeAddress).optional(),
+  /** Members of a local cluster that were started by hand. The supervisor proxies them too. Missing if there are none. */
+  joined: z.array(NodeAddress).optional(),
 });
 export type ProcessList = z.infer<typeof ProcessList>;
 

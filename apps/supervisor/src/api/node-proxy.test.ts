@@ -19,7 +19,7 @@ it.each([
   });
   await proxyNodes(
     app,
-    { fleet: { urlOf: () => url }, token: null },
+    { fleet: { targetOf: () => ({ url, kind: 'elsewhere' }) }, token: null },
     new OriginGuard({ hosts: [], origins: [] }),
   );
   await app.listen({ port: 0, host: '127.0.0.1' });

@@ -6,7 +6,7 @@ import { connect as connectTls } from 'node:tls';
 import { pageTokenHeader, probeHeader } from '@quorate/contract';
 import { type ClientToken, errorBody, HttpError, type OriginGuard } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
-import type { Nodes } from '../fleet/fleet.js';
+import type { Nodes, Target } from '../fleet/fleet.js';
 
 /** `/nodes/n1/status` is `/status` of n1. */
 const proxiedPath = /^\/nodes\/([^/]+)(\/.*)$/;
@@ -14,25 +14,37 @@ const proxiedPath = /^\/nodes\/([^/]+)(\/.*)$/;
 const connectionHeaders = ['connection', 'keep-alive', 'transfer-encoding'];
 /** Not passed on either. `Authorization` may have the password of a reverse proxy. */
 const pageHeaders = ['origin', 'referer', 'authorization', pageTokenHeader];
+/**
+ * The only response headers that a joined member may set. With others, such as `Location`, it could make the dashboard
+ * send a request to a node that gets the supervisor's token.
+ */
+const harmlessHeader =
+  /^(allow|cache-control|content-(disposition|encoding|length|type)|etag|quorate-.+|retry-after)$/;
+/** A joined member is a program that the supervisor does not know, so its responses get no access to this origin. */
+const sandbox = {
+  'content-security-policy': "sandbox; default-src 'none'; frame-ancestors 'none'",
+};
+/** What the dashboard links to. These paths change nothing. */
+const linkedPath = /^\/nodes\/[\w.-]+\/(metrics|openapi\.json|docs|docs\/swagger-ui\.(js|css))$/;
 
 interface ProxyInit {
-  readonly fleet: Pick<Nodes, 'urlOf'>;
+  readonly fleet: Pick<Nodes, 'targetOf'>;
   /** null if the nodes need none. */
   readonly token: ClientToken;
 }
 
 /**
- * Whether a GET request may change a node, as `/set` does. The dashboard links to the metrics, and over plain HTTP a
+ * Whether a GET request may change a node, as `/set` does. Linked paths are exempt, because over plain HTTP a
  * link carries no evidence of its origin.
  */
 export function mayChangeNode(url: string): boolean {
-  return proxiedPath.test(url) && !/^\/nodes\/[\w.-]+\/metrics$/.test(url);
+  return proxiedPath.test(url) && !linkedPath.test(url);
 }
 
 /**
  * Passes requests and WebSockets on to the nodes. A browser needs this if it can reach the supervisor, but not the
  * ports of the nodes: through an SSH tunnel or a reverse proxy. A request without a token gets the one of the
- * supervisor.
+ * supervisor, unless it goes to a joined member.
  *
  * `@fastify/http-proxy` does not fit. It buffers a WebSocket without a limit when the page reads slowly, refuses keys
  * such as `..data` in a path, and keeps a request to a paused node open after the page has given it up.
@@ -52,10 +64,12 @@ export async function proxyNodes(
       return reply.code(204).header(probeHeader, 'unreachable').send();
     });
     routes.all<{ Params: { id: string } }>('/nodes/:id/*', async ({ params, raw }, reply) => {
-      const answer = await forward(raw, params.id, fleet.urlOf(params.id), token, reply.raw);
-      const headers = Object.entries(answer.headers).filter(
-        ([name]) => !connectionHeaders.includes(name),
+      const node = fleet.targetOf(params.id);
+      const answer = await forward(raw, params.id, node, token, reply.raw);
+      const headers = Object.entries(answer.headers).filter(([name]) =>
+        node.kind === 'joined' ? harmlessHeader.test(name) : !connectionHeaders.includes(name),
       );
+      if (node.kind === 'joined') void reply.headers(sandbox);
       return reply.code(statusFor(raw, answer)).headers(Object.fromEntries(headers)).send(answer);
     });
     done();
@@ -72,9 +86,9 @@ export async function proxyNodes(
       socket.end('HTTP/1.1 403 Forbidden\r\n\r\n');
       return;
     }
-    const node = addressOf(fleet, id);
+    const node = findTarget(fleet, id);
     if (node === null) socket.end('HTTP/1.1 404 Not Found\r\n\r\n');
-    else connectToNode(incoming, socket, head, below(node, path), token);
+    else connectToNode(incoming, socket, head, { ...node, url: below(node.url, path) }, token);
   });
   app.addHook('preClose', (done) => {
     for (const socket of sockets) socket.destroy();
@@ -86,14 +100,14 @@ export async function proxyNodes(
 function forward(
   incoming: IncomingMessage,
   id: string,
-  node: URL,
+  node: Target,
   token: ClientToken,
   client: NodeJS.WritableStream,
 ): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     const { method, url = '' } = incoming;
-    const target = below(node, url.replace(proxiedPath, '$2'));
-    const isSecure = node.protocol === 'https:';
+    const target = below(node.url, url.replace(proxiedPath, '$2'));
+    const isSecure = target.protocol === 'https:';
     const request = isSecure ? requestHttps : requestHttp;
     const headers = headersFor(node, incoming.headers, token);
     const outgoing = request(target, { method, headers }, resolve);
@@ -129,13 +143,13 @@ function connectToNode(
   { method = 'GET', headers }: IncomingMessage,
   client: Duplex,
   head: Buffer,
-  target: URL,
+  target: Target,
   token: ClientToken,
 ): void {
-  const { hostname, protocol, pathname, search } = target;
+  const { hostname, protocol, pathname, search } = target.url;
   const host = hostname.replace(/^\[(.*)\]$/, '$1');
   const isSecure = protocol === 'https:';
-  const port = Number(target.port) || (isSecure ? 443 : 80);
+  const port = Number(target.url.port) || (isSecure ? 443 : 80);
   // TLS does not allow an IP address as the name of a server.
   const named = isIP(host) === 0 && { servername: host };
   const node = isSecure ? connectTls({ host, port, ...named }) : connectTcp(port, host);
@@ -154,18 +168,19 @@ function connectToNode(
  * the page.
  */
 function headersFor(
-  node: URL,
+  { url, kind }: Target,
   headers: IncomingHttpHeaders,
   token: ClientToken,
 ): IncomingHttpHeaders {
   const kept = Object.entries(headers).filter(
     ([name]) => !pageHeaders.includes(name) && !name.startsWith('sec-fetch-'),
   );
-  const sent = tokenOfPage(headers) ?? (typeof token === 'function' ? token() : token);
+  const own = kind === 'joined' ? null : token;
+  const sent = tokenOfPage(headers) ?? (typeof own === 'function' ? own() : own);
   return {
     ...(sent !== null && { authorization: `Bearer ${sent}` }),
     ...Object.fromEntries(kept),
-    host: node.host,
+    host: url.host,
     'user-agent': 'quorate',
   };
 }
@@ -180,9 +195,9 @@ function statusFor({ headers }: IncomingMessage, { statusCode = 502 }: IncomingM
   return statusCode === 401 && /^basic /i.test(headers.authorization ?? '') ? 403 : statusCode;
 }
 
-function addressOf(fleet: Pick<Nodes, 'urlOf'>, id: string): URL | null {
+function findTarget(fleet: ProxyInit['fleet'], id: string): Target | null {
   try {
-    return fleet.urlOf(decodeURIComponent(id));
+    return fleet.targetOf(decodeURIComponent(id));
   } catch {
     return null;
   }

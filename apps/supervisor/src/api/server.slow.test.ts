@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { request } from 'node:http';
+import { createServer, request } from 'node:http';
 import { connect, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -16,7 +16,7 @@ import type { ClientToken } from '@quorate/http';
 import { eventually, temporaryFolder } from '@quorate/test-kit';
 import { io } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { fakeFleet, startAll, type AtEnd } from '../../test/fixtures.js';
+import { configuration, fakeFleet, startAll, type AtEnd } from '../../test/fixtures.js';
 import { supervisorInfo } from '../info.js';
 import { asHttpError, serve } from './server.js';
 
@@ -353,6 +353,53 @@ it('adds its token to requests for a node, unless the page has sent its own toke
   expect(origins).toEqual([]);
 });
 
+/** A supervisor with a token, and the joined member `guest`, which responds with the token that it gets. */
+async function withGuest(headers: Record<string, string> = {}) {
+  const guest = createServer((incoming, response) => {
+    response.writeHead(200, headers).end(incoming.headers.authorization ?? 'no token');
+  }).listen(0, '127.0.0.1');
+  onTestFinished(() => void guest.close());
+  await once(guest, 'listening');
+  const served = await supervisor(1, onTestFinished, 'ours');
+  const url = `http://127.0.0.1:${(guest.address() as AddressInfo).port}`;
+  served.fleet.setConfiguration(configuration(1, ['n1', 'guest'], url));
+  return served;
+}
+
+it("sends a joined member the page's token, but never its own", async () => {
+  const { url, port } = await withGuest();
+  const tokenOf = async (headers = {}) =>
+    (await fetch(`${url}/nodes/guest/status`, { headers })).text();
+  expect(await tokenOf()).toBe('no token');
+  expect(await tokenOf({ 'quorate-token': 'theirs' })).toBe('Bearer theirs');
+  const socket = connect(port, '127.0.0.1').setEncoding('utf8');
+  const headers = 'host: localhost\r\nconnection: upgrade\r\nupgrade: websocket';
+  socket.write(`GET /nodes/guest/socket.io/ HTTP/1.1\r\n${headers}\r\n\r\n`);
+  let received = '';
+  socket.on('data', (text: string) => (received += text));
+  await eventually(() => expect(received).toContain('no token'));
+});
+
+it("sandboxes a joined member's responses, and drops the headers that steer a browser", async () => {
+  const steering = {
+    location: '/api/nodes/n1/wipe',
+    refresh: '0',
+    'set-cookie': 'a=b',
+    link: '</>',
+  };
+  const { url } = await withGuest({
+    ...steering,
+    'content-security-policy': 'default-src *',
+    'x-content-type-options': 'sniff',
+    'quorate-index': '7',
+  });
+  const { headers } = await fetch(`${url}/nodes/guest/docs`);
+  expect(Object.keys(steering).filter((name) => headers.has(name))).toEqual([]);
+  expect(headers.get('content-security-policy')).toMatch(/^sandbox;/);
+  expect(headers.get('x-content-type-options')).toBe('nosniff');
+  expect(headers.get('quorate-index')).toBe('7');
+});
+
 it('sends a request for a node only to that node, whatever its path looks like', async () => {
   const { url, port } = shared;
   const answer = await fetch(`${url}/nodes/n1//127.0.0.1:${port}/api/processes`);
@@ -367,11 +414,21 @@ it('refuses any request of a foreign page to a node, because some GET requests c
   expect(await statusWith(port, { host: 'localhost' }, { path })).toBe(200);
 });
 
-it('accepts a browser GET without an origin only from its own page, or for the metrics', async () => {
+it('accepts a browser GET without an origin only from its own page, or for the metrics and the API docs', async () => {
   const status = (path: string, headers = {}, method = 'GET') =>
     statusWith(shared.port, { 'user-agent': 'Mozilla/5.0', ...headers }, { path, method });
   expect(await status('/nodes/n1/set?key=a', { 'quorate-page': 'on' })).toBe(200);
-  expect(await status('/nodes/n1/metrics')).toBe(200);
+  for (const path of [
+    'metrics',
+    'docs',
+    'docs/swagger-ui.js',
+    'docs/swagger-ui.css',
+    'openapi.json',
+  ]) {
+    expect(await status(`/nodes/n1/${path}`), path).toBe(200);
+  }
+  expect(await status('/nodes/n1/docs/../set')).toBe(403);
+  expect(await status('/nodes/n1/docs/other')).toBe(403);
   expect(await status('/nodes/n1/set?key=/metrics')).toBe(403);
   expect(await status('/nodes/n1/metrics/../set')).toBe(403);
   expect(await status('/nodes/n1/health/live', { 'quorate-probe': 'on' }, 'HEAD')).toBe(403);

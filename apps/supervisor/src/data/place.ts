@@ -27,6 +27,10 @@ export const Place = z.object({
   raftPort: Port,
   /** Whether the supervisor still has to join the node to the cluster. */
   toJoin: z.boolean(),
+  /** The node's standing in the configuration at `index`. Missing until the supervisor has seen it as a member. */
+  membership: z
+    .object({ clusterId: z.string(), index: z.number(), removed: z.boolean() })
+    .optional(),
 });
 export type Place = z.infer<typeof Place>;
 
@@ -69,10 +73,11 @@ export function overlap(a: Place, b: Place): boolean {
 function firstPorts(present: readonly Place[], { httpPort, raftPort }: ClusterOptions) {
   const first = present[0];
   if (!first) return { httpPort: httpPort ?? 8000, raftPort: raftPort ?? 9000 };
-  if (
-    (httpPort ?? first.httpPort) !== first.httpPort ||
-    (raftPort ?? first.raftPort) !== first.raftPort
-  ) {
+  // The options that created the cluster stay valid after n1 has been deleted.
+  const deleted = Number(/^n(\d+)$/.exec(first.id)?.[1] ?? 1) - 1;
+  const fits = (option: number | null, port: number) =>
+    [null, port, port - deleted].includes(option);
+  if (!fits(httpPort, first.httpPort) || !fits(raftPort, first.raftPort)) {
     throw new SupervisorError(
       'usage',
       `The nodes of this data directory keep their ports (HTTP from ${first.httpPort}, peers from ` +

@@ -1,4 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
 import type {
+  NodeAddress,
   NodeLog,
   NodeProcess as Description,
   ProcessAction,
@@ -9,6 +11,8 @@ import { maxNodes, overlap, type Place, placeAt } from '../data/place.js';
 import type { DataDirectory } from '../data/data-directory.js';
 import type { PidFile } from '../data/pid-file.js';
 import { SupervisorError } from '../errors.js';
+import { addressesIn, membershipOf } from './membership.js';
+import type { Status } from './node-client.js';
 import { NodeProcess } from './node-process.js';
 import { dashboardOrigins, isFree, loopback } from './ports.js';
 
@@ -32,16 +36,24 @@ export interface FleetInit {
 /** Called after each change: of a process's state, or only of its log. */
 export type FleetListener = (what: 'state' | 'log') => void;
 
+/** Where the proxy sends the requests for a node. */
+export interface Target {
+  readonly url: URL;
+  /** The list of `ProcessList` that has the node. */
+  readonly kind: keyof ProcessList;
+}
+
 /** The nodes that a dashboard shows: the nodes of this machine, or of a cluster that runs elsewhere. */
 export type Nodes = Pick<
   Fleet,
-  'report' | 'onChange' | 'urlOf' | 'add' | 'perform' | 'forget' | 'logOf'
+  'report' | 'onChange' | 'targetOf' | 'add' | 'perform' | 'forget' | 'logOf'
 >;
 
 /** The node processes of this machine. */
 export class Fleet {
   readonly #init: FleetInit;
   #nodes: readonly NodeProcess[];
+  #members: readonly NodeAddress[] = [];
   readonly #listeners = new Set<FleetListener>();
   #closing = false;
 
@@ -59,7 +71,8 @@ export class Fleet {
   }
 
   report(): ProcessList {
-    return { processes: this.list() };
+    const joined = this.#joined;
+    return { processes: this.list(), ...(joined.length > 0 && { joined }) };
   }
 
   onChange(listener: FleetListener): void {
@@ -90,9 +103,13 @@ export class Fleet {
     return this.#get(id).log(lines);
   }
 
-  /** The HTTP address of a node. */
-  urlOf(id: string): URL {
-    return new URL(`http://${loopback}:${this.#get(id).place.httpPort}`);
+  targetOf(id: string): Target {
+    const joined = this.#joined.find((member) => member.id === id);
+    if (joined) return { url: new URL(joined.url), kind: 'joined' };
+    return {
+      url: new URL(`http://${loopback}:${this.#get(id).place.httpPort}`),
+      kind: 'processes',
+    };
   }
 
   /** Removes a stopped node and its volume. Does not check whether it is still a member of the cluster. */
@@ -119,6 +136,17 @@ export class Fleet {
     this.#save();
   }
 
+  /** Updates the joined members, and stores which nodes are removed. */
+  setConfiguration(status: Status): void {
+    const known = () => [this.#members, this.#nodes.map(({ place }) => place.membership)];
+    const shown = () => [this.#joined, this.#nodes.map(({ removed }) => removed)];
+    const [wasKnown, wasShown] = [known(), shown()];
+    this.#members = addressesIn(status);
+    for (const { place } of this.#nodes) place.membership = membershipOf(place, status);
+    if (!isDeepStrictEqual(wasKnown, known())) this.#save();
+    if (!isDeepStrictEqual(wasShown, shown())) this.#tell('state');
+  }
+
   /** Stops all nodes, also paused nodes. They cannot be started again. */
   async close(): Promise<void> {
     this.#closing = true;
@@ -138,6 +166,15 @@ export class Fleet {
       throw new SupervisorError('conflict', message, { outcome: 'unknown', retryable: true });
     }
     this.#init.data.emptyVolume(node.id);
+    if (!node.removed) return;
+    // An empty node has no past, and can be joined like a new one.
+    node.place.membership = undefined;
+    this.#save();
+    this.#tell('state');
+  }
+
+  get #joined(): NodeAddress[] {
+    return this.#members.filter(({ id }) => !this.#nodes.some((node) => node.id === id));
   }
 
   #get(id: string): NodeProcess {

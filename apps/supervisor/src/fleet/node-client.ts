@@ -15,6 +15,9 @@ const Status = NodeStatus.pick({
   lastTerm: true,
   lastIndex: true,
   members: true,
+  outgoing: true,
+  configurationIndex: true,
+  configurationCommitted: true,
   connections: true,
 });
 export type Status = z.infer<typeof Status>;

@@ -86,6 +86,10 @@ export class NodeProcess {
     return this.#state === 'exited' && this.#starts > 0 && !this.#stopAsked;
   }
 
+  get removed(): boolean {
+    return this.place.membership?.removed === true;
+  }
+
   describe(): Description {
     return {
       id: this.id,
@@ -99,6 +103,7 @@ export class NodeProcess {
       exitCode: this.#exitCode,
       exitSignal: this.#exitSignal,
       log: this.#log.last(shownLines).lines,
+      ...(this.removed && { removed: true }),
     };
   }
 

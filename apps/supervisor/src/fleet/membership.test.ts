@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import { configuration, fakeFleet } from '../../test/fixtures.js';
+import type { Status } from './node-client.js';
+
+const both = configuration(5, ['n1', 'n2']);
+const without = configuration(7, ['n1']);
+
+it.each<[string, boolean, Status[]]>([
+  ['a later configuration lacks it', true, [both, without]],
+  ['a lagging node still lists it afterwards', true, [both, without, both]],
+  ['it has never been a member', false, [without]],
+  ['the change is not committed', false, [both, { ...without, configurationCommitted: false }]],
+  ['a joint configuration still has it', false, [both, { ...without, outgoing: both.members }]],
+  ['an earlier configuration lacks it', false, [both, configuration(1, ['n1'])]],
+  ['another cluster lacks it', false, [both, { ...without, clusterId: 'other' }]],
+  ['it has joined again', false, [both, without, configuration(9, ['n1', 'n2'])]],
+])('when %s, a node is stored as removed: %s', async (_, isRemoved, statuses) => {
+  const { fleet, data } = await fakeFleet(2);
+  for (const status of statuses) fleet.setConfiguration(status);
+  expect(data.load()[1]?.membership?.removed ?? false).toBe(isRemoved);
+});
+
+it('treats a removed node as a new one after it has been wiped', async () => {
+  const { fleet } = await fakeFleet(2);
+  for (const status of [both, without]) fleet.setConfiguration(status);
+  expect(await fleet.perform('n2', 'wipe')).not.toHaveProperty('removed');
+});

@@ -1,0 +1,70 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { ProcessList } from '@quorate/contract';
+import { eventually, Program, temporaryFolder } from '@quorate/test-kit';
+import { afterEach, expect, it, onTestFinished } from 'vitest';
+import { Api, endSupervisors, ownPlace, startSupervisor } from './supervisor-process.js';
+
+const nodeScript = fileURLToPath(new URL('../../node/dist/main.js', import.meta.url));
+
+afterEach(endSupervisors);
+
+async function localCluster(nodes: number) {
+  const dataDir = temporaryFolder(onTestFinished);
+  const { port, args } = await ownPlace(dataDir);
+  const url = `http://127.0.0.1:${port}`;
+  const start = async (...more: string[]) => {
+    const supervisor = startSupervisor([...args, ...more], dataDir, {
+      RAFT_ELECTION_MS: '1000-2000',
+    });
+    await supervisor.printed('Ctrl-C stops everything');
+    return supervisor;
+  };
+  const list = async () => ProcessList.parse(await (await fetch(`${url}/api/processes`)).json());
+  const change = (method: string, path: string) =>
+    eventually(async () => expect((await fetch(url + path, { method })).ok).toBe(true));
+  return { dataDir, port, url, start, list, change, supervisor: await start(`--nodes=${nodes}`) };
+}
+
+it('proxies a node that has only the four variables for as long as it is a member', async () => {
+  const { port, url, list, change } = await localCluster(1);
+  const env = {
+    HTTP_SERVER_PORT: String(port + 5),
+    RAFT_SERVER_PORT: String(port + 15),
+    RAFT_NODE_ID: 'guest',
+    RAFT_VOLUME_DIR: temporaryFolder(onTestFinished),
+  };
+  const guest = Program.node([nodeScript], { env });
+  onTestFinished(async () => void (await guest.end('SIGKILL')));
+  await change('POST', `/nodes/n1/join?nodeId=guest&raftPort=${port + 15}`);
+
+  await eventually(async () => expect((await list()).joined).toMatchObject([{ id: 'guest' }]));
+  expect((await list()).elsewhere).toBeUndefined();
+  expect(await (await fetch(`${url}/nodes/guest/status`)).json()).toMatchObject({ id: 'guest' });
+
+  await change('DELETE', '/nodes/n1/members/guest');
+  await eventually(async () => expect((await list()).joined).toBeUndefined());
+  expect((await fetch(`${url}/nodes/guest/status`)).status).toBe(404);
+});
+
+it('does not run a node again that was removed while it was down, and can delete it', async () => {
+  const { dataDir, port, start, list, change, supervisor } = await localCluster(3);
+  await new Api(port).post('/n1/kill');
+  await change('DELETE', '/nodes/n2/members/n1');
+  await supervisor.end('SIGTERM');
+
+  const second = await start();
+  expect(second.output).toContain('Starting n2, n3.');
+  expect((await list()).processes.map(({ state, removed }) => [state, removed])).toEqual([
+    ['exited', true],
+    ['running', undefined],
+    ['running', undefined],
+  ]);
+
+  await change('DELETE', '/api/nodes/n1');
+  expect(existsSync(join(dataDir, 'volumes/n1'))).toBe(false);
+  await second.end('SIGTERM');
+  await start();
+  expect((await list()).processes.map(({ id }) => id)).toEqual(['n2', 'n3']);
+});

@@ -21,6 +21,8 @@ export class TraceService implements Tap {
   readonly #messages: MessageTrace;
   readonly #store: StoreTrace;
   readonly #readers = new Set<TraceReader>();
+  /** The end of the log when the node started. Entries up to here are replayed, so their effects are no news. */
+  readonly #replayedUpTo: number;
   #endTap: (() => void) | null = null;
   #endWatch: (() => void) | undefined;
 
@@ -33,9 +35,10 @@ export class TraceService implements Tap {
     private readonly run: string,
     private readonly machine?: Pick<KvStateMachine, 'watch'>,
     private readonly states?: ActionSource,
-    isHidden?: (name: string) => boolean,
+    isHidden: (name: string) => boolean = () => false,
   ) {
-    this.#store = new StoreTrace(isHidden);
+    this.#replayedUpTo = node.marks.last;
+    this.#store = new StoreTrace((name) => this.#isReplaying || isHidden(name));
     this.#log = new LogTrace(node, (record) => this.#ring.push(this.#withEffects(record)));
     // Changes of the log that happened before a message come before it in the trace.
     this.#messages = new MessageTrace(node, (record) => {
@@ -54,7 +57,9 @@ export class TraceService implements Tap {
     else this.#log.recordChanges(performance.now());
     this.#endTap ??= this.node.tap(this);
     this.#endWatch ??= this.machine?.watch(this.#store);
-    this.states?.watchActions((action) => this.#store.actionRan(action));
+    this.states?.watchActions((action) => {
+      if (!this.#isReplaying) this.#store.actionRan(action);
+    });
     const reader = new TraceReader({
       run: this.run,
       start: this.#log.current(),
@@ -103,6 +108,11 @@ export class TraceService implements Tap {
 
   changed(): void {
     this.#log.changed();
+  }
+
+  /** While an entry is being applied, the applied index is still that of the entry before it. */
+  get #isReplaying(): boolean {
+    return this.node.marks.applied < this.#replayedUpTo;
   }
 
   #withEffects(record: TraceRecord): TraceRecord {

@@ -1,8 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../support/test.js';
 
-const lines = (page: Page) =>
-  page.getByRole('list', { name: 'What happens' }).getByRole('listitem');
+const lines = (page: Page) => page.getByRole('list', { name: 'Events' }).getByRole('listitem');
 
 test('a failover counts from the last majority of the old leader, although it steps down later', async ({
   cluster,
@@ -25,7 +24,7 @@ test('a failover counts from the last majority of the old leader, although it st
   const next = await dashboard.leaderAfter(leader);
   const wonAt = (await cluster.events(next)).findLast(({ type }) => type === 'election-won')!.time;
 
-  const line = lines(page).filter({ hasText: new RegExp(`${next} leads.* after`) });
+  const line = lines(page).filter({ hasText: new RegExp(`${next} (elected|leads.*) after`) });
   const shownMs = 1_000 * Number(/after ([\d.]+) s/.exec(await line.first().innerText())?.[1]);
   expect(shownMs).toBeGreaterThan(wonAt - afterCut - 100);
   expect(shownMs).toBeLessThan(wonAt - beforeCut + 1_000);

@@ -38,6 +38,6 @@ test('the ring can be paused, stepped back and played slowly', async ({ dashboar
   await time.getByRole('button', { name: 'Pause playback' }).click();
   expect(now() - stepped).toBeLessThanOrEqual((Date.now() - startedAt) / 10);
 
-  await time.getByRole('button', { name: 'LIVE' }).click();
+  await time.getByRole('button', { name: 'Back to live' }).click();
   await expect.poll(now).toBe(0);
 });

@@ -14,7 +14,10 @@ test('a link with a time and a node opens the dashboard at that time with that n
   await expect(page).toHaveURL(/[?&]t=\d+/);
   const moment = await scrubber.getAttribute('aria-valuetext');
   const link = page.url();
-  await page.getByRole('button', { name: 'LIVE', exact: true }).click();
+  await page
+    .getByRole('region', { name: 'Time' })
+    .getByRole('button', { name: 'Back to live' })
+    .click();
   await expect(page).not.toHaveURL(/[?&]t=\d+/);
   await dashboard.goTo('nodes');
 
@@ -24,7 +27,7 @@ test('a link with a time and a node opens the dashboard at that time with that n
 });
 
 ownClusterTest(
-  'a saved recording shows the same lanes as the live cluster, including a failover',
+  'a saved recording shows the same timeline as the live cluster, including a failover',
   async ({ cluster, dashboard }, testInfo) => {
     const { page } = dashboard;
     await dashboard.expectHealthy();
@@ -33,8 +36,8 @@ ownClusterTest(
     const second = await dashboard.leaderAfter(first);
     await cluster.act(first, 'start');
     await dashboard.expectHealthy(second);
-    await page.getByRole('button', { name: 'Lanes' }).click();
-    const lanes = page.getByRole('region', { name: 'Lanes' });
+    await page.getByRole('button', { name: 'Timeline' }).click();
+    const lanes = page.getByRole('region', { name: 'Timeline' });
     async function expectFailover(): Promise<void> {
       for (const name of [`${first} killed`, `${first} is down`, `${second} leads term`]) {
         await expect(lanes.getByRole('img', { name })).toBeVisible();

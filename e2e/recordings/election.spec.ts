@@ -22,7 +22,7 @@ test('records the file for the tests: the leader is killed, another is elected, 
   await dashboard.expectHealthy(second);
   await page.waitForTimeout(quietMs);
 
-  await page.getByRole('button', { name: 'Lanes' }).click();
+  await page.getByRole('button', { name: 'Timeline' }).click();
   await page.getByRole('button', { name: 'Save a recording' }).click();
   await page.getByRole('checkbox', { name: 'Leave out the output of the processes' }).check();
   const download = page.waitForEvent('download');

@@ -18,9 +18,19 @@ export class TimeRange {
     return this.playhead.isLive ? null : this.#fixed;
   }
 
-  /** The visible range. It always contains the playhead. @param present the latest moment that is known */
-  at(present: number): Span {
-    const span = this.fixed ?? this.#knownUntil(present);
+  /** The range of the time bar. It starts with the page's history, because the playhead cannot go further back. */
+  ofBarAt(present: number): Span {
+    return this.at(present, this.playhead.bounds().from);
+  }
+
+  /**
+   * The visible range. It always contains the playhead.
+   * @param present the latest moment that is known
+   * @param first by default the first metrics, which can be older than the page
+   */
+  at(present: number, first = this.#firstKnown()): Span {
+    const length = Math.min(widestMs, Math.max(narrowestMs, present - first));
+    const span = this.fixed ?? { from: present - length, to: present };
     if (this.playhead.isLive) return span;
     const t = this.playhead.time;
     return t < span.from || t > span.to ? around(t, span.to - span.from) : span;
@@ -39,7 +49,7 @@ export class TimeRange {
 
   /** Moves the playhead. The range stops, so that the chosen time does not move away under the pointer. */
   seek(t: number): void {
-    if (this.playhead.isLive) this.fix(this.at(this.playhead.time));
+    if (this.playhead.isLive) this.fix(this.ofBarAt(this.playhead.time));
     this.playhead.seek(t);
   }
 
@@ -50,10 +60,9 @@ export class TimeRange {
     this.playhead.live();
   }
 
-  #knownUntil(to: number): Span {
+  #firstKnown(): number {
     const { from, metricsFrom = from } = this.playhead.bounds();
-    const knownMs = to - Math.min(from, metricsFrom);
-    return { from: to - Math.min(widestMs, Math.max(narrowestMs, knownMs)), to };
+    return Math.min(from, metricsFrom);
   }
 }
 

@@ -27,7 +27,7 @@
 
 <section class="card" aria-labelledby="events-title" bind:clientHeight={height}>
   <header>
-    <h2 id="events-title">What happens</h2>
+    <h2 id="events-title">Events</h2>
     {#if olderWrites.length > 0}
       <button type="button" class="button" onclick={() => (hasAllWrites = !hasAllWrites)}>
         {hasAllWrites ? 'Fewer' : 'More'} writes
@@ -58,7 +58,7 @@
         {/if}
       </li>
     {:else}
-      <li class="eyebrow">Nothing has happened yet.</li>
+      <li class="eyebrow">No events yet.</li>
     {/each}
     {#if shown.length >= maxLines}
       <li class="eyebrow">For older events, click an earlier time.</li>

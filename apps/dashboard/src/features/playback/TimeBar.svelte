@@ -57,7 +57,7 @@
       {#await import('./lanes/Lanes.svelte') then { default: Lanes }}
         <Lanes />
       {:catch problem}
-        <p role="alert">The lanes could not be loaded: {String(problem)}</p>
+        <p role="alert">The timeline could not be loaded: {String(problem)}</p>
       {/await}
     {/if}
     <div class="row">
@@ -76,15 +76,10 @@
           {/each}
         </select>
       {/if}
-      {#if !playhead.isLive}<time class="mono">{timeOfDay(cluster.view.at)}</time>{/if}
-      {#if !clock}
-        <button
-          type="button"
-          class={['button', 'live', { on: playhead.isLive }]}
-          aria-pressed={cluster.recording ? undefined : playhead.isLive}
-          onclick={() => range.showPresent()}
-        >
-          {cluster.recording ? 'END' : 'LIVE'}
+      {#if !playhead.isLive}
+        <time class="mono">{timeOfDay(cluster.view.at)}</time>
+        <button type="button" class="button primary" onclick={() => range.showPresent()}>
+          {cluster.recording ? 'Go to the end' : 'Back to live'}
         </button>
       {/if}
       <div class={['band', { open: hasLanes }]}>
@@ -95,7 +90,7 @@
           aria-expanded={hasLanes}
           onclick={() => actions.find('time:lanes')?.run()}
         >
-          Lanes <Icon name="open" size={12} />
+          Timeline <Icon name="open" size={12} />
         </button>
       </div>
       {@render children?.()}
@@ -141,24 +136,6 @@
 
   time {
     font-size: var(--text-s);
-  }
-
-  .live {
-    font-weight: 650;
-    letter-spacing: 0.04em;
-  }
-
-  .live::before {
-    content: '';
-    width: 7px;
-    height: 7px;
-    border: 1.5px solid var(--ink-faint);
-    border-radius: 50%;
-  }
-
-  .live.on::before {
-    border-color: var(--ok);
-    background: var(--ok);
   }
 
   @media (width > 44rem) {

@@ -1,6 +1,6 @@
 import { fireEvent, screen, within } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { renderWith, servicesAt } from '../../../test/services.js';
 import { leading } from '../../../test/fixtures.js';
 import { now } from '../../../test/observed.js';
@@ -58,6 +58,22 @@ test('Home goes to the first known time, End to the present', async () => {
   expect(services.playhead.isLive).toBe(true);
 });
 
+test('the time bar starts with the history of the page, although the nodes report older metrics', () => {
+  const services = servicesAt(new Recorded(undefined, 20_000).history, now);
+  const bounds = { from: now - 20_000, to: now, live: true, metricsFrom: now - 480_000 };
+  vi.spyOn(services.playhead, 'bounds').mockReturnValue(bounds);
+  show(services);
+  expect(scrubber().getAttribute('aria-valuemax')).toBe('20');
+  expect(services.range.at(now).from).toBe(bounds.metricsFrom);
+});
+
+test('the time bar offers the way back to live only while it shows the past', async () => {
+  const services = show(servicesAt(told().history, now - 300));
+  await fireEvent.click(screen.getByRole('button', { name: 'Back to live' }));
+  expect(services.playhead.isLive).toBe(true);
+  expect(screen.queryByText(/live/i)).toBeNull();
+});
+
 test('the slider announces time, term and leader', () => {
   show(servicesAt(told().history, now - 300));
   expect(scrubber().getAttribute('aria-valuetext')).toMatch(
@@ -89,10 +105,12 @@ test('a recording ends, and is never live', async () => {
   expect([services.playhead.time, services.playhead.playing]).toEqual([to, false]);
 });
 
-test('the band opens into lanes, which name leaders, kills and down times', async () => {
+test('the time bar opens into a timeline, which names leaders, kills and down times', async () => {
   const services = show(await servicesWithRecording());
-  await fireEvent.click(screen.getByRole('button', { name: 'Lanes' }));
-  const lanes = within(await screen.findByRole('region', { name: 'Lanes' }, { timeout: 20_000 }));
+  await fireEvent.click(screen.getByRole('button', { name: 'Timeline' }));
+  const lanes = within(
+    await screen.findByRole('region', { name: 'Timeline' }, { timeout: 20_000 }),
+  );
   const names = lanes.getAllByRole('img').map((one) => one.getAttribute('aria-label'));
   expect(names).toEqual(expect.arrayContaining(['n1 killed', 'n1 is down']));
   expect(names.join()).toMatch(/n[23] leads term/);

@@ -22,7 +22,7 @@ export function timeActions(deps: Dependencies): Action[] {
   const { clock, playhead, router } = deps;
   return [
     ...(clock && playhead.isLive ? clockActions(clock) : playheadActions(deps)),
-    time('lanes', 'g t', 'Open or close the lanes', () =>
+    time('lanes', 'g t', 'Open or close the timeline', () =>
       router.set({ lanes: router.params.lanes === undefined ? 'open' : null }),
     ),
     time('save', null, 'Save a recording', () => router.set({ lanes: 'save' })),

@@ -37,7 +37,7 @@ test('a killed leader and its successor have one line', async () => {
     cluster.kill('n1');
     return cluster.advance(4_000);
   });
-  expect(feed).toMatch(/^n1 was killed; n[23] leads after [\d.]+ m?s$/);
+  expect(feed).toMatch(/^n1 was killed; n[23] elected after [\d.]+ m?s$/);
 });
 
 test('a partition and its failover have one line, which counts from the last answer of a majority', async () => {
@@ -50,7 +50,7 @@ test('a partition and its failover have one line, which counts from the last ans
     }
     await cluster.advance(4_000);
   });
-  const line = /^The network was cut: n1, n2 \| n3, n4, n5; n[345] leads after ([\d.]+) (m?s)$/;
+  const line = /^Partition injected: n1, n2 \| n3, n4, n5; n[345] elected after ([\d.]+) (m?s)$/;
   expect(feed).toMatch(line);
   const [, figure, unit] = line.exec(feed)!;
   expect(Math.abs(Number(figure) * (unit === 's' ? 1_000 : 1) - withoutLeaderMs)).toBeLessThan(200);
@@ -64,9 +64,9 @@ test('the pre-votes of a long outage have no lines, and its end has its whole du
     await cluster.advance(4_000);
   });
   expect(feed.split('\n')).toEqual([
-    'The network was cut: n1, n2 | n3, n4',
-    'n1 stepped down: no majority responded',
-    'The network was healed: n1, n2 | n3, n4',
+    'Partition injected: n1, n2 | n3, n4',
+    'n1 stepped down: it lost its quorum',
+    'Network healed: n1, n2 | n3, n4',
     expect.stringMatching(/^n\d leads term \d, after 1[2-5]\.\d s without a working leader$/),
   ]);
 });
@@ -76,21 +76,21 @@ test('a failover that the page has not seen has no duration', async () => {
     cluster.isolate('n1');
     return cluster.settle();
   });
-  expect(feed).toMatch(/^The network was cut: n1 \| n2, n3; n[23] leads term \d$/);
+  expect(feed).toMatch(/^Partition injected: n1 \| n2, n3; n[23] leads term \d$/);
 });
 
 test('a handover has one line', async () => {
   const feed = await feedAbout(3, (cluster) =>
     Promise.all([cluster.leader.transferLeadership('n2'), cluster.advance(500)]),
   );
-  expect(feed).toBe('n1 handed over to n2');
+  expect(feed).toBe('n1 transferred leadership to n2');
 });
 
 test('a joint configuration and its end have one line', async () => {
   const feed = await feedAbout(5, (cluster) =>
     Promise.all([cluster.leader.membership.change({ remove: ['n4', 'n5'] }), cluster.advance(500)]),
   );
-  expect(feed).toBe('n4 and n5 left the cluster');
+  expect(feed).toBe('n4 and n5 were removed');
 });
 
 test('a new node has one line, from its start to its vote', () => {
@@ -128,7 +128,7 @@ test('lines have distinct keys, even if a clock difference gives their events th
 test('a recording of an earlier release has its failover, and the past does not show its end yet', async () => {
   const { history, header } = await recordedElection();
   expect(textsOf(history, header.from).slice(-2)).toEqual([
-    expect.stringMatching(/^n1 was killed; n3 leads after \d+ ms$/),
+    expect.stringMatching(/^n1 was killed; n3 elected after \d+ ms$/),
     'n1 started',
   ]);
   const killedAt = feedOf(history, Infinity).find(({ kind }) => kind === 'killed')!.t;
@@ -142,7 +142,7 @@ test('closed connections have a line, unless a process event explains them', () 
       .happens(9_000, node, 'peer-connected', { peer: 'n3' })
       .happens(5_000, node, 'peer-disconnected', { peer: 'n3' });
   }
-  expect(textsOf(story.history, now - 6_000)).toContain('Connections were lost: n1, n2 | n3');
+  expect(textsOf(story.history, now - 6_000)).toContain('Connections lost: n1, n2 | n3');
   story.process(4_900, process('n3', killed));
   expect(textsOf(story.history).filter((text) => text.includes('n3'))).toEqual(['n3 was killed']);
 });

@@ -9,7 +9,7 @@ import { type FeedLine, lineOf } from './line.js';
 
 /** The other reasons to step down belong to the election of another leader. */
 const stepDowns: Readonly<Record<string, string>> = {
-  'lost-quorum': 'no majority responded',
+  'lost-quorum': 'it lost its quorum',
   removed: 'it is no longer a voter',
   'storage-fault': 'it cannot write to its disk',
 };
@@ -28,7 +28,7 @@ export function withLeaders(history: History, until: number, others: FeedLine[])
     const { key, candidate, term, outcome, until: t } = election;
     if (t === null || t > until) continue;
     if (outcome !== 'won') {
-      const text = `${candidate} was told to campaign, and was not elected`;
+      const text = `${candidate} lost a requested election`;
       if (election.cause === 'asked') lines.push(lineOf([{ key, t }], 'leader', text));
       continue;
     }
@@ -80,12 +80,13 @@ function outcomeOf(
   lostAt: number | null,
   followsCause: boolean,
 ): string {
-  if (cause === 'transfer' && followsCause) return `${candidate} took over`;
-  if (cause === 'transfer') return `${lastLeader ?? 'The leader'} handed over to ${candidate}`;
+  if (cause === 'transfer' && followsCause) return `leadership transferred to ${candidate}`;
+  if (cause === 'transfer')
+    return `${lastLeader ?? 'The leader'} transferred leadership to ${candidate}`;
   const leads = `${candidate} leads term ${term}`;
   if (lostAt === null) return leads;
   const took = latency(electedAt - lostAt);
   return followsCause
-    ? `${candidate} leads after ${took}`
+    ? `${candidate} elected after ${took}`
     : `${leads}, after ${took} without a working leader`;
 }

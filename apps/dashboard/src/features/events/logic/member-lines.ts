@@ -34,7 +34,7 @@ export function memberLines({ memberships }: Timeline, until: number): FeedLine[
       ),
       ...inRole(promoted, 'became', 'voter'),
       ...inRole(demoted, 'became', 'learner'),
-      ...(removed.length === 0 ? [] : [`${list(removed)} left the cluster`]),
+      ...(removed.length === 0 ? [] : [`${list(removed)} ${verb(removed, 'was', 'were')} removed`]),
     ].join('; ');
     return lineOf([{ key: step.after.key, t: after.t, node: after.node }], 'members', text, [
       ...demoted,

@@ -41,15 +41,15 @@ export function networkLines(
 
 const faultName = (effect: FaultEffect): string =>
   effect.type === 'cut'
-    ? 'The network was cut'
-    : `The network got a fault (${effectInWords(effect)})`;
+    ? 'Partition injected'
+    : `Network fault injected (${effectInWords(effect)})`;
 
 function faultChanges({ faults }: Timeline): LinkChange[] {
   return faults.flatMap((fault) => {
     const { key, node, effect, owner, from, to } = fault;
     const links = waysOf(node, fault);
     const begin = { key, node, t: from, links, what: faultName(effect), isFailure: true, owner };
-    const end = { key: `${key}/end`, links, what: 'The network was healed', isFailure: false };
+    const end = { key: `${key}/end`, links, what: 'Network healed', isFailure: false };
     return to === null ? [begin] : [begin, { ...end, node, t: to }];
   });
 }
@@ -76,12 +76,12 @@ function connectionChanges(
     const change = { key, t, node, links: waysOf(node, { peer: event.peer, direction: 'both' }) };
     if (event.type === 'peer-connected') {
       if (states.get(link) === 'lost') {
-        changes.push({ ...change, what: 'Connections are back', isFailure: false });
+        changes.push({ ...change, what: 'Connections restored', isFailure: false });
       }
       states.set(link, 'connected');
     } else if (states.get(link) === 'connected') {
       const isLost = !isExplained(node, t) && !isExplained(event.peer, t);
-      if (isLost) changes.push({ ...change, what: 'Connections were lost', isFailure: true });
+      if (isLost) changes.push({ ...change, what: 'Connections lost', isFailure: true });
       states.set(link, isLost ? 'lost' : 'explained');
     }
   }

@@ -72,7 +72,7 @@ function reportOf(entry: EventLogEntry): Pick<FeedLine, 'kind' | 'text'> | null 
   if (isEvent(event, ['founding-waits']) && usualWaits.includes(event.why)) return null;
   if (event.type === 'snapshot-taken') return { kind: 'snapshot', text: ' took a snapshot' };
   if (event.type === 'snapshot-installed') {
-    return { kind: 'logged', text: " caught up with the leader's snapshot" };
+    return { kind: 'logged', text: " installed the leader's snapshot" };
   }
   return { kind: 'logged', text: `: ${event.text}` };
 }

@@ -36,17 +36,17 @@ test('the feed names keys, each new holder of a lock, and what has ended with a 
   const handovers = [lock('ann', 4), lock('bob', 5), lock('ann', 4)];
   expect(sentences([set('a'), ...handovers, { type: 'lease-expired', ...ended }])).toEqual([
     'Key “a” was written',
-    'Lock “jobs” passed to “ann” with lease 4',
-    'Lock “jobs” passed to “bob” with lease 5',
-    'Lock “jobs” passed to “ann” with lease 4',
-    'Lease 4 expired, and with it keys “a” and “b” and lock “jobs”',
+    'Lock “jobs” was acquired by “ann” with lease 4',
+    'Lock “jobs” was acquired by “bob” with lease 5',
+    'Lock “jobs” was acquired by “ann” with lease 4',
+    'Lease 4 expired, along with keys “a” and “b” and lock “jobs”',
   ]);
 });
 
 test('a burst of writes takes one line, and pushes out no lock', () => {
   const writes = Array.from({ length: 900 }, (_, at) => set(`k${at}`));
   expect(sentences([lock('', 4), ...writes], 20)).toEqual([
-    'Lock “jobs” passed to lease 4',
+    'Lock “jobs” was acquired by lease 4',
     'Keys “k0”, “k1”, “k2” and others were written',
   ]);
 });

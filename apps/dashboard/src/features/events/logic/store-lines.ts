@@ -46,8 +46,8 @@ function inWords(effect: Effect): string {
       return `${named('Lock', names)} ${was} released`;
     case 'lock': {
       const { holder } = effect;
-      if (!holder) return `${named('Lock', names)} changed hands`;
-      return `${named('Lock', names)} passed to ${holder.value ? `“${holder.value}” with ` : ''}lease ${holder.lease}`;
+      if (!holder) return `${named('Lock', names)} changed holders`;
+      return `${named('Lock', names)} ${was} acquired by ${holder.value ? `“${holder.value}” with ` : ''}lease ${holder.lease}`;
     }
     case 'lease-expired':
       return `${named('Lease', names)} expired${endedWith(effect)}`;
@@ -61,5 +61,5 @@ function endedWith({ names, keys, locks }: StoreEffect): string {
     ...(keys?.first.length ? [named('key', keys)] : []),
     ...(locks?.first.length ? [named('lock', locks)] : []),
   ];
-  return lost.length === 0 ? '' : `, and with ${verb(names.first, 'it', 'them')} ${list(lost)}`;
+  return lost.length === 0 ? '' : `, along with ${list(lost)}`;
 }

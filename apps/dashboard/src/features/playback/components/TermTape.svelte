@@ -20,7 +20,7 @@
   let slider: HTMLElement;
   let hovered = $state<number | null>(null);
 
-  const span = $derived(range.at(cluster.present.at));
+  const span = $derived(range.ofBarAt(cluster.present.at));
   const from = $derived(span.from);
   const to = $derived(span.to);
   const parts = $derived(Math.max(1, Math.floor(width / partPx)));
@@ -74,7 +74,7 @@
   aria-valuemin={0}
   aria-valuemax={Math.round((to - from) / 1_000)}
   aria-valuenow={Math.round((at - from) / 1_000)}
-  aria-valuetext={playhead.isLive ? 'LIVE' : momentInWords(at, term, leader)}
+  aria-valuetext={playhead.isLive ? 'Live' : momentInWords(at, term, leader)}
   style:height="{tapeHeight}px"
   bind:this={slider}
   bind:clientWidth={width}

@@ -35,7 +35,7 @@
   let brush = $state.raw<Brush | null>(null);
   const leastPx = 4;
 
-  const span = $derived(range.at(cluster.present.at));
+  const span = $derived(range.ofBarAt(cluster.present.at));
   const scale = $derived(new Scale(span));
   const timeline = $derived(timelineOf(cluster.history));
   const nodes = $derived(nodesIn(cluster.history, span));
@@ -82,11 +82,11 @@
   }
 </script>
 
-<section aria-label="Lanes">
+<section aria-label="Timeline">
   <header>
     <p class="eyebrow">
-      Bars: terms as leader. ✕ killed, ■ stopped, ↻ started, ▲ not elected, amber: a network fault.
-      Drag to zoom in.
+      Bars: terms as leader. ✕ killed, ■ stopped, ↻ started, ▲ lost election, amber: a network
+      fault. Drag to zoom in.
     </p>
     {#if range.fixed}
       <button type="button" class="button" onclick={() => range.look(cluster.bounds)}>

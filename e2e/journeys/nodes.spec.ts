@@ -92,3 +92,31 @@ test('a removal that would lose the quorum is explained instead of offered', asy
   await expect(page.getByRole('button', { name: `Remove ${leader}` })).toBeDisabled();
   await expect(page.getByText(`a quorum needs 2. First repair or remove ${failed}.`)).toBeVisible();
 });
+
+test('a node that was removed while down reads Removed, also after a reload', async ({
+  cluster,
+  dashboard,
+}) => {
+  const first = new ClusterPage(dashboard.page);
+  await dashboard.expectHealthy();
+  await first.addNode('n4');
+  await cluster.act('n4', 'kill');
+  await dashboard.actAndConfirm('n4', 'Remove');
+  await dashboard.goTo('cluster');
+  await expect(first.node('n4')).toHaveAccessibleName(/Removed/);
+  await expect(first.logs).not.toContainText('n4');
+  await dashboard.page.reload();
+  await expect(first.node('n4')).toHaveAccessibleName(/Removed/);
+});
+
+test('Remove can also stop a local node and delete its data', async ({ cluster, dashboard }) => {
+  const { page } = dashboard;
+  await dashboard.expectHealthy();
+  await new ClusterPage(page).addNode('n4');
+  await dashboard.act('n4', 'Remove');
+  await page.getByRole('checkbox', { name: 'Also stop n4 and delete its data' }).check();
+  await page.getByRole('button', { name: 'Confirm remove n4' }).click();
+  await expect(dashboard.main).toContainText('There is no node n4.');
+  expect((await cluster.processes()).map(({ id }) => id)).toEqual(['n1', 'n2', 'n3']);
+  await dashboard.expectHealthy();
+});

@@ -84,7 +84,7 @@ test('the dashboard reconnects within a second after a network failure, and miss
     const openMs = Date.now() - openStart;
     await dashboard.expectHealthy(after);
     await dashboard.goTo('cluster');
-    const events = page.getByRole('list', { name: 'Events' });
+    const events = page.getByRole('list', { name: 'Events', exact: true });
     await expect(events.getByText(/leads|over/).first()).toContainText(after);
     await expect(page.locator('[data-event="gap"]')).toHaveCount(0);
     return updatedMs - openMs;

@@ -17,6 +17,6 @@ ownClusterTest(
     await dashboard.set('colour', 'blue');
     expect(await cluster.get('n2', 'colour')).toBe('blue');
     await expect(dashboard.main).toContainText('leads term');
-    await expect(dashboard.main).not.toContainText('handed over');
+    await expect(dashboard.main).not.toContainText('transferred leadership');
   },
 );

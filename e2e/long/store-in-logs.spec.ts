@@ -18,15 +18,16 @@ test('a key with a TTL pushes no write out of sight, and the feed names keys', a
   await expect(logs.getByText('alice=1')).toHaveCount(3);
 });
 
-test('the bar names the cluster or the simulation, and leads back', async ({
+test('Nodes names the cluster, and the bar names the simulation and leads back', async ({
   cluster,
   dashboard,
 }) => {
   const { page, banner } = dashboard;
   await dashboard.expectHealthy();
   const name = (await cluster.status('n1'))!.clusterId!.slice(0, 8);
-  await expect(banner).toContainText(name);
+  await expect(banner).not.toContainText(name);
   await dashboard.goTo('nodes');
+  await expect(dashboard.main).toContainText(name);
   await banner.getByRole('link', { name: 'Lessons' }).click();
   await expect(banner).toContainText('Simulation');
   await expect(page).toHaveTitle(/Simulation/);

@@ -128,7 +128,10 @@ export class Dashboard {
 
   /** Chooses the node for `set` and `get`. */
   async askAt(id: string): Promise<void> {
+    const options = this.keyForm.getByRole('button', { name: /^Options/ });
+    await options.click();
     await this.keyForm.getByRole('combobox', { name: 'Send to' }).selectOption(id);
+    await options.click();
   }
 
   async set(key: string, value: string): Promise<void> {

@@ -4,6 +4,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 export const screens = {
   desktop: { width: 1440, height: 900 },
   laptop: { width: 1024, height: 768 },
+  low: { width: 1366, height: 640 },
   phone: { width: 390, height: 844 },
 };
 

@@ -38,7 +38,8 @@ export interface Action {
   readonly inPast: boolean;
   /** Whether it deletes data, removes a member, or cuts the links of the quorum. */
   readonly loses: boolean;
-  readonly run: () => void;
+  /** @param hasOption whether the user has checked the option of its confirmation */
+  readonly run: (hasOption?: boolean) => void;
 }
 
 export interface Confirm {
@@ -47,10 +48,12 @@ export interface Confirm {
   readonly name: string;
   /** The effect, in sentences. */
   readonly impact: string;
-  /** Voters, quorum and tolerance before and after; null if they do not change. */
+  /** Voters, quorum and tolerance before and after; null for no table. */
   readonly whatIf: WhatIf | null;
   /** The word to type if the grade is `typed`, for example `n1`. */
   readonly word: string;
+  /** The label of a checkbox in the dialog, which is unchecked at first. */
+  readonly option?: string;
 }
 
 /** Groups that change the cluster. */

@@ -18,9 +18,9 @@ export function invoke(action: Action, confirmation: Confirmation): void {
 }
 
 /** Runs an action that is confirmed or needs no confirmation. */
-export function perform(action: Action, confirmation: Confirmation): void {
+export function perform(action: Action, confirmation: Confirmation, hasOption = false): void {
   confirmation.withdraw();
-  action.run();
+  action.run(hasOption);
 }
 
 const isPossible = ({ busy, unavailable }: Action) => busy === null && unavailable === null;

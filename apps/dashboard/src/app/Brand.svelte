@@ -8,10 +8,9 @@
   const cluster = useCluster();
   const { isSimulated } = backend();
   const back = isSimulated && tabStorage()?.getItem(wayBackKey);
-  const { clusterId } = $derived(cluster.view.configuration);
 </script>
 
-<p class={{ simulated: isSimulated }} title={clusterId && `Cluster ${clusterId}`}>
+<p class={{ simulated: isSimulated }}>
   <svg width="22" height="22" viewBox="0 0 22 22" aria-hidden="true">
     <path d="M5.5 16 11 5.5" stroke="var(--leader)" stroke-width="2" />
     <circle cx="11" cy="5.5" r="3.5" fill="var(--leader)" />
@@ -21,7 +20,7 @@
   <b>{isSimulated ? 'Simulation' : 'Quorate'}</b>
   {#if back}
     <a href={back}>To your cluster</a>
-  {:else if !isSimulated}
+  {:else if cluster.runsElsewhere}
     <small>{clusterName(cluster)}</small>
   {/if}
 </p>

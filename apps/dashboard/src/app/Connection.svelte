@@ -12,9 +12,6 @@
 
 <p class={supervisor} data-field="supervisor">
   {#if !playhead.isLive}
-    {#if !cluster.recording}
-      <button type="button" class="button" onclick={() => playhead.live()}>Back to live</button>
-    {/if}
     <span class="past mono">As it was at {clock(cluster.view.at)}</span>
   {:else if supervisor === 'open'}
     <i aria-hidden="true"></i>
@@ -63,10 +60,6 @@
   @media (max-width: 80rem) {
     p {
       flex-basis: 8px;
-    }
-
-    p:has(button) {
-      min-width: auto;
     }
 
     .past {

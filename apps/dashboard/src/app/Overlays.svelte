@@ -11,7 +11,7 @@
   const overlay = useOverlay();
 
   const dialogs: Readonly<Record<OverlayName, () => Promise<{ readonly default: Component }>>> = {
-    help: () => import('./Shortcuts.svelte'),
+    help: () => import('./Help.svelte'),
     join: () => import('../features/members/JoinDialog.svelte'),
     legend: () => import('./Legend.svelte'),
     palette: () => import('./Palette.svelte'),

@@ -15,13 +15,22 @@
   const shown = 60;
 
   let query = $state('');
-  let chosen = $state(0);
+  /** The row that the arrow keys have selected; null before they are used. */
+  let chosen = $state<number | null>(null);
 
   const found = $derived(fuzzyFilter(actions.all, query, nameIn).slice(0, shown));
-  const current = $derived(found[Math.min(chosen, found.length - 1)]);
+  const row = $derived(chosen ?? (found[0] && mayPreselect(found[0]) ? 0 : -1));
+  const current = $derived(found[Math.min(row, found.length - 1)]);
 
-  function nameIn({ name, group }: Action): string {
-    return `${name} ${groupNames[group]}`;
+  function nameIn({ name, keywords = '', group }: Action): string {
+    return `${name} ${keywords} ${groupNames[group]}`;
+  }
+
+  /** Enter after a loose match must not disrupt the cluster, so such an action needs whole words of its name. */
+  function mayPreselect({ name, node, confirm }: Action): boolean {
+    const wordsOf = (text: string) => text.toLowerCase().trim().split(/\s+/);
+    const isHarmless = node === null && confirm === null;
+    return isHarmless || wordsOf(query).every((word) => wordsOf(name).includes(word));
   }
 
   function take(action: Action | undefined): void {
@@ -33,7 +42,7 @@
   function onkeydown(event: KeyboardEvent): void {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (event.key === 'Enter') take(current);
-    else if (step) chosen = Math.min(found.length - 1, Math.max(0, chosen + step));
+    else if (step) chosen = Math.min(found.length - 1, Math.max(0, row + step));
     else return;
     event.preventDefault();
   }
@@ -43,7 +52,7 @@
   }
 </script>
 
-<Dialog title="What do you want to do?" onclose={overlay.close}>
+<Dialog title="Command palette" onclose={overlay.close}>
   <!-- svelte-ignore a11y_autofocus -->
   <input
     type="text"
@@ -57,10 +66,10 @@
     autofocus
     placeholder="Search all actions"
     bind:value={query}
-    oninput={() => (chosen = 0)}
+    oninput={() => (chosen = null)}
     {onkeydown}
   />
-  <ul id={listId} role="listbox" aria-label="What do you want to do?">
+  <ul id={listId} role="listbox" aria-label="Actions">
     {#each found as action (action.id)}
       <!-- The keys are handled by the input field. -->
       <!-- svelte-ignore a11y_click_events_have_key_events -->

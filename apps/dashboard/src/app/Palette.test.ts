@@ -1,6 +1,7 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { renderWith, servicesSeeing } from '../../test/services.js';
+import { leading } from '../../test/fixtures.js';
 import { observed } from '../../test/observed.js';
 import type { Services } from './services.js';
 import Palette from './Palette.svelte';
@@ -8,7 +9,7 @@ import Palette from './Palette.svelte';
 let services: Services;
 
 beforeEach(() => {
-  services = servicesSeeing(observed());
+  services = servicesSeeing(observed({ n1: { words: leading('n1', { faults: [] }) } }));
   services.overlay.show('palette');
   renderWith(services, Palette, {});
 });
@@ -55,3 +56,26 @@ test('searching for “lab” finds the lab first', async () => {
   await type('lab');
   expect(chosen()).toBe('Open the Raft lab');
 });
+
+test.each([
+  ['join', 'Join a node'],
+  ['add', 'Join a node'],
+  ['partition', 'Partition'],
+  ['transfer', 'Transfer leadership to n2'],
+  ['docs', 'Open the REST API docs'],
+  ['help', 'Help and keyboard shortcuts'],
+])('“%s” selects “%s”', async (query, name) => {
+  await type(query);
+  expect(chosen()).toBe(name);
+});
+
+test.each(['kn2', 'rem', 'stp', 'iso'])(
+  'the loose match “%s” selects a disruptive action only with an arrow key',
+  async (query) => {
+    await type(query);
+    await fireEvent.keyDown(field(), { key: 'Enter' });
+    expect([services.confirmation.asked, services.overlay.open]).toEqual([null, 'palette']);
+    await fireEvent.keyDown(field(), { key: 'ArrowDown' });
+    expect(chosen()).toBe(options()[0]);
+  },
+);

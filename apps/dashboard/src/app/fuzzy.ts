@@ -9,12 +9,13 @@ export function fuzzyScore(query: string, text: string): number | null {
   const letters = query.toLowerCase().replaceAll(/\s+/g, '');
   const where = text.toLowerCase();
   let score = 0;
-  let last = -1;
-  for (const letter of letters) {
+  // A word that begins with the whole query is better than scattered letters before it.
+  let last = Math.max(0, ` ${where}`.indexOf(` ${letters}`)) - 1;
+  for (const [index, letter] of letters.split('').entries()) {
     const at = nextPlace(where, letter, last);
     if (at < 0) return null;
     if (startsWord(where, at)) score += wordStart;
-    if (last >= 0 && at === last + 1) score += following;
+    if (index > 0 && at === last + 1) score += following;
     last = at;
   }
   return score - where.length / 100;

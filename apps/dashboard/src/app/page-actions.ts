@@ -32,6 +32,7 @@ export function pageActions(deps: Dependencies): Action[] {
 function navigation({ cluster, router }: Dependencies): Action[] {
   const go = (id: string, name: string, key: string | null, run: () => void) =>
     action({ id, group: 'go', name, key, run });
+  const docs = docsUrl(cluster);
   return [
     ...pages.map((page) =>
       go(`page:${page}`, `Go to ${pageName(page)}`, `g ${chords[page]}`, () => router.go(page)),
@@ -42,7 +43,19 @@ function navigation({ cluster, router }: Dependencies): Action[] {
       go(`go:${id}`, `Go to ${id}`, at < 9 ? String(at + 1) : null, () => router.go('nodes', id)),
     ),
     go('lab', 'Open the Raft lab', null, openLab),
+    ...(docs === null
+      ? []
+      : [go('docs', 'Open the REST API docs', null, () => open(docs, '_blank', 'noreferrer'))]),
   ];
+}
+
+/** The API docs of a node that is up. The proxy lets no scripts of a node that was joined by hand run. */
+export function docsUrl(cluster: Cluster): string | null {
+  const node = cluster.present.nodes.find(
+    ({ liveness, process }) => liveness === 'live' && (process !== null || cluster.runsElsewhere),
+  );
+  const address = node && !backend().isSimulated ? cluster.addressOf(node.id) : null;
+  return address && `${address.url}/docs`;
 }
 
 function openLab(): void {

@@ -23,6 +23,13 @@ test('a page reaches listed nodes through the supervisor, even if they accept it
   expect(routes.urlOf({ ...node, id: 'n2' })).toBe('http://localhost:9000/nodes/n2');
 });
 
+test('a page reaches a member that was joined by hand through the supervisor', () => {
+  const routes = new NodeRoutes(page);
+  routes.supervisorIs({ origins: [] });
+  routes.listed({ processes: [], joined: [node] });
+  expect(routes.urlOf(node)).toBe('http://localhost:9000/nodes/n1');
+});
+
 test('behind a reverse proxy, the addresses begin with the folder of the page', () => {
   const origin = 'https://ops.example';
   const routes = new NodeRoutes({ origin, hostname: 'ops.example', pathname: '/quorate/' });

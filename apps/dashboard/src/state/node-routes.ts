@@ -28,8 +28,8 @@ export class NodeRoutes {
     this.#hasProxy = origins !== undefined;
   }
 
-  listed({ processes, elsewhere = [] }: ProcessList): void {
-    this.#passedOn = new Set([...processes, ...elsewhere].map(({ id }) => id));
+  listed({ processes, elsewhere = [], joined = [] }: ProcessList): void {
+    this.#passedOn = new Set([...processes, ...elsewhere, ...joined].map(({ id }) => id));
   }
 
   /** @param url the address that the node reports */

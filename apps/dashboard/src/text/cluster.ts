@@ -11,6 +11,7 @@ export const stateNames: Record<NodeState['word'], string> = {
   follower: 'Follower',
   learner: 'Learner',
   blank: 'Not joined',
+  removed: 'Removed',
   outsider: 'Not a member',
   dead: 'Down',
   paused: 'Paused',

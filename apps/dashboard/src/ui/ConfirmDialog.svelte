@@ -14,6 +14,7 @@
   const action = $derived(actions.find(asked.id) ?? asked);
   const confirm = $derived(action.confirm ?? asked.confirm);
   let typed = $state('');
+  let hasOption = $state(false);
   let accepted = false;
 
   const isBlocked = $derived(
@@ -24,7 +25,7 @@
     event.preventDefault();
     if (isBlocked) return;
     accepted = true;
-    perform(action, confirmation);
+    perform(action, confirmation, hasOption);
   }
 
   function focusAfter(opener: HTMLElement): HTMLElement {
@@ -39,6 +40,9 @@
       <p class="impact" data-field="impact">{confirm.impact}</p>
       {#if confirm.whatIf}
         <WhatIfTable whatIf={confirm.whatIf} />
+      {/if}
+      {#if confirm.option}
+        <label><input type="checkbox" bind:checked={hasOption} /> {confirm.option}</label>
       {/if}
       {#if confirm.grade === 'typed'}
         <label class="field">

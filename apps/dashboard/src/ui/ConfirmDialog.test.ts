@@ -22,15 +22,20 @@ function ask(id: string, view: ClusterView): { services: Services; run: ReturnTy
 
 const button = (name: string) => screen.getByRole<HTMLButtonElement>('button', { name });
 
-test('the dialog for killing the leader shows the state afterwards, and needs one click', async () => {
-  const { services, run } = ask('kill:n1', observed());
-  expect(screen.getByText(/n1 leads; another must be elected/)).toBeTruthy();
+test('the dialog for a membership change compares the cluster before and after', () => {
+  ask('demote:n1', observed());
   const row = screen.getByRole('row', { name: /Tolerated failures/ });
   expect([...row.children].map((cell) => cell.textContent)).toEqual([
     'Tolerated failures',
     '1',
     'none',
   ]);
+});
+
+test('the dialog for killing the leader states the effect without a table, and needs one click', async () => {
+  const { services, run } = ask('kill:n1', observed());
+  expect(screen.getByText(/n1 leads; another must be elected/)).toBeTruthy();
+  expect(screen.queryByRole('table')).toBeNull();
   await fireEvent.click(button('Confirm kill n1'));
   expect(run).toHaveBeenCalledOnce();
   expect(services.confirmation.asked).toBeNull();
@@ -46,10 +51,9 @@ test('an action that loses the quorum needs the typed name of the node', async (
   expect(run).toHaveBeenCalledOnce();
 });
 
-test('after the loss of the quorum, the preview shows no leader', () => {
+test('a kill that would lose the quorum warns of that', () => {
   ask('kill:n2', observed({ n3: { process: process('n3', killed) } }));
-  const row = screen.getByRole('row', { name: /^Leader/ });
-  expect([...row.children].map((cell) => cell.textContent)).toEqual(['Leader', 'n1', 'none']);
+  expect(screen.getByText(/the quorum is lost, and nothing can be written/)).toBeTruthy();
 });
 
 test('cancelling does nothing', async () => {
@@ -58,3 +62,14 @@ test('cancelling does nothing', async () => {
   expect(run).not.toHaveBeenCalled();
   expect(services.confirmation.asked).toBeNull();
 });
+
+test.each([false, true])(
+  'Remove deletes a local node only if its box is checked (%s)',
+  async (isChecked) => {
+    const { run } = ask('remove:n3', observed());
+    const box = screen.getByRole('checkbox', { name: 'Also stop n3 and delete its data' });
+    if (isChecked) await fireEvent.click(box);
+    await fireEvent.click(button('Confirm remove n3'));
+    expect(run).toHaveBeenCalledExactlyOnceWith(isChecked);
+  },
+);

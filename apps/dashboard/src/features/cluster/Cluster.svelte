@@ -24,7 +24,10 @@
   const { nodes, configuration } = $derived(cluster.view);
   /** A simulation reports all nodes at once, and in the past the trace has each node's own times. */
   const logs = $derived(
-    (playhead.isLive && !simulation ? alignedLogs : logsOf)(cluster.history, cluster.view),
+    (playhead.isLive && !simulation ? alignedLogs : logsOf)(cluster.history, {
+      ...cluster.view,
+      nodes: nodes.filter(({ membership, leads }) => membership !== 'removed' || leads),
+    }),
   );
   const hasControls = $derived(!cluster.recording);
   const draft = $derived(hasControls ? draftOf(router.params, cluster.present) : null);

@@ -1,7 +1,7 @@
 import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import { renderWith, servicesAt } from '../../../test/services.js';
-import { leading, status } from '../../../test/fixtures.js';
+import { leading, status, three } from '../../../test/fixtures.js';
 import { append, heartbeat, Recorded, voteAnswer, voteRequest } from '../../../test/recorded.js';
 import Inspector from '../../app/Inspector.svelte';
 import Overlays from '../../app/Overlays.svelte';
@@ -127,4 +127,24 @@ test('the legend explains the ring, the logs and each sign of the time bar', asy
   for (const part of ['election timer', '◷', '2 n1', ...Object.values(signs)]) {
     expect(textContent).toContain(part);
   }
+});
+
+test('a removed node reads Removed in the ring, and has no row in Logs', () => {
+  const record = recorded();
+  const members = three.slice(0, 2);
+  record.frame('n1', -100, leading('n1', { members, configurationIndex: 9 }));
+  renderWith(servicesAt(record.history, record.t(0)), Cluster, {});
+  expect(screen.getByRole('button', { name: /^n3, Removed/ })).toBeTruthy();
+  const logs = within(screen.getByTestId('logs'));
+  expect(['n2', 'n3'].map((id) => logs.queryByText(id) !== null)).toEqual([true, false]);
+});
+
+test('the node and the consistency of a request are behind Options, which names a choice', async () => {
+  show();
+  const options = within(screen.getByRole('group', { name: 'Options' }));
+  await fireEvent.change(options.getByLabelText('Send to'), { target: { value: 'n3' } });
+  await fireEvent.change(options.getByLabelText('Read consistency'), {
+    target: { value: 'local' },
+  });
+  expect(button('Options: n3, local')).toBeTruthy();
 });

@@ -3,6 +3,7 @@
   import { elementIds } from '../../actions/element-ids.js';
   import { problemOf } from '../../api/failure.js';
   import { useActions, useCluster } from '../../state/context.js';
+  import Menu from '../../ui/Menu.svelte';
   import { chooseNode } from './logic/choose-node.js';
   import type { Found } from './logic/kv-request.js';
   import { textOf } from './logic/value-text.js';
@@ -31,6 +32,10 @@
 
   const node = $derived(chooseNode(cluster.present, chosen)?.id);
   const address = $derived(node === undefined ? null : cluster.addressOf(node));
+  /** Options that differ from the default stay visible, because they change the results. */
+  const choices = $derived(
+    [chosen, consistency === 'linearizable' ? null : consistency].filter((one) => one !== null),
+  );
   const whyNot = $derived(
     actions.whyNot('writer', { key }) ??
       (cluster.present.verdict.health === 'quorum-lost'
@@ -118,14 +123,18 @@
       <button type="button" class="button" disabled={!canChange} title={whyNot} onclick={remove}>
         Delete
       </button>
+      <Menu label={choices.length > 0 ? `Options: ${choices.join(', ')}` : 'Options'}>
+        <div class="options">
+          <SourceFields
+            label="Send to"
+            {node}
+            {consistency}
+            onnode={(id: string) => (chosen = id)}
+            onconsistency={(level: Consistency) => (consistency = level)}
+          />
+        </div>
+      </Menu>
     </div>
-    <SourceFields
-      label="Send to"
-      {node}
-      {consistency}
-      onnode={(id: string) => (chosen = id)}
-      onconsistency={(level: Consistency) => (consistency = level)}
-    />
   </div>
   <div class="result" aria-live="polite">
     {#if whyNot !== null && key !== ''}<p data-field="note">{whyNot}</p>{/if}
@@ -170,8 +179,14 @@
 
   .buttons {
     display: flex;
+    flex-wrap: wrap;
     grid-column: 1 / -1;
     gap: var(--space-1);
+  }
+
+  .options {
+    display: grid;
+    gap: var(--space-2);
   }
 
   textarea {

@@ -93,6 +93,11 @@ function changing(type: keyof typeof changeNames, id: string, deps: Dependencies
     (one) => one.id === id || one.role !== 'voter',
   );
   const whatIf = ifVotes(present, id, type === 'promote');
+  const confirm = memberConfirm(whatIf, `Confirm ${type} ${id}`, id);
+  const local = present.nodes.filter(({ process }) => process !== null).map((node) => node.id);
+  // The supervisor does not delete its last node.
+  const mayDelete = type === 'remove' && local.includes(id) && local.length > 1;
+  const grade = confirm.grade === 'click' ? 'dialog' : confirm.grade;
   return action({
     id: `${type}:${id}`,
     group: 'member',
@@ -100,12 +105,15 @@ function changing(type: keyof typeof changeNames, id: string, deps: Dependencies
     label,
     name: `${label} ${id}`,
     loses: type === 'remove',
-    confirm: memberConfirm(whatIf, `Confirm ${type} ${id}`, id),
+    confirm: mayDelete
+      ? { ...confirm, grade, option: `Also stop ${id} and delete its data` }
+      : confirm,
     busy: deps.membership.isPending(type, id) ? `${doing} ${id}…` : null,
     unavailable: isOnlyVoter
       ? 'A cluster needs one voter.'
       : (whyNoChange(present) ?? whyNoQuorum(id, whatIf)),
-    run: () => void deps.membership.change({ type, id }, configurationIndex(present)),
+    run: (deletesNode = false) =>
+      void deps.membership.change({ type, id }, configurationIndex(present), { deletesNode }),
   });
 }
 

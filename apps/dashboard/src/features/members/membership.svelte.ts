@@ -5,7 +5,7 @@ import type { MemberChange } from '@quorate/contract';
 import { noAddress, noMemberUp, type Problem, problemOf } from '../../api/failure.js';
 import { bootstrap, changeMembers, probe, transferLeadership } from '../../api/node-api.js';
 import type { Address } from '../../api/node-stream.js';
-import { addNode } from '../../api/supervisor-api.js';
+import { actOn, addNode, forgetNode } from '../../api/supervisor-api.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import { pageTime } from '../../state/page-clock.js';
 import { memberToAsk, peerAddress, whyTaken } from './logic/candidates.js';
@@ -36,11 +36,21 @@ export class Membership {
     return this.#pending.has('start');
   }
 
-  /** @param expectedIndex of the configuration that the user saw */
-  change(change: MemberChange, expectedIndex?: number): Promise<void> {
-    return this.#perform(`${change.type}:${change.id}`, () =>
-      changeMembers(this.#member(), [change], expectedIndex),
-    );
+  /**
+   * @param expectedIndex of the configuration that the user saw
+   * @param deletesNode stops the local process and deletes its data, but only after the change has committed
+   */
+  change(
+    change: MemberChange,
+    expectedIndex?: number,
+    { deletesNode = false } = {},
+  ): Promise<void> {
+    return this.#perform(`${change.type}:${change.id}`, async () => {
+      await changeMembers(this.#member(), [change], expectedIndex);
+      if (!deletesNode) return;
+      await actOn(change.id, 'stop');
+      await forgetNode(change.id);
+    });
   }
 
   transfer(to: string): Promise<void> {

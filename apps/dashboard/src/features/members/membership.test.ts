@@ -64,3 +64,26 @@ test('a new process that never answers is reported, and is not added', async () 
   expect(failures[0]?.message).toContain('n4 was started but is not responding');
   expect([asked.length, membership.isStartingNode]).toEqual([1, false]);
 });
+
+test('a node is stopped and deleted after its removal has committed', async () => {
+  const { membership, asked } = answering(written);
+  await membership.change({ type: 'remove', id: 'n3' }, 5, { deletesNode: true });
+  expect(asked.map((line) => new URL(line.split(' ')[0]!).pathname)).toEqual([
+    '/members/changes',
+    '/api/nodes/n3/stop',
+    '/api/nodes/n3',
+  ]);
+});
+
+test.each(['not-applied', 'unknown'])(
+  'a node keeps its data if the outcome of its removal is %s',
+  async (outcome) => {
+    const error = { code: 'timeout', message: 'failed', outcome, retryable: false, leader: null };
+    const { membership, asked, failures } = answering(() => Response.json(error, { status: 504 }));
+    const removing = membership.change({ type: 'remove', id: 'n3' }, 5, { deletesNode: true });
+    await vi.runAllTimersAsync();
+    await removing;
+    expect(asked.filter((line) => line.includes('/api/'))).toEqual([]);
+    expect(failures).toHaveLength(1);
+  },
+);

@@ -16,7 +16,7 @@ afterEach(() => window.history.replaceState(null, '', '#/'));
 
 test('each measure is a chart that says its figures in words', () => {
   const charts = screen.getAllByRole('img').map((chart) => chart.getAttribute('aria-label'));
-  expect(charts).toHaveLength(9);
+  expect(charts).toHaveLength(8);
   expect(charts[0]).toMatch(/^Writes: Sum of all nodes [\d.–]+, at most [\d.–]+$/);
   expect(charts).toContainEqual(expect.stringMatching(/^Memory: Maximum of all nodes \d/));
 });
@@ -31,5 +31,5 @@ test('a node gets a line of its own on request', async () => {
 
 test('each chart names the kill, the time without a leader and the election that it marks', () => {
   const description = /n\d killed.*no leader for \d+ m?s.*n\d elected, term \d/;
-  expect(screen.getAllByRole('img', { description })).toHaveLength(9);
+  expect(screen.getAllByRole('img', { description })).toHaveLength(8);
 });

@@ -177,3 +177,27 @@ test('while the page shows the past nothing can be changed', () => {
   expect(button('Remove n2')).toHaveProperty('disabled', true);
   expect(button('Join a node')).toHaveProperty('disabled', true);
 });
+
+test.each<[string, Seen, string]>([
+  ['knows of its removal', { words: status('n3', { removed: true }) }, 'Removed'],
+  ['was down during its removal', down('n3'), 'Removed down'],
+  [
+    'has not run since the page was opened',
+    { words: null, process: process('n3', { ...killed, removed: true }) },
+    'Removed down',
+  ],
+  [
+    'has joined before the leader reported it',
+    { words: status('n3', { configurationIndex: 99 }) },
+    'Not a member',
+  ],
+])('the role of a non-member that %s', (_, n3, role) => {
+  const members = three.slice(0, 2);
+  show({ n1: { words: leading('n1', { members, configurationIndex: 9 }) }, n3 });
+  expect(words(row('n3')!.querySelector('.role'))).toBe(role);
+});
+
+test('Nodes shows the cluster id', () => {
+  show();
+  expect(words(screen.getByText(/^Cluster id/))).toBe('Cluster id: c1');
+});

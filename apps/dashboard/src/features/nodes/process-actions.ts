@@ -100,7 +100,7 @@ function confirmation(command: Disruption, node: NodeView, deps: Dependencies): 
     grade: impact.grade,
     name: `Confirm ${command} ${node.id}`,
     impact: impactText(impact),
-    whatIf: impact.votes ? impact.whatIf : null,
+    whatIf: null,
     word: node.id,
   };
 }

@@ -55,7 +55,7 @@ export function viewOf(observed: Observed): ClusterView {
       return {
         ...observation,
         liveness,
-        membership: membershipOf(id, status, configuration),
+        membership: membershipOf(observation, configuration),
         ageMs: heardAt === null ? null : at - heardAt,
         isHeardByPeers: leadership.heardByPeers.includes(id),
         leads: id === leadership.leader,
@@ -86,8 +86,7 @@ export const emptyView = viewOf({
 
 /** The cluster's configuration decides about membership, except for a blank node. */
 function membershipOf(
-  id: string,
-  status: NodeStatus | null,
+  { id, status, process }: Observation,
   configuration: Configuration,
 ): MemberState {
   // In a joint configuration, a node that is being removed is still a member.
@@ -99,6 +98,12 @@ function membershipOf(
   if (member && (status === null || status.clusterId === configuration.clusterId)) {
     return member.role;
   }
+  // A node that was down or cut off during its removal is still in its own, older configuration.
+  const isOutdated =
+    status?.clusterId === configuration.clusterId &&
+    status.configurationIndex < configuration.index &&
+    status.members.some((one) => one.id === id);
+  if (process?.removed || status?.removed || isOutdated) return 'removed';
   return status === null ? 'unknown' : 'outsider';
 }
 

@@ -10,6 +10,8 @@ export interface Configuration {
   /** These voters, and in a joint configuration those of the old one. */
   readonly electorate: Electorate;
   readonly clusterId: string | null;
+  /** The log index of its entry. */
+  readonly index: number;
 }
 
 /** The configuration in a node's log; an empty one without a status. */
@@ -21,6 +23,7 @@ export function configurationOf(status: NodeStatus | undefined): Configuration {
     voters: votersOf(members),
     electorate: outgoing ? [votersOf(members), votersOf(outgoing)] : [votersOf(members)],
     clusterId,
+    index: status?.configurationIndex ?? 0,
   };
 }
 

@@ -17,10 +17,12 @@ export type Shape =
 export interface NodeState {
   readonly shape: Shape;
   /** The word beside the symbol. */
-  readonly word: Shape | 'stopping' | 'unreachable' | 'unknown';
+  readonly word: Shape | 'removed' | 'stopping' | 'unreachable' | 'unknown';
 }
 
 export function nodeStateOf(node: NodeView): NodeState {
+  // The cluster does not need a removed node, so it never looks failed.
+  if (node.membership === 'removed' && !node.leads) return { shape: 'outsider', word: 'removed' };
   const word = node.liveness === 'live' || node.isHeardByPeers ? roleOf(node) : node.liveness;
   if (word === 'stopping') return { shape: 'dead', word };
   if (word === 'unreachable' && node.refusal) return { shape: 'silent', word: 'unknown' };

@@ -2,10 +2,11 @@ import type { Liveness, Observation } from './observation.js';
 
 /**
  * - `blank`: belongs to no cluster yet
- * - `outsider`: belongs to a cluster, but is not in the current configuration
+ * - `removed`: was a member of this cluster
+ * - `outsider`: belongs to another cluster, or is not in the reported configuration yet
  * - `unknown`: no status yet
  */
-export type MemberState = 'voter' | 'learner' | 'blank' | 'outsider' | 'unknown';
+export type MemberState = 'voter' | 'learner' | 'blank' | 'removed' | 'outsider' | 'unknown';
 
 /** Differences between a node's status and the leader's. */
 export interface Differences {

@@ -47,7 +47,7 @@
   <p>
     <button
       type="button"
-      class="button danger"
+      class="button"
       disabled={whyNot(prefix) !== null}
       onclick={() => (isRemoving = true)}
     >
@@ -59,6 +59,12 @@
 {#if isRemoving}<RemovalDialog title={removal} {prefix} onclose={() => (isRemoving = false)} />{/if}
 
 <style>
+  /* A rare and destructive action must not attract the eye. Its dialog has the warning. */
+  button {
+    background: none;
+    color: var(--ink-soft);
+  }
+
   .total {
     font-size: var(--text-xl);
     font-weight: 600;

@@ -21,8 +21,8 @@ export function memberStatus(view: ClusterView): NodeStatus | null {
  * other. A member that lost its volume is one of them.
  */
 export function candidatesOf(view: ClusterView): { id: string; address: string }[] {
-  return view.nodes.flatMap(({ id, liveness, membership, status, process }) => {
-    const outside = membership === 'blank' || status?.removed === true;
+  return view.nodes.flatMap(({ id, liveness, membership, process }) => {
+    const outside = membership === 'blank' || membership === 'removed';
     if (!process || liveness !== 'live' || !outside) return [];
     return [{ id, address: peerAddress(process.raftPort, view) }];
   });

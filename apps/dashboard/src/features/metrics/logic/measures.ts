@@ -51,12 +51,6 @@ export const measures: readonly Measure[] = [
       store && quotaBytes ? (100 * store.usedBytes) / quotaBytes : null,
     top: 100,
   },
-  {
-    name: 'Size in the quota',
-    unit: 'MiB',
-    combination: 'highest',
-    read: ({ store }) => store && store.usedBytes / mib,
-  },
 ];
 
 /** Only for real nodes: a simulated node has no process of its own. */

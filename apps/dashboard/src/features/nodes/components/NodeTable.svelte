@@ -6,7 +6,7 @@
   import type { NodeView } from '../../../history/cluster/node-view.js';
   import { useCluster } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
-  import { stateNames } from '../../../text/cluster.js';
+  import { livenessNames, stateNames } from '../../../text/cluster.js';
   import { duration, integer } from '../../../text/notation.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import NodeActions from '../../../ui/NodeActions.svelte';
@@ -36,11 +36,13 @@
 </script>
 
 {#snippet role(node: NodeView)}
-  {@const { id, membership } = node}
+  {@const { id, liveness, membership } = node}
   {@const { word } = nodeStateOf(node)}
   <span data-field="role">{stateNames[word]}</span>
   {#if configuration.leaving.some((member) => member.id === id)}
     <small>leaving</small>
+  {:else if word === 'removed' && liveness !== 'live'}
+    <small>{livenessNames[liveness]}</small>
   {:else if membership !== 'voter' && membership !== 'unknown' && membership !== word}
     <small>{stateNames[membership].toLowerCase()}</small>
   {/if}

@@ -1,14 +1,17 @@
 <script lang="ts">
   import { byGroup, groupNames } from '../actions/action.js';
-  import { useActions, useOverlay, usePreferences } from '../state/context.js';
+  import { useActions, useCluster, useOverlay, usePreferences } from '../state/context.js';
   import Dialog from '../ui/Dialog.svelte';
   import Keys from '../ui/Keys.svelte';
+  import { docsUrl } from './page-actions.js';
 
-  /** All shortcuts, read from the actions themselves. */
+  /** A link to the docs, and all shortcuts, read from the actions themselves. */
   const actions = useActions();
+  const cluster = useCluster();
   const overlay = useOverlay();
   const preferences = usePreferences();
 
+  const docs = $derived(docsUrl(cluster));
   const withKeys = $derived(actions.all.filter(({ key }) => key !== null));
   const sections = $derived(byGroup(withKeys.filter(({ node }) => node === null)));
   /** Actions on nodes appear once, not once for each node. */
@@ -21,7 +24,11 @@
   );
 </script>
 
-<Dialog title="Keyboard shortcuts" onclose={overlay.close}>
+<Dialog title="Help" onclose={overlay.close}>
+  {#if docs}<p>
+      The <a href={docs} target="_blank" rel="noreferrer">REST API docs</a> describe every route, and
+      let you try it.
+    </p>{/if}
   {#if preferences.chosen.shortcuts === 'off'}
     <p>Single-key shortcuts are off. Turn them on in the settings.</p>
   {/if}

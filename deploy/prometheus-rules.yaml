@@ -52,12 +52,19 @@ groups:
           summary: 'The state of {{ $labels.instance }} is more than 100,000 entries behind.'
           description: The node may be too slow for the load, or may be receiving a snapshot.
       - alert: QuorateNoFailureTolerated
-        expr: max(quorate_tolerated_failures{job="quorate"} and ignoring (role) quorate_role{job="quorate",role="leader"} == 1) == 0 and max(quorate_voters{job="quorate"}) > 2
+        expr: max(quorate_tolerated_failures{job="quorate"} and ignoring (role) quorate_role{job="quorate",role="leader"} == 1) <= 0 and max(quorate_voters{job="quorate"}) > 2
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: If one more node fails, the cluster accepts no writes.
-          description: Start the nodes that are down, or replace them. GET /status on the leader shows which nodes do not respond.
+          summary: The cluster tolerates no further failure.
+          description: Start the nodes that are down, or replace them. `quorate status` names the voters that do not count, and why.
+      - alert: QuorateWritesCannotCommit
+        expr: max(quorate_tolerated_failures{job="quorate"} and ignoring (role) quorate_role{job="quorate",role="leader"} == 1) < 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: The cluster has a leader, but too few voters store its entries, so no write commits.
+          description: '`quorate health --writes` and the log of the leader name the voters. Check their disks, and the MTU of their links.'
       - alert: QuorateDiskAlmostFull
         expr: quorate_volume_free_bytes{job="quorate"} / quorate_volume_size_bytes < 0.1
         for: 5m

@@ -56,6 +56,8 @@ const cases: [alerts: string[], changed: Series][] = [
   [['SlowDisk'], { 'n1 quorate_log_write_duration_seconds_bucket le="0.1"': '0+95' }],
   [['FollowerBehind'], { 'n2 quorate_applied_index': '7' }],
   [['NoFailureTolerated'], { 'n1 quorate_tolerated_failures': '0' }],
+  [['NoFailureTolerated', 'WritesCannotCommit'], { 'n1 quorate_tolerated_failures': '-1' }],
+  [['WritesCannotCommit'], { 'n1 quorate_tolerated_failures': '-1', 'n1 quorate_voters': '2' }],
   [['DiskAlmostFull'], { 'n1 quorate_volume_free_bytes': '9' }],
   [['StoreAlmostFull'], { 'n1 quorate_quota_used_bytes': '80' }],
   [[], { 'n1 quorate_quota_limit_bytes': '0' }],

@@ -2,7 +2,8 @@ import { Consistency } from '@quorate/contract';
 import { type JobState, jobStates } from '@quorate/job-admin';
 import { Argument, type Command, Option } from 'commander';
 import { snapshot } from './commands/backup.js';
-import { health, status, transfer } from './commands/cluster.js';
+import { status, transfer } from './commands/cluster.js';
+import { health } from './commands/health.js';
 import { exportKeys, importKeys } from './commands/import-export.js';
 import { get, list, remove, set, watch } from './commands/keys.js';
 import {
@@ -99,6 +100,7 @@ export function addClientCommands(program: Command, withClient: WithClient): voi
   program
     .command('health')
     .description('exit with 0 if the cluster has a quorum, otherwise with 1')
+    .option('--writes', 'also require a quorum that stores entries; writes nothing')
     .action(withClient(health, healthTimeoutMs));
   program
     .command('transfer [node]')

@@ -75,6 +75,27 @@ it('`health` warns about a member that cannot store writes', async () => {
   await eventually(async () => expect(await quorate(n1, 'health')).toMatchObject(warning));
 });
 
+it('without a quorum that stores entries, `health --writes`, the metric and the log report it, and reads stay healthy', async () => {
+  await using cluster = await Cluster.start(HostedNode, 3, { RAFT_ELECTION_MS: '2000-4000' });
+  const leader = await cluster.settled();
+  const { lastIndex } = await leader.status();
+  expect(await quorate(leader, 'health --writes')).toMatchObject({ code: 0 });
+  expect(await leader.status()).toMatchObject({ lastIndex, keys: 0 });
+  for (const node of cluster.nodes.filter((one) => one !== leader)) {
+    await rm(node.volumeDir, { recursive: true });
+    await eventually(async () => expect((await node.status()).storageFault).not.toBeNull());
+  }
+  await quorate(leader, 'set a 1 --timeout=1s');
+  await eventually(async () =>
+    expect(await (await leader.fetch('/metrics')).text()).toContain('tolerated_failures -1'),
+  );
+  expect(leader.output.match(/but stores no entries/g)).toHaveLength(2);
+  expect(await quorate(leader, 'health --writes --timeout=2s')).toMatchObject({ code: 1 });
+  expect(await quorate(leader, 'health')).toMatchObject({ code: 0 });
+  await statusShows(leader, 'No quorum', 'but stores no entries');
+  await success(leader.fetch('/health/ready'));
+});
+
 it('`status` and the log warn about a member that skips commands', async () => {
   const [n1, n2] = await startThree();
   await n2.stop();

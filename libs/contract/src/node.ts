@@ -124,6 +124,12 @@ export const NodeStatus = z.object({
   copies: z.array(RefusedCopy).default([]),
   /** Members with less than they acknowledged, until they have caught up: this node, and a leader's followers. */
   rolledBack: z.array(z.string()).default([]),
+  /** A leader's followers that lack entries which were committed more than a moment ago. Missing in the status of an older node. */
+  lagging: z.array(z.string()).optional(),
+  /** A leader's followers that respond to heartbeats, but have stored none of their missing entries for seconds. Missing likewise. */
+  stalled: z.array(z.string()).optional(),
+  /** Followers that hear the leader, but cannot connect to it: this node, and a leader's followers. Missing likewise. */
+  cutOff: z.array(z.string()).optional(),
   /** The target of the current leadership transfer. */
   transferTo: z.string().nullable(),
   /** Range of the random election timeouts, and the interval of heartbeats, in ms. */
@@ -143,6 +149,8 @@ export const NodeStatus = z.object({
   removed: z.boolean().default(false),
   /** Why the disk accepts no writes; null when it works. */
   storageFault: z.enum(['full', 'failed', 'stalled']).nullable(),
+  /** The file system of the volume, about a second ago. Missing without a volume, and in the status of an older node. */
+  disk: z.object({ freeBytes: z.number(), sizeBytes: z.number() }).optional(),
   keys: z.number().int(),
   /**
    * Whether everybody in the network can change this node, because it has no tokens. Missing in the status of an older

@@ -31,7 +31,7 @@ export interface Embedded extends AsyncDisposable {
   /** Why this node or one of its states cannot serve requests now, for a readiness probe; null when all can. */
   readonly unreadiness: string | null;
   /**
-   * Resolves when `unreadiness` is null, and logs meanwhile what it waits for.
+   * Resolves when `unreadiness` is null, or when only the connection to the leader is missing. Logs meanwhile what it waits for.
    * @throws RaftError `stopped` if the node closes first; `deadline`, `aborted`
    */
   ready(options?: ReadyOptions): Promise<void>;
@@ -105,7 +105,7 @@ export async function embed(options: EmbedOptions = {}): Promise<Embedded> {
     node,
     get unreadiness() {
       if (stop.begun.aborted) return `${config.id} is stopping.`;
-      return node.unreadiness ?? machine.unreadinessOfStates;
+      return node.internals.replicaUnreadiness() ?? machine.unreadinessOfStates ?? node.unreadiness;
     },
     ready: (limits) => untilReady(app, log, limits),
     announceStop: () => stop.announce(),

@@ -70,7 +70,7 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
   }
 
   /**
-   * Resolves when `unreadiness` is null, and logs meanwhile what it waits for.
+   * Resolves when `unreadiness` is null, or when only the connection to the leader is missing. Logs meanwhile what it waits for.
    * @throws RaftError `stopped` if the node closes first; `deadline`, `aborted`
    */
   ready(options?: ReadyOptions): Promise<void> {

@@ -1,8 +1,8 @@
-import { type Client, QuorateError } from '@quorate/client';
 import {
+  healthWarnings,
+  isImpaired,
   isSameNode,
   sizeText,
-  StateList,
   type Member,
   type NodeStatus,
   type TokenCheck,
@@ -11,10 +11,10 @@ import { show, showChange, type Context } from '../context.js';
 import { CommandError, exitCodes, hasCode, messageOf } from '../errors.js';
 import { olderNodeExplainsWait } from '../legacy/index.js';
 import { table } from '../output.js';
-import { contactedStatus, diagnosisOptions, warningTimeoutMs, whyUnhealthy } from './diagnosis.js';
+import { contactedStatus, diagnosisOptions } from './diagnosis.js';
 import { prefixWarnings } from './full-prefixes.js';
 import { memoryAdvice } from './memory-advice.js';
-import { impairedAmong, lostVoters, newestStatus, quorumOf, removalNotice } from './quorum.js';
+import { lostVoters, newestStatus, quorumOf, removalNotice } from './quorum.js';
 
 /** A member with its status, or with the error if it does not answer. */
 type Report = { readonly member: Member } & (
@@ -65,7 +65,10 @@ export async function status(context: Context): Promise<void> {
     ...holdAdvice(statuses),
     ...(statuses.every(({ leader }) => leader === null)
       ? [whyNoLeader(statuses, reports)]
-      : impairedAmong(statuses, newest).flatMap(({ unreadiness }) => unreadiness ?? [])),
+      : statuses.flatMap((one) =>
+          isImpaired(one.id, newest, one) ? (one.unreadiness ?? []) : [],
+        )),
+    ...statuses.flatMap(healthWarnings),
   ]);
   for (const text of advice) context.printError(`${text}\n`);
 }
@@ -149,34 +152,6 @@ function row(report: Report): readonly string[] {
 function quotaText({ quota }: NodeStatus): string {
   if (typeof quota?.limitBytes !== 'number') return '-';
   return `${Math.round((100 * quota.usedBytes) / quota.limitBytes)}% of ${sizeText(quota.limitBytes)}`;
-}
-
-/** A linearizable read of any key succeeds only when a quorum confirms its leader. */
-export async function health(context: Context): Promise<void> {
-  try {
-    await context.client
-      .getEntry('health', { consistency: 'linearizable' })
-      .catch((error: unknown) => {
-        if (!(error instanceof QuorateError) || error.code !== 'outside-limits') throw error;
-        // Every limited token may read this list.
-        return context.client.request({ path: '/states' }, StateList);
-      });
-  } catch (cause) {
-    const message = `No quorum has answered. ${await whyUnhealthy(context.client, cause)}`;
-    throw new CommandError(exitCodes.failed, message, { cause });
-  }
-  await show(context, { healthy: true }, 'healthy: the cluster has a leader and a quorum');
-  for (const text of await storageWarnings(context.client)) context.printError(`${text}\n`);
-}
-
-/** A member that cannot store entries still confirms reads. */
-async function storageWarnings(client: Client): Promise<string[]> {
-  const reports = await client.memberStatuses({ timeoutMs: warningTimeoutMs }).catch(() => []);
-  return reports.flatMap((report) => {
-    if (!('status' in report) || report.status.storageFault === null) return [];
-    const { id, storageFault } = report.status;
-    return `${id} has a storage fault (${storageFault}). Writes fail if a majority needs ${id}. See \`quorate status\`.`;
-  });
 }
 
 export async function transfer(context: Context, to: string | undefined): Promise<void> {

@@ -1,42 +1,33 @@
 import { Controller, Get, Header, Inject, Req } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
-import { Certificates, type Config, type OpenNode } from '@quorate/embed/internals';
+import { Certificates, type OpenNode } from '@quorate/embed/internals';
 import { routes } from '@quorate/services/routes';
 import type { FastifyRequest } from 'fastify';
 import { ClusterService } from '../cluster/cluster.service.js';
 import { content, Endpoint, WithoutQuery } from '../http/endpoint.js';
-import { CONFIG, OPEN_NODE } from '../injection-tokens.js';
+import { OPEN_NODE } from '../injection-tokens.js';
 import { contentType, exposition } from '../metrics/exposition.js';
 import { metricsOf } from '../metrics/metrics.js';
 import { RequestCounter } from '../metrics/request-counter.js';
-import { VolumeSpace } from '../metrics/volume-space.js';
 
 @ApiTags('node')
 @Controller()
 export class MetricsController {
-  readonly #volume: VolumeSpace;
-
   constructor(
     @Inject(OPEN_NODE) private readonly open: OpenNode,
     private readonly cluster: ClusterService,
     private readonly certificates: Certificates,
     private readonly requests: RequestCounter,
-    @Inject(CONFIG) config: Config,
-  ) {
-    this.#volume = new VolumeSpace(config.volumeDir);
-  }
+  ) {}
 
   @Get('metrics')
   @Endpoint(routes.getMetrics, 'Read Prometheus metrics', { answer: content('text/plain') })
   @Header('content-type', contentType)
-  async getMetrics(
+  getMetrics(
     @Req() { server: { connections }, token: caller }: FastifyRequest,
     @WithoutQuery() _query: unknown,
-  ): Promise<string> {
-    const space = await this.#volume.read();
+  ): string {
     const { open, cluster, certificates, requests } = this;
-    return exposition(
-      metricsOf({ open, cluster, certificates, requests, connections, space, caller }),
-    );
+    return exposition(metricsOf({ open, cluster, certificates, requests, connections, caller }));
   }
 }

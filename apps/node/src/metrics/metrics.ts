@@ -1,4 +1,9 @@
-import { lastBackupKey, type PrefixLimit, type TokenCheck } from '@quorate/contract';
+import {
+  failureToleranceOf,
+  lastBackupKey,
+  type PrefixLimit,
+  type TokenCheck,
+} from '@quorate/contract';
 import type { Certificates, OpenNode } from '@quorate/embed/internals';
 import { bytesOf, type KvStateMachine } from '@quorate/kv';
 import type {
@@ -14,8 +19,6 @@ import type { ConnectionLimit } from '../http/connection-limit.js';
 import { versions } from '../version.js';
 import { by, counter, durations, gauge, histogram, labelled, type Metric } from './exposition.js';
 import type { RequestCounter } from './request-counter.js';
-import { toleratedFailures } from './tolerated-failures.js';
-import type { Space } from './volume-space.js';
 
 const roles = ['follower', 'pre-candidate', 'candidate', 'leader'] as const;
 const faults = ['full', 'failed', 'stalled'] as const;
@@ -66,15 +69,13 @@ interface Sources {
   readonly certificates: Certificates;
   readonly requests: RequestCounter;
   readonly connections: ConnectionLimit;
-  /** null if the disk does not answer. */
-  readonly space: Space | null;
   /** A token with limits must not learn the prefixes of others. */
   readonly caller: Caller | undefined;
 }
 
 /** All metrics of a node with their present values, in the order of `/metrics`. */
 export function metricsOf(sources: Sources): Metric[] {
-  const { open, cluster, certificates, requests, connections, space } = sources;
+  const { open, cluster, certificates, requests, connections } = sources;
   const { node, store, budget } = open;
   const { status } = node;
   const { members } = status.configuration;
@@ -90,7 +91,8 @@ export function metricsOf(sources: Sources): Metric[] {
     });
   const cpu = process.cpuUsage();
   const watches = open.watches.hub.metrics;
-  const { tokenChecks = [], isTokensFileInvalid = false, ignoredTokenLines = [] } = cluster.status;
+  const own = cluster.status;
+  const { tokenChecks = [], isTokensFileInvalid = false, ignoredTokenLines = [], disk } = own;
   return [
     // The state of this node
     gauge(
@@ -130,8 +132,8 @@ export function metricsOf(sources: Sources): Metric[] {
     ),
     gauge(
       'quorate_tolerated_failures',
-      'Ready voters that may fail before writes stop. Only the leader sees lagging ones. Negative: too few.',
-      toleratedFailures(status, node.unreadiness === null),
+      'Ready voters that may fail before writes stop. Only the leader sees lagging and stalled ones. Negative: too few.',
+      failureToleranceOf(own, [own]).tolerance,
     ),
     gauge('quorate_keys', 'Keys in the store.', store.size),
 
@@ -326,8 +328,8 @@ export function metricsOf(sources: Sources): Metric[] {
     counter('process_cpu_seconds_total', 'Processor time.', (cpu.user + cpu.system) / 1e6),
     gauge('process_resident_memory_bytes', 'Memory in use.', process.memoryUsage.rss()),
     gauge('process_start_time_seconds', 'Time of the start, in seconds since 1970.', startedAt),
-    gauge('quorate_volume_free_bytes', 'Free space on the disk of the volume.', space?.free),
-    gauge('quorate_volume_size_bytes', 'Size of the disk of the volume.', space?.size),
+    gauge('quorate_volume_free_bytes', 'Free space on the disk of the volume.', disk?.freeBytes),
+    gauge('quorate_volume_size_bytes', 'Size of the disk of the volume.', disk?.sizeBytes),
 
     // Requests and watches
     counter('quorate_http_requests_total', 'Answered HTTP requests.', requests.samples),

@@ -14,6 +14,7 @@ import type { NodeMachine } from '../states/node-machine.js';
 import type { Certificates } from '../tls/certificate.js';
 import { withRepairSteps } from './corrupt-volume.js';
 import { skipAdvice } from './failures.js';
+import { HealthWatch } from './health-watch.js';
 import { HeapQuota, type Reading, watchHeap } from './heap-quota.js';
 import { HeapShortage } from './heap-shortage.js';
 import { memberAdvice } from './listed-members.js';
@@ -21,7 +22,7 @@ import { offerRescue } from './lost-volume.js';
 import { placementOf, settingsOf } from './raft-options.js';
 import { type RunningServices, startServices } from './start-services.js';
 
-const shortageIntervalMs = 1000;
+const lookIntervalMs = 1000;
 
 /** What a node has before its volume is opened. */
 export interface Surroundings {
@@ -60,6 +61,11 @@ export async function openNode(
   machine.attach(node, { clock: placement.clock, timeoutMs });
   // Only a list that the user has set needs advice.
   const listed = config.isSupervised ? [] : config.initialMembers;
+  const health = new HealthWatch(
+    node,
+    config.placement === 'memory' ? null : config.volumeDir,
+    log,
+  );
   const services = startServices(node, machine.store, config, {
     faults,
     states: machine,
@@ -72,6 +78,7 @@ export async function openNode(
       isPeerPortOpen: config.isPeerPortOpen,
       memberAdvice: [...memberAdvice(listed, node.status), ...skipAdvice(config)],
       awaited: node.status.awaited,
+      ...health.status,
       ...(config.holdFeatures && { heldFeatures: heldFeatures(node) }),
     }),
   });
@@ -86,10 +93,11 @@ export async function openNode(
   const rooms = new RoomWarnings(machine.store, services.usage, log);
   const lookAtAll = () => {
     look();
+    health.look(realTimers.now(), services.status());
     // A node that is catching up passes through the states of the past.
     if (node.unreadiness === null) void rooms.look();
   };
-  const timer = realTimers.setInterval(lookAtAll, shortageIntervalMs).unref();
+  const timer = realTimers.setInterval(lookAtAll, lookIntervalMs).unref();
   node.internals.onClosing(() => realTimers.clearInterval(timer));
   const changed = (reading: Reading) => {
     look();

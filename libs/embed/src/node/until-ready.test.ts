@@ -21,3 +21,14 @@ it('logs the first reason at once, and warns about each further one at most ever
   expect(log.info.mock.calls).toEqual([['not ready yet: first']]);
   expect(log.warn.mock.calls).toEqual([['still not ready: late'], ['still not ready: next']]);
 });
+
+it('`ready` resolves on a node that lacks only its connection to the leader', async () => {
+  await using app = await embed({ inMemory: true });
+  await app.ready();
+  const unreadiness = vi.spyOn(app.node, 'unreadiness', 'get').mockReturnValue('Cut off.');
+  expect(app.unreadiness).toBe('Cut off.');
+  await app.ready({ timeoutMs: 0 });
+  app.announceStop();
+  await expect(app.ready({ timeoutMs: 0 })).rejects.toThrow('is stopping');
+  unreadiness.mockRestore();
+});

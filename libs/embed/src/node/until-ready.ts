@@ -18,13 +18,13 @@ export async function untilReady(
   log: Pick<Logger, 'info' | 'warn'>,
   { timeoutMs = Infinity, signal }: ReadyOptions = {},
 ): Promise<void> {
-  let reason = replica.unreadiness;
+  let reason = obstacleOf(replica);
   if (reason === null) return;
   log.info(`not ready yet: ${reason}`);
   const begun = performance.now();
   let warned = { reason: '', at: begun };
   const { closing } = replica.node.internals;
-  for (; reason !== null; reason = replica.unreadiness) {
+  for (; reason !== null; reason = obstacleOf(replica)) {
     const now = performance.now();
     if (closing.aborted) throw notReady('stopped', 'the node has stopped', reason);
     if (signal?.aborted === true) throw notReady('aborted', 'the wait was aborted', reason);
@@ -35,6 +35,14 @@ export async function untilReady(
     }
     await pause(pollMs);
   }
+}
+
+/** A replica that has caught up may start its application, even if it cannot forward requests. That is always its last reason. */
+function obstacleOf(replica: Replica): string | null {
+  const { unreadiness } = replica;
+  if (unreadiness === null) return null;
+  const { node } = replica;
+  return unreadiness === node.unreadiness ? node.internals.replicaUnreadiness() : unreadiness;
 }
 
 function notReady(code: RaftError['code'], what: string, reason: string): RaftError {

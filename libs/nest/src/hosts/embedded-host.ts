@@ -31,7 +31,7 @@ export class EmbeddedHost extends Host {
   }
 
   override get unreadiness(): string | null {
-    return super.unreadiness ?? this.#running.unreadiness;
+    return this.isStopping ? super.unreadiness : this.#running.unreadiness;
   }
 
   get #running(): Embedded {

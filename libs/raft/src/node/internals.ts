@@ -13,6 +13,10 @@ export interface NodeInternals {
     'aborted' | 'commandFailed' | 'deadline' | 'refusedBySessions' | 'stopped'
   >;
   isConnected(peer: NodeId): boolean;
+  /** Followers that hear the leader, but cannot connect to it. A follower reports itself, and a leader its followers. */
+  cutOff(): NodeId[];
+  /** `RaftNode.unreadiness`, regardless of whether this node can forward requests to its leader. */
+  replicaUnreadiness(): string | null;
   /** Sends the messages that the node has delayed for this peer. */
   sendWaiting(peer: NodeId): void;
   /** Changes attributes of the node while it runs. The cluster records them as soon as it can. */

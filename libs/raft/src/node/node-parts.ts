@@ -11,6 +11,7 @@ import { Readmission } from '../cluster/founding/readmission.js';
 import { Handover } from '../cluster/handover.js';
 import { Membership } from '../cluster/membership.js';
 import { Notes } from '../cluster/notes.js';
+import { OneWayLinks } from '../cluster/one-way-links.js';
 import { PeerAddresses } from '../cluster/peer-addresses.js';
 import { Peers, type PeerConnection } from '../cluster/peers.js';
 import { RollbackWatch } from '../cluster/rollback-watch.js';
@@ -44,7 +45,12 @@ import {
 } from './snapshots/open-volume.js';
 import { OwnSnapshots } from './snapshots/own-snapshots.js';
 import type { SnapshotOptions } from '../driver/snapshots/snapshot-taker.js';
-import { lostVolumeUnreadiness, unreadinessOf, type RaftStatus } from './status.js';
+import {
+  cutOffUnreadiness,
+  lostVolumeUnreadiness,
+  unreadinessOf,
+  type RaftStatus,
+} from './status.js';
 import { EventRing } from '../driver/watching/event-ring.js';
 import { LatestWatch } from '../driver/watching/feed.js';
 import { RepeatFilter } from '../driver/watching/repeat-filter.js';
@@ -88,6 +94,7 @@ export class NodeParts<Result> {
   private readonly notes: Notes;
   private readonly rollbacks: RollbackWatch;
   readonly peers: Peers;
+  private readonly oneWay: OneWayLinks;
   private readonly addresses: PeerAddresses;
   private readonly recorder: AddressRecorder;
   readonly featureSwitch: FeatureSwitch;
@@ -172,6 +179,7 @@ export class NodeParts<Result> {
     const book = new AddressBook(id, initialMembers);
     const peers = new Peers(id, transport, book, this.tapping);
     this.peers = peers;
+    this.oneWay = new OneWayLinks(now, (peer) => peers.isConnected(peer));
     const driver = new Driver<Result>({
       id,
       core,
@@ -258,7 +266,17 @@ export class NodeParts<Result> {
     };
   }
 
+  get cutOff(): NodeId[] {
+    return this.oneWay.cutOff(this.core.status(this.clock.now()), this.peers.list());
+  }
+
   get unreadiness(): string | null {
+    const { id, leaderId } = this.driver;
+    const isCutOff = leaderId !== null && this.cutOff.includes(id);
+    return this.replicaUnreadiness ?? (isCutOff ? cutOffUnreadiness(id, leaderId) : null);
+  }
+
+  get replicaUnreadiness(): string | null {
     const { core, driver, status, refusal } = this;
     if (this.shuttingDown !== null) return this.failure?.message ?? `${status.id} is stopping.`;
     if (driver.isVolumeLost) return lostVolumeUnreadiness(status.id);
@@ -326,6 +344,7 @@ export class NodeParts<Result> {
         ...(this.core.isRemoved && { isRemoved: true }),
       }),
       greeted: (from, to) => {
+        if (to !== null) this.oneWay.inboundChanged(from.nodeId, true);
         this.rollbacks.greeted(from);
         this.addresses.greeted(from, to);
         this.claims.greeted(from, to);
@@ -339,6 +358,7 @@ export class NodeParts<Result> {
       },
       disconnected: (peer, reason) => {
         this.ring.push({ type: 'peer-lost', peer, reason });
+        this.oneWay.inboundChanged(peer, false);
         this.driver.peerDisconnected(peer);
       },
       refused: (remote, reason) => {
@@ -368,6 +388,7 @@ export class NodeParts<Result> {
     const before = this.peers.update(connection);
     this.statuses.changed();
     if (before === undefined || before.connected === connected) return;
+    this.oneWay.outboundChanged(id);
     if (connected) this.ring.push({ type: 'peer-connected', peer: id });
     else this.ring.push({ type: 'peer-disconnected', peer: id, error });
     this.driver.connectionChanged(id, connected);

@@ -85,6 +85,8 @@ export class RaftNode<Result> implements AsyncDisposable {
       onClosing: (stop) => void parts.onClosing.push(stop),
       failures: parts.driver.failures,
       isConnected: (peer) => parts.peers.isConnected(peer),
+      cutOff: () => parts.cutOff,
+      replicaUnreadiness: () => parts.replicaUnreadiness,
       sendWaiting: (peer) => parts.driver.outbox.sendWaiting(peer),
       announce: (attributes) => parts.announce(attributes),
     };
@@ -97,8 +99,8 @@ export class RaftNode<Result> implements AsyncDisposable {
 
   /**
    * Why this node is not ready, for a readiness probe; null when it is ready. A ready node has applied what the leader had committed a
-   * moment ago. It can also vote, unless it is meant to stay a learner. So in a rolling restart, you may stop the next member when
-   * this node is ready.
+   * moment ago, and can forward requests to the leader. It can also vote, unless it is meant to stay a learner. So in a rolling
+   * restart, you may stop the next member when this node is ready.
    */
   get unreadiness(): string | null {
     return this.parts.unreadiness;

@@ -43,6 +43,11 @@ export function lostVolumeUnreadiness(id: string): string {
   return `The volume of ${id} was deleted or replaced, so ${id} accepts no writes. Its memory may hold the only copy of the data. Before you stop it, save the data with the command that it has logged (in the library: exportSnapshot).`;
 }
 
+/** Names no address, for the same reason. */
+export function cutOffUnreadiness(id: string, leader: string): string {
+  return `${id} cannot connect to the leader ${leader}, so it can forward neither reads nor writes.`;
+}
+
 /** See `RaftNode.unreadiness`. */
 export function unreadinessOf(status: RaftStatus, facts: ReadinessFacts): string | null {
   const { id, configuration, awaited, storageFault, installing } = status;

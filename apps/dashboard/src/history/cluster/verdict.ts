@@ -1,3 +1,4 @@
+import { toleranceOf } from '@quorate/contract';
 import type { Outage } from './availability.js';
 import { allVoters } from './configuration.js';
 import type { NodeView } from './node-view.js';
@@ -82,7 +83,7 @@ export interface Verdict {
   readonly headline: Headline;
   /** Further reasons, and what to do. */
   readonly reasons: readonly Reason[];
-  /** The tolerance of the view's availability; null while too little is known. */
+  /** How many more voters may fail; null while too little is known. */
   readonly tolerance: number | null;
 }
 
@@ -92,7 +93,7 @@ export function verdictOf(situation: Situation, supervisorRefusal?: Refusal): Ve
     disconnected(situation, supervisorRefusal) ?? unseen(situation) ?? empty(situation);
   if (unknown) return unknown;
   const { availability, leadership, nodes } = situation;
-  const { outage, leader, tolerance } = availability;
+  const { outage, leader } = availability;
   const hasLeader = leader !== null && leadership.confirmed;
   const ofRaft = outage
     ? quorumLost(situation, outage)
@@ -100,7 +101,25 @@ export function verdictOf(situation: Situation, supervisorRefusal?: Refusal): Ve
       ? working(situation)
       : noLeader(situation);
   const { health, headline, reasons } = withStore(ofRaft, situation);
-  return { health, headline, reasons: [...reasons, ...letIn(nodes)], tolerance };
+  return {
+    health,
+    headline,
+    reasons: [...reasons, ...letIn(nodes)],
+    tolerance: servingTolerance(situation),
+  };
+}
+
+/** Like `quorate status`, counts only the voters that have caught up, and can forward requests to the leader. */
+function servingTolerance({ availability, nodes }: Situation): number {
+  const { leader, tolerance, majorities } = availability;
+  if (leader === null) return tolerance;
+  const cutOff = nodes.flatMap((node) => (node.liveness === 'live' && node.status?.cutOff) || []);
+  const storing = majorities.flatMap((majority) => majority.working);
+  const serving = storing.filter(
+    (id) => !cutOff.includes(id) && !nodes.some((node) => node.id === id && node.differs.lagging),
+  );
+  const electorate = majorities.map(({ voters }) => voters);
+  return Math.min(tolerance, toleranceOf(electorate, storing, serving));
 }
 
 type Finding = Omit<Verdict, 'tolerance'>;

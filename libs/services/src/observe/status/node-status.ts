@@ -33,6 +33,7 @@ export function nodeStatus(
     connections: [...status.connections],
     copies: [...status.copies],
     rolledBack: [...status.rolledBack],
+    lagging: [...status.lagging],
     transferTo: status.transferTo,
     timing: { electionMs: [...status.timing.electionMs], heartbeatMs: status.timing.heartbeatMs },
     snapshotIndex: status.snapshotIndex,

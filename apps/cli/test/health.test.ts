@@ -1,0 +1,56 @@
+import type { NodeStatus } from '@quorate/contract';
+import { faultTable } from '@quorate/test-kit/fault-table';
+import { expect, it } from 'vitest';
+import { health } from '../src/commands/health.js';
+import { quorumOf } from '../src/commands/quorum.js';
+import type { Context } from '../src/context.js';
+
+const statusesWith = (name: string) => faultTable.find((one) => one.name === name)!.statuses;
+
+/** Runs `health --writes` on a cluster that confirms reads, and reports these statuses in turn. */
+function checkWrites(timeoutMs: number, ...rounds: (readonly NodeStatus[])[]): Promise<void> {
+  const next = () => (rounds.length > 1 ? rounds.shift() : rounds[0])!;
+  const client = {
+    timeoutMs,
+    getEntry: () => Promise.resolve(null),
+    memberStatuses: () => Promise.resolve(next().map((status) => ({ status }))),
+  };
+  const context = { client, print: () => Promise.resolve(), printError: () => undefined };
+  return health(context as unknown as Context, { writes: true });
+}
+
+it.each(faultTable)('`status` reports a tolerance of $tolerance with $name', (fault) => {
+  const { failureTolerance } = quorumOf(fault.statuses[0], fault.statuses);
+  expect(failureTolerance).toBe(fault.tolerance < 0 ? null : fault.tolerance);
+});
+
+it.each(faultTable)('`health --writes` fails only if no write commits: $name', async (fault) => {
+  const check = checkWrites(0, fault.statuses);
+  if (fault.tolerance < 0) await expect(check).rejects.toThrow('Writes cannot commit');
+  else await check;
+});
+
+it.each([
+  ['two full followers', null],
+  ['a follower that catches up', 0],
+  ['a follower that cannot connect to the leader', 0],
+])('`status` sees %s under a leader of 0.6', (name, tolerance) => {
+  const [leader, ...followers] = statusesWith(name);
+  const older = { ...leader, stalled: undefined, lagging: undefined, cutOff: undefined };
+  expect(quorumOf(older, [older, ...followers]).failureTolerance).toBe(tolerance);
+});
+
+it('`health --writes` waits for the pending entries, and fails if they do not commit', async () => {
+  const [leader, ...followers] = statusesWith('no fault');
+  const at = (commitIndex: number, lastIndex: number) => [
+    { ...leader, commitIndex, lastIndex },
+    ...followers,
+  ];
+  await checkWrites(60_000, at(10, 11), at(11, 12));
+  await expect(checkWrites(0, at(10, 11))).rejects.toThrow('no quorum has stored log entry 11');
+});
+
+it('`health --writes` fails if the only node within reach has a full disk', async () => {
+  const [, follower] = statusesWith('two full followers');
+  await expect(checkWrites(0, [follower!])).rejects.toThrow('n2 has a storage fault');
+});

@@ -1,0 +1,62 @@
+import type { NodeStatus } from './node.js';
+import { electorateOf, toleranceOf } from './quorum.js';
+
+/** The threshold of the alert `QuorateDiskAlmostFull`. */
+const lowDiskShare = 0.1;
+
+/**
+ * The failure tolerance, and the voters that count towards it.
+ * @param view the status to trust about the cluster. Only a leader knows which voters store its entries.
+ * @param statuses what members report about themselves. A member without a status may still work.
+ */
+export function failureToleranceOf(view: NodeStatus, statuses: readonly NodeStatus[]) {
+  const electorate = electorateOf(view);
+  const storing = electorate.flat().filter((id) => {
+    const own = statuses.find((status) => status.id === id);
+    return hasContact(view, id) && !isImpaired(id, view, own);
+  });
+  const unready = [
+    ...[view, ...statuses].flatMap(({ cutOff = [] }) => cutOff),
+    ...(view.unreadiness ? [view.id] : []),
+  ];
+  const available = storing.filter((id) => !unready.includes(id));
+  return { tolerance: toleranceOf(electorate, storing, available), available };
+}
+
+/** Whether a running member cannot take part in a quorum. */
+export function isImpaired(id: string, view: NodeStatus, own: NodeStatus | undefined): boolean {
+  if (view.rolledBack.includes(id) || view.stalled?.includes(id)) return true;
+  if (own && (own.leader === null || own.storageFault || own.rolledBack.includes(id))) return true;
+  const lacksCommitted = view.peers.some((peer) => peer.id === id && peer.match < view.commitIndex);
+  // Under load, a healthy follower also lacks the latest entries, but only for a moment.
+  return lacksCommitted && (Boolean(own?.unreadiness) || view.lagging?.includes(id) === true);
+}
+
+/** A connection stays open for a while after its peer hangs. Only a leader also knows the time of the last response. */
+export function hasContact(status: NodeStatus, id: string): boolean {
+  if (id === status.id) return true;
+  const { connections, peers, timing } = status;
+  const { lastContactMs = 0 } = peers.find((peer) => peer.id === id) ?? {};
+  const isConnected = connections.some((peer) => peer.id === id && peer.connected);
+  return isConnected && lastContactMs !== null && lastContactMs <= timing.electionMs[1];
+}
+
+/** The partial failures that a node sees. A sentence stays the same while its failure lasts, so that it is reported once. */
+export function healthWarnings(status: NodeStatus): string[] {
+  const { id, leader, stalled = [], cutOff = [], disk } = status;
+  return [
+    ...stalled.map(
+      (peer) =>
+        `${peer} responds to the heartbeats of ${id}, but stores no entries, so it counts as failed. Check whether its disk is full or slow, and whether the link is slow or loses large packets (MTU).`,
+    ),
+    ...cutOff.map(
+      (peer) =>
+        `${peer} hears the leader ${leader?.id ?? ''}, but cannot connect to its peer address ${leader?.address ?? ''}, so reads and writes at ${peer} fail. Check the firewall, the routes and the DNS name.`,
+    ),
+    ...(disk && disk.freeBytes < lowDiskShare * disk.sizeBytes
+      ? [
+          `The disk of ${id} has less than ${100 * lowDiskShare} % of free space. A node with a full disk accepts no writes. Free some space, or enlarge the disk.`,
+        ]
+      : []),
+  ];
+}

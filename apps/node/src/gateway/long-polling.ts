@@ -1,10 +1,10 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import { overloaded } from '@quorate/services';
 import type { Server as Engine, Socket } from 'engine.io';
 import type { FastifyReply } from 'fastify';
 import { tooManyConnections } from '../http/connection-limit.js';
-import { whenSent } from '../http/request-memory.js';
+import { endIfSlow, whenSent } from '../http/request-memory.js';
 import { MAX_SOCKETS } from './node-socket.js';
 
 /** The request of the handshake, one incoming message, and the errors that a client without a token has not fetched. */
@@ -21,7 +21,7 @@ const tooManySessions = new HttpError(
 
 interface Session {
   readonly release: () => void;
-  latestPoll?: ServerResponse;
+  latestPoll?: FastifyReply;
 }
 
 /**
@@ -61,6 +61,14 @@ export class LongPolling {
     this.engine.handleRequest(request, reply.hijack().raw);
   }
 
+  /** Calls back when the response to the open poll has left the process. engine.io reports 'drain' before that. */
+  whenWritten(sid: string, written: () => void): void {
+    const poll = this.#sessions.get(sid)?.latestPoll;
+    if (poll === undefined) return written();
+    whenSent(poll, written);
+    endIfSlow(poll);
+  }
+
   abortPolls(): void {
     for (const session of this.#sessions.values()) abortPoll(session);
   }
@@ -85,7 +93,7 @@ export class LongPolling {
     if (session === undefined) return;
     // Otherwise a client could leave an unread response on each of many connections.
     abortPoll(session);
-    session.latestPoll = reply.raw;
+    session.latestPoll = reply;
     // The server allows half-closed connections, so it would not notice that the client has left.
     const { socket } = reply.request;
     const leave = () => socket.destroy();
@@ -100,5 +108,5 @@ export class LongPolling {
 }
 
 function abortPoll({ latestPoll }: Session): void {
-  if (latestPoll?.writableFinished === false) latestPoll.destroy();
+  if (latestPoll?.raw.writableFinished === false) latestPoll.raw.destroy();
 }

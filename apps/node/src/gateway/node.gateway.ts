@@ -26,10 +26,9 @@ import { ProcessMeter } from '../metrics/process-meter.js';
 import { machineClock } from './machine-clock.js';
 import { isFlooded, isIdle, MAX_SOCKETS, type NodeSocket } from './node-socket.js';
 import { PacedLoop } from './paced-loop.js';
+import { SendMemory } from './send-memory.js';
 import { StateFeed } from './state-feed.js';
 
-/** One update, which is all that a slow client has waiting. */
-const SOCKET_BYTES = 256 * 1024;
 /** The socket.io room of all clients that receive status frames. */
 const WATCHING = 'watching';
 const FEED_INTERVAL_MS = 50;
@@ -89,9 +88,7 @@ export class NodeGateway
 
   handleConnection(socket: NodeSocket): void {
     const { size } = this.server.sockets.sockets;
-    const memory = size <= MAX_SOCKETS ? this.open.budget.streams.reserve(SOCKET_BYTES) : null;
-    if (memory !== null) {
-      socket.once('disconnect', () => memory.release());
+    if (size <= MAX_SOCKETS && SendMemory.admit(socket.conn)) {
       this.#startFeed(socket);
       return;
     }

@@ -155,6 +155,46 @@ it('a session keeps at most one unread response', async () => {
   await until('the first poll is closed', () => connections.size <= size);
 });
 
+const mib = 1024 * 1024;
+
+it('sessions that read nothing are closed before their messages exceed the memory budget', async () => {
+  const { budget, statusOf, openSession } = await serve(new NodeBudget(16 * mib));
+  const [first, second] = [await openSession(), await openSession()];
+  for (const { conn } of [first, second]) {
+    for (let i = 0; i < 3; i++) conn.send('x'.repeat(mib));
+  }
+  expect(await statusOf(second.path)).toBe(400);
+  expect(budget.usedBytes).toBeGreaterThan(3 * mib);
+  expect(await statusOf(first.path)).toBe(200);
+  await until('the sent messages are released', () => budget.usedBytes < mib);
+});
+
+it.each(['polling', 'websocket'])(
+  'an unread message counts against the budget until its connection ends, even after its session (%s)',
+  async (transport) => {
+    const { url, server, budget, openSession, pollWithoutReading } = await serve();
+    const opened = once(server.engine, 'connection');
+    let hangUp: () => void;
+    if (transport === 'polling') {
+      const tcp = await pollWithoutReading(await openSession());
+      hangUp = () => tcp.destroy();
+    } else {
+      const ws = new WebSocket(url + handshake.replace('polling', transport));
+      await once(ws, 'message');
+      ws.pause();
+      hangUp = () => ws.terminate();
+    }
+    const [conn] = (await opened) as [Socket];
+    await until('the transport is idle', () => conn.transport.writable);
+    // More than the kernel buffers.
+    conn.send('x'.repeat(16 * mib));
+    conn.close(true);
+    expect(budget.usedBytes).toBeGreaterThan(15 * mib);
+    hangUp();
+    await until('the message is released', () => budget.usedBytes < mib);
+  },
+);
+
 it('a posted message above 16 KiB is rejected', async () => {
   const { statusOf, openSession } = await serve();
   const { path } = await openSession();

@@ -9,6 +9,7 @@ import type { RouteSettings } from '../http/route-settings.js';
 import { httpErrorOf } from '../http-error-of.js';
 import { LongPolling } from './long-polling.js';
 import { isFlooded } from './node-socket.js';
+import { closeSoon, SendMemory } from './send-memory.js';
 
 const PATH = '/socket.io/';
 /** Clients only send short messages. */
@@ -31,7 +32,14 @@ class StreamEngine extends Engine {
 export function createStreamEngine(http: FastifyInstance, guard: OriginGuard): Engine {
   // Compression would take memory that nothing has reserved.
   const engine = new StreamEngine({ maxHttpBufferSize: MAX_MESSAGE_BYTES, httpCompression: false });
-  engine.on('connection', closeWhenFlooded);
+  engine.on('connection', (conn: Socket) => {
+    closeWhenFlooded(conn);
+    SendMemory.track(conn, http.budget, (written) => {
+      if (conn.transport.name === 'polling')
+        engine.polling.whenWritten(conn.transport.sid, written);
+      else whenDrained(conn, written);
+    });
+  });
   const checkOrigin = (request: IncomingMessage) => {
     const refusal = guard.refusal(request, true);
     if (refusal !== null) throw new HttpError(403, errorBody('forbidden', refusal));
@@ -67,7 +75,14 @@ export function createStreamEngine(http: FastifyInstance, guard: OriginGuard): E
 /** This also limits a client without a token, whose attempts to connect each queue an error. */
 function closeWhenFlooded(conn: Socket): void {
   conn.on('packetCreate', () => {
-    // Deferred, because socket.io would still register a socket that closes while it connects.
-    if (isFlooded({ conn })) process.nextTick(() => conn.close(true));
+    if (isFlooded({ conn })) closeSoon(conn);
   });
+}
+
+function whenDrained({ transport }: Socket, drained: () => void): void {
+  const end = () => {
+    transport.off('drain', end).off('close', end);
+    drained();
+  };
+  transport.on('drain', end).on('close', end);
 }

@@ -80,6 +80,8 @@ export class NodeBudget extends Budget {
   readonly largeRequests = this.#part(13 / 16, 1 / 2);
   /** Whatever may last for ever: watches, waits for locks, downloads and dashboards. */
   readonly streams = this.#part(14 / 16);
+  /** What stream clients leave unread beyond one update. The limit is low, so that they cannot keep other clients out. */
+  readonly backlogs = this.#part(14 / 16, 1 / 4);
   readonly smallRequests = this.#part(15 / 16);
   readonly connections = this.#part(1, 2 / 3);
   /** Open channels. Without room here, clients use HTTP. */

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { embed } from '@quorate/embed';
@@ -82,6 +82,7 @@ describe('a volume that is deleted under a running node', () => {
     const { folder, dir, variables, start, output } = application();
     const app = await start();
     await app.db.set('a', 'kept');
+    await app.node.snapshot();
     rmSync(dir, { recursive: true });
     const [save, restore] = await until('the node logs a command', () =>
       output().includes('mkdir') ? commandsIn(output()) : null,
@@ -102,6 +103,35 @@ describe('a volume that is deleted under a running node', () => {
     rmSync(dir, { recursive: true });
     await expect(app.close()).resolves.toBeUndefined();
   });
+});
+
+it('a node whose volume was moved away advises moving it back, which loses no write', async () => {
+  const { folder, dir, start, output } = application();
+  const app = await start();
+  await app.node.snapshot();
+  await app.db.set('a', 'kept');
+  renameSync(dir, join(folder, 'moved'));
+  await until('the node logs its advice', () => output().includes('mkdir'));
+  expect(output()).toMatch(/move it back and restart.*empty volume/);
+  expect(readdirSync(folder)).toEqual(['moved']);
+
+  renameSync(join(folder, 'moved'), dir);
+  await app.close();
+  expect(await (await start()).db.get('a')).toBe('kept');
+});
+
+it('an emptied node without a member list regains its data and vote through `members add`', async () => {
+  await using cluster = await Cluster.start(HostedNode, 3);
+  const [n1, , n3] = cluster.nodes as [HostedNode, HostedNode, HostedNode];
+  await success(n1.fetch('/kv/a', { method: 'PUT', body: 'kept' }));
+  await n3.stop();
+  rmSync(n3.volumeDir, { recursive: true });
+  await n3.start();
+  expect((await n3.status()).members).toEqual([]);
+  const add = ['members', 'add', 'n3', `127.0.0.1:${n3.raftPort}`];
+  expect(await quorateAt(n1.url, add)).toMatchObject({ code: 0 });
+  await cluster.settled();
+  expect(await (await n3.fetch('/kv/a')).text()).toBe('kept');
 });
 
 describe('the commands in the start error of the only node', () => {

@@ -25,8 +25,9 @@ export async function offerRescue(
       ? `run \`quorate snapshot ${shellWord(file)} --stale --url ${shellWord(ownUrl(config))}\`, with your usual access token and CA if the node needs them`
       : `run \`mkdir -p ${shellWord(folder)}\` as the user of this process, which then writes a backup there`;
     log.error(
-      `Do not stop ${config.id} yet: its memory may hold the only copy of the data. To save the data, ${step}. ` +
-        'If the other members still have a leader, restart this node with an empty volume. Otherwise, save the data of every node, ' +
+      `If the volume was only renamed or moved within its file system, move it back and restart ${config.id}. ` +
+        `Otherwise, do not stop ${config.id} yet: its memory may hold the only copy of the data. To save the data, ${step}. ` +
+        'If the other members still have a leader, restart this node with an empty volume. If not, save the data of every node, ' +
         'stop all nodes, and pass the backup with the highest entry to `quorate restore`. See docs/operations/repair.md.',
     );
     if (!hasServer) await saveOnRequest(node, folder, file, log);

@@ -137,7 +137,7 @@ function lineOf(
     case 'volume-lost':
       return [
         'error',
-        `${event.reason}: this node rejects writes. Before you stop it, save its state with node.exportSnapshot()`,
+        `${event.reason}: this node rejects writes. If its volume was only renamed or moved within its file system, move it back and restart. Otherwise, save its state with node.exportSnapshot() before you stop it`,
       ];
     case 'disk-stalled':
       return ['warn', `the disk has not answered for ${Math.round(event.ms)} ms`];

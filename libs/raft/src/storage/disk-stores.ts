@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { resolve } from 'node:path';
 import { FileLog } from './file-log.js';
 import { diskFiles } from './files/disk-files.js';
-import { poll } from './files/poll.js';
+import { poll, recheckWhileMissing } from './files/poll.js';
 import type { VolumeFiles } from './files/volume-files.js';
 import type { LogStore } from './log-store.js';
 import type { SnapshotStore } from './snapshot-store.js';
@@ -48,5 +48,9 @@ export interface FileSnapshotsOptions {
 
 /** A snapshot store on disk, with one file for each snapshot (snapshot-directory.ts, format.ts). */
 export function fileSnapshots({ dir, retain = 2 }: FileSnapshotsOptions): SnapshotStore {
-  return new FileSnapshots({ dir: resolve(dir), files: diskFiles, retain, poll });
+  const path = resolve(dir);
+  // The store recreates a missing directory with its parents. So it must not notice a missing volume before the log does.
+  const pollPatiently: typeof poll = (check, report) =>
+    poll(() => recheckWhileMissing(check, (lost) => lost === path), report);
+  return new FileSnapshots({ dir: path, files: diskFiles, retain, poll: pollPatiently });
 }

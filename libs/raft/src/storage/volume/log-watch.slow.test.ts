@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryFolder } from '@quorate/test-kit';
-import { expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder, until } from '@quorate/test-kit';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { entryOf, logWrite } from '../../testing/writes.js';
 import { logParts } from '../disk-stores.js';
 import { FileLog } from '../file-log.js';
@@ -52,19 +52,58 @@ const mistakes: Record<string, (given: Awaited<ReturnType<typeof watchedLog>>) =
   },
 };
 
-it.each(Object.entries(mistakes))('%s is detected', async (_, mistake) => {
+it.each(Object.entries(mistakes))('%s is detected', async (name, mistake) => {
   const given = await watchedLog();
-  expect(await given.watch.findLostPath()).toBeNull();
+  expect(await given.watch.findLoss()).toBeNull();
   await mistake(given);
-  expect(await given.watch.findLostPath()).toContain(given.dir);
+  const loss = await given.watch.findLoss();
+  expect(loss?.path).toContain(given.dir);
+  expect(loss?.isMissing).toBe(name.includes('deleted'));
+});
+
+/** Starts the watch, and counts its checks. */
+function start(watch: LogWatch) {
+  const checks = vi.spyOn(watch, 'findLoss').mock.settledResults;
+  const lost = vi.fn<(reason: string) => void>();
+  onTestFinished(watch.start(lost));
+  return { checks, lost };
+}
+
+it('a volume that is missing for a moment is not reported as lost', async () => {
+  const { dir, watch } = await watchedLog();
+  renameSync(dir, `${dir}.old`);
+  const { checks, lost } = start(watch);
+  await until('a check misses the volume', () => checks[0]?.type === 'fulfilled');
+  renameSync(`${dir}.old`, dir);
+  await until('a check finds the volume', () => checks.some(({ value }) => value === null));
+  expect(lost).not.toHaveBeenCalled();
+});
+
+it('a volume that stays missing is reported, but not within three seconds', async () => {
+  const { dir, watch } = await watchedLog();
+  const { lost } = start(watch);
+  const deletedAt = performance.now();
+  rmSync(dir, { recursive: true });
+  await until('the report', () => lost.mock.lastCall);
+  expect(performance.now() - deletedAt).toBeGreaterThanOrEqual(3000);
+});
+
+it('different files are reported by the first check, even if others are missing', async () => {
+  const { dir, first, watch, write } = await watchedLog();
+  await write(10);
+  replaceByCopy(dir);
+  rmSync(first);
+  const { checks, lost } = start(watch);
+  await until('the report', () => lost.mock.lastCall);
+  expect(checks).toHaveLength(1);
 });
 
 it('a log that adds, compacts and reuses segments is never reported as lost', async () => {
   const { watch, log, write } = await watchedLog();
-  const found = new Set<string | null>();
+  const found = new Set<unknown>();
   const done = new AbortController();
   const checking = (async () => {
-    while (!done.signal.aborted) found.add(await watch.findLostPath());
+    while (!done.signal.aborted) found.add(await watch.findLoss());
   })();
   try {
     for (let round = 0; round < 40; round++) await log.compact(await write(10));

@@ -1,7 +1,7 @@
 import { open, readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { diskFiles } from '../files/disk-files.js';
-import { poll } from '../files/poll.js';
+import { poll, recheckWhileMissing } from '../files/poll.js';
 import type { VolumeFile, VolumeFiles } from '../files/volume-files.js';
 import { parseSegmentName } from '../segments/segment.js';
 import { isCode } from '../storage-fault.js';
@@ -16,6 +16,12 @@ interface Fingerprint {
   inode: bigint | null;
   /** The start of the latest durable write. An older copy lacks it, even if it was written into the same inode. */
   sample: { readonly position: number; readonly bytes: Buffer } | null;
+}
+
+interface Loss {
+  readonly path: string;
+  /** A missing path may return. Otherwise the path names a different file, which is final. */
+  readonly isMissing: boolean;
 }
 
 /**
@@ -48,25 +54,30 @@ export class LogWatch {
   /** See `LogStore.watchForLoss`. */
   start(lost: (reason: string) => void): () => void {
     const stop = poll(
-      () => this.findLostPath(),
-      (path) => {
-        if (path === null) return;
+      () =>
+        recheckWhileMissing(
+          () => this.findLoss(),
+          (loss) => loss?.isMissing === true,
+        ),
+      (loss) => {
+        if (loss === null) return;
         stop();
-        lost(`${path} was deleted or replaced`);
+        lost(`${loss.path} was deleted or replaced`);
       },
     );
     return stop;
   }
 
   /** null if the log is in place, with the identity that is needed to open it. */
-  async findLostPath(): Promise<string | null> {
+  async findLoss(): Promise<Loss | null> {
     const expected = [...this.segments];
     let names: string[];
     try {
       names = await readdir(this.dir);
     } catch (error) {
-      return isGone(error) ? this.dir : null;
+      return isGone(error) ? { path: this.dir, isMissing: true } : null;
     }
+    let missing: string | null = null;
     for (const [name, fingerprint] of expected) {
       const path = join(this.dir, name);
       const wasClosed = fingerprint?.inode === null;
@@ -76,11 +87,13 @@ export class LogWatch {
         (fingerprint === null || (await matches(path, fingerprint).catch(() => null)));
       // The log may have compacted or replaced the segment meanwhile.
       if (isIntact === null || this.segments.get(name) !== fingerprint) continue;
-      if (!isIntact) return path;
-      if (wasClosed) this.segments.set(name, null);
+      if (!names.includes(name)) missing ??= path;
+      else if (!isIntact) return { path, isMissing: false };
+      else if (wasClosed) this.segments.set(name, null);
     }
     const identity = identityPath(dirname(this.dir));
-    return (await stat(identity).then(() => false, isGone)) ? identity : null;
+    if (await stat(identity).then(() => false, isGone)) missing ??= identity;
+    return missing === null ? null : { path: missing, isMissing: true };
   }
 
   private async openSegment(path: string): Promise<VolumeFile> {

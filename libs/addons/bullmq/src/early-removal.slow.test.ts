@@ -2,6 +2,7 @@ import { eventually } from '@quorate/test-kit';
 import { warnings } from '@quorate/test-kit/warnings';
 import type { JobsOptions } from 'bullmq';
 import { describe, expect, it, vi } from 'vitest';
+import { createBackend } from './index.js';
 import { intercept, newProcess, writes } from './test/in-process.js';
 import { fill, smallStore } from './test/small-store.js';
 
@@ -9,9 +10,9 @@ const folder = 'app/bullmq/v1/queues/bull:q/';
 const text = (length: number) => 'x'.repeat(length);
 
 /** A queue in a store of 1 MiB. Each retained job takes 30 kB, and the result of the one waiting job will take 100 kB. */
-async function retaining({ forever = 0, failed = 0, completed = 0 }) {
+async function retaining({ forever = 0, failed = 0, completed = 0, removeJobsWhenFull = false }) {
   const root = await smallStore();
-  const process = newProcess(root);
+  const process = newProcess(root, 'q', (db) => createBackend(db, { removeJobsWhenFull }));
   const { queue, work, hasCounts, errors } = process;
   const add = async (count: number, name: string, opts?: JobsOptions) => {
     for (let i = 0; i < count; i++) {
@@ -51,10 +52,11 @@ describe('a worker whose result does not fit', () => {
   });
 
   it.each(['', 'app/bullmq/'])('removes no job if another workload fills "%s"', async (prefix) => {
-    const { root, waitsBecause, hasCounts } = await retaining({ failed: 4, completed: 16 });
+    const { root, errors, waitsBecause, hasCounts } = await retaining({ failed: 4, completed: 16 });
     if (prefix) await root.setLimit(prefix, 900_000);
     await fill(root, undefined, prefix);
     await waitsBecause('other data');
+    expect(errors[0]?.message).toContain('removeJobsWhenFull: true');
     await hasCounts({ failed: 4, completed: 16, active: 1 });
     await root.removePrefix(`${prefix}filler/`);
     await hasCounts({ failed: 4, completed: 17 });
@@ -101,3 +103,48 @@ describe('a worker whose result does not fit', () => {
     await hasCounts({ completed: 24, active: 1 });
   });
 });
+
+describe('with `removeJobsWhenFull`', () => {
+  const removeJobsWhenFull = true;
+
+  it.each(['', 'app/bullmq/'])(
+    'a worker removes its oldest jobs although another workload fills "%s"',
+    async (prefix) => {
+      const { root, queue, runLarge } = await retaining({
+        forever: 2,
+        completed: 8,
+        removeJobsWhenFull,
+      });
+      if (prefix) await root.setLimit(prefix, 900_000);
+      await fill(root, undefined, prefix);
+      const fillers = await root.count(`${prefix}filler/`);
+      runLarge();
+      await eventually(async () => expect(await queue.getJobState('large')).toBe('completed'));
+      const kept = (await queue.getCompleted()).map(({ id }) => id);
+      expect(kept).toEqual(expect.arrayContaining(['forever-0', 'forever-1', 'completed-7']));
+      expect(kept).not.toContain('completed-0');
+      expect(await root.count(`${prefix}filler/`)).toBe(fillers);
+    },
+  );
+
+  it('a worker still removes no job for a limit below the current usage', async () => {
+    const { root, waitsBecause, hasCounts } = await retaining({
+      completed: 15,
+      removeJobsWhenFull,
+    });
+    await root.setLimit('app/bullmq/', 400_000);
+    await waitsBecause('set below the usage');
+    await hasCounts({ completed: 15, active: 1 });
+  });
+});
+
+it.each([{ removeJobsWhenFul: true }, { removeJobsWhenFull: 'false' }])(
+  'createBackend warns that it ignores %j',
+  async (options) => {
+    const texts = warnings();
+    createBackend(await smallStore(), options as object);
+    await eventually(() =>
+      expect(texts.join()).toContain(`not ${Object.keys(options).join()} with`),
+    );
+  },
+);

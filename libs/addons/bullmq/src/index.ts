@@ -1,5 +1,5 @@
 import type { Client } from '@quorate/client';
-import { checkPeers, isObject, must } from '@quorate/client/internals';
+import { checkPeers, isObject, must, warnOrReject } from '@quorate/client/internals';
 import * as bullmq from 'bullmq';
 import { checkAssumptions } from './assumptions.js';
 import { Backend } from './backend/backend.js';
@@ -9,11 +9,21 @@ import { warnIfSandboxed } from './sandbox-warning.js';
 
 const queuesOfClients = new WeakMap<Client, OpenQueues>();
 
+/** The options of `createBackend`. */
+export interface BackendOptions {
+  /**
+   * When a job's write does not fit, its worker removes the oldest finished jobs of its own queue that have a count or an age in
+   * `removeOnComplete` or `removeOnFail`, whatever else uses the space. Set it for queues that share a prefix limit.
+   * Default: false, so a worker removes jobs early only if its queue has filled the space by itself.
+   */
+  readonly removeJobsWhenFull?: boolean | undefined;
+}
+
 /**
  * Lets BullMQ keep its queues in Quorate, below `bullmq/`. Pass the result to BullMQ's `setDefaultBackendFactory`. The option
  * `connection` is then ignored. Close workers and queues before the client.
  */
-export function createBackend(db: Client): bullmq.BackendFactory {
+export function createBackend(db: Client, settings: BackendOptions = {}): bullmq.BackendFactory {
   must(
     'setDefaultBackendFactory' in bullmq,
     'Quorate needs BullMQ 6.2 or later, but an older version is installed, which works only with Redis. Install bullmq@6.',
@@ -22,12 +32,19 @@ export function createBackend(db: Client): bullmq.BackendFactory {
     isObject(db) && 'txn' in db,
     'Pass a client to createBackend: the result of connect, or the db of an embedded node.',
   );
+  for (const [name, value] of Object.entries({ ...settings })) {
+    if (value === undefined || (name === 'removeJobsWhenFull' && typeof value === 'boolean'))
+      continue;
+    const problem = `createBackend takes only the boolean option removeJobsWhenFull, not ${name} with this value.`;
+    warnOrReject(db.strict, problem, 'The option is ignored.');
+  }
+  const removeJobsWhenFull = isObject(settings) && settings.removeJobsWhenFull === true;
   checkPeers('bullmq');
   checkAssumptions();
   const queues = queuesOfClients.get(db) ?? new OpenQueues(db);
   queuesOfClients.set(db, queues);
   return function (this: unknown, name, options, flags) {
     warnIfSandboxed(this);
-    return new Backend(queues, name, options, roleOf(name, flags));
+    return new Backend(queues, name, options, roleOf(name, flags), removeJobsWhenFull);
   };
 }

@@ -77,6 +77,28 @@ it('gives a named configuration only to the queues that name it', async () => {
   await own.close();
 });
 
+it('passes removeJobsWhenFull to the workers', async () => {
+  const imports = [
+    RaftModule.forTest(),
+    QuorateBullModule.forRoot({
+      removeJobsWhenFull: true,
+      defaultJobOptions: { removeOnComplete: 1000 },
+    }),
+    BullModule.registerQueue({ name: 'mail' }),
+  ];
+  const { app } = await start({ imports });
+  const db = app.get(Client);
+  await db.setLimit('bullmq/', '1MiB');
+  await db.set('bullmq/other', 'x'.repeat(600_000));
+  const jobs = await mailOf(app).addBulk(
+    Array.from({ length: 12 }, () => ({ name: 'ann', data: {} })),
+  );
+  const worker = new Worker('mail', () => Promise.resolve('x'.repeat(50_000)), { connection });
+  await until('the last job to complete', () => jobs.at(-1)!.isCompleted());
+  expect(await mailOf(app).getCompletedCount()).toBeLessThan(jobs.length);
+  await worker.close();
+});
+
 it.each([{}, { connection }])(
   'keeps the applications of one process apart, case %#',
   async (options) => {

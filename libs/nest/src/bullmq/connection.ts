@@ -1,4 +1,4 @@
-import { createBackend } from '@quorate/bullmq';
+import { type BackendOptions, createBackend } from '@quorate/bullmq';
 // With version 5, a named import would fail before the version is checked.
 import * as bullmq from 'bullmq';
 import type { ClientUser, Host } from '../hosts/host.js';
@@ -37,10 +37,14 @@ export class Connection implements ClientUser {
 
   constructor(
     host: Host,
-    { keyPrefix, isNamed }: { keyPrefix: string | undefined; isNamed: boolean },
+    {
+      keyPrefix,
+      isNamed,
+      ...settings
+    }: BackendOptions & { keyPrefix: string | undefined; isNamed: boolean },
   ) {
     const { db, clientUsers } = host;
-    this.#createBackend = createBackend(keyPrefix ? db.withPrefix(keyPrefix) : db);
+    this.#createBackend = createBackend(keyPrefix ? db.withPrefix(keyPrefix) : db, settings);
     this.#workers = new Workers(host);
     // A client of Redis would otherwise connect to localhost.
     Object.defineProperty(this, 'host', { enumerable: true, get: refuseRedis });

@@ -8,11 +8,12 @@ import {
 } from '@nestjs/bullmq';
 import { type DynamicModule, type FactoryProvider, Module } from '@nestjs/common';
 import { DiscoveryModule, DiscoveryService } from '@nestjs/core';
+import type { BackendOptions } from '@quorate/bullmq';
 import { Host } from '../hosts/host.js';
 import { Connection, replaceRedis } from './connection.js';
 
 /** The options of `BullModule.forRoot`. `connection` is ignored. */
-export interface QuorateBullOptions extends Partial<BullRootModuleOptions> {
+export interface QuorateBullOptions extends Partial<BullRootModuleOptions>, BackendOptions {
   /** Comes before all keys of the queues, for a token that is limited to this prefix. */
   readonly keyPrefix?: string | undefined;
 }
@@ -57,8 +58,9 @@ function moduleOf(configKey: string | undefined, options: QuorateBullAsyncOption
           'QuorateBullModule takes the place of BullModule.forRoot and forRootAsync. Move their options to it, and remove them.',
         );
       }
-      const { keyPrefix, ...shared } = given;
-      const connection = new Connection(host, { keyPrefix, isNamed: configKey !== undefined });
+      const { keyPrefix, removeJobsWhenFull, ...shared } = given;
+      const isNamed = configKey !== undefined;
+      const connection = new Connection(host, { keyPrefix, isNamed, removeJobsWhenFull });
       return { ...shared, connection };
     },
   };

@@ -69,6 +69,7 @@ export class Backend extends EventEmitter implements IQueueBackend {
     private readonly name: string,
     private readonly options: Partial<WorkerOptions>,
     role: Role,
+    removeJobsWhenFull = false,
   ) {
     super();
     this.#prefix = options.prefix ?? 'bull';
@@ -81,10 +82,10 @@ export class Backend extends EventEmitter implements IQueueBackend {
     this.#fetcher = new JobFetcher(this.#connection, options);
     this.#active = new ActiveJobs(this.#connection, this.#fetcher, options);
     if (role === 'worker') {
-      this.#connection.registerWorker(
-        this.clientName(options.name ? `:w:${options.name}` : ''),
-        options,
-      );
+      this.#connection.registerWorker(this.clientName(options.name ? `:w:${options.name}` : ''), {
+        ...options,
+        removeJobsWhenFull,
+      });
     }
   }
 

@@ -1,14 +1,13 @@
 import { setMaxListeners } from 'node:events';
 import { QuorateError } from '@quorate/client';
 import { hasCode, pause, waitAtMost } from '@quorate/client/internals';
-import type { WorkerOptions } from 'bullmq';
 import { ClientListEntry } from '../live/client-list-entry.js';
 import { EventReader } from '../live/event-reader.js';
 import type { OpenQueue, OpenQueues } from '../open-queues.js';
 import type { QueueAccess, Step } from '../queue-access.js';
 import type { Purpose } from '../steps/committer.js';
 import { isStoreFull } from '../steps/retry-policy.js';
-import { EarlyRemoval } from '../tasks/early-removal.js';
+import { EarlyRemoval, type RemovalOptions } from '../tasks/early-removal.js';
 import { Readiness } from './readiness.js';
 import type { Role } from './role.js';
 import { RunningJobs } from './running-jobs.js';
@@ -83,7 +82,7 @@ export class Connection {
     await this.#registered;
   }
 
-  registerWorker(clientName: string, options: Partial<WorkerOptions>): void {
+  registerWorker(clientName: string, options: RemovalOptions): void {
     // The time limit lets a worker close if an outage begins during a removal.
     const access = this.access.with({ ...this.queue.forOthers.retryPolicy, signal: this.signal });
     this.#earlyRemoval = new EarlyRemoval(access, options, this.queues.trashRemoval);

@@ -20,9 +20,12 @@ const toleratedBytes = 80 * 1024;
 /** Beyond that, a queue has filled a space itself only if other data takes less than this share of it. */
 const shareOfOthers = 1 / 8;
 
+export type RemovalOptions = Partial<WorkerOptions> & { readonly removeJobsWhenFull: boolean };
+
 /**
  * Removes the oldest finished jobs of a queue that has filled its space itself. Otherwise, the queue would stop forever if fewer
- * jobs fit than `removeOnComplete` or `removeOnFail` allows. These jobs are users' data, so they stay in every other case.
+ * jobs fit than `removeOnComplete` or `removeOnFail` allows. These jobs are users' data, so other data displaces them only with
+ * `removeJobsWhenFull`.
  */
 export class EarlyRemoval {
   /** Rejected writes are retried one at a time, so that each gets the space that was freed for it. */
@@ -37,7 +40,7 @@ export class EarlyRemoval {
 
   constructor(
     private readonly access: QueueAccess,
-    private readonly options: Partial<WorkerOptions>,
+    private readonly options: RemovalOptions,
     private readonly trashRemoval: BackgroundTask,
   ) {}
 
@@ -82,8 +85,9 @@ export class EarlyRemoval {
     const outermost = own.limits?.find(({ prefix }) => prefix === full[0]?.prefix) ?? own.quota;
     const otherBytes = outermost.usedBytes - own.usedBytes;
     const allowedBytes = Math.min(full[0].limitBytes * shareOfOthers, otherBefore ?? Infinity);
-    if (otherBytes >= Math.min(own.usedBytes, allowedBytes + toleratedBytes)) {
-      return 'other data is filling the space';
+    const isShared = otherBytes >= Math.min(own.usedBytes, allowedBytes + toleratedBytes);
+    if (isShared && !this.options.removeJobsWhenFull) {
+      return 'other data is filling the space. To let the worker remove the oldest ones anyway, pass removeJobsWhenFull: true to createBackend or QuorateBullModule';
     }
     const tickets = await this.#choose(Math.max(...full.map(({ missingBytes }) => missingBytes)));
     if (tickets === undefined) return 'removing those with a count or an age would not free enough';
@@ -160,7 +164,7 @@ export class EarlyRemoval {
     const { keys, retryPolicy } = this.access;
     const { completed, failed } = this.#removed;
     process.emitWarning(
-      `The BullMQ queue '${keys.name}' has filled its space. So far, this worker has removed ${completed} completed and ${failed} failed jobs earlier than removeOnComplete or removeOnFail asks. Keep fewer jobs, or give the queue more space.`,
+      `The BullMQ queue '${keys.name}' has run out of space. So far, this worker has removed ${completed} completed and ${failed} failed jobs earlier than removeOnComplete or removeOnFail asks. Keep fewer jobs, or give the queue more space.`,
       'QuorateWarning',
     );
     await pause(msBetweenWarnings, { signal: retryPolicy.signal, unref: true, realTime: true });

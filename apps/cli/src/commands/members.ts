@@ -60,6 +60,7 @@ export async function addMember(
 }
 
 export async function removeMember(context: Context, id: string): Promise<void> {
+  await warnIfLeader(context, id);
   const answer = await context.client.changeMembers([{ type: 'remove', id }]);
   await showMembers(context, answer, await membersAfter(context, answer), `removed ${id}`);
 }
@@ -70,8 +71,18 @@ export async function promoteMember(context: Context, id: string): Promise<void>
 }
 
 export async function demoteMember(context: Context, id: string): Promise<void> {
+  await warnIfLeader(context, id);
   const answer = await context.client.changeMembers([{ type: 'demote', id }]);
   await showMembers(context, answer, await membersAfter(context, answer), `${id} is a learner`);
+}
+
+/** A leader checks that the other voters reach it. No status proves that they reach each other, which its successor needs. */
+async function warnIfLeader(context: Context, id: string): Promise<void> {
+  const status = await statusForWarnings(context);
+  if (status?.leader?.id !== id || idsOf(status.members, 'voter').length < 3) return;
+  context.printError(
+    `quorate: warning: ${id} is the leader. If the other voters cannot reach each other, the cluster loses its quorum until they can. To avoid this risk, run \`quorate transfer\` before you remove or demote a leader.\n`,
+  );
 }
 
 /** Prefers the leader. null on failure, because the command is complete without its warnings. */

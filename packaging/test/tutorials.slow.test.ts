@@ -18,6 +18,7 @@ const tutorials = [
   { name: 'the tutorial', page: tutorialPage },
   { name: 'the tutorial of 0.4', page: join(await releasedCheckout('7766f20a'), tutorialPage) },
   { name: 'the tutorial of 0.5', page: join(await releasedCheckout('cc114777'), tutorialPage) },
+  { name: 'the tutorial of 0.6', page: join(await releasedCheckout('f7614ea0'), tutorialPage) },
 ];
 
 /** The package has no dependencies, so npm needs no registry. */

@@ -14,6 +14,7 @@ const releases = [
   { version: '0.3', commit: 'a8feca17' },
   { version: '0.4', commit: '7766f20a' },
   { version: '0.5', commit: 'cc114777' },
+  { version: '0.6', commit: 'f7614ea0' },
 ];
 
 it.each(releases)(

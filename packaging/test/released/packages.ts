@@ -12,6 +12,7 @@ export const releases = [
   { version: '0.3', folder: await releasedCheckout('a8feca17') },
   { version: '0.4', folder: await releasedCheckout('7766f20a') },
   { version: '0.5', folder: await releasedCheckout('cc114777') },
+  { version: '0.6', folder: await releasedCheckout('f7614ea0') },
 ];
 /** `npm run prepare` builds its package. */
 export const presentFolder = pathOf('.');

@@ -12,6 +12,7 @@ const entries = ['quorate/client', 'quorate/bullmq'];
 const released = {
   '0.4': await releasedEntries<typeof present>('7766f20a', entries),
   '0.5': await releasedEntries<typeof present>('cc114777', entries),
+  '0.6': await releasedEntries<typeof present>('f7614ea0', entries),
 };
 
 let url: string;
@@ -62,8 +63,10 @@ it.each(['app/bullmq/', 'app/bullmq/v1/queues/bull:q/'])(
   },
 );
 
-it('workers of release 0.5 and new ones run each job once, within a limiter and a global concurrency', async () => {
-  const all = [released['0.5'], present, present].map((release) => processOf(release, 'turns/'));
+it('workers of releases 0.5 and 0.6 and new ones run each job once, within a limiter and a global concurrency', async () => {
+  const all = [released['0.5'], released['0.6'], present, present].map((release) =>
+    processOf(release, 'turns/'),
+  );
   await all[0]!.queue.setGlobalConcurrency(10);
   const runs: unknown[] = [];
   const ranIn = new Set<number>();
@@ -77,11 +80,11 @@ it('workers of release 0.5 and new ones run each job once, within a limiter and 
         await until('each process has run a job', () => ranIn.size === all.length);
         active--;
       },
-      { concurrency: 4, limiter: { max: 200, duration: 3_600_000 } },
+      { concurrency: 3, limiter: { max: 200, duration: 3_600_000 } },
     );
   }
-  await Promise.all(all.map(({ queue }) => queue.addBulk(jobs(70))));
-  await all[0]!.hasCounts({ completed: 200, active: 0, waiting: 10 });
+  await Promise.all(all.map(({ queue }) => queue.addBulk(jobs(53))));
+  await all[0]!.hasCounts({ completed: 200, active: 0, waiting: 12 });
   expect([runs.length, new Set(runs).size]).toEqual([200, 200]);
   expect(mostActive).toBeLessThanOrEqual(10);
   expect(all.flatMap(({ errors }) => errors)).toEqual([]);

@@ -14,6 +14,7 @@ const entries = ['quorate/client', 'quorate/socket.io'];
 const older = await releasedEntries<typeof present>('a8feca17', entries);
 const release04 = await releasedEntries<typeof present>('7766f20a', entries);
 const release05 = await releasedEntries<typeof present>('cc114777', entries);
+const release06 = await releasedEntries<typeof present>('f7614ea0', entries);
 
 let url: string;
 beforeAll(async () => {
@@ -43,6 +44,8 @@ describe.each([
   ['a rollback to release 0.4', present, release04],
   ['a deploy from release 0.5', release05, present],
   ['a rollback to release 0.5', present, release05],
+  ['a deploy from release 0.6', release06, present],
+  ['a rollback to release 0.6', present, release06],
 ])('during %s', (_, first, second) => {
   async function both(topic: string) {
     const [a, b] = [await start(first, topic), await start(second, topic)];
@@ -90,6 +93,7 @@ describe.each([
 it.for([
   ['0.4', release04],
   ['0.5', release05],
+  ['0.6', release06],
 ] as const)(
   'servers of release %s and of this release exchange events and answers above 1 MiB',
   async ([, release], { task }) => {

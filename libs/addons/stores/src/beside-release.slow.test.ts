@@ -11,6 +11,7 @@ import * as current from './index.js';
 const storesOf = async (commit: string) =>
   (await import(join(await releasedCheckout(commit), 'built/stores.js'))) as typeof current;
 const [release04, release05] = [await storesOf('7766f20a'), await storesOf('cc114777')];
+const release06 = await storesOf('f7614ea0');
 const newClient = oneNode();
 
 describe.each([
@@ -18,6 +19,8 @@ describe.each([
   ['0.4 writes second', current, release04],
   ['0.5 writes first', release05, current],
   ['0.5 writes second', current, release05],
+  ['0.6 writes first', release06, current],
+  ['0.6 writes second', current, release06],
 ])('replicas of two releases share their keys if %s', (_, first, second) => {
   it.each(['short', 'long'.repeat(100)])('for Keyv, logins and both limiters (%#)', async (key) => {
     const db = newClient();

@@ -18,6 +18,7 @@ const releases = [
   ['0.4', await releasedCheckout('7766f20a')],
 ];
 const release05 = await releasedEntries<{ topic: typeof topic }>('cc114777', ['quorate/topic']);
+const release06 = await releasedEntries<{ topic: typeof topic }>('f7614ea0', ['quorate/topic']);
 const parts = 'topics/news/v1/parts/';
 const usedBy = async (db: Client) => (await db.usage('topics/news/')).usedBytes;
 
@@ -241,9 +242,11 @@ it.each(releases)(
 );
 
 it.each([
-  ['publisher', release05.topic, topic],
-  ['subscriber', topic, release05.topic],
-])('a %s of release 0.5 exchanges each kind of message with this release', async (_, from, to) => {
+  ['publisher of release 0.5', release05.topic, topic],
+  ['subscriber of release 0.5', topic, release05.topic],
+  ['publisher of release 0.6', release06.topic, topic],
+  ['subscriber of release 0.6', topic, release06.topic],
+])('a %s exchanges each kind of message with this release', async (_, from, to) => {
   const db = newClient();
   const start = await from(db, 'news').cursor();
   const messages = [{ a: 1 }, Buffer.from([7]), new Uint8Array(1), 'x'.repeat(2 ** 20)];

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ProcessList } from '@quorate/contract';
-import { eventually, Program, temporaryFolder } from '@quorate/test-kit';
+import { eventually, listenOnFreePort, Program, temporaryFolder } from '@quorate/test-kit';
 import { afterEach, expect, it, onTestFinished } from 'vitest';
 import { Api, endSupervisors, ownPlace, startSupervisor } from './supervisor-process.js';
 
@@ -10,13 +11,14 @@ const nodeScript = fileURLToPath(new URL('../../node/dist/main.js', import.meta.
 
 afterEach(endSupervisors);
 
-async function localCluster(nodes: number) {
+async function localCluster(nodes: number, env: NodeJS.ProcessEnv = {}) {
   const dataDir = temporaryFolder(onTestFinished);
   const { port, args } = await ownPlace(dataDir);
   const url = `http://127.0.0.1:${port}`;
   const start = async (...more: string[]) => {
     const supervisor = startSupervisor([...args, ...more], dataDir, {
       RAFT_ELECTION_MS: '1000-2000',
+      ...env,
     });
     await supervisor.printed('Ctrl-C stops everything');
     return supervisor;
@@ -68,3 +70,25 @@ it('does not run a node again that was removed while it was down, and can delete
   await start();
   expect((await list()).processes.map(({ id }) => id)).toEqual(['n2', 'n3']);
 });
+
+it.runIf(process.allowedNodeEnvironmentFlags.has('--use-env-proxy'))(
+  'reaches its nodes directly when the environment names an HTTP proxy',
+  async () => {
+    let connections = 0;
+    const proxy = createServer().on('connection', (socket) => {
+      connections++;
+      socket.destroy();
+    });
+    onTestFinished(() => void proxy.close());
+    const address = `http://127.0.0.1:${await listenOnFreePort(proxy)}`;
+    const { url } = await localCluster(2, {
+      NODE_USE_ENV_PROXY: '1',
+      HTTP_PROXY: address,
+      http_proxy: address,
+      NO_PROXY: undefined,
+      no_proxy: undefined,
+    });
+    expect(await (await fetch(`${url}/nodes/n2/status`)).json()).toMatchObject({ id: 'n2' });
+    expect(connections).toBe(0);
+  },
+);

@@ -132,3 +132,24 @@ describe('CORS', () => {
     expect(guard.preflightHeaders('PUT', request({ origin: dashboard, ...preflight }))).toBeNull();
   });
 });
+
+describe('a change whose origin is accepted', () => {
+  it.each([
+    { 'sec-purpose': 'prefetch' },
+    { 'sec-purpose': 'prefetch;prerender' },
+    { purpose: 'prefetch' },
+    { 'x-purpose': 'preview' },
+    { 'x-moz': 'prefetch' },
+  ])('is rejected with %j', (headers) => {
+    expect(guard.unintendedChange(request(headers), true)).toContain('prefetch');
+  });
+
+  it('is accepted from a program, and from the address bar only where that is allowed', () => {
+    const typed = request({ 'sec-fetch-site': 'none', 'sec-fetch-mode': 'navigate' });
+    expect(guard.unintendedChange(request({}), false)).toBeNull();
+    expect(guard.unintendedChange(typed, true)).toBeNull();
+    expect(guard.unintendedChange({ ...typed, url: "/join?host=[::1]&nodeId='" }, false)).toContain(
+      String.raw`curl --globoff 'http://localhost:8000/join?host=[::1]&nodeId='\'''`,
+    );
+  });
+});

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { ownPageHeader } from '@quorate/contract';
+import { ownPageHeader, shellWord } from '@quorate/contract';
 
 /** Which hosts and origins a browser may use. */
 export interface OriginPolicy {
@@ -15,6 +15,7 @@ export interface OriginPolicy {
 
 /** The parts of a request that the guard checks. An `http.IncomingMessage` has them. */
 export interface GuardedRequest {
+  readonly url?: string | undefined;
   readonly headers: {
     readonly host?: string | undefined;
     readonly origin?: string | undefined;
@@ -24,6 +25,9 @@ export interface GuardedRequest {
 }
 
 const notAllowedHeaders = { vary: 'origin' } as const;
+
+/** Browsers mark a prefetch or prerender with the first header. Older ones use the others. */
+const purposeHeaders = ['sec-purpose', 'purpose', 'x-purpose', 'x-moz'];
 
 const hostHeader = /^(?<name>\[[^\]]+\]|[^:[\]]+)(?::\d+)?$/;
 
@@ -75,6 +79,28 @@ export class OriginGuard {
       return `A web page of ${origin} may not change anything on this server.`;
     }
     return null;
+  }
+
+  /**
+   * Returns why a change is rejected although `refusal` accepts it, or null. Browsers send `Sec-Fetch-Site: none` for the
+   * address bar, but also for another site's prefetch, and after a typed address has redirected here.
+   * @param acceptsAddressBar whether the change is minor enough to accept that redirect
+   */
+  unintendedChange(
+    { headers, url = '' }: GuardedRequest,
+    acceptsAddressBar: boolean,
+  ): string | null {
+    if (
+      purposeHeaders.some((name) => /prefetch|prerender|preview/.test(String(headers[name] ?? '')))
+    ) {
+      return 'A prefetch or prerender may not change anything on this server.';
+    }
+    const isFromOutside =
+      headers['sec-fetch-mode'] === 'navigate' && headers['sec-fetch-site'] === 'none';
+    if (acceptsAddressBar || !isFromOutside) return null;
+    const address = `${this.#protocol}://${headers.host ?? ''}${url}`;
+    const curl = `curl ${/[[{]/.test(address) ? '--globoff ' : ''}${shellWord(address)}`;
+    return `The address bar cannot make this change, because another site can redirect to it. Nothing was changed. If you meant to make it, run: ${curl}`;
   }
 
   /** Headers that let an allowed page, and no other, read the answer. */

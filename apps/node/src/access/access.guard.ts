@@ -46,7 +46,11 @@ export class AccessGuard implements CanActivate {
     if (users === undefined) throw forbidden('This route has no role. Declare it with @Endpoint.');
 
     request.senderAddress = request.ip;
-    this.admit(request, users, isChanging(users) || !safeMethods.has(request.method));
+    const changesState = isChanging(users) || !safeMethods.has(request.method);
+    this.admit(request, users, changesState);
+    const unintended =
+      changesState && this.origins.unintendedChange(request, users.role !== 'operator');
+    if (unintended) throw forbidden(unintended);
 
     // Fastify handles HEAD like GET, but HEAD must not change anything, and some GET routes do.
     if (request.method === 'HEAD' && isChanging(users)) throw this.methods.refusal(request);

@@ -1,11 +1,13 @@
 import { type IncomingHttpHeaders, type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';
 import { connect as connectTcp, isIP } from 'node:net';
+import { unescape } from 'node:querystring';
 import { type Duplex, pipeline } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { pageTokenHeader, probeHeader } from '@quorate/contract';
 import { type ClientToken, errorBody, HttpError, type OriginGuard } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
+import { directAgent } from '../fleet/direct-http.js';
 import type { Nodes, Target } from '../fleet/fleet.js';
 
 /** `/nodes/n1/status` is `/status` of n1. */
@@ -39,6 +41,15 @@ interface ProxyInit {
  */
 export function mayChangeNode(url: string): boolean {
   return proxiedPath.test(url) && !linkedPath.test(url);
+}
+
+/**
+ * Whether a GET request names `/set`, `/remove` or `/join` of a node, in any spelling. A path with `..` counts too,
+ * because a reverse proxy in front of the node may resolve it.
+ */
+export function changesNode(url: string): boolean {
+  const path = unescape(url.replace(/\?.*/, ''));
+  return /^\/nodes\/[^/]+\/([/.]*(set|remove|join)\b|(.*\/)?\.\.\/)/is.test(path);
 }
 
 /**
@@ -110,7 +121,8 @@ function forward(
     const isSecure = target.protocol === 'https:';
     const request = isSecure ? requestHttps : requestHttp;
     const headers = headersFor(node, incoming.headers, token);
-    const outgoing = request(target, { method, headers }, resolve);
+    const agent = isSecure || node.kind === 'elsewhere' ? undefined : directAgent;
+    const outgoing = request(target, { method, headers, agent }, resolve);
     let wasConnected = false;
     outgoing.once('socket', (socket) => {
       if (outgoing.reusedSocket) wasConnected = true;

@@ -434,6 +434,21 @@ it('accepts a browser GET without an origin only from its own page, or for the m
   expect(await status('/nodes/n1/health/live', { 'quorate-probe': 'on' }, 'HEAD')).toBe(403);
 });
 
+it.each([
+  ['/nodes/n1/set?key=a', 403],
+  ['/nodes/n1/%72emove?key=a', 403],
+  ['/%6eodes/n1//join', 403],
+  ['/nodes/n1/kv/..%2Fset?key=a', 403],
+  ['/nodes/n1/kv/set', 200],
+  ['/nodes/n1/get?key=/../set', 200],
+])('responds to the address bar and to a prefetch of %s with %i', async (path, status) => {
+  const typed = { 'sec-fetch-site': 'none', 'sec-fetch-mode': 'navigate' };
+  const prefetched = { 'sec-fetch-site': 'same-origin', 'sec-purpose': 'prefetch;prerender' };
+  for (const headers of [typed, prefetched]) {
+    expect(await statusWith(shared.port, headers, { path })).toBe(status);
+  }
+});
+
 it('passes WebSockets on to a node, until the supervisor closes', async () => {
   const { port, fleet, close } = await supervisor();
   await startAll(fleet);

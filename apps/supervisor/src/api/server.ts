@@ -29,7 +29,7 @@ import { PlaceId } from '../data/place.js';
 import { SupervisorError } from '../errors.js';
 import type { Nodes } from '../fleet/fleet.js';
 import { loopback } from '../fleet/ports.js';
-import { mayChangeNode, proxyNodes } from './node-proxy.js';
+import { changesNode, mayChangeNode, proxyNodes } from './node-proxy.js';
 import { servePages, type PageDirs } from './pages.js';
 
 export interface ApiInit {
@@ -100,7 +100,10 @@ function guardRequests(app: FastifyInstance, guard: OriginGuard): void {
       'x-content-type-options': 'nosniff',
     });
     const isRead = request.method === 'GET' || request.method === 'HEAD';
-    const refusal = guard.refusal(request, !isRead || mayChangeNode(request.url));
+    const refusal =
+      guard.refusal(request, !isRead || mayChangeNode(request.url)) ??
+      // The proxy strips the browser's headers and may add a token, so the node cannot check this.
+      (!isRead || changesNode(request.url) ? guard.unintendedChange(request, false) : null);
     if (refusal === null) done();
     else done(new HttpError(403, errorBody('forbidden', refusal)));
   });

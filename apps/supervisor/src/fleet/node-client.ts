@@ -3,6 +3,7 @@ import { NodeStatus } from '@quorate/contract';
 import { z } from 'zod';
 import type { ClientToken } from '@quorate/http';
 import { SupervisorError } from '../errors.js';
+import { fetchDirectly } from './direct-http.js';
 import { loopback } from './ports.js';
 
 /** The parts of a node's status that the supervisor uses. */
@@ -36,7 +37,7 @@ export class NodeClient {
     token: ClientToken,
   ) {
     this.url = `http://${linkHost}:${httpPort}`;
-    this.#client = connectNode(`http://${loopback}:${httpPort}`, { token });
+    this.#client = connectNode(`http://${loopback}:${httpPort}`, { token, fetch: fetchDirectly });
   }
 
   /**

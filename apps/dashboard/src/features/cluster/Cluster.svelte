@@ -184,4 +184,30 @@
       min-height: 0;
     }
   }
+
+  /* In a low window, the ring gets less space, and the side column also takes the height of the verdict. */
+  @media (width >= 75rem) and (height < 45rem) {
+    .cluster {
+      row-gap: var(--space-1);
+      margin-block: calc(-1 * var(--space-2));
+    }
+
+    .verdict {
+      grid-column: 1;
+    }
+
+    .side {
+      grid-area: 1 / 2 / 3;
+    }
+
+    .ring {
+      --ring-height: max(11rem, var(--nodes) * 3rem - 1rem);
+
+      min-height: auto;
+    }
+
+    .ring p {
+      display: none;
+    }
+  }
 </style>

@@ -56,6 +56,8 @@ const reasons: Sentences<Reason> = {
   'never-reported': ({ node }) => `${node} has never reported to this page.`,
   emptied: ({ node }) => `${node} has an empty volume and must join again.`,
   disk: ({ node }) => `${node} cannot write to its disk.`,
+  stalled: ({ node }) =>
+    `${node} stores no entries: its disk is slow, or its link loses large packets.`,
   'not-following': ({ node, leader }) => `${node} does not follow ${leader}.`,
   'rolled-back': ({ node }) =>
     `${node} has lost entries, and does not vote until it has caught up.`,

@@ -6,7 +6,7 @@ import type { NodeView } from './node-view.js';
 import { exitInWords, type Liveness, type Refusal, type Link } from './observation.js';
 import type { Majority } from './quorum.js';
 import type { StoreUse } from './store-use.js';
-import type { Reports, Topology } from './topology.js';
+import { isStalled, type Reports, type Topology } from './topology.js';
 
 /** The part of a view from which its verdict follows. */
 export interface Situation extends Reports {
@@ -29,7 +29,7 @@ export type Risk =
   | { readonly kind: 'never-reported'; readonly node: string }
   | { readonly kind: 'emptied'; readonly node: string }
   | { readonly kind: 'rolled-back'; readonly node: string }
-  | { readonly kind: 'disk'; readonly node: string }
+  | { readonly kind: 'disk' | 'stalled'; readonly node: string }
   | {
       readonly kind: 'cut-off';
       readonly nodes: readonly string[];
@@ -86,6 +86,7 @@ export function failedVoters({ nodes, configuration, topology }: Situation): Ris
     .map((id): Risk => {
       const node = nodes.find((one) => one.id === id);
       if (!node) return { kind: 'never-reported', node: id };
+      if (isStalled(id, nodes) && !node.status?.storageFault) return { kind: 'stalled', node: id };
       if (node.liveness !== 'live') return away(node);
       // The first status of a new node is blank, and may arrive after the leader has made it a voter.
       if (node.membership === 'blank' && node.isReconnecting) {

@@ -87,6 +87,7 @@ function isUsable(node: NodeView, { nodes, configuration, leadership }: Reports)
     return isFounding && liveness === 'live' && configuration.voters.includes(id);
   }
   if (membership !== 'voter' && membership !== 'learner' && !node.leads) return false;
+  if (isStalled(id, nodes)) return false;
   if (liveness === 'live') return !status?.storageFault && !status?.rolledBack.includes(id);
   if (leadership.confirmed) return leadership.heardByPeers.includes(id);
   // Reports are late on a busy machine. Peers close their connections to a node that has really stopped.
@@ -95,6 +96,12 @@ function isUsable(node: NodeView, { nodes, configuration, leadership }: Reports)
     nodes.some((peer) => peer.liveness === 'live' && peer.status && isConnected(peer.status, id))
   );
 }
+
+/** Whether the leader reports that this follower responds to heartbeats, but stores no entries. */
+export const isStalled = (id: string, nodes: readonly NodeView[]): boolean =>
+  nodes.some(
+    ({ leads, liveness, status }) => leads && liveness === 'live' && status?.stalled?.includes(id),
+  );
 
 /** Finds what no injected fault shows, such as a real partition. */
 function failsToReach(node: NodeView, peer: NodeView, { nodes, leadership }: Reports): boolean {

@@ -1,7 +1,7 @@
 import { becomeFollower, challenges } from './election.js';
 import type { NodeId, Term } from './entry.js';
 import { EntryRun } from './entry-run.js';
-import type { AppendRequest, Heartbeat } from './message.js';
+import { type AppendRequest, type Heartbeat, noSession } from './message.js';
 import type { RaftState } from './raft-state.js';
 import { catchUp } from './rollback.js';
 import { noteHeartbeat } from './staleness.js';
@@ -11,7 +11,7 @@ import { findMalformed } from './well-formed.js';
 export function handleAppendRequest(raft: RaftState, from: NodeId, request: AppendRequest): void {
   // 1. Reply false if term < currentTerm. The answer's term makes an old leader step down.
   if (request.term < raft.term) {
-    rejectAppend(raft, from, request);
+    rejectAppend(raft, from, { ...request, session: noSession });
     return;
   }
   const malformed = findMalformed(request);
@@ -86,21 +86,22 @@ function rejectAppend(raft: RaftState, from: NodeId, request: AppendRequest): vo
   });
 }
 
-/** Takes the leader's commit index, and confirms its leadership (thesis §6.4). */
+/** Takes the leader's commit index, and confirms its leadership (thesis §6.4). A heartbeat of an older term confirms nothing. */
 export function handleHeartbeat(raft: RaftState, from: NodeId, heartbeat: Heartbeat): void {
   const { term, commit, session, readPosition, sentAt } = heartbeat;
-  if (term >= raft.term) {
+  const isCurrent = term >= raft.term;
+  if (isCurrent) {
     if (!followLeader(raft, from, term)) return;
     // The leader may not know that this log was rolled back. Only an entry of its term proves that the logs match.
     if (raft.log.termAt(commit) === term) raft.commitTo(commit);
     noteHeartbeat(raft, heartbeat);
     catchUp(raft, heartbeat);
   }
-  const confirms = raft.rollback === null;
+  const confirms = isCurrent && raft.rollback === null;
   raft.send(from, {
     type: 'heartbeat-response',
     term: raft.term,
-    session,
+    session: isCurrent ? session : noSession,
     readPosition: confirms ? readPosition : 0,
     sentAt: confirms ? sentAt : 0,
     holdMs: confirms ? raft.promiseNoElection() : 0,

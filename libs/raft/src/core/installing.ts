@@ -1,7 +1,7 @@
 import type { NodeId } from './entry.js';
 import { followLeader } from './following.js';
 import type { Input } from './input.js';
-import type { SnapshotRequest } from './message.js';
+import { noSession, type SnapshotRequest } from './message.js';
 import type { RaftState } from './raft-state.js';
 import type { Installing, SnapshotInfo } from './snapshot.js';
 import type { SnapshotTransfer } from './status.js';
@@ -16,7 +16,7 @@ export function handleSnapshotRequest(
   const { session, snapshot, offset, data } = request;
   // 1. Reply immediately if term < currentTerm. The higher term in the answer makes an old leader step down.
   if (request.term < raft.term) {
-    answer(raft, { from, session, snapshot }, 0);
+    answer(raft, { from, session: noSession, snapshot }, 0);
     return;
   }
   const malformed = findMalformedSnapshot(request);

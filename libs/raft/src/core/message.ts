@@ -85,7 +85,7 @@ export interface Heartbeat {
   readonly quorumAgeMs: number;
 }
 
-/** The answer to a heartbeat. If it has the heartbeat's term, the follower accepts the sender as its leader. */
+/** The response to a heartbeat. Unless it has `noSession`, the follower accepts the sender as its leader. */
 export interface HeartbeatResponse {
   readonly type: 'heartbeat-response';
   readonly term: Term;
@@ -236,6 +236,12 @@ export type MessageType = Message['type'];
 export function isResponse(message: Message): boolean {
   return message.type.endsWith('-response');
 }
+
+/**
+ * The session in the response to a request of an older term. That response has the current term, so its receiver must
+ * not take it for the response to a request of that term.
+ */
+export const noSession = 0;
 
 /** A message that the runner must send. */
 export interface Outbound {

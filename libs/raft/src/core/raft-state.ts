@@ -121,7 +121,7 @@ export class RaftState extends Identity {
   private hardStateChanged = false;
   private newBase: LogBase | null = null;
   private appended: EntryRun[] = [];
-  private sessions = 0;
+  private lastSession: number;
 
   constructor(options: CoreOptions) {
     super(options.id, options.incarnation);
@@ -134,6 +134,7 @@ export class RaftState extends Identity {
     this.now = options.now;
     const start = options.now + Math.floor(options.random() * 2 ** 40);
     this.clock = new LeaseClock(start, options.now);
+    this.lastSession = Math.floor(start);
     this.term = options.hardState.term;
     this.votedFor = options.hardState.votedFor;
     this.snapshot = options.snapshot;
@@ -230,8 +231,9 @@ export class RaftState extends Identity {
     leadership.heartbeatDeadline = Math.min(leadership.heartbeatDeadline, heartbeat);
   }
 
+  /** Sessions start at a random number, so that a delayed response from before a restart matches no session of this run. */
   nextSession(): number {
-    return ++this.sessions;
+    return ++this.lastSession;
   }
 
   // --- effects -----------------------------------------------------------------------------------

@@ -13,8 +13,8 @@ import { member } from './server.js';
  */
 
 const small = fc.nat({ max: 6 });
-/** Lease clocks start at a random value. */
-const clock = fc.nat({ max: 2 ** 41 });
+/** Before and after the time of a lease clock. */
+const clock = fc.nat({ max: 5000 });
 const flag = fc.boolean();
 const name = fc.constantFrom('S1', 'S2', 'S3', 'S4', 'S9');
 const data = fc.uint8Array({ maxLength: 3 });

@@ -68,7 +68,8 @@ export class Server {
     now: number,
   ) {
     this.snapshots = new TestSnapshots(id);
-    this.core = this.start(now);
+    // The first random number starts the lease clock and the sessions. With 0, tests can name the sessions 1, 2, and so on.
+    this.core = this.start(now, [0]);
   }
 
   get incarnation(): string {
@@ -150,7 +151,7 @@ export class Server {
     this.core = this.start(now);
   }
 
-  private start(now: number): RaftCore {
+  private start(now: number, firstDraws: number[] = []): RaftCore {
     const { incarnation, hardState, base = noBase, commitIndex = 0, entries } = this.volume;
     this.isUp = true;
     this.hasSlowDisk = false;
@@ -174,7 +175,7 @@ export class Server {
       limits: { ...defaultLimits, ...this.options.limits },
       readsLog: this.options.readsLog,
       leaseReads: this.options.leaseReads,
-      random: () => timeoutDraw(this.id),
+      random: () => firstDraws.shift() ?? timeoutDraw(this.id),
       now: now - this.slept,
     });
   }

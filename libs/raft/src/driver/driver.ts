@@ -211,10 +211,11 @@ export class Driver<Result = unknown> implements NodeContext {
   }
 
   private perform({ write, messages, snapshots, answers, committed, events }: Effects): void {
-    // Messages first, because the peers' disks take longer to reach than this node's (thesis §10.2.1).
+    // An event gets its time here, which must precede that of the messages that it causes.
+    for (const event of events) this.tell(event);
+    // Messages before the write, because the peers' disks take longer to reach than this node's (thesis §10.2.1).
     this.outbox.post(messages);
     if (write !== null) this.writer.append(write);
-    for (const event of events) this.tell(event);
     for (const task of snapshots) this.snapshots?.perform(task);
     // Answers before entries, because an entry that is applied now may be the one that a call waits for.
     for (const answer of answers) {

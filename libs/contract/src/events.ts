@@ -32,6 +32,7 @@ export const eventFields = {
   // Replication
   'replication-started': { peer, next: index },
   'replication-stopped': { peer },
+  'replication-stalled': { peers: z.array(id).readonly() },
   'append-rejected': { peer, next: index },
   'progress-changed': { peer, state: text, next: index },
   'log-truncated': { from: index, to: index, term },

@@ -16,7 +16,7 @@ export type { Effects } from './core/effects.js';
 export { becomeFollower, becomeLeader } from './core/election.js';
 export { EntryRun } from './core/entry-run.js';
 export type { Input } from './core/input.js';
-export type { Outbound } from './core/message.js';
+export { isResponse, type Outbound } from './core/message.js';
 export {
   type CoreOptions,
   defaultElections,
@@ -70,6 +70,7 @@ export {
 } from './transport/frame.js';
 export { unreachable } from './transport/failures.js';
 export type { Verdict } from './transport/handshake.js';
+export { laneOf, type Lane as TransportLane } from './transport/lane.js';
 export { MemoryTransport } from './transport/memory-transport.js';
 export type { DialHello, End, Wire } from './transport/memory-wire.js';
 export { PROTOCOLS } from './transport/protocol.js';

@@ -300,8 +300,12 @@ describe('encoding of messages', () => {
   test.prop([anyMessage, fc.uint8Array({ maxLength: 40 })])(
     'a message is read even when a later version has appended fields to it',
     (message, more) => {
-      const optional = message.type === 'membership-response' && { unconfirmed: ['n2', 'n3'] };
-      const complete = { ...message, ...optional };
+      const optional: Partial<Record<Message['type'], object>> = {
+        'membership-response': { unconfirmed: ['n2', 'n3'] },
+        heartbeat: { isStalled: true },
+        'heartbeat-response': { cannotStore: true },
+      };
+      const complete = { ...message, ...optional[message.type] };
       expect(read(Buffer.concat([encode(complete), more]))).toEqual(complete);
     },
   );

@@ -106,6 +106,7 @@ const anyMessage = union<Message>({
       echo: number,
       known: number,
       quorumAgeMs: number,
+      isStalled: trailing(flag),
     },
   },
   'heartbeat-response': {
@@ -117,6 +118,7 @@ const anyMessage = union<Message>({
       sentAt: number,
       holdMs: number,
       clock: number,
+      cannotStore: trailing(flag),
     },
   },
   'timeout-now': {

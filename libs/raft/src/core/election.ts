@@ -10,6 +10,8 @@ import type { RaftState } from './raft-state.js';
 import { trackPeers } from './streams.js';
 
 const nothing = new Uint8Array(0);
+/** Long enough for each further node with a faulty link to be elected, stall and be replaced. */
+const yieldMs = 60_000;
 
 /**
  * The election timeout has passed without a message from a leader: start a campaign. If PreVote is on, the node
@@ -21,12 +23,21 @@ export function followerTick(raft: RaftState, overslept: boolean): void {
     raft.electionDeadline = raft.now + raft.timing.heartbeatMs;
     return;
   }
+  if (raft.isLeaderStalled) return challengeStalledLeader(raft);
   const cause = raft.leaderSuspected ? 'disconnected' : 'timeout';
   const { leader: lastLeader } = raft;
   raft.setLeader(null);
   if (!raft.campaignsByItself) return askAboutRemoval(raft);
   raft.emit({ type: 'election-timeout', term: raft.term, lastLeader, cause });
   campaign(raft, { preVote: raft.elections.preVote, transfer: false });
+}
+
+/** Always begins with a pre-vote, and keeps following the leader, so that reads continue if no other node can win. */
+function challengeStalledLeader(raft: RaftState): void {
+  if (!raft.campaignsByItself) return raft.resetElectionDeadline();
+  const { term, leader: lastLeader } = raft;
+  raft.emit({ type: 'election-timeout', term, lastLeader, cause: 'stalled' });
+  campaign(raft, { preVote: true, transfer: false });
 }
 
 /**
@@ -54,11 +65,11 @@ function campaignRefusal(raft: RaftState): Refusal | null {
   return raft.canCampaign ? null : 'not-a-voter';
 }
 
-/** Whether this node collects pre-votes against the current leader, because a caller has requested the campaign. */
+/** Whether this node collects pre-votes against the current leader, because a caller has requested it or the leader has stalled. */
 export function challenges(raft: RaftState, term: Term): boolean {
   const { campaign, now } = raft;
   if (campaign === null || term !== raft.term) return false;
-  return campaign.preVote && campaign.transfer && now < campaign.until;
+  return campaign.preVote && (campaign.transfer || raft.isLeaderStalled) && now < campaign.until;
 }
 
 /**
@@ -235,6 +246,7 @@ function stepDown(raft: RaftState, reason: StepDownReason): void {
   const { leadership } = raft;
   if (leadership === null) return;
   raft.leadership = null;
+  if (leadership.isStalled && reason === 'higher-term') raft.yieldsUntil = raft.now + yieldMs;
   raft.setLeader(null);
   raft.resetElectionDeadline();
   const { transfer } = leadership;

@@ -29,7 +29,7 @@ export type CoreEvent =
       readonly type: 'election-timeout';
       readonly term: Term;
       readonly lastLeader: NodeId | null;
-      readonly cause: 'timeout' | 'disconnected' | 'transfer' | 'asked';
+      readonly cause: 'timeout' | 'disconnected' | 'transfer' | 'asked' | 'stalled';
     }
   | {
       readonly type: 'election-started';
@@ -68,6 +68,8 @@ export type CoreEvent =
   | { readonly type: 'removed'; readonly index: LogIndex }
   | { readonly type: 'replication-started'; readonly peer: NodeId; readonly next: LogIndex }
   | { readonly type: 'replication-stopped'; readonly peer: NodeId }
+  /** This leader commits nothing, because these peers do not receive or store its entries. The others may replace it. */
+  | { readonly type: 'replication-stalled'; readonly peers: readonly NodeId[] }
   | {
       readonly type: 'append-rejected';
       readonly peer: NodeId;

@@ -91,6 +91,7 @@ export function handleHeartbeat(raft: RaftState, from: NodeId, heartbeat: Heartb
   const { term, commit, session, readPosition, sentAt } = heartbeat;
   const isCurrent = term >= raft.term;
   if (isCurrent) {
+    raft.stalledTerm = heartbeat.isStalled ? term : null;
     if (!followLeader(raft, from, term)) return;
     // The leader may not know that this log was rolled back. Only an entry of its term proves that the logs match.
     if (raft.log.termAt(commit) === term) raft.commitTo(commit);
@@ -104,8 +105,9 @@ export function handleHeartbeat(raft: RaftState, from: NodeId, heartbeat: Heartb
     session: isCurrent ? session : noSession,
     readPosition: confirms ? readPosition : 0,
     sentAt: confirms ? sentAt : 0,
-    holdMs: confirms ? raft.promiseNoElection() : 0,
+    holdMs: confirms && !raft.isLeaderStalled ? raft.promiseNoElection() : 0,
     clock: Math.floor(raft.clock.time),
+    cannotStore: raft.storageFault !== null || undefined,
   });
 }
 

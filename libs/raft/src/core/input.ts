@@ -20,7 +20,7 @@ export type Input =
     }
   /** The connection from this peer has closed. If the peer is the leader, it may have failed. */
   | { readonly type: 'peer-disconnected'; readonly peer: NodeId }
-  /** The connection to this peer has opened or closed. The peer may have restarted with an older log. */
+  /** The connection to this peer has opened, closed, or failed to open. The peer may have restarted with an older log. */
   | { readonly type: 'connection-changed'; readonly peer: NodeId; readonly connected: boolean }
   /** A peer has said in a handshake what it has seen of this node's volume. */
   | { readonly type: 'acknowledged'; readonly peer: NodeId; readonly seen: Acknowledged }

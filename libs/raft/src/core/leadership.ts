@@ -44,6 +44,13 @@ export class Leadership {
   sentTimeoutNow = false;
   /** The leader also replicates to removed members until they learn of their removal, and to new voters that it checks. */
   nonMembers: readonly Member[] = noMembers;
+  /** Whether this leader cannot replicate to a quorum. See `replication-stall.ts`. */
+  isStalled = false;
+  /** The latest time at which the commit index advanced, to `lastCommitIndex`, or no entry was waiting. */
+  waitsSince = 0;
+  lastCommitIndex: LogIndex = -1;
+  /** The peers that were disconnected while commits were overdue. */
+  readonly interrupted = new Set<NodeId>();
 
   constructor(
     /**

@@ -2,6 +2,7 @@ import { becomeFollower } from './election.js';
 import { isRemovedLeader, leaveJoint, promoteCaughtUp } from './membership.js';
 import { answerReads } from './reading.js';
 import { advanceCommit, broadcastHeartbeat, lastQuorumContact, replicate } from './replication.js';
+import { checkReplication } from './replication-stall.js';
 import type { RaftState } from './raft-state.js';
 import { sendSnapshots } from './sending.js';
 import { stopReplicatingToRemoved } from './streams.js';
@@ -13,6 +14,7 @@ import { continueTransfer, mostUpToDateVoter } from './transfer.js';
  */
 export function lead(raft: RaftState): void {
   advanceCommit(raft);
+  checkReplication(raft);
   stopReplicatingToRemoved(raft);
   sendSnapshots(raft);
   leaveJoint(raft);

@@ -83,6 +83,8 @@ export interface Heartbeat {
   /** No entry after this index was committed `quorumAgeMs` before this message was sent. 0 if unknown. */
   readonly known: LogIndex;
   readonly quorumAgeMs: number;
+  /** The leader cannot replicate to a quorum, so its followers may elect another. Versions up to 0.6 ignore it. */
+  readonly isStalled?: boolean | undefined;
 }
 
 /** The response to a heartbeat. Unless it has `noSession`, the follower accepts the sender as its leader. */
@@ -97,6 +99,8 @@ export interface HeartbeatResponse {
   readonly holdMs: number;
   /** The follower's lease clock in whole milliseconds, rounded down. The next heartbeat echoes it. */
   readonly clock: number;
+  /** The follower has a storage fault, and ignores entries. Versions up to 0.6 never say so. */
+  readonly cannotStore?: boolean | undefined;
 }
 
 /** One chunk of InstallSnapshot (paper figure 13), for a follower that needs compacted entries. */

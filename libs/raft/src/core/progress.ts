@@ -30,6 +30,8 @@ export class Progress {
   caughtUpAt = -Infinity;
   /** For reports only: the follower has said that it was rolled back, and has not caught up since. */
   isRolledBack = false;
+  /** The follower's latest heartbeat response has reported a storage fault. */
+  cannotStore = false;
   /** The highest commit index that was sent in an append request. */
   commitSent: LogIndex = 0;
   /** Clients of the follower may wait until it has applied the entries up to this index. */
@@ -190,11 +192,12 @@ export class Progress {
    * When it received the heartbeat, the follower accepted this node as its leader. Its lease counts from the time
    * at which the heartbeat was sent, because the leader does not know when it arrived.
    */
-  confirmed({ readPosition, sentAt, holdMs, clock }: HeartbeatResponse): void {
+  confirmed({ readPosition, sentAt, holdMs, clock, cannotStore }: HeartbeatResponse): void {
     this.readPosition = Math.max(this.readPosition, readPosition);
     this.confirmedAt = Math.max(this.confirmedAt, sentAt);
     if (holdMs > 0) this.leaseUntil = Math.max(this.leaseUntil, sentAt + holdMs * leaseShare);
     this.clock = clock;
+    this.cannotStore = cannotStore === true;
     if (sentAt > 0) this.isRolledBack = false;
   }
 

@@ -349,6 +349,8 @@ export class RaftCore {
 
   private connectionChanged(peer: NodeId, connected: boolean): void {
     const raft = this.state;
+    if (connected) raft.disconnected.delete(peer);
+    else raft.disconnected.add(peer);
     raft.leadership?.progress.get(peer)?.confirmAgain(raft.nextSession());
     // A node that has just started can get the leadership before its own connections are open.
     if (connected && raft.role === 'candidate') requestVote(raft, peer);

@@ -34,7 +34,7 @@ export interface Campaign {
   readonly preVote: boolean;
   /** The election was requested, so voters must answer even if they hear from a leader. */
   readonly transfer: boolean;
-  /** Until this time, a requested pre-vote continues even if this node hears from its leader. */
+  /** Until this time, a pre-vote against a living leader continues even if this node hears from that leader. */
   readonly until: number;
   /** The answers so far: whether each voter has granted its vote. */
   readonly votes: Map<NodeId, boolean>;
@@ -87,6 +87,12 @@ export class RaftState extends Identity {
   hasCampaigned = false;
   /** The leader whose connection has closed, until this node hears from a leader again. It may have failed. */
   lostLeader: NodeId | null = null;
+  /** The term of the latest heartbeat, if it said that replication has stalled. */
+  stalledTerm: Term | null = null;
+  /** Until this time, this node lets others campaign first, because it was replaced as a stalled leader. */
+  yieldsUntil = -Infinity;
+  /** The peers to which this node's connection has closed, or could not be opened. */
+  readonly disconnected = new Set<NodeId>();
   /** When this node starts an election, unless it hears from a leader before. At or after `noElectionBefore`. */
   electionDeadline = Infinity;
   /** Until this time, this node elects no other leader: its leader relies on that for its lease (thesis §6.4.1). */
@@ -213,11 +219,20 @@ export class RaftState extends Identity {
     return this.leader !== null && this.leader === this.lostLeader;
   }
 
+  /** Whether the leader is alive and reports a stall, and this node could help another leader to commit. */
+  get isLeaderStalled(): boolean {
+    return this.stalledTerm === this.term && this.storageFault === null && this.hasRecentContact;
+  }
+
+  private get hasRecentContact(): boolean {
+    return this.now - this.leaderContact < this.timing.electionMs[0];
+  }
+
   /** Whether this node must refuse candidates: it hears from a leader (thesis §4.2.3), or has promised to wait. */
   get hearsLeader(): boolean {
     if (this.role === 'leader' || this.now < this.noElectionBefore) return true;
     if (this.leader === null || this.leaderSuspected) return false;
-    return this.now - this.leaderContact < this.timing.electionMs[0];
+    return this.hasRecentContact && !this.isLeaderStalled;
   }
 
   /** Changes timing and limits. Shortens current waits that the new timing does not allow. */
@@ -294,12 +309,12 @@ export class RaftState extends Identity {
     this.emit({ type: 'leader-changed', leader, term: this.term });
   }
 
-  /** Called for each valid message of the leader. Postpones the next election. */
+  /** Called for each valid message of the leader. Postpones the next election, unless the leader has stalled. */
   heardLeader(): void {
     this.leaderContact = this.now;
     this.lostLeader = null;
     this.hasCampaigned = false;
-    this.resetElectionDeadline();
+    if (!this.isLeaderStalled) this.resetElectionDeadline();
   }
 
   resetElectionDeadline(): void {
@@ -330,8 +345,10 @@ export class RaftState extends Identity {
   /**
    * How much later this node starts an election than nodes of the highest priority. Delays only the first attempt after
    * the loss of a leader: if only this node has an up-to-date log, the others must not interrupt it every time.
+   * A former stalled leader comes after all others, because it would win with the longest log, and stall again.
    */
   private get priorityDelayMs(): number {
+    if (this.now < this.yieldsUntil) return 2 * this.timing.electionMs[1];
     if (this.hasCampaigned) return 0;
     const stepsBelowMax = maxPriority - this.elections.priority;
     return (stepsBelowMax / maxPriority) * this.timing.electionMs[0];

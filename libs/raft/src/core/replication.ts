@@ -142,6 +142,7 @@ export function broadcastHeartbeat(raft: RaftState): void {
       echo: progress.clock,
       known,
       quorumAgeMs: known === 0 ? 0 : Math.ceil(time - confirmedAt),
+      isStalled: leadership.isStalled || undefined,
     });
   }
 }

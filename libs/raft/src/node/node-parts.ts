@@ -387,7 +387,12 @@ export class NodeParts<Result> {
     const { id, connected, error } = connection;
     const before = this.peers.update(connection);
     this.statuses.changed();
-    if (before === undefined || before.connected === connected) return;
+    if (before === undefined) return;
+    if (before.connected === connected) {
+      // The first attempt to connect has failed.
+      if (!connected && before.error === null) this.driver.connectionChanged(id, false);
+      return;
+    }
     this.oneWay.outboundChanged(id);
     if (connected) this.ring.push({ type: 'peer-connected', peer: id });
     else this.ring.push({ type: 'peer-disconnected', peer: id, error });

@@ -120,6 +120,7 @@ const fieldsOf: {
     echo: clock,
     known: small,
     quorumAgeMs: small,
+    isStalled: flag,
   },
   'heartbeat-response': {
     term: small,
@@ -128,6 +129,7 @@ const fieldsOf: {
     sentAt: clock,
     holdMs: small,
     clock,
+    cannotStore: flag,
   },
   'snapshot-request': { term: small, session: small, snapshot, offset: small, data },
   'snapshot-response': { term: small, session: small, index: small, received: small, done: flag },

@@ -94,6 +94,11 @@ export class Machines {
     this.wire.cut(a, b);
   }
 
+  /** Drops these messages until `heal`. */
+  lose(filter: MessageFilter): void {
+    this.wire.lose(filter);
+  }
+
   heal(): void {
     this.wire.heal();
   }

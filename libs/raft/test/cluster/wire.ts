@@ -22,6 +22,7 @@ export class Wire {
   private inFlight: readonly Envelope[] = [];
   private readonly isolated = new Set<NodeId>();
   private readonly cutLinks = new Set<string>();
+  private lost: readonly MessageFilter[] = [];
 
   get isEmpty(): boolean {
     return this.inFlight.length === 0;
@@ -51,12 +52,20 @@ export class Wire {
     this.post([]);
   }
 
+  lose(filter: MessageFilter): void {
+    this.lost = [...this.lost, filter];
+    this.post([]);
+  }
+
   heal(): void {
+    this.lost = [];
     this.isolated.clear();
     this.cutLinks.clear();
   }
 
-  private passes({ from, to }: Envelope): boolean {
+  private passes(envelope: Envelope): boolean {
+    const { from, to } = envelope;
+    if (this.lost.some((filter) => matching(filter)(envelope))) return false;
     if (this.isolated.has(from) || this.isolated.has(to)) return false;
     return !this.cutLinks.has(linkName(from, to));
   }

@@ -76,6 +76,7 @@ export function describeEvent(event: CoreEvent): string {
         timeout: 'has heard from no leader for its election timeout',
         disconnected: 'has lost its connection to the leader',
         transfer: 'starts an election because the leader transfers leadership',
+        stalled: 'starts an election because the leader cannot replicate',
         asked: 'starts an election because a caller requested it',
       }[event.cause];
     case 'election-started': {
@@ -103,6 +104,8 @@ export function describeEvent(event: CoreEvent): string {
       return `knows that configuration ${event.index} has removed it`;
     case 'replication-started':
       return `starts to replicate to ${event.peer} from entry ${event.next}`;
+    case 'replication-stalled':
+      return `cannot replicate to ${event.peers.join(', ')}`;
     case 'replication-stopped':
       return `stops replicating to ${event.peer}`;
     case 'append-rejected':

@@ -88,6 +88,11 @@ export function describe(event: DescribedEvent): Description {
       );
     case 'replication-started':
       return info(`added peer ${event.peer}, starting replication, next ${event.next}`);
+    case 'replication-stalled':
+      return warn(
+        `cannot commit, because entries are not stored by ${event.peers.join(', ')}. The other voters may elect a new leader. ` +
+          'Check their disks, and whether the links to them lose large packets (MTU)',
+      );
     case 'replication-stopped':
       return info(`removed peer ${event.peer}, stopping replication`);
     case 'append-rejected':
@@ -216,6 +221,8 @@ function describeTimeout({ cause, lastLeader, term }: Of<'election-timeout'>): D
       return warn(`the leader's connection closed, starting election, ${leader}`);
     case 'transfer':
       return info(`leadership transfer requested, starting election, ${leader}`);
+    case 'stalled':
+      return warn(`the leader cannot replicate its entries, starting election, ${leader}`);
     case 'asked':
       return info(`election requested, starting election, ${leader}`);
   }

@@ -1,11 +1,13 @@
 import type { Administrator } from './load/administrator.js';
 import type { Load } from './load/client.js';
+import { rules } from './oracles/rules.js';
 import type { Cluster } from './world/cluster.js';
 
 /**
  * Limits for each step of the recovery. A node with a slow disk applies its entries one by one before it can
  * serve.
  */
+const startMs = 5000;
 const formMs = 20_000;
 const serveMs = 20_000;
 const agreeMs = 5000;
@@ -27,6 +29,17 @@ export class Recovery {
     return (
       (await this.form()) ?? (await this.serve()) ?? (await this.switchOn()) ?? (await this.agree())
     );
+  }
+
+  /** Heals the links after a trial, and waits until the cluster works again. @returns whether no rule is broken */
+  async afterTrial(): Promise<boolean> {
+    const { cluster } = this;
+    const { links, journal } = cluster.world;
+    links.heal();
+    await cluster.wait(startMs, () => cluster.nodes.every(({ process }) => process !== null));
+    const missing = await this.run();
+    if (missing !== null) journal.violate(rules.liveness, missing);
+    return journal.violation === null;
   }
 
   private async form(): Promise<string | null> {

@@ -8,6 +8,7 @@ import { Caller } from './load/caller.js';
 import { keyLoad } from './load/key-clients.js';
 import { Oracles } from './oracles/oracles.js';
 import { rules } from './oracles/rules.js';
+import { tryPartialFailure } from './partial-failure-trial.js';
 import { CarelessOperator } from './planned/careless-operator.js';
 import { Operator } from './planned/operator.js';
 import { type Product, product } from './product.js';
@@ -130,6 +131,7 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   if (isWell()) programs?.finish(cluster);
   if (isWell()) await workload?.finish();
   if (isWell() && hasTrials) await new RollbackTrial(cluster, caller, recovery, random).run();
+  if (isWell() && hasTrials) await tryPartialFailure(context, recovery);
   if (!isBroken()) oracles.history.judge();
   if (isWell() && hasTrials) {
     await tryCopiedVolume(cluster, random);

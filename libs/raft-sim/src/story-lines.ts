@@ -78,7 +78,8 @@ function describeMessage(message: Message): string {
       return `membership-request #${message.id}, term ${message.term}, ${describeChange(message.change)}`;
     default: {
       const { type, ...fields } = message;
-      const values = Object.entries(fields).map(([name, value]) => `${name} ${String(value)}`);
+      const given = Object.entries(fields).filter(([, value]) => value !== undefined);
+      const values = given.map(([name, value]) => `${name} ${String(value)}`);
       return `${type}, ${values.join(', ')}`;
     }
   }
@@ -116,6 +117,7 @@ function* describeEffects({ write, snapshots, answers, events }: Effects): Gener
       yield `configuration ${index}: ${from}${describeMembers(members)}`;
     } else if (event.type === 'log-truncated') yield `removes entries ${event.from} to ${event.to}`;
     else if (event.type === 'removed') yield `removed by configuration ${event.index}`;
+    else if (event.type === 'replication-stalled') yield `stalled by ${event.peers.join(', ')}`;
     else if (event.type === 'stepped-down') yield `steps down: ${event.reason}`;
   }
   if (write !== null) {

@@ -1,5 +1,4 @@
 import type { Caller } from './load/caller.js';
-import { rules } from './oracles/rules.js';
 import type { Recovery } from './recovery.js';
 import type { Random, Span } from './time/random.js';
 import type { Cluster } from './world/cluster.js';
@@ -27,7 +26,7 @@ export class RollbackTrial {
     const [node, ...others] = random.shuffled(cluster.nodes);
     if (node === undefined || others.length < 2) return;
     const restore = await this.saveImage(node);
-    if (!(await this.recover())) return;
+    if (!(await this.recovery.afterTrial())) return;
 
     const lagging = others.slice(0, Math.floor(others.length / 2));
     this.separate(lagging);
@@ -43,7 +42,7 @@ export class RollbackTrial {
       node.start();
       await cluster.wait(electionMs);
     }
-    await this.recover();
+    await this.recovery.afterTrial();
   }
 
   /** The image of a leader ends with entries that are never committed. */
@@ -83,17 +82,6 @@ export class RollbackTrial {
     const ids = new Set(group.map(({ id }) => id));
     links.heal();
     links.raise({ mode: 'cut', blocks: (from, to) => ids.has(from) !== ids.has(to) });
-  }
-
-  private async recover(): Promise<boolean> {
-    const { links, journal } = this.cluster.world;
-    links.heal();
-    await this.cluster.wait(stepMs, () =>
-      this.cluster.nodes.every(({ process }) => process !== null),
-    );
-    const missing = await this.recovery.run();
-    if (missing !== null) journal.violate(rules.liveness, missing);
-    return journal.violation === null;
   }
 }
 

@@ -1,5 +1,7 @@
 import type { NodeId } from '@quorate/raft';
-import type { Barrier, Conditions } from '../world/link-conditions.js';
+import { isResponse, laneOf, type TransportLane } from '@quorate/raft/internals';
+import type { Random } from '../time/random.js';
+import type { Barrier, Conditions, Stall } from '../world/link-conditions.js';
 import { type FaultContext, type FaultsByKind, victim } from './fault.js';
 
 const clogChance = 0.4;
@@ -97,7 +99,62 @@ export const networkFaults = {
       return () => links.endStorm(conditions);
     },
   },
+
+  /** The links between one node and some others lose large messages, as with a wrong MTU. */
+  'large-loss': {
+    lastsMs: [1000, 10_000],
+    inject(context) {
+      const { id } = victim(context);
+      const others = new Set(context.random.some(ids(context), 0.8));
+      const isAffected = (from: NodeId, to: NodeId) =>
+        (from === id && others.has(to)) || (to === id && others.has(from));
+      return stall(context, largeLoss(context.random, isAffected));
+    },
+  },
+
+  /** One of the two connections that a node opens to each peer carries nothing, for some of its peers. */
+  'stalled-connection': {
+    lastsMs: [100, 10_000],
+    inject(context) {
+      const { id } = victim(context);
+      const others = new Set(context.random.some(ids(context), 0.8));
+      const lane = context.random.pick(['control', 'bulk'] as const);
+      return stall(
+        context,
+        stalledConnection(lane, (from, to) => from === id && others.has(to)),
+      );
+    },
+  },
+
+  /** Some messages are delayed for up to ten seconds, and still arrive if either side has restarted. */
+  'long-delay': {
+    lastsMs: [500, 10_000],
+    inject({ cluster, random }) {
+      const { links } = cluster.world;
+      links.outliveChance = random.pick([0.02, 0.2]);
+      return () => (links.outliveChance = 0);
+    },
+  },
 } satisfies FaultsByKind;
+
+/** Even the lowest limit lets heartbeats and votes pass. */
+export function largeLoss(random: Random, isAffected: Barrier['blocks']): Stall {
+  const maxBytes = random.pick([150, 500, 1450]);
+  return (from, to, _message, bytes) => bytes > maxBytes && isAffected(from, to);
+}
+
+/** @param isAffected gets the node that has opened the connection, and its peer */
+export function stalledConnection(lane: TransportLane, isAffected: Barrier['blocks']): Stall {
+  return (from, to, message) =>
+    laneOf(message.type) === lane &&
+    (isResponse(message) ? isAffected(to, from) : isAffected(from, to));
+}
+
+function stall({ cluster }: FaultContext, stalls: Stall): () => void {
+  const { links } = cluster.world;
+  links.stalls.add(stalls);
+  return () => links.stalls.delete(stalls);
+}
 
 function ids({ cluster }: FaultContext): NodeId[] {
   return cluster.nodes.map(({ id }) => id);

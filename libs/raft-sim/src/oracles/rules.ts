@@ -83,6 +83,10 @@ export const rules = {
   leases: rule('a lease ends once, with all its keys and locks', guarantees),
   locks: rule('a lock has one holder, in log order, and only its token is accepted', guarantees),
   limits: rule('a limited prefix counts its keys, and never grows above its limit', guarantees),
+  toleratesMinority: rule(
+    'a write commits in bounded time while a healthy quorum is fully connected',
+    'core/replication-stall.ts',
+  ),
   liveness: rule('a cluster works again after all faults are healed', 'paper §5.6'),
 } as const;
 

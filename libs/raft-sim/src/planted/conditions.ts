@@ -130,6 +130,12 @@ export const delayedHeartbeats: TargetedWeather = {
   faultsFromMs: 3000,
 };
 
+/** Leaders restart and are elected again, while their earlier heartbeats are still on the way. */
+export const heartbeatsOfEarlierRuns: TargetedWeather = {
+  clients: staleLeaders.clients,
+  faults: { kinds: ['long-delay', 'crash', 'power-loss', 'transfer'], everyMs: [0, 1500] },
+};
+
 /** Nodes that form a cluster are restarted with different lists of initial members. */
 export const wrongLists: TargetedWeather = {
   hasInitialMembers: true,

@@ -1,5 +1,12 @@
-import { beforeStep, nothing, type Planted, withInput } from './planted.js';
-import { delayedHeartbeats, staleLeaders } from './conditions.js';
+import {
+  beforeStep,
+  changeMessages,
+  nothing,
+  type Planted,
+  withInput,
+  withStep,
+} from './planted.js';
+import { delayedHeartbeats, heartbeatsOfEarlierRuns, staleLeaders } from './conditions.js';
 
 /** Faults in reads, which use no log entry (thesis §6.4). */
 export const readFaults: readonly Planted[] = [
@@ -52,6 +59,25 @@ export const readFaults: readonly Planted[] = [
     }),
     breaks: ['linearizable'],
     weather: staleLeaders,
+  },
+  {
+    name: 'confirms-old-heartbeats',
+    what: 'a follower confirms a heartbeat of an older term, and sessions repeat after a restart',
+    product: withStep((step, raft) => {
+      Object.assign(raft, { lastSession: 0 });
+      return (input) => {
+        if (input.type !== 'message' || input.message.type !== 'heartbeat') return step(input);
+        const { session, readPosition, sentAt } = input.message;
+        return changeMessages(step(input), (sent) =>
+          sent.message.type === 'heartbeat-response' && sent.message.session !== session
+            ? { ...sent, message: { ...sent.message, session, readPosition, sentAt } }
+            : sent,
+        );
+      };
+    }),
+    // The leader usually notices a read position or a time that it has not reached in this run.
+    breaks: ['goodMessages', 'linearizable'],
+    weather: heartbeatsOfEarlierRuns,
   },
   {
     name: 'leases-for-ever',

@@ -1,5 +1,5 @@
 import type { Entry, LogIndex } from '@quorate/raft';
-import { EntryRun, findMember, type Input } from '@quorate/raft/internals';
+import { defaultElections, EntryRun, findMember, type Input } from '@quorate/raft/internals';
 import { beforeStep, nothing, type Planted, withInput, withStep } from './planted.js';
 import {
   followersBehindTheMemory,
@@ -100,5 +100,15 @@ export const replicationFaults: readonly Planted[] = [
       ...followersBehindTheMemory,
       faults: { kinds: ['isolate', 'disk-failure'], everyMs: [0, 200] },
     },
+  },
+  {
+    name: 'keeps-a-stalled-leader',
+    what: 'heartbeats keep a leader whose entries reach no quorum',
+    product: withInput((input) => {
+      if (input.type !== 'message' || input.message.type !== 'heartbeat') return input;
+      return { ...input, message: { ...input.message, isStalled: false } };
+    }),
+    breaks: ['toleratesMinority'],
+    weather: { elections: [defaultElections] },
   },
 ];

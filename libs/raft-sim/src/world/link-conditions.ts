@@ -37,6 +37,9 @@ export interface Barrier {
   blocks(from: NodeId, to: NodeId): boolean;
 }
 
+/** Whether a message stalls its connection: as after a TCP segment that never arrives, no later message passes. */
+export type Stall = (from: NodeId, to: NodeId, message: Message, bytes: number) => boolean;
+
 /** One direction of a connection. */
 export interface Lane {
   /** Virtual time at which the last of the messages that keep their order arrives. */
@@ -52,6 +55,9 @@ interface Held {
 
 /** Simulates the links between nodes: delay, reordering, loss and blocked links. */
 export class LinkConditions {
+  readonly stalls = new Set<Stall>();
+  /** Probability that a message is delayed for so long that it may outlive its connection and both processes. */
+  outliveChance = 0;
   private readonly barriers = new Set<Barrier>();
   private readonly storms = new Set<Conditions>();
   private held: Held[] = [];
@@ -88,6 +94,7 @@ export class LinkConditions {
   /** Ends all disturbances: messages are no longer lost, late, duplicated, corrupted or blocked. */
   heal(): void {
     this.storms.clear();
+    this.stalls.clear();
     this.usual = calm;
     for (const barrier of [...this.barriers]) this.remove(barrier);
   }

@@ -2,11 +2,14 @@ import type {
   LocalIdentity,
   Message,
   NodeId,
+  PeerState,
   ProtocolRange,
   TransportHandler,
 } from '@quorate/raft';
 import {
   FrameParser,
+  isResponse,
+  laneOf,
   MalformedMessageError,
   MemoryTransport,
   messageFrame,
@@ -16,6 +19,7 @@ import {
   type DialHello,
   type End,
   type TracedMessage,
+  type TransportLane,
   type Verdict,
   type Wire,
 } from '@quorate/raft/internals';
@@ -24,7 +28,7 @@ import { rules } from '../oracles/rules.js';
 import type { Random, Span } from '../time/random.js';
 import type { Timeline } from '../time/timeline.js';
 import type { Lifetime } from './lifetime.js';
-import type { Lane, LinkConditions } from './link-conditions.js';
+import type { Lane, LinkConditions, Stall } from './link-conditions.js';
 
 const maxPayloadBytes = 4 * 1024 * 1024;
 const dialMs: Span = [2, 40];
@@ -37,6 +41,7 @@ const silenceMs: Span = [2000, 5000];
 /** Probability that the bytes that have arrived are delivered in two parts, split at any byte. */
 const cutChance = 0.1;
 const restMs: Span = [0, 3];
+const outliveMs: Span = [0, 10_000];
 const closedReason = 'the connection was closed';
 
 export interface NetworkOptions {
@@ -60,6 +65,9 @@ interface Host {
 
 /** The product's memory transport in a simulated process. While the process is paused, its node receives nothing. */
 export class NetworkTransport extends MemoryTransport {
+  /** Reports the state of a connection to the node. */
+  report: (peer: NodeId, state: PeerState) => void = () => undefined;
+
   constructor(
     readonly host: Host,
     address: string,
@@ -72,12 +80,13 @@ export class NetworkTransport extends MemoryTransport {
   /** @param handler a plain object, because its fields are copied */
   override listen(handler: TransportHandler): Promise<string> {
     const { lifetime } = this.host;
+    this.report = (peer, state) => lifetime.enter(() => handler.peerState(peer, state));
     return super.listen({
       ...handler,
       greeted: (from, to) => lifetime.enter(() => handler.greeted?.(from, to)),
       received: (received) => lifetime.enter(() => handler.received(received)),
       disconnected: (peer, reason) => lifetime.enter(() => handler.disconnected(peer, reason)),
-      peerState: (peer, state) => lifetime.enter(() => handler.peerState(peer, state)),
+      peerState: this.report,
       lost: (lost) => {
         if (!this.isClosed) handler.lost?.(lost);
       },
@@ -190,14 +199,19 @@ export class Network implements Wire<NetworkTransport> {
       [one, other],
       [other, one],
     ] as const) {
-      const dialler = [...this.listening.values()].find(
-        ({ host }) => host.id === from && !host.isCopy,
-      );
-      const end = dialler?.linkTo(to)?.end;
+      const end = this.dialledEnd(from, to);
       if (!end) continue;
       close(end);
       close(end.opposite);
     }
+  }
+
+  /** The present end of the connection that carries the requests of `from`. */
+  private dialledEnd(from: NodeId, to: NodeId): End | null | undefined {
+    const dialler = [...this.listening.values()].find(
+      ({ host }) => host.id === from && !host.isCopy,
+    );
+    return dialler?.linkTo(to)?.end;
   }
 
   private sendClose(end: NetworkEnd): void {
@@ -220,10 +234,58 @@ export class Network implements Wire<NetworkTransport> {
     const twice = mayComeTwice(message) && random.chance(duplicateChance);
     const frame = messageFrame(message);
     const stream = this.streamFrom(end);
+    if (this.isStalled(end, message, frame.length)) return;
+    if (links.outliveChance > 0 && random.chance(links.outliveChance)) {
+      return this.deliverMuchLater(end, { message, traceId });
+    }
     const arrive = () => this.arrive(end.opposite, stream, frame, traceId);
     for (let copies = twice ? 2 : 1; copies > 0; copies--) {
       if (!random.chance(lossChance)) links.carry(from.id, to.id, stream.lane, arrive, message);
     }
+  }
+
+  /**
+   * One connection here stands for both lanes of the TCP transport, so each lane can stall by itself. When the silence is
+   * noticed, a control lane closes the whole connection. A bulk lane is opened again, which only the dialler learns.
+   */
+  private isStalled(end: NetworkEnd, message: Message, bytes: number): boolean {
+    const { links, timeline, random } = this.options;
+    const { stalled } = this.streamFrom(end);
+    const lane = laneOf(message.type);
+    const cause = stalled.get(lane);
+    if (cause !== undefined && links.stalls.has(cause)) return true;
+    const [from, to] = [end.owner.host.id, end.sender.from];
+    const stall = [...links.stalls].find((stalls) => stalls(from, to, message, bytes));
+    if (stall === undefined) return false;
+    stalled.set(lane, stall);
+    const dialled = isResponse(message) ? end.opposite : end;
+    timeline.after(random.between(silenceMs), () => {
+      if (!links.stalls.has(stall)) return;
+      if (lane === 'control') return close(end.opposite);
+      stalled.delete(lane);
+      if (!dialled.isOpen) return;
+      const { from: peer, protocol } = dialled.sender;
+      dialled.owner.report(peer, { connected: false, error: closedReason, protocol: null });
+      dialled.owner.report(peer, { connected: true, error: null, protocol });
+    });
+    return true;
+  }
+
+  /** Delivers the message on whichever connection the same two volumes have then, as the `Transport` contract permits. */
+  private deliverMuchLater(
+    { sender: to, opposite: { sender: from } }: End,
+    traced: TracedMessage,
+  ): void {
+    const { timeline, random } = this.options;
+    timeline.after(random.between(outliveMs), () => {
+      const end = isResponse(traced.message)
+        ? this.dialledEnd(to.from, from.from)
+        : this.dialledEnd(from.from, to.from)?.opposite;
+      const isSame =
+        end?.sender.incarnation === from.incarnation &&
+        end.opposite.sender.incarnation === to.incarnation;
+      if (isSame && !(end as NetworkEnd).owner.host.isCopy) end.owner.receive(end, traced);
+    });
   }
 
   private arrive(end: NetworkEnd, stream: Stream, frame: Buffer, traceId?: number): void {
@@ -291,6 +353,7 @@ function corrupted(frame: Buffer, random: Random): Buffer {
 /** One direction of a connection. The product's own parser reads the bytes that have arrived. */
 class Stream {
   readonly lane: Lane = { busyUntil: 0 };
+  readonly stalled = new Map<TransportLane, Stall>();
   /** Whether corrupted bytes have arrived. */
   isCorrupted = false;
   private readonly parser = new FrameParser(maxPayloadBytes);

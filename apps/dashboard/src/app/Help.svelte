@@ -59,6 +59,10 @@
 </Dialog>
 
 <style>
+  a {
+    color: inherit;
+  }
+
   h3 {
     margin-top: var(--space-4);
     color: var(--ink-soft);

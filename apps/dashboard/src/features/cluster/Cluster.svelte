@@ -59,7 +59,9 @@
     <div class="card ring" style:--nodes={nodes.length}>
       <Ring selected={selected?.id ?? null} {draft} />
       <Majorities {logs} />
-      {#if hasControls && !draft && !whyNoTrace() && nodes.length <= 5}<p class="eyebrow">
+      {#if hasControls && !draft && !whyNoTrace() && nodes.length <= 5}<p
+          class={['eyebrow', { optional: !simulation }]}
+        >
           {simulation
             ? 'Click a message to read or drop it, or the timer around a node to expire it.'
             : playhead.isLive && cluster.attention.level === 'resting'
@@ -206,7 +208,7 @@
       min-height: auto;
     }
 
-    .ring p {
+    .optional {
       display: none;
     }
   }

@@ -224,6 +224,7 @@ test('deleting many keys needs their number as a confirmation', async () => {
   for (let i = 0; i < 101; i++) store.set(`many/${i}`, '');
   await open('#/data?prefix=many%2F');
   store.pageSize = 60;
+  expect(button('Delete all keys in many/…').matches('.danger, .primary')).toBe(false);
   await fireEvent.click(button('Delete all keys in many/…'));
   const number = await screen.findByLabelText('Type 101 to confirm');
   expect(button('Delete 101 keys').disabled).toBe(true);

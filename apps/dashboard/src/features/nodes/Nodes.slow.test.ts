@@ -70,7 +70,7 @@ test('a row has address, version, uptime and memory, and the last two only while
   const cells = (id: string) => ['Version', 'Uptime', 'Memory'].map((label) => cell(id, label));
   expect(cells('n2')).toEqual(['1.2.3', '1 min 5 s', '80 MiB']);
   expect(cells('n3')).toEqual(['1.2.3', '–', '–']);
-  expect(cell('n2', 'Address')).toBe('http://127.0.0.1:8001 peer address: 127.0.0.1:9001');
+  expect(cell('n2', 'Address')).toBe('http://127.0.0.1:8001 peer: 127.0.0.1:9001');
 });
 
 test('a node that reports to the page shows when the leader heard it, and a term that differs', () => {

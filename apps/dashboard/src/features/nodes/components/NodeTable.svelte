@@ -82,7 +82,7 @@
   <td data-label="Memory">{running?.rssBytes ? sizeText(running.rssBytes) : '–'}</td>
   <td data-label="Address" class="address">
     {url ?? '–'}
-    {#if member}<small>peer address: {member.address}</small>{/if}
+    {#if member}<small>peer: {member.address}</small>{/if}
   </td>
 {/snippet}
 

@@ -5,12 +5,14 @@ import { expect, test } from '../support/test.js';
 // Drawing the messages takes more processor time than all else. The journey through a lesson has animations.
 test.use({ viewport: screens.laptop, contextOptions: { reducedMotion: 'reduce' } });
 
-test('a visitor watches the nodes, adds one, writes keys, kills the leader and starts it again without scrolling', async ({
+test('a visitor watches the nodes, joins one, writes keys, kills the leader, replays the election and restarts the node without scrolling', async ({
   cluster,
   dashboard,
 }) => {
   const { page } = dashboard;
   const first = new ClusterPage(page);
+  const suggestion = page.getByRole('complementary', { name: 'Suggestion' });
+  const replay = page.getByRole('region', { name: 'Replay' });
 
   async function expectInSight(...controls: Locator[]): Promise<void> {
     for (const part of [...controls, first.ring, first.logs]) {
@@ -39,14 +41,16 @@ test('a visitor watches the nodes, adds one, writes keys, kills the leader and s
   const leader = await dashboard.leader();
   await expectCurrent(leader, 'Leader');
 
-  await clickInSight('Add a node');
-  await expect(first.node('n4')).toHaveAccessibleName(/Follower/);
+  await expect(suggestion).toContainText('write a key');
+  await expectInSight(first.button('Join a node'));
+  await first.addNode('n4');
 
   await dashboard.askAt('n2');
   await dashboard.set('colour', 'blue');
   await expectInSight(first.button('Write'));
   expect(await cluster.get('n4', 'colour')).toBe('blue');
 
+  await expect(suggestion).toContainText(`kill the leader ${leader}`);
   await clickInSight(`Kill ${leader}`);
   await clickInSight(`Confirm kill ${leader}`);
   await expect(first.node(leader)).toHaveAccessibleName(/Down/);
@@ -54,13 +58,30 @@ test('a visitor watches the nodes, adds one, writes keys, kills the leader and s
   await dashboard.expectHealth('at-risk');
   expect((await cluster.set(next, 'shape', 'round')).status).toBe(200);
 
+  await expect(suggestion).toContainText('replay the election');
+  await clickInSight('Replay the election');
+  await replay.getByTitle('Pause at this step').filter({ hasText: 'Leader lost' }).click();
+  await expect(replay.getByRole('heading')).toContainText(`${leader} was killed`);
+  await expect(replay).toContainText(/PreVote.*RequestVote.*Majority.*First commit/);
+  await expect(replay).not.toContainText('not recorded');
+  await expect(first.node(next)).toHaveAccessibleName(/Follower|andidate/);
+  await replay.getByRole('button', { name: /\d ?Majority$/ }).click();
+  await expect(replay.getByRole('heading')).toContainText(
+    `3 of 4 votes are a majority, so ${next}`,
+  );
+  await expect(first.node(next)).toHaveAccessibleName(/Leader/);
+  await expectInSight(replay);
+  await first.button('Continue').click();
+  await expect(suggestion).toContainText(`start ${leader}`);
+
   await clickInSight(`Start ${leader}`);
   await dashboard.expectHealthy();
+  await expect(suggestion).toHaveCount(0);
   await expectCurrent(leader, 'Follower');
   await dashboard.askAt(leader);
   await expect(await dashboard.get('colour')).toHaveText('blue');
   await expect(await dashboard.get('shape')).toHaveText('round');
 
   await page.setViewportSize(screens.desktop);
-  await expectInSight(...['Add a node', 'Write', /^Kill n/].map((name) => first.button(name)));
+  await expectInSight(...['Join a node', 'Write', /^Kill n/].map((name) => first.button(name)));
 });

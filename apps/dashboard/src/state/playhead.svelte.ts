@@ -1,8 +1,14 @@
 import { backend } from '../api/backend.js';
 import { pageTime } from './page-clock.js';
+import type { Replay } from './replay.js';
 
 /** Playback speeds, slowest first; 1 is real time. */
 export const speeds = [1 / 1_000, 1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 5, 1, 10, 100];
+
+/** The screen time of each step of a replay, ms. */
+const stepMs = 2_400;
+/** The pace of a replay varies. The ring draws it as at this speed, which hardly stretches any message. */
+const replaySpeed = 1 / 5_000;
 
 /** The range of the playhead, page time. */
 export interface Bounds {
@@ -19,6 +25,10 @@ export class Playhead {
   #t = $state.raw<number | null>(null);
   #playing = $state(false);
   #speed = $state(1);
+  #replay = $state.raw<Replay | null>(null);
+  /** The steps of the replay that have been played, with a fraction. */
+  #progress = $state(0);
+  hasReplayed = $state(false);
 
   constructor(readonly bounds: () => Bounds = () => ({ from: 0, to: pageTime(), live: true })) {}
 
@@ -36,17 +46,40 @@ export class Playhead {
   }
 
   get speed(): number {
-    return this.#speed;
+    return this.#replay ? replaySpeed : this.#speed;
   }
 
   set speed(speed: number) {
+    this.#replay = null;
     this.#speed = speed;
+  }
+
+  /** The running replay. It ends when the user chooses a time or a speed. */
+  get replay(): Replay | null {
+    return this.#replay;
+  }
+
+  get step(): number {
+    return Math.floor(this.#progress);
+  }
+
+  /** Plays a replay, and then returns to the present. */
+  playSteps(replay: Replay): void {
+    this.#replay = replay;
+    this.#playing = this.hasReplayed = true;
+    this.#showProgress(0);
+  }
+
+  pauseAtStep(step: number): void {
+    this.#playing = false;
+    this.#showProgress(step + 0.5);
   }
 
   /** Goes to the present, or to the end of a recording. */
   live(): void {
     const { live, to } = this.bounds();
     this.#t = live ? null : to;
+    this.#replay = null;
     this.#playing = false;
     // The speed applies only to the past.
     if (live) this.#speed = 1;
@@ -55,6 +88,7 @@ export class Playhead {
   /** Moves to a time. Playback continues from there. */
   seek(t: number): void {
     const { from, to } = this.bounds();
+    this.#replay = null;
     this.#t = Math.min(Math.max(t, Math.min(from, to)), to);
   }
 
@@ -70,6 +104,9 @@ export class Playhead {
   /** Moves the playhead after this much real time, if it is playing. */
   advance(elapsedMs: number): void {
     if (this.#t === null || !this.#playing) return;
+    // A busy or hidden page skips no step.
+    if (this.#replay)
+      return this.#showProgress(this.#progress + Math.min(elapsedMs / stepMs, 0.25));
     const next = this.#t + elapsedMs * this.#speed;
     const { to, live } = this.bounds();
     this.#t = Math.min(next, to);
@@ -77,5 +114,12 @@ export class Playhead {
     // At the present, playback becomes live unless it is slower than the cluster's time. At the end of a recording, it stops.
     if (!live) this.#playing = false;
     else if (this.#speed >= backend().speed) this.live();
+  }
+
+  #showProgress(progress: number): void {
+    const step = this.#replay?.steps[Math.floor(progress)];
+    if (!step) return this.live();
+    this.#progress = progress;
+    this.#t = step.timeAt(progress % 1);
   }
 }

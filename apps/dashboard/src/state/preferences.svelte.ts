@@ -6,6 +6,7 @@ export const settings = {
   },
   motion: { title: 'Motion', choices: { system: 'As the system', reduced: 'Reduced' } },
   density: { title: 'Density', choices: { comfortable: 'Comfortable', compact: 'Compact' } },
+  suggestions: { title: 'Suggestions', choices: { on: 'On', off: 'Off' } },
   /** They can be turned off for WCAG 2.1.4. */
   shortcuts: { title: 'Single-key shortcuts', choices: { on: 'On', off: 'Off' } },
 };
@@ -27,6 +28,7 @@ export class Preferences {
     theme: 'system',
     motion: 'system',
     density: 'comfortable',
+    suggestions: 'on',
     shortcuts: 'on',
   });
 

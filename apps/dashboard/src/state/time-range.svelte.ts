@@ -28,8 +28,8 @@ export class TimeRange {
    * @param present the latest moment that is known
    * @param first by default the first metrics, which can be older than the page
    */
-  at(present: number, first = this.#firstKnown()): Span {
-    const length = Math.min(widestMs, Math.max(narrowestMs, present - first));
+  at(present: number, first = Math.min(this.#firstKnown(), present - narrowestMs)): Span {
+    const length = Math.min(widestMs, Math.max(closestMs, present - first));
     const span = this.fixed ?? { from: present - length, to: present };
     if (this.playhead.isLive) return span;
     const t = this.playhead.time;

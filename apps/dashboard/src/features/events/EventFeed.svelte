@@ -1,7 +1,10 @@
 <script lang="ts">
+  import { isRecorded } from '../../history/timeline/failovers.js';
   import { useAccess, useCluster, usePlayhead, useRouter } from '../../state/context.js';
   import { href } from '../../state/route.js';
   import { clock } from '../../text/notation.js';
+  import Icon from '../../ui/Icon.svelte';
+  import { replayAction } from '../replay/replay-action.js';
   import { feedOf, isOfWrites, maxLines } from './logic/feed.js';
   import { shownAt } from './logic/shown-at.js';
 
@@ -38,11 +41,24 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ol tabindex="0" aria-labelledby="events-title">
     {#each shown as line (line.key)}
-      {@const { kind, text, since, t } = line}
+      {@const { kind, text, since, t, failover } = line}
       <li data-event={kind}>
         <p>
           {text}
           {#if t - since >= 1_000}<span class="eyebrow">(first at {second(since)})</span>{/if}
+          {#if failover && isRecorded(cluster.history, failover)}
+            {@const { name, run } = replayAction(cluster, router, failover)}
+            <button
+              type="button"
+              class="button replay"
+              aria-label="{name} of term {failover.term}"
+              onclick={run}
+            >
+              <Icon name="play" size={10} />Replay
+            </button>
+          {:else if failover?.lastLeader}
+            <span class="eyebrow">(messages not recorded)</span>
+          {/if}
         </p>
         {#if t < openedAt}
           <span class="eyebrow" title="Before this page was opened">{second(t)}</span>
@@ -84,6 +100,10 @@
   button {
     min-height: 1.5rem;
     margin-block: -2px;
+  }
+
+  .replay {
+    padding-inline: var(--space-1);
   }
 
   ol {

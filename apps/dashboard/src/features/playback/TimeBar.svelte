@@ -64,7 +64,7 @@
       {@render control('back')}
       {@render control(actions.find('time:play') ? 'play' : 'pause')}
       {@render control('step')}
-      {#if clock || !playhead.isLive}
+      {#if clock || (!playhead.isLive && !playhead.replay)}
         <select
           class="button"
           aria-label="Speed"

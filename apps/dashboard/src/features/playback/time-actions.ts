@@ -1,10 +1,12 @@
 import { action, type Action } from '../../actions/action.js';
 import { elementIds } from '../../actions/element-ids.js';
 import type { SimulatedClock } from '../../embedding.js';
+import { lastFailover } from '../../history/timeline/failovers.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import { type Playhead, speeds } from '../../state/playhead.svelte.js';
 import type { Router } from '../../state/router.svelte.js';
 import type { TimeRange } from '../../state/time-range.svelte.js';
+import { replayAction } from '../replay/replay-action.js';
 import { nextMoment, previousMoment } from './logic/moments.js';
 import type { Recordings } from './recordings.svelte.js';
 
@@ -19,8 +21,10 @@ interface Dependencies {
 
 /** Actions that move time or open a recording. None of them changes a real cluster. */
 export function timeActions(deps: Dependencies): Action[] {
-  const { clock, playhead, router } = deps;
+  const { clock, cluster, playhead, router } = deps;
+  const failover = lastFailover(cluster.history, cluster.view.at);
   return [
+    ...(failover ? [replayAction(cluster, router, failover)] : []),
     ...(clock && playhead.isLive ? clockActions(clock) : playheadActions(deps)),
     time('lanes', 'g t', 'Open or close the timeline', () =>
       router.set({ lanes: router.params.lanes === undefined ? 'open' : null }),

@@ -64,12 +64,18 @@ export class FlightLog {
     return this.all.all().find((flight) => flight.key === key) ?? null;
   }
 
-  #catchUp(): void {
+  /** All messages of a period. Unlike `all`, this first processes the whole backlog. */
+  between(after: number, until: number): Flight[] {
+    this.#catchUp(Infinity);
+    return this.#flights.between(after, until);
+  }
+
+  #catchUp(most = readAtOnce): void {
     const sources = [...this.nodes].map(([id, { trace }]) => {
       const read = Math.max(this.#read.get(id) ?? 0, trace.dropped);
       return { id, trace, next: read - trace.dropped };
     });
-    for (let count = 0; count < readAtOnce; count++) {
+    for (let count = 0; count < most; count++) {
       let earliest: (typeof sources)[number] | null = null;
       let record: TimedTrace | undefined;
       for (const source of sources) {

@@ -1,15 +1,20 @@
 <script lang="ts">
   import { useEmbedding } from '../../../embedding.js';
   import type { Reason } from '../../../history/cluster/reasons.js';
-  import { useActions, useCluster } from '../../../state/context.js';
+  import { useActions, useCluster, usePlayhead } from '../../../state/context.js';
   import { headlineText, reasonText, toleranceText } from '../../../text/verdict.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
+  import Icon from '../../../ui/Icon.svelte';
+  import ReplayCaption from '../../replay/ReplayCaption.svelte';
+  import Suggestion from '../../suggestions/Suggestion.svelte';
 
   /** What the cluster can do. If something is wrong, also the cause and the actions that help. */
   const actions = useActions();
   const cluster = useCluster();
   const embedding = useEmbedding();
+  const playhead = usePlayhead();
 
+  const replay = $derived(actions.find('time:replay'));
   const { health, headline, reasons, tolerance } = $derived(cluster.view.verdict);
   const risk = $derived(
     (headline.kind === 'at-risk' || headline.kind === 'no-leader') && headline.because,
@@ -43,24 +48,38 @@
   }
 </script>
 
-<section aria-labelledby="verdict" data-testid="verdict" data-health={health}>
-  <div>
-    <h1 id="verdict" data-field="headline">{embedding.alarm ?? headlineText(headline)}</h1>
-    {#if !embedding.alarm && tolerance !== null && health !== 'quorum-lost'}
-      <b data-field="tolerance">Tolerates {toleranceText(tolerance)}.</b>
-    {/if}
-  </div>
-  {#each paragraphs as paragraph, at (at)}
-    <div class="reasons">
-      {#if !embedding.alarm}
-        <p data-field="reasons">{paragraph.map(reasonText).join(' ')}</p>
-        {#each remediesFor(paragraph) as action (action.id)}
-          <ActionButton action={{ ...action, label: action.name }} />
-        {/each}
+{#if playhead.replay}
+  <ReplayCaption replay={playhead.replay} />
+{:else}
+  <section aria-labelledby="verdict" data-testid="verdict" data-health={health}>
+    <div>
+      <h1 id="verdict" data-field="headline">{embedding.alarm ?? headlineText(headline)}</h1>
+      {#if !embedding.alarm && tolerance !== null && health !== 'quorum-lost'}
+        <b data-field="tolerance">Tolerates {toleranceText(tolerance)}.</b>
       {/if}
+      <Suggestion />
     </div>
-  {/each}
-</section>
+    {#each paragraphs as paragraph, at (at)}
+      <div class="reasons">
+        {#if !embedding.alarm}
+          <p data-field="reasons">{paragraph.map(reasonText).join(' ')}</p>
+          {#if replay && paragraph === paragraphs.at(-1)}
+            <button
+              type="button"
+              class={['button', { primary: !playhead.hasReplayed }]}
+              onclick={replay.run}
+            >
+              <Icon name="play" size={12} />{replay.name}
+            </button>
+          {/if}
+          {#each remediesFor(paragraph) as action (action.id)}
+            <ActionButton action={{ ...action, label: action.name }} />
+          {/each}
+        {/if}
+      </div>
+    {/each}
+  </section>
+{/if}
 
 <style>
   div {

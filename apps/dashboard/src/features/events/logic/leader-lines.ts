@@ -1,10 +1,11 @@
 import type { History } from '../../../history/history.js';
 import type { Election } from '../../../history/timeline/elections.js';
+import { isFailover } from '../../../history/timeline/failovers.js';
+import { lastMajority } from '../../../history/timeline/last-majority.js';
 import { leaderPeriodsOf } from '../../../history/timeline/leader-periods.js';
 import type { Tenure } from '../../../history/timeline/tenures.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 import { latency } from '../../../text/notation.js';
-import { lastMajority } from './last-majority.js';
 import { type FeedLine, lineOf } from './line.js';
 
 /** The other reasons to step down belong to the election of another leader. */
@@ -37,11 +38,12 @@ export function withLeaders(history: History, until: number, others: FeedLine[])
     const lostAt = old ? lastMajority(history, old, t) : null;
     const cause = old && causeOf(lines, old, election, lostAt ?? t);
     const text = outcomeOf(election, t, lostAt, cause !== undefined);
-    if (!cause) lines.push(lineOf([{ key, t }], 'leader', text));
+    const failover = isFailover(election) ? election : undefined;
+    if (!cause) lines.push({ ...lineOf([{ key, t }], 'leader', text), failover });
     else {
       // That the old leader has stepped down is part of the same event.
       lines = lines.filter((line) => line !== cause && line.key !== `${old.key}/end`);
-      lines.push({ ...cause, text: `${cause.text}; ${text}`, harmed: [] });
+      lines.push({ ...cause, text: `${cause.text}; ${text}`, harmed: [], failover });
     }
   }
   return lines;

@@ -1,4 +1,5 @@
 import { byId } from '../../../history/node-order.js';
+import type { Failover } from '../../../history/timeline/failovers.js';
 import type { ProcessEvent } from '../../../history/timeline/process-events.js';
 
 /** One event, or several of the same kind that followed each other. */
@@ -22,6 +23,7 @@ export interface FeedLine {
   readonly events: readonly Dated[];
   /** The nodes whose leadership it can end. */
   readonly harmed: readonly string[];
+  readonly failover?: Failover | undefined;
 }
 
 interface Dated extends Pick<ProcessEvent, 'listedAt'> {

@@ -1,8 +1,8 @@
 import type { NodeStatus } from '@quorate/contract';
-import { isQuorum } from '../../../history/cluster/quorum.js';
-import type { History } from '../../../history/history.js';
-import type { Tenure } from '../../../history/timeline/tenures.js';
-import { timelineOf } from '../../../history/timeline/timeline.js';
+import { isQuorum } from '../cluster/quorum.js';
+import type { History } from '../history.js';
+import type { Tenure } from './tenures.js';
+import { timelineOf } from './timeline.js';
 
 /** A majority that has not answered so many heartbeats is lost. */
 const missedHeartbeats = 3;

@@ -1,0 +1,23 @@
+import type { History } from '../history.js';
+import type { Election } from './elections.js';
+import { timelineOf } from './timeline.js';
+
+/** An election that a node has won with the votes of others. */
+export interface Failover extends Election {
+  readonly until: number;
+}
+
+export const isFailover = (election: Election): election is Failover =>
+  election.outcome === 'won' && (election.rounds.at(-1)?.votesNeeded ?? 0) > 1;
+
+/** Nodes also report elections from before the page was opened, but not their states and messages at that time. */
+export const isRecorded = (history: History, { t, candidate }: Election): boolean =>
+  history.nodes.get(candidate)?.frames.at(t) !== undefined;
+
+/** The latest failover up to a time, if the page has recorded it. */
+export function lastFailover(history: History, t: number): Failover | null {
+  const last = timelineOf(history)
+    .elections.filter(isFailover)
+    .findLast(({ until }) => until <= t);
+  return last && isRecorded(history, last) ? last : null;
+}

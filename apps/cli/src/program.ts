@@ -14,6 +14,7 @@ import { addInitCommand } from './init/init-command.js';
 import { refuseUsedInput } from './input.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
 import { millisecondsIn, urlsIn } from './option-values.js';
+import { hasSlowDns } from './slow-dns.js';
 
 /** Everything that the commands need from the process. Tests replace it. */
 export interface ProcessIo extends Omit<Context, 'client' | 'json'> {
@@ -29,6 +30,7 @@ Exit codes: 0 success, 1 failed and nothing was changed, 2 invalid arguments, 3 
 
 /** How long a node of a repeated `--url` may take to name its cluster. */
 const statusTimeoutMs = 2000;
+const usualTimeoutMs = 15_000;
 
 interface GlobalOptions {
   readonly url: readonly string[];
@@ -121,18 +123,22 @@ function rootCommand(): Command {
 }
 
 function withClientOf(program: Command, io: ProcessIo, warn: (text: string) => void): WithClient {
-  return (command, defaultTimeoutMs = 15_000) =>
+  return (command, defaultTimeoutMs = usualTimeoutMs) =>
     async (...args) => {
       const {
         url,
         lastUrls = url,
         tokenFile,
-        timeout = defaultTimeoutMs,
+        timeout,
         json = false,
       } = program.opts<GlobalOptions>();
       const token = followedToken(tokenFile);
       const urls = await urlsOfOneCluster(url, lastUrls, token, warn);
-      const client = connect(urls, { token, timeoutMs: timeout });
+      // A short default is meant for the cluster's response, and a slow name server would use it up.
+      const isShort = timeout === undefined && defaultTimeoutMs < usualTimeoutMs;
+      const timeoutMs =
+        isShort && (await hasSlowDns(urls)) ? usualTimeoutMs : (timeout ?? defaultTimeoutMs);
+      const client = connect(urls, { token, timeoutMs });
       const input = () => (tokenFile === '-' ? refuseUsedInput() : io.input());
       try {
         return await command({ ...io, input, client, json }, ...args);

@@ -221,9 +221,8 @@ async function memberStatuses(
   terms: CallTerms,
 ): Promise<MemberStatus[]> {
   const { members, clusterId } = await statusOf(router, 'freshest', terms);
-  const shortTerms = { ...terms, timeoutMs: Math.min(terms.timeoutMs, memberTimeoutMs) };
   const ask = (node: KnownNode) =>
-    statusOf(nodeRouter(node), 'first', shortTerms).catch(
+    statusOf(nodeRouter(node, memberTimeoutMs), 'first', terms).catch(
       (error: unknown) => error as QuorateError,
     );
   const answers = await Promise.all(nodes.given.map(ask));

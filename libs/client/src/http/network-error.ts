@@ -24,12 +24,17 @@ export function networkError(url: string, cause: unknown, isSent = false): Quora
   }
   const isUnsent = neverSent.test(code) || syscall === 'connect';
   const reason = /^E[A-Z_]+$/.test(code) ? code : message;
-  return new QuorateError('unreachable', `No answer from ${url} (${reason}).`, {
+  const lookup = syscall === 'getaddrinfo' ? ' The DNS lookup of its host name has failed.' : '';
+  return new QuorateError('unreachable', `No answer from ${url} (${reason}).${lookup}`, {
     outcome: isUnsent && !isSent ? 'not-applied' : 'unknown',
     retryable: true,
     url,
     cause,
   });
+}
+
+export function isConnectTimeout(error: unknown): boolean {
+  return reasonOf(error).code === 'UND_ERR_CONNECT_TIMEOUT';
 }
 
 function reasonOf(error: unknown): { code: string; syscall: unknown; message: string } {

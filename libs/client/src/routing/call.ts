@@ -30,6 +30,8 @@ export class Call<T = unknown> {
   url: string | null = null;
   /** For a call that may wait behind other calls. If they wait for the end of an outage, it reports that cause. */
   queuedFor: KnowsOutage | null = null;
+  /** A timeout names the DNS lookups that are still pending. */
+  lookups: { readonly resolvingUrls: readonly string[] } | null = null;
   #effect: Effect = 'read';
   #isWriting = false;
   #settle!: { resolve(value: T): void; reject(error: QuorateError): void };
@@ -42,7 +44,7 @@ export class Call<T = unknown> {
       this.#settle = { resolve, reject };
     });
     this.#stopListening = signal && onAbort(signal, () => this.reject(abortedError(signal)));
-    this.#deadline = new Deadline(timeoutMs, () => this.#timeOut(timeoutMs));
+    this.#deadline = new Deadline(timeoutMs, () => this.timeOut(timeoutMs));
     if (signal?.aborted === true) this.reject(abortedError(signal));
   }
 
@@ -111,15 +113,21 @@ export class Call<T = unknown> {
     if (this.#close()) this.#settle.reject(error);
   }
 
-  #timeOut(timeoutMs: number): void {
+  /** Rejects because this time has passed without a result. */
+  timeOut(timeoutMs: number): void {
     const { url } = this;
+    const hosts = new Set(this.lookups?.resolvingUrls.map((one) => new URL(one).hostname));
+    const lookup =
+      hosts.size === 0
+        ? ''
+        : ` The DNS lookup of ${[...hosts].join(', ')} has not completed: check the name servers.`;
     const failure = (url === null ? this.queuedFor?.outageCause : null) ?? this.failure;
-    const message = `No answer from ${url ?? 'any node'} within ${timeoutMs} ms.`;
+    const message = `No answer from ${url ?? 'any node'} within ${timeoutMs} ms.${lookup}`;
     if (failure === null) {
       this.reject(new QuorateError('timeout', message, { retryable: true, url }));
     } else if (failure.code === 'unreachable' && failure.status === null) {
       // Its message names at most the time of one attempt.
-      const total = `${failure.message} The call has waited ${timeoutMs} ms in all.`;
+      const total = `${failure.message} The call has waited ${timeoutMs} ms in all.${lookup}`;
       this.reject(new QuorateError(failure.code, total, failure));
     } else this.reject(failure);
   }

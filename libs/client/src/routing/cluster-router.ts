@@ -1,8 +1,8 @@
 import { QuorateError } from '../error.js';
 import { backoffMs } from '../failures/retry.js';
-import { pause } from '../time/pause.js';
+import { pause, waitAtMost } from '../time/pause.js';
 import type { Call } from './call.js';
-import type { KnownNode } from './known-node.js';
+import { type KnownNode, probeTimeoutMs } from './known-node.js';
 import { needsLeader, type Nodes, type Target } from './nodes.js';
 import type { Attempt, Router } from './router.js';
 
@@ -73,11 +73,16 @@ export class ClusterRouter implements Router {
       limitMs: lostMs,
     };
     this.#deliveries.add(delivery);
+    for (const call of calls) call.lookups = nodes;
     if (this.#hasReport && !this.#outage.isLong) this.#surveySoon();
     else {
       const survey = this.#survey(surveyMs);
       // With a choice of nodes, it pays to wait for the first report: a write without a session has only one attempt.
-      if (target !== 'first' && nodes.given.length > 1 && !this.#hasReport) await survey;
+      if (target !== 'first' && nodes.given.length > 1 && !this.#hasReport) {
+        await waitAtMost(probeTimeoutMs, survey);
+        // The probes of silent nodes end about now, but those with a slow lookup do not.
+        if (!nodes.canServe('leader')) await nodes.firstReports(probeTimeoutMs);
+      }
     }
     // Otherwise all new clients would choose the node that answers first.
     if (target === 'spread' && nodes.given.length > 1) await nodes.firstReports(firstReportsMs);
@@ -132,7 +137,9 @@ export class ClusterRouter implements Router {
     }, checkMs);
     for (const call of calls) call.url = node.url;
     try {
-      if (node.mayServeOtherCluster) await this.nodes.confirm(node, control.signal);
+      // An attempt waits for the probe's slow lookup, because its own lookup would only queue behind it.
+      if (node.mayServeOtherCluster || node.isResolving)
+        await this.nodes.confirm(node, control.signal);
       if (calls.some(isOpen)) await attempt(node, control.signal, calls);
     } catch (error) {
       for (const call of calls) call.attemptFailed(error);
@@ -177,7 +184,7 @@ export class ClusterRouter implements Router {
     hasBetter: boolean,
   ): void {
     // If no node has ever answered, the URLs are probably wrong. Waiting would only hide that.
-    const isMisdirected = !this.#hasReport && !hasBetter;
+    const isMisdirected = !this.#hasReport && !hasBetter && this.nodes.resolvingUrls.length === 0;
     for (const call of calls) {
       const { failure } = call;
       if (failure === null) continue;

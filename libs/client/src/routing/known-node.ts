@@ -1,7 +1,10 @@
 import { BatchFailure, clusterHeader, isCarried, isKeptResult } from '@quorate/contract';
 import { asQuorateError, hasCode, QuorateError } from '../error.js';
 import { Channels } from '../http/channel.js';
+import { noticeClosedConnections } from '../http/closed-connections.js';
 import { type Connection, Endpoint, type HttpRequest, type Schema } from '../http/endpoint.js';
+import { isConnectTimeout } from '../http/network-error.js';
+import { RequestDeadline } from '../http/request-deadline.js';
 import { queryText } from '../http/urls.js';
 import {
   explainMissingReverse,
@@ -11,11 +14,10 @@ import {
   refuseIfOlder,
   upgradeMs,
 } from '../legacy/older-node.js';
-import { Deadline } from '../time/deadline.js';
 import { type OwnCluster, Report } from './own-cluster.js';
 
-/** A node that does not report its status in this time counts as unreachable. */
-const probeTimeoutMs = 2000;
+/** A node that does not report its status in this time after its DNS lookup counts as unreachable. */
+export const probeTimeoutMs = 2000;
 
 /** A URL of the cluster, and what the client has last seen there. */
 export class KnownNode extends Endpoint {
@@ -30,6 +32,8 @@ export class KnownNode extends Endpoint {
   clusterId: string | null = null;
   /** Why no node could be reached here; null if one has answered since. */
   failure: QuorateError | null = null;
+  /** Whether the probe waits for a slow DNS lookup, which is no failure of the node. */
+  isResolving = false;
   /** null if the user's own `fetch` has to get every request. */
   readonly #channels: Channels | null;
   #lacksBatchUntil = -Infinity;
@@ -143,8 +147,9 @@ export class KnownNode extends Endpoint {
     this.#channels?.close();
   }
 
+  /** A lookup cannot be cancelled, and the next call would have to repeat it. */
   cancelProbe(): void {
-    this.#probe?.control.abort('cancelled');
+    if (!this.isResolving) this.#probe?.control.abort('cancelled');
   }
 
   /** A browser cannot send the header to an older node, which does not allow it. */
@@ -161,7 +166,8 @@ export class KnownNode extends Endpoint {
 
   async #askStatus(control: AbortController): Promise<void> {
     const giveUp = () => control.abort(`silent for ${probeTimeoutMs} ms`);
-    const deadline = new Deadline(probeTimeoutMs, giveUp);
+    const onCheck = (isPending: boolean) => (this.isResolving = isPending);
+    const deadline = new RequestDeadline(this.url, probeTimeoutMs, giveUp, onCheck);
     try {
       this.report = await this.json({ path: '/status' }, Report, control.signal);
       this.clusterId = this.report.clusterId ?? this.clusterId;
@@ -169,7 +175,12 @@ export class KnownNode extends Endpoint {
       this.failure = null;
       this.cluster.learn(this.report, this.isGiven);
       this.#channels?.probed();
+      // `fetch` frees its connection in a later turn. An earlier request would open another one, with another lookup.
+      if (this.isResolving) await noticeClosedConnections();
+      this.isResolving = false;
     } catch (error) {
+      // The connect timeout of `fetch` includes the lookup.
+      this.isResolving &&= isConnectTimeout(error);
       if (control.signal.reason === 'cancelled') return;
       this.reportedAt = null;
       this.failure = asQuorateError(error, this.url);

@@ -55,6 +55,11 @@ export class Nodes {
     return following.map(({ url, leaderTerm }) => `${url} ${leaderTerm}`);
   }
 
+  /** The URLs that wait for a slow DNS lookup. */
+  get resolvingUrls(): string[] {
+    return this.#usable().flatMap(({ url, isResolving }) => (isResolving ? url : []));
+  }
+
   /** false if the client has only the node in this process. */
   get isRemote(): boolean {
     return this.given.some(({ isRemote }) => isRemote);
@@ -82,10 +87,12 @@ export class Nodes {
     return equals[this.#turn++ % equals.length] ?? best;
   }
 
-  /** Resolves when each given node has reported or failed once, or after `maxMs`. */
+  /** Resolves when each given node has reported or failed once, or after `maxMs`. It does not wait for slow lookups. */
   async firstReports(maxMs: number): Promise<void> {
     const unknown = this.given.filter(({ report, failure }) => report === null && failure === null);
-    const probes = unknown.filter(({ isProbed }) => isProbed).map((node) => node.probe());
+    const probes = unknown
+      .filter(({ isProbed, isResolving }) => isProbed && !isResolving)
+      .map((node) => node.probe());
     if (probes.length > 0) await waitAtMost(maxMs, Promise.all(probes));
   }
 
@@ -207,6 +214,7 @@ function isBetter(
   const inReach =
     lead((node) => node.failure === null) ||
     lead((node) => node.failure?.status !== null) ||
+    lead((node) => !node.isResolving) ||
     lead((node) => !node.isOfOtherCluster) ||
     lead((node) => !avoided.has(node));
   if (inReach !== 0 || target === 'first') return inReach > 0;

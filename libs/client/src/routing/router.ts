@@ -1,4 +1,5 @@
 import { noticeClosedConnections } from '../http/closed-connections.js';
+import { RequestDeadline } from '../http/request-deadline.js';
 import { Call, type CallTerms, type Effect, type KnowsOutage } from './call.js';
 import type { KnownNode } from './known-node.js';
 import type { Target } from './nodes.js';
@@ -35,8 +36,11 @@ export function callAlone<T>(
   return call.result;
 }
 
-/** Makes one attempt, always at the same node. */
-export function nodeRouter(node: KnownNode): Router {
+/**
+ * Makes one attempt, always at the same node.
+ * @param silentMs a timeout besides that of the calls, which begins after the DNS lookup
+ */
+export function nodeRouter(node: KnownNode, silentMs = Infinity): Router {
   return {
     outageCause: null,
     async deliver(calls, _target, attempt) {
@@ -44,6 +48,11 @@ export function nodeRouter(node: KnownNode): Router {
       if (open.length === 0) return;
       const control = new AbortController();
       Promise.any(open.map(({ result }) => result)).catch(() => control.abort());
+      const timeOut = () => open.forEach((call) => call.timeOut(silentMs));
+      const deadline = new RequestDeadline(node.url, silentMs, timeOut, (isPending) => {
+        for (const call of open) call.lookups = isPending ? { resolvingUrls: [node.url] } : null;
+      });
+      void Promise.allSettled(open.map(({ result }) => result)).then(() => deadline.stop());
       for (const call of open) call.url = node.url;
       try {
         await attempt(node, control.signal, open);

@@ -16,7 +16,8 @@ const silentTimeouts = 10;
 
 /** This node has stored a snapshot of its state: compacts the log, in memory and on disk (paper §7). */
 export function snapshotTaken(raft: RaftState, snapshot: SnapshotInfo): void {
-  if (snapshot.index <= (raft.snapshot?.index ?? 0)) return;
+  // A snapshot with the same index replaces a corrupt or deleted one, and may have another id.
+  if (snapshot.index < (raft.snapshot?.index ?? 0)) return;
   const compacted = lastCovered(raft);
   raft.snapshot = snapshot;
   freeMemory(raft, snapshot.index, raft.limits.trailingEntries);

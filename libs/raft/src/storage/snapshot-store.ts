@@ -38,6 +38,13 @@ export interface SnapshotStore {
   read(snapshot: SnapshotInfo, offset: number, maxBytes: number): Promise<Uint8Array>;
 
   /**
+   * Checks all of a stored snapshot. A leader calls it when a follower may have rejected the snapshot, and saves a new one if
+   * it is corrupt. From then on, `read` must reject for the corrupt snapshot, and `save` must replace it.
+   * @throws StorageError `corrupt`, `failed`
+   */
+  verify?(snapshot: SnapshotInfo): Promise<void>;
+
+  /**
    * Keeps a snapshot until the returned function is called. If a store lacks this method, newer snapshots can replace the snapshot
    * during a slow export, and the export then fails.
    */

@@ -118,13 +118,13 @@ describe('§7 a follower with a compacted log', () => {
   });
 });
 
-test('a second snapshot at the same index does not replace the first', () => {
+test('a second snapshot at the same index replaces the first, whose file may be corrupt', () => {
   const net = withLeader();
   net.takeSnapshot('S1');
   const { core } = net.server('S1');
-  const first = core.snapshot!;
-  net.step('S1', { type: 'snapshot-taken', snapshot: { ...first, id: 'second' } });
-  expect(core.snapshot).toBe(first);
+  const second = { ...core.snapshot!, id: 'second' };
+  net.step('S1', { type: 'snapshot-taken', snapshot: second });
+  expect(core.snapshot).toBe(second);
 });
 
 test('neither a snapshot nor a storage fault compacts the disk if no entry can be freed', () => {

@@ -59,6 +59,13 @@ export class SnapshotTaker {
     if (stop) this.stopped.signal.addEventListener('abort', stop);
   }
 
+  /** Takes a new snapshot if this corrupt one is the latest, even if no entry was applied since. */
+  replace({ index }: SnapshotInfo): void {
+    if (this.latest?.index !== index) return;
+    this.latest = null;
+    this.take();
+  }
+
   applied(entry: Entry): void {
     this.sinceSnapshot.add(entry);
     this.sinceEviction.add(entry);

@@ -1,5 +1,6 @@
 import { messageOf } from '../../any-error.js';
 import { EntryRun } from '../../core/entry-run.js';
+import type { NodeId } from '../../core/entry.js';
 import type { SnapshotInfo, SnapshotTask } from '../../core/snapshot.js';
 import { StorageError } from '../../errors.js';
 import type { LogStore } from '../../storage/log-store.js';
@@ -35,6 +36,8 @@ export class Snapshots {
   private isCompacting = false;
   /** Aborts the latest `restore`. */
   private restoring = new AbortController();
+  /** The followers to which a snapshot's last piece was sent. */
+  private readonly sentInFull = new WeakMap<SnapshotInfo, Set<NodeId>>();
 
   constructor(
     private readonly options: SnapshotOptions,
@@ -93,8 +96,33 @@ export class Snapshots {
     const { maxAppendBytes } = this.driver.tuning.limits;
     const largest = Math.max(pieceBytes, Math.min(large.pieceBytes, maxAppendBytes));
     const bytes = snapshot.bytes < large.snapshotBytes ? pieceBytes : largest;
-    const data = await this.attempt('send', () => this.options.store.read(snapshot, offset, bytes));
+    const data = await this.attempt('send', () => this.readVerified(to, snapshot, offset, bytes));
     this.driver.step({ type: 'snapshot-read', to, session, snapshot, offset, data });
+  }
+
+  /**
+   * Verifies the file if it has the wrong size, or if a follower needs it again after the last piece. That is the only sign
+   * of a rejection, because no message reports one.
+   */
+  private async readVerified(
+    to: NodeId,
+    snapshot: SnapshotInfo,
+    offset: number,
+    bytes: number,
+  ): Promise<Uint8Array> {
+    const { store } = this.options;
+    const data = await store.read(snapshot, offset, bytes);
+    const end = offset + data.length;
+    const followers = this.sentInFull.get(snapshot) ?? new Set();
+    const isRepeated = offset === 0 && followers.delete(to);
+    if (end === snapshot.bytes) this.sentInFull.set(snapshot, followers.add(to));
+    try {
+      if (isRepeated || end === offset || end > snapshot.bytes) await store.verify?.(snapshot);
+    } catch (error) {
+      if (isCorruption(error)) this.taker.replace(snapshot);
+      throw error;
+    }
+    return data;
   }
 
   /** The core also gets an error if the store throws at once, or returns something other than entries. */
@@ -161,8 +189,7 @@ export class Snapshots {
       }
       return true;
     } catch (error) {
-      const isDamaged = error instanceof StorageError && error.code === 'corrupt';
-      if (signal.aborted || isInStateMachine || isDamaged) throw error;
+      if (signal.aborted || isInStateMachine || isCorruption(error)) throw error;
       this.driver.tell({ type: 'snapshot-failed', attempt: 'restore', error: messageOf(error) });
       return false;
     }
@@ -195,4 +222,8 @@ export class Snapshots {
     this.running.add(task);
     void task.finally(() => this.running.delete(task));
   }
+}
+
+function isCorruption(error: unknown): boolean {
+  return error instanceof StorageError && error.code === 'corrupt';
 }

@@ -85,6 +85,10 @@ export class FileSnapshots implements SnapshotStore {
     }
   }
 
+  async verify({ id }: SnapshotInfo): Promise<void> {
+    await this.mustBeOpen().directory.verify(id);
+  }
+
   hold({ id }: SnapshotInfo): () => void {
     return this.mustBeOpen().directory.hold(id);
   }

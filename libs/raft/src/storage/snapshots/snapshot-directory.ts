@@ -13,6 +13,8 @@ import { checkOwner, identityPath, readIdentity, writeIdentity } from '../volume
 import { indexOf, newestFirst, snapshotFileName, snapshotsAmong } from './names.js';
 import { SnapshotReader } from './snapshot-reader.js';
 
+const replacement = 'This node replaces it with a new snapshot of its state. Check the disk.';
+
 export interface SnapshotPlace {
   readonly dir: string;
   readonly files: VolumeFiles;
@@ -36,6 +38,8 @@ export class SnapshotDirectory {
   private readonly dir: string;
   /** Whether the node promises that its log is durable before it saves or receives a snapshot. */
   private readonly isLogWrittenFirst: boolean;
+  /** A corrupt file stays until the next snapshot is durable, so that a restart reports it instead of a gap in the log. */
+  private readonly corruptIds = new Set<string>();
 
   private constructor(
     { dir, files, retain }: SnapshotPlace,
@@ -101,10 +105,30 @@ export class SnapshotDirectory {
       throw error;
     }
     this.stored.add(id);
+    // The same state has the same id, so the new file may have replaced a corrupt one.
+    this.corruptIds.delete(id);
+    for (const old of this.corruptIds) await this.discard(this.path(old));
+    this.corruptIds.clear();
     if (this.isLogWrittenFirst && this.stored.latest === id) await this.noteReach(id, reach);
     for (const surplus of this.stored.takeSurplus()) {
       // A removal that fails is repeated after the next snapshot.
       await this.files.remove(this.path(surplus)).catch(() => this.stored.add(surplus));
+    }
+  }
+
+  /** Forgets a snapshot if its file is corrupt. @throws StorageError `corrupt`, `failed` */
+  async verify(id: string): Promise<void> {
+    const release = this.hold(id);
+    try {
+      await this.check(id, replacement);
+    } catch (error) {
+      if (isCode(error, 'corrupt')) {
+        this.stored.forget(id);
+        this.corruptIds.add(id);
+      }
+      throw error;
+    } finally {
+      release();
     }
   }
 
@@ -167,13 +191,18 @@ export class SnapshotDirectory {
     await writeReach(this.files, this.dir, id, reach).catch(() => undefined);
   }
 
-  private async check(id: string): Promise<SnapshotInfo> {
+  private async check(id: string, advice = afterDamage): Promise<SnapshotInfo> {
     const path = this.path(id);
     const file = await attempt(`cannot open ${path}`, this.files.openToRead(path));
     try {
-      const found = await new SnapshotReader(file, path, afterDamage).check();
+      const found = await new SnapshotReader(file, path, advice).check();
       if (found.id !== id) {
-        throw corrupt(path, 0, `it contains snapshot ${found.id}, which should have another name`);
+        throw corrupt(
+          path,
+          0,
+          `it contains snapshot ${found.id}, which should have another name`,
+          advice,
+        );
       }
       return found;
     } finally {
@@ -232,6 +261,10 @@ class StoredSnapshots {
 
   add(id: string): void {
     this.ids = [...this.ids, id].sort(newestFirst);
+  }
+
+  forget(id: string): void {
+    this.ids = this.ids.filter((one) => one !== id);
   }
 
   keepOnly(ids: readonly string[]): void {

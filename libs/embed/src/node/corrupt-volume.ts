@@ -2,12 +2,14 @@ import { createReadStream, existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import { shellWord } from '@quorate/contract';
-import { RaftError, readBackup, StorageError } from '@quorate/raft';
+import { RaftError, type RaftNode, readBackup, StorageError } from '@quorate/raft';
 import { snapshotFileName, snapshotsAmong } from '@quorate/raft/internals';
 import type { Config } from '../config/config.js';
+import type { Log } from '../log/log.js';
 import { snapshotsIn } from './raft-options.js';
 
 const volumeContents = ['identity.json', 'notes.json', 'log', 'snapshots'];
+const asidePrefix = 'corrupt-';
 const discard = { write: () => undefined, finish: () => undefined };
 
 /** Adds repair commands to the error about a corrupt volume. None of them deletes data. Returns other errors unchanged. */
@@ -21,7 +23,7 @@ export async function withRepairSteps(error: unknown, config: Config): Promise<u
 async function repairSteps({ id, volumeDir }: Config): Promise<string> {
   const dir = resolve(volumeDir);
   // Inside the volume, because a mount point cannot be renamed, and its parent may be read-only.
-  const aside = join(dir, `corrupt-${Date.now()}`);
+  const aside = join(dir, `${asidePrefix}${Date.now()}`);
   const moveAside = (paths: string[]) =>
     `\`mkdir ${shellWord(aside)} && mv ${[...paths, aside].map(shellWord).join(' ')}\``;
   const contents = volumeContents.map((name) => join(dir, name)).filter((path) => existsSync(path));
@@ -39,6 +41,36 @@ async function repairSteps({ id, volumeDir }: Config): Promise<string> {
     `\`RAFT_NODE_ID=${shellWord(id)} RAFT_VOLUME_DIR=${shellWord(dir)} quorate restore ${source}\`. ` +
     `That restores this volume's intact snapshot, up to entry ${index}, without any later write.`
   );
+}
+
+/** Warns if this node bootstraps a cluster beside files that were moved aside. The cluster would look repaired. */
+export async function warnOfEmptyCluster(
+  node: RaftNode<unknown>,
+  { placement, volumeDir }: Config,
+  log: Log,
+): Promise<void> {
+  if (placement === 'memory' || !(await isFoundingMember(node))) return;
+  const names = await readdir(volumeDir).catch(() => []);
+  const paths = names
+    .filter((name) => name.startsWith(asidePrefix))
+    .map((name) => resolve(volumeDir, name));
+  if (paths.length === 0) return;
+  log.warn(
+    `This node has bootstrapped a new, empty cluster. Its old data is in ${paths.join(', ')}. If you need that data, stop all nodes before clients write, and restore a snapshot from there or a backup: see "Corrupt volume" in docs/operations/repair.md.`,
+  );
+}
+
+/** Whether an empty volume is a voter in its first configuration. A node that joins a cluster begins as a learner. */
+async function isFoundingMember(node: RaftNode<unknown>): Promise<boolean> {
+  for await (const event of node.events({ since: 1 })) {
+    if (event.type === 'started' && event.lastIndex > 0) break;
+    if (event.type !== 'configuration-changed') continue;
+    const own = event.configuration.members.find(
+      ({ incarnation }) => incarnation === node.status.incarnation,
+    );
+    return own?.role === 'voter';
+  }
+  return false;
 }
 
 async function newestSnapshot(dir: string): Promise<string | null> {

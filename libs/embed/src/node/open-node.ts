@@ -12,7 +12,7 @@ import type { EmbedOptions } from '../options.js';
 import * as realTimers from '../real-timers.js';
 import type { NodeMachine } from '../states/node-machine.js';
 import type { Certificates } from '../tls/certificate.js';
-import { withRepairSteps } from './corrupt-volume.js';
+import { warnOfEmptyCluster, withRepairSteps } from './corrupt-volume.js';
 import { skipAdvice } from './failures.js';
 import { HealthWatch } from './health-watch.js';
 import { HeapQuota, type Reading, watchHeap } from './heap-quota.js';
@@ -83,6 +83,7 @@ export async function openNode(
     }),
   });
   void logEvents(node, log);
+  void warnOfEmptyCluster(node, config, log);
   void offerRescue(node, config, log, server !== undefined);
   const shortage = new HeapShortage(node, machine.store);
   const look = () =>

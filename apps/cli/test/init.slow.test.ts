@@ -36,6 +36,23 @@ it.each([
   },
 );
 
+it('makes named nodes listen on IPv6 only with --ipv6, also those that are added later', async () => {
+  const listenHosts = (id: string) => textOf(`${id}/node.env`).match(/(?<=^(RAFT|HTTP)_HOST=).*/gm);
+  await init('--members', 'n1=a.example');
+  expect(listenHosts('n1')).toEqual(['0.0.0.0', '0.0.0.0']);
+  expect(textOf('cluster.json')).not.toContain('ipv6');
+
+  expect((await init('--ipv6')).output).toContain('restart the nodes');
+  await init('--add', 'n2=b.example');
+  for (const id of ['n1', 'n2']) expect(listenHosts(id)).toEqual(['::', '::']);
+});
+
+it('keeps a loopback node on loopback in a new cluster with --ipv6', async () => {
+  await init('--members', 'n1=a.example,n2=127.0.0.1', '--ipv6');
+  expect(textOf('n1/node.env')).toContain('RAFT_HOST=::\n');
+  expect(textOf('n2/node.env')).toContain('RAFT_HOST=127.0.0.1\n');
+});
+
 it('keeps the secrets from other users, git and the output, and the authority from the nodes', async () => {
   const { output } = await init('--members', 'n1=a');
   expect(output).not.toContain(textOf('operator.token').trim());

@@ -32,7 +32,8 @@ export function addInitCommand(
       '--members <list>',
       `the nodes of a new cluster: ${example}; host:port sets a peer port`,
     )
-    .option('--names <hosts>', 'additional host names for a new cluster, such as a load balancer');
+    .option('--names <hosts>', 'additional host names for a new cluster, such as a load balancer')
+    .option('--ipv6', 'listen on IPv6 as well as IPv4, for host names with IPv6 addresses');
   for (const option of [
     new Option('--add <list>', 'generate files for additional nodes'),
     new Option(
@@ -72,7 +73,7 @@ async function init(printer: Printer, options: InitOptions, withClient: WithClie
   const dir = resolve(meantPath(typedDir));
 
   if (members !== undefined) {
-    const { nodes } = (await createFolder(dir, newPlan(members, names ?? ''))).after;
+    const { nodes } = (await createFolder(dir, newPlan(members, names ?? '', changes.ipv6))).after;
     return showChange(printer, { dir, nodes }, stepsAfterCreation(dir, nodes).join('\n'));
   }
   if (names !== undefined) refuse('--names needs --members. Use --add-names for a present cluster');

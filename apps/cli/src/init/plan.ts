@@ -42,6 +42,8 @@ const Current = z.object({
   names: z.array(Host),
   /** The ids of former members. */
   retired: z.array(PlannedNode.shape.id),
+  /** Whether the nodes also listen on IPv6. It is opt-in, because a firewall may cover only IPv4. */
+  ipv6: z.boolean().optional(),
 });
 export type Plan = z.infer<typeof Current>;
 
@@ -63,19 +65,20 @@ export interface PlanChanges {
   readonly retire?: string;
   readonly addNames?: string;
   readonly removeNames?: string;
+  readonly ipv6?: true;
 }
 
-export function newPlan(members: string, names: string): Plan {
-  const named = hostsIn(names).reduce(withName, noPlan);
+export function newPlan(members: string, names: string, ipv6?: true): Plan {
+  const named = hostsIn(names).reduce(withName, { ...noPlan, ...(ipv6 && { ipv6 }) });
   const plan = nodesIn(members).reduce((each, node) => withNode(each, node, true), named);
   checkDistinct(plan);
   return plan;
 }
 
 export function changedPlan(before: Plan, changes: PlanChanges): Plan {
-  const { add, move, retire, addNames, removeNames } = changes;
+  const { add, move, retire, addNames, removeNames, ipv6 } = changes;
   const namesIn = (list: string) => someItemsOf(list, 'host').flatMap(hostsIn);
-  let plan = before;
+  let plan = ipv6 ? { ...before, ipv6 } : before;
   // Before --retire: until it is removed, the old node may still use its ports and its volume.
   if (add !== undefined) plan = nodesIn(add).reduce(withAdded, plan);
   if (retire !== undefined) plan = idsIn(retire).reduce(withRetired, plan);

@@ -12,13 +12,13 @@ RAFT_NODE_ID=${id}
 RAFT_INITIAL_MEMBERS=${memberList(plan)}
 RAFT_VOLUME_DIR=/var/lib/quorate${httpPort === firstHttpPort ? '' : `-${id}`}
 
-RAFT_HOST=${listenHost(host)}
+RAFT_HOST=${listenHost(host, plan)}
 RAFT_SERVER_PORT=${node.raftPort}
 RAFT_TLS_CA_FILE=ca.pem
 RAFT_TLS_CERT_FILE=${id}.pem
 RAFT_TLS_KEY_FILE=${id}.key
 
-HTTP_HOST=${listenHost(host)}
+HTTP_HOST=${listenHost(host, plan)}
 HTTP_SERVER_PORT=${httpPort}
 QUORATE_ALLOWED_HOSTS=${plan.names.join(',')}
 QUORATE_TLS_CERT_FILE=${id}.pem
@@ -32,14 +32,14 @@ export function memberList({ nodes }: Plan): string {
 }
 
 /** The variables that a change of the plan can affect, apart from the list. Plans of version 1 wrote the first two. */
-export function followingVariables({ host, raftPort }: PlannedNode, { names }: Plan) {
+export function followingVariables({ host, raftPort }: PlannedNode, plan: Plan) {
   return new Map([
     ['RAFT_ADVERTISE_HOST', host],
     ['HTTP_ADVERTISE_HOST', host],
-    ['RAFT_HOST', listenHost(host)],
-    ['HTTP_HOST', listenHost(host)],
+    ['RAFT_HOST', listenHost(host, plan)],
+    ['HTTP_HOST', listenHost(host, plan)],
     ['RAFT_SERVER_PORT', String(raftPort)],
-    ['QUORATE_ALLOWED_HOSTS', names.join(',')],
+    ['QUORATE_ALLOWED_HOSTS', plan.names.join(',')],
   ]);
 }
 
@@ -75,7 +75,7 @@ export NODE_EXTRA_CA_CERTS=${shellWord(resolve(dir, 'ca.pem'))}
 `;
 }
 
-function listenHost(host: string): string {
+function listenHost(host: string, { ipv6 = false }: Plan): string {
   if (/^(localhost|::1|127\.[\d.]+)$/.test(host)) return host;
-  return isIP(host) === 6 ? '::' : '0.0.0.0';
+  return ipv6 || isIP(host) === 6 ? '::' : '0.0.0.0';
 }

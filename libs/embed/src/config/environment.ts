@@ -152,8 +152,12 @@ export const Environment = z.object({
   RAFT_BOOTSTRAP: Switch.prefault('off').describe(
     'Bootstraps a single-node cluster. Ignored if RAFT_INITIAL_MEMBERS is set or the volume has data.',
   ),
-  HTTP_HOST: Host.default('127.0.0.1').describe('Listen address for clients.'),
-  RAFT_HOST: Host.optional().describe('Listen address for peers. Default: 127.0.0.1.'),
+  HTTP_HOST: Host.default('127.0.0.1').describe(
+    'Listen address for clients. 0.0.0.0 is all IPv4 addresses, and :: is all IPv6 and IPv4 addresses.',
+  ),
+  RAFT_HOST: Host.optional().describe(
+    'Listen address for peers, with the same values as HTTP_HOST. Default: 127.0.0.1.',
+  ),
   HTTP_ADVERTISE_HOST: Host.optional().describe(
     'Host that clients use to reach this node. Default: HTTP_HOST, or its host in RAFT_INITIAL_MEMBERS if HTTP_HOST is a wildcard address or the HTTPS certificate names only the listed host.',
   ),

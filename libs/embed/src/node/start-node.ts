@@ -10,6 +10,7 @@ import { NodeMachine } from '../states/node-machine.js';
 import { Certificates } from '../tls/certificate.js';
 import { findListenError } from './failures.js';
 import { type OpenNode, openNode, type Surroundings } from './open-node.js';
+import { checkOwnName } from './own-name.js';
 import { ownUrl } from './raft-options.js';
 
 /** Members that know an earlier volume of this node connect every second. So a node listens for this long before it founds a cluster. */
@@ -69,6 +70,7 @@ async function startOnce(config: Config, log: Log, options: StartOptions): Promi
     });
     const opened = await open();
     logStart(config, log, server !== undefined);
+    checkOwnName(surroundings, server !== undefined);
     if (config.bootstrap) await bootstrap(opened.node, log);
     return { ...opened, close };
   } catch (error) {

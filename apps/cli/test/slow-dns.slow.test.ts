@@ -4,25 +4,39 @@ import { quorateAt } from './quorate.js';
 
 const never = () => new Promise<never>(() => undefined);
 const found = () => Promise.resolve({ address: '127.0.0.1', family: 4 });
-const silent = (_url: string, { signal }: RequestInit) =>
-  new Promise((_, reject) => signal?.addEventListener('abort', () => reject(new Error('aborted'))));
+
+/** A node whose first response takes 5.5 s, and which has no keys. */
+function lateNode(_url: string, { signal }: RequestInit): Promise<Response> {
+  const error = {
+    code: 'key-not-found',
+    message: '',
+    outcome: 'not-applied',
+    retryable: false,
+    leader: null,
+  };
+  return new Promise((resolve, reject) => {
+    setTimeout(() => resolve(Response.json(error, { status: 404 })), 5500);
+    signal?.addEventListener('abort', () => reject(new Error('aborted')));
+  });
+}
 
 it.each([
-  ['slow', [], 15_000],
-  ['slow', ['--timeout', '3s'], 3000],
-  ['fast', [], 5000],
-])('with a %s name server, health %j waits for %i ms', async (speed, args, timeoutMs) => {
-  vi.useFakeTimers();
-  const lookup = vi.spyOn(dns, 'lookup').mockImplementation(speed === 'slow' ? never : found);
-  vi.stubGlobal('fetch', silent);
-  onTestFinished(() => {
-    lookup.mockRestore();
-    vi.unstubAllGlobals();
-    vi.useRealTimers();
-  });
-  const outcome = quorateAt('http://n1.example', ['health', ...args]);
-  await vi.advanceTimersByTimeAsync(20_000);
-  const { code, errors } = await outcome;
-  expect(code).toBe(1);
-  expect(errors).toContain(` ${timeoutMs} ms`);
-});
+  ['slow', [], 0],
+  ['slow', ['--timeout', '5s'], 1],
+  ['fast', [], 1],
+])(
+  'with a %s name server and a response after 5.5 s, health %j exits with %i',
+  async (speed, args, code) => {
+    vi.useFakeTimers();
+    const lookup = vi.spyOn(dns, 'lookup').mockImplementation(speed === 'slow' ? never : found);
+    vi.stubGlobal('fetch', lateNode);
+    onTestFinished(() => {
+      lookup.mockRestore();
+      vi.unstubAllGlobals();
+      vi.useRealTimers();
+    });
+    const outcome = quorateAt('http://n1.example', ['health', ...args]);
+    await vi.advanceTimersByTimeAsync(20_000);
+    expect(await outcome).toMatchObject({ code });
+  },
+);

@@ -203,7 +203,8 @@ export class Client extends ClusterCalls {
 
   /**
    * Serializes a value as JSON and writes it, with the options and errors of `set`. A nested Map, Set or Error is stored as `{}` with a
-   * warning, or rejected by a strict client.
+   * warning, or rejected by a strict client. An Error with an enumerable field, such as `code`, is stored without its message, and
+   * with no warning.
    * @throws QuorateError `invalid-argument` if the value cannot be serialized, such as undefined, a BigInt or a Map
    * @example
    * ```ts

@@ -1,7 +1,7 @@
 import type { Member, NodeStatus } from '@quorate/contract';
 
 /** What the running nodes report during a fault. n1 leads, and comes first. */
-export interface FaultCase {
+interface FaultCase {
   readonly name: string;
   readonly statuses: readonly [NodeStatus, ...NodeStatus[]];
   /** The failure tolerance that `quorate status`, the leader's metric and the dashboard must all report. */

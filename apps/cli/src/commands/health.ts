@@ -36,7 +36,7 @@ export async function health(context: Context, { writes }: { writes?: true }): P
  */
 async function untilWritable(client: Client, deadline: number): Promise<MemberStatus[]> {
   let awaited = Infinity;
-  for (; ; await sleep(pollMs)) {
+  for (;;) {
     const reports = await client
       .memberStatuses(diagnosisOptions(client))
       .catch((cause: unknown) => {
@@ -48,8 +48,10 @@ async function untilWritable(client: Client, deadline: number): Promise<MemberSt
     const statuses = statusesIn(reports);
     const problem = whyUnwritable(newest, statuses, awaited);
     if (problem === null) return reports;
-    if (performance.now() < deadline) continue;
-    throw new CommandError(exitCodes.failed, [problem, ...warningsOf(statuses)].join(' '));
+    if (performance.now() >= deadline) {
+      throw new CommandError(exitCodes.failed, [problem, ...warningsOf(statuses)].join(' '));
+    }
+    await sleep(pollMs);
   }
 }
 

@@ -113,7 +113,9 @@ export function verdictOf(situation: Situation, supervisorRefusal?: Refusal): Ve
 function servingTolerance({ availability, nodes }: Situation): number {
   const { leader, tolerance, majorities } = availability;
   if (leader === null) return tolerance;
-  const cutOff = nodes.flatMap((node) => (node.liveness === 'live' && node.status?.cutOff) || []);
+  const cutOff = nodes
+    .filter(({ liveness }) => liveness === 'live')
+    .flatMap(({ status }) => status?.cutOff ?? []);
   const storing = majorities.flatMap((majority) => majority.working);
   const serving = storing.filter(
     (id) => !cutOff.includes(id) && !nodes.some((node) => node.id === id && node.differs.lagging),

@@ -1,5 +1,10 @@
+import { fileURLToPath } from 'node:url';
+import { freePorts } from '@quorate/test-kit';
+import { ownPrograms } from '../support/own-programs.js';
 import { ClusterPage } from '../support/pages/cluster.js';
 import { expect, test } from '../support/test.js';
+
+const { newFolder, start } = ownPrograms();
 
 test('a node that is cut off shows when the leader last heard it, and both terms', async ({
   cluster,
@@ -119,4 +124,31 @@ test('Remove can also stop a local node and delete its data', async ({ cluster, 
   await expect(dashboard.main).toContainText('There is no node n4.');
   expect((await cluster.processes()).map(({ id }) => id)).toEqual(['n1', 'n2', 'n3']);
   await dashboard.expectHealthy();
+});
+
+test('a node that was started with only the four variables reports to the page after Join', async ({
+  cluster,
+  dashboard,
+}) => {
+  const { banner, page } = dashboard;
+  const port = await freePorts(2);
+  const extra = start([fileURLToPath(new URL('../../apps/node/dist/main.js', import.meta.url))], {
+    RAFT_NODE_ID: 'extra',
+    HTTP_SERVER_PORT: String(port),
+    RAFT_SERVER_PORT: String(port + 1),
+    RAFT_VOLUME_DIR: newFolder(),
+  });
+  await extra.until('it responds', () =>
+    fetch(`http://127.0.0.1:${port}/status`).catch(() => null),
+  );
+  await dashboard.expectHealthy();
+  try {
+    await new ClusterPage(page).joinAt(`127.0.0.1:${port + 1}`);
+    await expect(banner.getByTitle('4 of 4 nodes connected')).toBeVisible();
+  } finally {
+    await cluster.until('the node is removed', () =>
+      cluster.request('n1', 'DELETE', '/members/extra'),
+    );
+    await extra.stop();
+  }
 });

@@ -26,8 +26,7 @@
 
 <Dialog title="Help" onclose={overlay.close}>
   {#if docs}<p>
-      The <a href={docs} target="_blank" rel="noreferrer">REST API docs</a> describe every route, and
-      let you try it.
+      The <a href={docs} target="_blank" rel="noreferrer">REST API docs</a> describe every route.
     </p>{/if}
   {#if preferences.chosen.shortcuts === 'off'}
     <p>Single-key shortcuts are off. Turn them on in the settings.</p>

@@ -38,8 +38,7 @@ export interface Action {
   readonly inPast: boolean;
   /** Whether it deletes data, removes a member, or cuts the links of the quorum. */
   readonly loses: boolean;
-  /** @param hasOption whether the user has checked the option of its confirmation */
-  readonly run: (hasOption?: boolean) => void;
+  readonly run: () => void;
 }
 
 export interface Confirm {
@@ -52,8 +51,8 @@ export interface Confirm {
   readonly whatIf: WhatIf | null;
   /** The word to type if the grade is `typed`, for example `n1`. */
   readonly word: string;
-  /** The label of a checkbox in the dialog, which is unchecked at first. */
-  readonly option?: string;
+  /** A checkbox in the dialog. If the user checks it, its `run` replaces that of the action. */
+  readonly option?: Pick<Action, 'label' | 'run'>;
 }
 
 /** Groups that change the cluster. */

@@ -18,9 +18,9 @@ export function invoke(action: Action, confirmation: Confirmation): void {
 }
 
 /** Runs an action that is confirmed or needs no confirmation. */
-export function perform(action: Action, confirmation: Confirmation, hasOption = false): void {
+export function perform(action: Action, confirmation: Confirmation): void {
   confirmation.withdraw();
-  action.run(hasOption);
+  action.run();
 }
 
 const isPossible = ({ busy, unavailable }: Action) => busy === null && unavailable === null;

@@ -25,7 +25,7 @@
     event.preventDefault();
     if (isBlocked) return;
     accepted = true;
-    perform(action, confirmation, hasOption);
+    perform(hasOption ? { ...action, ...confirm?.option } : action, confirmation);
   }
 
   function focusAfter(opener: HTMLElement): HTMLElement {
@@ -42,7 +42,7 @@
         <WhatIfTable whatIf={confirm.whatIf} />
       {/if}
       {#if confirm.option}
-        <label><input type="checkbox" bind:checked={hasOption} /> {confirm.option}</label>
+        <label><input type="checkbox" bind:checked={hasOption} /> {confirm.option.label}</label>
       {/if}
       {#if confirm.grade === 'typed'}
         <label class="field">

@@ -66,10 +66,14 @@ test('cancelling does nothing', async () => {
 test.each([false, true])(
   'Remove deletes a local node only if its box is checked (%s)',
   async (isChecked) => {
-    const { run } = ask('remove:n3', observed());
+    const services = servicesSeeing(observed());
+    const change = vi.spyOn(services.membership, 'change').mockResolvedValue();
+    renderWith(services, ConfirmDialog, { asked: services.actions.find('remove:n3')! });
     const box = screen.getByRole('checkbox', { name: 'Also stop n3 and delete its data' });
     if (isChecked) await fireEvent.click(box);
     await fireEvent.click(button('Confirm remove n3'));
-    expect(run).toHaveBeenCalledExactlyOnceWith(isChecked);
+    expect(change.mock.calls).toMatchObject([
+      [{ id: 'n3' }, expect.any(Number), { deletesNode: isChecked }],
+    ]);
   },
 );

@@ -98,6 +98,9 @@ function changing(type: keyof typeof changeNames, id: string, deps: Dependencies
   // The supervisor does not delete its last node.
   const mayDelete = type === 'remove' && local.includes(id) && local.length > 1;
   const grade = confirm.grade === 'click' ? 'dialog' : confirm.grade;
+  const change = (deletesNode: boolean) =>
+    void deps.membership.change({ type, id }, configurationIndex(present), { deletesNode });
+  const option = { label: `Also stop ${id} and delete its data`, run: () => change(true) };
   return action({
     id: `${type}:${id}`,
     group: 'member',
@@ -105,15 +108,12 @@ function changing(type: keyof typeof changeNames, id: string, deps: Dependencies
     label,
     name: `${label} ${id}`,
     loses: type === 'remove',
-    confirm: mayDelete
-      ? { ...confirm, grade, option: `Also stop ${id} and delete its data` }
-      : confirm,
+    confirm: mayDelete ? { ...confirm, grade, option } : confirm,
     busy: deps.membership.isPending(type, id) ? `${doing} ${id}…` : null,
     unavailable: isOnlyVoter
       ? 'A cluster needs one voter.'
       : (whyNoChange(present) ?? whyNoQuorum(id, whatIf)),
-    run: (deletesNode = false) =>
-      void deps.membership.change({ type, id }, configurationIndex(present), { deletesNode }),
+    run: () => change(false),
   });
 }
 

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, test } from '../support/test.js';
+import { expect, ownClusterTest, test } from '../support/test.js';
 
 const lines = (page: Page) => page.getByRole('list', { name: 'Events' }).getByRole('listitem');
 
@@ -51,3 +51,23 @@ test('the newest line has the time of its write, while a key with a TTL keeps th
   await expect(lines(page).first()).toContainText('“alice”');
   await expect(lines(page).filter({ hasText: /entry|entries/ })).toHaveCount(0);
 });
+
+ownClusterTest(
+  'the writes that nodes replay from their logs after a restart are no events',
+  async ({ cluster, dashboard, page }) => {
+    const ids = ['n1', 'n2', 'n3'];
+    await dashboard.expectHealthy();
+    await dashboard.set('before', '1');
+    await expect(lines(page).first()).toContainText('“before”');
+    for (const id of ids) await cluster.act(id, 'kill');
+    await expect(lines(page).filter({ hasText: /n3.* killed/ })).toHaveCount(1);
+    await Promise.all(ids.map((id) => cluster.act(id, 'start')));
+    await dashboard.expectHealthy();
+    await dashboard.set('after', '2');
+
+    await expect(lines(page).first()).toContainText('Key “after” was written');
+    const more = page.getByRole('button', { name: 'More writes' });
+    if (await more.isVisible()) await more.click();
+    await expect(lines(page).filter({ hasText: '“before”' })).toHaveCount(1);
+  },
+);

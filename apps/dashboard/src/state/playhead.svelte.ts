@@ -105,8 +105,9 @@ export class Playhead {
   advance(elapsedMs: number): void {
     if (this.#t === null || !this.#playing) return;
     // A busy or hidden page skips no step.
-    if (this.#replay)
+    if (this.#replay) {
       return this.#showProgress(this.#progress + Math.min(elapsedMs / stepMs, 0.25));
+    }
     const next = this.#t + elapsedMs * this.#speed;
     const { to, live } = this.bounds();
     this.#t = Math.min(next, to);

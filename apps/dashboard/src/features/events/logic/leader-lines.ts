@@ -83,8 +83,9 @@ function outcomeOf(
   followsCause: boolean,
 ): string {
   if (cause === 'transfer' && followsCause) return `leadership transferred to ${candidate}`;
-  if (cause === 'transfer')
+  if (cause === 'transfer') {
     return `${lastLeader ?? 'The leader'} transferred leadership to ${candidate}`;
+  }
   const leads = `${candidate} leads term ${term}`;
   if (lostAt === null) return leads;
   const took = latency(electedAt - lostAt);

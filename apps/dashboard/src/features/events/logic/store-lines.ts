@@ -56,7 +56,7 @@ function inWords(effect: Effect): string {
   }
 }
 
-function endedWith({ names, keys, locks }: StoreEffect): string {
+function endedWith({ keys, locks }: StoreEffect): string {
   const lost = [
     ...(keys?.first.length ? [named('key', keys)] : []),
     ...(locks?.first.length ? [named('lock', locks)] : []),

@@ -58,13 +58,13 @@ export function captionsOf(history: History, election: Failover): Caption[] {
 function causeOf(history: History, { candidate, term, cause, t, lastLeader }: Failover): Caption {
   const { elections, tenures, processEvents, faults } = timelineOf(history);
   const old = tenures.findLast((tenure) => tenure.term < term);
-  const leader = lastLeader ?? old?.node ?? 'The leader';
+  const leader = lastLeader ?? old?.node;
   const justBefore = t - instantMs;
   if (cause === 'transfer') {
     const sent = history.flights
       .between(old?.from ?? justBefore, t)
       .findLast(({ message }) => message.type === 'timeout-now');
-    const text = `${leader} gives up its leadership, and tells ${candidate} to start an election immediately.`;
+    const text = `The leader ${leader} gives up its leadership, and tells ${candidate} to start an election immediately.`;
     return { from: sent?.t ?? justBefore, title: 'Leadership transfer', text };
   }
   if (cause === 'asked') {
@@ -87,15 +87,16 @@ function causeOf(history: History, { candidate, term, cause, t, lastLeader }: Fa
   const isCut = faults.some(
     ({ node, peer, effect, ...fault }) =>
       effect.type === 'cut' &&
-      [node, peer].includes(leader) &&
+      (node === leader || peer === leader) &&
       fault.from <= t &&
       (fault.to ?? t) >= from,
   );
-  let why = old || lastLeader ? `${leader} no longer reaches a majority` : 'There is no leader';
+  let why = leader ? `Contact with the leader ${leader} is lost` : 'No leader is known';
   if (isCut) why = `A partition cuts off the leader ${leader}`;
-  if (failure)
+  if (failure) {
     why = `The leader ${leader} ${failure.what === 'crashed' ? '' : 'was '}${failure.what}`;
-  const text = `${why}. Without its heartbeats, each follower waits a random time, then tries to take over.`;
+  }
+  const text = `${why}. Without heartbeats, each follower waits a random time, then tries to take over.`;
   return { from, title: 'Leader lost', text };
 }
 

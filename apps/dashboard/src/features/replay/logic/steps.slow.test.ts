@@ -47,7 +47,7 @@ test('the replay of a partition names it, and counts only the votes of one side'
 test('the replay of a leadership transfer has no lost leader and no PreVote', async () => {
   const replay = await replayAfter(3, (cluster) => cluster.leader.transferLeadership('n2'));
   expect(captions(replay).join('\n')).toMatch(
-    /^Leadership transfer: n1 .* tells n2 .*\nRequestVote: .*\nMajority: .*\nFirst commit: .*$/,
+    /^Leadership transfer: The leader n1 .* tells n2 .*\nRequestVote: .*\nMajority: .*\nFirst commit: .*$/,
   );
 });
 

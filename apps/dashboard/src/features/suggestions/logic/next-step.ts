@@ -22,8 +22,9 @@ export function nextStep(history: History, view: ClusterView, hasReplayed: boole
   if (!hasKilled && view.nodes.every(({ status }) => !status?.keys)) {
     return 'write a key, and watch it reach every log.';
   }
-  if (!hasKilled && view.verdict.tolerance)
+  if (!hasKilled && view.verdict.tolerance) {
     return `kill the leader ${leader}, and see who takes over.`;
+  }
   const [first, last] = [memberships[0], memberships.at(-1)];
   const hasJoined = first && last && memberChanges(first, last).added.length > 0;
   return hasJoined ? null : 'join a node, and watch it become a voter.';

@@ -40,7 +40,7 @@ interface ReadinessFacts {
 
 /** Names no path, because a readiness probe needs no access token. */
 export function lostVolumeUnreadiness(id: string): string {
-  return `The volume of ${id} was deleted or replaced, so ${id} accepts no writes. Its memory may hold the only copy of the data. Before you stop it, save the data with the command that it has logged (in the library: exportSnapshot).`;
+  return `The volume of ${id} was deleted or replaced, so ${id} accepts no writes. If it was only renamed or moved within its file system, move it back and restart ${id}. Otherwise the node's memory may hold the only copy of the data. Before you stop it, save the data with the command that it has logged (in the library: exportSnapshot).`;
 }
 
 /** Names no address, for the same reason. */

@@ -86,6 +86,19 @@ describe('a worker whose result does not fit', () => {
     await hasCounts({ active: 0, waiting: 0, failed: 0 });
   });
 
+  it('reports no error if another workload has just freed the space', async () => {
+    const { root, db, errors, runLarge, hasCounts } = await retaining({ completed: 2 });
+    await fill(root);
+    const usage = db.usage.bind(db);
+    vi.spyOn(db, 'usage').mockImplementation(async (prefix, ...rest) => {
+      if (prefix?.endsWith('bull:q/')) await root.removePrefix('filler/');
+      return usage(prefix, ...rest);
+    });
+    runLarge();
+    await hasCounts({ completed: 3 });
+    expect(errors).toEqual([]);
+  });
+
   it('removes no job if the result would still not fit', async () => {
     const { root, waitsBecause, hasCounts } = await retaining({ forever: 20, completed: 2 });
     await fill(root, undefined, folder);

@@ -19,6 +19,7 @@ const msBetweenWarnings = 60_000;
 const toleratedBytes = 80 * 1024;
 /** Beyond that, a queue has filled a space itself only if other data takes less than this share of it. */
 const shareOfOthers = 1 / 8;
+const hasSpace = 'space has just become available';
 
 export type RemovalOptions = Partial<WorkerOptions> & { readonly removeJobsWhenFull: boolean };
 
@@ -46,19 +47,21 @@ export class EarlyRemoval {
 
   /** Retries the call of a step that does not fit, as long as finished jobs may be removed for it. */
   withRoom<T>(step: object, call: () => Promise<T>): Promise<T> {
-    const retry = (): Promise<T> =>
+    const retry = (hadSpace = false): Promise<T> =>
       call().catch(async (error: unknown) => {
         if (!this.#mayHelp(error)) throw error;
         const obstacle = await this.#removeFor(step, error).catch(
           (cause: unknown) => `a call has failed (${String(cause)})`,
         );
         if (obstacle === undefined) return retry();
+        // Another queue may have freed the space. Only one retry, because the estimate of the write's size may be too low.
+        if (obstacle === hasSpace && !hadSpace) return retry(true);
         const message = `${error.message} Finished jobs are kept, because ${obstacle}.`;
         throw new QuorateError(error.code, message, error);
       });
     return call().catch((error: unknown) => {
       if (!this.#mayHelp(error)) throw error;
-      return (this.#line = this.#line.then(retry, retry));
+      return (this.#line = this.#line.catch(() => null).then(() => retry()));
     });
   }
 
@@ -75,7 +78,7 @@ export class EarlyRemoval {
     const otherBefore = this.#otherBytes.get(step);
     const own = await this.#usage(otherBefore === undefined ? usageMs : 0);
     const full = await this.#spacesWithout(neededBytes);
-    if (full[0] === undefined) return 'space has just become available';
+    if (full[0] === undefined) return hasSpace;
     // Leases, locks and transaction results may exceed the quota, so they do not show that it was lowered.
     const { keys, states: typedStates } = own.quota.parts;
     if (full.some((one) => (one.prefix ? one.isLowered : keys + typedStates > one.limitBytes))) {

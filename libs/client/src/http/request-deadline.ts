@@ -1,7 +1,10 @@
 import { hasNodeFunctions } from '../runtime.js';
 import { Deadline } from '../time/deadline.js';
+import { pause } from '../time/pause.js';
 
 const checkMs = 250;
+/** The application's own lookups may never cease. */
+const maxQueueMs = 60_000;
 
 /**
  * The client's own timeout for one request. It begins when the DNS lookup has ended, because a slow name server says
@@ -31,6 +34,11 @@ export class RequestDeadline {
     clearInterval(this.#check);
     this.#deadline.stop();
   }
+}
+
+/** Waits until a new lookup would not queue behind others. */
+export async function untilLookupsEnd(): Promise<void> {
+  for (let ms = 0; ms < maxQueueMs && isAnyLookupPending(); ms += checkMs) await pause(checkMs);
 }
 
 function hasHostName(url: string): boolean {

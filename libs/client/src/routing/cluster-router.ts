@@ -138,8 +138,9 @@ export class ClusterRouter implements Router {
     for (const call of calls) call.url = node.url;
     try {
       // An attempt waits for the probe's slow lookup, because its own lookup would only queue behind it.
-      if (node.mayServeOtherCluster || node.isResolving)
+      if (node.mayServeOtherCluster || node.isResolving) {
         await this.nodes.confirm(node, control.signal);
+      }
       if (calls.some(isOpen)) await attempt(node, control.signal, calls);
     } catch (error) {
       for (const call of calls) call.attemptFailed(error);

@@ -4,7 +4,7 @@ import { Channels } from '../http/channel.js';
 import { noticeClosedConnections } from '../http/closed-connections.js';
 import { type Connection, Endpoint, type HttpRequest, type Schema } from '../http/endpoint.js';
 import { isConnectTimeout } from '../http/network-error.js';
-import { RequestDeadline } from '../http/request-deadline.js';
+import { RequestDeadline, untilLookupsEnd } from '../http/request-deadline.js';
 import { queryText } from '../http/urls.js';
 import {
   explainMissingReverse,
@@ -186,6 +186,8 @@ export class KnownNode extends Endpoint {
       this.failure = asQuorateError(error, this.url);
     } finally {
       deadline.stop();
+      // Otherwise the probes would queue lookups faster than a dead name server ends them.
+      if (this.isResolving) await untilLookupsEnd();
       this.#probe = null;
     }
   }

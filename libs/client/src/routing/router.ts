@@ -55,6 +55,8 @@ export function nodeRouter(node: KnownNode, silentMs = Infinity): Router {
       void Promise.allSettled(open.map(({ result }) => result)).then(() => deadline.stop());
       for (const call of open) call.url = node.url;
       try {
+        // A second lookup would only queue behind that of the probe.
+        if (node.isResolving) await node.probe();
         await attempt(node, control.signal, open);
       } catch (error) {
         for (const call of open) call.attemptFailed(error);

@@ -68,7 +68,7 @@ it.each([
   [1000, 'timeout'],
   [40_000, 'unreachable'],
 ])("a call names the lookups at the caller's timeout of %i ms", async (timeoutMs, code) => {
-  const { client } = withLookups(() => 60_000);
+  const { client, lookups } = withLookups(() => 60_000);
   const call = client().set('a', '1', { timeoutMs });
   expect(await after(timeoutMs - 100, call)).toBe('open');
   expect(await after(200, call)).toMatchObject({
@@ -76,6 +76,7 @@ it.each([
     outcome: 'not-applied',
     message: expect.stringContaining('The DNS lookup of n1, n2, n3 has not completed') as string,
   });
+  expect(lookups.begun).toBe(3);
 });
 
 it.each([
@@ -98,15 +99,16 @@ it('silent nodes fail a first call before its timeout, and no lookup is blamed',
 });
 
 it("memberStatuses waits for a member's slow lookup, but not for a silent member", async () => {
-  const { client, cluster } = withLookups((host) => (host === 'n2' ? 5000 : 0));
+  const { client, cluster, lookups } = withLookups((host) => ({ n1: 1000, n2: 7000 })[host] ?? 0);
   const anyStatus = vi
     .spyOn(NodeStatus, 'safeParse')
     .mockImplementation((data) => ({ success: true, data: data as NodeStatus }));
   onTestFinished(() => anyStatus.mockRestore());
   cluster.intercept = ({ node }) => (node === 'n3' ? 'silence' : undefined);
-  expect(await after(8500, client().memberStatuses())).toMatchObject([
+  expect(await after(12_500, client().memberStatuses())).toMatchObject([
     { status: { id: 'n1' } },
     { status: { id: 'n2' } },
     { error: { code: 'timeout' } },
   ]);
+  expect(lookups.begun).toBe(2);
 });

@@ -88,7 +88,7 @@ export class NodeGateway
 
   handleConnection(socket: NodeSocket): void {
     const { size } = this.server.sockets.sockets;
-    if (size <= MAX_SOCKETS && SendMemory.admit(socket.conn)) {
+    if (size <= MAX_SOCKETS && SendMemory.admit(socket.conn, this.open.budget)) {
       this.#startFeed(socket);
       return;
     }

@@ -20,7 +20,7 @@ export class SendMemory {
 
   private constructor(
     private readonly conn: Socket,
-    private readonly budget: NodeBudget,
+    budget: NodeBudget,
     whenWritten: (written: () => void) => void,
   ) {
     this.#excess = budget.backlogs.reserve(0);
@@ -49,10 +49,10 @@ export class SendMemory {
   }
 
   /** Reserves space for the regular updates of a connection, so that other clients cannot take it. False if the budget is full. */
-  static admit(conn: Socket): boolean {
+  static admit(conn: Socket, budget: NodeBudget): boolean {
     const memory = memories.get(conn);
     if (memory === undefined || conn.readyState === 'closed') return false;
-    memory.#base ??= memory.budget.streams.reserve(SOCKET_BYTES);
+    memory.#base ??= budget.streams.reserve(SOCKET_BYTES);
     return memory.#base !== null;
   }
 

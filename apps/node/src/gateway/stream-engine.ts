@@ -35,8 +35,8 @@ export function createStreamEngine(http: FastifyInstance, guard: OriginGuard): E
   engine.on('connection', (conn: Socket) => {
     closeWhenFlooded(conn);
     SendMemory.track(conn, http.budget, (written) => {
-      if (conn.transport.name === 'polling')
-        engine.polling.whenWritten(conn.transport.sid, written);
+      const { name, sid } = conn.transport;
+      if (name === 'polling') engine.polling.whenWritten(sid, written);
       else whenDrained(conn, written);
     });
   });

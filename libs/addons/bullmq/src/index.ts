@@ -33,8 +33,8 @@ export function createBackend(db: Client, settings: BackendOptions = {}): bullmq
     'Pass a client to createBackend: the result of connect, or the db of an embedded node.',
   );
   for (const [name, value] of Object.entries({ ...settings })) {
-    if (value === undefined || (name === 'removeJobsWhenFull' && typeof value === 'boolean'))
-      continue;
+    const isKnown = name === 'removeJobsWhenFull' && typeof value === 'boolean';
+    if (isKnown || value === undefined) continue;
     const problem = `createBackend takes only the boolean option removeJobsWhenFull, not ${name} with this value.`;
     warnOrReject(db.strict, problem, 'The option is ignored.');
   }

@@ -61,7 +61,8 @@ export class EarlyRemoval {
       });
     return call().catch((error: unknown) => {
       if (!this.#mayHelp(error)) throw error;
-      return (this.#line = this.#line.catch(() => null).then(() => retry()));
+      const next = () => retry();
+      return (this.#line = this.#line.then(next, next));
     });
   }
 

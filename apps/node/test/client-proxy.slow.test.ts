@@ -1,7 +1,10 @@
+import { once } from 'node:events';
+import { createConnection } from 'node:net';
 import { connect } from '@quorate/client';
-import { samplesOf, until } from '@quorate/test-kit';
+import { freePorts, Program, samplesOf, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { io } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { linked } from './client-kinds.js';
@@ -37,6 +40,78 @@ it.runIf(hasNginx)(
     const stream = io(proxy, { transports: ['websocket'], extraHeaders: { origin: proxy } });
     onTestFinished(() => void stream.close());
     await until('the stream is connected', () => stream.connected);
+  },
+);
+
+/** The address of a server whose accept queue is full. Linux then ignores new connections, like a machine without power. */
+async function silentServer(): Promise<string> {
+  const port = await freePorts(1);
+  const script = `require('net').createServer().listen(${port}, '127.0.0.1', 1, () => {
+    console.log('listening');
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+  })`;
+  const server = Program.node(['-e', script]);
+  onTestFinished(async () => void (await server.end('SIGKILL')));
+  await server.printed('listening');
+  for (let queued = 0; queued < 2; queued++) {
+    const socket = createConnection(port, '127.0.0.1').on('error', () => undefined);
+    await once(socket, 'connect');
+  }
+  return `http://127.0.0.1:${port}`;
+}
+
+it.runIf(hasNginx && process.platform === 'linux')(
+  "with the manual's settings, nginx passes a request on to the next node if one is silent",
+  async () => {
+    const address = await nginxBefore(url, settingsOfManual, [await silentServer()]);
+    for (const value of ['1', '2']) {
+      // nginx would wait 60 seconds by default.
+      const signal = AbortSignal.timeout(30_000);
+      const response = await fetch(`http://${address}/kv/silent`, {
+        method: 'PUT',
+        body: value,
+        signal,
+      });
+      expect(response.status).toBe(200);
+    }
+  },
+);
+
+it.runIf(hasNginx)(
+  "with the manual's settings, long polling stays at one node, and writes succeed although that node is cut off",
+  async () => {
+    await using cluster = await Cluster.start(HostedNode, 3, { QUORATE_CHAOS: 'on' });
+    const [first, ...others] = cluster.nodes.map((node) => node.url);
+    const proxy = `http://${await nginxBefore(first!, settingsOfManual, others)}`;
+    const stream = io(proxy, { transports: ['polling'], reconnection: false });
+    onTestFinished(() => void stream.close());
+    let stickyId: string | undefined;
+    stream.on('role', ({ node }: { node: string }) => (stickyId = node));
+    await until('the stream names its node', () => stickyId);
+
+    const sticky = cluster.nodes.find(({ id }) => id === stickyId)!;
+    for (const { id: peer } of cluster.nodes.filter((node) => node !== sticky)) {
+      const fault = {
+        peer,
+        direction: 'both',
+        effect: { type: 'cut' },
+        owner: 'test',
+        ttlMs: 600_000,
+      };
+      const headers = { 'content-type': 'application/json' };
+      await success(
+        sticky.fetch('/faults', { method: 'POST', headers, body: JSON.stringify(fault) }),
+      );
+    }
+    await until(
+      'the node is unready',
+      async () => (await sticky.fetch('/health/ready')).status === 503,
+    );
+
+    const db = connect(proxy, { discover: false });
+    onTestFinished(() => db.close());
+    for (let count = 1; count <= 6; count++) expect(await db.increment('count')).toBe(count);
+    expect(stream.connected).toBe(true);
   },
 );
 

@@ -8,12 +8,15 @@ export const hasNginx = spawnSync('nginx', ['-V']).status === 0;
 
 /**
  * Runs nginx until the end of the test, and returns its address. By default, it has no settings but its addresses and files.
- * @param settings the content of its server block, in which the node is the upstream `quorate`
+ * @param settings the content of its server block, in which the nodes are the upstreams `quorate` and `quorate_sticky`
+ * @param others the addresses of further nodes
  */
 export async function nginxBefore(
   url: string,
   settings = `location / { proxy_pass ${url}; }`,
+  others: readonly string[] = [],
 ): Promise<string> {
+  const servers = [url, ...others].map((one) => `server ${new URL(one).host};`).join(' ');
   const [dir, address] = [temporaryFolder(onTestFinished), `127.0.0.1:${await freePorts(1)}`];
   const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
     (kind) => `${kind}_temp_path temp;`,
@@ -23,7 +26,8 @@ export async function nginxBefore(
     `daemon off; master_process off; pid nginx.pid; events {}
      http {
        access_log off; ${paths.join(' ')}
-       upstream quorate { server ${new URL(url).host}; }
+       upstream quorate { ${servers} }
+       upstream quorate_sticky { ip_hash; ${servers} }
        server { listen ${address}; ${settings} }
      }`,
   );

@@ -21,6 +21,6 @@ test('the lesson on elections stops at the deciding vote, corrects a wrong predi
   await expect(stop(page, 5)).toContainText('a term never has two leaders');
   await button(page, 'Lessons').click();
   await expect(
-    panel(page).getByRole('link', { name: '2 Elect a leader', exact: true }),
+    panel(page).getByRole('link', { name: '2 Leader election', exact: true }),
   ).toBeVisible();
 });

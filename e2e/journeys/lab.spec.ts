@@ -91,6 +91,8 @@ test('the board steps through a run, marks the harmful call, and names the damag
   await page.goto(`${server.url}?lab=persist`);
   await check(page);
   const story = board(page).getByRole('status');
+  await expect(story).toContainText(/The bug: [^]*or it can vote twice in that term\./);
+  await board(page).getByRole('slider', { name: 'Step' }).fill('0');
   await button(page, 'Next step').click();
   await expect(story).toContainText('Step 1 of');
   await page.keyboard.press('ArrowRight');
@@ -101,7 +103,7 @@ test('the board steps through a run, marks the harmful call, and names the damag
   await expect(page.getByTestId('call')).toContainText(
     /persist\s+harmful[^]*after the restart[^]*figure 2/,
   );
-  await expect(verdict(page)).toContainText('Click Play to watch it.');
+  await expect(verdict(page)).toContainText('Click Play to see what follows.');
   await expect(page.getByTestId('damage')).toBeHidden();
   await board(page).getByRole('button', { name: 'End' }).click();
   await expect(page.getByTestId('damage')).toContainText(/Term \d+ has two leaders/);
@@ -110,7 +112,6 @@ test('the board steps through a run, marks the harmful call, and names the damag
   await expect(page.getByTestId('damage')).toBeHidden();
 
   await check(page, 'const persist = () => { throw Error("No disk.") }');
-  await board(page).getByRole('button', { name: 'End' }).click();
   await expect(board(page).getByTestId('call')).toContainText(/persist\s+fails/);
   await expect(page.getByTestId('damage')).toContainText('No disk.');
 });
@@ -131,6 +132,7 @@ test('a differing answer replaces the tick of 0.5 with its own mark, and offers 
   await check(page);
   await expect(exercise(page, 'persist')).toHaveText(/persist\s+≠/);
   await expect(verdict(page).getByTestId('call')).toContainText(/…[^]*index 999/);
+  await expect(verdict(page)).toContainText('a leader counts them as stored.');
   await expectAccessible(page);
   await button(page, 'Search longer with a new seed').click();
   await expect(page.getByText(/([5-9]|\d\d),\d+ runs…|40,000 runs/)).toBeVisible();

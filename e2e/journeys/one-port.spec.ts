@@ -61,13 +61,16 @@ for (const [where, host] of [
     await dashboard.goTo('cluster');
     await page.reload();
     await dashboard.expectHealthy();
-    const feed = page.getByRole('list', { name: 'What happens' });
+    const feed = page.getByRole('list', { name: 'Events', exact: true });
     await expect(feed).toContainText(`${leader} was killed`);
 
     await dashboard.goTo('metrics');
     const opened = page.context().waitForEvent('page');
     await page.getByRole('link', { name: 'Metrics of n1 in Prometheus format' }).click();
     await expect((await opened).locator('body')).toContainText('# TYPE');
+
+    await page.evaluate(() => location.assign('nodes/n1/docs'));
+    await expect(page.getByText('Join a node to the cluster').first()).toBeVisible();
   });
 }
 

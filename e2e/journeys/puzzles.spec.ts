@@ -156,8 +156,8 @@ test('Back and Forward lead through the list, puzzles and lessons, and keep the 
   await expect(page.getByTestId('count')).toContainText('Moves: 1.');
   await button(page, 'Undo').click();
   await page.goBack();
-  await page.getByRole('link', { name: 'A leader that is cut off' }).click();
-  await expect(page.getByRole('heading', { name: 'A leader that is cut off' })).toBeVisible();
+  await page.getByRole('link', { name: 'Network partition' }).click();
+  await expect(page.getByRole('heading', { name: 'Network partition' })).toBeVisible();
   await page.goBack();
   await expect(page.getByRole('link', { name: 'Pick the leader' })).toBeVisible();
   await page.goBack();

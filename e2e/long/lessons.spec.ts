@@ -5,8 +5,8 @@ import { StaticServer } from '../support/static-server.js';
 
 const lessonCount = 18;
 const sequels: Record<number, string> = {
-  1: 'Three nodes keep the value',
-  12: 'Figure 8: the other ending',
+  1: 'Replication: three nodes',
+  12: 'Commit rule: the other ending',
 };
 const screens = [
   { width: 390, height: 664 },
@@ -86,7 +86,7 @@ async function checkStop(page: Page, name: string): Promise<void> {
   await expect(page.getByTestId('ring')).toBeVisible();
   await expect(page.getByRole('navigation')).toHaveCount(0);
   await expect(page.locator('[data-health]')).toHaveCount(0);
-  await expect(page.getByRole('heading', { name: 'What happens' })).toHaveCount(0);
+  await expect(page.getByRole('heading', { name: 'Events', exact: true })).toHaveCount(0);
   expect.soft(await page.locator('[data-node]').evaluateAll(tallyFaults), name).toEqual([]);
   for (const screen of screens) {
     await page.setViewportSize(screen);
@@ -172,7 +172,7 @@ test('a lesson continues after a reload, but not on a new cluster', async ({ pag
   await button(page, 'New cluster').click();
   await expect(panel(page)).toBeHidden();
   await button(page, 'Lessons').click();
-  await panel(page).getByRole('link', { name: '4 Commit a write', exact: true }).click();
+  await panel(page).getByRole('link', { name: '4 Log replication', exact: true }).click();
   await expect(stop(page, 0)).toBeVisible();
 });
 
@@ -234,9 +234,7 @@ test('a visitor who tries again and answers right earns the tick', async ({ page
   await choose(page, 1, 'n3');
   await expect(stop(page, 2)).toContainText('Correct: 2 of 2');
   await button(page, 'Lessons').click();
-  await expect(panel(page).getByRole('link', { name: /finished/ })).toHaveText([
-    /Two candidates at once/,
-  ]);
+  await expect(panel(page).getByRole('link', { name: /finished/ })).toHaveText([/Split vote/]);
 });
 
 test('the course ends with the rules of figure 2, and a rule leads to its lesson', async ({

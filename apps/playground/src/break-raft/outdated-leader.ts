@@ -32,7 +32,7 @@ const outdatedCandidate = {
   start: {
     moves: [founded, loseEntriesTo('n3'), commit('n1', 'red')],
     goal: all(succeeded('red'), storedOn('red', 'n1', 'n2')),
-    seen: '“red” is committed, but has not reached n3. Now n1 crashes, and n3 asks for votes first.',
+    seen: '“red” is committed, but has not reached n3. Now n1 crashes, and n3 requests votes first.',
     pointers: atEntry(['n1', 'n2'], 3, 'committed', 'good'),
     clients,
   },

@@ -29,7 +29,7 @@
     }
     return isEarlierRun
       ? `${tried} An earlier failing run still fails.`
-      : `${tried} The board shows a counterexample. Click Play to watch it.`;
+      : `${tried} The board shows a counterexample, at the harmful call. Click Play to see what follows.`;
   }
 
   function placeFocus(box: HTMLElement): void {
@@ -50,6 +50,7 @@
         </p>
       {/if}
       {#if outcome.call}<CallCard call={outcome.call} isOpen />{/if}
+      {#if outcome.call?.reason}<p>{outcome.call.reason}</p>{/if}
       {#if outcome.verdict === 'differs'}
         <p>
           <button

@@ -26,8 +26,8 @@
   <section>
     <h2>See Raft decide</h2>
     <p>
-      Real nodes run in this tab. Stop time, then click a message to read or drop it, or a timer to
-      let it run out.
+      Real nodes run in this tab. Stop time, then click a message to inspect or drop it, or an
+      election timer to make it expire.
     </p>
     <div>
       <button type="button" class="button primary" onclick={() => (playground.lesson = 'one-node')}>

@@ -14,14 +14,14 @@ const messages = {
   'append-response': 'an AppendEntries reply',
   heartbeat: 'a heartbeat',
   'heartbeat-response': 'a heartbeat response',
-  'snapshot-request': 'a part of a snapshot',
-  'snapshot-response': 'a snapshot response',
-  'timeout-now': 'a handover request',
+  'snapshot-request': 'InstallSnapshot',
+  'snapshot-response': 'an InstallSnapshot reply',
+  'timeout-now': 'TimeoutNow',
   'propose-request': 'a forwarded write',
   'propose-response': 'a write response',
   'read-request': 'a read request',
   'read-response': 'a read response',
-  'membership-request': 'a change of members',
+  'membership-request': 'a membership change',
   'membership-response': 'a membership response',
 };
 

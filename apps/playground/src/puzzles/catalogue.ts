@@ -41,7 +41,7 @@ export const puzzles: readonly Puzzle[] = [
   },
   {
     id: 'split-the-vote',
-    title: 'A tie',
+    title: 'Split vote',
     lesson: 'split-vote',
     nodes: 4,
     opening: [],
@@ -159,7 +159,7 @@ export const puzzles: readonly Puzzle[] = [
   },
   {
     id: 'read-at-the-old-leader',
-    title: 'Read an old value',
+    title: 'Stale read',
     lesson: 'stale-read',
     nodes: 3,
     without: withoutReadCheck,

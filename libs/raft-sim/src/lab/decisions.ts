@@ -69,6 +69,12 @@ export type Decision = keyof Decisions;
 export type Arguments<D extends Decision> = Parameters<Decisions[D]>;
 export type Answer<D extends Decision> = ReturnType<Decisions[D]>;
 
+/** Includes the candidate's own vote. */
+export function votesOf(currentTerm: number, replies: readonly VoteReply[]): number {
+  const votes = replies.filter(({ term, voteGranted }) => voteGranted && term === currentTerm);
+  return new Set(votes.map(({ from }) => from)).size + 1;
+}
+
 /** The paper's answers. */
 export const figure2: Decisions = {
   grantVote({ currentTerm, votedFor, log }, { term, candidateId, lastLogIndex, lastLogTerm }) {
@@ -79,10 +85,7 @@ export const figure2: Decisions = {
     return lastLogIndex >= log.length - 1;
   },
 
-  hasWon({ currentTerm, servers }, { replies }) {
-    const votes = replies.filter(({ term, voteGranted }) => voteGranted && term === currentTerm);
-    return new Set(votes.map(({ from }) => from)).size + 1 > servers / 2;
-  },
+  hasWon: ({ currentTerm, servers }, { replies }) => votesOf(currentTerm, replies) > servers / 2,
 
   seeTerm(server, { type, term }) {
     if (term > server.currentTerm) return { currentTerm: term, votedFor: null, state: 'follower' };

@@ -71,7 +71,7 @@
     callList.querySelector('.harmful')?.scrollIntoView({ block: 'nearest' });
   }
 
-  onMount(() => show(0));
+  onMount(() => show(harmful === -1 ? last : harmful));
 
   const onkeydown = presenterKeys({
     forward: () => show(position + 1),

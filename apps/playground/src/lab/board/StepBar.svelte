@@ -31,13 +31,13 @@
   const togglePlaying = () => (isPlaying ? show(step) : playFrom(step === last ? 0 : step + 1));
 </script>
 
-{#snippet button(label: string, to: number, icon?: 'back' | 'step', onclick = () => show(to))}
+{#snippet button(label: string, to: number, icon?: 'back' | 'step')}
   <button
     type="button"
     class={['button', { icon }]}
     aria-label={label}
     aria-disabled={to < 0 || to > last || to === step}
-    {onclick}
+    onclick={() => show(to)}
   >
     {#if icon}<Icon name={icon} size={16} />{:else}{label}{/if}
   </button>
@@ -56,7 +56,9 @@
     value={step}
     oninput={({ currentTarget }) => show(currentTarget.valueAsNumber)}
   />
-  {#if harmful !== -1}{@render button('Harmful call', harmful, undefined, showHarmful)}{/if}
+  {#if harmful !== -1}
+    <button type="button" class="button" onclick={showHarmful}>Harmful call</button>
+  {/if}
   {@render button('End', last)}
 </div>
 

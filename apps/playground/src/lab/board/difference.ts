@@ -1,3 +1,4 @@
+import { type Call, reasonOf } from '@quorate/raft-sim/lab';
 import type { ShownCall } from '../sandbox/outcome.js';
 
 const fieldsOf = (value: unknown): Record<string, unknown> =>
@@ -11,14 +12,14 @@ export function differingFields({ answer, expected }: ShownCall): string[] {
   );
 }
 
-/** Says how a call of a replayed run differs from figure 2. */
-export function differenceOf(call: ShownCall): string {
+/** Says how a call of a replayed run differs from figure 2, and why. */
+export function differenceOf(call: Call): string {
   const names = differingFields(call);
   const describe = (value: unknown) =>
     names.map((name) => `${name} = ${textOf(fieldsOf(value)[name])}`).join(' and ') ||
     textOf(value);
   const verb = call.decision === 'persist' ? 'restores' : 'returns';
-  return `On ${call.node}, ${call.decision} ${verb} ${describe(call.answer)}, but figure 2 of the Raft paper gives ${describe(call.expected)}.`;
+  return `On ${call.node}, ${call.decision} ${verb} ${describe(call.answer)}, but figure 2 of the Raft paper gives ${describe(call.expected)}. ${reasonOf(call)}`;
 }
 
 function textOf(value: unknown): string {

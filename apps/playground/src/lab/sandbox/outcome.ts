@@ -31,6 +31,8 @@ const Call = z.object({
   answer: z.optional(Value),
   expected: z.optional(Value),
   differs: z.optional(z.boolean()),
+  /** Why figure 2 does not permit the answer. */
+  reason: z.optional(Text),
   /** What the call has printed to the console. */
   output: z.optional(Text),
 });

@@ -1,5 +1,5 @@
 // Runs inside the sandbox, for one check.
-import { check, type Decision, decisions, replay } from '@quorate/raft-sim/lab';
+import { check, type Decision, decisions, reasonOf, replay } from '@quorate/raft-sim/lab';
 import { compile, lineIn } from './compile.js';
 import { muteConsole, outputOf } from './console.js';
 import {
@@ -58,7 +58,8 @@ async function checkCodes(
   const outputs = calls.map(print);
   const outcome = { ...found, verdict: found.type, outputs };
   if (found.type === 'differs') {
-    return { ...outcome, call: { ...found.example, output: print(found.example) } };
+    const { example } = found;
+    return { ...outcome, call: { ...example, reason: reasonOf(example), output: print(example) } };
   }
   if (found.type !== 'error') return outcome;
   const { error, run } = found;

@@ -27,7 +27,7 @@ import { atEntry, atNode, type Lesson, writer } from '../lesson.js';
 
 export const anEntryIsRemoved: Lesson = {
   id: 'an-entry-is-removed',
-  title: 'An entry that is not committed',
+  title: 'Log conflict',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'values', 'logs'],
   steps: [

@@ -21,7 +21,7 @@ import { atEntry, atMessage, type Lesson, no, writer, yes } from '../lesson.js';
 
 export const commitAWrite: Lesson = {
   id: 'commit-a-write',
-  title: 'Commit a write',
+  title: 'Log replication',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'values', 'logs'],
   steps: [

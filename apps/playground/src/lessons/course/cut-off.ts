@@ -13,7 +13,7 @@ import { atNode, type Lesson, no, yes } from '../lesson.js';
 
 export const cutOff: Lesson = {
   id: 'cut-off',
-  title: 'A leader that is cut off',
+  title: 'Network partition',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'votes'],
   steps: [

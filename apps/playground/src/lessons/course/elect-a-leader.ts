@@ -38,7 +38,7 @@ const timersDiffer: Condition = (cluster) => {
 
 export const electALeader: Lesson = {
   id: 'elect-a-leader',
-  title: 'Elect a leader',
+  title: 'Leader election',
   setup: paperCluster(5),
   shows: ['roles', 'terms', 'timers', 'votes'],
   steps: [

@@ -46,7 +46,7 @@ const wroteBlue: Client = { ...writer('B', b.token, 'blue'), ...results.done };
 
 export const fencingToken: Lesson = {
   id: 'fencing-token',
-  title: 'A paused lock holder',
+  title: 'Fencing tokens',
   setup: paperCluster(3),
   shows: ['roles', 'values', 'logs'],
   steps: [

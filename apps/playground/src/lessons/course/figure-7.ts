@@ -25,7 +25,7 @@ const refusals = all(...['n2', 'n3', 'n6', 'n7'].map(refuses));
 
 export const figure7: Lesson = {
   id: 'the-consistency-check',
-  title: 'Figure 7: the consistency check',
+  title: 'Consistency check (figure 7)',
   setup: paperCluster(7),
   logs: {
     n1: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],

@@ -90,7 +90,7 @@ const refusals = all(refused('n2', 'n5', 'log-behind'), refused('n3', 'n5', 'log
 
 const otherEnding: Lesson = {
   id: 'figure-8-other-ending',
-  title: 'Figure 8: the other ending',
+  title: 'Commit rule: the other ending',
   setup,
   shows,
   steps: [
@@ -133,7 +133,7 @@ const otherEnding: Lesson = {
 
 export const figure8: Lesson = {
   id: 'an-entry-of-an-old-term',
-  title: 'Figure 8: an entry of an old term',
+  title: 'Commit rule (figure 8)',
   setup,
   shows,
   steps: [

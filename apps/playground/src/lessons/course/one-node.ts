@@ -25,7 +25,7 @@ const read = (node: string) => call('read', node, 'GET /kv/colour');
 
 const threeNodes: Lesson = {
   id: 'three-nodes',
-  title: 'Three nodes keep the value',
+  title: 'Replication: three nodes',
   setup: paperCluster(3),
   shows: ['values'],
   steps: [
@@ -67,7 +67,7 @@ const threeNodes: Lesson = {
 
 export const oneNode: Lesson = {
   id: 'one-node',
-  title: 'One node keeps a value',
+  title: 'Single point of failure',
   setup: paperCluster(1),
   shows: ['values'],
   steps: [

@@ -12,7 +12,7 @@ import { atNode, atTimer, type Lesson, no, yes } from '../lesson.js';
 
 export const preVote: Lesson = {
   id: 'pre-vote',
-  title: 'A follower that is cut off',
+  title: 'PreVote',
   setup: paperCluster(3, { elections: { preVote: true } }),
   shows: ['roles', 'terms', 'timers', 'votes'],
   steps: [

@@ -24,7 +24,7 @@ const client = (node: string) => ({
 
 export const repeatedWrite: Lesson = {
   id: 'repeated-write',
-  title: 'A write that is sent twice',
+  title: 'Client sessions and retries',
   setup: paperCluster(3),
   shows: ['roles', 'values', 'logs'],
   steps: [

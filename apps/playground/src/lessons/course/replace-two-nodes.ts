@@ -35,7 +35,7 @@ function confirmed(id: string, index: number): Condition {
 
 export const replaceTwoNodes: Lesson = {
   id: 'replace-two-nodes',
-  title: 'Replace two of three nodes at once',
+  title: 'Joint consensus',
   setup: paperCluster(3),
   shows: ['roles', 'logs'],
   steps: [

@@ -30,7 +30,7 @@ const isOnItsWay: Condition = ({ links }) =>
 
 export const snapshot: Lesson = {
   id: 'snapshot',
-  title: 'A log that grows too long',
+  title: 'Log compaction',
   setup: paperCluster(3, { limits: { trailingEntries: 0 } }),
   shows: ['roles', 'values', 'logs'],
   steps: [

@@ -15,7 +15,7 @@ const votedForItself = '“no, I voted for myself”';
 
 export const splitVote: Lesson = {
   id: 'split-vote',
-  title: 'Two candidates at once',
+  title: 'Split vote',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'timers', 'votes'],
   steps: [

@@ -21,7 +21,7 @@ import { atEntry, atNode, type Lesson, reader, results } from '../lesson.js';
 
 export const staleRead: Lesson = {
   id: 'stale-read',
-  title: 'A read during a partition',
+  title: 'Read consistency in a partition',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'values', 'logs'],
   steps: [

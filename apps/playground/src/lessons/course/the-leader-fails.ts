@@ -22,7 +22,7 @@ import { atEntry, type Lesson, writer } from '../lesson.js';
 
 export const theLeaderFails: Lesson = {
   id: 'the-leader-fails',
-  title: 'The leader fails after a write',
+  title: 'Failover after a write',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'values', 'logs'],
   steps: [

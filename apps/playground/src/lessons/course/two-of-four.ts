@@ -18,7 +18,7 @@ const twoVotes = '2 votes, needs 3';
 
 export const twoOfFour: Lesson = {
   id: 'two-of-four',
-  title: 'A cluster of four',
+  title: 'Majority in a cluster of four',
   setup: paperCluster(4),
   shows: ['roles', 'terms', 'votes'],
   steps: [

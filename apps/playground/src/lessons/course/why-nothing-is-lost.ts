@@ -26,7 +26,7 @@ const refusal = refused('n2', 'n3', 'log-behind');
 
 export const whyNothingIsLost: Lesson = {
   id: 'why-nothing-is-lost',
-  title: 'A candidate that missed a write',
+  title: 'Election restriction',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'votes', 'values', 'logs'],
   steps: [

@@ -25,7 +25,7 @@ import { atEntry, atNode, type Lesson, no, writer, yes } from '../lesson.js';
 
 export const withoutAMajority: Lesson = {
   id: 'without-a-majority',
-  title: 'One node is left',
+  title: 'Quorum: one node is left',
   setup: paperCluster(3),
   shows: ['roles', 'terms', 'values', 'logs'],
   steps: [

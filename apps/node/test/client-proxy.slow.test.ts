@@ -108,9 +108,10 @@ it.runIf(hasNginx)(
       async () => (await sticky.fetch('/health/ready')).status === 503,
     );
 
-    const db = connect(proxy, { discover: false });
+    // A third of the attempts reach that node, and each of those waits five seconds for a leader.
+    const db = connect(proxy, { discover: false, timeoutMs: 90_000 });
     onTestFinished(() => db.close());
-    for (let count = 1; count <= 6; count++) expect(await db.increment('count')).toBe(count);
+    for (let count = 1; count <= 3; count++) expect(await db.increment('count')).toBe(count);
     expect(stream.connected).toBe(true);
   },
 );

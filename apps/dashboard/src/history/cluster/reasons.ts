@@ -29,7 +29,8 @@ export type Risk =
   | { readonly kind: 'never-reported'; readonly node: string }
   | { readonly kind: 'emptied'; readonly node: string }
   | { readonly kind: 'rolled-back'; readonly node: string }
-  | { readonly kind: 'disk' | 'stalled'; readonly node: string }
+  | { readonly kind: 'disk'; readonly node: string }
+  | { readonly kind: 'stalled'; readonly node: string }
   | {
       readonly kind: 'cut-off';
       readonly nodes: readonly string[];

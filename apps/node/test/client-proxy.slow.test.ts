@@ -51,7 +51,7 @@ async function silentServer(): Promise<string> {
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
   })`;
   const server = Program.node(['-e', script]);
-  onTestFinished(async () => void (await server.end('SIGKILL')));
+  onTestFinished(() => server[Symbol.asyncDispose]());
   await server.printed('listening');
   for (let queued = 0; queued < 2; queued++) {
     const socket = createConnection(port, '127.0.0.1').on('error', () => undefined);

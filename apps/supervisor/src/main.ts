@@ -13,7 +13,7 @@ import { endLeftovers, PidFile } from './data/pid-file.js';
 import { planPlaces, type Place } from './data/place.js';
 import { messageOf, SupervisorError } from './errors.js';
 import { Fleet } from './fleet/fleet.js';
-import { followMembership } from './fleet/membership.js';
+import { followMembership } from './fleet/follow-membership.js';
 import type { NodeProcess } from './fleet/node-process.js';
 import { checkPorts, isServedOnIpv6, loopback, type WantedPort } from './fleet/ports.js';
 import { form } from './formation.js';

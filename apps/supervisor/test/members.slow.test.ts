@@ -38,7 +38,7 @@ it('proxies a node that has only the four variables for as long as it is a membe
     RAFT_VOLUME_DIR: temporaryFolder(onTestFinished),
   };
   const guest = Program.node([nodeScript], { env });
-  onTestFinished(async () => void (await guest.end('SIGKILL')));
+  onTestFinished(() => guest[Symbol.asyncDispose]());
   await change('POST', `/nodes/n1/join?nodeId=guest&raftPort=${port + 15}`);
 
   await eventually(async () => expect((await list()).joined).toMatchObject([{ id: 'guest' }]));

@@ -106,7 +106,7 @@ const mistakes: Mistake[] = [
 test.each(mistakes)(
   'a mistake in %s is explained with “%s”',
   (decision, reason, answer, ...args) => {
-    const call = callOf(() => answer, { node: 'n1', decision, args });
+    const call = callOf(() => answer, { node: 'n1', decision, args: args as Arguments<Decision> });
     expect(call.differs).toBe(true);
     expect(reasonOf(call)).toContain(reason);
   },

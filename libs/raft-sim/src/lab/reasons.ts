@@ -53,8 +53,9 @@ const reasons: { [D in Decision]: (answer: Answer<D>, ...args: Arguments<D>) => 
     }
     const matches = `The log matches the leader’s at index ${prevLogIndex}`;
     const first = entries.find((entry) => log[entry.index]?.term !== entry.term);
-    if (!first)
+    if (!first) {
       return `${matches}, and the request has no new entry, so the node accepts it and deletes nothing.`;
+    }
     return first.index < log.length
       ? `${matches}, but entry ${first.index} has another term, so the request’s entries replace it and all that follow.`
       : `${matches}, and nothing conflicts, so the node appends the entries from index ${first.index} on.`;

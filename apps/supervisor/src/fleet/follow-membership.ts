@@ -1,0 +1,21 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Fleet } from './fleet.js';
+
+const pollMs = 1000;
+
+/**
+ * Reports the newest configuration to the fleet until the signal aborts. The last poll follows the abort, so that a
+ * removal just before Ctrl-C is stored too.
+ */
+export async function followMembership(fleet: Fleet, signal: AbortSignal): Promise<void> {
+  do {
+    await sleep(pollMs, undefined, { signal }).catch(() => undefined);
+    const running = fleet.nodes.filter(({ state }) => state === 'running');
+    const [newest] = (
+      await Promise.all(running.map(({ client }) => client.status().catch(() => null)))
+    )
+      .filter((status) => status !== null)
+      .sort((a, b) => b.configurationIndex - a.configurationIndex);
+    if (newest?.clusterId) fleet.setConfiguration(newest);
+  } while (!signal.aborted);
+}

@@ -12,6 +12,7 @@ async function startReplay(name: string | RegExp = 'Replay the election') {
   renderWith(services, Verdict, {});
   renderWith(services, EventFeed, {});
   await fireEvent.click(screen.getByRole('button', { name }));
+  await screen.findByRole('region', { name: 'Replay' }, { timeout: 60_000 });
   return services.playhead;
 }
 

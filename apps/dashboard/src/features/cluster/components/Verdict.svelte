@@ -5,7 +5,6 @@
   import { headlineText, reasonText, toleranceText } from '../../../text/verdict.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import Icon from '../../../ui/Icon.svelte';
-  import ReplayCaption from '../../replay/ReplayCaption.svelte';
   import Suggestion from '../../suggestions/Suggestion.svelte';
 
   /** What the cluster can do. If something is wrong, also the cause and the actions that help. */
@@ -48,9 +47,7 @@
   }
 </script>
 
-{#if playhead.replay}
-  <ReplayCaption replay={playhead.replay} />
-{:else}
+{#snippet verdict()}
   <section aria-labelledby="verdict" data-testid="verdict" data-health={health}>
     <div>
       <h1 id="verdict" data-field="headline">{embedding.alarm ?? headlineText(headline)}</h1>
@@ -79,6 +76,16 @@
       </div>
     {/each}
   </section>
+{/snippet}
+
+{#if playhead.replay}
+  {#await import('../../replay/ReplayCaption.svelte')}
+    {@render verdict()}
+  {:then { default: ReplayCaption }}
+    <ReplayCaption replay={playhead.replay} />
+  {/await}
+{:else}
+  {@render verdict()}
 {/if}
 
 <style>

@@ -68,12 +68,7 @@ const parts = {
   upgrades: [8, long('apps/node', 'upgrade')],
   'nest-upgrades': [10, long('apps/cli', 'nest/releases')],
   nest: [8, long('apps/cli', "test/nest --exclude '**/releases.*'")],
-  compatibility: [
-    12,
-    'npm run --silent prepare',
-    deep('packaging', "test/released --exclude '**/samples.*'"),
-  ],
-  'released-samples': [8, 'npm run --silent prepare', deep('packaging', 'test/released/samples')],
+  compatibility: [15, 'npm run --silent prepare', deep('packaging', 'test/released')],
   package: [
     10,
     'npm run --silent prepare',

@@ -9,7 +9,6 @@ import {
   streamPage,
   tutorialPage,
 } from '@quorate/test-kit/page-programs';
-import { isDeep } from '@quorate/test-kit/properties';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { pathOf } from '../../entries.js';
 import { run } from '../bullmq/project.js';
@@ -82,11 +81,8 @@ beforeAll(async () => {
   symlinkSync(pathOf('node_modules'), join(dir, 'node_modules'));
 });
 
-/** Each release takes minutes, so `test:all` leaves one of the middle releases to `test:long`. */
-const skipped = isDeep ? ['0.2'] : ['0.2', '0.4'];
-
 // The tests of the tutorials run the commands of a released tutorial.
-describe.each(releases.filter(({ version }) => !skipped.includes(version)))(
+describe.each(releases.filter(({ version }) => version !== '0.2'))(
   "with today's package, the samples in the docs of $version",
   ({ version, folder }) => {
     const project = join(projects, version);

@@ -17,10 +17,19 @@ export default defineConfig({
   base: './',
   build: {
     target: 'es2023',
+    modulePreload: { polyfill: false },
     license: { fileName: 'NOTICES.md' },
     // All modules of the first page in one file, because many small ones are larger when compressed.
     rolldownOptions: {
-      output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: 'first', tags: ['$initial'] },
+            // The first page loads these afterwards, with the client that they need.
+            { name: 'notices', test: /\/(JobsNotice|LimitWatch)\.svelte$/ },
+          ],
+        },
+      },
     },
   },
   test: {

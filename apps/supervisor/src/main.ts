@@ -143,6 +143,8 @@ async function runUntilStopped(
   const following = followMembership(fleet, stop.signal).catch(failed);
   try {
     const leader = await form({ fleet, say, signal: stop.signal });
+    // A node may be removed before the first poll has seen it as a member.
+    fleet.setConfiguration(leader);
     say(readyText({ nodes: fleet.nodes, leader, dashboardUrl, needsToken }));
   } catch (error) {
     if (!stop.signal.aborted) throw error;

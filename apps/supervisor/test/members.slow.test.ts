@@ -54,6 +54,7 @@ it('does not run a node again that was removed while it was down, and can delete
   const { dataDir, port, start, list, change, supervisor } = await localCluster(3);
   await new Api(port).post('/n1/kill');
   await change('DELETE', '/nodes/n2/members/n1');
+  await eventually(async () => expect((await list()).processes[0]?.removed).toBe(true));
   await supervisor.end('SIGTERM');
 
   const second = await start();

@@ -11,8 +11,7 @@ interface ReadyCluster {
 /** The text that is printed when the cluster has a leader: addresses and first commands. */
 export function readyText({ nodes, leader, dashboardUrl, needsToken }: ReadyCluster): string {
   const problemOf = ({ id, state, removed }: NodeProcess) => {
-    if (removed) return ' (removed)';
-    if (state !== 'running') return ` (${state})`;
+    if (state !== 'running' && !removed) return ` (${state})`;
     return leader.members.some((member) => member.id === id) ? '' : ' (not a member)';
   };
   const urls = nodes.filter((node) => problemOf(node) === '').map(({ client }) => client.url);

@@ -15,7 +15,11 @@ export async function followMembership(fleet: Fleet, signal: AbortSignal): Promi
       await Promise.all(running.map(({ client }) => client.status().catch(() => null)))
     )
       .filter((status) => status !== null)
-      .sort((a, b) => b.configurationIndex - a.configurationIndex);
+      .sort(
+        (a, b) =>
+          b.configurationIndex - a.configurationIndex ||
+          Number(b.configurationCommitted) - Number(a.configurationCommitted),
+      );
     if (newest?.clusterId) fleet.setConfiguration(newest);
   } while (!signal.aborted);
 }

@@ -132,7 +132,7 @@ export const delayedHeartbeats: TargetedWeather = {
 
 /** Leaders restart and are elected again, while their earlier heartbeats are still on the way. */
 export const heartbeatsOfEarlierRuns: TargetedWeather = {
-  clients: staleLeaders.clients,
+  ...staleLeaders,
   faults: { kinds: ['long-delay', 'crash', 'power-loss', 'transfer'], everyMs: [0, 1500] },
 };
 

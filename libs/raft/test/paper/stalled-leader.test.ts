@@ -43,8 +43,9 @@ function expectReadsAtS1(net: Network): void {
       .filter((id) => net.ids.includes(id))
       .map((id) => [id, net.read(id)] as const);
     net.settle();
-    for (const [id, read] of reads)
+    for (const [id, read] of reads) {
       expect(net.answer(id, read)).toMatchObject({ type: 'readable' });
+    }
   }
   expect(net.status('S1')).toMatchObject({ role: 'leader', term: 2 });
 }
@@ -62,8 +63,9 @@ describe('a leader whose entries reach no quorum is replaced', () => {
   test('if its connections cannot be opened again', () => {
     const net = withLeader();
     net.lose({ from: 'S1', type: 'append-request' });
-    for (const peer of ['S2', 'S3'])
+    for (const peer of ['S2', 'S3']) {
       net.step('S1', { type: 'connection-changed', peer, connected: false });
+    }
     net.propose('S1', 'large');
     net.elapse(3000);
     expectCommit(net, 'S3');

@@ -122,6 +122,7 @@ describe('a leader whose entries reach no quorum is replaced', () => {
     net.restart('S2');
     net.elapse(1500);
     expect(['S2', 'S3']).toContain(leaderOf(net));
+    expect(net.events('S1', 'election-won')).toMatchObject([{ term: 2 }]);
   });
 
   test('only after its lease has ended', () => {

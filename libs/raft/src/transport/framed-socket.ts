@@ -17,8 +17,8 @@ export interface FramedSocketOwner {
   /** @throws MalformedMessageError closes the connection */
   frame(payload: Buffer): void;
   /**
-   * Called once, after the connection has closed. `broken`: it closed because of invalid bytes from the other
-   * side.
+   * Called once, after the connection has closed. `broken`: it closed because the other side sent invalid
+   * bytes, or none.
    */
   closed(reason: string, broken: boolean): void;
   /** The send buffer is empty again. */
@@ -93,6 +93,7 @@ export class FramedSocket {
    */
   keepAlive(): void {
     if (this.silentKeepAlives >= MISSED_KEEP_ALIVES) {
+      this.broken = true;
       this.close(
         `received nothing for ${MISSED_KEEP_ALIVES * this.settings.limits.keepAliveMs} ms`,
       );

@@ -40,7 +40,7 @@ interface InboundOwner {
   accepted(caller: Caller): void;
   /** The connection closed before a hello was accepted. Not called after a probe or a temporary refusal. */
   refused(reason: string): void;
-  /** The connection closed after `accepted`. `broken`: because of invalid bytes from the other side. */
+  /** The connection closed after `accepted`. `broken`: the other side sent invalid bytes, or none. */
   disconnected(caller: Caller, reason: string, broken: boolean): void;
 }
 
@@ -220,7 +220,10 @@ export class Listener {
         const { nodeId } = caller.dialer;
         // A closed bulk lane does not mean that the peer has failed. The peer opens it again.
         if (caller.lane === 'control') handler.disconnected(nodeId, reason);
-        else if (broken) this.refused(remote, `closed the bulk lane of ${nodeId}: ${reason}`);
+        else if (broken) {
+          const advice = 'If this repeats, check whether the link loses large packets (MTU)';
+          this.refused(remote, `closed the bulk lane of ${nodeId}: ${reason}. ${advice}`);
+        }
       },
     });
     this.connections.add(connection);

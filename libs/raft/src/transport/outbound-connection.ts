@@ -21,7 +21,7 @@ export interface OutboundOwner {
   /**
    * Called once, after the connection has closed or could not be opened.
    * @param refusal set if the other side refused the hello
-   * @param broken true if the connection closed because of invalid bytes from the other side
+   * @param broken true if the connection closed because the other side sent invalid bytes, or none
    */
   closed(reason: string, refusal: HelloRefusal | null, broken: boolean): void;
 }

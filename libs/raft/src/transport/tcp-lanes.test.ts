@@ -2,7 +2,7 @@ import { Socket } from 'node:net';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Message } from '../core/message.js';
 import { eventually } from '../testing/eventually.js';
-import { frameOf, FrameParser, messageFrame } from './frame.js';
+import { emptyFrame, frameOf, FrameParser, messageFrame } from './frame.js';
 import {
   appendOf,
   closed,
@@ -159,13 +159,29 @@ describe('the node that is dialled', () => {
     await eventually(() =>
       expect(handler.refused).toHaveBeenCalledWith(
         expect.anything(),
-        'closed the bulk lane of n2: broken frame: unknown message type 200',
+        expect.stringContaining(
+          'closed the bulk lane of n2: broken frame: unknown message type 200',
+        ),
       ),
     );
     control.write(messageFrame(heartbeat));
     await eventually(() => expect(handler.received).toHaveBeenCalledTimes(1));
     expect(handler.disconnected).not.toHaveBeenCalled();
     expect(node.counters).toMatchObject({ brokenFrames: 1, refused: 1 });
+  });
+
+  test('reports a silent bulk lane while the control lane works', async () => {
+    const { handler, address } = await startN1({ keepAliveMs: 100 });
+    const control = await dialAsN2(address);
+    control.on('data', () => control.write(emptyFrame)).resume();
+    await dialAsN2(address, 'bulk');
+    await eventually(() =>
+      expect(handler.refused).toHaveBeenCalledWith(
+        expect.anything(),
+        expect.stringMatching(/^closed the bulk lane of n2: received nothing for 500 ms.*MTU/),
+      ),
+    );
+    expect(handler.disconnected).not.toHaveBeenCalled();
   });
 
   test('reports a disconnected peer once when both of its lanes close', async () => {

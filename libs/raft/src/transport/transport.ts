@@ -66,7 +66,7 @@ export interface TransportHandler {
   disconnected(peer: NodeId, reason: string): void;
   /**
    * A connection from `remote` was refused, or closed before the other side had identified itself, or was the
-   * bulk lane of a connected peer and closed because of invalid bytes.
+   * bulk lane of a connected peer and closed because of invalid bytes or silence.
    */
   refused(remote: string, reason: string): void;
   /** The state has changed. */

@@ -150,9 +150,11 @@ it('a command that fails without a quorum names the unreachable voters', async (
       const { code, errors } = await quorate(n1, `${command} --timeout=300ms`);
       expect(code).not.toBe(0);
       expect(errors).toMatch(/n1 is running, but cannot reach n2, n3\..* See `quorate status`/);
+      expect(errors).toMatch(/Connection from n1 to n2: .*ECONNREFUSED/);
       expect(errors).not.toContain('Send the request there');
     });
   }
+  await statusShows(n1, 'No quorum', 'Connection from n1 to n2: ');
 });
 
 it('`status` warns about the members that lack RAFT_HOLD_FEATURES', async () => {

@@ -14,7 +14,7 @@ import { table } from '../output.js';
 import { contactedStatus, diagnosisOptions } from './diagnosis.js';
 import { prefixWarnings } from './full-prefixes.js';
 import { memoryAdvice } from './memory-advice.js';
-import { lostVoters, newestStatus, quorumOf, removalNotice } from './quorum.js';
+import { connectionErrors, lostVoters, newestStatus, quorumOf, removalNotice } from './quorum.js';
 
 /** A member with its status, or with the error if it does not answer. */
 type Report = { readonly member: Member } & (
@@ -121,6 +121,7 @@ function whyNoLeader(statuses: readonly NodeStatus[], reports: readonly Report[]
       const lost = lostVoters(one).map(({ id, address }) => `${id} at ${address}`);
       return lost.length > 0 ? `${one.id} cannot reach ${lost.join(', ')}.` : [];
     }),
+    ...statuses.flatMap(connectionErrors),
   ].join(' ');
 }
 

@@ -1,7 +1,7 @@
 import type { Client } from '@quorate/client';
 import type { NodeStatus } from '@quorate/contract';
 import { CommandError, exitCodeOf, hasCode, messageOf } from '../errors.js';
-import { lostVoters } from './quorum.js';
+import { connectionErrors, lostVoters } from './quorum.js';
 
 const diagnosisTimeoutMs = 2000;
 /** Short, because a hanging member must not delay a result that is already known. */
@@ -45,5 +45,9 @@ function isOutage(error: unknown): boolean {
 
 function lostContact(own: NodeStatus): string | null {
   const lost = lostVoters(own).map(({ id }) => id);
-  return lost.length > 0 ? `${own.id} is running, but cannot reach ${lost.join(', ')}.` : null;
+  if (lost.length === 0) return null;
+  return [
+    `${own.id} is running, but cannot reach ${lost.join(', ')}.`,
+    ...connectionErrors(own),
+  ].join(' ');
 }

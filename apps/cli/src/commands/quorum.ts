@@ -54,6 +54,14 @@ export function quorumOf(newest: NodeStatus, statuses: readonly NodeStatus[]): Q
   return { failureTolerance: spare, text };
 }
 
+/** Why a node has lost voters, such as an expired certificate. A node that only hangs causes no error. */
+export function connectionErrors(status: NodeStatus): string[] {
+  return lostVoters(status).flatMap(({ id }) => {
+    const error = status.connections.find((peer) => peer.id === id)?.error;
+    return error ? `Connection from ${status.id} to ${id}: ${error}.` : [];
+  });
+}
+
 export function lostVoters(status: NodeStatus): Member[] {
   return status.members.filter(({ id, role }) => role === 'voter' && !hasContact(status, id));
 }

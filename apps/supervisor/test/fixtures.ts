@@ -52,6 +52,7 @@ export function configuration(index: number, ids: string[], url: string | null =
     outgoing: null,
     configurationIndex: index,
     configurationCommitted: true,
+    removed: false,
   };
 }
 

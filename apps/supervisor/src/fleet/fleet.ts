@@ -136,13 +136,23 @@ export class Fleet {
     this.#save();
   }
 
-  /** Updates the joined members, and stores which nodes are removed. */
-  setConfiguration(status: Status): void {
+  /** The statuses of the running nodes that respond. */
+  async statuses(): Promise<Status[]> {
+    const running = this.#nodes.filter(({ state }) => state === 'running');
+    const all = await Promise.all(running.map(({ client }) => client.status().catch(() => null)));
+    return all.filter((status) => status !== null);
+  }
+
+  /**
+   * Updates the joined members, and stores which nodes are removed.
+   * @param reports what the nodes say about themselves
+   */
+  setConfiguration(status: Status, reports: readonly Status[] = []): void {
     const known = () => [this.#members, this.#nodes.map(({ place }) => place.membership)];
     const shown = () => [this.#joined, this.#nodes.map(({ removed }) => removed)];
     const [wasKnown, wasShown] = [known(), shown()];
     this.#members = addressesIn(status);
-    for (const { place } of this.#nodes) place.membership = membershipOf(place, status);
+    for (const { place } of this.#nodes) place.membership = membershipOf(place, status, reports);
     if (!isDeepStrictEqual(wasKnown, known())) this.#save();
     if (!isDeepStrictEqual(wasShown, shown())) this.#tell('state');
   }
@@ -186,9 +196,14 @@ export class Fleet {
 
   /** The next free ports. Skips ports that another program uses. */
   async #freePlace(id: string | undefined): Promise<Place> {
+    // A removed node keeps dialing its last members. A new node at such an address would report a replaced volume.
+    const dialed = (await this.statuses()).flatMap(({ removed, members }) =>
+      removed ? members : [],
+    );
     const first = this.#nodes[0]?.place;
     for (let n = 0; first && n < 2 * maxNodes; n++) {
       const next = placeAt(n, first);
+      if (dialed.some(({ address }) => address.endsWith(`:${next.raftPort}`))) continue;
       const place = { ...next, id: id ?? next.id, toJoin: false };
       const free = (await isFree(place.httpPort)) && (await isFree(place.raftPort));
       this.#refuseMore(id);

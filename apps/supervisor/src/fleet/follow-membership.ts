@@ -10,16 +10,12 @@ const pollMs = 1000;
 export async function followMembership(fleet: Fleet, signal: AbortSignal): Promise<void> {
   do {
     await sleep(pollMs, undefined, { signal }).catch(() => undefined);
-    const running = fleet.nodes.filter(({ state }) => state === 'running');
-    const [newest] = (
-      await Promise.all(running.map(({ client }) => client.status().catch(() => null)))
-    )
-      .filter((status) => status !== null)
-      .sort(
-        (a, b) =>
-          b.configurationIndex - a.configurationIndex ||
-          Number(b.configurationCommitted) - Number(a.configurationCommitted),
-      );
-    if (newest?.clusterId) fleet.setConfiguration(newest);
+    const statuses = await fleet.statuses();
+    const [newest] = statuses.toSorted(
+      (a, b) =>
+        b.configurationIndex - a.configurationIndex ||
+        Number(b.configurationCommitted) - Number(a.configurationCommitted),
+    );
+    if (newest?.clusterId) fleet.setConfiguration(newest, statuses);
   } while (!signal.aborted);
 }

@@ -1,5 +1,7 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { configuration, fakeFleet } from '../../test/fixtures.js';
+import { followMembership } from './follow-membership.js';
+import type { Fleet } from './fleet.js';
 import type { Status } from './node-client.js';
 
 const both = configuration(5, ['n1', 'n2']);
@@ -24,4 +26,35 @@ it('treats a removed node as a new one after it has been wiped', async () => {
   const { fleet } = await fakeFleet(2);
   for (const status of [both, without]) fleet.setConfiguration(status);
   expect(await fleet.perform('n2', 'wipe')).not.toHaveProperty('removed');
+});
+
+/** Makes the nodes appear to run, with these statuses in their order. */
+function report(fleet: Fleet, statuses: Status[]): void {
+  for (const [at, status] of statuses.entries()) {
+    const node = fleet.nodes[at]!;
+    vi.spyOn(node, 'state', 'get').mockReturnValue('running');
+    vi.spyOn(node.client, 'status').mockResolvedValue({ ...status, id: node.id });
+  }
+}
+
+it.each([
+  [true, 'c'],
+  [false, 'other'],
+])(
+  'without a stored membership, trusts a removal that the node reports: %s in cluster %s',
+  async (isRemoved, clusterId) => {
+    const { fleet, data } = await fakeFleet(2);
+    report(fleet, [without, { ...both, clusterId, removed: true }]);
+    await followMembership(fleet, AbortSignal.abort());
+    expect(data.load()[1]?.membership?.removed ?? false).toBe(isRemoved);
+  },
+);
+
+it('gives a new node no address that a removed node still dials', async () => {
+  const { fleet } = await fakeFleet(3);
+  const address = `127.0.0.1:${fleet.nodes[2]!.place.raftPort}`;
+  await fleet.forget('n3');
+  const members = [{ id: 'n3', address, role: 'voter' as const, url: null }];
+  report(fleet, [without, { ...both, members, removed: true }]);
+  expect(await fleet.add()).toMatchObject({ id: 'n4' });
 });

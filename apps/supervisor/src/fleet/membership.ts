@@ -4,16 +4,24 @@ import type { Status } from './node-client.js';
 
 /**
  * A node is removed once a later committed configuration of its cluster lacks it. The node's own status is not enough,
- * because a node that is down never learns of its removal.
+ * because a node that is down never learns of its removal. That status does show that the node was a member,
+ * which matters if nothing is stored: an earlier release drops the stored membership.
  */
-export function membershipOf({ id, membership }: Place, status: Status): Place['membership'] {
+export function membershipOf(
+  { id, membership }: Place,
+  status: Status,
+  reports: readonly Status[],
+): Place['membership'] {
   const { clusterId, configurationIndex: index, members, outgoing } = status;
   const isOwnCluster = membership?.clusterId === clusterId;
   if (clusterId === null || (isOwnCluster && index <= membership.index)) return membership;
   if ([...members, ...(outgoing ?? [])].some((member) => member.id === id)) {
     return { clusterId, index, removed: false };
   }
-  return isOwnCluster && status.configurationCommitted
+  const reportsRemoval = reports.some(
+    (own) => own.id === id && own.clusterId === clusterId && own.removed,
+  );
+  return (isOwnCluster || reportsRemoval) && status.configurationCommitted
     ? { clusterId, index, removed: true }
     : membership;
 }

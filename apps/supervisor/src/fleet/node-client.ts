@@ -20,6 +20,7 @@ const Status = NodeStatus.pick({
   configurationIndex: true,
   configurationCommitted: true,
   connections: true,
+  removed: true,
 });
 export type Status = z.infer<typeof Status>;
 

@@ -4,6 +4,7 @@
   import type { OverlayName } from '../state/overlay.svelte.js';
   import ConfirmDialog from '../ui/ConfirmDialog.svelte';
   import Dialog from '../ui/Dialog.svelte';
+  import { typesOutsideDialog } from './shortcuts.js';
 
   /** The dialog that is open: at most one. A confirmation never waits for the network. */
   const access = useAccess();
@@ -17,7 +18,15 @@
     palette: () => import('./Palette.svelte'),
     settings: () => import('./Settings.svelte'),
   };
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (overlay.open !== 'palette' || !typesOutsideDialog(event)) return;
+    event.preventDefault();
+    overlay.typedAhead += event.key;
+  }
 </script>
+
+<svelte:document {onkeydown} />
 
 {#if confirmation.asked}
   {#key confirmation.asked}

@@ -14,7 +14,7 @@
   /** Rows shown at most. */
   const shown = 60;
 
-  let query = $state('');
+  let query = $state(overlay.typedAhead);
   /** The row that the arrow keys have selected; null before they are used. */
   let chosen = $state<number | null>(null);
 

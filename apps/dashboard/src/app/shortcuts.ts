@@ -23,6 +23,12 @@ export function opensPalette(press: KeyPress): boolean {
   return (ctrlKey || metaKey) && !altKey && keyOf(press) === 'k';
 }
 
+/** Whether a key types a character outside of a dialog. */
+export function typesOutsideDialog({ key, ctrlKey, metaKey, target }: KeyPress): boolean {
+  const isInDialog = target instanceof Element && target.closest('dialog') !== null;
+  return key.length === 1 && !ctrlKey && !metaKey && !isInDialog;
+}
+
 /** Ignores caps lock: only the shift key makes a letter upper case. */
 function keyOf({ key, shiftKey }: KeyPress): string {
   if (key === ' ') return 'Space';

@@ -29,6 +29,17 @@ export function captionsOf(history: History, election: Failover): Caption[] {
     (round?.votes ?? [])
       .filter((vote) => vote.counted && vote.refusal === null && vote.t <= until)
       .flatMap(({ voter }) => (voter === candidate ? [] : voter));
+  // A node reports its new role just after the result.
+  const wonAt = timelineOf(history).tenures.find((tenure) => tenure.term === term)?.from ?? until;
+  const deposed = history
+    .viewAt(wonAt)
+    .nodes.find(
+      (node) =>
+        node.liveness === 'live' && node.status?.role === 'leader' && node.status.term < term,
+    );
+  const remark = deposed
+    ? `The old leader ${deposed.id} does not know that yet.`
+    : 'Each node votes only once per term.';
   return [
     cause,
     ...splitVotes(history, cause.from, election).slice(-mostSplits),
@@ -38,7 +49,7 @@ export function captionsOf(history: History, election: Failover): Caption[] {
       const [title, text] = round.preVote
         ? [
             'PreVote',
-            `${candidate} times out, and asks the others: “Would you vote for me as leader?”`,
+            `${candidate} times out. Its trial vote changes no term, so a node that cannot win does no harm.`,
           ]
         : [
             'RequestVote',
@@ -47,10 +58,9 @@ export function captionsOf(history: History, election: Failover): Caption[] {
       return { from: round.t, title, text: `${text} ${agree}` };
     }),
     {
-      // A node reports its new role just after the result.
-      from: timelineOf(history).tenures.find((tenure) => tenure.term === term)?.from ?? until,
+      from: wonAt,
       title: 'Majority',
-      text: `${supporters(rounds.at(-1)).length + 1} of ${voters.size} votes are a majority, so ${candidate} is the leader. Each node votes only once per term.`,
+      text: `${supporters(rounds.at(-1)).length + 1} of ${voters.size} votes are a majority, so ${candidate} is the leader. ${remark}`,
     },
   ];
 }
@@ -113,7 +123,7 @@ function splitVotes(history: History, since: number, winner: Failover): Caption[
     return {
       from: Math.min(...rivals.map(({ t }) => t)),
       title: verb(names, 'No majority', 'Split vote'),
-      text: `${list(names)} ${verb(names, 'runs and votes for itself', 'run at once and vote for themselves')}. Nobody gets a majority in term ${term}, so the wait starts again.`,
+      text: `${list(names)} ${verb(names, 'runs and votes for itself', 'run at the same time and vote for themselves')}. No majority forms in term ${term}, so the wait restarts.`,
     };
   });
 }

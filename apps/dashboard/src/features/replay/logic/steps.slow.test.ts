@@ -29,10 +29,12 @@ test('the replay of a kill names the loss, PreVote, RequestVote, the majority an
   const replay = await replayAfter(3, (cluster) => cluster.kill('n1'));
   expect(captions(replay)).toEqual([
     expect.stringMatching(/^Leader lost: The leader n1 was killed\./),
-    expect.stringMatching(/^PreVote: (n\d) times out.* (?!\1)n[23] says yes\.$/),
+    expect.stringMatching(/^PreVote: (n\d) times out.*trial vote.* (?!\1)n[23] says yes\.$/),
     expect.stringMatching(/^RequestVote: (n\d) starts .*term \d.* (?!\1)n[23] says yes\.$/),
-    expect.stringMatching(/^Majority: 2 of 3 votes are a majority, so n[23] is the leader\./),
-    expect.stringMatching(/^First commit: n[23] replicates/),
+    expect.stringMatching(
+      /^Majority: 2 of 3 votes are a majority, so n[23] is the leader\. Each node/,
+    ),
+    expect.stringMatching(/^First commit: n[23] replicates.* Once a majority stores it/),
   ]);
   expect(replay.hasMessages).toBe(true);
 });
@@ -70,6 +72,17 @@ test('a split vote is a step, and without a trace the replay has no messages and
     expect.stringMatching(/^Majority: 2 of 3/),
   ]);
   expect(replay.hasMessages).toBe(false);
+});
+
+test('the replay says that the old leader does not know of the new one, until it has stepped down', () => {
+  const recorded = new Recorded()
+    .event('n2', -400, 'election-timeout', { term: 3, lastLeader: 'n1', cause: 'timeout' })
+    .event('n2', -399, 'election-started', { term: 4, preVote: false, votesNeeded: 2 })
+    .event('n2', -390, 'election-won', { term: 4 });
+  const majority = () => captions(lastReplay(recorded.history)).at(-1);
+  expect(majority()).toMatch(/n2 is the leader\. The old leader n1 does not know that yet\.$/);
+  recorded.event('n1', -395, 'role-changed', { role: 'follower', term: 3 });
+  expect(majority()).not.toMatch(/old leader/);
 });
 
 test('a leader that cannot replicate is stalled, not lost', () => {

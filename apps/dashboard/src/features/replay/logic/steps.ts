@@ -33,7 +33,7 @@ export function replayOf(history: History, election: Failover): Replay {
     const result = { from: committedAt, to: committedAt + instantMs };
     steps.push({
       title: 'First commit',
-      text: `${candidate} replicates an empty entry (no-op). A majority stores it, so it is committed. Writes work again.`,
+      text: `${candidate} replicates an empty entry (no-op). Once a majority stores it, all earlier entries are committed too.`,
       timeAt: paced({ from: until, to: result.to }, [...messages, result]),
     });
   }

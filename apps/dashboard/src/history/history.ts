@@ -166,15 +166,23 @@ export class History implements Received {
     const processes = new Map(running.map((process) => [process.id, process]));
     const urls = new Map(elsewhere.map(({ id, url }) => [id, url]));
     // A reported member may report further members.
-    const known = new Set([...processes.keys(), ...urls.keys()]);
-    for (const id of known) {
+    const listed = [...processes.keys(), ...urls.keys()];
+    const found = new Set(listed);
+    const statuses: NodeStatus[] = [];
+    for (const id of found) {
       const status = this.#nodes.get(id)?.frames.at(t)?.frame.status;
       if (!status) continue;
-      for (const member of [...(status.outgoing ?? []), ...status.members]) {
-        known.add(member.id);
+      statuses.push(status);
+      for (const member of membersIn(status)) {
+        found.add(member.id);
         if (member.url !== null) urls.set(member.id, member.url);
       }
     }
+    // A removed or stopped node still lists members that have left since.
+    const current = statuses.filter(
+      (status) => !statuses.some((other) => supersedes(other, status)),
+    );
+    const known = new Set([...listed, ...current.flatMap(membersIn).map(({ id }) => id)]);
     return [...known].map((id) => {
       const node = this.#nodes.get(id);
       const process = processes.get(id) ?? null;
@@ -244,6 +252,13 @@ const outputKeptMs = 120_000;
 
 const withoutOutput = (list: ProcessList) =>
   JSON.stringify(list, (name, value: unknown) => (name === 'log' ? undefined : value));
+
+const membersIn = ({ outgoing, members }: NodeStatus) => [...(outgoing ?? []), ...members];
+
+const supersedes = (one: NodeStatus, other: NodeStatus) =>
+  one.clusterId === other.clusterId &&
+  one.configurationCommitted &&
+  one.configurationIndex > other.configurationIndex;
 
 function differ(before: NodeStatus | undefined, after: NodeStatus): boolean {
   return (

@@ -1,4 +1,4 @@
-import type { NodeStatus } from '@quorate/contract';
+import type { EventOf, NodeStatus } from '@quorate/contract';
 import type { Received } from './received.js';
 import { instantMs } from './series.js';
 import { eventsOfType } from './timeline/reported-event.js';
@@ -53,18 +53,14 @@ function whileFollowing(
  */
 function reportedStatus(history: Received, id: string, t: number): NodeStatus | null {
   const node = history.nodes.get(id);
-  const frame = node?.frames.at(t)?.frame;
-  if (!node || !frame) return null;
+  const heard = node?.frames.at(t);
+  if (!node || !heard) return null;
+  const { frame } = heard;
   const reportedAt = history.clocks.timeOf(frame.run, frame.at);
   let { status } = frame;
   const entries = history.events.of(id).entries.between(reportedAt, t);
-  for (const { run, event } of eventsOfType(entries, ['role-changed', 'leader-changed'])) {
-    const { term } = event;
-    if (run !== frame.run || term < status.term) continue;
-    if (term > status.term) status = { ...status, votedFor: null };
-    if (event.type === 'role-changed') status = { ...status, term, role: event.role };
-    else if (event.leader === null) status = { ...status, term, leader: null };
-    else status = { ...status, term, leader: { id: event.leader, address: '', url: null } };
+  for (const { run, event, t: at } of eventsOfType(entries, statusTypes)) {
+    if (run === frame.run) status = withEvent(status, event, at - heard.t);
   }
   const records = node.trace
     .between(reportedAt, t)
@@ -80,5 +76,39 @@ function reportedStatus(history: Received, id: string, t: number): NodeStatus | 
     durableIndex: mark.durable,
     commitIndex: mark.commit,
     appliedIndex: mark.applied,
+  };
+}
+
+const statusTypes = [
+  'role-changed',
+  'leader-changed',
+  'vote-cast',
+  'fault-injected',
+  'fault-healed',
+] as const;
+
+/** @param afterMs from the arrival of the status, when the `leftMs` of its faults begin, to the event */
+function withEvent(
+  status: NodeStatus,
+  event: EventOf<(typeof statusTypes)[number]>,
+  afterMs: number,
+): NodeStatus {
+  if (event.type === 'fault-injected' || event.type === 'fault-healed') {
+    const faults = (status.faults ?? []).filter(({ id }) => id !== event.id);
+    if (event.type === 'fault-injected') faults.push({ ...event, leftMs: event.ttlMs + afterMs });
+    return { ...status, faults };
+  }
+  const { term } = event;
+  if (term < status.term) return status;
+  const next = { ...status, term, votedFor: term > status.term ? null : status.votedFor };
+  if (event.type === 'role-changed') return { ...next, role: event.role };
+  if (event.type === 'vote-cast') {
+    return event.preVote || event.refusal !== null
+      ? status
+      : { ...next, votedFor: event.candidate };
+  }
+  return {
+    ...next,
+    leader: event.leader === null ? null : { id: event.leader, address: '', url: null },
   };
 }

@@ -11,8 +11,9 @@ test('text that is typed while the palette loads is in its field, and only once'
   renderWith(services, Overlays, {});
   services.overlay.show('palette');
   const presses = [{ key: 'k', ctrlKey: true }, { key: 'j' }, { key: 'Shift' }, { key: 'o' }];
-  for (const press of presses)
+  for (const press of presses) {
     document.body.dispatchEvent(new KeyboardEvent('keydown', { ...press, bubbles: true }));
+  }
   expect((await field()).value).toBe('jo');
   const reachesField = await fireEvent.keyDown(await field(), { key: 'i' });
   expect(reachesField).toBe(true);

@@ -7,7 +7,7 @@ import Overlays from './Overlays.svelte';
 
 test('text that is typed while the palette loads is in its field, and only once', async () => {
   const services = servicesSeeing(observed({}));
-  const field = () => screen.findByRole<HTMLInputElement>('combobox', {}, { timeout: 60_000 });
+  const field = () => screen.findByRole<HTMLInputElement>('combobox');
   renderWith(services, Overlays, {});
   services.overlay.show('palette');
   const presses = [{ key: 'k', ctrlKey: true }, { key: 'j' }, { key: 'Shift' }, { key: 'o' }];

@@ -6,7 +6,6 @@
   import ActionButton from '../../ui/ActionButton.svelte';
   import Menu from '../../ui/Menu.svelte';
   import { healAllId } from './fault-actions.js';
-  import FaultLine from './FaultLine.svelte';
   import { useFaultInjector } from './state/injector.svelte.js';
   import { list, verb } from '../../text/phrases.js';
   import { effectInWords, waysInWords } from '../../text/faults-in-words.js';
@@ -59,7 +58,9 @@
     </p>
     {#if healAll}<ActionButton action={healAll} />{/if}
     <Menu label="Details" name="Fault details">
-      {#each faults as fault (fault.key)}<FaultLine {fault} />{/each}
+      {#await import('./FaultLine.svelte') then { default: FaultLine }}
+        {#each faults as fault (fault.key)}<FaultLine {fault} />{/each}
+      {/await}
     </Menu>
   </section>
 {/if}

@@ -1,3 +1,4 @@
+import type { Client } from '@quorate/client';
 import { eventually } from '@quorate/test-kit';
 import { warnings } from '@quorate/test-kit/warnings';
 import type { JobsOptions } from 'bullmq';
@@ -125,7 +126,7 @@ describe('with `removeJobsWhenFull`', () => {
     async (prefix) => {
       const { root, queue, runLarge } = await retaining({
         forever: 2,
-        completed: 8,
+        completed: 16,
         removeJobsWhenFull,
       });
       if (prefix) await root.setLimit(prefix, 900_000);
@@ -134,7 +135,7 @@ describe('with `removeJobsWhenFull`', () => {
       runLarge();
       await eventually(async () => expect(await queue.getJobState('large')).toBe('completed'));
       const kept = (await queue.getCompleted()).map(({ id }) => id);
-      expect(kept).toEqual(expect.arrayContaining(['forever-0', 'forever-1', 'completed-7']));
+      expect(kept).toEqual(expect.arrayContaining(['forever-0', 'forever-1', 'completed-15']));
       expect(kept).not.toContain('completed-0');
       expect(await root.count(`${prefix}filler/`)).toBe(fillers);
     },
@@ -149,15 +150,61 @@ describe('with `removeJobsWhenFull`', () => {
     await waitsBecause('set below the usage');
     await hasCounts({ completed: 15, active: 1 });
   });
+
+  const removing = (db: Client) => createBackend(db, { removeJobsWhenFull });
+  const retention = { removeOnComplete: 1000 };
+
+  it('queues that share a limit keep accepting jobs from other processes, also while one is idle', async () => {
+    const root = await smallStore();
+    await root.setLimit('app/bullmq/', 600_000);
+    for (const name of ['first', 'second']) {
+      newProcess(root, name, removing).work(() => Promise.resolve(text(20_000)));
+      const { queue, hasCounts } = newProcess(root, name);
+      for (let i = 0; i < 35; i++) {
+        await eventually(() => queue.add('job', i, retention));
+        await hasCounts({ waiting: 0, active: 0 });
+      }
+    }
+  });
+
+  it.each(['', 'app/bullmq/'])(
+    'an idle worker that starts when "%s" is full frees space for new jobs, only from its own jobs with a count or an age',
+    async (prefix) => {
+      const root = await smallStore();
+      const [own, other] = [newProcess(root), newProcess(root, 'other')];
+      for (const { queue, work, hasCounts } of [own, other]) {
+        await queue.add('job', text(30_000), { jobId: 'forever' });
+        for (let i = 0; i < 10; i++) {
+          await queue.add('job', text(30_000), { ...retention, jobId: `job-${i}` });
+        }
+        const worker = work(() => Promise.resolve());
+        await hasCounts({ completed: 11 });
+        await worker.close();
+        await queue.trimEvents(0);
+      }
+      const { usedBytes } = await root.usage(prefix);
+      if (prefix) await root.setLimit(prefix, Math.ceil(usedBytes * 1.15));
+      else await fill(root);
+      const producer = newProcess(root, 'other').queue;
+      const add = () => producer.add('job', text(50_000));
+      await expect(add()).rejects.toThrow('removeJobsWhenFull: true');
+
+      // Without a processor, the worker does not even try to claim a job.
+      newProcess(root, 'q', removing).work(null);
+      await eventually(add);
+      const kept = (await own.queue.getCompleted()).map(({ id }) => id);
+      expect(kept).toEqual(expect.arrayContaining(['forever', 'job-9']));
+      expect(kept).not.toContain('job-0');
+      await other.hasCounts({ completed: 11 });
+    },
+  );
 });
 
-it.each([{ removeJobsWhenFul: true }, { removeJobsWhenFull: 'false' }])(
-  'createBackend warns that it ignores %j',
-  async (options) => {
-    const texts = warnings();
-    createBackend(await smallStore(), options as object);
-    await eventually(() =>
-      expect(texts.join()).toContain(`not ${Object.keys(options).join()} with`),
-    );
-  },
-);
+it.each([
+  [{ removeJobsWhenFul: true }, 'has no option removeJobsWhenFul.'],
+  [{ removeJobsWhenFull: 'false' }, 'must be true or false, but its type is string.'],
+])('createBackend warns that it ignores %j', async (options, problem) => {
+  const texts = warnings();
+  createBackend(await smallStore(), options as object);
+  await eventually(() => expect(texts.join()).toContain(problem));
+});

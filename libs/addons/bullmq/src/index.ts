@@ -12,9 +12,10 @@ const queuesOfClients = new WeakMap<Client, OpenQueues>();
 /** The options of `createBackend`. */
 export interface BackendOptions {
   /**
-   * When a job's write does not fit, its worker removes the oldest finished jobs of its own queue that have a count or an age in
-   * `removeOnComplete` or `removeOnFail`, whatever else uses the space. Set it for queues that share a prefix limit.
-   * Default: false, so a worker removes jobs early only if its queue has filled the space by itself.
+   * Workers keep space free for new jobs. Above three quarters of a prefix limit or seven eighths of the storage quota, each removes
+   * the oldest finished jobs of its own queue that have a count or an age in `removeOnComplete` or `removeOnFail`, whatever else
+   * uses the space. Set it for queues that share a prefix limit.
+   * Default: false, so a worker removes jobs early only if its own write does not fit and its queue has filled the space by itself.
    */
   readonly removeJobsWhenFull?: boolean | undefined;
 }
@@ -33,9 +34,11 @@ export function createBackend(db: Client, settings: BackendOptions = {}): bullmq
     'Pass a client to createBackend: the result of connect, or the db of an embedded node.',
   );
   for (const [name, value] of Object.entries({ ...settings })) {
-    const isKnown = name === 'removeJobsWhenFull' && typeof value === 'boolean';
-    if (isKnown || value === undefined) continue;
-    const problem = `createBackend takes only the boolean option removeJobsWhenFull, not ${name} with this value.`;
+    const isKnown = name === 'removeJobsWhenFull';
+    if (value === undefined || (isKnown && typeof value === 'boolean')) continue;
+    const problem = isKnown
+      ? `The option removeJobsWhenFull must be true or false, but its type is ${typeof value}.`
+      : `createBackend has no option ${name}. Its only option is removeJobsWhenFull.`;
     warnOrReject(db.strict, problem, 'The option is ignored.');
   }
   const removeJobsWhenFull = isObject(settings) && settings.removeJobsWhenFull === true;

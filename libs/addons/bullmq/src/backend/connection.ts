@@ -85,7 +85,7 @@ export class Connection {
   registerWorker(clientName: string, options: RemovalOptions): void {
     // The time limit lets a worker close if an outage begins during a removal.
     const access = this.access.with({ ...this.queue.forOthers.retryPolicy, signal: this.signal });
-    this.#earlyRemoval = new EarlyRemoval(access, options, this.queues.trashRemoval);
+    this.#earlyRemoval = new EarlyRemoval(access, options, this.queues);
     this.#registered = this.#list('worker', clientName);
   }
 

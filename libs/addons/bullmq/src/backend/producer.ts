@@ -109,7 +109,7 @@ export class Producer {
       return await result;
     } catch (cause) {
       if (!isStoreFull(cause) || cause.outcome === 'unknown') throw cause;
-      const message = `No job was added to '${additions[0]?.queue ?? ''}'. ${cause.message} BullMQ keeps finished jobs until removeOnComplete, removeOnFail or clean removes them.`;
+      const message = `No job was added to '${additions[0]?.queue ?? ''}'. ${cause.message} BullMQ keeps finished jobs until removeOnComplete, removeOnFail or clean removes them. To let workers remove those with a count or an age earlier, pass removeJobsWhenFull: true to createBackend or QuorateBullModule in their processes.`;
       const { code, about, retryable, status, prefix } = cause;
       throw new QuorateError(code, message, { about, retryable, status, prefix, cause });
     } finally {

@@ -4,7 +4,7 @@ import { costOf } from './reserve.js';
 import type { Write } from './draft.js';
 
 /** New jobs may fill this share of a limit. The rest is for the results and logs of the jobs that are there already. */
-const shareForAdditions = 7 / 8;
+export const shareForAdditions = 7 / 8;
 /** Above this share of a limit, each addition reads the present use, because other processes add jobs too. */
 const shareWithoutReading = 3 / 4;
 /** More than the open transactions of a queue add, unless their jobs are very large. */

@@ -3,8 +3,10 @@ import { pause } from '@quorate/client/internals';
 import type { FinishedStatus, WorkerOptions } from 'bullmq';
 import type { JobRecord } from '../job-record.js';
 import { trackLoweredLimits } from '../lowered-limits.js';
+import type { OpenQueues } from '../open-queues.js';
 import type { QueueAccess } from '../queue-access.js';
 import { discard } from '../rules/remove.js';
+import { shareForAdditions } from '../steps/headroom.js';
 import { costOf, NoSpaceError } from '../steps/reserve.js';
 import { BackgroundTask } from './background-task.js';
 import { isForEver, keepOf, removalOptions } from './retention.js';
@@ -20,13 +22,23 @@ const toleratedBytes = 80 * 1024;
 /** Beyond that, a queue has filled a space itself only if other data takes less than this share of it. */
 const shareOfOthers = 1 / 8;
 const hasSpace = 'space has just become available';
+/** With `removeJobsWhenFull`, workers keep this share of a limit free for new jobs, in addition to the headroom. */
+const shareForNewJobs = 1 / 8;
+/** A worker checks that space after its own writes, and regularly because other processes write too. */
+const minMsBetweenChecks = 50;
+const maxMsBetweenChecks = 1000;
+/** The workers of all queues see the same shortage. Each removes only this much before it measures again, so that they share the loss. */
+const shareInOneRound = 1 / 64;
+const maxBytesInOneRound = 256 * 1024;
+
+type Tickets = Record<FinishedStatus, string[]>;
 
 export type RemovalOptions = Partial<WorkerOptions> & { readonly removeJobsWhenFull: boolean };
 
 /**
  * Removes the oldest finished jobs of a queue that has filled its space itself. Otherwise, the queue would stop forever if fewer
  * jobs fit than `removeOnComplete` or `removeOnFail` allows. These jobs are users' data, so other data displaces them only with
- * `removeJobsWhenFull`.
+ * `removeJobsWhenFull`. That setting also frees space in advance, because a worker does not learn that a producer was rejected.
  */
 export class EarlyRemoval {
   /** Rejected writes are retried one at a time, so that each gets the space that was freed for it. */
@@ -38,12 +50,17 @@ export class EarlyRemoval {
   readonly #keptUntil: Partial<Record<FinishedStatus, string | undefined>> = {};
   readonly #removed = { completed: 0, failed: 0 };
   readonly #warning = new BackgroundTask(() => this.#warn());
+  readonly #check = new BackgroundTask(async () => {
+    await this.#freeForNewJobs().finally(() => this.#pause(minMsBetweenChecks));
+  });
 
   constructor(
     private readonly access: QueueAccess,
     private readonly options: RemovalOptions,
-    private readonly trashRemoval: BackgroundTask,
-  ) {}
+    private readonly queues: Pick<OpenQueues, 'eviction' | 'trashRemoval'>,
+  ) {
+    if (options.removeJobsWhenFull) void this.#checkRegularly();
+  }
 
   /** Retries the call of a step that does not fit, as long as finished jobs may be removed for it. */
   withRoom<T>(step: object, call: () => Promise<T>): Promise<T> {
@@ -59,11 +76,46 @@ export class EarlyRemoval {
         const message = `${error.message} Finished jobs are kept, because ${obstacle}.`;
         throw new QuorateError(error.code, message, error);
       });
+    if (this.options.removeJobsWhenFull) void this.#check.request();
     return call().catch((error: unknown) => {
       if (!this.#mayHelp(error)) throw error;
-      const next = () => retry();
-      return (this.#line = this.#line.then(next, next));
+      return this.#inLine(() => retry());
     });
+  }
+
+  #inLine<T>(next: () => Promise<T>): Promise<T> {
+    return (this.#line = this.#line.then(next, next));
+  }
+
+  async #checkRegularly(): Promise<void> {
+    while (!this.access.retryPolicy.signal?.aborted) {
+      await this.#check.request();
+      await this.#pause(maxMsBetweenChecks);
+    }
+  }
+
+  /** Removes jobs even if they cannot free enough, because the workers of other queues may free the rest. */
+  async #freeForNewJobs(): Promise<void> {
+    if ((await this.#bytesOfNextRound()) === 0) return;
+    // Old events go before jobs.
+    await this.queues.eviction.checkNow();
+    const round = async () => {
+      const bytes = await this.#bytesOfNextRound();
+      return bytes > 0 && this.#remove((await this.#choose(bytes)).tickets);
+    };
+    while (await this.#inLine(round));
+  }
+
+  /** Returns 0 if new jobs have their space, or if a limit that lacks it was set below its usage. */
+  async #bytesOfNextRound(): Promise<number> {
+    let bytes = 0;
+    for (const { prefix, usedBytes, limitBytes, isLowered } of await this.#spaces()) {
+      const share = (prefix ? shareForAdditions : 1) - shareForNewJobs;
+      const excessBytes = usedBytes - limitBytes * share;
+      if (excessBytes > 0 && isLowered) return 0;
+      bytes = Math.max(bytes, Math.min(excessBytes, limitBytes * shareInOneRound));
+    }
+    return Math.min(bytes, maxBytesInOneRound);
   }
 
   #mayHelp(error: unknown): error is NoSpaceError {
@@ -80,11 +132,7 @@ export class EarlyRemoval {
     const own = await this.#usage(otherBefore === undefined ? usageMs : 0);
     const full = await this.#spacesWithout(neededBytes);
     if (full[0] === undefined) return hasSpace;
-    // Leases, locks and transaction results may exceed the quota, so they do not show that it was lowered.
-    const { keys, states: typedStates } = own.quota.parts;
-    if (full.some((one) => (one.prefix ? one.isLowered : keys + typedStates > one.limitBytes))) {
-      return 'the limit was set below the usage at that time';
-    }
+    if (full.some((one) => one.isLowered)) return 'the limit was set below the usage at that time';
     // Both sizes must come from one response, or the queue's own changes would count as other data.
     const outermost = own.limits?.find(({ prefix }) => prefix === full[0]?.prefix) ?? own.quota;
     const otherBytes = outermost.usedBytes - own.usedBytes;
@@ -93,16 +141,25 @@ export class EarlyRemoval {
     if (isShared && !this.options.removeJobsWhenFull) {
       return 'other data is filling the space. To let the worker remove the oldest ones anyway, pass removeJobsWhenFull: true to createBackend or QuorateBullModule';
     }
-    const tickets = await this.#choose(Math.max(...full.map(({ missingBytes }) => missingBytes)));
-    if (tickets === undefined) return 'removing those with a count or an age would not free enough';
+    const { tickets, isEnough } = await this.#choose(
+      Math.max(...full.map((one) => one.missingBytes)),
+    );
+    if (!isEnough) return 'removing those with a count or an age would not free enough';
     this.#otherBytes.set(step, otherBefore ?? otherBytes);
+    await this.#remove(tickets);
+    return undefined;
+  }
+
+  /** Returns false if there was nothing to remove. */
+  async #remove(tickets: Tickets): Promise<boolean> {
+    if (states.every((state) => tickets[state].length === 0)) return false;
     for (const state of states) {
       this.#removed[state] += (await changeEach(this.access, tickets[state], discard)).length;
     }
     void this.#warning.request();
     // The logs of the removed jobs take space until the trash is empty.
-    await this.trashRemoval.done;
-    return undefined;
+    await this.queues.trashRemoval.done;
+    return true;
   }
 
   async #usage(maxAgeMs: number): Promise<Usage> {
@@ -113,23 +170,34 @@ export class EarlyRemoval {
     return this.#measured.usage;
   }
 
-  /** Of the store and the limited prefixes around the queue, returns those in which a write of this size does not fit, outermost first. */
-  async #spacesWithout(neededBytes: number) {
-    const { db, reserves } = this.access.store;
-    const { quota, items } = await db.limits(this.access.keys.root);
-    const lowered = trackLoweredLimits(db, items);
+  /** Returns the store and the limited prefixes around the queue, outermost first. */
+  async #spaces() {
+    const { store, keys, retryPolicy } = this.access;
+    const { quota, items } = await store.db.limits(keys.root, { signal: retryPolicy.signal });
+    const lowered = trackLoweredLimits(store.db, items);
+    // Leases, locks and transaction results may exceed the quota, so they do not show that it was lowered.
+    const isAboveQuota = quota.usedBytes > (quota.limitBytes ?? Infinity);
+    const parts = isAboveQuota ? (await this.#usage(usageMs)).quota.parts : undefined;
+    const storedBytes = parts ? parts.keys + parts.states : 0;
     return [{ ...quota, prefix: '' }, ...items].flatMap(({ prefix, usedBytes, limitBytes }) => {
       if (limitBytes === null || !this.#isUnder(prefix)) return [];
-      const freeBytes = limitBytes - usedBytes;
-      const missingBytes = reserves.forRefusal(prefix)?.missingFor(neededBytes, freeBytes) ?? 0;
-      return missingBytes > 0
-        ? [{ prefix, limitBytes, missingBytes, isLowered: lowered.has(prefix) }]
-        : [];
+      const isLowered = prefix ? lowered.has(prefix) : storedBytes > limitBytes;
+      return [{ prefix, usedBytes, limitBytes, isLowered }];
     });
   }
 
-  /** Returns the tickets of the oldest removable jobs that take this much space, or undefined if all of them take less. */
-  async #choose(bytes: number): Promise<Record<FinishedStatus, string[]> | undefined> {
+  /** Returns the spaces in which a write of this size does not fit. */
+  async #spacesWithout(neededBytes: number) {
+    return (await this.#spaces()).flatMap((space) => {
+      const reserve = this.access.store.reserves.forRefusal(space.prefix);
+      const missingBytes =
+        reserve?.missingFor(neededBytes, space.limitBytes - space.usedBytes) ?? 0;
+      return missingBytes > 0 ? [{ ...space, missingBytes }] : [];
+    });
+  }
+
+  /** Returns the tickets of the oldest removable jobs that take this much space, or of all of them if they take less. */
+  async #choose(bytes: number): Promise<{ tickets: Tickets; isEnough: boolean }> {
     const { access } = this;
     const { keys } = access;
     const chosen = { completed: Array<string>(), failed: Array<string>() };
@@ -141,16 +209,20 @@ export class EarlyRemoval {
         pageLength,
         this.#keptUntil[state],
       )) {
-        for (const job of await Promise.all(page.map((ticket) => access.job(keys.idIn(ticket))))) {
+        const jobs = await Promise.all(page.map((ticket) => access.job(keys.idIn(ticket))));
+        for (const job of jobs) {
           if (job?.state !== state) continue;
           if (isForEver(keepOf(job.opts[option] ?? this.options[option]))) continue;
           chosen[state].push(keys.ticket(job));
-          if ((leftBytes -= await this.#sizeOf(job)) <= 0) return chosen;
+          leftBytes -= await this.#sizeOf(job);
+          if (leftBytes <= 0) return { tickets: chosen, isEnough: true };
         }
-        if (chosen[state].length === 0 && page.length > 0) this.#keptUntil[state] = page.at(-1);
+        // A job that is finishing now can still get a ticket before the newest ones, or before those that another worker has just removed.
+        const isSettled = jobs.filter((job) => job?.state === state).length === pageLength;
+        if (chosen[state].length === 0 && isSettled) this.#keptUntil[state] = page.at(-1);
       }
     }
-    return undefined;
+    return { tickets: chosen, isEnough: false };
   }
 
   async #sizeOf(job: JobRecord): Promise<number> {
@@ -165,12 +237,16 @@ export class EarlyRemoval {
   }
 
   async #warn(): Promise<void> {
-    const { keys, retryPolicy } = this.access;
+    const { keys } = this.access;
     const { completed, failed } = this.#removed;
     process.emitWarning(
       `The BullMQ queue '${keys.name}' has run out of space. So far, this worker has removed ${completed} completed and ${failed} failed jobs earlier than removeOnComplete or removeOnFail asks. Keep fewer jobs, or give the queue more space.`,
       'QuorateWarning',
     );
-    await pause(msBetweenWarnings, { signal: retryPolicy.signal, unref: true, realTime: true });
+    await this.#pause(msBetweenWarnings);
+  }
+
+  #pause(ms: number): Promise<unknown> {
+    return pause(ms, { signal: this.access.retryPolicy.signal, unref: true, realTime: true });
   }
 }

@@ -54,6 +54,11 @@ export class EventEviction {
     void this.#checkRegularly(this.#running.signal);
   }
 
+  /** Runs the regular check now. Unlike `evictNow`, it lists the events only if that is due. Never rejects. */
+  async checkNow(): Promise<void> {
+    await this.#check.request();
+  }
+
   /** Checks the room now, and removes the events that have to give way. Never rejects. */
   async evictNow(): Promise<void> {
     this.#listings.clear();

@@ -29,7 +29,7 @@ export async function tryPartialFailure(context: FaultContext, recovery: Recover
   const faulty = ids.slice(majority(ids.length));
   if (faulty.length === 0) return;
   for (const id of faulty) breakLinks(context, id, ids);
-  // Demoting several voters at once needs a joint configuration.
+  // Demoting several voters in one change needs a joint configuration.
   const demoted = random.chance(0.3) ? faulty : [];
   const promotions = demoted.map((id) => administrator.takeAway(id, 'vote'));
 

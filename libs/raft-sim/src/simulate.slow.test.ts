@@ -9,7 +9,7 @@ import { Timeline } from './time/timeline.js';
 import type { Process } from './world/world.js';
 
 /** Enough seeds that each kind of fault occurs. */
-const seeds = [1, 9, 12, 32, 34, 38, 47, 48, 51, 52, 63, 70];
+const seeds = [1, 9, 12, 32, 34, 38, 47, 48, 51, 52, 63, 70, 87];
 const sizes = [3, 5, 4, 3, 5, 2, 1];
 /** Half as long as in `test:long`. */
 const durationMs = 10_000;

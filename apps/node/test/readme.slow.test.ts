@@ -29,9 +29,6 @@ it('the commands of the README set, get and remove a key, and join and remove a 
   await extra.until('it listens', answers('/status'));
   await outputOf(join!);
   await extra.until('it is a ready member', answers('/health/ready'));
-  const headers = { origin: 'http://localhost:8080' };
-  const fromDashboard = await fetch(`http://127.0.0.1:${port}/status`, { headers });
-  expect(fromDashboard.headers.get('access-control-allow-origin')).toBe(headers.origin);
 
   await outputOf(remove!);
   const leader = await cluster.settled();

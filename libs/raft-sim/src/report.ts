@@ -1,3 +1,4 @@
+import type { FaultKind } from './faults/fault-kinds.js';
 import type { Counts, Violation } from './journal.js';
 
 /** The result of a run. Only `passed` shows that the product works. */
@@ -19,7 +20,14 @@ export interface SimulationReport {
 }
 
 /** Formats the report, with the events before a violation. */
-export function formatReport(report: SimulationReport): string {
+export function formatReport(
+  report: Omit<SimulationReport, 'counts'> & {
+    /** A report of an earlier release lacks the newer kinds of fault. */
+    readonly counts: Omit<Counts, 'faults'> & {
+      readonly faults: Partial<Record<FaultKind, number>>;
+    };
+  },
+): string {
   const { seed, nodes, verdict, violation, uncounted, virtualMs, counts } = report;
   const { faults, ...rest } = counts;
   const struck = Object.entries(faults).filter(([, times]) => times > 0);

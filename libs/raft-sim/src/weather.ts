@@ -1,6 +1,6 @@
 import type { Limits, Timing } from '@quorate/raft';
 import { defaultElections, defaultLimits, defaultTiming } from '@quorate/raft/internals';
-import { type FaultKind, faultKinds } from './faults/fault-kinds.js';
+import { type FaultKind, faultKinds, partialFailureKinds } from './faults/fault-kinds.js';
 import type { FaultsOptions } from './faults/faults.js';
 import type { Pace } from './load/client.js';
 import type { SessionClientOptions } from './load/session-client.js';
@@ -10,7 +10,12 @@ import type { NodeSettings } from './world/world.js';
 
 /** Few runs copy volumes, because an operator hardly ever does. */
 const copiesChance = 0.1;
-const usualKinds = faultKinds.filter((kind) => kind !== 'copied-volume');
+/** With the network faults together. The order decides what a seed does, so a change outdates the recorded seeds. */
+const usualKinds = [
+  ...new Set(
+    faultKinds.flatMap((kind) => (kind === 'noise' ? [kind, ...partialFailureKinds] : kind)),
+  ),
+].filter((kind) => kind !== 'copied-volume');
 
 /** The conditions of one run: timing, limits, clients, faults. */
 export interface Weather extends NodeSettings {

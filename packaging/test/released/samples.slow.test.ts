@@ -121,11 +121,15 @@ describe.each(releases.filter(({ version }) => version !== '0.2'))(
       expect(programs.length).toBeGreaterThan(5);
       await expectPrintedComments(programs, project, urls);
 
-      const script = stream.replace('http://localhost:8000', (await cluster.settled()).url);
-      await using events = Program.node(['--input-type=module', '--eval', script], {
-        cwd: project,
-      });
-      await events.printed('election won');
+      const { url } = await cluster.settled();
+      // The page of 0.6 has two programs.
+      for (const sample of stream.split(/(?=^import \{ io \})/m)) {
+        const script = sample.replace('http://localhost:8000', url);
+        await using events = Program.node(['--input-type=module', '--eval', script], {
+          cwd: project,
+        });
+        await events.printed(sample.includes("'events'") ? 'election won' : 'leader');
+      }
     });
 
     it('pass the tests of the examples that they come from', async () => {

@@ -1,3 +1,6 @@
+export const partialFailureKinds = ['large-loss', 'stalled-connection', 'long-delay'] as const;
+
+/** The type of this list is public, so new kinds go at its end. */
 export const faultKinds = [
   'crash',
   'crash-in-write',
@@ -12,9 +15,6 @@ export const faultKinds = [
   'broken-connection',
   'storm',
   'noise',
-  'large-loss',
-  'stalled-connection',
-  'long-delay',
   'disk-failure',
   'unreadable-disk',
   'full-disk',
@@ -36,6 +36,7 @@ export const faultKinds = [
   'interrupted-readmission',
   'shutdown',
   'upgrade',
+  ...partialFailureKinds,
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];

@@ -10,7 +10,7 @@ test('the charts fill the page, show a write from before it was loaded, and mark
   await dashboard.open();
   await dashboard.goTo('metrics');
   const chart = page.getByRole('img', {
-    name: /^Write latency: Highest of all nodes \S+, at most \d/,
+    name: /^Write latency: Maximum of all nodes \S+, at most \d/,
   });
   await expect(chart).toBeVisible();
   await page.reload();
@@ -32,5 +32,5 @@ test('the charts fill the page, show a write from before it was loaded, and mark
     );
   expect(await chartsWithRed()).toBe(0);
   await cluster.act(await dashboard.leader(), 'kill');
-  await expect.poll(chartsWithRed).toBe(9);
+  await expect.poll(chartsWithRed).toBe(8);
 });

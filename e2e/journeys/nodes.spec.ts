@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { freePorts } from '@quorate/test-kit';
 import { ownPrograms } from '../support/own-programs.js';
 import { ClusterPage } from '../support/pages/cluster.js';
-import { expect, test } from '../support/test.js';
+import { expect, ownClusterTest, test } from '../support/test.js';
 
 const { newFolder, start } = ownPrograms();
 
@@ -114,24 +114,25 @@ test('a node that was removed while down reads Removed, also after a reload', as
   await expect(first.node('n4')).toHaveAccessibleName(/Removed/);
 });
 
-test('a deleted node leaves the ring and its name is not reused, although a removed node still lists it', async ({
-  dashboard,
-}) => {
-  const { page } = dashboard;
-  const first = new ClusterPage(page);
-  await dashboard.expectHealthy();
-  await first.addNode('n4');
-  await dashboard.actAndConfirm('n4', 'Remove');
-  await dashboard.goTo('cluster');
-  await expect(first.node('n4')).toHaveAccessibleName(/Removed/);
-  await dashboard.act('n3', 'Remove');
-  await page.getByRole('checkbox', { name: 'Also stop n3 and delete its data' }).check();
-  await page.getByRole('button', { name: 'Confirm remove n3' }).click();
-  await expect(dashboard.main).toContainText('There is no node n3.');
-  await dashboard.goTo('cluster');
-  await first.addNode('n5');
-  await expect(first.node('n3')).toHaveCount(0);
-});
+ownClusterTest(
+  'a deleted node leaves the ring and its name is not reused, although a removed node still lists it',
+  async ({ dashboard }) => {
+    const { page } = dashboard;
+    const first = new ClusterPage(page);
+    await dashboard.expectHealthy();
+    await first.addNode('n4');
+    await dashboard.actAndConfirm('n4', 'Remove');
+    await dashboard.goTo('cluster');
+    await expect(first.node('n4')).toHaveAccessibleName(/Removed/);
+    await dashboard.act('n3', 'Remove');
+    await page.getByRole('checkbox', { name: 'Also stop n3 and delete its data' }).check();
+    await page.getByRole('button', { name: 'Confirm remove n3' }).click();
+    await expect(dashboard.main).toContainText('There is no node n3.');
+    await dashboard.goTo('cluster');
+    await first.addNode('n5');
+    await expect(first.node('n3')).toHaveCount(0);
+  },
+);
 
 test('Remove can also stop a local node and delete its data', async ({ cluster, dashboard }) => {
   const { page } = dashboard;

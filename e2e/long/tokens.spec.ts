@@ -62,7 +62,7 @@ test('a limited token sees the cluster and its own data, and no request of the p
   page.on('response', (answer) => answer.status() === 403 && refused.push(answer.url()));
   await dashboard.open();
   await dashboard.expectHealthy();
-  await expect(main).toContainText('limited to prefixes gets no messages');
+  await expect(main).toContainText('A scoped token gets no messages');
   await dashboard.keyForm.getByRole('textbox', { name: 'Key' }).fill('shared-motd');
   await expect(button('Write')).toHaveAttribute('title', /only under teams\/billing\//);
   await button('Role: writer').click();

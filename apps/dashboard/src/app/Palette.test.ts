@@ -79,3 +79,10 @@ test.each(['kn2', 'rem', 'stp', 'iso'])(
     expect(chosen()).toBe(options()[0]);
   },
 );
+
+test('one action joins a node, and no other action adds one', async () => {
+  await type('a node');
+  expect(options().filter((name) => /^(Add|Join) a node/.test(name ?? ''))).toEqual([
+    'Join a node',
+  ]);
+});

@@ -1,12 +1,12 @@
 import { eventually, temporaryFolder } from '@quorate/test-kit';
-import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { decodeConfiguration, encodeConfiguration } from '../core/configuration.js';
 import { fileLog } from '../storage/disk-stores.js';
 import { memoryLog } from '../storage/memory-log.js';
 import { recoverVolume } from '../storage/recovery/recover.js';
 import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
 import type { RaftNodeOptions } from '../driver/options.js';
-import { RaftNode } from '../node/raft-node.js';
+import { partsOf, RaftNode } from '../node/raft-node.js';
 import { listOf, quickElections, TestCluster, until, word } from '../node/test/cluster.js';
 import { Timers } from '../node/test/timers.js';
 
@@ -142,6 +142,31 @@ it('an older program cannot join, or open a log or snapshot with the feature', a
   await write(again, 'a');
   await again.node.snapshot();
   await expect(restart(again, [])).rejects.toThrow('(x): upgrade n1');
+});
+
+/** Adds an older n4 through `member`. `meanwhile` runs after n4 was checked, and before the leader gets the change. */
+async function addOlder(member: Opened, meanwhile: () => Promise<unknown>) {
+  await open('n4', []);
+  const { caller } = partsOf(member.node);
+  const order = caller.order.bind(caller);
+  vi.spyOn(caller, 'order').mockImplementationOnce(async (request, terms) => {
+    await meanwhile();
+    return order(request, terms);
+  });
+  return member.node.membership.add({ id: 'n4', address: 'n4:1' }, patient);
+}
+
+it('an older program cannot join if a feature is enabled while its addition waits', async () => {
+  const [old, n2] = await found([], ['x'], ['x']);
+  const adding = addOlder(n2, () => restart(old, ['x']).then(() => untilOn(n2)));
+  await expect(adding).rejects.toMatchObject(refusal('(x): upgrade n4'));
+  expect(n2.node.status.configuration.members).toHaveLength(3);
+});
+
+it('an older program joins although the members change while its addition waits', async () => {
+  const [n1, n2] = await found([], ['x'], ['x']);
+  await addOlder(n2, () => n1.node.membership.demote('n3', patient));
+  expect(n2.node.status.configuration.members).toHaveLength(4);
 });
 
 it('a member that missed the switch and returns older gets nothing, until it is upgraded', async () => {

@@ -1,10 +1,10 @@
 import type { MembershipChange } from '../core/configuration.js';
 import type { LogIndex, NodeId, Term } from '../core/entry.js';
-import { refusal } from '../errors.js';
+import { RaftError, refusal } from '../errors.js';
 import { type HelloRefusal, howToMove } from '../transport/handshake.js';
 import type { LocalIdentity } from '../transport/hello-parts.js';
 import type { Transport } from '../transport/transport.js';
-import type { CallTerms } from '../driver/calls/call.js';
+import type { CallTerms, Placed } from '../driver/calls/call.js';
 import type { Caller } from '../driver/calls/caller.js';
 import type { ClusterIdentity } from './cluster-identity.js';
 import { sleep } from '../driver/clock.js';
@@ -54,6 +54,10 @@ export interface MembershipPeers extends Pick<Transport, 'probe'> {
   refusalOf(server: LocalIdentity): Promise<HelloRefusal | null>;
   /** Why the server's program cannot be a member; null if it can. */
   whyTooOld(server: LocalIdentity): string | null;
+  /** The index of the configuration that `whyTooOld` compares with. */
+  committedIndex(): LogIndex;
+  /** Whether the server lacks a feature of this node's program, which the leader could enable at any time. */
+  isOlder(server: LocalIdentity): boolean;
 }
 
 /**
@@ -88,21 +92,9 @@ export class Membership {
   ): Promise<MembershipChanged> {
     checkChanges(changes);
     const terms = this.caller.begin(options);
-    const { add = [], promote = [], demote = [], remove = [] } = changes;
-    const added = await Promise.all(add.map((member) => this.introduce(member, terms)));
-    const byId = (type: 'promote' | 'demote' | 'remove') => (id: NodeId) => ({ type, id }) as const;
-    const change = {
-      changes: [
-        ...added,
-        ...promote.map(byId('promote')),
-        ...demote.map(byId('demote')),
-        ...remove.map(byId('remove')),
-      ],
-      expectedIndex: options.expectedIndex ?? null,
-    };
-    const { forward } = terms;
-    const placed = await this.caller.order({ type: 'change-membership', change, forward }, terms);
+    const placed = await this.commit(changes, options, terms);
     if (placed === null) throw new Error('the core returned no log entry for a membership change');
+    const { add = [] } = changes;
     await Promise.all(add.map(({ address }) => this.untilAdopted(address, terms)));
     return { index: placed.index, term: placed.term };
   }
@@ -142,8 +134,46 @@ export class Membership {
     return this.ask(address, this.caller.begin(options));
   }
 
+  /**
+   * The leader may enable a feature while a change waits. So an older server is added only to the configuration that it was
+   * checked against, and is checked again if that configuration has been replaced.
+   */
+  private async commit(
+    changes: MembershipChanges,
+    { expectedIndex }: ChangeOptions,
+    terms: CallTerms,
+  ): Promise<Placed | null> {
+    const { add = [], promote = [], demote = [], remove = [] } = changes;
+    const byId = (type: 'promote' | 'demote' | 'remove') => (id: NodeId) => ({ type, id }) as const;
+    for (;;) {
+      const checkedIndex = this.peers.committedIndex();
+      const servers = await Promise.all(add.map((member) => this.introduce(member, terms)));
+      const addsOlder = servers.some(({ isOlder }) => isOlder);
+      const change = {
+        changes: [
+          ...servers.map(({ addition }) => addition),
+          ...promote.map(byId('promote')),
+          ...demote.map(byId('demote')),
+          ...remove.map(byId('remove')),
+        ],
+        expectedIndex: expectedIndex ?? (addsOlder ? checkedIndex : null),
+      };
+      const { forward } = terms;
+      try {
+        return await this.caller.order({ type: 'change-membership', change, forward }, terms);
+      } catch (error) {
+        const isOutdated = error instanceof RaftError && error.code === 'configuration-changed';
+        if (!isOutdated || change.expectedIndex === expectedIndex) throw error;
+      }
+      await this.caller.prepare(sleep(this.clock, adoption.probeMs), terms);
+    }
+  }
+
   /** Probes a server that is to be added, and checks that it can be a member. */
-  private async introduce(member: NewMember, terms: CallTerms): Promise<MembershipChange> {
+  private async introduce(
+    member: NewMember,
+    terms: CallTerms,
+  ): Promise<{ addition: MembershipChange; isOlder: boolean }> {
     const { id, address, learner = false } = member;
     const peer = await this.ask(address, terms);
     this.checkPeer(member, peer);
@@ -152,7 +182,8 @@ export class Membership {
     const copy = await this.caller.prepare(this.peers.refusalOf(peer), terms);
     if (copy !== null) throw refusal('peer-mismatch', `${copy.message}.`);
     const { incarnation, attributes } = peer;
-    return { type: 'add', member: { id, address, incarnation, attributes, promote: !learner } };
+    const added = { id, address, incarnation, attributes, promote: !learner };
+    return { addition: { type: 'add', member: added }, isOlder: this.peers.isOlder(peer) };
   }
 
   /**

@@ -21,7 +21,7 @@ import type { CoreEvent } from '../core/event.js';
 import type { CoreOptions, Tuning } from '../core/options.js';
 import { RaftCore } from '../core/raft-core.js';
 import { RaftError } from '../errors.js';
-import { adviceBesideOldCalls, mustSupport } from '../replica/features.js';
+import { adviceBesideOldCalls, lacking, mustSupport } from '../replica/features.js';
 import { Replica } from '../replica/sessions/replica.js';
 import { Sessions } from './sessions/sessions.js';
 import { bounded } from '../driver/calls/bounded.js';
@@ -228,6 +228,8 @@ export class NodeParts<Result> {
         probe: (address) => transport.probe(address),
         refusalOf: (server) => this.addresses.copyRefusalOf(server),
         whyTooOld: (server) => this.addresses.whyTooOld(server),
+        committedIndex: () => core.committedConfiguration.index,
+        isOlder: (server) => lacking(settings, server).length > 0,
       },
       clock,
     );

@@ -23,7 +23,7 @@ export * from './quorum.js';
 export * from './quota-advice.js';
 export * from './request-id.js';
 export * from './requests.js';
-export * from './shell-word.js';
+export * from './shell.js';
 export * from './size-text.js';
 export * from './states.js';
 export * from './store-effects.js';

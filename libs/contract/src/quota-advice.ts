@@ -1,5 +1,5 @@
 import type { QuotaCause, QuotaStatus } from './node.js';
-import { shellWord } from './shell-word.js';
+import { shellWord } from './shell.js';
 import { sizeText } from './size-text.js';
 import type { Folder } from './usage.js';
 

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { ownPageHeader, shellWord } from '@quorate/contract';
+import { curlProgram, ownPageHeader, shellWord } from '@quorate/contract';
 
 /** Which hosts and origins a browser may use. */
 export interface OriginPolicy {
@@ -99,7 +99,7 @@ export class OriginGuard {
       headers['sec-fetch-mode'] === 'navigate' && headers['sec-fetch-site'] === 'none';
     if (acceptsAddressBar || !isFromOutside) return null;
     const address = `${this.#protocol}://${headers.host ?? ''}${url}`;
-    const curl = `curl ${/[[{]/.test(address) ? '--globoff ' : ''}${shellWord(address)}`;
+    const curl = `${curlProgram()} ${/[[{]/.test(address) ? '--globoff ' : ''}${shellWord(address)}`;
     return `The address bar cannot make this change, because another site can redirect to it. Nothing was changed. If you meant to make it, run: ${curl}`;
   }
 

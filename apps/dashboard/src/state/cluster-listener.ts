@@ -17,6 +17,8 @@ export class ClusterListener {
   /** Replaced when a new cluster has taken the place of the old cluster. */
   history = new History();
   readonly routes: NodeRoutes;
+  /** Of the supervisor. The browser's system would be wrong for a cluster in WSL or Docker. */
+  isOnWindows = false;
   readonly #streams = new NodeStreams((id) => this.#listenerFor(id));
   #lost = new LostLinks();
   #clusters = new ShownClusters(this.history);
@@ -53,7 +55,10 @@ export class ClusterListener {
         this.#followAddresses();
       },
       onPast: (past) => this.#takeMissed(past),
-      onInfo: (info) => this.routes.supervisorIs(info),
+      onInfo: (info) => {
+        this.routes.supervisorIs(info);
+        this.isOnWindows = /^[a-z]:\\/i.test(info.dataDir);
+      },
       onSkew: this.callbacks.skew,
     });
     this.#followAddresses();

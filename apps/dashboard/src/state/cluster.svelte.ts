@@ -98,6 +98,10 @@ export class Cluster {
     return this.history.processes.last?.list.elsewhere !== undefined;
   }
 
+  get isOnWindows(): boolean {
+    return this.#listener.isOnWindows;
+  }
+
   /** The range in which the playhead can move. */
   get bounds(): Bounds {
     const { recording } = this;

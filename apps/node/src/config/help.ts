@@ -1,3 +1,4 @@
+import { curlProgram } from '@quorate/contract';
 import { Environment } from '@quorate/embed/internals';
 
 /** All environment variables of a node. `byDefault` is null if the description names the default, or there is none. */
@@ -26,7 +27,7 @@ export function help(): string {
     '',
     'Nodes with the same RAFT_INITIAL_MEMBERS bootstrap a cluster once all of them are running. To add another node,',
     'send a request to a member:',
-    "  curl 'http://localhost:8000/join?nodeId=n2&raftPort=9001'",
+    `  ${curlProgram()} 'http://localhost:8000/join?nodeId=n2&raftPort=9001'`,
     '',
     'These commands modify the volume of a stopped node (see docs/operations/repair.md):',
     '  restore FILE            create a new cluster from a backup',

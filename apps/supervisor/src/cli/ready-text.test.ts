@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Status } from '../fleet/node-client.js';
 import { readyText } from './ready-text.js';
 
@@ -11,4 +11,13 @@ test('the start-up output has the URL of the lab', () => {
     needsToken: false,
   });
   expect(text).toContain('http://localhost:8080/playground/?lab\n');
+});
+
+test('on Windows, the start-up output has commands for PowerShell', () => {
+  const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+  onTestFinished(() => platform.mockRestore());
+  const leader = { id: 'n1' } as Status;
+  const text = readyText({ nodes: [], leader, dashboardUrl: '', needsToken: true });
+  expect(text).toContain('curl.exe -H "Authorization: Bearer $env:QUORATE_TOKEN" -X PUT');
+  expect(text).not.toContain('curl ');
 });

@@ -1,3 +1,4 @@
+import { curlProgram, isWindows } from '@quorate/contract';
 import type { Status } from '../fleet/node-client.js';
 import type { NodeProcess } from '../fleet/node-process.js';
 
@@ -6,22 +7,33 @@ interface ReadyCluster {
   leader: Status;
   dashboardUrl: string;
   needsToken: boolean;
+  /** Whether users reach the nodes only through the dashboard's port. */
+  isProxied?: boolean;
 }
 
 /** The text that is printed when the cluster has a leader: addresses and first commands. */
-export function readyText({ nodes, leader, dashboardUrl, needsToken }: ReadyCluster): string {
+export function readyText({
+  nodes,
+  leader,
+  dashboardUrl,
+  needsToken,
+  isProxied,
+}: ReadyCluster): string {
   const problemOf = ({ id, state, removed }: NodeProcess) => {
     if (state !== 'running' && !removed) return ` (${state})`;
     return leader.members.some((member) => member.id === id) ? '' : ' (not a member)';
   };
-  const urls = nodes.filter((node) => problemOf(node) === '').map(({ client }) => client.url);
+  const urlOf = ({ id, client }: NodeProcess) =>
+    isProxied ? `${dashboardUrl}/nodes/${id}` : client.url;
+  const urls = nodes.filter((node) => problemOf(node) === '').map(urlOf);
   const at = (n: number) => urls[n % urls.length] ?? '';
-  const curl = needsToken ? 'curl -H "Authorization: Bearer $QUORATE_TOKEN"' : 'curl';
+  const token = isWindows() ? '$env:QUORATE_TOKEN' : '$QUORATE_TOKEN';
+  const curl = curlProgram() + (needsToken ? ` -H "Authorization: Bearer ${token}"` : '');
   const rows = [
     ['Dashboard', dashboardUrl],
     ['Playground', `${dashboardUrl}/playground/`],
     ['Raft lab', `${dashboardUrl}/playground/?lab`],
-    ...nodes.map((node) => [`Node ${node.id}`, node.client.url + problemOf(node)]),
+    ...nodes.map((node) => [`Node ${node.id}`, urlOf(node) + problemOf(node)]),
   ];
   return `
 The cluster has a leader: ${leader.id}.

@@ -1,4 +1,5 @@
 import { connect, createServer } from 'node:net';
+import { isWindows } from '@quorate/contract';
 import { SupervisorError } from '../errors.js';
 
 /** The supervisor and its nodes listen on this address only. */
@@ -27,11 +28,12 @@ export async function checkPorts(
   refuseDuplicates(wanted, alternative);
   const problems = (await Promise.all(wanted.map(problemWith))).filter((line) => line !== null);
   if (problems.length === 0) return;
+  const finder = isWindows() ? "'netstat -ano'" : "'lsof -i :PORT' or 'ss -ltnp'";
   throw new SupervisorError(
     'port-in-use',
     [
       ...problems,
-      "Nothing was started. Stop the program that uses it ('lsof -i :PORT' or 'ss -ltnp' shows it), or",
+      `Nothing was started. Stop the program that uses it (${finder} shows it), or`,
       `${alternative}.`,
     ].join('\n'),
     { retryable: true },

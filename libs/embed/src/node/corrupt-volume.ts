@@ -1,7 +1,7 @@
 import { createReadStream, existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
-import { shellWord } from '@quorate/contract';
+import { moveIntoNewFolder, shellWord, withVariables } from '@quorate/contract';
 import { RaftError, type RaftNode, readBackup, StorageError } from '@quorate/raft';
 import { snapshotFileName, snapshotsAmong } from '@quorate/raft/internals';
 import type { Config } from '../config/config.js';
@@ -24,8 +24,7 @@ async function repairSteps({ id, volumeDir }: Config): Promise<string> {
   const dir = resolve(volumeDir);
   // Inside the volume, because a mount point cannot be renamed, and its parent may be read-only.
   const aside = join(dir, `${asidePrefix}${Date.now()}`);
-  const moveAside = (paths: string[]) =>
-    `\`mkdir ${shellWord(aside)} && mv ${[...paths, aside].map(shellWord).join(' ')}\``;
+  const moveAside = (paths: string[]) => `\`${moveIntoNewFolder(paths, aside)}\``;
   const contents = volumeContents.map((name) => join(dir, name)).filter((path) => existsSync(path));
   const move = `Keep the node stopped, and move the files aside with ${moveAside(contents)}.`;
 
@@ -38,7 +37,7 @@ async function repairSteps({ id, volumeDir }: Config): Promise<string> {
   const source = shellWord(join(aside, relative(dir, snapshot)));
   return (
     `${move} Only if no member or backup has newer data, run ` +
-    `\`RAFT_NODE_ID=${shellWord(id)} RAFT_VOLUME_DIR=${shellWord(dir)} quorate restore ${source}\`. ` +
+    `\`${withVariables({ RAFT_NODE_ID: id, RAFT_VOLUME_DIR: dir }, `quorate restore ${source}`)}\`. ` +
     `That restores this volume's intact snapshot, up to entry ${index}, without any later write.`
   );
 }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withVariables } from '@quorate/contract';
   import { backend } from '../../api/backend.js';
   import { type Problem, problemOf } from '../../api/failure.js';
   import { useActions, useCluster, useNotices, useOverlay } from '../../state/context.js';
@@ -14,8 +15,16 @@
   const notices = useNotices();
   const overlay = useOverlay();
   const canStart = !cluster.runsElsewhere;
-  const example =
-    'RAFT_NODE_ID=extra HTTP_SERVER_PORT=8020 RAFT_SERVER_PORT=9020 RAFT_VOLUME_DIR=.quorate/extra npx quorate node';
+  const example = withVariables(
+    {
+      RAFT_NODE_ID: 'extra',
+      HTTP_SERVER_PORT: '8020',
+      RAFT_SERVER_PORT: '9020',
+      RAFT_VOLUME_DIR: '.quorate/extra',
+    },
+    'npx quorate node',
+    cluster.isOnWindows,
+  );
 
   let isNew = $state(canStart);
   let address = $state('');

@@ -1,4 +1,0 @@
-/** Quotes the text, where necessary, as one word of a shell command. */
-export function shellWord(text: string): string {
-  return /^[\w./:@,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
-}

@@ -1,0 +1,47 @@
+// Commands in messages are written for PowerShell on Windows, and for a POSIX shell everywhere else.
+
+/** False in a browser. */
+export function isWindows(): boolean {
+  return (globalThis as { process?: { platform?: string } }).process?.platform === 'win32';
+}
+
+/** Quotes the text, where necessary, as one word of a shell command. */
+export function shellWord(text: string): string {
+  if (!isWindows()) return posixWord(text);
+  return /^[a-z.][\w./:\\-]*$/i.test(text) ? text : powerShellString(text);
+}
+
+/** Like `shellWord`, but for a POSIX shell on every platform. */
+export function posixWord(text: string): string {
+  return /^[\w./:@,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}
+
+/** PowerShell also ends a string at a typographic single quote. */
+export function powerShellString(text: string): string {
+  return `'${text.replaceAll(/['\u2018-\u201b]/g, '$&$&')}'`;
+}
+
+/** In Windows PowerShell, `curl` is an alias of Invoke-WebRequest, which has other options. */
+export function curlProgram(): string {
+  return isWindows() ? 'curl.exe' : 'curl';
+}
+
+/** A command line that runs `command` with these environment variables. */
+export function withVariables(
+  variables: Readonly<Record<string, string>>,
+  command: string,
+  isPowerShell = isWindows(),
+): string {
+  const assignments = Object.entries(variables).map(([name, value]) =>
+    isPowerShell ? `$env:${name}=${powerShellString(value)};` : `${name}=${posixWord(value)}`,
+  );
+  return [...assignments, command].join(' ');
+}
+
+/** A command line that creates `folder`, and moves the paths only if that has succeeded. */
+export function moveIntoNewFolder(paths: readonly string[], folder: string): string {
+  const [sources, target] = [paths.map(shellWord), shellWord(folder)];
+  return isWindows()
+    ? `New-Item -Type Directory ${target} -ErrorAction Stop; Move-Item -LiteralPath ${sources.join(',')} ${target}`
+    : `mkdir ${target} && mv ${[...sources, target].join(' ')}`;
+}

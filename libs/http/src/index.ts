@@ -6,6 +6,7 @@ export type { GuardedRequest, OriginPolicy } from './origin-guard.js';
 export { LineOutput } from './line-output.js';
 export { OpenConnections } from './open-connections.js';
 export { processStat } from './process-stat.js';
+export { retryWhileOpen } from './retry-while-open.js';
 export { expandHome, meantPath, plainValue, readSecretFile, unquoted } from './settings.js';
 export { decodeText, readTextFile, refuseFolder } from './text-file.js';
 export { toHttpError } from './to-http-error.js';

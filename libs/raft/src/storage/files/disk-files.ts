@@ -17,6 +17,7 @@ import { promisify } from 'node:util';
 import { isCode } from '../storage-fault.js';
 import { synced } from './synced.js';
 import type { VolumeFile, VolumeFiles } from './volume-files.js';
+import { directorySyncFlags, explainParentSync, retryWhileOpen } from './windows.js';
 
 // A volume has all data without encryption, so only its owner may read it.
 const FILE_MODE = 0o600;
@@ -32,8 +33,8 @@ export const diskFiles: VolumeFiles = {
   read: (path) => readFile(path),
   list: (directory) => readdir(directory),
   makeDirectory,
-  rename,
-  remove: unlink,
+  rename: (from, to) => retryWhileOpen(() => rename(from, to)),
+  remove: (path) => retryWhileOpen(() => unlink(path)),
   syncDirectory,
 };
 
@@ -102,7 +103,7 @@ async function claim(path: string, content: Uint8Array): Promise<void> {
   try {
     await link(whole, path);
   } finally {
-    await unlink(whole);
+    await diskFiles.remove(whole);
   }
 }
 
@@ -117,11 +118,13 @@ async function makeDirectory(path: string): Promise<void> {
     // `recursive` accepts a directory that another node has created meanwhile.
     await mkdir(path, { mode: DIRECTORY_MODE, recursive: true });
   }
-  await syncDirectory(dirname(path));
+  await syncDirectory(dirname(path)).catch((error: unknown) => {
+    throw explainParentSync(error, path);
+  });
 }
 
 async function syncDirectory(path: string): Promise<void> {
-  const handle = await open(path, 'r');
+  const handle = await open(path, directorySyncFlags());
   try {
     await handle.sync();
   } finally {

@@ -5,6 +5,7 @@ import { removeIfThere, readIfThere } from '../files/if-there.js';
 import { isCode } from '../storage-fault.js';
 import { diskFiles } from '../files/disk-files.js';
 import type { VolumeFiles } from '../files/volume-files.js';
+import { isWindows } from '../files/windows.js';
 import { decodeHolder, encodeHolder, holderState, newHolder, socketOf } from './holder.js';
 import type { Holder } from './holder.js';
 import { thisMachine } from './machine.js';
@@ -169,7 +170,8 @@ function nameOf({ pid, place }: Holder, machine: Machine): string {
     : `process ${pid} of another container (host ${place.host})`;
 }
 
-/** As one word of a shell command. */
+/** As one word of a command for PowerShell on Windows, and for a POSIX shell elsewhere. */
 function quoted(path: string): string {
+  if (isWindows()) return `-LiteralPath '${path.replaceAll(/['\u2018-\u201b]/g, '$&$&')}'`;
   return /^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", `'\\''`)}'`;
 }

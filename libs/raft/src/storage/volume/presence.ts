@@ -6,9 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { diskFiles } from '../files/disk-files.js';
 import { removeIfThere } from '../files/if-there.js';
+import { isWindows } from '../files/windows.js';
 import { isCode } from '../storage-fault.js';
 
-/** A Unix socket in a directory. It shows other processes that this one runs. */
+/** A Unix socket in a directory, or a named pipe on Windows. It shows other processes that this one runs. */
 export interface Presence {
   /** The device number of the directory's file system. */
   readonly device: number;
@@ -86,6 +87,8 @@ async function withShortPath<T>(
   name: string,
   use: (path: string) => Promise<T>,
 ): Promise<T> {
+  // A named pipe is in no directory, so the name must be unique on the machine.
+  if (isWindows()) return use(`\\\\.\\pipe\\quorate-${name}`);
   if (process.platform === 'linux') {
     const handle = await open(dir, 'r');
     try {

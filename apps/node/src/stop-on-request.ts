@@ -1,3 +1,5 @@
+import { readSync } from 'node:fs';
+import { isWindows } from '@quorate/contract';
 import type { Log } from '@quorate/embed/internals';
 
 /** Time limit for a clean stop. */
@@ -29,6 +31,13 @@ export function stopOnRequest(stop: () => Promise<void>, log: Log): void {
     });
   }
   if (process.send === undefined) return;
+  if (supervised && isWindows()) {
+    // Windows lacks these signals, so the supervisor sends their names. It ends a pause by writing one byte.
+    process.on('message', (name) => {
+      if (name === 'SIGTERM') request(name);
+      if (name === 'SIGSTOP') readSync(0, Buffer.alloc(1));
+    });
+  }
   const supervisorGone = () => {
     if (!stopping) request('the supervisor has ended');
   };

@@ -54,7 +54,7 @@ async function reserveAndRun(options: Options): Promise<void> {
   for (const { id, pid } of await endLeftovers(data.path)) {
     say(`Ended ${id} (pid ${pid}), which was still running after its supervisor had been killed.`);
   }
-  const pids = PidFile.acquire(data.path, options.port);
+  const pids = await PidFile.acquire(data.path, options.port);
   try {
     await run(options, data, pids);
   } finally {

@@ -21,7 +21,7 @@ export async function fakeFleet(nodes: number, atEnd: AtEnd = onTestFinished) {
   const port = await freePorts(2 * nodes + 4);
   const places = planPlaces([], { nodes, httpPort: port, raftPort: port + nodes + 2 });
   data.save(places);
-  const pids = PidFile.acquire(data.path, 1);
+  const pids = await PidFile.acquire(data.path, 1);
   const crashes: string[] = [];
   const fleet = new Fleet({
     data,

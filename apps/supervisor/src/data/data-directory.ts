@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { retryWhileOpen } from '@quorate/http';
 import { z } from 'zod';
 import { messageOf, SupervisorError } from '../errors.js';
 import { Place } from './place.js';
@@ -40,12 +41,12 @@ export class DataDirectory {
   /** Removes `cluster.json` and all volumes. Keeps other files. */
   empty(): void {
     if (!existsSync(this.#file)) this.#refuseForeignVolumes();
-    rmSync(this.#volumes, { recursive: true, force: true });
-    rmSync(this.#file, { force: true });
+    remove(this.#volumes);
+    remove(this.#file);
   }
 
   emptyVolume(id: string): void {
-    rmSync(this.volumeOf(id), { recursive: true, force: true });
+    remove(this.volumeOf(id));
   }
 
   #refuseForeignVolumes(): void {
@@ -62,7 +63,12 @@ export class DataDirectory {
 export function writeJson(file: string, value: unknown): void {
   const written = `${file}.new`;
   writeFileSync(written, `${JSON.stringify(value, null, 2)}\n`, { flush: true });
-  renameSync(written, file);
+  retryWhileOpen(() => renameSync(written, file));
+}
+
+/** Removes a file or a directory, if it exists. */
+export function remove(path: string): void {
+  retryWhileOpen(() => rmSync(path, { recursive: true, force: true }));
 }
 
 /**

@@ -1,6 +1,6 @@
 import { fork, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -28,21 +28,32 @@ function leave(dataDir: string, contents: object): void {
   writeJson(join(dataDir, 'processes.json'), { port: 8080, nodes: [], ...contents });
 }
 
-it('refuses a second supervisor, and names the first one and its dashboard', () => {
+async function acquire(dataDir: string): Promise<PidFile> {
+  const pids = await PidFile.acquire(dataDir, 8080);
+  onTestFinished(() => pids.release());
+  return pids;
+}
+
+function pretendWindows(): void {
+  const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+  onTestFinished(() => platform.mockRestore());
+}
+
+it('refuses a second supervisor, and names the first one and its dashboard', async () => {
   const directory = temporaryFolder(onTestFinished);
-  const pids = PidFile.acquire(directory, 8080);
+  const pids = await PidFile.acquire(directory, 8080);
   const second = () => PidFile.acquire(directory, 8081);
-  expect(second).toThrow(`pid ${process.pid}`);
-  expect(second).toThrow('http://127.0.0.1:8080');
+  await expect(second).rejects.toThrow(`pid ${process.pid}`);
+  await expect(second).rejects.toThrow('http://127.0.0.1:8080');
   pids.release();
   expect(readdirSync(directory)).toEqual([]);
-  second().release();
+  (await second()).release();
 });
 
 it('does not end the nodes of a running supervisor', async () => {
   const directory = temporaryFolder(onTestFinished);
   const node = sleeper();
-  PidFile.acquire(directory, 8080).record([{ id: 'n1', pid: node.pid }]);
+  (await acquire(directory)).record([{ id: 'n1', pid: node.pid }]);
   expect(await endLeftovers(directory)).toEqual([]);
   expect(isAlive(identify(node.pid))).toBe(true);
 });
@@ -100,6 +111,42 @@ it('tells a running process from an ended one on a system without /proc', async 
   expect(running.startTime).toMatch(/\d:\d\d/);
   expect(isAlive(running)).toBe(true);
   expect(isAlive(await deadProcess())).toBe(false);
+});
+
+it('keeps the directory of a running supervisor whose pid is from another container', async () => {
+  const directory = temporaryFolder(onTestFinished);
+  await acquire(directory);
+  const contents = JSON.parse(readFileSync(join(directory, 'processes.json'), 'utf8')) as object;
+  leave(directory, { ...contents, supervisor: { pid: 1, startTime: 'another container' } });
+  await endLeftovers(directory);
+  await expect(PidFile.acquire(directory, 8081)).rejects.toThrow('already runs');
+});
+
+it('removes the socket of a killed supervisor', async () => {
+  const directory = temporaryFolder(onTestFinished);
+  writeFileSync(join(directory, 'supervisor.0'), '');
+  leave(directory, { supervisor: await deadProcess(), socket: 'supervisor.0' });
+  await endLeftovers(directory);
+  expect(readdirSync(directory)).toEqual([]);
+});
+
+// On Linux, the address of a named pipe is a socket file in the current folder.
+it('on Windows, keeps the directory of a running supervisor', async () => {
+  pretendWindows();
+  const directory = temporaryFolder(onTestFinished);
+  await acquire(directory);
+  await endLeftovers(directory);
+  await expect(PidFile.acquire(directory, 8081)).rejects.toThrow('already runs');
+});
+
+it('on Windows, a reused pid neither blocks the start nor ends another process', async () => {
+  const other = identify(sleeper().pid);
+  pretendWindows();
+  const directory = temporaryFolder(onTestFinished);
+  leave(directory, { supervisor: other, socket: 'supervisor.0', nodes: [{ id: 'n1', ...other }] });
+  expect(await endLeftovers(directory)).toEqual([]);
+  expect(process.kill(other.pid, 0)).toBe(true);
+  await acquire(directory);
 });
 
 it('ends nothing in a new directory', async () => {

@@ -1,11 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { linkSync, rmSync } from 'node:fs';
+import { linkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import { isWindows } from '@quorate/contract';
 import { processStat } from '@quorate/http';
 import { z } from 'zod';
 import { SupervisorError } from '../errors.js';
-import { readJson, writeJson } from './data-directory.js';
+import { readJson, remove, writeJson } from './data-directory.js';
+import { isPresent, showPresence, type Presence } from './presence.js';
 
 /** Identifies a process, also if a later process gets the same pid. */
 const ProcessIdentity = z.object({
@@ -17,6 +20,11 @@ type ProcessIdentity = z.infer<typeof ProcessIdentity>;
 
 const Contents = z.object({
   supervisor: ProcessIdentity,
+  /** The name of the supervisor's `Presence`. */
+  socket: z
+    .string()
+    .regex(/^supervisor\.\w+$/)
+    .optional(),
   /** The port of the dashboard. */
   port: z.number().int(),
   nodes: z.array(ProcessIdentity.extend({ id: z.string() })),
@@ -42,7 +50,11 @@ export class PidFile {
   readonly #file: string;
   readonly #contents: Omit<Contents, 'nodes'>;
 
-  private constructor(file: string, contents: Omit<Contents, 'nodes'>) {
+  private constructor(
+    file: string,
+    contents: Omit<Contents, 'nodes'>,
+    private readonly presence: Presence | null,
+  ) {
     this.#file = file;
     this.#contents = contents;
   }
@@ -52,20 +64,22 @@ export class PidFile {
    * @param port the port of the dashboard, for the error message of a second supervisor
    * @throws SupervisorError `already-running`
    */
-  static acquire(dataDir: string, port: number): PidFile {
+  static async acquire(dataDir: string, port: number): Promise<PidFile> {
     const file = fileIn(dataDir);
-    const contents = { supervisor: identify(process.pid), port };
+    const presence = await showPresence(dataDir);
+    const contents = { supervisor: identify(process.pid), socket: presence?.name, port };
     const draft = `${file}.${process.pid}`;
     writeJson(draft, { ...contents, nodes: [] });
     try {
       linkSync(draft, file);
     } catch (error) {
+      presence?.end();
       if (!isErrno(error, 'EEXIST')) throw error;
       throw alreadyRunning(dataDir, read(file));
     } finally {
-      rmSync(draft);
+      remove(draft);
     }
-    return new PidFile(file, contents);
+    return new PidFile(file, contents, presence);
   }
 
   record(nodes: readonly RunningNode[]): void {
@@ -76,7 +90,8 @@ export class PidFile {
   }
 
   release(): void {
-    rmSync(this.#file, { force: true });
+    remove(this.#file);
+    this.presence?.end();
   }
 }
 
@@ -88,6 +103,8 @@ export async function endLeftovers(dataDir: string): Promise<RunningNode[]> {
   const file = fileIn(dataDir);
   const contents = read(file);
   if (!contents || isAlive(contents.supervisor)) return [];
+  const { socket } = contents;
+  if (socket !== undefined && (await isPresent(dataDir, socket))) return [];
   const leftovers = contents.nodes.filter(isAlive);
   // A resumed node notices that its supervisor has ended, and shuts down.
   for (const { pid } of leftovers) signal(pid, 'SIGCONT');
@@ -100,7 +117,9 @@ export async function endLeftovers(dataDir: string): Promise<RunningNode[]> {
       `Nodes of an earlier start still run, and killing them had no effect (pid ${pids}): end them first.`,
     );
   }
-  rmSync(file, { force: true });
+  if (socket !== undefined) remove(join(dataDir, socket));
+  // Another supervisor may have reserved the directory meanwhile.
+  if (isDeepStrictEqual(read(file), contents)) remove(file);
   return leftovers.map(({ id, pid }) => ({ id, pid }));
 }
 
@@ -155,6 +174,8 @@ function isErrno(error: unknown, code: string): boolean {
 
 /** Null if the process does not run. A zombie counts as ended. */
 function startTimeOf(pid: number): string | null {
+  // Windows has no `ps`, and leaves no nodes to find: it ends them together with their supervisor.
+  if (isWindows()) return null;
   return process.platform === 'linux' ? startTimeInProc(pid) : startTimeFromPs(pid);
 }
 

@@ -1,6 +1,7 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { stripVTControlCharacters } from 'node:util';
 import {
+  isWindows,
   maxLogLines,
   type NodeLog,
   type NodeProcess as Description,
@@ -10,6 +11,7 @@ import type { ClientToken } from '@quorate/http';
 import type { Place } from '../data/place.js';
 import { SupervisorError } from '../errors.js';
 import { NodeClient } from './node-client.js';
+import { signalNode } from './signal-node.js';
 
 /** Number of log lines in a description. Descriptions are sent to every open dashboard after each change. */
 const shownLines = 200;
@@ -149,8 +151,8 @@ export class NodeProcess {
     if (!child) return;
     if (!this.#stopAsked) {
       this.#askedToStop();
-      child.kill('SIGTERM');
-      child.kill('SIGCONT');
+      signalNode(child, 'SIGTERM');
+      signalNode(child, 'SIGCONT');
     }
     if (!(await this.#conditions.until(() => this.#child !== child, stopMs))) child.kill('SIGKILL');
     await this.#gone(child);
@@ -169,7 +171,7 @@ export class NodeProcess {
   pause(): void {
     if (this.#state === 'paused') return;
     if (this.#state !== 'running' && this.#state !== 'starting') throw this.#conflict('pause');
-    this.#child?.kill('SIGSTOP');
+    signalNode(this.#child, 'SIGSTOP');
     this.#to('paused');
   }
 
@@ -177,7 +179,7 @@ export class NodeProcess {
   resume(): void {
     if (this.#state === 'running' || this.#state === 'starting') return;
     if (this.#state !== 'paused') throw this.#conflict('resume');
-    this.#child?.kill('SIGCONT');
+    signalNode(this.#child, 'SIGCONT');
     this.#to(this.#serves ? 'running' : 'starting');
   }
 
@@ -207,8 +209,10 @@ export class NodeProcess {
     const child = fork(this.#init.script, [], {
       env: { ...this.#init.env, QUORATE_SUPERVISED: 'on' },
       execArgv: [],
-      stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+      stdio: [isWindows() ? 'pipe' : 'ignore', 'pipe', 'pipe', 'ipc'],
     });
+    // A write fails if the process has just ended, which `close` reports.
+    child.stdin?.on('error', () => undefined);
     this.#child = child;
     this.#starts += 1;
     this.#serves = false;

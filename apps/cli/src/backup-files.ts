@@ -1,10 +1,12 @@
 import { hash, randomUUID } from 'node:crypto';
 import { createReadStream, rmSync, statSync } from 'node:fs';
-import { lstat, mkdir, open, readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, open, readdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { isWindows } from '@quorate/contract';
+import { retryWhileOpen } from '@quorate/http';
 import { SnapshotReader } from '@quorate/kv';
 import { readBackup } from '@quorate/raft';
-import { checkStates } from '@quorate/raft/internals';
+import { checkStates, diskFiles } from '@quorate/raft/internals';
 import { hasCode, messageOf } from './errors.js';
 
 const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -25,20 +27,24 @@ export async function createFile<T extends { readonly path: string }>(
   await removeAbandoned(folder);
   const partial = join(folder, `.quorate-${randomUUID()}.partial`);
   const stop = (signal: NodeJS.Signals) => {
-    rmSync(partial, { force: true });
+    remove(partial);
     process.kill(process.pid, signal);
   };
   for (const signal of stopSignals) process.once(signal, stop);
   try {
     await writeFile(partial, '', { flag: 'wx', mode: 0o600 });
     const result = await fill(partial);
-    await rename(partial, result.path);
+    await diskFiles.rename(partial, result.path);
     await syncDirectory(folder);
     return result;
   } finally {
     for (const signal of stopSignals) process.off(signal, stop);
-    await rm(partial, { force: true });
+    remove(partial);
   }
+}
+
+function remove(path: string): void {
+  retryWhileOpen(() => rmSync(path, { force: true }));
 }
 
 function refuseMissingFolder(folder: string): void {
@@ -57,16 +63,18 @@ export async function refuseExisting(path: string): Promise<void> {
 /** Removes what killed runs have left. A file of another user is no reason to refuse a backup. */
 async function removeAbandoned(folder: string): Promise<void> {
   const names = await readdir(folder).catch(() => []);
-  const remove = async (name: string) => {
+  const removeIfOld = async (name: string) => {
     const { mtimeMs } = await lstat(join(folder, name));
     // A time in the future is from before the clock was set back.
-    if (Math.abs(Date.now() - mtimeMs) > abandonedMs) await rm(join(folder, name));
+    if (Math.abs(Date.now() - mtimeMs) > abandonedMs) remove(join(folder, name));
   };
-  await Promise.allSettled(names.filter((name) => partialPattern.test(name)).map(remove));
+  await Promise.allSettled(names.filter((name) => partialPattern.test(name)).map(removeIfOld));
 }
 
-/** Makes a new name durable. Windows and some network file systems cannot, which is no reason to refuse a backup. */
+/** Makes a new name durable. Some network file systems cannot, which is no reason to refuse a backup. */
 async function syncDirectory(path: string): Promise<void> {
+  // Windows can, but only with write access.
+  if (isWindows()) return diskFiles.syncDirectory(path);
   const directory = await open(path).catch(() => null);
   try {
     await directory?.sync();
@@ -145,7 +153,7 @@ export async function removeOldBackups(folder: string, newest: string, keep: num
   const position = ofCluster.findIndex(({ name }) => name === newest);
   const upToNewest = position === -1 ? [] : ofCluster.slice(position);
   const { surplus: removed, faults } = await surplusOf(folder, upToNewest, keep);
-  for (const name of removed) await rm(join(folder, name), { force: true });
+  for (const name of removed) remove(join(folder, name));
   return { removed, faults, ofOtherClusters: backups.length - ofCluster.length };
 }
 

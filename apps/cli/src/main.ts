@@ -20,7 +20,6 @@ process.exitCode = await execute(process.argv.slice(2), {
  * ended, or with 0 when it has started and keeps running.
  */
 async function become(script: string, args: readonly string[]): Promise<number> {
-  if (process.platform === 'win32') console.error('Native Windows is not supported. Use WSL.');
   process.argv = [process.execPath, script, ...args];
   await import(pathToFileURL(script).href);
   return Number(process.exitCode ?? 0);

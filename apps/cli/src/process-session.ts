@@ -3,8 +3,10 @@ import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
 import { constants } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
+import { isWindows } from '@quorate/contract';
 import { processStat } from '@quorate/http';
 import { CommandError, hasCode, messageOf } from './errors.js';
+import { killTree, spawnOnWindows } from './windows.js';
 
 /** No event reports the end of a process that is not a child. */
 const pollMs = 20;
@@ -30,17 +32,18 @@ export function exitCodeOfSignal(signal: NodeJS.Signals): number {
 /** A command with the processes that it starts. A signal to a script alone would leave its programs running. */
 export class ProcessSession {
   readonly #child: ChildProcess;
-  /** null while there is no process. The id of the session may then belong to another process. */
-  #members: SessionMembers | null;
+  /** null on Windows, and while there is no process. The id of the session may then belong to another process. */
+  #members: SessionMembers | null = null;
   #isKilled = false;
 
-  constructor([file = '', ...args]: readonly string[], env: NodeJS.ProcessEnv) {
-    this.#child = spawn(file, args, {
-      stdio: 'inherit',
-      detached: process.platform !== 'win32',
-      env: { ...process.env, ...env },
-    });
-    this.#members = this.#child.pid === undefined ? null : new SessionMembers(this.#child.pid);
+  constructor([file = '', ...args]: readonly string[], variables: NodeJS.ProcessEnv) {
+    const env = { ...process.env, ...variables };
+    if (isWindows()) {
+      this.#child = spawnOnWindows(file, args, env);
+      return;
+    }
+    this.#child = spawn(file, args, { stdio: 'inherit', detached: true, env });
+    if (this.#child.pid !== undefined) this.#members = new SessionMembers(this.#child.pid);
   }
 
   /**
@@ -71,6 +74,8 @@ export class ProcessSession {
   }
 
   signal(signal: NodeJS.Signals): void {
+    // On Windows, the command shares the console, which sends it Ctrl-C directly.
+    if (isWindows() && signal !== 'SIGINT') killTree(this.#child);
     this.#members?.signal(signal);
   }
 
@@ -92,7 +97,7 @@ export class ProcessSession {
 
 /**
  * Finds the processes of a session. Linux lists all of them, also processes in a group of their own, as under `timeout`.
- * Other systems only reach the group of the first process, and Windows only that process.
+ * Other systems only reach the group of the first process.
  */
 class SessionMembers {
   readonly #isListed = process.platform === 'linux' && existsSync(`/proc/${process.pid}/stat`);
@@ -103,7 +108,7 @@ class SessionMembers {
 
   /** @param id of the process that has started the session */
   constructor(private readonly id: number) {
-    this.#target = process.platform === 'win32' ? id : -id;
+    this.#target = -id;
   }
 
   isAnyRunning(): boolean {

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
+import { isWindows } from '@quorate/contract';
 import { z } from 'zod';
 import { messageOf } from '../errors.js';
 import { compareCopy, refreshCopy } from '../legacy/index.js';
@@ -22,7 +23,7 @@ import {
   updateSettings,
   type PlanUpdate,
 } from './node-folder.js';
-import { clientSettings } from './settings.js';
+import { clientSettings, powerShellClientSettings } from './settings.js';
 import {
   createTokens,
   replaceTokens,
@@ -121,6 +122,7 @@ async function finish(
   const wasInterrupted = existsSync(draft.pathOf(unfinishedFile));
   draft.write(planFile, textOf(after));
   draft.write('client.sh', clientSettings(draft.dir, after));
+  if (isWindows()) draft.write('client.ps1', powerShellClientSettings(after));
   tokenLinesIn(draft, 'tokens', (doubt) => warnings.push(`In tokens, ${doubt}.`));
   const newTokens = updateTokenFiles(draft);
 
@@ -138,7 +140,7 @@ async function finish(
       (file === 'tokens' && draft.isChanged(file));
     files.set(id, filesOf(id).filter(isNeeded));
   }
-  if (hasCopies) {
+  if (hasCopies && !isWindows()) {
     warnings.push(
       "The nodes' folders have copies of tokens, which miss your later changes. `quorate init --update` turns them into links. With Compose, first take the compose.yaml of this version.",
     );

@@ -14,7 +14,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { readTextFile } from '@quorate/http';
+import { isWindows } from '@quorate/contract';
+import { readTextFile, retryWhileOpen } from '@quorate/http';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 
 /** Changes of a folder. They are collected first, so that a refusal changes nothing. */
@@ -57,6 +58,11 @@ export class Draft {
   /** Makes `name` a symbolic link. On a system that has none, it becomes a copy. */
   link(name: string, target: string): void {
     const [path, text] = [this.pathOf(name), this.read(target)];
+    // On Windows, a link needs a privilege that most users lack.
+    if (isWindows()) {
+      this.write(name, text);
+      return;
+    }
     if (this.find(name) !== text) this.#texts.set(name, text);
     this.#steps.push(() => {
       const partial = partialOf(path);
@@ -75,8 +81,8 @@ export class Draft {
     this.#texts.set(name, null);
     this.#steps.push(() => {
       if (lstatSync(path, { throwIfNoEntry: false }) === undefined) return;
-      rmSync(path);
-      if (readdirSync(dirname(path)).length === 0) rmdirSync(dirname(path));
+      retryWhileOpen(() => rmSync(path));
+      if (readdirSync(dirname(path)).length === 0) retryWhileOpen(() => rmdirSync(dirname(path)));
     });
   }
 
@@ -103,13 +109,13 @@ function replace(path: string, text: string): void {
     if (uid === 0 || gid !== old.gid) chownSync(partial, uid === 0 ? old.uid : uid, old.gid);
     chmodSync(partial, old.mode);
   }
-  renameSync(partial, target);
+  retryWhileOpen(() => renameSync(partial, target));
 }
 
 /** Prepares a free name beside the file. */
 function partialOf(path: string): string {
   const partial = join(dirname(path), `.${basename(path)}.partial`);
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-  rmSync(partial, { force: true });
+  retryWhileOpen(() => rmSync(partial, { force: true }));
   return partial;
 }

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { shellWord } from '@quorate/contract';
+import { isWindows, shellWord } from '@quorate/contract';
 import type { FolderChanges, Outcome } from './cluster-folder.js';
 import { findNode, peerAddressOf, type PlannedNode } from './plan.js';
 
@@ -18,7 +18,7 @@ export function stepsAfterCreation(dir: string, nodes: readonly PlannedNode[]): 
     `Wrote ${dir}. Keep it secret: it has the tokens and the key of the authority.`,
     ...startSteps(nodes),
     'When all nodes run:',
-    `  . ${shellWord(join(dir, 'client.sh'))}`,
+    `  . ${shellWord(join(dir, isWindows() ? 'client.ps1' : 'client.sh'))}`,
     '  quorate status',
   ];
 }
@@ -57,8 +57,9 @@ export function stepsAfterChange(dir: string, outcome: Outcome, changes: FolderC
 }
 
 function startSteps(nodes: readonly PlannedNode[]): string[] {
+  const aboutLink = isWindows() ? '' : ' (tokens is a link: use scp -r, cp -rL or rsync -rL)';
   return section(
-    "Copy each node's folder to its machine (tokens is a link: use scp -r, cp -rL or rsync -rL), and start it:",
+    `Copy each node's folder to its machine${aboutLink}, and start it:`,
     nodes.flatMap(({ id, host }) => [`On ${host}:`, `  quorate node --config ${id}/node.env`]),
   );
 }

@@ -1,8 +1,10 @@
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import { shellWord } from '@quorate/contract';
+import { isWindows, posixWord, powerShellString } from '@quorate/contract';
 import { addressOf, firstHttpPort, peerAddressOf, type Plan, type PlannedNode } from './plan.js';
+
+const loopback = /^(localhost|::1|127\.[\d.]+)$/;
 
 /** The file for `quorate node --config`. A node takes its own host from the list. */
 export function nodeSettings(node: PlannedNode, plan: Plan): string {
@@ -10,7 +12,7 @@ export function nodeSettings(node: PlannedNode, plan: Plan): string {
   return `# quorate node --help explains these settings. Paths are relative to this file.
 RAFT_NODE_ID=${id}
 RAFT_INITIAL_MEMBERS=${memberList(plan)}
-RAFT_VOLUME_DIR=/var/lib/quorate${httpPort === firstHttpPort ? '' : `-${id}`}
+RAFT_VOLUME_DIR=${volumeDirOf(node)}
 
 RAFT_HOST=${listenHost(host, plan)}
 RAFT_SERVER_PORT=${node.raftPort}
@@ -25,6 +27,12 @@ QUORATE_TLS_CERT_FILE=${id}.pem
 QUORATE_TLS_KEY_FILE=${id}.key
 QUORATE_TOKENS_FILE=tokens
 `;
+}
+
+/** A node on another host runs on Linux, also if its files are written on Windows. */
+function volumeDirOf({ id, host, httpPort }: PlannedNode): string {
+  if (isWindows() && loopback.test(host)) return 'volume';
+  return `/var/lib/quorate${httpPort === firstHttpPort ? '' : `-${id}`}`;
 }
 
 export function memberList({ nodes }: Plan): string {
@@ -62,20 +70,31 @@ function linesOf(name: string): RegExp {
 }
 
 /** A script that lets `quorate` commands in a shell use the cluster as its operator. */
-export function clientSettings(dir: string, { nodes }: Plan): string {
-  const urls = nodes.map(({ host, httpPort }) => `https://${addressOf(host, httpPort)}`);
+export function clientSettings(dir: string, plan: Plan): string {
   const warning = `quorate: warning: This folder still uses the files of ${dir}. Run quorate init --update for it.`;
   // Only bash and zsh name the script that they load.
   return `case "\${BASH_SOURCE:-$0}" in client.sh | */client.sh)
-  [ "\${BASH_SOURCE:-$0}" -ef ${shellWord(resolve(dir, 'client.sh'))} ] || echo ${shellWord(warning)} >&2
+  [ "\${BASH_SOURCE:-$0}" -ef ${posixWord(resolve(dir, 'client.sh'))} ] || echo ${posixWord(warning)} >&2
 esac
-export QUORATE_URL=${shellWord(urls.join(','))}
-export QUORATE_TOKEN="$(cat ${shellWord(resolve(dir, 'operator.token'))})"
-export NODE_EXTRA_CA_CERTS=${shellWord(resolve(dir, 'ca.pem'))}
+export QUORATE_URL=${posixWord(urlsOf(plan))}
+export QUORATE_TOKEN="$(cat ${posixWord(resolve(dir, 'operator.token'))})"
+export NODE_EXTRA_CA_CERTS=${posixWord(resolve(dir, 'ca.pem'))}
 `;
 }
 
+/** The same for PowerShell. It names no folder, because Windows PowerShell does not read a script as UTF-8. */
+export function powerShellClientSettings(plan: Plan): string {
+  return `$env:QUORATE_URL = ${powerShellString(urlsOf(plan))}
+$env:QUORATE_TOKEN = Get-Content -LiteralPath "$PSScriptRoot/operator.token"
+$env:NODE_EXTRA_CA_CERTS = "$PSScriptRoot/ca.pem"
+`;
+}
+
+function urlsOf({ nodes }: Plan): string {
+  return nodes.map(({ host, httpPort }) => `https://${addressOf(host, httpPort)}`).join(',');
+}
+
 function listenHost(host: string, { ipv6 = false }: Plan): string {
-  if (/^(localhost|::1|127\.[\d.]+)$/.test(host)) return host;
+  if (loopback.test(host)) return host;
   return ipv6 || isIP(host) === 6 ? '::' : '0.0.0.0';
 }

@@ -1,2 +1,2 @@
-@rem The scripts in package.json begin with exec, so cmd.exe runs this file. Each then says to use WSL.
+@rem The scripts in package.json begin with exec, which cmd.exe lacks. It runs this file instead.
 @%*

@@ -5,9 +5,11 @@ import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import { ended } from './lib/child.mjs';
 import { prepare } from './lib/prepare.mjs';
+import { refuseWindows } from './lib/windows.mjs';
 import { root, runTool } from './lib/workspace.mjs';
 
 await runTool(async () => {
+  refuseWindows();
   await prepare();
   const main = join(root, 'bench', 'dist', 'main.js');
   // Some parts wait for large amounts of work.

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { ended, run } from './lib/child.mjs';
 import { install } from './lib/install.mjs';
+import { refuseWindows } from './lib/windows.mjs';
 import { root, runTool, ToolError } from './lib/workspace.mjs';
 
 /** Stryker 10 does not support Node.js 20. */
@@ -19,6 +20,7 @@ const usage =
   'FILE is a source file in libs/raft/src/core, such as election.ts.';
 
 await runTool(async () => {
+  refuseWindows();
   const { files, lines, seed, concurrency } = readArguments();
   await install();
   await installStryker();

@@ -16,6 +16,8 @@ function installsOnlyDependencies({ npm_command: command = '', npm_package_resol
 await runTool(async () => {
   if (installsOnlyDependencies(process.env)) return 0;
   await prepare();
-  const runScript = (name) => run('npm', ['run', '--silent', name, '--workspace', 'packaging']);
-  return (await runScript('bundle')) || runScript('docs');
+  const runScript = (name, options) =>
+    run('npm', ['run', '--silent', name, '--workspace', 'packaging'], options);
+  // The bundler would list every file. Its errors go to standard error.
+  return (await runScript('bundle', { stdout: 'ignore' })) || runScript('docs');
 });

@@ -10,8 +10,3 @@ if (!isSupported) {
   );
   process.exit(1);
 }
-
-if (process.platform === 'win32') {
-  console.error('Quorate does not run on native Windows. Use WSL: wsl --install');
-  process.exit(1);
-}

@@ -1,21 +1,22 @@
-import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
+import { askToStop, spawnProgram } from './windows.mjs';
 import { root, ToolError } from './workspace.mjs';
 
 /**
- * Waits until a child process has ended. If this process is asked to stop meanwhile, sends SIGTERM to the
- * child. Resolves with the exit code (128 + signal number after a signal, as in a shell), the signal that ended
+ * Waits until a child process has ended. If this process is asked to stop meanwhile, asks the child to
+ * stop. Resolves with the exit code (128 + signal number after a signal, as in a shell), the signal that ended
  * the child, and whether this process was asked to stop.
  */
 export function ended(child) {
   let stopped = false;
   const stopListening = onStopRequest(() => {
     stopped = true;
-    child.kill('SIGTERM');
+    askToStop(child);
   });
   return new Promise((resolve, reject) => {
     child.once('error', reject);
-    child.once('close', (code, signal) => {
+    // Not `close`, which Node.js does not emit after `disconnect`.
+    child.once('exit', (code, signal) => {
       stopListening();
       resolve({ code: signal ? 128 + constants.signals[signal] : code, signal, stopped });
     });
@@ -26,11 +27,11 @@ export function ended(child) {
  * Runs a command in the root folder and returns its exit code. Prints its output.
  * @throws ToolError when the command cannot be started, or when this process is asked to stop
  */
-export async function run(command, args, { env = {} } = {}) {
-  const child = spawn(command, args, {
+export async function run(command, args, { env = {}, stdout = 'inherit' } = {}) {
+  const child = spawnProgram(command, args, {
     cwd: root,
     env: { ...process.env, ...env },
-    stdio: ['ignore', 'inherit', 'inherit'],
+    stdio: ['ignore', stdout, 'inherit'],
   });
   const { code, stopped } = await ended(child).catch((error) => {
     throw new ToolError(`${command} could not be started: ${error.message}`);

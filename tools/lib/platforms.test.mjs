@@ -8,10 +8,10 @@ const run = (script) =>
     encoding: 'utf8',
   });
 
-test('on native Windows, a tool says in one line to use WSL', () => {
+test('on native Windows, `npm test` says in one line to use WSL', () => {
   const { status, stderr } = run(`
     Object.defineProperty(process, 'platform', { value: 'win32' });
-    await import('./check-node.mjs');`);
+    await import('../test.mjs');`);
   assert.equal(status, 1);
   assert.match(stderr, /^.*Use WSL.*\n$/);
 });

@@ -6,6 +6,7 @@ import { exclusively } from './exclusively.mjs';
 import { install } from './install.mjs';
 import { LeftoverWatch } from './leftovers.mjs';
 import { slowestFiles, testsIn } from './reports.mjs';
+import { refuseWindows } from './windows.mjs';
 import { root, say, ToolError } from './workspace.mjs';
 
 /**
@@ -26,6 +27,7 @@ import { root, say, ToolError } from './workspace.mjs';
  * @param {Reports[]} reports
  */
 export async function runChecks(stages, reports = []) {
+  refuseWindows();
   await exclusively(install);
   const { chromium, remedy } = await browserOrRemedy();
   const canRun = ({ needsBrowser }) => !needsBrowser || chromium !== '';

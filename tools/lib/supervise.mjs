@@ -1,12 +1,16 @@
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { ended } from './child.mjs';
+import { npm } from './windows.mjs';
 import { root, say, ToolError } from './workspace.mjs';
 
 const supervisor = join(root, 'apps', 'supervisor', 'dist');
 const compileCache = join(root, 'node_modules', '.cache', 'quorate');
 /** The supervisor's errors suggest options, which npm would take as its own. */
-const npmHint = 'With npm, options go after two dashes, as in: npm start -- --help';
+const npmHint = `With npm, options go after two dashes, as in: ${npm} start -- --help`;
+
+const load = (file) => import(pathToFileURL(join(supervisor, file)).href);
 
 /**
  * Runs the supervisor until it ends, and returns its exit code. If the supervisor was killed, ends the
@@ -30,7 +34,7 @@ export async function supervise(args) {
 
 /** Reads the supervisor's options. Reports invalid ones before anything is started. */
 export async function optionsOf(args) {
-  const { readOptions } = await import(join(supervisor, 'options.js'));
+  const { readOptions } = await load('options.js');
   try {
     return readOptions(args);
   } catch (error) {
@@ -39,7 +43,7 @@ export async function optionsOf(args) {
 }
 
 async function endNodes(dataDir) {
-  const { endLeftovers } = await import(join(supervisor, 'pid-file.js'));
+  const { endLeftovers } = await load('pid-file.js');
   const leftovers = await endLeftovers(dataDir).catch((error) => {
     throw new ToolError(`Cannot end leftover nodes: ${error.message}`);
   });

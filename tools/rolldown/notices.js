@@ -1,13 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+/** An absolute path, which begins with a drive letter on Windows. */
+const packageFolder = /^(?:\w:)?\/.*node_modules\/(?:@[^/]+\/)?[^/]+/;
+
 /** Writes the licences of all packages in a bundle to a file beside it. */
 export const notices = {
   name: 'notices',
   generateBundle(_options, bundle) {
     const modules = Object.values(bundle).flatMap((file) => file.moduleIds ?? []);
     const folders = new Set(
-      modules.flatMap((id) => /^\/.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id) ?? []),
+      modules.flatMap((id) => packageFolder.exec(id.replaceAll('\\', '/')) ?? []),
     );
     const sections = new Set([...folders].map(noticeOf).sort());
     const source = ['# Licences of the bundled packages', ...sections].join('\n\n');

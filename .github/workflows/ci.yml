@@ -30,3 +30,19 @@ jobs:
           cache: npm
       # It installs the dependencies, and runs `npm test` and `npm run test:all`.
       - run: .ci/run
+
+  # The other tests need a POSIX system.
+  windows:
+    runs-on: windows-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: lts/*
+          cache: npm
+      # It installs the dependencies, and builds the package.
+      - run: npm run prepare
+      - run: node packaging/test/windows/smoke.mjs

@@ -1,12 +1,12 @@
 import { hash, randomUUID } from 'node:crypto';
-import { createReadStream, rmSync, statSync } from 'node:fs';
+import { createReadStream, renameSync, rmSync, statSync } from 'node:fs';
 import { lstat, mkdir, open, readdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { isWindows } from '@quorate/contract';
 import { retryWhileOpen } from '@quorate/http';
 import { SnapshotReader } from '@quorate/kv';
 import { readBackup } from '@quorate/raft';
-import { checkStates, diskFiles } from '@quorate/raft/internals';
+import { checkStates } from '@quorate/raft/internals';
 import { hasCode, messageOf } from './errors.js';
 
 const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -34,7 +34,7 @@ export async function createFile<T extends { readonly path: string }>(
   try {
     await writeFile(partial, '', { flag: 'wx', mode: 0o600 });
     const result = await fill(partial);
-    await diskFiles.rename(partial, result.path);
+    retryWhileOpen(() => renameSync(partial, result.path));
     await syncDirectory(folder);
     return result;
   } finally {
@@ -73,13 +73,13 @@ async function removeAbandoned(folder: string): Promise<void> {
 
 /** Makes a new name durable. Some network file systems cannot, which is no reason to refuse a backup. */
 async function syncDirectory(path: string): Promise<void> {
-  // Windows can, but only with write access.
-  if (isWindows()) return diskFiles.syncDirectory(path);
-  const directory = await open(path).catch(() => null);
+  // Windows syncs a directory only with write access, and every failure is reported there.
+  const directory = await (isWindows() ? open(path, 'r+') : open(path).catch(() => null));
   try {
     await directory?.sync();
   } catch (error) {
-    if (!['EINVAL', 'ENOTSUP', 'EPERM'].some((code) => hasCode(error, code))) throw error;
+    const isUnsupported = ['EINVAL', 'ENOTSUP', 'EPERM'].some((code) => hasCode(error, code));
+    if (isWindows() || !isUnsupported) throw error;
   } finally {
     await directory?.close();
   }

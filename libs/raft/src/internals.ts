@@ -47,7 +47,6 @@ export type { Reply } from './cluster/founding/rule.js';
 export { realClock } from './placement/test-clock.js';
 export { heapUse, sha256 } from './platform.js';
 export { FileLog } from './storage/file-log.js';
-export { diskFiles } from './storage/files/disk-files.js';
 export {
   type Fault as FileFault,
   FaultyFiles,

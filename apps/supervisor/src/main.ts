@@ -86,6 +86,7 @@ async function showElsewhere(nodes: readonly URL[], { host, port, token }: Optio
 }
 
 async function run(options: Options, data: DataDirectory, pids: PidFile): Promise<void> {
+  const { port: dashboardPort, host, token, container } = options;
   const existing = options.fresh ? [] : data.load();
   const places = planPlaces(existing, options);
   const ports = wantedPorts(options.port, places);
@@ -96,11 +97,12 @@ async function run(options: Options, data: DataDirectory, pids: PidFile): Promis
       : "choose other ports. --port moves the dashboard. This cluster's nodes keep their ports, but you can\n" +
           'start a separate cluster with --data-dir, --http-port and --raft-port together',
   );
-  const linkHost = await chooseLinkHost(ports);
+  const linkHost = await chooseLinkHost(ports, host);
   if (options.fresh) data.empty();
   data.save(places);
 
-  const { port: dashboardPort, token } = options;
+  // The nodes inherit these variables, which the image sets to all addresses for a single node.
+  if (container) Object.assign(process.env, { HTTP_HOST: loopback, RAFT_HOST: loopback });
   const fleet = new Fleet({
     data,
     pids,
@@ -125,8 +127,15 @@ async function run(options: Options, data: DataDirectory, pids: PidFile): Promis
     for (const node of nodes) node.start().catch(startFailed);
     // Loading the HTTP server's libraries takes time, so start the nodes first.
     const { serve } = await import('./api/server.js');
-    api = await serve({ fleet, info, port: dashboardPort, token, pageDirs, failed });
-    await runUntilStopped(fleet, `http://${linkHost}:${dashboardPort}`, token !== null, stop);
+    api = await serve({ fleet, info, host, port: dashboardPort, token, pageDirs, failed });
+    if (container) {
+      sayError(
+        `Warning: the dashboard listens on ${host} without authentication. Everyone who reaches it can change all data and\n` +
+          `kill the nodes. Publish its port on loopback only: --publish 127.0.0.1:${dashboardPort}:${dashboardPort}. If you have published it\n` +
+          'under another port number, use that number in the URLs below.',
+      );
+    }
+    await runUntilStopped(fleet, `http://${linkHost}:${dashboardPort}`, options, stop);
   } finally {
     say('Stopping the nodes.');
     await fleet.close();
@@ -137,7 +146,7 @@ async function run(options: Options, data: DataDirectory, pids: PidFile): Promis
 async function runUntilStopped(
   fleet: Fleet,
   dashboardUrl: string,
-  needsToken: boolean,
+  { token, container }: Options,
   stop: StopRequest,
 ): Promise<void> {
   const following = followMembership(fleet, stop.signal).catch(failed);
@@ -145,7 +154,8 @@ async function runUntilStopped(
     const leader = await form({ fleet, say, signal: stop.signal });
     // A node may be removed before the first poll has seen it as a member.
     fleet.setConfiguration(leader);
-    say(readyText({ nodes: fleet.nodes, leader, dashboardUrl, needsToken }));
+    const needsToken = token !== null;
+    say(readyText({ nodes: fleet.nodes, leader, dashboardUrl, needsToken, isProxied: container }));
   } catch (error) {
     if (!stop.signal.aborted) throw error;
   }

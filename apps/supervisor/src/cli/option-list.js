@@ -20,6 +20,10 @@ export const optionList = /** @type {const} */ ({
     text: 'peer port of n1; n2 uses the next one, and so on (9000)',
   },
   'data-dir': { type: 'string', value: '<dir>', text: 'data directory (.quorate)' },
+  container: {
+    type: 'boolean',
+    text: 'run in a container: the dashboard listens on all addresses, and the default data directory is /data. The dashboard has no authentication, so publish its port on 127.0.0.1 only',
+  },
   connect: {
     type: 'string',
     value: '<url>',
@@ -28,7 +32,7 @@ export const optionList = /** @type {const} */ ({
   host: {
     type: 'string',
     value: '<address>',
-    text: 'with --connect: IP address on which the dashboard listens, for a container (127.0.0.1). The dashboard has no authentication',
+    text: 'with --connect or --container: IP address on which the dashboard listens (127.0.0.1, or 0.0.0.0 with --container). The dashboard has no authentication',
   },
   'token-file': {
     type: 'string',

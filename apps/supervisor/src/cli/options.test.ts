@@ -5,6 +5,7 @@ import { readOptions } from './options.js';
 it('returns the defaults without arguments', () => {
   expect(readOptions([])).toEqual({
     nodes: null,
+    container: false,
     fresh: false,
     port: 8080,
     httpPort: null,
@@ -20,6 +21,7 @@ it('reads every option', () => {
   const line = '--nodes 5 --fresh --port 1 --http-port=2 --raft-port 3 --data-dir /d';
   expect(readOptions(line.split(' '))).toEqual({
     nodes: 5,
+    container: false,
     fresh: true,
     port: 1,
     httpPort: 2,
@@ -49,11 +51,20 @@ it.each([
   [['three'], 'three'],
   [['--connect', 'http://'], '--connect'],
   [['--connect', 'n1:8000', '--fresh'], '--fresh'],
+  [['--connect', 'n1:8000', '--container'], '--container'],
+  [['--container', '--host', 'example'], '--host'],
 ])('refuses %j and names the wrong argument', (args, named) => {
   expect(() => readOptions(args)).toThrow(named);
 });
 
-it('lets only the dashboard of a remote cluster listen on the network', () => {
+it('rejects --host alone, which would expose the dashboard of a local cluster', () => {
   expect(readOptions(['--connect=n1:8000', '--host=0.0.0.0']).host).toBe('0.0.0.0');
   expect(() => readOptions(['--host=0.0.0.0'])).toThrow('only with --connect');
+});
+
+it('listens on all addresses and stores its data in /data with --container, unless options say otherwise', () => {
+  const defaults = { host: '0.0.0.0', dataDir: resolve('/data') };
+  expect(readOptions(['--container'])).toMatchObject(defaults);
+  const chosen = { host: '::', dataDir: resolve('/d') };
+  expect(readOptions(['--container', '--host=::', '--data-dir=/d'])).toMatchObject(chosen);
 });

@@ -15,10 +15,11 @@ export function readOptions(args: readonly string[]) {
     nodes: integer('--nodes', values.nodes, 1, maxNodes),
     fresh: values.fresh ?? false,
     port: integer('--port', values.port, 1, 65535) ?? 8080,
+    container: values.container ?? false,
     host: hostIn(values),
     httpPort: integer('--http-port', values['http-port'], 1, 65535),
     raftPort: integer('--raft-port', values['raft-port'], 1, 65535),
-    dataDir: resolve(meantPath(values['data-dir'] ?? '.quorate')),
+    dataDir: resolve(meantPath(values['data-dir'] ?? (values.container ? '/data' : '.quorate'))),
     connect: values.connect === undefined ? null : nodeUrls(values),
     token: tokenIn(values['token-file']),
     help: values.help ?? false,
@@ -54,10 +55,12 @@ function nodeUrls({
   });
 }
 
-/** The dashboard of a local cluster can start processes and delete data, so it stays on this machine. */
-function hostIn({ host, connect }: ReturnType<typeof parse>): string | undefined {
-  if (host === undefined || (connect !== undefined && isIP(host) !== 0)) return host;
-  throw new SupervisorError('usage', '--host needs an IP address, and works only with --connect.');
+/** The dashboard of a local cluster can start processes and delete data, so only a container may expose it. */
+function hostIn({ host, connect, container }: ReturnType<typeof parse>): string | undefined {
+  if (host === undefined) return container ? '0.0.0.0' : undefined;
+  if ((connect !== undefined || container) && isIP(host) !== 0) return host;
+  const message = '--host needs an IP address, and works only with --connect or --container.';
+  throw new SupervisorError('usage', message);
 }
 
 function tokenIn(file: string | undefined): ClientToken {

@@ -27,6 +27,7 @@ x-files: &files
   bind: { create_host_path: false }
 
 x-tokens: &tokens 'tokens:/etc/quorate-tokens:ro'
+x-urls: &urls 'https://n1:8000,https://n2:8000,https://n3:8000'
 
 services:
   # Copies the access tokens into volumes whenever they change. A mount of one file would keep its old content after
@@ -67,9 +68,11 @@ services:
   dashboard:
     <<: *service
     entrypoint: [quorate, dashboard]
-    command: ['--connect=https://n1:8000', --host=0.0.0.0, --token-file=/etc/quorate-token/token]
-    environment: { NODE_EXTRA_CA_CERTS: /etc/quorate/ca.pem }
-    depends_on: { n1: { condition: service_healthy } }
+    command: [--connect, *urls, --host=0.0.0.0, --token-file=/etc/quorate-token/token]
+    # QUORATE_URL is for `docker compose exec dashboard quorate`.
+    environment: { NODE_EXTRA_CA_CERTS: /etc/quorate/ca.pem, QUORATE_URL: *urls }
+    # It waits for no node, because it is needed most while nodes are down.
+    depends_on: { tokens: { condition: service_healthy } }
     healthcheck: { disable: true }
     ports: ['127.0.0.1:8080:8080']
     volumes:

@@ -6,18 +6,16 @@ COPY . .
 RUN npm run prepare
 
 FROM node:24-alpine
-COPY --from=build /quorate/package.json /quorate/LICENSE /quorate/
+COPY --from=build /quorate/package.json /quorate/LICENSE /quorate/deploy/healthcheck.cjs /quorate/
 COPY --from=build /quorate/built /quorate/built
 RUN ln -s /quorate/built/cli/bin/quorate.js /usr/local/bin/quorate \
   && ln -s built/node/dist/main.js built/node/dist/precompiled.cjs /quorate/ \
   && mkdir -m 700 /data && chown 1000:1000 /data
 VOLUME /data
 USER 1000:1000
-ENV HTTP_HOST=0.0.0.0 RAFT_HOST=0.0.0.0 RAFT_VOLUME_DIR=/data
+ENV HTTP_HOST=0.0.0.0 RAFT_HOST=0.0.0.0 RAFT_VOLUME_DIR=/data QUORATE_IMAGE=quorate-node:0.7.0
 EXPOSE 8000 9000
-# The check sends no secret, and the certificate need not name this address.
 # The start period ends with the first success. It leaves time to load a large volume.
-HEALTHCHECK --interval=5s --timeout=3s --start-period=10m \
-  CMD ["node", "-e", "process.env.NODE_TLS_REJECT_UNAUTHORIZED = '0'; const ask = (scheme) => fetch(scheme + '://127.0.0.1:8000/health/ready'); ask('https').catch(() => ask('http')).then((answer) => process.exit(answer.ok ? 0 : 1), () => process.exit(1))"]
+HEALTHCHECK --interval=5s --timeout=3s --start-period=10m CMD ["node", "/quorate/healthcheck.cjs"]
 # A node ends cleanly on SIGTERM, also as process 1.
 ENTRYPOINT ["node", "/quorate/main.js"]

@@ -11,6 +11,7 @@ const copies = {
   'deploy/kubernetes.yaml': inImageTag,
   'deploy/kubernetes-backup.yaml': inImageTag,
   'deploy/kubernetes-restore.yaml': inImageTag,
+  'docs/operations/deploy.md': inImageTag,
   'libs/nest/package.json': inManifest,
   'libs/raft/package.json': inManifest,
 };

@@ -19,6 +19,7 @@ test('a new version reaches each manifest that has one, and each file that names
     '--',
     '*/package.json',
     'deploy',
+    'docs',
   ];
   const files = execFileSync('git', search, { cwd: root, encoding: 'utf8' }).trim().split('\n');
   assert.deepEqual(filesOf(outdatedCopies('99.0.0')), files.sort());

@@ -33,7 +33,7 @@ export async function main(commandLine: readonly string[]): Promise<void> {
     await perform(command, readConfigOrExit(file));
   } else if (args.length > 0) {
     refuse(
-      `Unknown arguments: '${args.join(' ')}'. Environment variables configure a node. --help lists them.`,
+      `Unknown arguments: '${args.join(' ')}'. Environment variables configure a node. --help lists them.${firstRunAdvice(file)}`,
     );
   } else {
     await run(readConfigOrExit(file));
@@ -93,9 +93,25 @@ function readConfigOrExit(file: string | null): Config {
   try {
     return readNodeConfig(file, process.env, process.stdout.isTTY);
   } catch (error) {
-    if (error instanceof ConfigError) return refuse(error.message);
-    throw error;
+    if (!(error instanceof ConfigError)) throw error;
+    return refuse(error.message + firstRunAdvice(file));
   }
+}
+
+/**
+ * For the container image, when the node has no address. It is only advice: this may be a member that has lost its
+ * settings, and an empty cluster in its place would hide the loss.
+ */
+function firstRunAdvice(file: string | null): string {
+  const { QUORATE_IMAGE: image, RAFT_INITIAL_MEMBERS, RAFT_ADVERTISE_HOST } = process.env;
+  if (!image || file !== null || RAFT_INITIAL_MEMBERS || RAFT_ADVERTISE_HOST) return '';
+  return `
+
+This image runs one node of a cluster, which needs its settings: --config FILE, or environment variables.
+To try Quorate instead, start three nodes and the dashboard in one container:
+
+  docker run --rm --name quorate-demo --publish 127.0.0.1:8080:8080 --volume quorate-demo:/data \\
+    --entrypoint quorate ${image} start --container`;
 }
 
 function refuse(message: string): never {

@@ -4,9 +4,9 @@ import { Environment } from './environment.js';
 const settings = Object.keys(Environment.shape);
 const prefix = /^(RAFT|QUORATE)_/;
 
-/** A node may inherit these from Quorate's other programs and scripts. */
+/** A node may inherit these from Quorate's other programs, its scripts and its image. */
 const ofOtherPrograms =
-  /^QUORATE_(URL|TOKEN|SUPERVISED|FENCE|FENCING_TOKEN|RUN|NPM_CA_CERTS|OLDER_CHECKOUT)$/;
+  /^QUORATE_(URL|TOKEN|SUPERVISED|IMAGE|FENCE|FENCING_TOKEN|RUN|NPM_CA_CERTS|OLDER_CHECKOUT)$/;
 
 /**
  * A warning for each variable that looks like a setting, but is none. It omits the value, which may be a secret.

@@ -1,0 +1,49 @@
+// The image's health check. It runs every few seconds, and `fetch` or an ES import of node:http would double its CPU time.
+const { readFileSync } = require('node:fs');
+const { json } = require('node:stream/consumers');
+const { parseArgs, parseEnv } = require('node:util');
+
+function get(port, path, client = require('node:http')) {
+  // The check sends no secret, and the certificate need not name this address. `ca` skips loading the root certificates.
+  const options = { host: '127.0.0.1', port, path, rejectUnauthorized: false, ca: [] };
+  return new Promise((resolve, reject) => client.get(options, resolve).on('error', reject));
+}
+
+async function requireOk(response) {
+  if (response.statusCode !== 200) throw new Error((await json(response)).message);
+}
+
+function textOf(file) {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
+/** Users of `start --container` kill nodes on purpose, so one ready node is enough. */
+async function checkCluster({ port = 8080 }) {
+  const { processes } = await json(await get(port, '/api/processes'));
+  const check = ({ id }) => get(port, `/nodes/${id}/health/ready`).then(requireOk);
+  await Promise.any(processes.map(check));
+}
+
+async function checkNode({ config }) {
+  const { HTTP_SERVER_PORT = '8000' } = { ...parseEnv(textOf(config)), ...process.env };
+  // Docker passes on the quotes and comments of an env file.
+  const ask = (client) => get(/\d+/.exec(HTTP_SERVER_PORT)?.[0], '/health/ready', client);
+  await requireOk(await ask(require('node:https')).catch(() => ask()));
+}
+
+// Process 1 has the container's command line, after a `--` if it is an init process. An argument names another process.
+const words = textOf(`/proc/${process.argv[2] ?? 1}/cmdline`).split('\0');
+const args = words.filter((word) => word !== '--');
+const options = { config: { type: 'string' }, port: { type: 'string' } };
+const { values } = parseArgs({ args, options, strict: false });
+(values.container ? checkCluster(values) : checkNode(values)).then(
+  () => process.exit(0),
+  (error) => {
+    for (const { message } of error.errors ?? [error]) console.error(message);
+    process.exit(1);
+  },
+);

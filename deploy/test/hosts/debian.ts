@@ -4,25 +4,24 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 
-const options = [
-  '--force-check-gpg',
-  '--variant=minbase',
-  // Node.js needs the two libraries.
-  '--include=systemd,systemd-sysv,dbus,curl,libstdc++6,libatomic1',
-  'bookworm',
-];
 const cache = join(homedir(), '.cache/quorate');
-const hash = createHash('sha256').update(options.join(' ')).digest('hex');
-const archive = join(cache, `debian-${hash.slice(0, 8)}.tar`);
 
-/** Makes a new folder with a Debian that can boot. Only the first call on a machine downloads it. */
-export function installDebian(root: string): void {
-  if (!existsSync(archive)) download();
+/** Makes a new folder with a small Debian. Only the first call on a machine downloads it. */
+export function installDebian(root: string, release: string, packages: readonly string[]): void {
+  const options = [
+    '--force-check-gpg',
+    '--variant=minbase',
+    `--include=${packages.join()}`,
+    release,
+  ];
+  const hash = createHash('sha256').update(options.join(' ')).digest('hex');
+  const archive = join(cache, `debian-${hash.slice(0, 8)}.tar`);
+  if (!existsSync(archive)) download(options, archive);
   mkdirSync(root);
   execFileSync('tar', ['--numeric-owner', '-xf', archive, '-C', root]);
 }
 
-function download(): void {
+function download(options: readonly string[], archive: string): void {
   mkdirSync(cache, { recursive: true });
   const dir = mkdtempSync(join(cache, 'partial-'));
   const [root, file] = [join(dir, 'root'), join(dir, 'root.tar')];

@@ -15,7 +15,6 @@ export const image = {
   user: all('USER').join(),
   env: Object.fromEntries(new URLSearchParams(all('ENV').join(' ').replaceAll(' ', '&'))),
   entrypoint: wordsOf('ENTRYPOINT'),
-  healthcheck: wordsOf('HEALTHCHECK'),
 };
 
 /** Runs the steps of the last stage on a host. The packed checkout takes the place of the first stage. */

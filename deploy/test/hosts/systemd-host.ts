@@ -11,7 +11,15 @@ export class SystemdHost extends Host {
   #container?: Program;
 
   protected override makeRoot(root: string): void {
-    installDebian(root);
+    // Node.js needs the two libraries.
+    installDebian(root, 'bookworm', [
+      'systemd',
+      'systemd-sysv',
+      'dbus',
+      'curl',
+      'libstdc++6',
+      'libatomic1',
+    ]);
     for (const name of ['node', 'npm']) {
       symlinkSync(`/opt/runtime/bin/${name}`, this.path(`/usr/local/bin/${name}`));
     }

@@ -1,9 +1,12 @@
-// The image's health check. It runs every few seconds, and `fetch` or an ES import of node:http would double its CPU time.
+// The image's health check. It runs every few seconds, and loading modules takes most of its CPU time. So it loads only
+// what it uses, and avoids `fetch` and ES imports, which load a large HTTP client.
 const { readFileSync } = require('node:fs');
-const { json } = require('node:stream/consumers');
 const { parseArgs, parseEnv } = require('node:util');
 
-function get(port, path, client = require('node:http')) {
+const json = (response) => require('node:stream/consumers').json(response);
+
+function get(port, path, scheme = 'http') {
+  const client = require(`node:${scheme}`);
   // The check sends no secret, and the certificate need not name this address. `ca` skips loading the root certificates.
   const options = { host: '127.0.0.1', port, path, rejectUnauthorized: false, ca: [] };
   return new Promise((resolve, reject) => client.get(options, resolve).on('error', reject));
@@ -29,10 +32,13 @@ async function checkCluster({ port = 8080 }) {
 }
 
 async function checkNode({ config }) {
-  const { HTTP_SERVER_PORT = '8000' } = { ...parseEnv(textOf(config)), ...process.env };
+  const settings = { ...parseEnv(textOf(config)), ...process.env };
   // Docker passes on the quotes and comments of an env file.
-  const ask = (client) => get(/\d+/.exec(HTTP_SERVER_PORT)?.[0], '/health/ready', client);
-  await requireOk(await ask(require('node:https')).catch(() => ask()));
+  const port = /\d+/.exec(settings.HTTP_SERVER_PORT ?? '')?.[0] ?? 8000;
+  const ask = (scheme) => get(port, '/health/ready', scheme);
+  // A start script may hide the settings, so the other scheme is tried too.
+  const [likely, other] = settings.QUORATE_TLS_CERT_FILE ? ['https', 'http'] : ['http', 'https'];
+  await requireOk(await ask(likely).catch(() => ask(other)));
 }
 
 // Process 1 has the container's command line, after a `--` if it is an init process. An argument names another process.

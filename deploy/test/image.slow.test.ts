@@ -15,7 +15,7 @@ function start(project: string, args: string[], env: NodeJS.ProcessEnv): Program
   return program;
 }
 
-async function healthOf({ pid }: Program, env: NodeJS.ProcessEnv = {}) {
+async function healthOf({ pid }: Pick<Program, 'pid'>, env: NodeJS.ProcessEnv = {}) {
   const check = Program.node([pathOf('healthcheck.cjs'), String(pid)], { env });
   return { code: (await check.exit).code, output: check.output };
 }
@@ -78,6 +78,8 @@ describe.runIf(process.platform === 'linux')('the health check', () => {
     writeFileSync(file, `HTTP_SERVER_PORT=${port}\nRAFT_BOOTSTRAP=on\n${tls}`);
     const node = start('node', ['--config', file], env);
     await eventually(async () => expect(await healthOf(node)).toEqual(healthy));
+    // As behind a start script, whose command line has no --config.
+    expect(await healthOf(process, { HTTP_SERVER_PORT: String(port) })).toEqual(healthy);
   });
 
   it('passes for `start --container` while n1 is paused or killed, and fails without a quorum', async () => {

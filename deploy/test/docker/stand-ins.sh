@@ -3,7 +3,7 @@
 # this machine's Node.js, npm and libraries. It replaces these tags, so it is only for a private engine.
 set -eu
 busybox=$1
-root=$(mktemp -d)
+root=$(mktemp -d -p "$PWD")
 trap 'rm -rf "$root"' EXIT
 cd "$root"
 chmod 755 .

@@ -34,11 +34,12 @@ afterEach(() => {
 test.each(['EPERM', 'EACCES', 'EBUSY'])(
   'on Windows, retries a rename and a removal after %s',
   async (code) => {
-    spyOn('rename').mockRejectedValueOnce(systemError(code));
-    spyOn('unlink').mockRejectedValueOnce(systemError(code));
+    const calls = [spyOn('rename'), spyOn('unlink')];
+    for (const call of calls) call.mockRejectedValueOnce(systemError(code));
     await diskFiles.rename(join(dir, 'a'), join(dir, 'b'));
     await diskFiles.remove(join(dir, 'b'));
     expect(await files.readdir(dir)).toEqual([]);
+    for (const call of calls) expect(call).toHaveBeenCalledTimes(2);
   },
 );
 

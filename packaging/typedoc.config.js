@@ -48,7 +48,8 @@ function arrange(context) {
 
 export default {
   name: 'Quorate',
-  entryPoints: Object.values(entries).map(({ types }) => types),
+  // These are globs, which need forward slashes also on Windows.
+  entryPoints: Object.values(entries).map(({ types }) => types.replaceAll('\\', '/')),
   tsconfig: 'tsconfig.docs.json',
   plugin: ['typedoc-plugin-zod', (app) => app.converter.on(Converter.EVENT_RESOLVE_BEGIN, arrange)],
   out: pathOf('docs/api'),

@@ -7,9 +7,6 @@ mount --bind local usr/local
 mount --bind -o ro "$2" opt/node
 mount --bind /dev/null dev/null
 mount -t proc proc proc
-if [ -f mounts ]; then
-  while read -r mode source target; do mount --bind -o "$mode" "$source" "$target"; done < mounts
-fi
 user=$3
 shift 3
 exec chroot --userspec="$user" . env --chdir=/home "$@"

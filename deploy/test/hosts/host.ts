@@ -1,13 +1,5 @@
-import {
-  appendFileSync,
-  chmodSync,
-  cpSync,
-  mkdirSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { chmodSync, cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import { eventually, Program } from '@quorate/test-kit';
 import { inject, onTestFailed } from 'vitest';
 import { Commands, pathOf } from '../shipped.js';
@@ -72,14 +64,6 @@ export class Host {
 
   copy(file: string, to: Host, target = file): void {
     cpSync(this.path(file), to.path(target), { recursive: true });
-  }
-
-  /** Gives its later commands a file or a folder of this machine, as a container gets one. */
-  mount(source: string, target: string, isReadOnly: boolean): void {
-    const [path, isFile] = [this.path(target), statSync(source).isFile()];
-    mkdirSync(isFile ? dirname(path) : path, { recursive: true });
-    if (isFile) writeFileSync(path, '');
-    appendFileSync(this.path('/mounts'), `${isReadOnly ? 'ro' : 'rw'} ${source} ${path}\n`);
   }
 
   /** Copies a file or a folder as `scp -r` does, which follows links. */

@@ -4,7 +4,7 @@ import { installDebian } from './debian.js';
 import { Host, nodePrefix } from './host.js';
 
 /**
- * A Debian with a real systemd, in a container. It shares only Node.js with this machine, and ignores `mount`.
+ * A Debian with a real systemd, in a container. It shares only Node.js with this machine.
  * Run one at a time: on a machine without systemd, two would share their control group.
  */
 export class SystemdHost extends Host {

@@ -27,6 +27,8 @@ x-files: &files
   bind: { create_host_path: false }
 
 x-tokens: &tokens 'tokens:/etc/quorate-tokens:ro'
+# Otherwise a service that stores nothing would leave an anonymous volume behind.
+x-no-data: &no-data { type: tmpfs, target: /data }
 x-urls: &urls 'https://n1:8000,https://n2:8000,https://n3:8000'
 
 services:
@@ -52,7 +54,10 @@ services:
         done
     healthcheck: { test: [CMD, cmp, -s, /etc/quorate/tokens, /nodes/tokens], start_period: 10s }
     volumes:
-      [{ <<: *files, source: ./quorate-cluster }, 'tokens:/nodes', 'dashboard-token:/dashboard']
+      - { <<: *files, source: ./quorate-cluster }
+      - 'tokens:/nodes'
+      - 'dashboard-token:/dashboard'
+      - *no-data
   n1:
     <<: *node
     ports: ['127.0.0.1:8000:8000']
@@ -78,6 +83,7 @@ services:
     volumes:
       - { <<: *files, source: ./quorate-cluster/ca.pem, target: /etc/quorate/ca.pem }
       - 'dashboard-token:/etc/quorate-token:ro'
+      - *no-data
 
 volumes:
   n1:

@@ -11,7 +11,9 @@ function start(project: string, args: string[], env: NodeJS.ProcessEnv): Program
   const program = Program.node([pathOf(`../apps/${project}/dist/main.js`), ...args], {
     env: { ...image.env, HTTP_HOST: '127.0.0.1', RAFT_HOST: '127.0.0.1', ...env },
   });
-  onTestFinished(async () => void (await program.stop()));
+  onTestFinished(async () => {
+    await program.stop();
+  });
   return program;
 }
 

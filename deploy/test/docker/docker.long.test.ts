@@ -105,7 +105,9 @@ describe('the image', () => {
 
   it('becomes healthy as one node on another HTTP_SERVER_PORT, also below an init process', async () => {
     const node = `${checkout.name}-single`;
-    onTestFinished(async () => void (await sh(`docker rm --force --volumes ${node}`)));
+    onTestFinished(async () => {
+      await sh(`docker rm --force --volumes ${node}`);
+    });
     const settings =
       'HTTP_SERVER_PORT=7000 RAFT_BOOTSTRAP=on HTTP_ADVERTISE_HOST=localhost RAFT_ADVERTISE_HOST=localhost';
     await sh(
@@ -207,8 +209,15 @@ describe('Compose', () => {
     });
     expect(await sh('docker compose exec n1 ls /data')).toContain('snapshots');
     expect(await sh('cat kubernetes.yaml')).toContain('limits: { memory: 2Gi }');
-    for (const node of nodes)
+    for (const node of nodes) {
       expect(await sh(inspect(of(node), '.HostConfig.Memory'))).toBe(String(2 ** 31));
+    }
+  });
+
+  it('has no anonymous volume, which `docker compose down` could leave behind', async () => {
+    const mounts = await sh(inspect('$(docker compose ps --quiet)', 'json .Mounts'));
+    expect(mounts).toContain(`"Name":"${checkout.name}_n1"`);
+    expect(mounts).not.toMatch(/"Name":"[\da-f]{64}"/);
   });
 
   it('checks the health over HTTPS without a warning', async () => {
@@ -221,12 +230,12 @@ describe('Compose', () => {
   });
 
   it('starts its dashboard, and shows the status, while n1 is down', async () => {
-    onTestFinished(async () => void (await sh('docker compose up --wait n1')));
+    onTestFinished(async () => {
+      await sh('docker compose up --wait n1');
+    });
     await sh('docker compose stop n1');
     expect(await sh(inspect(of('n1'), '.State.ExitCode'))).toBe('0');
-    await sh(
-      'docker compose rm --stop --force --volumes dashboard; docker compose up --detach dashboard',
-    );
+    await sh('docker compose rm --stop --force dashboard; docker compose up --detach dashboard');
     await prints(`curl -s ${pageKey}`, 'hello');
     expect(await sh(inspect(of('n1'), '.State.Status'))).toBe('exited');
     expect(await sh(inspect(of('dashboard'), '.RestartCount'))).toBe('0');
@@ -257,7 +266,9 @@ describe('Compose', () => {
       `${client()}\nwhile true; do quorate set rolling 1; sleep 0.5; done`,
       checkout.deploy,
     );
-    onTestFinished(async () => void (await writer.stop()));
+    onTestFinished(async () => {
+      await writer.stop();
+    });
     await sh(checkout.documented('--force-recreate'));
     expect(writer.isRunning, writer.output).toBe(true);
     for (const service of [...nodes, 'tokens', 'dashboard']) {
@@ -275,8 +286,9 @@ describe('Compose', () => {
     await operate(checkout.documented('quorate snapshot'));
     await operate('quorate set greeting later');
     await operate(checkout.documented('down --volumes'));
-    for (const node of nodes)
+    for (const node of nodes) {
       await prints(`curl -s localhost:8080/nodes/${node}/kv/greeting`, 'hello');
+    }
   });
 
   it('follows each change of the tokens', async () => {

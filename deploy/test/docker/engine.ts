@@ -36,7 +36,7 @@ export class Engine {
     const obstacle =
       process.env.DOCKER_ENGINE === 'private'
         ? 'DOCKER_ENGINE is private.'
-        : await engine.#useOwnEngine().catch((error: Error) => error.message);
+        : await engine.#useOwnEngine().catch(String);
     if (obstacle === undefined) return engine;
     console.log(`This machine's Docker engine is not used: ${obstacle}`);
     await engine.#startPrivateEngine();
@@ -51,7 +51,7 @@ export class Engine {
   }
 
   start(script: string, cwd = this.dir): Program {
-    const [command = '', ...args] = [...this.#enter, 'bash', '-eo', 'pipefail', '-c', script];
+    const [command, ...args] = [...this.#enter, 'bash', '-eo', 'pipefail', '-c', script];
     return new Program(command, args, {
       name: script,
       cwd,

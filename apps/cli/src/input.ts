@@ -1,4 +1,5 @@
 import { createReadStream, fstatSync } from 'node:fs';
+import { isWindows } from '@quorate/contract';
 import { meantPath, refuseFolder } from '@quorate/http';
 import type { Context } from './context.js';
 import { CommandError, exitCodes } from './errors.js';
@@ -6,7 +7,9 @@ import { CommandError, exitCodes } from './errors.js';
 /** Standard input of this process. */
 export function processInput(): AsyncIterable<Uint8Array> {
   // Node.js would give an empty stream.
-  if (fstatSync(0).isDirectory()) throw new Error('Standard input is a folder. Name a file in it');
+  if (!isWindows() && fstatSync(0).isDirectory()) {
+    throw new Error('Standard input is a folder. Name a file in it');
+  }
   return process.stdin;
 }
 

@@ -1,4 +1,5 @@
 import { fstatSync, writeFileSync } from 'node:fs';
+import { isWindows } from '@quorate/contract';
 import { CommandError, exitCodes, hasCode, messageOf } from './errors.js';
 
 /** Where a command prints. */
@@ -19,7 +20,8 @@ export function processOutput(): Output {
   const { stdout, stderr } = process;
   // Each write to standard output reports its own error, and an error of standard error cannot be reported.
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined);
-  const isFile = fstatSync(stdout.fd).isFile();
+  // On Windows, `fstat` fails for some inherited handles.
+  const isFile = !isWindows() && fstatSync(stdout.fd).isFile();
   let progressAt = -Infinity;
   let showsProgress = false;
   const clearProgress = () => {

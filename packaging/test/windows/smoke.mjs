@@ -165,7 +165,7 @@ test('quorate lock', async (t) => {
 
   await t.test('runs a batch file from PATH, with its arguments and exit code', async (t) => {
     writeJob('console.log(JSON.stringify(process.argv.slice(2))); process.exitCode = 7;');
-    const args = ['plain', 'a b', '', 'a&b|c', 'say "hi"', 'C:\\a b\\'];
+    const args = ['plain', 'a b', '', 'a&b|c', '%OS%', 'say "hi"', 'C:\\a b\\'];
     const output = await run(t, ['lock', 'job', '--', 'job', ...args], variables, 7);
     assert.deepEqual(JSON.parse(output), args);
   });

@@ -57,6 +57,11 @@ export class FramedSocket {
     socket.on('close', () => owner.closed(this.closing ?? 'the connection closed', this.broken));
   }
 
+  /** Whether the other side has missed more than half of the keep-alives after which the connection closes. */
+  get isSilent(): boolean {
+    return this.silentKeepAlives > MISSED_KEEP_ALIVES / 2;
+  }
+
   /** Stops the handshake timeout. Call it when the other side has identified itself. */
   handshakeDone(): void {
     this.isIdentified = true;

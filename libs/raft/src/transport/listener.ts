@@ -68,6 +68,10 @@ class InboundConnection {
     });
   }
 
+  get isSilent(): boolean {
+    return this.framed.isSilent;
+  }
+
   send(frame: Buffer): SendResult {
     return this.framed.send(frame);
   }
@@ -220,7 +224,7 @@ export class Listener {
         const { nodeId } = caller.dialer;
         // A closed bulk lane does not mean that the peer has failed. The peer opens it again.
         if (caller.lane === 'control') handler.disconnected(nodeId, reason);
-        else if (broken) {
+        else if (broken && peers.isHeard(nodeId)) {
           const advice = 'If this repeats, check whether the link loses large packets (MTU)';
           this.refused(remote, `closed the bulk lane of ${nodeId}: ${reason}. ${advice}`);
         }
@@ -288,6 +292,11 @@ class InboundPeers {
       for (const other of peer.lanes.values()) other.close('the control lane closed');
     }
     return true;
+  }
+
+  /** Whether the peer's control lane works. A peer that is paused or cut off is silent on all lanes. */
+  isHeard(id: NodeId): boolean {
+    return this.peers.get(id)?.lanes.get('control')?.isSilent === false;
   }
 
   send(to: NodeId, message: Message, traceId?: number): SendResult {

@@ -184,6 +184,16 @@ describe('the node that is dialled', () => {
     expect(handler.disconnected).not.toHaveBeenCalled();
   });
 
+  test('does not blame the bulk lane if the whole peer is silent', async () => {
+    const { handler, address } = await startN1({ keepAliveMs: 100 });
+    const control = await dialAsN2(address);
+    await dialAsN2(address, 'bulk');
+    // So both lanes reach their limit at the same keep-alive, or the bulk lane does first.
+    control.write(emptyFrame);
+    await eventually(() => expect(handler.disconnected).toHaveBeenCalled());
+    expect(handler.refused).not.toHaveBeenCalled();
+  });
+
   test('reports a disconnected peer once when both of its lanes close', async () => {
     const { handler, address } = await startN1();
     const [control, bulk] = [await dialAsN2(address), await dialAsN2(address, 'bulk')];

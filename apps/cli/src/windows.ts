@@ -13,8 +13,11 @@ export function spawnOnWindows(
   args: readonly string[],
   env: NodeJS.ProcessEnv,
 ): ChildProcess {
-  const found = findProgram(file) ?? '';
-  if (!/\.(cmd|bat)$/i.test(found)) return spawn(file, args, { stdio: 'inherit', env });
+  const found = findProgram(file);
+  if (!/\.(cmd|bat)$/i.test(found ?? file)) return spawn(file, args, { stdio: 'inherit', env });
+  if (found === undefined) {
+    throw new CommandError(127, `The command cannot be started: ${file} was not found.`);
+  }
   // cmd.exe expands variables only once, so a `%` in the value of this variable stays as it is.
   return spawn(systemProgram('cmd.exe'), ['/d', '/v:off', '/s', '/c', '"%QUORATE_COMMAND%"'], {
     stdio: 'inherit',

@@ -80,7 +80,9 @@ describe('a snapshot', () => {
   });
 
   it('can be restored as a new cluster with all keys of the old one, but not over data', async () => {
-    expect(await runOffline(n2, ['restore', file()])).toContain('n2 is the first member');
+    expect(await runOffline(n2, ['restore', file()])).toMatch(
+      /n2 is the first member.*The volume is \/\S+/s,
+    );
     expect(n2.output).toMatch(/AUDIT n2 {2}user \d+ at .*: restore .*: done/);
     await n2.start();
     await cluster.settled([n2]);

@@ -172,6 +172,7 @@ test('quorate lock', async (t) => {
 
   await t.test('exits with 127 if the command does not exist', async (t) => {
     await run(t, ['lock', 'job', '--', 'no-such-job'], variables, 127);
+    await run(t, ['lock', 'job', '--', 'no-such-job.cmd'], variables, 127);
   });
 
   await t.test("ends the command's children when the lock is lost", async (t) => {

@@ -1,4 +1,5 @@
 import { createReadStream } from 'node:fs';
+import { resolve } from 'node:path';
 import { type Config, storesOf } from '@quorate/embed/internals';
 import { refuseFolder } from '@quorate/http';
 import { RaftNode } from '@quorate/raft';
@@ -19,7 +20,7 @@ export async function restore(config: Config, file: string, address?: string): P
     source: chunksOf(file),
     name,
   });
-  const data = `the data from ${name}.\nIt includes the writes up to entry ${restored.index}, and no later ones.`;
+  const data = `the data from ${name}.\nIt includes the writes up to entry ${restored.index}, and no later ones. The volume is ${resolve(config.volumeDir)}.`;
   const text =
     config.initialMembers.length > 1
       ? `${config.id} has ${data}\n${listedSteps(config, restored.formerMembers)}`

@@ -32,6 +32,10 @@ const stages = [
       name: '200 seeds of the simulator',
       command: 'nice -n 10 node libs/raft-sim/dist/cli/main.js --seeds 200 --nodes 1..7',
     },
+    {
+      name: 'Bounded model checking',
+      command: 'nice -n 10 node libs/raft-sim/dist/cli/model-check.js',
+    },
   ],
 ];
 

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { faultKinds } from './faults/fault-kinds.js';
+import { longBounds, quickBounds } from './model-check/bounds.js';
 import { rules } from './oracles/rules.js';
 import { allPlanted } from './planted/all.js';
 
@@ -19,4 +20,9 @@ test.each([
 
 test('docs/testing.md names every kind of fault', () => {
   expect(faultKinds.filter((kind) => !testingPage.includes(`\`${kind}\``))).toEqual([]);
+});
+
+test('docs/testing.md describes every bound of the model checker', () => {
+  const names = [...quickBounds, ...longBounds].map(({ name }) => name);
+  expect(names.filter((name) => !testingPage.includes(`| \`${name}\``))).toEqual([]);
 });

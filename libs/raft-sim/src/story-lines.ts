@@ -52,7 +52,7 @@ function describeInput(input: Input): string {
   }
 }
 
-function describeMessage(message: Message): string {
+export function describeMessage(message: Message): string {
   switch (message.type) {
     case 'append-request': {
       const { term, session, prevIndex, prevTerm, entries, commit } = message;

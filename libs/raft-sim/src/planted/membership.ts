@@ -1,6 +1,13 @@
 import { encodeConfiguration, isVoter } from '@quorate/raft/internals';
 import { carelessWeather } from '../planned/planned-weather.js';
-import { beforeStep, commitByCounting, type Planted, withCore, withNode } from './planted.js';
+import {
+  beforeStep,
+  commitByCounting,
+  type Planted,
+  withCore,
+  withNode,
+  withStep,
+} from './planted.js';
 import { changingMembers, movingNodes, upgrades } from './conditions.js';
 
 /** Faults in what the configuration holds: features, addresses, and changes of members (thesis §4.1, §4.3). */
@@ -46,11 +53,29 @@ export const membershipFaults: readonly Planted[] = [
   {
     name: 'changes-twice-at-once',
     what: 'starts a membership change before the previous one is committed',
-    // raft-dev 2015
+    // Thesis §4.1
     product: withCore((raft) =>
       Object.defineProperty(raft, 'configurationCommitted', { get: () => true }),
     ),
     breaks: ['oneChange'],
+  },
+  {
+    name: 'changes-before-its-own-entry',
+    what: 'a new leader changes the members before its no-op entry is committed',
+    // raft-dev 2015
+    product: withStep((step, raft) => (input) => {
+      const { leadership } = raft;
+      const { type } = input.type === 'message' ? input.message : input;
+      if (leadership === null || !type.includes('membership')) return step(input);
+      const { termStart } = leadership;
+      Object.assign(leadership, { termStart: 0 });
+      const effects = step(input);
+      Object.assign(leadership, { termStart });
+      return effects;
+    }),
+    breaks: ['oneChange'],
+    weather: changingMembers,
+    nodes: 4,
   },
   {
     name: 'changes-voters-unchecked',

@@ -245,7 +245,7 @@ export class Network implements Wire<NetworkTransport> {
   }
 
   /**
-   * One connection here stands for both lanes of the TCP transport, so each lane can stall by itself. When the silence is
+   * One simulated connection carries both lanes of the TCP transport, and each lane can stall by itself. When the silence is
    * noticed, a control lane closes the whole connection. A bulk lane is opened again, which only the dialler learns.
    */
   private isStalled(end: NetworkEnd, message: Message, bytes: number): boolean {

@@ -31,6 +31,7 @@ const parts = {
     `${sim} --planted`,
     deep('libs/raft-sim', 'plain-objects planted full-store linearizability time', 40),
   ],
+  'model-check': [15, 'node libs/raft-sim/dist/cli/model-check.js --long'],
   library: [10, deep('libs/raft')],
   store: [3, deep('libs/kv'), long('libs/kv'), deep('libs/services')],
   clients: [
@@ -81,6 +82,10 @@ const parts = {
   pages: [2, deep('apps/dashboard'), deep('apps/playground')],
   browser: [12, `${browser} --project=journeys --project=long --project=desktop --project=phone`],
   soak: [11, `${browser} --project=soak`],
+  // It needs Wine 10, and micromamba or a node.exe in WINDOWS_NODE.
+  windows: [6, 'npm run --silent prepare', 'node packaging/test/windows/wine.mjs'],
+  // It needs Docker, or root for a private engine: see deploy/test/docker/engine.ts.
+  docker: [10, long('deploy', 'test/docker')],
   // Last, because it fails without root and some programs: see deploy/vitest.long.config.ts.
   deploy: [8, vitest('deploy', '--config vitest.long.config.ts')],
 };

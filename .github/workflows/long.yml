@@ -32,6 +32,8 @@ jobs:
       fail-fast: false
       matrix:
         part: ${{ fromJSON(needs.list.outputs.parts) }}
+        # It needs a later Wine than this image offers. ci.yml runs the same test on Windows.
+        exclude: [{ part: windows }]
     steps:
       - uses: actions/checkout@v4
         with:

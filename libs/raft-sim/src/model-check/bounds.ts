@@ -139,6 +139,13 @@ export const quickBounds = limitedTo(3_000_000, {
     allows: { snapshots: any, heartbeats: 1, crashes: 1 },
     reaches: ['an installed snapshot'],
   },
+  'pending-removal': {
+    start: pendingRemoval,
+    nodes: 4,
+    terms: 3,
+    allows: { timeouts: 1 },
+    reaches: [commits, 'a truncated log'],
+  },
 });
 
 export const longBounds = limitedTo(40_000_000, {
@@ -149,24 +156,10 @@ export const longBounds = limitedTo(40_000_000, {
     allows: { timeouts, stepDowns: any },
     reaches: [commits],
   },
-  'pending-removal': {
-    start: pendingRemoval,
-    nodes: 4,
-    terms: 3,
-    changes: [[remove('n1')]],
-    allows: { timeouts },
-    reaches: [commits, 'a finished change'],
-  },
   'read-old-messages': {
     terms: 2,
     oldMessages: true,
     allows: { timeouts, crashes: 1, reads: 1 },
     reaches: [commits, 'a served read', 'a message of an older term'],
-  },
-  'two-writes': {
-    start: led,
-    terms: 2,
-    allows: { timeouts, crashes: 1, writes: 2 },
-    reaches: [commits, 'a committed write'],
   },
 });

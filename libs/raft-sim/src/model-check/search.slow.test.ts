@@ -17,7 +17,8 @@ const plantedOf = (name: string) => allPlanted.find((bug) => bug.name === name)!
 /** The states of the nodes that a search visits, without the nodes' names. */
 function visit(reductions: Reductions) {
   const seen = new Set<string>();
-  const { end, states } = search(modelOf(small), reductions, ({ nodes, past }) => {
+  const model = modelOf({ ...small, allows: { timeouts: 1, crashes: 1, heartbeats: 1 } });
+  const { end, states } = search(model, reductions, ({ nodes, past }) => {
     const each = nodes.map((node) =>
       JSON.stringify([node.role, node.term, node.commitIndex, node.log]),
     );
@@ -57,19 +58,26 @@ test('a complete search names the goals that it has not reached', () => {
   expect(result).toMatchObject({ end: 'complete', unreached: ['a served read'] });
 });
 
+/** Too large for a complete search. */
+const secondRemoval: Bound = {
+  ...quickBounds.find(({ name }) => name === 'pending-removal')!,
+  name: 'second-removal',
+  changes: [[{ type: 'remove', id: 'n1' }]],
+};
+
 describe('the model checker finds the planted bug, and the correct core passes its trace', () => {
   test.each([
     ['forgets-its-vote', 'crashes', 'electionSafety'],
     ['votes-for-any-log', 'elections', 'leaderCompleteness'],
     ['counts-older-terms', 'figure-8', 'leaderCompleteness'],
-    ['changes-before-its-own-entry', 'pending-removal', 'leaderCompleteness'],
+    ['changes-before-its-own-entry', 'second-removal', 'leaderCompleteness'],
     ['reads-before-its-own-entry', 'read', 'linearizable'],
     ['answers-before-the-sync', 'slow-disks', 'majorityCommit'],
     ['asks-only-the-new-half', 'joint-two-voters', 'majorityCommit'],
     ['joins-the-round-under-way', 'two-reads', 'linearizable'],
     ['confirms-old-heartbeats', 'restarted-leader', 'linearizable'],
   ])('%s in the bound %s', (bug, name, rule) => {
-    const bound = [...quickBounds, ...longBounds].find((one) => one.name === name)!;
+    const bound = [...quickBounds, ...longBounds, secondRemoval].find((one) => one.name === name)!;
     const model = modelOf(bound, plantedOf(bug), true);
     const result = search(model);
     const trace = traceOf(model, result.end === 'violation' ? result.path : []);

@@ -22,7 +22,9 @@ function visit(reductions: Reductions) {
     const each = nodes.map((node) =>
       JSON.stringify([node.role, node.term, node.commitIndex, node.log]),
     );
-    seen.add(JSON.stringify([each.sort(), past.history.committed, past.spent]));
+    seen.add(
+      JSON.stringify([each.sort(), past.history.committed, Object.entries(past.spent).sort()]),
+    );
   });
   return { end, states, seen };
 }

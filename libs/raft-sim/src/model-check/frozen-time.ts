@@ -1,7 +1,7 @@
 import type { RaftState } from '@quorate/raft/internals';
 
 /*
- * The model has no clock. Time stands still at `now`, and a timer fires when the search moves its deadline there. So timers
+ * The clock of the model is fixed at `now`, and a timer fires when the search moves its deadline there. So timers
  * fire in every order, and no message is ever too late.
  */
 

@@ -28,7 +28,8 @@ function textOf(file) {
 async function checkCluster({ port = 8080 }) {
   const { processes } = await json(await get(port, '/api/processes'));
   const check = ({ id }) => get(port, `/nodes/${id}/health/ready`).then(requireOk);
-  await Promise.any(processes.map(check));
+  // A paused node accepts the connection, and never responds.
+  await Promise.any(processes.filter(({ state }) => state !== 'paused').map(check));
 }
 
 async function checkNode({ config }) {

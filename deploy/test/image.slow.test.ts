@@ -95,11 +95,16 @@ describe.runIf(process.platform === 'linux')('the health check', () => {
       });
       expect(response.status).toBe(200);
     };
-    for (const action of ['n1/pause', 'n1/kill']) {
+    const fails = expect.objectContaining({ code: 1 }) as unknown;
+    for (const [action, health] of [
+      ['n1/pause', healthy],
+      ['n2/pause', fails],
+      ['n2/resume', healthy],
+      ['n1/kill', healthy],
+      ['n2/kill', fails],
+    ] as const) {
       await perform(action);
-      await eventually(async () => expect(await healthOf(cluster)).toEqual(healthy));
+      await eventually(async () => expect(await healthOf(cluster)).toEqual(health));
     }
-    await perform('n2/kill');
-    await eventually(async () => expect((await healthOf(cluster)).code).toBe(1));
   });
 });

@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 
 /** These tests count the timers of the process. So they run separately, and must not leave timers behind. */
 const countingTimers = [
-  'src/driver/{driver,calls/calls,watching/feed}.test.ts',
+  'src/driver/{driver,calls/calls,observability/feed}.test.ts',
   'src/node/sessions/session.test.ts',
   'src/driver/{snapshots/snapshot-taker,effects/log-writer.stall-watch}.test.ts',
 ];

@@ -11,7 +11,7 @@ import { eventBatch, nodeStatus, TraceService } from '@quorate/services';
 import * as fc from 'fast-check';
 import { vi } from 'vitest';
 import type { ClusterView } from '../src/history/cluster/cluster-view.js';
-import type { Way } from '../src/history/faults/ways.js';
+import type { LinkDirection } from '../src/history/faults/link-directions.js';
 import { History } from '../src/history/history.js';
 import { killed, process } from './fixtures.js';
 
@@ -38,7 +38,7 @@ export class SimulatedCluster {
   /** Reports cuts as TCP reports a real partition: by closed connections, without any injected fault. */
   hidesFaults = false;
   readonly #running = new Map<string, Machine>();
-  readonly #cuts: Way[] = [];
+  readonly #cuts: LinkDirection[] = [];
 
   private constructor(readonly ids: readonly string[]) {}
 
@@ -109,7 +109,7 @@ export class SimulatedCluster {
     }
   }
 
-  cut(links: readonly Way[]): void {
+  cut(links: readonly LinkDirection[]): void {
     this.#cuts.push(...links);
     for (const { from, to } of links) {
       const fault = {

@@ -4,7 +4,7 @@ import {
   Log,
   NodeMachine,
   type OpenNode,
-  type Surroundings,
+  type NodeEnvironment,
 } from '@quorate/embed/internals';
 import { RaftModule } from '@quorate/nest';
 import {
@@ -50,7 +50,7 @@ import { WatchController } from './controllers/watch.controller.js';
 import { ChannelGateway } from './gateway/channel.gateway.js';
 import { NodeGateway } from './gateway/node.gateway.js';
 import { AllowedMethods } from './http/allowed-methods.js';
-import { LargeAnswers } from './http/large-answers.js';
+import { LargeResponses } from './http/large-responses.js';
 import { CONFIG, OPEN_NODE } from './injection-tokens.js';
 import { TokenComparisonController } from './legacy/token-comparison.controller.js';
 import { RequestCounter } from './metrics/request-counter.js';
@@ -91,7 +91,7 @@ import { ApiDocument } from './openapi/api-document.js';
     ClusterGuard,
     ClusterService,
     JoinService,
-    LargeAnswers,
+    LargeResponses,
     NodeGateway,
     RequestCounter,
     TokenChecks,
@@ -100,7 +100,7 @@ import { ApiDocument } from './openapi/api-document.js';
 export class AppModule {
   /** Provides the node and its services. The client in the node's process uses the same services. */
   static forRoot(
-    { config, log, certificates }: Surroundings,
+    { config, log, certificates }: NodeEnvironment,
     open: OpenNode,
     tokens: Tokens | null,
   ): DynamicModule {

@@ -1,7 +1,7 @@
 import { StandardSchemaValidationPipe } from '@nestjs/common';
 import { NestFactory, Reflector } from '@nestjs/core';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import type { Config, OpenNode, Surroundings } from '@quorate/embed/internals';
+import type { Config, OpenNode, NodeEnvironment } from '@quorate/embed/internals';
 import { invalidRequest, OriginGuard } from '@quorate/http';
 import { AccessGuard } from './access/access.guard.js';
 import { Audit } from './access/audit.js';
@@ -17,7 +17,7 @@ import { ApiDocument } from './openapi/api-document.js';
 
 /** Creates the application of a node, with the guards, pipe and filter that every request passes. */
 export async function createApp(
-  surroundings: Surroundings,
+  surroundings: NodeEnvironment,
   open: OpenNode,
   tokens: Tokens | null,
 ): Promise<NestFastifyApplication> {

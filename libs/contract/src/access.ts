@@ -5,20 +5,20 @@ export const AccessRole = z.enum(['reader', 'writer', 'operator']);
 export type AccessRole = z.infer<typeof AccessRole>;
 
 /** The prefixes of the keys, locks and states that a token may use. The empty prefix allows all. */
-export const Limits = z.object({
+export const TokenScope = z.object({
   /** Includes what it may write. Sorted, and no prefix begins with another. */
   read: z.array(z.string()),
   /** Sorted, and no prefix begins with another. Empty for a reader. */
   write: z.array(z.string()),
 });
-export type Limits = z.infer<typeof Limits>;
+export type TokenScope = z.infer<typeof TokenScope>;
 
 /** What the sender of a request may do. A node without tokens gives no name, the role `operator`, and no limits. */
 export const Access = z.object({
   name: z.string().nullable(),
   role: AccessRole,
   /** null if the token has none. */
-  limits: Limits.nullable(),
+  limits: TokenScope.nullable(),
 });
 export type Access = z.infer<typeof Access>;
 

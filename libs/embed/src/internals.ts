@@ -7,7 +7,7 @@ export { shortenedNames } from './config/unknown-variables.js';
 export { Log, toLines } from './log/log.js';
 export { describeStartFailure, describeStop } from './node/failures.js';
 export { inTurn } from './node/in-turn.js';
-export type { OpenNode, Surroundings } from './node/open-node.js';
+export type { OpenNode, NodeEnvironment } from './node/open-node.js';
 export { savedAt, storesOf } from './node/raft-options.js';
 export {
   bootstrapIfBlank,

@@ -11,7 +11,7 @@ import {
 } from '@quorate/raft/internals';
 
 /** The parts of the product that are tested. A planted fault replaces or changes one of them. */
-export interface Product {
+export interface SystemUnderTest {
   core(options: CoreOptions): RaftCore;
   log(parts: VolumeParts): LogStore;
   snapshots(place: SnapshotPlace): SnapshotStore;
@@ -19,7 +19,7 @@ export interface Product {
   change(parts: NodeParts<unknown>): void;
 }
 
-export const product: Product = {
+export const product: SystemUnderTest = {
   core: (options) => new RaftCore(options),
   log: (parts) => new FileLog(parts),
   snapshots: (place) => new FileSnapshots(place),

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { formatReport, simulate } from './index.js';
 import { plannedWeather } from './planned/planned-weather.js';
 import { Timeline } from './time/timeline.js';
-import type { Weather } from './weather.js';
+import type { RunConfig } from './weather.js';
 import type { Process } from './world/world.js';
 
 /** As long as the slowest probe. */
 const delayMs = 1500;
 
 /** A run in which each change that takes a vote away reaches the leader late. */
-async function runWithLateChanges(weather: Partial<Weather>, durationMs: number) {
+async function runWithLateChanges(weather: Partial<RunConfig>, durationMs: number) {
   const timeline = new Timeline();
   const calledAt: number[] = [];
   const processStarted = ({ raft: { membership }, lifetime }: Process) => {
@@ -27,7 +27,7 @@ async function runWithLateChanges(weather: Partial<Weather>, durationMs: number)
   return { report, calledAt };
 }
 
-test.each<[string, Partial<Weather>]>([
+test.each<[string, Partial<RunConfig>]>([
   ['operator', plannedWeather],
   [
     'administrator',

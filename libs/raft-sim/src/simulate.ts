@@ -11,7 +11,7 @@ import { rules } from './oracles/rules.js';
 import { tryPartialFailure } from './partial-failure-trial.js';
 import { CarelessOperator } from './planned/careless-operator.js';
 import { Operator } from './planned/operator.js';
-import { type Product, product } from './product.js';
+import { type SystemUnderTest, product } from './product.js';
 import { ActionClients } from './programs/action-clients.js';
 import { ProgramRun } from './programs/program-run.js';
 import { Releases } from './programs/releases.js';
@@ -19,7 +19,7 @@ import { Recovery } from './recovery.js';
 import type { SimulationReport } from './report.js';
 import { Random, type Span } from './time/random.js';
 import { Timeline } from './time/timeline.js';
-import { drawWeather, healedDiskMs, type Weather } from './weather.js';
+import { drawWeather, healedDiskMs, type RunConfig } from './weather.js';
 import type { Workload } from './workload/workload.js';
 import { WorkloadRun } from './workload/workload-run.js';
 import { LinkConditions } from './world/link-conditions.js';
@@ -48,9 +48,9 @@ export interface SimulationOptions<Machine extends StateMachine<unknown> = State
   /** How many of the latest events the report contains. Default 50. */
   readonly storyLines?: number;
   /** Conditions of the run that should not be random. @internal */
-  readonly weather?: Partial<Weather>;
+  readonly weather?: Partial<RunConfig>;
   /** Replaces parts of the product. Broken parts show what the oracles detect. @internal */
-  readonly product?: Partial<Product>;
+  readonly product?: Partial<SystemUnderTest>;
   /** Watches the run while it happens. The run is the same as without one. @internal */
   readonly spectator?: Spectator | undefined;
 }

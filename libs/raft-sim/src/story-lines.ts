@@ -1,5 +1,5 @@
 import type { ChangeRequest, Entries, Member, Message } from '@quorate/raft';
-import { type Effects, EntryRun, type Input, type RaftCore } from '@quorate/raft/internals';
+import { type Effects, EntryBatch, type Input, type RaftCore } from '@quorate/raft/internals';
 
 /** Describes one step of a core in one line: its input, its new state and its effects. */
 export function describeStep(core: RaftCore, input: Input, effects: Effects): () => string {
@@ -89,7 +89,7 @@ function describeEntries(entries: Entries): string {
   const first = entries.at(0);
   const last = entries.at(entries.length - 1);
   if (first === undefined || last === undefined) return 'nothing';
-  const changes = EntryRun.of(entries).ofType('configuration').length;
+  const changes = EntryBatch.of(entries).ofType('configuration').length;
   const what = changes === 0 ? '' : `, ${changes} of type configuration`;
   return `${first.index}@${first.term} to ${last.index}@${last.term}${what}`;
 }

@@ -18,7 +18,7 @@ const usualKinds = [
 ].filter((kind) => kind !== 'copied-volume');
 
 /** The conditions of one run: timing, limits, clients, faults. */
-export interface Weather extends NodeSettings {
+export interface RunConfig extends NodeSettings {
   readonly conditions: Conditions;
   readonly clients: Pace & {
     /** Number of different keys. */
@@ -40,9 +40,9 @@ export interface Weather extends NodeSettings {
  * Chooses random conditions and kinds of faults for a run. With all of them in every run, many bugs would
  * never show ("swarm testing", Groce and others, 2012).
  */
-export function drawWeather(random: Random): Weather {
+export function drawWeather(random: Random): RunConfig {
   const timing = someTiming(random);
-  const weather: Weather = {
+  const weather: RunConfig = {
     timing,
     limits: limits(random),
     leaseReads: random.chance(0.5),
@@ -94,7 +94,7 @@ function someTiming(random: Random): Timing {
  * than the difference between election timeouts, nearly every vote is split, and an election may never
  * succeed.
  */
-export function healedDiskMs({ timing, diskMs: [min, max] }: Weather): Span {
+export function healedDiskMs({ timing, diskMs: [min, max] }: RunConfig): Span {
   return isNarrow(timing) ? [min, Math.min(max, 1)] : [min, max];
 }
 
@@ -107,7 +107,7 @@ function isNarrow({ electionMs: [min, max] }: Timing): boolean {
 }
 
 /** Mixes nodes with and without pre-vote, and nodes of different priority. */
-function elections(random: Random): Weather['elections'] {
+function elections(random: Random): RunConfig['elections'] {
   if (random.chance(0.5)) return [defaultElections];
   const [lowest, highest] = [1, defaultElections.priority];
   return [
@@ -156,7 +156,7 @@ function kinds(random: Random): readonly FaultKind[] {
   return some.length === 0 ? [random.pick(usualKinds)] : some;
 }
 
-function withCopies(weather: Weather): Weather {
+function withCopies(weather: RunConfig): RunConfig {
   const { kinds, everyMs } = weather.faults;
   return { ...weather, faults: { kinds: [...kinds, 'copied-volume'], everyMs } };
 }

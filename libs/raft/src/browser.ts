@@ -110,7 +110,7 @@ export type { PeerConnection } from './cluster/peers.js';
 export type { RaftStatus } from './node/status.js';
 export type { Features, FeaturesStatus } from './cluster/features.js';
 export { Deadlines, type Urgency } from './replica/time/deadlines.js';
-export type { LaterEvents } from './driver/watching/event-ring.js';
+export type { LaterEvents } from './driver/observability/event-ring.js';
 export type { LoggedEntry, LogRun, LogView } from './node/log-view.js';
 export {
   type HistogramData,
@@ -118,8 +118,8 @@ export {
   quantile,
   type RaftMetrics,
   type Tally,
-} from './driver/watching/metrics.js';
-export { isSeldom, type Marks, type Tap } from './driver/watching/tap.js';
+} from './driver/observability/metrics.js';
+export { isSeldom, type Marks, type Tap } from './driver/observability/tap.js';
 export { memoryLog, type MemoryLogOptions } from './storage/memory-log.js';
 export type { Acknowledged } from './core/acknowledgements.js';
 export type { Rollback } from './core/options.js';

@@ -14,7 +14,7 @@ export {
 } from './core/configuration.js';
 export type { Effects } from './core/effects.js';
 export { becomeFollower, becomeLeader } from './core/election.js';
-export { EntryRun } from './core/entry-run.js';
+export { EntryBatch } from './core/entry-batch.js';
 export type { Input } from './core/input.js';
 export { isResponse, type Outbound } from './core/message.js';
 export {
@@ -29,7 +29,7 @@ export type { RaftState } from './core/raft-state.js';
 export { handleAppendResponse } from './core/replication.js';
 export type { ReadNeeds } from './driver/calls/call.js';
 export { systemClock } from './driver/clock.js';
-export { type ItemsAfter, Ring } from './driver/watching/ring.js';
+export { type ItemsAfter, Ring } from './driver/observability/ring.js';
 export { AddressBook } from './cluster/address-book.js';
 export { exchangeDigests } from './node/exchange-digests.js';
 export { setElectionDeadline } from './node/election-deadline.js';
@@ -43,7 +43,7 @@ export { listsFeature } from './replica/sessions/command-list.js';
 export { applyWith } from './replica/sessions/replica.js';
 export { Replica } from './replica/sessions/replica.js';
 export { decodeSessionEntry, encodeSessionEntry } from './replica/sessions/session-entry.js';
-export type { Reply } from './cluster/founding/rule.js';
+export type { Reply } from './cluster/bootstrap/rule.js';
 export { realClock } from './placement/test-clock.js';
 export { heapUse, sha256 } from './platform.js';
 export { FileLog } from './storage/file-log.js';
@@ -91,4 +91,4 @@ export {
 export { machineOf, mapFailures, nameOf, refusalOf, releaseOnFailure } from './typed/replicated.js';
 export type { TypedMachine } from './typed/typed-machine.js';
 export type { TypedReplica } from './typed/typed-replica.js';
-export { plainOptions } from './driver/mistakes.js';
+export { plainOptions } from './driver/validate-options.js';

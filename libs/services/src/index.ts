@@ -18,7 +18,7 @@ export {
   overloaded,
   RequestMemory,
   type Reservation,
-  type Room,
+  type MemoryAllowance,
   SMALL_REQUEST_BYTES,
   TINY_REQUEST_BYTES,
 } from './budget/budget.js';
@@ -39,7 +39,7 @@ export { StatusFrames } from './observe/viewers/status-frames.js';
 export { storeMetrics } from './observe/viewers/store-metrics.js';
 export { Viewer } from './observe/viewers/viewer.js';
 export {
-  type Caller,
+  type Principal,
   checkRead,
   checkRole,
   checkUser,
@@ -47,8 +47,8 @@ export {
   mayRead,
   mayWrite,
   notForLimited,
-  type Users,
-} from './requests/caller.js';
+  type RoutePermission,
+} from './requests/principal.js';
 export { encodeKeyList, foundValue, txnAnswer, valueAnswer } from './requests/kv-answers.js';
 export { KvService } from './requests/kv-service.js';
 export { knownHttpError, leaderOf, raftHttpError } from './requests/raft-http-error.js';

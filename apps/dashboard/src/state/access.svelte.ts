@@ -1,4 +1,4 @@
-import { AccessRole, type Limits, type SocketAccess } from '@quorate/contract';
+import { AccessRole, type TokenScope, type SocketAccess } from '@quorate/contract';
 import { nodeToken } from '../api/node-token.js';
 
 /** What the nodes allow this page to do, and the dialog for another token. */
@@ -33,7 +33,7 @@ export class Access {
   }
 
   /** The prefixes to which the token is limited. With limits, the nodes refuse their log, trace and backups. */
-  get limits(): Limits | null {
+  get limits(): TokenScope | null {
     return this.#granted?.limits ?? null;
   }
 

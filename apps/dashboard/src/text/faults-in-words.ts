@@ -1,9 +1,9 @@
 import type { FaultEffect } from '@quorate/contract';
-import { paired, type Way } from '../history/faults/ways.js';
+import { paired, type LinkDirection } from '../history/faults/link-directions.js';
 import { list } from './phrases.js';
 
 /** `n1 ↔ n2 and n1 → n3` */
-export function waysInWords(ways: readonly Way[]): string {
+export function waysInWords(ways: readonly LinkDirection[]): string {
   return list(paired(ways).map(({ from, to, both }) => `${from} ${both ? '↔' : '→'} ${to}`));
 }
 

@@ -1,7 +1,7 @@
 import type { CanActivate, ExecutionContext } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
 import { errorBody, HttpError, type OriginGuard, type Token } from '@quorate/http';
-import { checkUser, type Users } from '@quorate/services';
+import { checkUser, type RoutePermission } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 import type { Audit, AuditedRequest } from './audit.js';
 import type { Tokens } from './tokens.js';
@@ -16,10 +16,10 @@ declare module 'fastify' {
 }
 
 /** Who may use a route. */
-export const NeedsRole = Reflector.createDecorator<Users | undefined>();
+export const NeedsRole = Reflector.createDecorator<RoutePermission | undefined>();
 
 /** Whether a route for these users may change something, even if its method is GET. */
-export function isChanging({ role }: Users): boolean {
+export function isChanging({ role }: RoutePermission): boolean {
   return role === 'writer' || role === 'operator';
 }
 
@@ -58,7 +58,7 @@ export class AccessGuard implements CanActivate {
   }
 
   /** Sets the token of the request. @throws HttpError 401, 403 */
-  admit(request: CheckedRequest, users: Users, changesState: boolean): void {
+  admit(request: CheckedRequest, users: RoutePermission, changesState: boolean): void {
     request.token = this.tokens?.inHeader(request.headers.authorization) ?? undefined;
     try {
       const refusal = this.origins.refusal(request, changesState);

@@ -13,7 +13,7 @@ import type { FastifyRequest } from 'fastify';
 import { from, lastValueFrom, type Observable } from 'rxjs';
 import { httpErrorOf } from '../http-error-of.js';
 import { withCaller } from './caller.js';
-import { type Removals, RemovalSums } from './removal-sums.js';
+import { type Removals, DeleteAuditAggregator } from './delete-audit-aggregator.js';
 
 declare module 'fastify' {
   interface FastifyRequest {
@@ -41,7 +41,9 @@ export function auditedRequest(
 /** Logs requests with their sender and their result. */
 @Injectable()
 export class Audit implements OnModuleDestroy {
-  readonly #removals = new RemovalSums((who, sum) => this.log.audit({ who, ...describeSum(sum) }));
+  readonly #removals = new DeleteAuditAggregator((who, sum) =>
+    this.log.audit({ who, ...describeSum(sum) }),
+  );
 
   constructor(private readonly log: Log) {}
 

@@ -1,13 +1,13 @@
 import type { Access } from '@quorate/contract';
 import type { Token } from '@quorate/http';
-import { type Caller, type WriteOptions, writeOptions } from '@quorate/services';
+import { type Principal, type WriteOptions, writeOptions } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 
 /** The options of a service, with the sender of this request. `withMemory` includes it. */
 export function withCaller<Options extends object>(
   request: FastifyRequest,
   options: Options,
-): Options & { readonly caller: Caller | undefined } {
+): Options & { readonly caller: Principal | undefined } {
   // In Node.js 20, a spread with a further field gives each result a new hidden class, which slows all code that reads it.
   return Object.assign({}, options, { caller: request.token });
 }

@@ -17,7 +17,7 @@ import { Audit } from '../access/audit.js';
 import { withCaller } from '../access/caller.js';
 import { jsonBody } from '../http/bodies.js';
 import { clusterErrors, Endpoint } from '../http/endpoint.js';
-import { LargeAnswers, sendBatchAnswer } from '../http/large-answers.js';
+import { LargeResponses, sendBatchAnswer } from '../http/large-responses.js';
 import { withMemory } from '../http/request-memory.js';
 
 @ApiTags('batches')
@@ -25,7 +25,7 @@ import { withMemory } from '../http/request-memory.js';
 export class BatchController {
   constructor(
     private readonly batches: BatchService,
-    private readonly answers: LargeAnswers,
+    private readonly answers: LargeResponses,
     private readonly audit: Audit,
   ) {}
 

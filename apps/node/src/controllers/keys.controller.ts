@@ -21,7 +21,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Audit } from '../access/audit.js';
 import { writeOptionsOf } from '../access/caller.js';
 import { Endpoint } from '../http/endpoint.js';
-import { LargeAnswers } from '../http/large-answers.js';
+import { LargeResponses } from '../http/large-responses.js';
 import { withMemory } from '../http/request-memory.js';
 import { sendValue, Value, valueBody } from '../http/value.js';
 import { ApiRead, ApiWrite, keyInPath, keysOrValue, storedValue } from '../openapi/descriptions.js';
@@ -37,7 +37,7 @@ const setting = { body: valueBody, errors: [507] } as const;
 export class KeysController {
   constructor(
     private readonly kv: KvService,
-    private readonly answers: LargeAnswers,
+    private readonly answers: LargeResponses,
     private readonly log: Log,
     private readonly audit: Audit,
   ) {}

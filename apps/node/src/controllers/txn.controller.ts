@@ -15,7 +15,7 @@ import { writeOptionsOf } from '../access/caller.js';
 import { httpErrorOf } from '../http-error-of.js';
 import { jsonBody } from '../http/bodies.js';
 import { Endpoint } from '../http/endpoint.js';
-import { LargeAnswers } from '../http/large-answers.js';
+import { LargeResponses } from '../http/large-responses.js';
 import { endIfSlow, withMemory } from '../http/request-memory.js';
 import { ApiRepeatable } from '../openapi/descriptions.js';
 
@@ -26,7 +26,7 @@ export class TxnController {
 
   constructor(
     private readonly kv: KvService,
-    private readonly answers: LargeAnswers,
+    private readonly answers: LargeResponses,
     private readonly audit: Audit,
     private readonly log: Log,
   ) {}

@@ -1,10 +1,10 @@
 import { errorBody, HttpError } from '@quorate/http';
 import {
-  type Caller,
+  type Principal,
   type NodeBudget,
   overloaded,
   RequestMemory,
-  type Room,
+  type MemoryAllowance,
   TINY_REQUEST_BYTES,
 } from '@quorate/services';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
@@ -47,7 +47,7 @@ export function memoryOf(request: FastifyRequest): RequestMemory {
 export function withMemory<Options extends object>(
   request: FastifyRequest,
   options: Options,
-): Options & { readonly caller: Caller | undefined; readonly memory: Room } {
+): Options & { readonly caller: Principal | undefined; readonly memory: MemoryAllowance } {
   const memory = memoryOf(request);
   request.startedAt = performance.now();
   const take = (bytes: number) =>

@@ -13,7 +13,7 @@ import type {
   StepDownReason,
   Tally,
 } from '@quorate/raft';
-import { type Caller, visibleLimits } from '@quorate/services';
+import { type Principal, visibleLimits } from '@quorate/services';
 import type { ClusterService } from '../cluster/cluster.service.js';
 import type { ConnectionLimit } from '../http/connection-limit.js';
 import { versions } from '../version.js';
@@ -70,7 +70,7 @@ interface Sources {
   readonly requests: RequestCounter;
   readonly connections: ConnectionLimit;
   /** A token with limits must not learn the prefixes of others. */
-  readonly caller: Caller | undefined;
+  readonly caller: Principal | undefined;
 }
 
 /** All metrics of a node with their present values, in the order of `/metrics`. */

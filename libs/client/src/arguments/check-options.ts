@@ -1,5 +1,5 @@
 import { must, QuorateError } from '../error.js';
-import { type Habit, habitOf } from './habits.js';
+import { type Habit, habitOf } from './option-hints.js';
 import { type CallName, knownOptions, type OptionType } from './known-options.js';
 import { warnOnce, warnOrReject } from './warn-once.js';
 

@@ -6,7 +6,7 @@ import {
   type Written,
 } from '@quorate/contract';
 import { isObject } from '../arguments/check-options.js';
-import { habitOf } from '../arguments/habits.js';
+import { habitOf } from '../arguments/option-hints.js';
 import { must, QuorateError } from '../error.js';
 import { Entry } from './entry.js';
 import { lifetimeOf, sizeOf } from './key-call.js';

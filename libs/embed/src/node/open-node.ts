@@ -25,7 +25,7 @@ import { type RunningServices, startServices } from './start-services.js';
 const lookIntervalMs = 1000;
 
 /** What a node has before its volume is opened. */
-export interface Surroundings {
+export interface NodeEnvironment {
   readonly config: Config;
   readonly log: Log;
   readonly certificates: Certificates;
@@ -41,7 +41,7 @@ export interface OpenNode extends RunningServices {
 
 /** Opens the Raft node, which takes long with a large volume, and builds its services. */
 export async function openNode(
-  { config, log, certificates, ended }: Surroundings,
+  { config, log, certificates, ended }: NodeEnvironment,
   machine: NodeMachine,
   { server, timeoutMs }: Pick<EmbedOptions, 'server' | 'timeoutMs'>,
 ): Promise<OpenNode> {

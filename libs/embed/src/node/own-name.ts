@@ -2,13 +2,13 @@ import dns from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Endpoint, isWildcard } from '../config/endpoints.js';
-import type { Surroundings } from './open-node.js';
+import type { NodeEnvironment } from './open-node.js';
 
 /** In Kubernetes, a pod's name resolves only some time after its start. */
 const retryMs = 10_000;
 
 /** Warns if this node advertises a host with no address that it listens on. Others would only see ECONNREFUSED. */
-export function checkOwnName({ config, log, ended }: Surroundings, hasServer: boolean): void {
+export function checkOwnName({ config, log, ended }: NodeEnvironment, hasServer: boolean): void {
   const check = async (variable: string, endpoint: Endpoint) => {
     while (!ended.aborted) {
       const warning = await listenWarning(variable, endpoint).catch(() => undefined);

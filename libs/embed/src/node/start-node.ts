@@ -9,7 +9,7 @@ import { pause } from '../real-timers.js';
 import { NodeMachine } from '../states/node-machine.js';
 import { Certificates } from '../tls/certificate.js';
 import { findListenError } from './failures.js';
-import { type OpenNode, openNode, type Surroundings } from './open-node.js';
+import { type OpenNode, openNode, type NodeEnvironment } from './open-node.js';
 import { checkOwnName } from './own-name.js';
 import { ownUrl } from './raft-options.js';
 
@@ -17,7 +17,7 @@ import { ownUrl } from './raft-options.js';
 const listenMs = 2000;
 
 /** What a server gets. It checks its own files before it opens the node, and answers probes meanwhile. */
-export interface StartingNode extends Surroundings {
+export interface StartingNode extends NodeEnvironment {
   /** Every call returns the same node. */
   readonly open: () => Promise<OpenNode>;
 }

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { Log, toLines } from '../log/log.js';
 import { Certificate } from './certificate.js';
 import { readPems } from './pem-files.js';
-import { httpsProof, peerProof } from './proofs.js';
+import { httpsProof, peerProof } from './self-test.js';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 const dir = temporaryFolder(afterAll);

@@ -3,7 +3,7 @@ import { isLoopback } from '../config/endpoints.js';
 import type { Log } from '../log/log.js';
 import { onFileChange } from '../on-file-change.js';
 import { Chain, type Each, type PemFile, readPems } from './pem-files.js';
-import { httpsProof, peerProof, type Proof } from './proofs.js';
+import { httpsProof, peerProof, type Proof } from './self-test.js';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 const WARN_DAYS = 30;

@@ -1,4 +1,4 @@
-import { compareKeys, type Limits, maxKeyBytes } from '@quorate/contract';
+import { compareKeys, type TokenScope, maxKeyBytes } from '@quorate/contract';
 
 // Limits take the place of the role, so that a release without them refuses the line.
 // No message has a word of the line, which could be the token.
@@ -26,7 +26,7 @@ export function takeLimits(
   line: string,
   number: number,
   warn?: (message: string) => void,
-): { readonly limits: Limits | null; readonly rest: string } {
+): { readonly limits: TokenScope | null; readonly rest: string } {
   const read: string[] = [];
   const write: string[] = [];
   let rest = line;

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
-import { AccessRole, type Limits } from '@quorate/contract';
+import { AccessRole, type TokenScope } from '@quorate/contract';
 import { takeLimits } from './parse-limits.js';
-import { doubtAbout, hidesLine, slipIn } from './token-doubts.js';
+import { doubtAbout, hidesLine, slipIn } from './token-warnings.js';
 
 const roles = AccessRole.options;
 type Role = (typeof roles)[number];
@@ -13,7 +13,7 @@ export interface Token {
   /** The name as its leases and sessions have it. undefined if they have none, which only works without limits. */
   readonly owner: string | undefined;
   /** null if it may use every key. */
-  readonly limits: Limits | null;
+  readonly limits: TokenScope | null;
   /** SHA-256 of the token. All digests have the same length, so they can be compared in constant time. */
   readonly digest: Buffer;
 }
@@ -140,6 +140,6 @@ function parseWords(
   return { token, name: name.join(' ') };
 }
 
-function roleOf({ write }: Limits): Role {
+function roleOf({ write }: TokenScope): Role {
   return write.length > 0 ? 'writer' : 'reader';
 }

@@ -1,7 +1,7 @@
 import type { Consistency, LogIndex } from '@quorate/raft';
 import type { ReadNeeds } from '@quorate/raft/internals';
 import type { Random, Span } from '../time/random.js';
-import type { Weather } from '../weather.js';
+import type { RunConfig } from '../weather.js';
 import type { Workload } from '../workload/workload.js';
 import type { Cluster } from '../world/cluster.js';
 import type { Caller } from './caller.js';
@@ -30,7 +30,7 @@ export function keyLoad(
   cluster: Cluster,
   caller: Caller,
   random: Random,
-  weather: Weather,
+  weather: RunConfig,
   workload: Workload | undefined,
 ): Load {
   const [forKeys, forSessions] = [random.fork(), random.fork()];
@@ -60,7 +60,7 @@ class KeyClients extends Client {
     cluster: Cluster,
     caller: Caller,
     random: Random,
-    private readonly options: Weather['clients'],
+    private readonly options: RunConfig['clients'],
   ) {
     super(cluster, caller, random, options);
   }

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/raft';
-import { type Product, product } from '../product.js';
+import { type SystemUnderTest, product } from '../product.js';
 import type { Goal } from './goals.js';
 import { Model } from './model.js';
 import type { Scope } from './scope.js';
@@ -26,7 +26,7 @@ export interface Bound extends Scope {
 /** @param planted the parts of the product that a planted bug replaces */
 export function modelOf(
   bound: Bound,
-  planted?: Partial<Product>,
+  planted?: Partial<SystemUnderTest>,
   allowsBadMessages = false,
 ): Model<Bound> {
   const model = new Model(bound, { ...product, ...planted }, allowsBadMessages);

@@ -1,4 +1,4 @@
-import { EntryRun } from '@quorate/raft/internals';
+import { EntryBatch } from '@quorate/raft/internals';
 import { expect, test } from 'vitest';
 import { product } from '../product.js';
 import { fingerprint } from './fingerprint.js';
@@ -51,7 +51,7 @@ test('a new field anywhere in the state of a leader changes its fingerprint', ()
 });
 
 test('lists of entries, which count by their items, have only fields for their layout', () => {
-  expect(Object.keys(EntryRun.none).sort()).toEqual(['buffer', 'marks', 'view']);
+  expect(Object.keys(EntryBatch.none).sort()).toEqual(['buffer', 'marks', 'view']);
   expect(Object.keys(leader().disk.entries).sort()).toEqual(['end', 'first', 'pieces', 'small']);
 });
 

@@ -11,7 +11,7 @@ import {
   type RaftState,
   reconcile,
 } from '@quorate/raft/internals';
-import type { Product } from '../product.js';
+import type { SystemUnderTest } from '../product.js';
 import type { Scope } from './scope.js';
 import { fingerprint } from './fingerprint.js';
 import { forgetTimes, now, timing } from './frozen-time.js';
@@ -50,7 +50,7 @@ export class ModelNode {
     readonly id: NodeId,
     members: readonly Member[],
     private readonly scope: Scope,
-    private readonly product: Pick<Product, 'core'>,
+    private readonly product: Pick<SystemUnderTest, 'core'>,
   ) {
     const data = encodeConfiguration({ members, outgoing: null });
     const entries = [{ index: 1, term: 1, type: 'configuration', data }] as const;

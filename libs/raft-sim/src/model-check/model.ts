@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/raft';
-import type { Product } from '../product.js';
+import type { SystemUnderTest } from '../product.js';
 import type { Action } from './actions.js';
 import { actionKinds, type Scope } from './scope.js';
 import { type Inbox, Inboxes } from './inboxes.js';
@@ -44,7 +44,7 @@ export class Model<S extends Scope = Scope> {
   /** @param allowsBadMessages lets an execution continue after a `bad-message`, to show what it leads to */
   constructor(
     readonly scope: S,
-    product: Pick<Product, 'core'>,
+    product: Pick<SystemUnderTest, 'core'>,
     private readonly allowsBadMessages = false,
   ) {
     this.nodeStates = new NodeStates(scope, product);

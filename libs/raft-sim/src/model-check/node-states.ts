@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Configuration, Entries, Entry, LogBase, Member, NodeId } from '@quorate/raft';
 import { decodeConfiguration, type Outbound, voters } from '@quorate/raft/internals';
 import type { RuleName } from '../oracles/rules.js';
-import type { Product } from '../product.js';
+import type { SystemUnderTest } from '../product.js';
 import { describeMessage } from '../story-lines.js';
 import { type Action, localActions } from './actions.js';
 import type { Scope } from './scope.js';
@@ -69,7 +69,7 @@ export class NodeStates {
 
   constructor(
     private readonly scope: Scope,
-    private readonly product: Pick<Product, 'core'>,
+    private readonly product: Pick<SystemUnderTest, 'core'>,
   ) {
     const ids = Array.from({ length: scope.nodes ?? 3 }, (_, at) => `n${at + 1}`);
     this.members = ids.map((id) => {

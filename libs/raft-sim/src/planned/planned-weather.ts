@@ -1,11 +1,11 @@
 import { defaultTiming } from '@quorate/raft/internals';
-import type { Weather } from '../weather.js';
+import type { RunConfig } from '../weather.js';
 
 /**
  * The conditions of a run without faults. Network and disks are so fast, and time limits so long, that only a call that
  * waits in vain reaches its limit. Heartbeats are frequent enough for every bounded read.
  */
-export const plannedWeather: Partial<Weather> = {
+export const plannedWeather: Partial<RunConfig> = {
   isPlanned: true,
   callTimeoutMs: [3000, 3000],
   timing: { ...defaultTiming, heartbeatMs: 40 },
@@ -25,7 +25,7 @@ export const plannedWeather: Partial<Weather> = {
 };
 
 /** The conditions of a run with the careless operator. Clients pause often, because an idle node hides a failed disk. */
-export const carelessWeather: Partial<Weather> = {
+export const carelessWeather: Partial<RunConfig> = {
   ...plannedWeather,
   isCareless: true,
   timing: defaultTiming,

@@ -1,9 +1,9 @@
 import { defaultElections, defaultLimits } from '@quorate/raft/internals';
-import type { Weather } from '../weather.js';
+import type { RunConfig } from '../weather.js';
 import { calm, type Conditions } from '../world/link-conditions.js';
 
 /** Conditions in which one kind of problem is frequent. */
-type TargetedWeather = Partial<Weather>;
+type TargetedWeather = Partial<RunConfig>;
 
 const reordering: Conditions = { ...calm, delayMs: [0.1, 20], overtakeChance: 1 };
 

@@ -1,13 +1,16 @@
 import type { FoundingClaim } from '@quorate/raft';
 import type { Reply } from '@quorate/raft/internals';
-import type { Product } from '../product.js';
-import { type Inside, type Planted, withNode } from './planted.js';
+import type { SystemUnderTest } from '../product.js';
+import { type PrivateNodeParts, type Planted, withNode } from './planted.js';
 import { wrongLists } from './conditions.js';
 
 type Claimed = (reply: Reply, blank: FoundingClaim, id: string) => Reply;
 
 /** The product with a founder that gets changed answers from the other nodes. */
-function withAnswers(claimed: Claimed, changed: Partial<Inside['founder']> = {}): Partial<Product> {
+function withAnswers(
+  claimed: Claimed,
+  changed: Partial<PrivateNodeParts['founder']> = {},
+): Partial<SystemUnderTest> {
   return withNode(({ founder }) => {
     const { list: initialMembers, peers } = founder;
     const blank = { initialMembers, contactedBy: null };
@@ -19,7 +22,7 @@ function withAnswers(claimed: Claimed, changed: Partial<Inside['founder']> = {})
   });
 }
 
-/** Faults in forming a cluster (cluster/founding/rule.ts). */
+/** Faults in forming a cluster (cluster/bootstrap/rule.ts). */
 export const foundingFaults: readonly Planted[] = [
   {
     name: 'founds-without-the-silent',

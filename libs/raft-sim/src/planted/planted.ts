@@ -20,9 +20,9 @@ import {
   type Reply,
 } from '@quorate/raft/internals';
 import type { RuleName } from '../oracles/rules.js';
-import type { Product } from '../product.js';
+import type { SystemUnderTest } from '../product.js';
 import type { SimStore } from '../store/sim-store.js';
-import type { Weather } from '../weather.js';
+import type { RunConfig } from '../weather.js';
 
 /**
  * A known bug that the simulator must find. It replaces a part of the product, whose own code does not
@@ -33,13 +33,13 @@ export interface Planted {
   /** The wrong behaviour. */
   readonly what: string;
   /** The broken parts of the library. Default none. */
-  readonly product?: Partial<Product>;
+  readonly product?: Partial<SystemUnderTest>;
   /** The key-value store that the nodes run. Default none. */
   readonly store?: typeof SimStore;
   /** The first rule that a run breaks must be in this list. */
   readonly breaks: readonly RuleName[];
   /** Conditions in which the bug has an effect sooner than in random conditions. */
-  readonly weather?: Partial<Weather>;
+  readonly weather?: Partial<RunConfig>;
   /** The number of nodes with which the bug is found soonest. Default 3. */
   readonly nodes?: number;
 }
@@ -48,12 +48,16 @@ export interface Planted {
 export const nothing: Input = { type: 'persisted', write: 0 };
 
 /** The product with a core that starts from other options. */
-export function withOptions(change: (options: CoreOptions) => CoreOptions): Partial<Product> {
+export function withOptions(
+  change: (options: CoreOptions) => CoreOptions,
+): Partial<SystemUnderTest> {
   return { core: (options) => new RaftCore(change(options)) };
 }
 
 /** The product with a change in each new core. `raft` is the private state of the core. */
-export function withCore(breakIt: (raft: RaftState, core: RaftCore) => void): Partial<Product> {
+export function withCore(
+  breakIt: (raft: RaftState, core: RaftCore) => void,
+): Partial<SystemUnderTest> {
   return {
     core: (options) => {
       const core = new RaftCore(options);
@@ -66,7 +70,7 @@ export function withCore(breakIt: (raft: RaftState, core: RaftCore) => void): Pa
 type Step = (input: Input) => Effects;
 
 /** The product with another step. @param broken is called once for each core, and gets the correct step */
-export function withStep(broken: (step: Step, raft: RaftState) => Step): Partial<Product> {
+export function withStep(broken: (step: Step, raft: RaftState) => Step): Partial<SystemUnderTest> {
   return withCore((raft, core) => {
     const step = core.step.bind(core);
     let time = { now: 0, wall: 0 };
@@ -79,7 +83,7 @@ export function withStep(broken: (step: Step, raft: RaftState) => Step): Partial
 }
 
 /** The product with a core that changes its state before each step. */
-export function beforeStep(act: (raft: RaftState, input: Input) => void): Partial<Product> {
+export function beforeStep(act: (raft: RaftState, input: Input) => void): Partial<SystemUnderTest> {
   return withStep((step, raft) => (input) => {
     act(raft, input);
     return step(input);
@@ -87,7 +91,9 @@ export function beforeStep(act: (raft: RaftState, input: Input) => void): Partia
 }
 
 /** The product with a core that changes each input. */
-export function withInput(change: (input: Input, raft: RaftState) => Input): Partial<Product> {
+export function withInput(
+  change: (input: Input, raft: RaftState) => Input,
+): Partial<SystemUnderTest> {
   return withStep((step, raft) => (input) => step(change(input, raft)));
 }
 
@@ -112,7 +118,7 @@ export function commitByCounting(raft: RaftState, counts: (id: string) => boolea
 }
 
 /** Members of a node that planted faults change. Most are private. */
-export interface Inside {
+export interface PrivateNodeParts {
   readonly clock: { setTimer(delayMs: number, fire: () => void): void };
   readonly replica: Replica<unknown>;
   readonly peers: { readonly book: AddressBook; send(to: NodeId, message: Message): void };
@@ -140,19 +146,23 @@ export interface Inside {
 }
 
 /** The product with a change in each node. */
-export function withNode(breakIt: (inside: Inside) => void): Partial<Product> {
-  return { change: (parts) => breakIt(parts as unknown as Inside) };
+export function withNode(breakIt: (inside: PrivateNodeParts) => void): Partial<SystemUnderTest> {
+  return { change: (parts) => breakIt(parts as unknown as PrivateNodeParts) };
 }
 
 /** The product with a changed driver. */
-export function withDriver(breakIt: (driver: Inside['driver']) => void): Partial<Product> {
+export function withDriver(
+  breakIt: (driver: PrivateNodeParts['driver']) => void,
+): Partial<SystemUnderTest> {
   return withNode(({ driver }) => breakIt(driver));
 }
 
-type Apply = Inside['replica']['apply'];
+type Apply = PrivateNodeParts['replica']['apply'];
 
 /** The product with another way to apply entries. @param broken is called once for each process */
-export function withApply(broken: (apply: Apply, inside: Inside) => Apply): Partial<Product> {
+export function withApply(
+  broken: (apply: Apply, inside: PrivateNodeParts) => Apply,
+): Partial<SystemUnderTest> {
   return withNode((inside) => {
     const { replica } = inside;
     replica.apply = broken(replica.apply.bind(replica), inside);

@@ -1,5 +1,5 @@
 import type { Entry, LogIndex } from '@quorate/raft';
-import { defaultElections, EntryRun, findMember, type Input } from '@quorate/raft/internals';
+import { defaultElections, EntryBatch, findMember, type Input } from '@quorate/raft/internals';
 import { beforeStep, nothing, type Planted, withInput, withStep } from './planted.js';
 import {
   followersBehindTheMemory,
@@ -70,7 +70,7 @@ export const replicationFaults: readonly Planted[] = [
       const withFirstVersions = (input: Input): Input => {
         if (input.type !== 'entries-read' || 'error' in input.result) return input;
         const entries = [...input.result].map((entry) => first.get(entry.index) ?? entry);
-        return { ...input, result: EntryRun.of(entries) };
+        return { ...input, result: EntryBatch.of(entries) };
       };
       return (input) => {
         const effects = step(withFirstVersions(input));

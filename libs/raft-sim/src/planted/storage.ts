@@ -1,6 +1,6 @@
 import { type LogStore, type LogWrite, StorageError, type StoredState } from '@quorate/raft';
 import {
-  EntryRun,
+  EntryBatch,
   FileLog,
   FileSnapshots,
   isCode,
@@ -9,15 +9,15 @@ import {
   type VolumeFiles,
   type VolumeParts,
 } from '@quorate/raft/internals';
-import type { Product } from '../product.js';
+import type { SystemUnderTest } from '../product.js';
 import type { Planted } from './planted.js';
 import { crashesInLargeWrites, crashesInWrites } from './conditions.js';
 
-function withFiles(broken: (files: VolumeFiles) => VolumeFiles): Partial<Product> {
+function withFiles(broken: (files: VolumeFiles) => VolumeFiles): Partial<SystemUnderTest> {
   return { log: (parts) => new FileLog({ ...parts, files: broken(parts.files) }) };
 }
 
-function withLog(Broken: new (parts: VolumeParts) => LogStore): Partial<Product> {
+function withLog(Broken: new (parts: VolumeParts) => LogStore): Partial<SystemUnderTest> {
   return { log: (parts) => new Broken(parts) };
 }
 
@@ -136,7 +136,7 @@ function withTorn({ entries }: StoredState, torn: Buffer): StoredState['entries'
   for (let at = 0; at < torn.length; at++) {
     let found;
     try {
-      found = EntryRun.read(torn.subarray(at), 1);
+      found = EntryBatch.read(torn.subarray(at), 1);
     } catch {
       continue;
     }

@@ -2,7 +2,7 @@ import type { Elections, Limits, NodeId, RaftNode, Timing } from '@quorate/raft'
 import type { RaftCore, SimulatedNodeOptions } from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
 import type { Oracles } from '../oracles/oracles.js';
-import type { Product } from '../product.js';
+import type { SystemUnderTest } from '../product.js';
 import type { Random, Span } from '../time/random.js';
 import type { Timeline } from '../time/timeline.js';
 import type { Ledger, Observation } from './ledger.js';
@@ -42,7 +42,7 @@ export interface World extends NodeSettings {
   readonly links: LinkConditions;
   readonly network: Network;
   readonly oracles: Oracles;
-  readonly product: Product;
+  readonly product: SystemUnderTest;
   readonly workload?: { newLedger(): Ledger } | undefined;
   /** Instead of a workload, for typed state. */
   readonly programs?: Programs | undefined;

@@ -3,7 +3,7 @@ import type { Message } from '../core/message.js';
 import type { Received } from '../transport/transport.js';
 import type { Driver } from '../driver/driver.js';
 import { messageOf } from '../any-error.js';
-import type { EventRing } from '../driver/watching/event-ring.js';
+import type { EventRing } from '../driver/observability/event-ring.js';
 import type { ClusterIdentity } from './cluster-identity.js';
 
 /**

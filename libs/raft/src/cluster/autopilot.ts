@@ -6,7 +6,7 @@ import type { RaftCore } from '../core/raft-core.js';
 import type { CoreStatus, PeerProgress } from '../core/status.js';
 import type { Driver } from '../driver/driver.js';
 import type { AutopilotRules, SteadyClock } from '../driver/options.js';
-import type { EventRing } from '../driver/watching/event-ring.js';
+import type { EventRing } from '../driver/observability/event-ring.js';
 import type { Membership } from './membership.js';
 
 /** A cluster with fewer voters does not tolerate the failure of a voter. */

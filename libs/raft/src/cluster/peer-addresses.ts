@@ -3,7 +3,7 @@ import type { HelloRefusal } from '../transport/handshake.js';
 import type { LocalIdentity, HelloTarget } from '../transport/hello-parts.js';
 import { isTemporary, type PeerDirectory } from '../transport/peer-directory.js';
 import type { Driver } from '../driver/driver.js';
-import { RepeatFilter } from '../driver/watching/repeat-filter.js';
+import { RepeatFilter } from '../driver/observability/repeat-filter.js';
 import type { AddressBook } from './address-book.js';
 import type { AddressRecorder } from './address-recorder.js';
 import { whyTooOld } from '../replica/features.js';

@@ -5,9 +5,9 @@ import { isResponse, type Message } from '../core/message.js';
 import type { LocalIdentity } from '../transport/hello-parts.js';
 import type { PeerAddress, PeerState, Transport } from '../transport/transport.js';
 import { whyTooOld, type WithFeatures } from '../replica/features.js';
-import type { Tapping } from '../driver/watching/tap.js';
+import type { Tapping } from '../driver/observability/tap.js';
 import type { AddressBook } from './address-book.js';
-import type { Reply } from './founding/rule.js';
+import type { Reply } from './bootstrap/rule.js';
 
 /** The connection that carries this node's requests to a peer. */
 export interface PeerConnection extends PeerState {

@@ -1,6 +1,6 @@
 import type { ChangeRequest } from '../core/configuration.js';
 import type { CommandType, Entries, NewCommand } from '../core/entry.js';
-import { EntryRun } from '../core/entry-run.js';
+import { EntryBatch } from '../core/entry-batch.js';
 import { MalformedMessageError } from './malformed.js';
 import { decodeChangeRequest, encodeChangeRequest } from './membership.js';
 import type { Reader } from './reader.js';
@@ -131,9 +131,9 @@ const command: Field<NewCommand> = {
 
 /** u32 count, then the entries in the same encoding as in the log. */
 export const entries: Field<Entries> = {
-  bytes: (value) => 4 + EntryRun.of(value).bytes.length,
+  bytes: (value) => 4 + EntryBatch.of(value).bytes.length,
   write: (buffer, offset, value) => {
-    const run = EntryRun.of(value);
+    const run = EntryBatch.of(value);
     buffer.set(run.bytes, buffer.writeUInt32LE(run.length, offset));
     return offset + 4 + run.bytes.length;
   },

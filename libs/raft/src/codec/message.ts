@@ -1,4 +1,4 @@
-import { EntryRun } from '../core/entry-run.js';
+import { EntryBatch } from '../core/entry-batch.js';
 import type { AppendRequest, Message, Refusal, VoteRefusal } from '../core/message.js';
 import { findMalformed, findMalformedSnapshot } from '../core/well-formed.js';
 import {
@@ -196,7 +196,7 @@ function check(message: Message): void {
 function checkEntries(request: AppendRequest): void {
   const malformed = findMalformed(request);
   if (malformed !== null) throw new MalformedMessageError(malformed);
-  for (const { data } of EntryRun.of(request.entries).ofType('configuration')) {
+  for (const { data } of EntryBatch.of(request.entries).ofType('configuration')) {
     checkMemberIds(data);
   }
 }

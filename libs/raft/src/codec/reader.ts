@@ -1,5 +1,5 @@
 import { isError } from '../any-error.js';
-import { EntryRun } from '../core/entry-run.js';
+import { EntryBatch } from '../core/entry-batch.js';
 import { MalformedMessageError } from './malformed.js';
 
 /**
@@ -56,9 +56,9 @@ export class Reader {
     return this.bytes(this.buffer.length - this.offset);
   }
 
-  entries(count: number): EntryRun {
+  entries(count: number): EntryBatch {
     try {
-      const run = EntryRun.read(this.buffer.subarray(this.offset), count);
+      const run = EntryBatch.read(this.buffer.subarray(this.offset), count);
       this.offset += run.bytes.length;
       return run;
     } catch (error) {

@@ -1,13 +1,13 @@
 import { isVoter, type Member } from './configuration.js';
 import type { NodeId, Term } from './entry.js';
 import type { StepDownReason } from './event.js';
-import { Leadership } from './leadership.js';
+import { Leadership } from './leader-state.js';
 import type { Refusal, VoteRefusal, VoteRequest, VoteResponse } from './message.js';
 import { voteOutcome, votesMissing } from './quorum.js';
-import { answerRead } from './reading.js';
+import { answerRead } from './read-index.js';
 import { acceptRemoval, askAboutRemoval, hasBeenRemoved } from './removal.js';
 import type { RaftState } from './raft-state.js';
-import { trackPeers } from './streams.js';
+import { trackPeers } from './progress-tracker.js';
 
 const nothing = new Uint8Array(0);
 /** Long enough for each further node with a faulty link to be elected, stall and be replaced. */

@@ -2,7 +2,7 @@ import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
 import { type Entry, entrySize } from './entry.js';
 import { EntryList } from './entry-list.js';
-import { EntryRun } from './entry-run.js';
+import { EntryBatch } from './entry-batch.js';
 
 type Change =
   | { readonly type: 'append'; readonly count: number; readonly bytes: number }
@@ -50,7 +50,7 @@ function build(steps: readonly Change[]): { list: EntryList; model: readonly Ent
     if (change.type === 'append') {
       const { count, bytes } = change;
       const added = Array.from({ length: count }, () => entry(++index, step, bytes));
-      list.append(EntryRun.of(added));
+      list.append(EntryBatch.of(added));
       model.push(...added);
     } else if (change.type === 'truncate') {
       model.length = Math.floor(change.share * model.length);
@@ -89,7 +89,7 @@ describe('EntryList', () => {
       const start = Math.floor(from * model.length);
       const slice = list.slice(start, model.length);
       for (const change of later) {
-        if (change.type === 'append') list.append(EntryRun.of([entry(9, 9, change.bytes)]));
+        if (change.type === 'append') list.append(EntryBatch.of([entry(9, 9, change.bytes)]));
         else list[change.type](Math.floor(change.share * list.length));
       }
       expect(format(slice)).toBe(format(model.slice(start)));
@@ -99,7 +99,7 @@ describe('EntryList', () => {
   test('small runs are merged into one buffer, and large runs are not copied', () => {
     const list = new EntryList();
     const appendSmall = () => {
-      for (let index = 1; index <= 128; index++) list.append(EntryRun.of([entry(index, 1, 10)]));
+      for (let index = 1; index <= 128; index++) list.append(EntryBatch.of([entry(index, 1, 10)]));
       expect(list.at(0)?.data.buffer).toBe(list.at(127)?.data.buffer);
     };
     appendSmall();
@@ -107,7 +107,7 @@ describe('EntryList', () => {
     appendSmall();
     list.drop(128);
     appendSmall();
-    const large = EntryRun.of([entry(129, 1, 10_000)]);
+    const large = EntryBatch.of([entry(129, 1, 10_000)]);
     list.append(large);
     expect(list.at(128)?.data.buffer).toBe(large.at(0)?.data.buffer);
   });
@@ -116,7 +116,7 @@ describe('EntryList', () => {
 test('a batch ends at an entry that does not fit, even if a later one would', () => {
   const list = new EntryList();
   for (const [i, bytes] of [0, 100, 0].entries()) {
-    list.append(EntryRun.of([entry(i + 1, 1, bytes)]));
+    list.append(EntryBatch.of([entry(i + 1, 1, bytes)]));
   }
   expect(list.batch(0, 100, 3)).toHaveLength(1);
   expect(list.batch(0, 100, 3).bytes.buffer).toBe(list.at(0)?.data.buffer);
@@ -132,8 +132,8 @@ test.each([
   ['8 KiB', 1, 8192 - 17],
 ])('a run of %s is not copied, and merges the small runs before it', (_, length, bytes) => {
   const list = new EntryList();
-  const large = EntryRun.of(Array.from({ length }, (_none, i) => entry(i + 3, 1, bytes)));
-  for (const index of [1, 2]) list.append(EntryRun.of([entry(index, 1, 1)]));
+  const large = EntryBatch.of(Array.from({ length }, (_none, i) => entry(i + 3, 1, bytes)));
+  for (const index of [1, 2]) list.append(EntryBatch.of([entry(index, 1, 1)]));
   list.append(large);
   expect(list.at(0)?.data.buffer).toBe(list.at(1)?.data.buffer);
   expect(list.at(2)?.data.buffer).toBe(large.bytes.buffer);
@@ -141,10 +141,10 @@ test.each([
 
 test('dropping entries does not cause a large run to be copied later', () => {
   const list = new EntryList();
-  const large = EntryRun.of([entry(1, 1, 10_000), entry(2, 1, 10_000)]);
+  const large = EntryBatch.of([entry(1, 1, 10_000), entry(2, 1, 10_000)]);
   list.append(large);
   list.drop(1);
-  list.append(EntryRun.of([entry(3, 1, 1)]));
-  list.append(EntryRun.of([entry(4, 1, 10_000)]));
+  list.append(EntryBatch.of([entry(3, 1, 1)]));
+  list.append(EntryBatch.of([entry(4, 1, 10_000)]));
   expect(list.at(0)?.data.buffer).toBe(large.bytes.buffer);
 });

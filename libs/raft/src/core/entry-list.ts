@@ -1,5 +1,5 @@
 import type { Entries, Entry, EntryType, Term } from './entry.js';
-import { EntryRun } from './entry-run.js';
+import { EntryBatch } from './entry-batch.js';
 
 /** A run with fewer entries and fewer bytes is small. Small runs are merged once they have this many entries together. */
 const smallEntries = 128;
@@ -7,7 +7,7 @@ const smallBytes = 8 * 1024;
 
 /** A run and its place in the list. Places are counted from the first entry that was ever in the list. */
 interface Piece {
-  readonly run: EntryRun;
+  readonly run: EntryBatch;
   /** Place of the first entry of the run. */
   readonly start: number;
   /** Size of all entries before this run, counted from place 0. */
@@ -32,7 +32,7 @@ export class EntryList implements Entries {
   static of(entries: Entries): EntryList {
     if (entries instanceof EntryList) return entries;
     const list = new EntryList();
-    list.append(EntryRun.of(entries));
+    list.append(EntryBatch.of(entries));
     return list;
   }
 
@@ -77,8 +77,8 @@ export class EntryList implements Entries {
   }
 
   /** Up to `maxCount` entries from `start` on with at most `maxBytes`, but at least one if there is one. */
-  batch(start: number, maxBytes: number, maxCount: number): EntryRun {
-    const runs: EntryRun[] = [];
+  batch(start: number, maxBytes: number, maxCount: number): EntryBatch {
+    const runs: EntryBatch[] = [];
     let left = maxBytes;
     for (const run of this.between(start, start + maxCount)) {
       const count = Math.max(run.fitting(left), runs.length === 0 ? 1 : 0);
@@ -86,10 +86,10 @@ export class EntryList implements Entries {
       if (count < run.length) break;
       left -= run.size;
     }
-    return EntryRun.join(runs);
+    return EntryBatch.join(runs);
   }
 
-  append(run: EntryRun): void {
+  append(run: EntryBatch): void {
     if (run.length === 0) return;
     if (run.length >= smallEntries || run.bytes.length >= smallBytes) {
       this.mergeSmall();
@@ -120,7 +120,7 @@ export class EntryList implements Entries {
     this.small = Math.max(0, this.small - pieces);
   }
 
-  private push(run: EntryRun): void {
+  private push(run: EntryBatch): void {
     const sizeBefore = this.sizeUpTo(this.end);
     this.pieces.push({ run, start: this.end, sizeBefore });
     this.end += run.length;
@@ -130,12 +130,12 @@ export class EntryList implements Entries {
     const [first, ...others] = this.pieces.splice(this.small);
     if (first === undefined) return;
     this.end = first.start;
-    this.push(EntryRun.join([first, ...others].map(({ run }) => run)).compacted());
+    this.push(EntryBatch.join([first, ...others].map(({ run }) => run)).compacted());
     this.small = this.pieces.length;
   }
 
   /** The entries from position `start` up to, but not including, `end`, as runs. */
-  private *between(start: number, end: number): Generator<EntryRun> {
+  private *between(start: number, end: number): Generator<EntryBatch> {
     const from = this.first + start;
     const to = Math.min(this.first + end, this.end);
     for (let at = this.indexOf(from); from < to; at++) {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { command } from '../../test/cluster/messages.js';
-import { EntryRun } from './entry-run.js';
+import { EntryBatch } from './entry-batch.js';
 import { EvictedEntries } from './evicted-entries.js';
 
 /** The entries 3 to 8 in three spans, of the terms 2, 3 and 4. */
@@ -17,8 +17,8 @@ describe('evicted entries', () => {
   });
 
   test('entries match across spans, but not beyond the last span', () => {
-    expect(threeSpans().matches(4, EntryRun.of([command(4, 2), command(5, 3)]))).toBe(true);
-    expect(threeSpans().matches(8, EntryRun.of([command(8, 4), command(9, 4)]))).toBe(false);
+    expect(threeSpans().matches(4, EntryBatch.of([command(4, 2), command(5, 3)]))).toBe(true);
+    expect(threeSpans().matches(8, EntryBatch.of([command(8, 4), command(9, 4)]))).toBe(false);
   });
 
   test.each([

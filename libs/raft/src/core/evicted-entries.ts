@@ -1,5 +1,5 @@
 import type { LogIndex, Term } from './entry.js';
-import type { EntryRun } from './entry-run.js';
+import type { EntryBatch } from './entry-batch.js';
 import type { LogBase } from './snapshot.js';
 
 /** Consecutive entries of one term that have left the memory together. `index` is that of the last one. */
@@ -33,7 +33,7 @@ export class EvictedEntries {
   }
 
   /** Whether these are the entries from `from` on. An index and a term identify an entry (paper §5.3). */
-  matches(from: LogIndex, entries: EntryRun): boolean {
+  matches(from: LogIndex, entries: EntryBatch): boolean {
     let position = 0;
     for (const { index: last, term } of this.spans) {
       for (; position < entries.length && from + position <= last; position++) {

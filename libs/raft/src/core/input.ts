@@ -2,7 +2,7 @@ import type { Acknowledged } from './acknowledgements.js';
 import type { ChangeRequest, Member } from './configuration.js';
 import type { StorageFault } from './disk-progress.js';
 import type { NewCommand, LogIndex, NodeId } from './entry.js';
-import type { EntryRun } from './entry-run.js';
+import type { EntryBatch } from './entry-batch.js';
 import type { Message } from './message.js';
 import type { Limits, Timing } from './options.js';
 import type { SnapshotInfo } from './snapshot.js';
@@ -47,7 +47,7 @@ export type Input =
       readonly type: 'entries-read';
       readonly to: NodeId;
       readonly from: LogIndex;
-      readonly result: EntryRun | { readonly error: string };
+      readonly result: EntryBatch | { readonly error: string };
     }
   /** A chunk of a snapshot for a follower; `data` is null when it cannot be read. */
   | {

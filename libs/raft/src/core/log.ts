@@ -1,7 +1,7 @@
 import { decodeConfiguration, noConfiguration, type PlacedConfiguration } from './configuration.js';
 import type { Entries, Entry, LogIndex, Term } from './entry.js';
 import { EntryList } from './entry-list.js';
-import { EntryRun } from './entry-run.js';
+import { EntryBatch } from './entry-batch.js';
 import { EvictedEntries } from './evicted-entries.js';
 import { type LogBase, noBase, type SnapshotMeta } from './snapshot.js';
 
@@ -94,8 +94,8 @@ export class RaftLog {
   }
 
   /** Up to `maxCount` entries from `from` on with at most `maxBytes`, but at least one if there is one. */
-  batch(from: LogIndex, maxBytes: number, maxCount: number): EntryRun {
-    if (from <= this.start.index) return EntryRun.none;
+  batch(from: LogIndex, maxBytes: number, maxCount: number): EntryBatch {
+    if (from <= this.start.index) return EntryBatch.none;
     return this.entries.batch(this.position(from), maxBytes, maxCount);
   }
 
@@ -136,7 +136,7 @@ export class RaftLog {
   }
 
   append(entries: Entries): void {
-    const run = EntryRun.of(entries);
+    const run = EntryBatch.of(entries);
     this.entries.append(run);
     for (const entry of run.ofType('configuration')) this.noteConfiguration(entry);
   }

@@ -13,7 +13,7 @@ import type { NodeId } from './entry.js';
 import type { Refusal } from './message.js';
 import { unconfirmedVoters } from './quorum-check.js';
 import type { RaftState } from './raft-state.js';
-import { restartProgress, trackPeers } from './streams.js';
+import { restartProgress, trackPeers } from './progress-tracker.js';
 
 /**
  * Returns the configuration after the changes, or the reason for a refusal. Returns the same object if nothing changes.

@@ -1,9 +1,9 @@
 import { type Configuration, findMember, type Member, voters } from './configuration.js';
 import type { NodeId } from './entry.js';
-import type { Leadership, QuorumCheck } from './leadership.js';
+import type { Leadership, QuorumCheck } from './leader-state.js';
 import { isQuorum } from './quorum.js';
 import type { RaftState } from './raft-state.js';
-import { replicateToNonMember } from './streams.js';
+import { replicateToNonMember } from './progress-tracker.js';
 
 /*
  * A configuration takes effect when it is appended (thesis §4.1). If its quorum cannot store it, the cluster can neither

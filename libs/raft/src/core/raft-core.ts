@@ -14,16 +14,16 @@ import {
 import type { StorageFault } from './disk-progress.js';
 import type { LogIndex, NodeId, Term } from './entry.js';
 import type { Role } from './event.js';
-import { handleAppendRequest, handleHeartbeat } from './following.js';
+import { handleAppendRequest, handleHeartbeat } from './follower.js';
 import type { Input } from './input.js';
 import { maxLagMs } from './freshness.js';
-import { handleSnapshotRequest, installingStatus, snapshotStored } from './installing.js';
-import { lead, leaderTick } from './leading.js';
-import { noMembers } from './leadership.js';
+import { handleSnapshotRequest, installingStatus, snapshotStored } from './install-snapshot.js';
+import { lead, leaderTick } from './leader.js';
+import { noMembers } from './leader-state.js';
 import type { RaftLog } from './log.js';
 import type { Message } from './message.js';
 import type { CoreOptions, Rollback } from './options.js';
-import { entriesRead } from './reading-back.js';
+import { entriesRead } from './log-read-back.js';
 import { noteRemoval } from './removal.js';
 import { handleAppendResponse, handleHeartbeatResponse } from './replication.js';
 import { RaftState } from './raft-state.js';
@@ -38,7 +38,7 @@ import {
   requestChange,
 } from './requests.js';
 import { checkAcknowledged, peerRolledBack } from './rollback.js';
-import { handleSnapshotResponse, snapshotRead } from './sending.js';
+import { handleSnapshotResponse, snapshotRead } from './send-snapshot.js';
 import type { SnapshotInfo, SnapshotMeta } from './snapshot.js';
 import { staleness } from './staleness.js';
 import type { CoreStatus } from './status.js';

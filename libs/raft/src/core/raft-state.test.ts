@@ -3,7 +3,7 @@ import { describe, expect } from 'vitest';
 import { LogImage } from '../storage/log-image.js';
 import type { LogWrite } from './effects.js';
 import type { Entry } from './entry.js';
-import { EntryRun } from './entry-run.js';
+import { EntryBatch } from './entry-batch.js';
 import { defaultElections, defaultLimits, defaultTiming } from './options.js';
 import { RaftState } from './raft-state.js';
 import { noBase } from './snapshot.js';
@@ -135,7 +135,7 @@ describe('the write of a step', () => {
       hardState: { term: 2, votedFor: 'S2' },
       base: null,
       commit: 0,
-      entries: EntryRun.of(entries(1, 1, 2)),
+      entries: EntryBatch.of(entries(1, 1, 2)),
     });
   });
 

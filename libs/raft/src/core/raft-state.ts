@@ -9,10 +9,10 @@ import {
 import type { Answer, Effects } from './effects.js';
 import { DiskProgress, type StorageFault } from './disk-progress.js';
 import type { Entries, EntryType, LogIndex, NodeId, Term } from './entry.js';
-import { EntryRun } from './entry-run.js';
+import { EntryBatch } from './entry-batch.js';
 import type { CoreEvent, Role } from './event.js';
 import { Identity } from './identity.js';
-import type { Leadership, Transfer } from './leadership.js';
+import type { Leadership, Transfer } from './leader-state.js';
 import { Freshness } from './freshness.js';
 import { LeaseClock } from './lease-clock.js';
 import { RaftLog } from './log.js';
@@ -126,7 +126,7 @@ export class RaftState extends Identity {
   /** The changes since the last write: `takeEffects` combines them into the next one. */
   private hardStateChanged = false;
   private newBase: LogBase | null = null;
-  private appended: EntryRun[] = [];
+  private appended: EntryBatch[] = [];
   private lastSession: number;
 
   constructor(options: CoreOptions) {
@@ -364,7 +364,7 @@ export class RaftState extends Identity {
 
   append(entries: Entries): void {
     const before = this.configuration;
-    const run = EntryRun.of(entries);
+    const run = EntryBatch.of(entries);
     this.log.append(run);
     this.appended.push(run);
     this.leadership?.appended(run);
@@ -435,7 +435,7 @@ export class RaftState extends Identity {
         hardState: this.hardStateChanged ? { term: this.term, votedFor: this.votedFor } : null,
         base: this.newBase,
         commit: this.commitIndex,
-        entries: EntryRun.join(this.appended),
+        entries: EntryBatch.join(this.appended),
       };
       this.hardStateChanged = false;
       this.newBase = null;

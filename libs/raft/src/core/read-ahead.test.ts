@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { command } from '../../test/cluster/messages.js';
-import { EntryRun } from './entry-run.js';
+import { EntryBatch } from './entry-batch.js';
 import { defaultLimits } from './options.js';
 import { ReadAhead } from './read-ahead.js';
 
 /** Holds the entries 5 to 8, each with a size of 33. */
 function filled(): ReadAhead {
   const readAhead = new ReadAhead();
-  readAhead.succeeded(EntryRun.of([5, 6, 7, 8].map((index) => command(index, 1))));
+  readAhead.succeeded(EntryBatch.of([5, 6, 7, 8].map((index) => command(index, 1))));
   return readAhead;
 }
 

@@ -1,5 +1,5 @@
 import type { LogIndex } from './entry.js';
-import { EntryRun } from './entry-run.js';
+import { EntryBatch } from './entry-batch.js';
 import type { Limits } from './options.js';
 
 /** The entries that the leader has read from its disk for one follower. Holds the result of one read at most. */
@@ -10,18 +10,18 @@ export class ReadAhead {
   failures = 0;
   /** After a failure, the next read waits for the answer to a heartbeat. */
   isPaused = false;
-  private entries = EntryRun.none;
+  private entries = EntryBatch.none;
 
   /** The entries of an append request that starts at `from`. None if they must be read first. */
-  batch(from: LogIndex, { maxAppendBytes, maxAppendEntries }: Limits): EntryRun {
+  batch(from: LogIndex, { maxAppendBytes, maxAppendEntries }: Limits): EntryBatch {
     const { entries } = this;
     const start = entries.length === 0 ? -1 : from - entries.indexAt(0);
-    if (start < 0 || start >= entries.length) return EntryRun.none;
+    if (start < 0 || start >= entries.length) return EntryBatch.none;
     const allowed = entries.slice(start, Math.min(entries.length, start + maxAppendEntries));
     return allowed.slice(0, Math.max(1, allowed.fitting(maxAppendBytes)));
   }
 
-  succeeded(entries: EntryRun): void {
+  succeeded(entries: EntryBatch): void {
     this.entries = entries;
     this.failures = 0;
   }
@@ -32,6 +32,6 @@ export class ReadAhead {
   }
 
   release(): void {
-    this.entries = EntryRun.none;
+    this.entries = EntryBatch.none;
   }
 }

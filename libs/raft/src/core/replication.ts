@@ -1,6 +1,6 @@
 import { findMember } from './configuration.js';
 import type { LogIndex, NodeId } from './entry.js';
-import { EntryRun } from './entry-run.js';
+import { EntryBatch } from './entry-batch.js';
 import type {
   AppendRequest,
   AppendResponse,
@@ -10,7 +10,7 @@ import type {
 import type { Progress } from './progress.js';
 import { reachedByQuorum } from './quorum.js';
 import type { RaftState } from './raft-state.js';
-import { readBack } from './reading-back.js';
+import { readBack } from './log-read-back.js';
 
 /** A disk that keeps up can have this much in flight. */
 const normalDiskLagBytes = 4 * 1024 * 1024;
@@ -46,9 +46,9 @@ function awaitsNewSnapshot({ log, snapshot }: RaftState, { next }: Progress): bo
 }
 
 /** The entries of the next request. null while they are being read from the disk. */
-function nextEntries(raft: RaftState, progress: Progress): EntryRun | null {
+function nextEntries(raft: RaftState, progress: Progress): EntryBatch | null {
   const { log, limits } = raft;
-  if (!progress.hasRoom(limits)) return EntryRun.none;
+  if (!progress.hasRoom(limits)) return EntryBatch.none;
   if (progress.next <= log.base.index) {
     const entries = readBack(raft, progress);
     return entries.length === 0 ? null : entries;
@@ -57,7 +57,7 @@ function nextEntries(raft: RaftState, progress: Progress): EntryRun | null {
   return log.batch(progress.next, limits.maxAppendBytes, limits.maxAppendEntries);
 }
 
-function sendAppend(raft: RaftState, progress: Progress, entries: EntryRun): void {
+function sendAppend(raft: RaftState, progress: Progress, entries: EntryBatch): void {
   const prevIndex = progress.next - 1;
   // Such a request would leave a gap in the follower's log (openraft#1795).
   if (entries.length > 0 && entries.indexAt(0) !== prevIndex + 1) {

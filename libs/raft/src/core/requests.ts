@@ -8,7 +8,7 @@ import {
 import { campaign } from './election.js';
 import type { NewCommand, NodeId } from './entry.js';
 import { holdsLease } from './lease.js';
-import { answerRead } from './reading.js';
+import { answerRead } from './read-index.js';
 import { changeMembership } from './membership.js';
 import type {
   MembershipRequest,
@@ -20,7 +20,7 @@ import type {
   Refusal,
 } from './message.js';
 import type { RaftState } from './raft-state.js';
-import type { ReadTicket } from './reads.js';
+import type { ReadTicket } from './read-index-queue.js';
 
 /**
  * Founds a cluster: appends its first configuration to the log of this blank node. The only member elects itself at once.

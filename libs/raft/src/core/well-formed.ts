@@ -1,5 +1,5 @@
 import { decodeConfiguration } from './configuration.js';
-import { EntryRun } from './entry-run.js';
+import { EntryBatch } from './entry-batch.js';
 import type { AppendRequest, SnapshotRequest } from './message.js';
 
 /**
@@ -12,7 +12,7 @@ export function findMalformed({
   term,
   entries,
 }: AppendRequest): string | null {
-  const run = EntryRun.of(entries);
+  const run = EntryBatch.of(entries);
   let lastTerm = prevTerm;
   for (let position = 0; position < run.length; position++) {
     const index = prevIndex + 1 + position;

@@ -9,7 +9,7 @@ import type { Replica } from '../replica/sessions/replica.js';
 import type { Failures } from './calls/failures.js';
 import type { Scheduler } from './clock.js';
 import type { RunnerEvent } from './event.js';
-import type { Meters } from './watching/meters.js';
+import type { Meters } from './observability/meters.js';
 
 /** What the driver offers to its parts. They import this interface, and never the driver that creates them. */
 export interface NodeContext {

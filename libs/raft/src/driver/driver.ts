@@ -23,9 +23,9 @@ import { Outbox } from './effects/outbox.js';
 import type { RunnerEvent } from './event.js';
 import type { SnapshotOptions } from './snapshots/snapshot-taker.js';
 import { Snapshots } from './snapshots/snapshots.js';
-import type { EventRing } from './watching/event-ring.js';
-import { Meters } from './watching/meters.js';
-import type { RaftMetrics } from './watching/metrics.js';
+import type { EventRing } from './observability/event-ring.js';
+import { Meters } from './observability/meters.js';
+import type { RaftMetrics } from './observability/metrics.js';
 
 /** How long a closing node waits for its open calls, and how often it checks them, in milliseconds. */
 const finishMs = 1000;

@@ -11,7 +11,7 @@ import {
 } from '../core/options.js';
 import { RaftError } from '../errors.js';
 import type { InitialMember } from '../transport/hello-parts.js';
-import { nodeOptions, warnOfUnknown, warnOfUnusedExtensions } from './mistakes.js';
+import { nodeOptions, warnOfUnknown, warnOfUnusedExtensions } from './validate-options.js';
 import type { ReadNeeds } from './calls/call.js';
 import {
   type AutopilotOptions,

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { quantile } from '../driver/watching/metrics.js';
+import { quantile } from '../driver/observability/metrics.js';
 import { KeptWords, TestSnapshots } from './test/snapshots.js';
 import { hasApplied, TestCluster, until, word } from './test/cluster.js';
 

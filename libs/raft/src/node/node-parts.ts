@@ -5,9 +5,9 @@ import { Admission } from '../cluster/admission.js';
 import { Autopilot } from '../cluster/autopilot.js';
 import { ClusterIdentity } from '../cluster/cluster-identity.js';
 import { FeatureSwitch } from '../cluster/features.js';
-import { FoundingClaims } from '../cluster/founding/claims.js';
-import { Founder } from '../cluster/founding/founder.js';
-import { Readmission } from '../cluster/founding/readmission.js';
+import { FoundingClaims } from '../cluster/bootstrap/claims.js';
+import { Bootstrapper } from '../cluster/bootstrap/bootstrapper.js';
+import { Readmission } from '../cluster/bootstrap/readmission.js';
 import { Handover } from '../cluster/handover.js';
 import { Membership } from '../cluster/membership.js';
 import { Notes } from '../cluster/notes.js';
@@ -51,10 +51,10 @@ import {
   unreadinessOf,
   type RaftStatus,
 } from './status.js';
-import { EventRing } from '../driver/watching/event-ring.js';
-import { LatestWatch } from '../driver/watching/feed.js';
-import { RepeatFilter } from '../driver/watching/repeat-filter.js';
-import { Tapping } from '../driver/watching/tap.js';
+import { EventRing } from '../driver/observability/event-ring.js';
+import { LatestWatch } from '../driver/observability/feed.js';
+import { RepeatFilter } from '../driver/observability/repeat-filter.js';
+import { Tapping } from '../driver/observability/tap.js';
 
 /**
  * Options that only a simulation passes.
@@ -89,7 +89,7 @@ export class NodeParts<Result> {
   readonly snapshots: OwnSnapshots;
   private readonly admission: Admission;
   readonly claims: FoundingClaims;
-  readonly founder: Founder;
+  readonly founder: Bootstrapper;
   private readonly readmission: Readmission;
   private readonly notes: Notes;
   private readonly rollbacks: RollbackWatch;
@@ -234,7 +234,7 @@ export class NodeParts<Result> {
       clock,
     );
     this.claims = new FoundingClaims(initialMembers, driver, identity, peers, notes);
-    this.founder = new Founder(settings, driver, caller, identity, peers, this.claims);
+    this.founder = new Bootstrapper(settings, driver, caller, identity, peers, this.claims);
     this.readmission = new Readmission(driver, identity, peers, this.membership);
     const { membership, ring: events } = this;
     this.autopilot =

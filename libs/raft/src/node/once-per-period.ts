@@ -1,5 +1,5 @@
 import type { Features } from '../cluster/features.js';
-import { callOptions, warnOfUnknown } from '../driver/mistakes.js';
+import { callOptions, warnOfUnknown } from '../driver/validate-options.js';
 import { warnOnce } from '../warn-once.js';
 import type { NodeParts } from './node-parts.js';
 import type { CallOptions } from '../driver/options.js';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Received } from '../transport/transport.js';
 import { hasApplied, TestCluster, type TestNode, until, untilEvent, word } from './test/cluster.js';
-import type { Marks, Tap } from '../driver/watching/tap.js';
+import type { Marks, Tap } from '../driver/observability/tap.js';
 
 let cluster: TestCluster;
 beforeEach(() => {

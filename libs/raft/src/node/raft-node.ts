@@ -7,7 +7,7 @@ import type { DroppedEvents, RaftEvent } from '../driver/event.js';
 import type { Features } from '../cluster/features.js';
 import type { NodeInternals } from './internals.js';
 import { LogView } from './log-view.js';
-import { plainOptions, readOptions, warnOfUnknown } from '../driver/mistakes.js';
+import { plainOptions, readOptions, warnOfUnknown } from '../driver/validate-options.js';
 import { NodeParts } from './node-parts.js';
 import { oncePerPeriod, type Period } from './once-per-period.js';
 import type {
@@ -32,9 +32,9 @@ import {
   restoreVolume,
 } from './snapshots/restore-volume.js';
 import type { RaftStatus } from './status.js';
-import type { LaterEvents } from '../driver/watching/event-ring.js';
-import type { PeerTraffic, RaftMetrics } from '../driver/watching/metrics.js';
-import type { Marks, Tap } from '../driver/watching/tap.js';
+import type { LaterEvents } from '../driver/observability/event-ring.js';
+import type { PeerTraffic, RaftMetrics } from '../driver/observability/metrics.js';
+import type { Marks, Tap } from '../driver/observability/tap.js';
 import { type Leading, whileLeading } from './while-leading.js';
 
 /** The private parts of a node. The package does not export this. */

@@ -1,6 +1,6 @@
 import type { LogWrite } from '../core/effects.js';
 import type { Entries, LogIndex } from '../core/entry.js';
-import { EntryRun } from '../core/entry-run.js';
+import { EntryBatch } from '../core/entry-batch.js';
 import { StorageError } from '../errors.js';
 import { adopted, writeIdentity } from './volume/identity.js';
 import type { VolumeLock } from './volume/lock.js';
@@ -68,8 +68,8 @@ export class FileLog implements LogStore {
   async write(batch: readonly LogWrite[], progressed?: () => void): Promise<void> {
     const { writer } = this.mustBeOpen();
     if (batch.length === 0) return;
-    // A node passes encoded entries, which `EntryRun.of` returns as they are. Others are encoded here.
-    const encoded = batch.map((write) => ({ ...write, entries: EntryRun.of(write.entries) }));
+    // A node passes encoded entries, which `EntryBatch.of` returns as they are. Others are encoded here.
+    const encoded = batch.map((write) => ({ ...write, entries: EntryBatch.of(write.entries) }));
     await this.track(writer.append(encoded, progressed));
   }
 

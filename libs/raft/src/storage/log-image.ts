@@ -1,7 +1,7 @@
 import type { LogWrite } from '../core/effects.js';
 import type { HardState, LogIndex } from '../core/entry.js';
 import { EntryList } from '../core/entry-list.js';
-import { EntryRun } from '../core/entry-run.js';
+import { EntryBatch } from '../core/entry-batch.js';
 import type { LogBase } from '../core/snapshot.js';
 import { blankLog, checkFollows } from './log-summary.js';
 import type { LogBefore, LogSummary } from './log-summary.js';
@@ -36,7 +36,7 @@ export class LogImage {
     for (const write of batch) {
       this.hardState = write.hardState ?? this.hardState;
       if (write.base !== null) this.startAfter(write.base);
-      this.append(EntryRun.of(write.entries));
+      this.append(EntryBatch.of(write.entries));
       this.commit(write.commit);
     }
   }
@@ -53,7 +53,7 @@ export class LogImage {
    * above the base, it has been compacted since it was written, so it becomes the base.
    * @throws RangeError for a gap
    */
-  append(run: EntryRun): void {
+  append(run: EntryBatch): void {
     checkFollows(this.lastIndex, run);
     const first = run.at(0);
     if (first === undefined) return;

@@ -1,6 +1,6 @@
 import type { LogWrite } from '../core/effects.js';
 import type { HardState, LogIndex } from '../core/entry.js';
-import { EntryRun } from '../core/entry-run.js';
+import { EntryBatch } from '../core/entry-batch.js';
 import { noBase } from '../core/snapshot.js';
 import type { LogBase } from '../core/snapshot.js';
 
@@ -28,7 +28,7 @@ export function summaryAfter(before: LogSummary, batch: readonly LogWrite[]): Lo
   for (const write of batch) {
     hardState = write.hardState ?? hardState;
     last = write.base ?? last;
-    const run = EntryRun.of(write.entries);
+    const run = EntryBatch.of(write.entries);
     checkFollows(last.index, run);
     if (run.length > 0) last = lastOf(run);
     commitIndex = Math.max(commitIndex, write.commit, write.base?.index ?? 0);
@@ -37,7 +37,7 @@ export function summaryAfter(before: LogSummary, batch: readonly LogWrite[]): Lo
 }
 
 /** @throws RangeError when there is a gap before or between these entries */
-export function checkFollows(lastIndex: LogIndex, run: EntryRun): void {
+export function checkFollows(lastIndex: LogIndex, run: EntryBatch): void {
   let end = lastIndex;
   for (let position = 0; position < run.length; position++) {
     const index = run.indexAt(position);
@@ -48,7 +48,7 @@ export function checkFollows(lastIndex: LogIndex, run: EntryRun): void {
   }
 }
 
-function lastOf(run: EntryRun): LogBase {
+function lastOf(run: EntryBatch): LogBase {
   const position = run.length - 1;
   return { index: run.indexAt(position), term: run.termAt(position) };
 }

@@ -2,7 +2,7 @@
 import { isError, messageOf } from '../any-error.js';
 import { RaftError } from '../errors.js';
 import { must } from '../driver/settings.js';
-import { decode, encode, isLiteral, type Literal, type Token } from '../values/tokens.js';
+import { decode, encode, isLiteral, type Literal, type Token } from '../values/value-codec.js';
 import { UnstorableError } from '../values/unstorable.js';
 
 /** Half the limit of a command, so that a call fits into any batch. */

@@ -1,8 +1,8 @@
-import { warnOfUnknown } from '../driver/mistakes.js';
+import { warnOfUnknown } from '../driver/validate-options.js';
 import { must } from '../driver/settings.js';
 import { copy } from '../values/copy.js';
 import { isScalar } from '../values/kinds.js';
-import { encode } from '../values/tokens.js';
+import { encode } from '../values/value-codec.js';
 import { checkedJson, isObject } from './calls.js';
 
 export type Action = (state: unknown, ...args: unknown[]) => unknown;

@@ -2,7 +2,7 @@ import type { LogIndex } from '../core/entry.js';
 import { RaftError } from '../errors.js';
 import { defaultTimeoutMs } from '../driver/calls/caller.js';
 import { schedulerOf, systemClock } from '../driver/clock.js';
-import { plainOptions } from '../driver/mistakes.js';
+import { plainOptions } from '../driver/validate-options.js';
 import type { RaftNodeOptions, ReadOptions } from '../driver/options.js';
 import { RaftNode } from '../node/raft-node.js';
 import { checkTimeout, must } from '../driver/settings.js';

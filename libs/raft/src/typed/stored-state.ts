@@ -3,7 +3,7 @@ import { CannotApplyError } from '../errors.js';
 import type { Restoration } from '../replica/state-machine.js';
 import { copy } from '../values/copy.js';
 import { type Fields, kindOf, setField } from '../values/kinds.js';
-import { Decoder, Encoder, type Token } from '../values/tokens.js';
+import { Decoder, Encoder, type Token } from '../values/value-codec.js';
 import { noParts, parseJson, type ReceivedParts } from './commands.js';
 import { StateSize } from './named/state-size.js';
 

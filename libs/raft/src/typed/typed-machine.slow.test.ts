@@ -5,7 +5,7 @@ import _ from 'lodash';
 import { expect, it } from 'vitest';
 import type { Command } from '../replica/state-machine.js';
 import { plainCopy } from '../values/copy.js';
-import { encode } from '../values/tokens.js';
+import { encode } from '../values/value-codec.js';
 import { encodeCall, resultOf } from './calls.js';
 import { encodeCommand, splitIntoParts } from './commands.js';
 import { machineOf, Replicated } from './replicated.js';

@@ -7,7 +7,7 @@ import { oncePerPeriodFeature } from '../replica/sessions/jobs.js';
 import type { KeyStore } from '../replica/sessions/keyed-results.js';
 import type { Command, Restoration, StateMachine } from '../replica/state-machine.js';
 import { copy } from '../values/copy.js';
-import { decode } from '../values/tokens.js';
+import { decode } from '../values/value-codec.js';
 import type { Fence } from './action-options.js';
 import { decodeChange, reportsOf } from './changes/change.js';
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { EntryRun } from '../../src/core/entry-run.js';
+import { EntryBatch } from '../../src/core/entry-batch.js';
 import { appendRequest, appendResponse, command } from '../cluster/messages.js';
 import { Network, withLeader } from '../cluster/network.js';
 
@@ -229,7 +229,7 @@ test('the no-ops of a new leader and of a quorum check can be decoded from their
   const net = withLeader();
   net.attemptChange('S1', { type: 'remove', id: 'S3' });
   const { bytes } = net.server('S1').core.log.batch(2, Infinity, 2);
-  expect(EntryRun.read(bytes, 2).ofType('noop')).toHaveLength(2);
+  expect(EntryBatch.read(bytes, 2).ofType('noop')).toHaveLength(2);
 });
 
 test('a leader still commits while its own disk is behind by exactly 4 MiB', () => {
@@ -266,7 +266,7 @@ test('a request with entries is never delayed', () => {
 
 test('a leader throws instead of sending entries that would leave a gap', () => {
   const net = withLeader();
-  net.server('S1').core.log.batch = () => EntryRun.of([command(4, 2)]);
+  net.server('S1').core.log.batch = () => EntryBatch.of([command(4, 2)]);
   expect(() => net.propose('S1', 'x')).toThrow('the log returned entry 4 instead of 3');
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { EntryRun } from '../../src/core/entry-run.js';
+import { EntryBatch } from '../../src/core/entry-batch.js';
 import { sendingSnapshot, withLaggingFollower } from '../cluster/lagging-follower.js';
 import { command } from '../cluster/messages.js';
 import { Network, type NetworkOptions } from '../cluster/network.js';
@@ -88,9 +88,9 @@ describe('a follower lacks entries that only the leader’s disk has', () => {
 
   test.each([
     ['fails', { error: 'EIO' }],
-    ['returns nothing', EntryRun.none],
-    ['returns an entry of another term', EntryRun.of([command(3, 2, 'a'), command(4, 1, 'x')])],
-    ['leaves a gap', EntryRun.of([command(3, 2, 'a'), command(5, 2, 'c')])],
+    ['returns nothing', EntryBatch.none],
+    ['returns an entry of another term', EntryBatch.of([command(3, 2, 'a'), command(4, 1, 'x')])],
+    ['leaves a gap', EntryBatch.of([command(3, 2, 'a'), command(5, 2, 'c')])],
   ])('the leader sends a snapshot if the read %s three times', (_, result) => {
     const net = withEvictedEntries();
     net.server('S1').changeRead = (read) => ({ ...read, result });
@@ -103,7 +103,7 @@ describe('a follower lacks entries that only the leader’s disk has', () => {
   test('the leader ignores what the disk returns after the entries that have left the memory', () => {
     const net = withEvictedEntries();
     const read = delayedRead(net);
-    const result = EntryRun.of([...(read.result as EntryRun).slice(0, 3), command(6, 1, 'x')]);
+    const result = EntryBatch.of([...(read.result as EntryBatch).slice(0, 3), command(6, 1, 'x')]);
     net.step('S1', { ...read, result });
     net.settle();
     expect(net.applied('S3')).toEqual(commands);
@@ -203,7 +203,7 @@ describe('a read from the leader’s disk', () => {
 
   test('that returns other entries is reported with that reason', () => {
     const net = withEvictedEntries();
-    net.step('S1', { ...delayedRead(net), result: EntryRun.none });
+    net.step('S1', { ...delayedRead(net), result: EntryBatch.none });
     expect(net.events('S1', 'log-read-failed')).toMatchObject([
       { error: 'the log store returned other entries' },
     ]);

@@ -10,8 +10,8 @@ import {
 import { errorBody, HttpError } from '@quorate/http';
 import { conditionOf, isMet, type StoredValue, type Tags } from '@quorate/kv';
 import { RaftError, type RaftNode } from '@quorate/raft';
-import { reserve, type Room } from '../budget/budget.js';
-import { checkRead } from '../requests/caller.js';
+import { reserve, type MemoryAllowance } from '../budget/budget.js';
+import { checkRead } from '../requests/principal.js';
 import { checkKey, checkLockName, valueOf, wellFormed } from '../requests/checks.js';
 import { conditionFailed, keyNotFound } from '../requests/kv-answers.js';
 import type { KvService, ReadOptions } from '../requests/kv-service.js';
@@ -103,7 +103,7 @@ export class BatchService {
     writes: readonly Write[],
     { forward, caller, memory }: RequestOptions,
     checkWriter: () => void,
-    reads: Room,
+    reads: MemoryAllowance,
   ): Promise<Outcome[]> {
     const lowest = lowestSequences(writes);
     const refused = withoutRoom(writes, maxBatchBytes, (key) =>
@@ -265,7 +265,7 @@ function writtenBytes(operations: readonly Operation[]): Map<string, number> {
 const answerIsFull = new HttpError(noRoom.status, noRoom.error);
 
 /** The memory for the reads of a batch. It keeps no more than an answer can hold. */
-function roomForReads(memory: Room | undefined): Room {
+function roomForReads(memory: MemoryAllowance | undefined): MemoryAllowance {
   let left = maxBatchBytes;
   return {
     take(bytes) {

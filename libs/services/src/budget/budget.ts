@@ -117,13 +117,13 @@ export const overloaded = new HttpError(
 );
 
 /** The part of `RequestMemory` that a service needs. */
-export interface Room {
+export interface MemoryAllowance {
   /** Reserves more. Returns null, or the error that refuses the request. */
   take(bytes: number): HttpError | null;
 }
 
 /** All that one request keeps alive, from its body to its answer. It grows in steps, and is released once. */
-export class RequestMemory implements Room {
+export class RequestMemory implements MemoryAllowance {
   #bytes = 0;
   #small: Reservation | null = null;
   #large: Reservation | null = null;
@@ -166,7 +166,7 @@ export class RequestMemory implements Room {
 }
 
 /** @param room undefined: the caller limits its memory itself. @throws HttpError if there is no room */
-export function reserve(room: Room | undefined, bytes: number): void {
+export function reserve(room: MemoryAllowance | undefined, bytes: number): void {
   const refusal = room?.take(bytes) ?? null;
   if (refusal !== null) throw refusal;
 }
@@ -175,7 +175,7 @@ export function reserve(room: Room | undefined, bytes: number): void {
  * Reserves what a query has just found. Many queries run in one turn, so call this before the next query runs.
  * @throws HttpError if there is no room
  */
-export function kept<T>(room: Room | undefined, found: T): T {
+export function kept<T>(room: MemoryAllowance | undefined, found: T): T {
   if (room !== undefined) reserve(room, bytesIn(found));
   return found;
 }

@@ -17,7 +17,7 @@ import {
 } from '@quorate/kv';
 import { RaftError } from '@quorate/raft';
 import { Budget, overloaded } from '../budget/budget.js';
-import { mayRead } from '../requests/caller.js';
+import { mayRead } from '../requests/principal.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
 import { checkOwner, mayUse } from '../requests/owners.js';
 import { refusalError } from '../requests/refusals.js';

@@ -24,7 +24,7 @@ import {
 } from '@quorate/kv';
 import type { RaftNode } from '@quorate/raft';
 import { Budget, overloaded } from '../budget/budget.js';
-import { checkCommand, checkRead } from '../requests/caller.js';
+import { checkCommand, checkRead } from '../requests/principal.js';
 import { checkLockName, checkValue } from '../requests/checks.js';
 import { lockHolder } from '../requests/kv-answers.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';

@@ -39,7 +39,7 @@ import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
 import { keyOwnersFeature, listsFeature } from '@quorate/raft/internals';
 import { kept, reserve } from '../budget/budget.js';
 import { changeAfterRead } from '../legacy/change-after-read.js';
-import { checkCommand, checkRead, mayRead, type Caller } from './caller.js';
+import { checkCommand, checkRead, mayRead, type Principal } from './principal.js';
 import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } from './checks.js';
 import { conditionFailed, keyNotFound } from './kv-answers.js';
 import { Owners, ownKey } from './owners.js';
@@ -216,7 +216,7 @@ export class KvService {
   }
 
   /** The size of a value at this node, which may be behind the leader. 0 if the caller can read no such key. */
-  localValueBytes(key: string, caller: Caller | undefined): number {
+  localValueBytes(key: string, caller: Principal | undefined): number {
     return mayRead(caller, key) ? (this.machine.store.get(key)?.value.length ?? 0) : 0;
   }
 

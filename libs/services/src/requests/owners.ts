@@ -8,7 +8,7 @@ import {
 } from '@quorate/kv';
 import type { RaftNode } from '@quorate/raft';
 import { sha256 } from '@quorate/raft/internals';
-import { mayWrite, outsideLimits, type Caller } from './caller.js';
+import { mayWrite, outsideLimits, type Principal } from './principal.js';
 import { refusalError } from './refusals.js';
 import type { RequestOptions, WriteOptions } from './request-options.js';
 
@@ -74,7 +74,7 @@ export class Owners {
   }
 
   /** Otherwise a token that was narrowed could keep a lock that another team needs, or remove that team's keys. */
-  #checkContents(id: number, caller: Caller | undefined): void {
+  #checkContents(id: number, caller: Principal | undefined): void {
     const { leases, locks } = this.machine.store;
     const names = [...leases.unorderedKeysOf(id), ...locks.requestsOf(id).map(({ name }) => name)];
     if (names.every((name) => mayWrite(caller, name))) return;
@@ -83,7 +83,7 @@ export class Owners {
     );
   }
 
-  #isOwnOrEnded(id: number, applied: number, caller: Caller | undefined): boolean {
+  #isOwnOrEnded(id: number, applied: number, caller: Principal | undefined): boolean {
     const session = this.node.findSession(id);
     return session === undefined ? id <= applied : mayUse(session, caller);
   }
@@ -96,12 +96,12 @@ export class Owners {
   }
 }
 
-export function mayUse({ owner }: Pick<Lease, 'owner'>, caller: Caller | undefined): boolean {
+export function mayUse({ owner }: Pick<Lease, 'owner'>, caller: Principal | undefined): boolean {
   return !caller?.limits || (owner !== undefined && owner === caller.owner);
 }
 
 /** @throws HttpError 403 */
-export function checkOwner(lease: Lease, caller: Caller | undefined): void {
+export function checkOwner(lease: Lease, caller: Principal | undefined): void {
   if (mayUse(lease, caller)) return;
   throw outsideLimits(`A token with limits can only use the leases of its name, not ${lease.id}.`);
 }
@@ -111,7 +111,7 @@ export function checkOwner(lease: Lease, caller: Caller | undefined): void {
  * token cannot choose the key of another caller. This must never change, or a retry across an upgrade would be applied
  * twice.
  */
-export function ownKey(key: string, { owner }: Caller): string {
+export function ownKey(key: string, { owner }: Principal): string {
   return `\x01${sha256(Buffer.from(JSON.stringify([owner, key]))).toString('base64')}`;
 }
 

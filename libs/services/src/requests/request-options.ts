@@ -2,8 +2,8 @@ import type { Fence, WrittenLifetime } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { Condition, KvResult } from '@quorate/kv';
 import type { ProposeOptions } from '@quorate/raft';
-import type { Room } from '../budget/budget.js';
-import type { Caller } from './caller.js';
+import type { MemoryAllowance } from '../budget/budget.js';
+import type { Principal } from './principal.js';
 import { checkLockName } from './checks.js';
 import { conditionIn, type RequestHeaders } from './entity-tags.js';
 import type { WriteLists } from './write-lists.js';
@@ -12,9 +12,9 @@ export interface RequestOptions {
   /** Whether this node may forward the request to the leader. */
   readonly forward: boolean;
   /** undefined on a node without tokens, and for the client in the node's process. */
-  readonly caller?: Caller | undefined;
+  readonly caller?: Principal | undefined;
   /** Where the request reserves what it reads. Without room, it fails before it has changed anything. */
-  readonly memory?: Room | undefined;
+  readonly memory?: MemoryAllowance | undefined;
 }
 
 export interface WriteOptions extends RequestOptions, WrittenLifetime {

@@ -6,7 +6,7 @@ import {
   type TxnRequest,
 } from '@quorate/contract';
 import { bytesOf, type Check, type CommandOf, type Operation, type StoredBytes } from '@quorate/kv';
-import { reserve, type Room } from '../budget/budget.js';
+import { reserve, type MemoryAllowance } from '../budget/budget.js';
 import {
   checkKey,
   checkLifetime,
@@ -87,7 +87,7 @@ export function readBytes(txn: TxnRequest, sizeOf: (key: string) => number): num
  * @throws HttpError if there is no room
  */
 export function reserveAnswer(
-  room: Room | undefined,
+  room: MemoryAllowance | undefined,
   txn: TxnRequest,
   valueOf: (key: string) => StoredBytes,
 ): void {

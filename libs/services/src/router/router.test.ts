@@ -5,13 +5,13 @@ import { expect, it, onTestFinished } from 'vitest';
 import { FaultsService } from '../admin/faults-service.js';
 import { nodeStatus } from '../observe/status/node-status.js';
 import { TraceService } from '../observe/trace/trace-service.js';
-import type { Caller } from '../requests/caller.js';
+import type { Principal } from '../requests/principal.js';
 import { createServices } from '../services.js';
 import { route } from './router.js';
 
-const reader: Caller = { name: 'ray', role: 'reader', limits: null };
-const writer: Caller = { name: 'wes', role: 'writer', limits: null };
-const limited: Caller = { ...writer, owner: 'wes', limits: { read: ['a/'], write: ['a/'] } };
+const reader: Principal = { name: 'ray', role: 'reader', limits: null };
+const writer: Principal = { name: 'wes', role: 'writer', limits: null };
+const limited: Principal = { ...writer, owner: 'wes', limits: { read: ['a/'], write: ['a/'] } };
 
 async function open() {
   const store = new KvStateMachine();
@@ -23,7 +23,7 @@ async function open() {
     timing: node.status.timing,
     status: () => nodeStatus(node.status, store.size, null),
   });
-  return (caller: Caller, at: string, json?: object) => {
+  return (caller: Principal, at: string, json?: object) => {
     const [method = '', path = ''] = at.split(' ');
     const request = { method, path, query: {}, headers: {}, json };
     return route(services, request, { caller, askLeader: (refusal) => Promise.reject(refusal) });

@@ -9,9 +9,9 @@ import { badRequest, checked, errorBody, HttpError, type RawQuery } from '@quora
 import type { RaftError } from '@quorate/raft';
 import type { z } from 'zod';
 import { batchAnswer, type Outcome } from '../batch/batch-answer.js';
-import { kept, type Room } from '../budget/budget.js';
+import { kept, type MemoryAllowance } from '../budget/budget.js';
 import { logPage } from '../observe/status/log-page.js';
-import { type Caller, checkRole, checkUser } from '../requests/caller.js';
+import { type Principal, checkRole, checkUser } from '../requests/principal.js';
 import type { RequestHeaders } from '../requests/entity-tags.js';
 import { keyList, txnAnswer, valueAnswer } from '../requests/kv-answers.js';
 import { writeOptions } from '../requests/request-options.js';
@@ -35,9 +35,9 @@ export interface RoutedRequest {
 /** What the way on which a request arrives knows about its sender. */
 export interface Sender {
   /** undefined if the sender may do everything. */
-  readonly caller: Caller | undefined;
+  readonly caller: Principal | undefined;
   /** Where the request reserves what it reads. */
-  readonly memory?: Room;
+  readonly memory?: MemoryAllowance;
   /** Replaces the check of the role for each write of a batch. */
   readonly checkWriter?: () => void;
   /** Whether the sender no longer waits for this lock, or may no longer have it. */
@@ -91,7 +91,7 @@ interface Call<R> {
   /** The key, name or id in the path. */
   readonly name: string;
   readonly params: Checked<R, 'params'>;
-  readonly query: Checked<R, 'query'> & { readonly caller: Caller | undefined };
+  readonly query: Checked<R, 'query'> & { readonly caller: Principal | undefined };
   readonly body: Checked<R, 'body'>;
   readonly request: RoutedRequest;
   readonly sender: Sender;

@@ -1,11 +1,11 @@
 import * as api from '@quorate/contract';
 import type { z } from 'zod';
-import type { Users } from '../requests/caller.js';
+import type { RoutePermission } from '../requests/principal.js';
 
 export interface Route {
   /** Method and path. `:id` is one part of a path, and `*` is all the rest. */
   readonly at: string;
-  readonly users: Users;
+  readonly users: RoutePermission;
   /** The schema of the parameters in the path. */
   readonly params?: z.ZodType;
   /** Default `NoQuery`. */

@@ -8,7 +8,7 @@ import {
   type Written,
 } from '@quorate/contract';
 import type { KeyChanged, KvStateMachine } from '@quorate/kv';
-import { type Caller, checkRead } from '../requests/caller.js';
+import { type Principal, checkRead } from '../requests/principal.js';
 import { checkLength } from '../requests/checks.js';
 import type { KvService, ReadOptions } from '../requests/kv-service.js';
 import type { RequestOptions } from '../requests/request-options.js';
@@ -18,7 +18,7 @@ const COUNT_WAIT_MS = 5000;
 const COUNT_CHECK_MS = 20;
 
 /** The limits above, at and below a prefix. A token with limits sees only those on keys that it may read. */
-export function visibleLimits(machine: KvStateMachine, caller: Caller | undefined, prefix = '') {
+export function visibleLimits(machine: KvStateMachine, caller: Principal | undefined, prefix = '') {
   const readable = caller?.limits?.read ?? [''];
   return machine.store.limits.list(
     (limited) => overlaps(limited, prefix) && readable.some((one) => overlaps(limited, one)),

@@ -15,7 +15,7 @@ import {
 } from '@quorate/kv';
 import { reserve } from '../budget/budget.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
-import { checkRead } from '../requests/caller.js';
+import { checkRead } from '../requests/principal.js';
 import { visibleLimits } from './limit-service.js';
 
 const DEFAULT_LARGEST = 10;

@@ -3,7 +3,7 @@ import { badRequest } from '@quorate/http';
 import type { KvStateMachine } from '@quorate/kv';
 import type { RaftNode } from '@quorate/raft';
 import type { NodeBudget } from '../budget/budget.js';
-import { type Caller, checkRead } from '../requests/caller.js';
+import { type Principal, checkRead } from '../requests/principal.js';
 import { checkKey, checkLength, checkLockName } from '../requests/checks.js';
 import { WatchHub, type WatchRequest, watchTickMs } from './watch-hub.js';
 
@@ -32,7 +32,11 @@ export class WatchService {
   }
 
   /** Checks a request, and waits until this node is not behind any cursor. Pass the result to `hub.open`. */
-  async prepare(query: WatchQuery, caller?: Caller, lastEventId?: string): Promise<WatchRequest> {
+  async prepare(
+    query: WatchQuery,
+    caller?: Principal,
+    lastEventId?: string,
+  ): Promise<WatchRequest> {
     for (const name of namesOf(query)) checkRead(caller, name);
     const request = watchRequest(query, lastEventId);
     const clusterId = await this.node.read(() => this.node.status.clusterId ?? '');

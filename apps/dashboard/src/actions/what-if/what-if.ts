@@ -6,7 +6,7 @@ import {
   withoutLinks,
   withoutServers,
 } from '../../history/cluster/topology.js';
-import type { LinkRule } from '../../history/faults/ways.js';
+import type { LinkRule } from '../../history/faults/link-directions.js';
 
 /** The cluster before and after an action. */
 export interface WhatIf {

@@ -4,7 +4,7 @@ import { effectOf } from './logic/effect-text.js';
 import { between, cut } from './logic/plan.js';
 import { isPreset, type Preset, rulesOf } from './logic/presets.js';
 import { linkedNodes } from '../../history/faults/reachability.js';
-import type { LinkRule, Way } from '../../history/faults/ways.js';
+import type { LinkRule, LinkDirection } from '../../history/faults/link-directions.js';
 
 /** Faults that are planned and not applied yet. */
 export type Draft = { readonly rules: readonly LinkRule[] } & (
@@ -16,7 +16,7 @@ export type Draft = { readonly rules: readonly LinkRule[] } & (
     }
   | {
       readonly kind: 'link';
-      readonly way: Way;
+      readonly way: LinkDirection;
       readonly effect: FaultEffect;
       /** Whether the effect applies to both directions. */
       readonly both: boolean;
@@ -42,7 +42,7 @@ export function draftOf(params: DraftParams, view: ClusterView): Draft | null {
 }
 
 /** The link in the address; null if one of its nodes does not exist. */
-function wayOf(link: string | undefined, ends: readonly string[]): Way | null {
+function wayOf(link: string | undefined, ends: readonly string[]): LinkDirection | null {
   const [from, to] = link?.split('>') ?? [];
   if (from === undefined || to === undefined || from === to) return null;
   return ends.includes(from) && ends.includes(to) ? { from, to } : null;

@@ -1,7 +1,7 @@
 import { type Draft, type DraftParams, draftOf, noDraft } from './draft.js';
 import { between, cut, place, takesFaults } from './logic/plan.js';
 import { minorityOf, presets } from './logic/presets.js';
-import type { LinkRule } from '../../history/faults/ways.js';
+import type { LinkRule } from '../../history/faults/link-directions.js';
 import { linkedNodes } from '../../history/faults/reachability.js';
 import { type ActiveFault, activeFaults } from '../../history/faults/active-faults.js';
 import { ifLinks } from '../../actions/what-if/what-if.js';

@@ -1,7 +1,7 @@
 import type { WhatIf } from '../../actions/what-if/what-if.js';
 import { effectInWords, waysInWords } from '../../text/faults-in-words.js';
 import { list, verb } from '../../text/phrases.js';
-import type { Way } from '../../history/faults/ways.js';
+import type { LinkDirection } from '../../history/faults/link-directions.js';
 import type { Draft } from './draft.js';
 import type { Unplaceable } from './logic/plan.js';
 import { presets } from './logic/presets.js';
@@ -38,7 +38,7 @@ function fateOfWrites({ after: { electable, quorum } }: WhatIf): string {
 }
 
 /** Why the fault cannot be applied to these links. */
-export function whyUnplaced(why: Unplaceable, ways: readonly Way[]): string {
+export function whyUnplaced(why: Unplaceable, ways: readonly LinkDirection[]): string {
   return why === 'chaos-off'
     ? `${waysInWords(ways)}: fault injection is disabled on both nodes. Start them with QUORATE_CHAOS=on.`
     : `${waysInWords(ways)}: neither node responds to this page.`;

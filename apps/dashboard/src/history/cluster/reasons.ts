@@ -1,5 +1,5 @@
 import type { QuotaCause } from '@quorate/contract';
-import type { Way } from '../faults/ways.js';
+import type { LinkDirection } from '../faults/link-directions.js';
 import type { Availability } from './availability.js';
 import { allVoters } from './configuration.js';
 import type { NodeView } from './node-view.js';
@@ -39,7 +39,7 @@ export type Risk =
   | { readonly kind: 'not-following'; readonly node: string; readonly leader: string }
   /** `node` may be stopping, or the link may be broken. */
   | { readonly kind: 'not-reached'; readonly node: string; readonly by: string }
-  | { readonly kind: 'broken-links'; readonly links: readonly Way[] }
+  | { readonly kind: 'broken-links'; readonly links: readonly LinkDirection[] }
   | { readonly kind: 'behind'; readonly node: string; readonly entries: number }
   | { readonly kind: 'few-voters'; readonly voters: number }
   | { readonly kind: 'other-tokens'; readonly nodes: readonly string[]; readonly than: string }
@@ -112,7 +112,7 @@ export function networkRisks(situation: Situation): Risk[] {
   const voters = topology.servers.filter(({ id }) => allVoters(configuration).includes(id));
   const outside = voters.map(({ id }) => id).filter((id) => !main.includes(id));
   const risks: Risk[] = outside.length > 0 ? [{ kind: 'cut-off', nodes: outside, from: main }] : [];
-  const links: Way[] = [];
+  const links: LinkDirection[] = [];
   const reports = (node: string) =>
     nodes.some(({ id, liveness }) => id === node && liveness === 'live');
   const inside = voters.filter(({ id }) => main.includes(id));

@@ -1,6 +1,6 @@
 import type { NodeStatus } from '@quorate/contract';
 import { reachability } from '../faults/reachability.js';
-import type { Way } from '../faults/ways.js';
+import type { LinkDirection } from '../faults/link-directions.js';
 import { configurationOf, type Configuration } from './configuration.js';
 import { isConnected, type Leadership } from './leadership.js';
 import type { NodeView } from './node-view.js';
@@ -52,7 +52,7 @@ export function topologyOf(reports: Reports): Topology {
 }
 
 /** A request needs an answer, so a cut in one direction breaks both. */
-export function withoutLinks(topology: Topology, cuts: readonly Way[]): Topology {
+export function withoutLinks(topology: Topology, cuts: readonly LinkDirection[]): Topology {
   const servers = topology.servers.map((server) => {
     const lost = [
       ...cuts.filter(({ from }) => from === server.id).map(({ to }) => to),
@@ -121,7 +121,7 @@ export const hasLost = ({ status }: NodeView, peer: NodeView): boolean =>
   ) ?? false;
 
 /** A flapping link counts as cut, except while it connects the leader with a follower. */
-function cutLinks(reports: Reports): Way[] {
+function cutLinks(reports: Reports): LinkDirection[] {
   const { leader, agreeing } = reports.leadership;
   return reachability(reports).filter(({ from, to, state }) => {
     const isInUse =

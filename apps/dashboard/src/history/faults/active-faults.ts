@@ -1,7 +1,7 @@
 import type { Fault } from '@quorate/contract';
 import type { NodeView } from '../cluster/node-view.js';
 import { ownerName } from './owner.js';
-import type { Way } from './ways.js';
+import type { LinkDirection } from './link-directions.js';
 
 /** A fault in force, as reported by the node that applies it. */
 export interface ActiveFault extends Omit<Fault, 'owner'> {
@@ -11,7 +11,7 @@ export interface ActiveFault extends Omit<Fault, 'owner'> {
   /** Unique on the page. `id` is unique only on its node. */
   readonly key: string;
   /** The links that it affects. */
-  readonly ways: readonly Way[];
+  readonly ways: readonly LinkDirection[];
 }
 
 /** All reported faults that have not expired. The faults of a node end with its process. */
@@ -28,7 +28,10 @@ export function activeFaults(view: { readonly nodes: readonly NodeView[] }): Act
 }
 
 /** The links that a node's fault affects. */
-export function waysOf(at: string, { peer, direction }: Pick<Fault, 'peer' | 'direction'>): Way[] {
+export function waysOf(
+  at: string,
+  { peer, direction }: Pick<Fault, 'peer' | 'direction'>,
+): LinkDirection[] {
   const out = { from: at, to: peer };
   const into = { from: peer, to: at };
   if (direction === 'both') return [out, into];

@@ -1,6 +1,6 @@
 import type { NodeView } from '../cluster/node-view.js';
 import { activeFaults, type ActiveFault } from './active-faults.js';
-import { isSameWay, type Way } from './ways.js';
+import { isSameWay, type LinkDirection } from './link-directions.js';
 
 /**
  * The state of the link from one node to another.
@@ -10,7 +10,7 @@ import { isSameWay, type Way } from './ways.js';
  */
 export type LinkState = 'up' | 'delayed' | 'lossy' | 'flapping' | 'cut' | 'disconnected' | 'down';
 
-export interface LinkView extends Way {
+export interface LinkView extends LinkDirection {
   readonly state: LinkState;
   /** The injected faults on this link. */
   readonly faults: readonly ActiveFault[];
@@ -42,7 +42,7 @@ export function linkedNodes(
 }
 
 function linkView(
-  way: Way,
+  way: LinkDirection,
   sender: NodeView | undefined,
   receiver: NodeView | undefined,
   all: readonly ActiveFault[],

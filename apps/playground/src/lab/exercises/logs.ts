@@ -36,7 +36,7 @@ export const appendEntries: Rule = {
   if (entries.every(isKnown)) return node.log;
   return [...node.log.slice(0, prevLogIndex + 1), ...entries];
 }`,
-  source: { file: 'following.ts', name: 'handleAppendRequest' },
+  source: { file: 'follower.ts', name: 'handleAppendRequest' },
 };
 
 export const leaderCommit: Rule = {
@@ -102,7 +102,7 @@ export const followerCommit: Rule = {
   const known = Math.min(leaderCommit, lastNew);
   return Math.max(node.commitIndex, known);
 }`,
-  source: { file: 'following.ts', name: 'handleAppendRequest' },
+  source: { file: 'follower.ts', name: 'handleAppendRequest' },
 };
 
 export const persist: Rule = {

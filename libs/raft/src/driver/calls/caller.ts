@@ -14,7 +14,7 @@ import type { NewCommand } from '../../core/entry.js';
 import type { RaftError } from '../../errors.js';
 import type { Failures } from './failures.js';
 import type { Driver } from '../driver.js';
-import { proposeOptions, warnOfUnknown } from '../mistakes.js';
+import { proposeOptions, warnOfUnknown } from '../validate-options.js';
 import type { CallOptions, Clock, ProposeOptions } from '../options.js';
 import type { CommandList, ListOutcomes } from '../../replica/sessions/command-list.js';
 import { encodeSessionEntry, type SessionEntry } from '../../replica/sessions/session-entry.js';

@@ -6,7 +6,7 @@ import type { Refusal } from '../../core/message.js';
 import { defaultLimits, defaultTiming, type Limits } from '../../core/options.js';
 import { RaftError } from '../../errors.js';
 import { schedulerOf, systemClock } from '../clock.js';
-import { Meters } from '../watching/meters.js';
+import { Meters } from '../observability/meters.js';
 import { type CallTerms, Proposal, Read, type ReadNeeds, Single } from './call.js';
 import { Calls } from './calls.js';
 import { Failures } from './failures.js';

@@ -15,10 +15,10 @@ import {
   type Read,
   type Write,
 } from './call.js';
-import { PlacedWrites } from './placed-writes.js';
+import { PendingProposals } from './pending-proposals.js';
 import { Proposals } from './proposals.js';
 import { Reads } from './reads.js';
-import { Orders } from './request-queue.js';
+import { AdminRequestQueue } from './request-queue.js';
 
 /** Time between two checks of the deadlines, in milliseconds. A call can end this much after its deadline. */
 const sweepMs = 50;
@@ -45,9 +45,9 @@ type CallsDriver = Pick<
 export class Calls<Result> implements CallOwner<Result> {
   private readonly open: OpenCalls<Result>;
   private readonly proposals: Proposals<Result>;
-  private readonly orders: Orders;
+  private readonly orders: AdminRequestQueue;
   private readonly reads: Reads;
-  private readonly placed: PlacedWrites<Result>;
+  private readonly placed: PendingProposals<Result>;
   private flushing = false;
   private cancelSweep: (() => void) | null = null;
   private stopped: { readonly cause: unknown } | null = null;
@@ -60,9 +60,9 @@ export class Calls<Result> implements CallOwner<Result> {
   ) {
     this.open = new OpenCalls(driver);
     this.proposals = new Proposals(driver, this);
-    this.orders = new Orders(driver, this);
+    this.orders = new AdminRequestQueue(driver, this);
     this.reads = new Reads(driver, this);
-    this.placed = new PlacedWrites(driver, this);
+    this.placed = new PendingProposals(driver, this);
   }
 
   /** Number of calls without an answer. */

@@ -3,10 +3,10 @@ import type { Refusal } from '../../core/message.js';
 import type { Outcome } from '../../errors.js';
 import type { NodeContext } from '../context.js';
 import type { CallOwner, Proposal } from './call.js';
-import { type Handed, Unanswered } from './request-queue.js';
+import { type SubmittedCalls, Unanswered } from './request-queue.js';
 
 /** A batch that was sent to the core and is not answered yet. */
-interface HandedBatch<Result> extends Handed<Proposal<Result>> {
+interface HandedBatch<Result> extends SubmittedCalls<Proposal<Result>> {
   /** The `place` of its last proposal. */
   readonly last: number;
   readonly repeatable: boolean;

@@ -5,7 +5,7 @@ import type { NodeContext } from '../context.js';
 import type { CallOwner, Read, Single } from './call.js';
 
 /** Calls that were sent to the core as one request. */
-export interface Handed<C> {
+export interface SubmittedCalls<C> {
   readonly id: number;
   readonly calls: readonly C[];
   /** The leader when the request was sent. It has to answer. */
@@ -16,7 +16,7 @@ export interface Handed<C> {
  * Requests that the core has not answered yet, in the order in which they were sent. Answers usually arrive in the
  * same order. An array and not a Map, for the reason given at `OpenCalls`.
  */
-export class Unanswered<H extends Handed<unknown>> {
+export class Unanswered<H extends SubmittedCalls<unknown>> {
   private requests: H[] = [];
 
   get size(): number {
@@ -59,7 +59,7 @@ export abstract class RequestQueue<C extends Read | Single> {
   private queue: C[] = [];
   /** Calls that were refused for a temporary reason. They are sent again when the reason may have ended. */
   private refused: C[] = [];
-  private readonly handed = new Unanswered<Handed<C>>();
+  private readonly handed = new Unanswered<SubmittedCalls<C>>();
 
   constructor(
     protected readonly driver: Pick<
@@ -144,7 +144,7 @@ export abstract class RequestQueue<C extends Read | Single> {
 }
 
 /** Calls that are sent to the core one by one: bootstrap, membership change, leadership transfer, campaign. */
-export class Orders extends RequestQueue<Single> {
+export class AdminRequestQueue extends RequestQueue<Single> {
   flush(): void {
     for (const call of this.takeWaiting()) {
       this.hand([call], { ...call.order, id: this.calls.newId() }, call.forward);

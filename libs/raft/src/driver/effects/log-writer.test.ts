@@ -3,7 +3,7 @@ import type { LogWrite } from '../../core/effects.js';
 import { entryOf, logWrite } from '../../testing/writes.js';
 import { defaultLimits, defaultTiming } from '../../core/options.js';
 import { systemClock } from '../clock.js';
-import { Meters } from '../watching/meters.js';
+import { Meters } from '../observability/meters.js';
 import { LogWriter } from './log-writer.js';
 
 const write = (id: number): LogWrite => logWrite({ id });

@@ -1,6 +1,6 @@
 import { messageOf } from '../../any-error.js';
 import type { LogWrite } from '../../core/effects.js';
-import { EntryRun } from '../../core/entry-run.js';
+import { EntryBatch } from '../../core/entry-batch.js';
 import { StorageError } from '../../errors.js';
 import type { LogStore } from '../../storage/log-store.js';
 import type { NodeContext } from '../context.js';
@@ -184,7 +184,7 @@ function takeBatch(writes: LogWrite[]): readonly LogWrite[] {
 }
 
 function bytesOf({ entries }: LogWrite): number {
-  return EntryRun.of(entries).bytes.length;
+  return EntryBatch.of(entries).bytes.length;
 }
 
 function lastId(batch: readonly LogWrite[]): number {

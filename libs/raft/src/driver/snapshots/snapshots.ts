@@ -1,5 +1,5 @@
 import { messageOf } from '../../any-error.js';
-import { EntryRun } from '../../core/entry-run.js';
+import { EntryBatch } from '../../core/entry-batch.js';
 import type { NodeId } from '../../core/entry.js';
 import type { SnapshotInfo, SnapshotTask } from '../../core/snapshot.js';
 import { StorageError } from '../../errors.js';
@@ -127,7 +127,7 @@ export class Snapshots {
 
   /** The core also gets an error if the store throws at once, or returns something other than entries. */
   private async readEntries({ to, from, maxBytes }: Task<'read-entries'>): Promise<void> {
-    const read = async () => EntryRun.of((await this.log.readEntries?.(from, maxBytes)) ?? []);
+    const read = async () => EntryBatch.of((await this.log.readEntries?.(from, maxBytes)) ?? []);
     const result = await read().catch((error: unknown) => ({ error: messageOf(error) }));
     this.driver.step({ type: 'entries-read', to, from, result });
   }

@@ -2,7 +2,7 @@ import type { LogIndex, NodeId } from '../../core/entry.js';
 import { CannotApplyError } from '../../errors.js';
 import type { Command } from '../../replica/state-machine.js';
 import { sha256 } from '../../platform.js';
-import { decode, type Token } from '../../values/tokens.js';
+import { decode, type Token } from '../../values/value-codec.js';
 import {
   type EncodedResult,
   argumentsOf,

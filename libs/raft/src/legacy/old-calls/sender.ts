@@ -1,5 +1,5 @@
 import { actionFeature, changesFeature } from '../../replica/features.js';
-import { encode } from '../../values/tokens.js';
+import { encode } from '../../values/value-codec.js';
 import { callsText } from '../../typed/calls.js';
 import { own, type TypedResult } from '../../typed/commands.js';
 import { type Proposer, unsent } from '../../typed/sending/proposer.js';

@@ -1,7 +1,7 @@
 import { RaftError } from '../../errors.js';
 import type { Caller } from '../../driver/calls/caller.js';
 import { maxTimerMs } from '../../driver/clock.js';
-import { callOptions, warnOfUnknown } from '../../driver/mistakes.js';
+import { callOptions, warnOfUnknown } from '../../driver/validate-options.js';
 import type { CallOptions, Clock } from '../../driver/options.js';
 import type { Proposed } from '../../replica/proposed.js';
 import { defaultTtlMs, sessionRules } from '../../replica/sessions/session-rules.js';

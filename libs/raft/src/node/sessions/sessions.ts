@@ -2,7 +2,7 @@ import { RaftError } from '../../errors.js';
 import type { CallTerms } from '../../driver/calls/call.js';
 import type { Caller } from '../../driver/calls/caller.js';
 import type { Features } from '../../cluster/features.js';
-import { callOptions, warnOfUnknown } from '../../driver/mistakes.js';
+import { callOptions, warnOfUnknown } from '../../driver/validate-options.js';
 import type { CallOptions, Clock } from '../../driver/options.js';
 import { checkCounter, checkKey, checkTtl } from '../../driver/settings.js';
 import { newClaimant, onceFeature } from '../../replica/sessions/claims.js';

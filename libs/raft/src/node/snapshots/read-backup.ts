@@ -1,5 +1,5 @@
 import type { SnapshotInfo } from '../../core/snapshot.js';
-import { ImageReader } from '../../replica/sessions/session-image.js';
+import { ImageReader } from '../../replica/sessions/session-snapshot.js';
 import type { Restoration } from '../../replica/state-machine.js';
 import { readExport } from '../../driver/snapshots/snapshot-stream.js';
 

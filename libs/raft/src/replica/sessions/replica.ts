@@ -21,7 +21,7 @@ import type { Applied } from './applied.js';
 import { CommandFailure, droppedResult, refusalPrefix } from './command-failure.js';
 import { jsonResults, type ResultCodec } from './kept-result.js';
 import type { SessionEvent } from './session-event.js';
-import { encodeImage, ImageReader } from './session-image.js';
+import { encodeImage, ImageReader } from './session-snapshot.js';
 import type { SessionRules } from './session-rules.js';
 import { SessionTable, type SessionTablePorts } from './session-table.js';
 

@@ -18,7 +18,7 @@ import {
 import { KeyedResults } from './keyed-results.js';
 import { decodeSessionEntry, type SessionEntry } from './session-entry.js';
 import type { SessionEvent, SessionsStatus } from './session-event.js';
-import type { SessionImage } from './session-image.js';
+import type { SessionSnapshot } from './session-snapshot.js';
 import { maxKeptBytes, sessionRules, type SessionRules } from './session-rules.js';
 
 export interface SessionTablePorts<Result> {
@@ -127,7 +127,7 @@ export class SessionTable<Result> {
   }
 
   /** The present content, for a snapshot. */
-  image(): SessionImage<Result> {
+  image(): SessionSnapshot<Result> {
     const { clusterTime, sessions, keys } = this;
     return {
       clusterTime,
@@ -138,7 +138,7 @@ export class SessionTable<Result> {
     };
   }
 
-  replaceBy({ clusterTime, sessions, keys, claims, jobs }: SessionImage<Result>): void {
+  replaceBy({ clusterTime, sessions, keys, claims, jobs }: SessionSnapshot<Result>): void {
     this.clusterTime = clusterTime;
     this.sessions = new Map(sessions.map((session) => [session.id, copyOf(session)]));
     this.keys = new KeyedResults(keys);

@@ -1,6 +1,6 @@
 import type { LogWrite } from '../../core/effects.js';
 import type { LogIndex } from '../../core/entry.js';
-import { EntryRun } from '../../core/entry-run.js';
+import { EntryBatch } from '../../core/entry-batch.js';
 
 /** Consecutive frames of one segment. */
 export interface Frames {
@@ -78,7 +78,7 @@ export function firstChangedBy(batch: readonly LogWrite[]): LogIndex {
   let first = Infinity;
   for (const { base, entries } of batch) {
     if (base !== null) return 0;
-    if (entries.length > 0) first = Math.min(first, EntryRun.of(entries).indexAt(0));
+    if (entries.length > 0) first = Math.min(first, EntryBatch.of(entries).indexAt(0));
   }
   return first;
 }

@@ -1,5 +1,5 @@
 import type { LogIndex } from '../../core/entry.js';
-import type { EntryRun } from '../../core/entry-run.js';
+import type { EntryBatch } from '../../core/entry-batch.js';
 import type { FrameIndex } from './frame-index.js';
 import type { FreeFiles, StoredSegment } from './free-files.js';
 import { type LogPlace, readEntries } from './read-entries.js';
@@ -52,7 +52,7 @@ export class LiveSegments {
   }
 
   /** See `LogStore.readEntries`. */
-  read(from: LogIndex, maxBytes: number): Promise<EntryRun> {
+  read(from: LogIndex, maxBytes: number): Promise<EntryBatch> {
     return readEntries(this.place, this.index, from, maxBytes);
   }
 

@@ -1,7 +1,7 @@
 import { join } from '../../platform.js';
 import type { LogIndex } from '../../core/entry.js';
 import { EntryList } from '../../core/entry-list.js';
-import type { EntryRun } from '../../core/entry-run.js';
+import type { EntryBatch } from '../../core/entry-batch.js';
 import { StorageError } from '../../errors.js';
 import { closeFailed } from '../files/close-failed.js';
 import { blankLog } from '../log-summary.js';
@@ -25,7 +25,7 @@ export async function readEntries(
   index: FrameIndex,
   from: LogIndex,
   maxBytes: number,
-): Promise<EntryRun> {
+): Promise<EntryBatch> {
   const missing = () => new StorageError('failed', `the log in ${place.dir} has no entry ${from}`);
   const frames = index.find(from, maxBytes);
   if (frames === null) throw missing();
@@ -65,7 +65,7 @@ class EntriesFrom implements RecordTarget {
 
   constructor(private readonly from: LogIndex) {}
 
-  append(run: EntryRun): void {
+  append(run: EntryBatch): void {
     const position = run.indexAt(0) - this.from;
     // It follows entries of an earlier frame. A later record of this frame replaces both.
     if (position > this.entries.length) return;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { EntryRun } from '../../core/entry-run.js';
+import { EntryBatch } from '../../core/entry-batch.js';
 import { entryOf, logWrite } from '../../testing/writes.js';
 import { LogImage } from '../log-image.js';
 import { readRecords, recordsBytes, writeRecords } from './records.js';
@@ -16,6 +16,6 @@ describe('the records of a frame', () => {
     const image = new LogImage();
     readRecords(body, image);
     expect(image).toMatchObject({ hardState, commitIndex: 1 });
-    expect(EntryRun.of([...image.entries])).toEqual(EntryRun.of(entries));
+    expect(EntryBatch.of([...image.entries])).toEqual(EntryBatch.of(entries));
   });
 });

@@ -1,6 +1,6 @@
 import type { LogWrite } from '../../core/effects.js';
 import type { HardState, LogIndex } from '../../core/entry.js';
-import { EntryRun } from '../../core/entry-run.js';
+import { EntryBatch } from '../../core/entry-batch.js';
 import type { LogBase } from '../../core/snapshot.js';
 import type { LogImage } from '../log-image.js';
 
@@ -10,7 +10,7 @@ import type { LogImage } from '../log-image.js';
  *   commit index   index u48; at most one, and the first record
  *   term and vote  term u48, length of the vote u8 (0 for no vote), the vote in UTF-8
  *   base           index u48, term u48; removes all entries, and the log continues after this one
- *   entries        their number u32, the entries as in core/entry-run.ts
+ *   entries        their number u32, the entries as in core/entry-batch.ts
  *
  * Zeros fill the rest of the frame, so the tag 0 ends the records.
  */
@@ -37,7 +37,7 @@ export function recordsBytes({ batch, commit }: FrameContent): number {
       bytes += hardStateHeaderBytes + Buffer.byteLength(hardState.votedFor ?? '');
     }
     if (base !== null) bytes += baseBytes;
-    if (entries.length > 0) bytes += entriesHeaderBytes + EntryRun.of(entries).bytes.length;
+    if (entries.length > 0) bytes += entriesHeaderBytes + EntryBatch.of(entries).bytes.length;
   }
   return bytes;
 }
@@ -49,7 +49,7 @@ export function writeRecords(buffer: Buffer, offset: number, content: FrameConte
   for (const { hardState, base, entries } of content.batch) {
     if (hardState !== null) at = writeHardState(buffer, at, hardState);
     if (base !== null) at = writeBase(buffer, at, base);
-    if (entries.length > 0) at = writeEntries(buffer, at, EntryRun.of(entries));
+    if (entries.length > 0) at = writeEntries(buffer, at, EntryBatch.of(entries));
   }
   return at;
 }
@@ -72,7 +72,7 @@ export function readRecords(body: Buffer, image: RecordTarget): LogIndex {
       at = end;
     } else if (tag === entriesTag) {
       const start = at + entriesHeaderBytes;
-      const run = EntryRun.read(body.subarray(start), body.readUInt32LE(at + 1));
+      const run = EntryBatch.read(body.subarray(start), body.readUInt32LE(at + 1));
       image.append(run);
       if (run.length > 0) first = Math.min(first, run.indexAt(0));
       at = start + run.bytes.length;
@@ -116,7 +116,7 @@ function readHardState(buffer: Buffer, offset: number): { hardState: HardState; 
   return { hardState: { term, votedFor }, end };
 }
 
-function writeEntries(buffer: Buffer, offset: number, run: EntryRun): number {
+function writeEntries(buffer: Buffer, offset: number, run: EntryBatch): number {
   const start = offset + entriesHeaderBytes;
   buffer[offset] = entriesTag;
   buffer.writeUInt32LE(run.length, offset + 1);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { isCode } from '../storage-fault.js';
 import type { Machine, Place } from './machine.js';
-import { isPresent } from './presence.js';
+import { isPresent } from './liveness-socket.js';
 
 /** The process that holds a lock, as its file records it. */
 export interface Holder extends ProcessMark {
@@ -12,7 +12,7 @@ export interface Holder extends ProcessMark {
   /** null in locks of older versions, which record only the process. */
   readonly place: Place | null;
   /**
-   * The device number of the file system with the socket that shows that the holder runs (presence.ts).
+   * The device number of the file system with the socket that shows that the holder runs (liveness-socket.ts).
    * null if there is no socket.
    */
   readonly socketDevice: number | null;

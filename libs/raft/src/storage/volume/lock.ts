@@ -10,7 +10,7 @@ import { decodeHolder, encodeHolder, holderState, newHolder, socketOf } from './
 import type { Holder } from './holder.js';
 import { thisMachine } from './machine.js';
 import type { Machine } from './machine.js';
-import { showPresence } from './presence.js';
+import { showPresence } from './liveness-socket.js';
 
 /** An attempt fails only if another process changed the lock meanwhile. After this many, report a race. */
 const maxTries = 5;

@@ -1,4 +1,4 @@
-import { encode } from '../../values/tokens.js';
+import { encode } from '../../values/value-codec.js';
 import {
   applyEdit,
   ownContents,

@@ -12,7 +12,7 @@ import { bounded } from '../../driver/calls/bounded.js';
 import { warnOnce } from '../../warn-once.js';
 import type { ReadOptions } from '../../driver/options.js';
 import { warn } from '../../platform.js';
-import { encode } from '../../values/tokens.js';
+import { encode } from '../../values/value-codec.js';
 import { final, reasonOf } from '../calls.js';
 import { encodeChange, tooLarge, type LoggedChange } from '../changes/change.js';
 import { Workspace } from '../changes/workspace.js';

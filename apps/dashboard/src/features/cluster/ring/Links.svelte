@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { LinkView } from '../../../history/faults/reachability.js';
-  import { paired, type Way } from '../../../history/faults/ways.js';
+  import { paired, type LinkDirection } from '../../../history/faults/link-directions.js';
   import { href } from '../../../state/route.js';
   import type { Layout } from './layout.js';
 
@@ -8,7 +8,7 @@
     layout: Layout;
     links: readonly LinkView[];
     /** The links of a fault that is not applied yet. */
-    planned: readonly Way[];
+    planned: readonly LinkDirection[];
     /** Whether a click on a link opens the link editor. */
     areEditable: boolean;
   }
@@ -21,7 +21,8 @@
     paired(links).flatMap(({ from, to }) => {
       const [a, b] = [nodes.get(from), nodes.get(to)];
       if (!a || !b || (divider !== null && (a.x - divider) * (b.x - divider) < 0)) return [];
-      const joins = (way: Way) => [way.from, way.to].every((id) => id === from || id === to);
+      const joins = (way: LinkDirection) =>
+        [way.from, way.to].every((id) => id === from || id === to);
       const state = links.find((link) => joins(link) && link.state !== 'up')?.state ?? 'up';
       return {
         key: `${from}~${to}`,

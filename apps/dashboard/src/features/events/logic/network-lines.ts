@@ -1,7 +1,7 @@
 import type { FaultEffect } from '@quorate/contract';
 import type { EventLogEntry } from '../../../history/event-log.js';
 import { waysOf } from '../../../history/faults/active-faults.js';
-import type { Way } from '../../../history/faults/ways.js';
+import type { LinkDirection } from '../../../history/faults/link-directions.js';
 import { byId } from '../../../history/node-order.js';
 import { eventsOfType } from '../../../history/timeline/reported-event.js';
 import type { Timeline } from '../../../history/timeline/timeline.js';
@@ -13,7 +13,7 @@ interface LinkChange {
   readonly key: string;
   readonly t: number;
   readonly node: string;
-  readonly links: readonly Way[];
+  readonly links: readonly LinkDirection[];
   readonly what: string;
   readonly isFailure: boolean;
   readonly owner?: string | null;
@@ -88,11 +88,11 @@ function connectionChanges(
   return changes;
 }
 
-const endsOf = (links: readonly Way[]): string[] =>
+const endsOf = (links: readonly LinkDirection[]): string[] =>
   [...new Set(links.flatMap(({ from, to }) => [from, to]))].sort(byId);
 
 /** `n1, n2 | n3, n4` if exactly these links run between groups of nodes; otherwise each link. */
-function inWords(links: readonly Way[]): string {
+function inWords(links: readonly LinkDirection[]): string {
   const nodes = endsOf(links);
   const sideOf = (node: string) =>
     nodes.filter((peer) => !links.some(({ from, to }) => from === node && to === peer));

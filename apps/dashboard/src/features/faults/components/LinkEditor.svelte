@@ -1,13 +1,14 @@
 <script lang="ts">
   import type { FaultEffect } from '@quorate/contract';
   import { linkedNodes } from '../../../history/faults/reachability.js';
-  import type { Way } from '../../../history/faults/ways.js';
+  import type { LinkDirection } from '../../../history/faults/link-directions.js';
   import { useCluster, useRouter } from '../../../state/context.js';
   import { effectText, defaultEffects } from '../logic/effect-text.js';
   import Amounts from './Amounts.svelte';
 
   /** Edits the planned fault of one link, which the address contains. */
-  const { way, effect, both }: { way: Way; effect: FaultEffect; both: boolean } = $props();
+  const { way, effect, both }: { way: LinkDirection; effect: FaultEffect; both: boolean } =
+    $props();
 
   const cluster = useCluster();
   const router = useRouter();
@@ -15,8 +16,8 @@
   const change = (changed: FaultEffect) => router.set({ effect: effectText(changed) });
 
   /** Choosing the node at the other end reverses the link. */
-  function choose(end: keyof Way, id: string): void {
-    const { from, to }: Way = { ...way, [end]: id };
+  function choose(end: keyof LinkDirection, id: string): void {
+    const { from, to }: LinkDirection = { ...way, [end]: id };
     router.set({ link: from === to ? `${way.to}>${way.from}` : `${from}>${to}` });
   }
 </script>

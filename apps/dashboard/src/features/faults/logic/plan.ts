@@ -1,7 +1,7 @@
 import type { FaultEffect, FaultRequest } from '@quorate/contract';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import type { NodeView } from '../../../history/cluster/node-view.js';
-import type { LinkRule } from '../../../history/faults/ways.js';
+import type { LinkRule } from '../../../history/faults/link-directions.js';
 
 /** A rule, and the node that applies it. */
 export interface Placement {

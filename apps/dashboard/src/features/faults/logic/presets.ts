@@ -1,4 +1,4 @@
-import type { LinkRule } from '../../../history/faults/ways.js';
+import type { LinkRule } from '../../../history/faults/link-directions.js';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import { between, cut } from './plan.js';
 

@@ -5,7 +5,7 @@ import { backend } from '../../../api/backend.js';
 import { place, takesFaults } from '../logic/plan.js';
 import { anonymous } from '../../../history/faults/owner.js';
 import { type ActiveFault, activeFaults } from '../../../history/faults/active-faults.js';
-import { isSameWay, type LinkRule } from '../../../history/faults/ways.js';
+import { isSameWay, type LinkRule } from '../../../history/faults/link-directions.js';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import { noAddress, type Problem, problemOf } from '../../../api/failure.js';
 import type { SettingsStorage } from '../../../state/preferences.svelte.js';

@@ -1,0 +1,172 @@
+import { X509Certificate } from 'node:crypto';
+import { once } from 'node:events';
+import { Duplex } from 'node:stream';
+import { connect, createServer, type SecureContextOptions, type TLSSocket } from 'node:tls';
+import {
+  Chain,
+  type Each,
+  fileError,
+  firstCertificate,
+  isFor,
+  type PemFile,
+  readPem,
+} from './pem-files.js';
+
+/**
+ * Rejects, with the file and the cause, if others could not connect to a node that uses `pem`.
+ * @param inUse null at the start of the node
+ */
+export type Proof<Name extends string> = (
+  files: Each<Name, PemFile>,
+  pem: Each<Name, string>,
+  inUse: Each<Name, string> | null,
+) => Promise<void>;
+
+const SERVER_AUTH = '1.3.6.1.5.5.7.3.1';
+
+/** Connects the node to itself, with the checks of its peers. */
+export function peerProof(id: string): Proof<'ca'> {
+  return async (files, pem) => {
+    firstCertificate(files.ca, pem.ca);
+    const own = currentCertificate(new Chain(files, pem));
+    if (own.checkHost(id, { wildcards: false }) !== id) {
+      throw fileError(
+        files.cert,
+        `the certificate is for ${namesOf(own)}, not for the node id ${id}`,
+      );
+    }
+    const side = { ...pem, minVersion: 'TLSv1.3' } as const;
+    const { server, client } = await handshake(side, side).catch(noHandshake(files.cert));
+    const code = server ?? client;
+    if (code === null) return;
+    throw fileError(
+      files.cert,
+      code === 'INVALID_PURPOSE'
+        ? 'the certificate must allow both serverAuth and clientAuth (extendedKeyUsage)'
+        : `the authority in ${files.ca.path} does not confirm the certificate (${code})`,
+    );
+  };
+}
+
+/**
+ * A node does not know what its clients check. So new files must pass each check that the files in use pass.
+ * @param hosts that clients may use
+ * @param authority of the peers, which clients may trust besides those of Node.js
+ */
+export function httpsProof(hosts: readonly string[], authority: PemFile | null): Proof<'key'> {
+  return async (files, pem, inUse) => {
+    const own = currentCertificate(new Chain(files, pem));
+    // Undefined if the certificate is for all purposes.
+    const purposes = own.keyUsage as readonly string[] | undefined;
+    if (purposes?.includes(SERVER_AUTH) === false) {
+      throw fileError(files.cert, 'the certificate must allow serverAuth (extendedKeyUsage)');
+    }
+    if (inUse === null) return;
+    const before = new X509Certificate(inUse.cert);
+    const lost = hosts.find((host) => isFor(before, host) && !isFor(own, host));
+    if (lost !== undefined) {
+      throw fileError(
+        files.cert,
+        `the certificate is for ${namesOf(own)}, and no longer for ${lost}`,
+      );
+    }
+    const code = await distrustOf(pem, authority).catch(noHandshake(files.cert));
+    if (code !== null && (await distrustOf(inUse, authority).catch(String)) === null) {
+      throw fileError(
+        files.cert,
+        `the certificate has an unknown authority, or lacks an intermediate certificate (${code})`,
+      );
+    }
+  };
+}
+
+async function distrustOf(pem: Each<'key', string>, authority: PemFile | null) {
+  if (authority !== null) {
+    const { server } = await handshake(pem, { ca: readPem(authority) });
+    if (server === null) return null;
+  }
+  return (await handshake(pem, {})).server;
+}
+
+/** @throws Error if the chain is not valid now */
+function currentCertificate({
+  own,
+  firstToExpire: { expiresAt },
+  expiring,
+}: Chain): X509Certificate {
+  const now = new Date();
+  if (expiresAt < now) throw new Error(`${expiring} has expired, ${expiresAt.toISOString()}`);
+  const start = new Date(own.certificate.validFrom);
+  if (start > now) {
+    throw fileError(own.file, `the certificate is not valid before ${start.toISOString()}`);
+  }
+  return own.certificate;
+}
+
+function namesOf({ subjectAltName, subject }: X509Certificate): string {
+  return subjectAltName ?? subject;
+}
+
+function noHandshake(file: PemFile) {
+  return (error: unknown): never => {
+    throw fileError(file, `a TLS handshake fails: ${(error as Error).message}`);
+  };
+}
+
+const TIME_LIMIT_MS = 10_000;
+
+/** For each side, the code of OpenSSL for why the other side does not trust it; null if it does. */
+export interface TrustErrors {
+  readonly server: string | null;
+  readonly client: string | null;
+}
+
+/** Makes a TLS connection in memory. Checks no names. Rejects if the two sides cannot connect at all. */
+async function handshake(
+  server: SecureContextOptions,
+  client: SecureContextOptions,
+): Promise<TrustErrors> {
+  const [near, far] = duplexPair();
+  const listener = createServer({ ...server, requestCert: true, rejectUnauthorized: false });
+  listener.emit('connection', far);
+  const dialed = connect({
+    ...client,
+    socket: near,
+    rejectUnauthorized: false,
+    checkServerIdentity: () => undefined,
+  });
+  listener.on('tlsClientError', (error) => dialed.destroy(error));
+  dialed.on('error', () => undefined);
+  const limit = { signal: AbortSignal.timeout(TIME_LIMIT_MS) };
+  try {
+    const [[accepted]] = await Promise.all([
+      once(listener, 'secureConnection', limit) as Promise<[TLSSocket]>,
+      once(dialed, 'secureConnect', limit),
+    ]);
+    accepted.destroy();
+    return { server: distrustCodeOf(dialed), client: distrustCodeOf(accepted) };
+  } finally {
+    dialed.destroy();
+    far.destroy();
+  }
+}
+
+function distrustCodeOf({ authorized, authorizationError }: TLSSocket): string | null {
+  return authorized ? null : String(authorizationError);
+}
+
+/** `stream.duplexPair` is missing before Node.js 22.6. */
+function duplexPair(): [Duplex, Duplex] {
+  const sideTo = (other: 0 | 1) =>
+    new Duplex({
+      read: () => undefined,
+      write: (bytes: Buffer, _encoding, written) => {
+        setImmediate(() => {
+          sides[other].push(bytes);
+          written();
+        });
+      },
+    });
+  const sides: [Duplex, Duplex] = [sideTo(1), sideTo(0)];
+  return sides;
+}

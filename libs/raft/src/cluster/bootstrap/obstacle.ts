@@ -1,0 +1,119 @@
+import type { NodeId } from '../../core/entry.js';
+import type { InitialMember } from '../../transport/hello-parts.js';
+
+/** Why a node with an empty log does not found a cluster now. */
+export type Obstacle =
+  /** This node still waits for members of an existing cluster that know its id and would contact it. */
+  | { readonly type: 'listening' }
+  | { readonly type: 'unanswered'; readonly silent: readonly Silent[] }
+  /** A different node answers at the address of a listed member. */
+  | { readonly type: 'other-node'; readonly listed: InitialMember; readonly answering: NodeId }
+  | { readonly type: 'older-version'; readonly id: NodeId }
+  | { readonly type: 'no-list'; readonly id: NodeId }
+  | { readonly type: 'different-list'; readonly id: NodeId; readonly theirs: List }
+  | { readonly type: 'not-listed' }
+  /** There is no obstacle, but another listed member founds the cluster, not this node. */
+  | { readonly type: 'first-founds'; readonly first: NodeId }
+  /** A listed member has joined a cluster, but has no entry of it yet. */
+  | { readonly type: 'joining'; readonly id: NodeId; readonly clusterId: string }
+  /** A listed member has voted in a cluster of which no listed member has an entry. It will soon leave that cluster. */
+  | { readonly type: 'bound'; readonly id: NodeId; readonly clusterId: string }
+  /**
+   * A cluster has a member with this id and another volume, but none of the listed members that answer has its data.
+   */
+  | { readonly type: 'known-elsewhere'; readonly id: NodeId; readonly clusterId: string }
+  /** The cluster runs and will add this node again, which has lost its volume. */
+  | { readonly type: 'returning'; readonly clusterId: string }
+  /** The cluster runs, and this node is not a member of it. */
+  | { readonly type: 'not-a-member'; readonly clusterId: string; readonly member: NodeId }
+  | { readonly type: 'several-clusters'; readonly members: readonly MemberCluster[] }
+  /** This node has the data of a backup, and members of a cluster that knows it or its list still have theirs. */
+  | { readonly type: 'restored-beside-cluster'; readonly clusterId: string }
+  | { readonly type: 'different-backups'; readonly ids: readonly [NodeId, NodeId] };
+
+type List = readonly InitialMember[];
+
+/** A listed member that did not answer, and why. */
+export interface Silent {
+  readonly id: NodeId;
+  readonly error: string;
+}
+
+/** A listed member and its cluster. */
+export interface MemberCluster {
+  readonly id: NodeId;
+  readonly clusterId: string;
+}
+
+/** Describes for the operator why the node `id` waits, and what to do about it. `list` is the node's own list. */
+export function inWords(obstacle: Obstacle, id: NodeId, list: List): string {
+  switch (obstacle.type) {
+    case 'listening':
+      return `${id} waits a moment, in case members of an existing cluster contact it.`;
+    case 'unanswered': {
+      const { silent } = obstacle;
+      const ids = silent.map((each) => each.id).join(' and ');
+      return `The cluster is bootstrapped when all initial members are running. No answer from ${ids}: ${silent.map(({ error }) => error).join('; ')}.`;
+    }
+    case 'other-node': {
+      const { listed, answering } = obstacle;
+      return `${answering} answers at ${listed.address}, where the list of initial members has ${listed.id}. Correct the list on all nodes.`;
+    }
+    case 'older-version':
+      return `${obstacle.id} runs an older version, which cannot bootstrap a cluster from a list of initial members. Update it.`;
+    case 'no-list':
+      return `${obstacle.id} has no list of initial members. Start it with the same list as ${id}.`;
+    case 'different-list':
+      return `${obstacle.id} has another list of initial members than ${id}: ${difference(obstacle, id, list)}. Give all nodes the same list, in the same order.`;
+    case 'not-listed':
+      return `The list of initial members does not name ${id}. Bootstrap the cluster with the listed nodes, then add ${id} at one of them.`;
+    case 'first-founds':
+      return `All initial members answer, and ${obstacle.first} bootstraps the cluster.`;
+    case 'joining':
+      return `${obstacle.id} has joined the cluster ${obstacle.clusterId}, but has no data of it yet. If no node has the data of that cluster, empty the volume of ${obstacle.id} and start it again.`;
+    case 'bound':
+      return `${obstacle.id} has voted in the cluster ${obstacle.clusterId}, but no initial member has data of it. If no leader of that cluster contacts ${obstacle.id} within 2 seconds, ${obstacle.id} leaves it.`;
+    case 'known-elsewhere':
+      return `No new cluster is bootstrapped, because the cluster ${obstacle.clusterId} has ${obstacle.id} as a member with another volume. It takes ${obstacle.id} back as soon as it has a leader, so start the members that have its data. If they are no majority, recover the cluster from one of them, and add ${obstacle.id} to it again. To give up its data, stop all its members. Then ${howToForget(obstacle.id, obstacle.clusterId)}.`;
+    case 'returning':
+      return `The volume of ${id} is empty, and the cluster ${obstacle.clusterId} runs. It takes ${id} back as soon as it has a leader, which needs a majority of its voters without ${id}. If ${id} was removed, add ${id} at a member. If a majority has lost its data, recover the cluster from a member that has it.`;
+    case 'not-a-member':
+      return `The volume of ${id} is empty, and the cluster ${obstacle.clusterId} runs without a member ${id}. Add ${id} at a member, at ${obstacle.member} for example.`;
+    case 'restored-beside-cluster':
+      return `${id} was restored from a backup, but the cluster ${obstacle.clusterId} still has members. To return ${id} to that cluster, stop ${id} and start it with an empty volume. To go back to the backup, stop all nodes, copy the volumes to keep their newer data, empty all volumes, restore the backup again and start the nodes.`;
+    case 'different-backups':
+      return `${obstacle.ids.join(' and ')} were restored from different backups. Stop the one whose backup you do not want, and start it with an empty volume.`;
+    case 'several-clusters': {
+      const members = obstacle.members.map((each) => `${each.id} to ${each.clusterId}`).join(', ');
+      return `The initial members belong to different clusters: ${members}. Empty the volumes of those whose data is not needed, and start them again.`;
+    }
+  }
+}
+
+/** The steps by which an operator removes the claim of another cluster, as a clause. */
+export function howToForget(id: NodeId, clusterId: string): string {
+  return `stop ${id}, run \`quorate forget-cluster ${clusterId}\` with its settings (in the library: forgetCluster), and start it`;
+}
+
+/** Describes the first difference between two lists. */
+function difference(
+  { id: other, theirs }: { readonly id: NodeId; readonly theirs: List },
+  id: NodeId,
+  ours: List,
+): string {
+  const at = ours.findIndex((member, i) => !isSameMember(member, theirs[i]));
+  const place = at === -1 ? ours.length : at;
+  const entry = (list: List) => {
+    const member = list[place];
+    return member === undefined ? 'nothing' : `${member.id}=${member.address}`;
+  };
+  return `at place ${place + 1}, ${other} has ${entry(theirs)} and ${id} has ${entry(ours)}`;
+}
+
+export function isSameList(ours: List, theirs: List): boolean {
+  return ours.length === theirs.length && ours.every((each, at) => isSameMember(each, theirs[at]));
+}
+
+function isSameMember(one: InitialMember, other: InitialMember | undefined): boolean {
+  return one.id === other?.id && one.address === other.address;
+}

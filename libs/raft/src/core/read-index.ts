@@ -1,0 +1,37 @@
+import type { LogIndex } from './entry.js';
+import type { Refusal } from './message.js';
+import type { RaftState } from './raft-state.js';
+import type { ReadTicket } from './read-index-queue.js';
+import { broadcastHeartbeat, confirmedReads } from './replication.js';
+
+/**
+ * Starts a round of heartbeats for waiting reads and answers the reads of a confirmed round. Reads wait until an entry of
+ * the current term is committed, because the commit index may be too low before (thesis §6.4).
+ */
+export function answerReads(raft: RaftState): void {
+  const { leadership } = raft;
+  if (leadership === null || leadership.reads.count === 0) return;
+  if (raft.commitIndex < leadership.termStart) return;
+  const { reads } = leadership;
+  if (reads.wantsRound) {
+    reads.startRound(raft.commitIndex);
+    broadcastHeartbeat(raft);
+  }
+  const round = reads.finishRound(confirmedReads(raft));
+  if (round === null) return;
+  const { index } = round;
+  for (const ticket of round.tickets) answerRead(raft, ticket, { refusal: null, index });
+  if (reads.wantsRound) answerReads(raft);
+}
+
+/** Sends the read index or a refusal to the caller, through its follower if the read was forwarded. */
+export function answerRead(
+  raft: RaftState,
+  { id, from }: ReadTicket,
+  { refusal, index }: { refusal: Refusal | null; index: LogIndex },
+): void {
+  if (from !== null) {
+    raft.send(from, { type: 'read-response', term: raft.term, id, refusal, index });
+  } else if (refusal !== null) raft.refuse(id, refusal);
+  else raft.answer({ type: 'readable', id, index });
+}

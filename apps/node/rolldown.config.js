@@ -34,7 +34,8 @@ const selfContained = {
     handler: () =>
       "module.exports = {}; throw new Error('The server of Quorate lacks this package.');",
   },
-  renderChunk: (code) => code.replaceAll('import.meta.url', JSON.stringify('/server.js')),
+  renderChunk: (code) =>
+    code.replaceAll('import.meta.url', '"/server.js"').replaceAll('import.meta.dirname', '"/"'),
 };
 
 const node = { ...program, ...lean, input: 'src/main.ts', external: unused };

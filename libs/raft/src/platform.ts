@@ -18,7 +18,7 @@ if (!('crc32' in zlib)) {
 }
 
 /** The checksum of everything on disk and on the wire. */
-export const { crc32 } = zlib;
+export const crc32 = zlib.crc32;
 
 /** The fake timers of test runners replace the global functions, and later also those of `node:timers`, but not these. */
 export const realTime = { performance, setTimeout, clearTimeout, soon: realImmediate };

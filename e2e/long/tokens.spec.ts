@@ -73,7 +73,7 @@ test('a limited token sees the cluster and its own data, and no request of the p
   await expect(main.getByRole('treeitem')).toHaveText([/invoices\//]);
   await db.set('teams/billing/rate', '19');
   await expect(main.getByRole('treeitem')).toHaveText([/invoices\//, /rate/]);
-  await expect(button('Backup…')).toHaveAttribute('title', /limited to prefixes/);
+  await expect(button('Backup…')).toHaveAttribute('title', /scoped token gets no .* backups/);
   await main.getByLabel('Search keys').fill('7');
   await main.getByRole('treeitem', { name: 'teams/billing/invoices/7' }).click();
   await expect(button('Edit')).toBeEnabled();

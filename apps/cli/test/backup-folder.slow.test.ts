@@ -203,7 +203,7 @@ it('a backup that cannot be recorded is kept, and the exit code is 5', async () 
   expect(await quorateAt(proxy, ['snapshot', folder, '--keep=1', '--record'])).toMatchObject({
     code: 5,
     errors: expect.stringMatching(
-      /was saved, but --record has failed\. The error of that step alone: No\. Nothing was changed\.\n$/,
+      /was saved, but --record has failed\. This error applies only to that step: No\. Nothing was changed\.\n$/,
     ) as string,
   });
   expect(readdirSync(folder)).toHaveLength(1);

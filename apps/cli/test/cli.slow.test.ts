@@ -409,7 +409,7 @@ describe('`import`', () => {
     await db.setLimit('small/', '4KiB');
     const input = `${linesFor('small/', 1000)}${linesFor('after-small/', 1)}`;
     const { code, errors } = await quorate(['import'], { input });
-    expect(errors).toContain(`at least ${await db.count('small/')} of 1001 keys. Make room`);
+    expect(errors).toContain(`at least ${await db.count('small/')} of 1001 keys. Free some space`);
     expect(errors).toMatch(/would exceed the limit of 'small\/'.*quorate limit set small\/ SIZE/);
     expect([code, await db.count('after-small/')]).toEqual([5, 0]);
     await db.setLimit('small/', '1MiB');

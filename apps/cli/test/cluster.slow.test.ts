@@ -101,7 +101,7 @@ it('`status` reports nodes behind mapped ports', async () => {
 
 it('`status` says why a member has no answer, and what to do behind a proxy', async () => {
   const { errors } = await quorateAt(await portFor([leader]), ['status']);
-  expect(errors.match(/^n\d: No answer from .* name a URL for each member/gm)).toHaveLength(2);
+  expect(errors.match(/^n\d: No response from .* name a URL for each member/gm)).toHaveLength(2);
 });
 
 it('`status` counts the voters that only the leader can reach as available', () =>

@@ -138,7 +138,7 @@ it('`health` without a quorum names the unreachable voters, not the running node
     const { code, errors } = await quorate(n1, 'health --timeout=300ms');
     expect(code).toBe(1);
     expect(errors).toMatch(/n1 is running.* n2, n3\./);
-    expect(errors).not.toContain('No answer from');
+    expect(errors).not.toContain('No response from');
   });
 });
 

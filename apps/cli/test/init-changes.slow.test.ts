@@ -275,7 +275,7 @@ describe('a folder of plan 1', () => {
     expect(textOf('n2/tokens')).toBe(textOf('tokens'));
     expect(textOf('tokens') + errors).not.toContain(withdrawn);
     expect(textOf(/\.old-tokens\/n2-\d+/.exec(errors)![0])).toContain(withdrawn);
-    expect(errors).toMatch(/become valid on n2: app \(line 2\)\. .*withdrawn/);
+    expect(errors).toMatch(/become valid on n2: app \(line 2\)\. .*revoked/);
     expect(output).toContain(' tokens to b');
   });
 

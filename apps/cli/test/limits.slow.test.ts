@@ -98,7 +98,7 @@ it('a limit below the present use keeps the keys, and says that writes are refus
   await quorate('set low/a', 'x'.repeat(2000));
   const { code, errors } = await quorate('limit set low/ 1KiB');
   expect(code).toBe(0);
-  expect(errors).toMatch(/Nothing was removed\. Writes that add data there are refused/);
+  expect(errors).toMatch(/Nothing was removed\. Writes that add data there are rejected/);
   expect((await quorate('get low/a')).code).toBe(0);
 });
 

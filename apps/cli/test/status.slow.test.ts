@@ -40,8 +40,8 @@ it('`status` prints its table without a leader, too, and names the silent member
   await n1.start();
   expect(await quorateAt(n1.url, ['status', '--timeout=500ms'])).toMatchObject({
     code: 0,
-    output: containing('no answer'),
-    errors: containing('No answer from n2. n1 knows no leader.'),
+    output: containing('no response'),
+    errors: containing('No response from n2. n1 knows no leader.'),
   });
 });
 
@@ -53,7 +53,7 @@ it('a difference of tokens is named once, and an unknown result not at all', () 
     { id: 'n3', tokenChecks: [differs('n2')] },
     { id: 'n4' },
   ]);
-  expect(advice).toEqual([containing('n2 has other tokens than n1, n3,')]);
+  expect(advice).toEqual([containing('n2 has different tokens from n1, n3,')]);
 });
 
 it('a member that cannot use its tokens file is named, with both consequences', () => {
@@ -61,7 +61,7 @@ it('a member that cannot use its tokens file is named, with both consequences', 
     { id: 'n1', isTokensFileInvalid: false },
     { id: 'n2', isTokensFileInvalid: true },
   ]);
-  expect(advice).toEqual([expect.stringMatching(/^n2 .*withdrawn token.*next start/)]);
+  expect(advice).toEqual([expect.stringMatching(/^n2 .*revoked token.*next start/)]);
 });
 
 it('the lines of a tokens file that give no access are named', () => {

@@ -34,7 +34,7 @@ it('`status` and the metrics name a member with other tokens, and one without an
     const { errors, code } = await quorateAt(n4.url, ['status', `--token-file=${folder}/token`]);
     expect(code).toBe(0);
     expect(errors.split('\n')).toEqual([
-      containing('n2 has other tokens than n1, n4,'),
+      containing('n2 has different tokens from n1, n4,'),
       containing('n3 has no tokens'),
       '',
     ]);

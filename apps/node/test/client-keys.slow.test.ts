@@ -198,6 +198,6 @@ it.each([
   onTestFinished(() => root.close());
   const { db } = withPrefix(root);
   await call(db);
-  const message: unknown = expect.stringContaining('A cache has answered');
+  const message: unknown = expect.stringContaining('A cache has returned');
   await expect(call(db)).rejects.toMatchObject({ code: 'cached-answer', outcome, message });
 });

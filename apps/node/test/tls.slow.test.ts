@@ -129,7 +129,9 @@ describe('a renewed certificate', () => {
       const served = [await servedAt(node.httpPort), await servedAt(node.raftPort)];
       return served.join() === 'CN=new,CN=n1\nO=new';
     });
-    expect(node.output.match(/\w+(?= has another authority)/g)).toEqual(['QUORATE_TLS_CERT_FILE']);
+    expect(node.output.match(/\w+(?= now has a different certificate authority)/g)).toEqual([
+      'QUORATE_TLS_CERT_FILE',
+    ]);
 
     const options = { port: node.httpPort, path: '/metrics', rejectUnauthorized: false };
     const [answer] = (await once(get(options), 'response')) as [IncomingMessage];

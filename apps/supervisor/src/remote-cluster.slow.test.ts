@@ -93,7 +93,7 @@ it('reports why it cannot show a cluster', async () => {
   const other = await answering(() => ({ hello: 'world' }));
   await expect(clusterAt(other.url).start()).rejects.toThrow('is not from a node');
   other.close();
-  await expect(clusterAt(other.url).start()).rejects.toThrow('No answer from');
+  await expect(clusterAt(other.url).start()).rejects.toThrow('No response from');
 });
 
 it('refuses to start or stop nodes, which run on other machines', async () => {

@@ -164,7 +164,7 @@ export class Client extends ClusterCalls {
     return (await this.#read('getJson', key, options))?.json() as T | undefined;
   }
 
-  /** null if there is no such key. */
+  /** Reads a value as bytes. Returns null if the key does not exist. */
   async getBytes(key: string, options?: ReadOptions): Promise<Uint8Array<ArrayBuffer> | null> {
     return (await this.#read('getBytes', key, options))?.bytes() ?? null;
   }
@@ -287,7 +287,7 @@ export class Client extends ClusterCalls {
     );
   }
 
-  /** The number of keys that `list` would return. It is quick also for many keys. */
+  /** The number of keys that `list` would return. It is fast even for many keys. */
   async count(prefix = '', options: CountOptions = {}): Promise<number> {
     checkOptions('count', options, this.strict);
     const query = countQuery(this.scope, prefix, options);
@@ -313,7 +313,10 @@ export class Client extends ClusterCalls {
     return removePages(() => this.json(request, PrefixRemoved, options));
   }
 
-  /** What the keys with a prefix count towards the quota, with their largest folders and keys. It visits each of these keys. */
+  /**
+   * Returns how much of the storage quota the keys with a prefix use, and their largest folders and keys. It scans all
+   * keys with the prefix.
+   */
   async usage(prefix = '', options: UsageOptions = {}): Promise<Usage> {
     checkOptions('usage', options, this.strict);
     const query = { ...prefixQuery(this.scope, prefix, options), limit: options.limit };
@@ -321,7 +324,10 @@ export class Client extends ClusterCalls {
     return usageWithin(this.scope, await answer.catch(explainMissingRoute));
   }
 
-  /** The limits above, at and below a prefix, with their use. Each has its full prefix, also in a client of `withPrefix`. */
+  /**
+   * Returns the prefix limits above, at and below a prefix, with their usage. Each has its full prefix, even in a
+   * client from `withPrefix`.
+   */
   async limits(prefix = '', options: ReadOptions = {}): Promise<PrefixLimitList> {
     checkOptions('limits', options, this.strict);
     const request = { path: '/limits', query: prefixQuery(this.scope, prefix, options) };
@@ -470,7 +476,7 @@ export class Client extends ClusterCalls {
     }
   }
 
-  /** The grant that holds a lock, with its value; null if the lock is free. */
+  /** Returns the current holder of a lock, with its value; null if the lock is free. */
   async holder(name: string, options: ReadOptions = {}): Promise<Lock | null> {
     checkOptions('holder', options, this.strict);
     const full = this.#lockName(name);
@@ -483,7 +489,7 @@ export class Client extends ClusterCalls {
     return lock && { ...lock, name };
   }
 
-  /** Takes a lock from its holder, which may still be working. It needs the role `operator`. */
+  /** Force-releases a lock. Its holder may still be working. It needs the role `operator`. */
   async unlock(name: string, options: UnlockOptions = {}): Promise<Removed> {
     checkOptions('unlock', options, this.strict);
     return this.#locks.unlock(this.#lockName(name), options.ifToken, this.terms(options));
@@ -537,7 +543,10 @@ export class Client extends ClusterCalls {
     return keyStates(followWithin(this.scope, this.#watches, { prefix }, { signal, onDisconnect }));
   }
 
-  /** The holder of a lock with its value, now and after each change; null while it is free. A slow loop skips states. */
+  /**
+   * Yields the holder of a lock with its value, now and after each change; null while it is free. A slow loop skips
+   * intermediate states.
+   */
   watchHolder(lock: string, options: FollowOptions = {}): AsyncGenerator<LockHolder | null, void> {
     checkOptions('watchHolder', options, this.strict);
     const { signal, onDisconnect } = options;
@@ -547,8 +556,8 @@ export class Client extends ClusterCalls {
   }
 
   /**
-   * Runs a task of several calls, for which `close` waits as for one write, up to the client's time limit. The task gets a client
-   * that still reads and writes keys during that wait.
+   * Runs a task of several calls, which `close` waits for like a pending write, up to the client's timeout. The task
+   * gets a client that still reads and writes keys during that wait.
    */
   async keepOpen<T>(task: (db: Client) => Promise<T>): Promise<T> {
     must(typeof task === 'function', 'Pass a function to keepOpen.');

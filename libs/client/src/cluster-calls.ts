@@ -35,26 +35,32 @@ const requestFields: readonly (keyof HttpRequest)[] = [
 /** A silent member must not delay the report on the others for long. */
 const memberTimeoutMs = 3000;
 
-/** The whole store as a file, with the last log entry that it covers. */
+/** A backup file of the whole store, with the last log entry that it covers. */
 export interface Backup extends Pick<Download, 'body'> {
   readonly index: number;
   readonly term: number;
   readonly bytes: number;
 }
 
-/** The calls of a `Client` that concern the whole cluster, whatever its prefix, and the way to make a single request. */
+/**
+ * The calls of a `Client` that concern the whole cluster, whatever its prefix, and the methods that send a single
+ * request.
+ */
 export abstract class ClusterCalls {
   constructor(
     protected readonly nodes: Nodes,
     protected readonly router: Router,
-    /** The time limit of a call that names none. */
+    /** The default timeout of a call. */
     readonly timeoutMs: number,
     protected readonly scope: Scope,
     /** Whether the client rejects the arguments that it would otherwise ignore with a warning. */
     readonly strict: boolean,
   ) {}
 
-  /** The status of one node, as that node sees it. Of the nodes whose URLs you gave to the client, uses the first that answers. */
+  /**
+   * The status of one node, as that node sees it. Of the nodes whose URLs you gave to the client, uses the first that
+   * responds.
+   */
   async status(options: CallOptions = {}): Promise<NodeStatus> {
     checkOptions('status', options, this.strict);
     return statusOf(this.router, 'first', this.terms(options));
@@ -65,13 +71,13 @@ export abstract class ClusterCalls {
     return this.json({ path: '/members' }, MemberList, options);
   }
 
-  /** What each member knows about itself. */
+  /** The status of each member, as that member reports it. */
   async memberStatuses(options: CallOptions = {}): Promise<MemberStatus[]> {
     checkOptions('memberStatuses', options, this.strict);
     return memberStatuses(this.nodes, this.router, this.terms(options));
   }
 
-  /** Makes all changes or none. With `expectedIndex`, only if that is still the `configurationIndex`. */
+  /** Applies the membership changes atomically. With `expectedIndex`, only if that is still the `configurationIndex`. */
   async changeMembers(
     changes: readonly MemberChange[],
     options: ChangeMembersOptions = {},
@@ -113,14 +119,14 @@ export abstract class ClusterCalls {
     }));
   }
 
-  /** Calls any other route that answers with JSON. A change is sent again only if it was surely not applied. */
+  /** Calls any other route that responds with JSON. A write is retried only if it was definitely not applied. */
   async request<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions = {}): Promise<T> {
     checkOptions('request', options, this.strict);
     if (!this.nodes.isRemote) throw needsServer('request()');
     checkRequest(request, this.strict);
     must(
       typeof (schema as Partial<Schema<T>> | undefined)?.safeParse === 'function',
-      'The second argument must be the schema of the answer, such as a zod schema.',
+      'The second argument must be the schema of the response, such as a zod schema.',
     );
     // With `fetch`, because the method, the headers and the body can be all that it accepts.
     return this.call(request, this.terms(options), async (node, signal) =>
@@ -129,8 +135,8 @@ export abstract class ClusterCalls {
   }
 
   /**
-   * Like `request`, for an answer of any kind and size. `timeoutMs` limits each wait for more bytes, not the whole
-   * answer.
+   * Like `request`, for a response of any kind and size. `timeoutMs` limits each wait for more bytes, not the whole
+   * response.
    */
   async download(request: HttpRequest, options: CallOptions = {}): Promise<Download> {
     checkOptions('download', options, this.strict);

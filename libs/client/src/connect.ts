@@ -26,7 +26,7 @@ export function connect(urls: string | readonly string[], options: ConnectOption
 }
 
 /**
- * A client of exactly one node, for tools that inspect it. Each call is one request, which is never repeated.
+ * A client of exactly one node, for tools that inspect it. Each call is one request, which is never retried.
  * @throws QuorateError `invalid-argument`
  */
 export function connectNode(url: string, options: NodeOptions = {}): Client {

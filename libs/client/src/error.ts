@@ -26,7 +26,7 @@ export class QuorateError extends Error {
   /** Whether the same call may succeed later. */
   readonly retryable: boolean;
   readonly leader: Leader | null;
-  /** The HTTP status; null if there was no answer. */
+  /** The HTTP status; null if there was no response. */
   readonly status: number | null;
   /** The node of the last attempt; null if there was none. */
   readonly url: string | null;

@@ -7,10 +7,10 @@ export type Token = string | null | undefined;
 export interface NodeOptions {
   /**
    * For nodes that require a token. If you pass a function, the client calls it before the first request, and again each time a node
-   * refuses the token.
+   * rejects the token.
    */
   readonly token?: Token | (() => Token | Promise<Token>);
-  /** Time limit of each call, with all its attempts. Default 15,000. */
+  /** Timeout of each call, including all retries. Default 15,000. */
   readonly timeoutMs?: number | undefined;
   /**
    * Rejects with `invalid-argument` what would otherwise be ignored with a warning, such as an unknown option, or a Set that JSON
@@ -29,12 +29,12 @@ export interface ConnectOptions extends NodeOptions {
 export interface CallOptions {
   /** Ends the call with the code `aborted`. A write that was already sent may still be applied. */
   readonly signal?: AbortSignal | undefined;
-  /** Replaces the time limit of the client. */
+  /** Overrides the client's timeout. */
   readonly timeoutMs?: number | undefined;
 }
 
 export interface ReadOptions extends CallOptions {
-  /** Default `linearizable`. A `local` read goes to the first given node that answers. */
+  /** Default `linearizable`. A `local` read goes to the first given node that responds. */
   readonly consistency?: Consistency | undefined;
   /** How old the state of a `bounded` read may be. Default 1000. */
   readonly maxStaleMs?: number | undefined;
@@ -50,22 +50,22 @@ export interface CountOptions extends ReadOptions {
 }
 
 export interface ListOptions extends CountOptions {
-  /** The most keys to read. Default: all. */
+  /** The maximum number of keys to read. Default: all. */
   readonly limit?: number | undefined;
   /** Reads no values. */
   readonly keysOnly?: boolean | undefined;
 }
 
 export interface FencedOptions extends CallOptions {
-  /** This grant must still hold its lock. Otherwise nothing is changed, and the error has the code `lock-lost`. */
+  /** The fencing token must still hold its lock. Otherwise nothing is changed, and the error has the code `lock-lost`. */
   readonly fence?: Fence | undefined;
 }
 
 /** If a condition is false, nothing is changed, and the error has the code `condition-failed`. */
 export interface WriteOptions extends FencedOptions {
   /**
-   * The key must have been last written by the entry with this index. With null, it must not exist. undefined is no
-   * condition, so write `ifIndex: entry?.index ?? null`.
+   * Compare-and-swap: the key must have been last written by the entry with this index. With null, it must not exist.
+   * undefined is no condition, so write `ifIndex: entry?.index ?? null`.
    */
   readonly ifIndex?: number | null | undefined;
   /** The key must not exist. */
@@ -110,7 +110,7 @@ export interface UpdateOptions extends FencedOptions, WrittenLifetime {}
 
 /** The lifetime applies only if the increment creates the key. */
 export interface IncrementOptions extends FencedOptions, Lifetime {
-  /** A whole number, also below 0. Default 1. */
+  /** An integer, which may be negative. Default 1. */
   readonly by?: number | undefined;
 }
 
@@ -130,7 +130,7 @@ export interface LockOptions extends LeaseOptions {
 }
 
 export interface UnlockOptions extends CallOptions {
-  /** Ends only the grant with this fencing token. */
+  /** Releases the lock only if its holder has this fencing token. */
   readonly ifToken?: number | undefined;
 }
 
@@ -139,7 +139,7 @@ export type CampaignOptions = Omit<LockOptions, 'lease' | 'waitMs'>;
 export interface FollowOptions {
   /** Ends the loop, without an error. */
   readonly signal?: AbortSignal | undefined;
-  /** Called when the stream is lost, and after each failure to open it again. What the loop has seen may be old then. */
+  /** Called when the stream is lost, and after each failure to open it again. What the loop has seen may then be stale. */
   readonly onDisconnect?: ((error: QuorateError) => void) | undefined;
 }
 

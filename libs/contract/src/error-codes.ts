@@ -1,6 +1,6 @@
 /**
  * What an error is about. Only `call` errors end a watch, a lease or a campaign.
- * - `call`: the request itself, so each node gives the same answer.
+ * - `call`: the request itself, so each node gives the same response.
  * - `node`: the node or the connection to it, so another node may serve the request.
  * - `moment`: the present state of the cluster, which can change.
  */
@@ -107,7 +107,7 @@ export const errorKinds = {
   'lease-lost': { about: 'moment' },
 } as const satisfies Record<string, ErrorKind>;
 
-/** The codes of this version. An answer may have another one, because its node may be newer. */
+/** The codes of this version. A response may have another one, because its node may be newer. */
 export type ErrorCode = keyof typeof errorKinds;
 
 export function isErrorCode(code: string): code is ErrorCode {

@@ -15,7 +15,7 @@ export type ConditionFailed = z.infer<typeof ConditionFailed>;
 /** The whole body of that answer. */
 export const ConditionFailedBody = ErrorBody.extend(ConditionFailed.shape);
 
-/** Answer to a committed and applied write: index and term of its log entry. */
+/** Response to a committed and applied write: index and term of its log entry. */
 export const Written = z.object({ index: z.number().int(), term: z.number().int() });
 export type Written = z.infer<typeof Written>;
 

@@ -14,7 +14,7 @@ export const maxLockRequests = 100_000;
 export const Fence = z.strictObject({ lock: z.string(), token: Counter });
 export type Fence = z.infer<typeof Fence>;
 
-/** Answer of `POST /locks/{name}`. */
+/** Response of `POST /locks/{name}`. */
 export const LockHolder = z.object({
   name: z.string(),
   /** The fencing token: the index of the entry that granted the lock. */

@@ -92,7 +92,7 @@ export type TokenCheck = z.infer<typeof TokenCheck>;
 export const TokenComparison = z.object({ id: z.string(), answer: z.null().optional() });
 export type TokenComparison = z.infer<typeof TokenComparison>;
 
-/** The state of a node as the node itself sees it: answer of `GET /status`, and part of each status frame. */
+/** The state of a node as the node itself sees it: the response of `GET /status`, and part of each status frame. */
 export const NodeStatus = z.object({
   id: z.string(),
   /** Random id of this node's volume. Missing in the status of an older node. */
@@ -188,7 +188,7 @@ export type NodeStatus = z.infer<typeof NodeStatus>;
 /** A request with this header is served only by a node of the cluster that it names. */
 export const clusterHeader = 'quorate-cluster';
 
-/** Answer of `GET /members`: the latest configuration in this node's log. */
+/** Response of `GET /members`: the latest configuration in this node's log. */
 export const MemberList = NodeStatus.pick({
   members: true,
   outgoing: true,

@@ -38,7 +38,7 @@ export const PrefixLimit = z.object({
 });
 export type PrefixLimit = z.infer<typeof PrefixLimit>;
 
-/** `GET /limits`: the limits in key order, and the room of the whole store. */
+/** `GET /limits`: the limits in key order, and the usage and quota of the whole store. */
 export const PrefixLimitList = z.object({
   items: z.array(PrefixLimit),
   quota: z.object({ usedBytes: z.int(), limitBytes: z.int().nullable() }),

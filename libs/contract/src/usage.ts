@@ -30,7 +30,7 @@ export const QuotaParts = z.object({
 });
 export type QuotaParts = z.infer<typeof QuotaParts>;
 
-/** `GET /usage`: what fills a prefix. The lists begin with the largest. */
+/** `GET /usage`: the storage usage of a prefix. The lists begin with the largest. */
 export const Usage = z.object({
   ...size,
   /** The largest folders directly under the prefix. */

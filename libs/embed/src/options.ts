@@ -22,7 +22,7 @@ export interface RunningServer {
   close(): Promise<void>;
 }
 
-/** The limits of a wait for readiness. By default it has none. */
+/** Options that end a wait for readiness early. By default, the wait has no timeout. */
 export interface ReadyOptions {
   readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -50,11 +50,11 @@ export interface EmbedOptions {
   readonly server?: Server | undefined;
   /** Values that override the environment variables with the same names. `quorate node --help` lists the variables. */
   readonly variables?: Readonly<Record<string, string | number | undefined>> | undefined;
-  /** A single node without a volume, for tests. It ignores the environment, and leads at once. */
+  /** A single node without a volume, for tests. It ignores the environment, and becomes the leader immediately. */
   readonly inMemory?: boolean | undefined;
   /** Makes `db` reject the arguments that it would otherwise ignore with a warning, such as an unknown option. Default false. */
   readonly strict?: boolean | undefined;
-  /** How long a call is tried. Default 15,000 for `db`, and 5000 for states. */
+  /** Timeout of each call, including all retries. Default 15,000 for `db`, and 5000 for states. */
   readonly timeoutMs?: number | undefined;
   /** How long to wait for a volume that is in use, because its holder may be stopping. Default 15,000. */
   readonly volumeWaitMs?: number | undefined;

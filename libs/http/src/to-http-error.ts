@@ -13,7 +13,7 @@ export function toHttpError(error: unknown): HttpError {
     return new HttpError(status, body, { cause: error });
   }
   const message =
-    'The server failed unexpectedly. The change may have been applied: check before you repeat it. ' +
+    'The server failed unexpectedly. The change may have been applied: check before you retry. ' +
     'The log of the server has the details.';
   const body = errorBody('internal', message, { outcome: 'unknown' });
   return new HttpError(500, body, { cause: error });

@@ -46,7 +46,7 @@ export async function snapshot(
   const file = keep === undefined ? target : path;
   const failed = (step: string) => (cause: unknown) => {
     // The cause may say that nothing was changed, which is true only of its own step.
-    const message = `${file} was saved, but ${step} has failed. The error of that step alone: ${messageOf(cause)}`;
+    const message = `${file} was saved, but ${step} has failed. This error applies only to that step: ${messageOf(cause)}`;
     throw new CommandError(exitCodes.unknownOutcome, message, { cause });
   };
   const removed =

@@ -114,8 +114,8 @@ function whyNoLeader(statuses: readonly NodeStatus[], reports: readonly Report[]
     .filter((report) => 'error' in report && !report.inOtherCluster)
     .map(({ member }) => member.id);
   return [
-    'No member that has answered knows a leader. A majority of the voters must run and reach each other.',
-    ...(silent.length > 0 ? [`No answer from ${silent.join(', ')}.`] : []),
+    'No member that has responded knows a leader. A majority of the voters must run and reach each other.',
+    ...(silent.length > 0 ? [`No response from ${silent.join(', ')}.`] : []),
     ...statuses.flatMap(({ unreadiness }) => unreadiness ?? []),
     ...statuses.flatMap((one) => {
       const lost = lostVoters(one).map(({ id, address }) => `${id} at ${address}`);
@@ -139,7 +139,7 @@ function adviceOn(report: Report): readonly string[] {
 
 function row(report: Report): readonly string[] {
   const { id, url } = report.member;
-  if ('error' in report) return [id, 'no answer', '-', '-', '-', '-', url ?? '-', '-'];
+  if ('error' in report) return [id, 'no response', '-', '-', '-', '-', url ?? '-', '-'];
   const { role, term, commitIndex, appliedIndex, keys } = report.status;
   return [
     id,
@@ -167,7 +167,7 @@ export function tokenAdvice(statuses: readonly Checks[]): string[] {
   const advice = new Set<string>();
   for (const { id } of statuses.filter((status) => status.isTokensFileInvalid)) {
     advice.add(
-      `${id} cannot use its tokens file and keeps its former tokens. A withdrawn token may still work, and its next start will fail. Correct the file: the log of ${id} has the reason.`,
+      `${id} cannot use its tokens file and keeps its previous tokens. A revoked token may still work, and its next start will fail. Correct the file: the log of ${id} has the reason.`,
     );
   }
   for (const { id, ignoredTokenLines: lines = [] } of statuses) {
@@ -189,7 +189,7 @@ export function tokenAdvice(statuses: readonly Checks[]): string[] {
     for (const id of others) named.add(`${status.id} ${id}`);
     if (others.length > 0) {
       advice.add(
-        `${status.id} has other tokens than ${others.join(', ')}, so a withdrawn token may still work. Copy the right tokens file to all members.`,
+        `${status.id} has different tokens from ${others.join(', ')}, so a revoked token may still work. Copy the right tokens file to all members.`,
       );
     }
     for (const id of idsWith('none', status)) {

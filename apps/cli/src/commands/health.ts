@@ -19,7 +19,7 @@ export async function health(context: Context, { writes }: { writes?: true }): P
       return client.request({ path: '/states' }, StateList);
     });
   } catch (cause) {
-    const message = `No quorum has answered. ${await whyUnhealthy(client, cause)}`;
+    const message = `No quorum has responded. ${await whyUnhealthy(client, cause)}`;
     throw new CommandError(exitCodes.failed, message, { cause });
   }
   const checked = writes && (await untilWritable(client, deadline));

@@ -74,7 +74,7 @@ async function checkLimits({ client }: Context, { text }: CheckedImport): Promis
 function failureAfter(imported: number, total: number, errors: readonly unknown[]): unknown {
   const cause = errors.find((error) => exitCodeOf(error) === exitCodes.unknownOutcome) ?? errors[0];
   if (imported === 0) return cause;
-  const advice = hasCode(cause, 'quota-exceeded') ? 'Make room, and run' : 'Run';
+  const advice = hasCode(cause, 'quota-exceeded') ? 'Free some space, and run' : 'Run';
   const message =
     `The import has stopped after at least ${imported} of ${keyCount(total)}. ${advice} it again to write all of them.\n` +
     `The write that failed: ${messageOf(cause)}`;

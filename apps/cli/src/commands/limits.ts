@@ -83,7 +83,7 @@ async function limitAfterChange(
 function warningOn({ prefix, usedBytes, limitBytes, isCounting }: PrefixLimit): string | null {
   if (limitBytes === null) return 'A percentage limits nothing while the store has no quota.';
   if (usedBytes > limitBytes) {
-    return `'${prefix}' is above its limit. Nothing was removed. Writes that add data there are refused until you remove keys or raise the limit.`;
+    return `'${prefix}' is above its limit. Nothing was removed. Writes that add data there are rejected until you remove keys or raise the limit.`;
   }
   if (isCounting) return 'The store is still counting the keys. See `quorate limit list` later.';
   // The prefix may be mistyped.

@@ -35,6 +35,6 @@ async function storeWarning(client: Client, quota: QuotaStatus): Promise<string>
   return [
     `The store uses ${sizeText(quota.usedBytes)} of ${sizeText(quota.limitBytes ?? 0)}.`,
     ...(folder ? [largestFolderText(folder)] : []),
-    'A full store refuses writes that add data. Remove keys, or limit a prefix with `quorate limit set`.',
+    'A full store rejects writes that add data. Remove keys, or limit a prefix with `quorate limit set`.',
   ].join(' ');
 }

@@ -107,7 +107,7 @@ export async function changeFailedJobs(
     for await (changed of queue.changeFailed(change)) context.progress(summary());
   } catch (cause) {
     if (changed === 0) throw cause;
-    const message = `The command has ${summary()}. Repeat it for the rest. The request that failed: ${messageOf(cause)}`;
+    const message = `The command has ${summary()}. Run it again for the rest. The request that failed: ${messageOf(cause)}`;
     throw new CommandError(exitCodes.unknownOutcome, message, { cause });
   }
   await showChange(context, { changed }, summary());

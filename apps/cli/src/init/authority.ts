@@ -94,7 +94,7 @@ export function hasKey(cert: string, key: string): boolean {
 
 function signingKeyOf({ cert, key }: Identity) {
   if (Date.parse(new X509Certificate(cert).validTo) < Date.now()) {
-    cannotSign('the authority has expired. --replace-authority makes a new one');
+    cannotSign('the certificate authority (CA) has expired. --replace-authority creates a new one');
   }
   const bytes = createPrivateKey(key).export({ type: 'pkcs8', format: 'der' });
   return subtle

@@ -201,7 +201,7 @@ async function replaceAuthority(draft: Draft, step: string): Promise<string[]> {
   } else {
     if (next !== null) refuse('Run --replace-authority 2 first');
     if (trusted.length === 1) {
-      return ['ca.pem has no old authority. A replacement begins with step 1.'];
+      return ['ca.pem has no old certificate authority (CA). A rotation begins with step 1.'];
     }
     draft.write('ca.pem', authorityIn(trusted.join(''), draft.read('ca.key')).cert);
   }

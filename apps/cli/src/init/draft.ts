@@ -91,7 +91,7 @@ export class Draft {
     try {
       for (const step of this.#steps) step();
     } catch (cause) {
-      const message = `${messageOf(cause)}. ${this.dir} may have only some of the new files. Remove the cause, and repeat the command.`;
+      const message = `${messageOf(cause)}. ${this.dir} may have only some of the new files. Fix the cause, and run the command again.`;
       throw new CommandError(exitCodes.unknownOutcome, message, { cause });
     }
   }

@@ -114,7 +114,7 @@ export async function checkKeepsMember(
   const danger = `Only added or moved nodes would remain (${ids}). Unless one of them is a voter, they could bootstrap a second cluster`;
   const present = await members().catch((cause: unknown) => {
     throw new Error(
-      `${danger}, and the cluster cannot be asked, so no file was written: ${messageOf(cause)} If the cluster runs, load client.sh. If it is lost for good and you restore a backup, add --cluster-is-gone.`,
+      `${danger}, and the cluster cannot be queried, so no file was written: ${messageOf(cause)} If the cluster runs, load client.sh. If it is permanently lost and you restore a backup, add --cluster-is-gone.`,
       { cause },
     );
   });

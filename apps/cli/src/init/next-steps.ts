@@ -15,7 +15,7 @@ const afterAuthorityStep = (dir: string): Readonly<Record<string, string>> => ({
 
 export function stepsAfterCreation(dir: string, nodes: readonly PlannedNode[]): string[] {
   return [
-    `Wrote ${dir}. Keep it secret: it has the tokens and the key of the authority.`,
+    `Wrote ${dir}. Keep it secret: it has the tokens and the private key of the certificate authority (CA).`,
     ...startSteps(nodes),
     'When all nodes run:',
     `  . ${shellWord(join(dir, isWindows() ? 'client.ps1' : 'client.sh'))}`,
@@ -45,7 +45,7 @@ export function stepsAfterChange(dir: string, outcome: Outcome, changes: FolderC
     ),
     ...(authorityStep === undefined ? [] : [authorityStep]),
     ...section(
-      'A retired machine has all tokens, and a valid certificate. Stop its node. Unless you erase its disk, replace them:',
+      'A retired machine has all tokens, and a valid certificate. Stop its node. Unless you erase its disk, rotate them:',
       retired.length > 0
         ? [initCommand(dir, '--replace-tokens all'), initCommand(dir, '--replace-authority 1')]
         : [],

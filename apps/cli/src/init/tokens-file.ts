@@ -21,7 +21,7 @@ export function tokenLinesIn(
     return parseTokenLines(text, warn);
   } catch (cause) {
     throw new Error(
-      `A node would refuse ${draft.pathOf(file)}: ${messageOf(cause)}. Nothing was changed.`,
+      `A node would reject ${draft.pathOf(file)}: ${messageOf(cause)}. Nothing was changed.`,
       { cause },
     );
   }

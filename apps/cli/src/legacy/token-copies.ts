@@ -29,7 +29,7 @@ export function compareCopy(draft: Draft, id: string): string[] {
   );
   if (hasWithdrawn || timeOf(name) >= timeOf('tokens')) {
     throw new Error(
-      `${name} ${differences}. It may have been edited. Nothing was changed. In ${draft.dir}, give tokens exactly the lines that are valid today, delete such copies, and repeat the command.`,
+      `${name} ${differences}. It may have been edited. Nothing was changed. In ${draft.dir}, give tokens exactly the lines that are valid today, delete such copies, and run the command again.`,
     );
   }
   const gains = lacking.map(({ name: owner, number, isNameSafe }) =>
@@ -38,7 +38,7 @@ export function compareCopy(draft: Draft, id: string): string[] {
   const outdated =
     `${name} was older than tokens, and is replaced.` +
     (gains.length > 0
-      ? ` These tokens become valid on ${id}: ${gains.join(', ')}. Before you copy tokens, remove those that you have withdrawn.`
+      ? ` These tokens become valid on ${id}: ${gains.join(', ')}. Before you copy tokens, remove those that you have revoked.`
       : '');
   if (extra.length === 0) return [outdated];
   const aside = `.old-tokens/${id}-${Math.floor(timeOf(name))}`;

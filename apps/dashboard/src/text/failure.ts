@@ -13,7 +13,7 @@ const messages: Readonly<Record<string, string>> = {
 export function failureText({ asked, code, message, outcome, retryable, leader }: Problem): string {
   const advice: string[] = [];
   // The message about a process that has ended is its outcome.
-  const hasOutcome = code === 'node-exited' || message.includes('Check before you repeat');
+  const hasOutcome = code === 'node-exited' || message.includes('Check before you retry');
   if (asked === 'change' && code !== 'page' && !hasOutcome) {
     advice.push(
       outcome === 'not-applied'

@@ -137,8 +137,8 @@ function forward(
 /** The method does not show whether a request changes something: `GET /set` does. */
 function noAnswer(id: string, wasConnected: boolean): HttpError {
   const message = wasConnected
-    ? `The connection to ${id} ended before its answer. A change may have been applied: check before you repeat it.`
-    : `${id} does not answer.`;
+    ? `The connection to ${id} ended before its response. A change may have been applied: check before you retry.`
+    : `${id} does not respond.`;
   const outcome = wasConnected ? 'unknown' : 'not-applied';
   return new HttpError(502, errorBody('unreachable', message, { outcome, retryable: true }));
 }

@@ -83,7 +83,7 @@ describe('a BullMQ worker without room', () => {
     });
     await root.setLimit(folder, 1000);
     work(() => Promise.resolve(text(100_000)), { removeOnComplete: { count: 10 } });
-    await eventually(() => expect(errors[0]?.message).toContain('waits for room'));
+    await eventually(() => expect(errors[0]?.message).toContain('is waiting for space'));
     await hasCounts({ completed: 1, active: 1 });
   });
 
@@ -114,7 +114,7 @@ describe('a BullMQ worker without room', () => {
       const { id } = await queue.add('job', 0, { removeOnFail: true });
       await fill(db);
       const worker = work(processor);
-      await eventually(() => expect(errors[0]?.message).toContain('waits for room'));
+      await eventually(() => expect(errors[0]?.message).toContain('is waiting for space'));
       await worker[stop]();
       expect(await queue.getJobCounts()).toMatchObject({ waiting: 1, active: 0 });
 

@@ -77,7 +77,7 @@ describe('BullMQ in a full store', () => {
     await fill(db);
     const returnvalue = 'x'.repeat(100_000);
     work(() => Promise.resolve(returnvalue));
-    await eventually(() => expect(errors[0]?.message).toContain('waits for room'));
+    await eventually(() => expect(errors[0]?.message).toContain('is waiting for space'));
     await db.removePrefix('filler/');
     await hasCounts({ completed: 1 });
     expect(await queue.getJob(id!)).toMatchObject({ returnvalue, attemptsStarted: 1 });
@@ -124,7 +124,10 @@ describe('BullMQ in a full store', () => {
     work(() => Promise.resolve('x'.repeat(2000)));
     await hasCounts({ completed: 1 });
     expect(errors).toMatchObject([
-      { code: 'quota-exceeded', message: expect.stringContaining('waits for room') as string },
+      {
+        code: 'quota-exceeded',
+        message: expect.stringContaining('is waiting for space') as string,
+      },
     ]);
   });
 

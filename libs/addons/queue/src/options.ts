@@ -14,7 +14,7 @@ export interface Job<T = unknown> {
   readonly data: T;
   /** 1 for the first attempt. */
   readonly attempt: number;
-  /** Aborts when the attempt is out of time, or another worker may run the job. The handler should then stop. */
+  /** Aborts when the attempt times out, or another worker may run the job. The handler should then stop. */
   readonly signal: AbortSignal;
 }
 
@@ -23,15 +23,21 @@ export interface JobResult {
   readonly writes: readonly Operation[];
 }
 
-/** Does a job, and may return a `JobResult`. A result without a list `writes` is ignored. If it throws, the job is tried again later. */
+/**
+ * Processes a job, and may return a `JobResult`. A result without a list `writes` is ignored. If it throws, the job is
+ * retried later.
+ */
 export type JobHandler<T> = (job: Job<T>) => unknown;
 
 export interface WorkOptions {
-  /** The most jobs that this worker runs at the same time. Default 1. */
+  /** The maximum number of jobs that this worker runs concurrently. Default 1. */
   readonly concurrency?: number | undefined;
-  /** A job fails for good after this many attempts. Default 10. */
+  /** A job fails permanently after this many attempts. Default 10. */
   readonly attempts?: number | undefined;
-  /** The pause after the first failed attempt. Each further pause is twice as long, and at most an hour. Default 1000. */
+  /**
+   * The retry delay after the first failed attempt. Each further delay is twice as long, and at most an hour.
+   * Default 1000.
+   */
   readonly retryMs?: number | undefined;
   /** After this time, the job's signal aborts, its attempt fails, and its slot is free. Default: no limit. */
   readonly timeoutMs?: number | undefined;

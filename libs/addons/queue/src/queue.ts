@@ -28,7 +28,7 @@ const maxDelayMs = 100 * 365 * 24 * 60 * 60 * 1000;
 export interface FailedJob<T> {
   readonly id: string;
   readonly data: T;
-  /** The last error, as text of at most 1000 characters. It is empty if the store had no room for it. */
+  /** The last error, as text of at most 1000 characters. It is empty if the store had no space for it. */
   readonly error: string;
   readonly attempts: number;
   /** When the job failed, in milliseconds since 1970. */
@@ -52,7 +52,7 @@ export function queue<T = unknown>(db: Client, name: string): Queue<T> {
   return new Queue(db, name);
 }
 
-/** A job that was added is finished or ends among the failed jobs, whichever process dies. */
+/** A durable job queue. Every added job either completes or is kept as a failed job, whichever process crashes. */
 export class Queue<T> {
   readonly #db: Client;
   readonly #layout: Layout;
@@ -96,8 +96,8 @@ export class Queue<T> {
   }
 
   /**
-   * Runs jobs, through outages of any length. Resolves when the signal has aborted and the jobs have ended or gone back, or when the
-   * client closes. Rejects only with an error about the call, such as `unauthorized`.
+   * Runs jobs, through outages of any length. Resolves when the signal has aborted and the jobs have ended or returned
+   * to the queue, or when the client closes. Rejects only with an error about the call, such as `unauthorized`.
    */
   async work(handler: JobHandler<T>, options: WorkOptions = {}): Promise<void> {
     must(typeof handler === 'function', 'Pass a function to work. It is called for each job.');
@@ -105,7 +105,10 @@ export class Queue<T> {
     return new Worker(new WorkerContext(this.#db, this.#layout, settings), handler).run();
   }
 
-  /** Each number is a read of its own, so a job that moves meanwhile may be counted twice or not at all. */
+  /**
+   * Counts the jobs in each state. Each count is a separate read, so a job that changes state meanwhile may be counted
+   * twice or not at all.
+   */
   async counts(): Promise<JobCounts> {
     return this.#stored.counts();
   }
@@ -118,7 +121,7 @@ export class Queue<T> {
     return keys && this.#stored.describe(keys);
   }
 
-  /** The jobs in one state. A job that moves meanwhile may be listed twice or not at all. */
+  /** The jobs in one state. A job that changes state meanwhile may be listed twice or not at all. */
   async *list(
     state: JobState,
     options: { readonly limit?: number | undefined } = {},
@@ -158,7 +161,7 @@ export class Queue<T> {
     });
   }
 
-  /** Gives a failed job all its attempts again. Returns false if no failed job has this id. */
+  /** Retries a failed job, and resets its attempts. Returns false if no failed job has this id. */
   async retry(id: string | number): Promise<boolean> {
     return this.#change(id, ['failed'], ({ data }) => [
       ...this.#layout.putJob(ticketAfter(0, idOf(id)), data.text()),

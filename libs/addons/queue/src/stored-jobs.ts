@@ -19,7 +19,7 @@ export interface StoredJob<T = unknown> {
   readonly attempts: number;
   /** When a delayed job is due, in milliseconds since 1970. */
   readonly dueAt?: number;
-  /** The last error of a job that has failed or waits for its next attempt, if the store had room for it. */
+  /** The last error of a job that has failed or waits for its next attempt, if the store had space for it. */
   readonly error?: string;
   /** When a failed job failed, in milliseconds since 1970. */
   readonly failedAt?: number;
@@ -58,7 +58,7 @@ export class StoredJobs<T> {
       likelyKeys = await searchTicket(db, layout, id, deadline);
       if (likelyKeys.length === 0) misses++;
     }
-    const message = `The job '${id}' was not found within the client's time limit. Nothing was changed. Try again.`;
+    const message = `The job '${id}' was not found within the client's timeout. Nothing was changed. Try again.`;
     throw new QuorateError('timeout', message, { retryable: true });
   }
 

@@ -154,7 +154,7 @@ export class TransactionBatcher {
     const timeoutMs = Math.round(Math.max(deadline.leftMs, this.#sinceAnswer?.leftMs ?? 0));
     // With so little time, the outcome would probably be unknown.
     if (timeoutMs < this.#timeoutMs / 10) {
-      const message = `The job has waited for most of its ${this.#timeoutMs} ms behind jobs that got no answer. Nothing was changed. Try again.`;
+      const message = `The job has waited for most of its ${this.#timeoutMs} ms behind jobs that got no response. Nothing was changed. Try again.`;
       throw new QuorateError('timeout', message, { retryable: true });
     }
     const notifications = new Map(

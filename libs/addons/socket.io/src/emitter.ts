@@ -13,7 +13,7 @@ export interface EmitterOptions {
   readonly keepMs?: number | undefined;
 }
 
-/** Has the methods of a server that need no answer. Each promise settles like that of a topic's `publish`. */
+/** Has the methods of a socket.io server that need no response. Each promise settles like that of a topic's `publish`. */
 export interface Emitter {
   of(namespace: string): Emitter;
   to(rooms: string | readonly string[]): Emitter;
@@ -36,7 +36,7 @@ const reservedEvents = new Set([
 ]);
 
 /**
- * Sends events from a process that has no server of socket.io. It keeps nothing open.
+ * Sends events from a process that has no socket.io server. It keeps nothing open.
  * @throws QuorateError `invalid-argument`
  */
 export function createEmitter(db: Client, options: EmitterOptions = {}): Emitter {
@@ -59,7 +59,7 @@ function emitterFor(messages: Topic<string>, nsp: string, audience: Audience): E
     const message = { type, nsp, uid: 'emitter', data } as ClusterMessage;
     const text = encode({ from: randomId(), number: 0, time: Date.now(), message });
     if (fitsOneKey(text)) return messages.publish(text);
-    const problem = `A message of an emitter has more than ${maxListedBytes} bytes. Nothing was sent. Send less at once.`;
+    const problem = `A message of an emitter has more than ${maxListedBytes} bytes. Nothing was sent. Send smaller messages.`;
     throw new QuorateError('payload-too-large', problem);
   }
 

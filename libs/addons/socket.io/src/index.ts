@@ -31,7 +31,7 @@ export interface AdapterOptions extends ClusterAdapterOptions {
 const optionNames = ['topic', 'keepMs', 'onError', 'heartbeatInterval', 'heartbeatTimeout'];
 
 /**
- * Returns the option `adapter` for a server of socket.io. Close the server before the client.
+ * Returns the `adapter` option for a socket.io server. Close the server before the client.
  * @throws QuorateError `invalid-argument`
  */
 export function createAdapter(

@@ -14,7 +14,7 @@ const maxUnfinishedLength = 4 * maxMessageBytes;
 /** @throws QuorateError `payload-too-large` if the text is too large even for parts */
 export function checkSize(text: string): void {
   if (Buffer.byteLength(text) <= maxMessageBytes) return;
-  const problem = `A message has more than ${maxMessageBytes} bytes, and has not reached the other servers. Send less at once.`;
+  const problem = `A message has more than ${maxMessageBytes} bytes, and has not reached the other servers. Send smaller messages.`;
   throw new QuorateError('payload-too-large', problem);
 }
 

@@ -17,7 +17,7 @@ interface Write {
 
 export interface KeyvStoreOptions extends StoreOptions {
   /**
-   * With true, a refused write removes the old entry if both have a TTL, so that no read returns a stale value.
+   * With true, a rejected write removes the old entry if both have a TTL, so that no read returns a stale value.
    * Otherwise the old entry stays. Without this option, the process then gets a warning.
    */
   readonly cache?: boolean | undefined;
@@ -78,7 +78,7 @@ export class KeyvStore {
       ?.value as Value | undefined;
   }
 
-  /** The client sends simultaneous reads in one batch. */
+  /** The client sends concurrent reads in one batch. */
   async getMany<Value>(keys: string[]): Promise<(Value | undefined)[]> {
     return Promise.all(keys.map((key) => this.get<Value>(key)));
   }
@@ -196,14 +196,14 @@ async function removeIfExpiring(db: Client, name: string, timeLeft: TimeLeft): P
 
 function keptByDefaultMessage(prefix: string): string {
   return (
-    `A write of Keyv under '${prefix}' was refused, so reads still return the old value, if there is one. ` +
+    `A Keyv write under '${prefix}' was rejected, so reads still return the old value, if there is one. ` +
     'For a cache, use keyvStore(db, { cache: true }), which removes the old value. To keep it without this warning, pass cache: false.'
   );
 }
 
 function keptWithoutTtlMessage(prefix: string): string {
   return (
-    `A write of the cache under '${prefix}' was refused. Reads still return the old value, if there is one, ` +
+    `A cache write under '${prefix}' was rejected. Reads still return the old value, if there is one, ` +
     'because that value or the new one has no TTL. Set ttl for each entry of a cache.'
   );
 }

@@ -5,7 +5,7 @@ export interface StoreOptions {
   /** All keys of the store begin with this prefix. Do not use it for other keys, because the store can remove every key with the prefix. */
   readonly prefix?: string | undefined;
   /**
-   * The time limit of one operation of the store, for all its calls together. An operation that lists or clears the store gets
+   * The timeout of one store operation, for all its calls together. An operation that lists or clears the store gets
    * this time for each 1,000 keys. By default, each call has the client's `timeoutMs`.
    */
   readonly timeoutMs?: number | undefined;

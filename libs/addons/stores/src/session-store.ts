@@ -9,7 +9,7 @@ export interface SessionStoreOptions extends StoreOptions {
 
 type Callback<T = void> = (error: unknown, result?: T) => void;
 
-/** The part that this file uses of the class `Store` of `express-session`. */
+/** The part of `express-session`'s `Store` class that the session store uses. */
 export interface BaseStore {
   createSession(request: object, session: object): object;
 }

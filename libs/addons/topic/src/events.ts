@@ -7,7 +7,10 @@ import type { Position } from './position.js';
 /** To continue after an event, pass its `cursor` as `after`. */
 export type TopicEvent<T> =
   | { readonly type: 'message'; readonly data: T; readonly cursor: string }
-  /** Messages have expired or were removed before this subscriber read them. It also comes when that is uncertain, as after a restore. */
+  /**
+   * Messages have expired or were removed before this subscriber read them. This event is also emitted when that is
+   * uncertain, as after a restore.
+   */
   | { readonly type: 'missed'; readonly cursor: string };
 
 /** An event for a subscriber, with the subscriber's position after that event. */

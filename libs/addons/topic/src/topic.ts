@@ -35,7 +35,10 @@ export interface SubscribeOptions extends FollowOptions {
   readonly from?: 'now' | 'oldest' | undefined;
 }
 
-/** Messages that all subscribers get in one order. Each is JSON or a Uint8Array. `T` is not checked. */
+/**
+ * A publish/subscribe topic. All subscribers receive its messages in the same order. Each message is JSON or a
+ * Uint8Array. `T` is not checked.
+ */
 export interface Topic<T> {
   /** Resolves when the message is committed. The messages of one client keep the order of its calls, even if it awaits none. */
   publish(data: T): Promise<void>;

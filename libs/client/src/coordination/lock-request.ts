@@ -218,7 +218,7 @@ export class LockRequest implements LeasedRequest {
 
   #lostError(loss: QuorateError, errorOfWork: unknown): QuorateError {
     const what = loss.outcome === 'unknown' ? 'may have been lost' : 'was lost';
-    const message = `The lock '${this.name}' ${what}. ${loss.message} The work, or a part of it, may have been done: check before you repeat it.`;
+    const message = `The lock '${this.name}' ${what}. ${loss.message} The work, or a part of it, may have been done: check before you retry.`;
     const cause = errorOfWork ?? loss;
     return new QuorateError('lock-lost', message, { outcome: 'unknown', retryable: true, cause });
   }

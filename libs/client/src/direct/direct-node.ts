@@ -72,5 +72,5 @@ function nodeClosed(url: string): QuorateError {
 }
 
 function givenUp(url: string, outcome: QuorateError['outcome']): QuorateError {
-  return new QuorateError('timeout', `No answer from ${url}.`, { outcome, retryable: true, url });
+  return new QuorateError('timeout', `No response from ${url}.`, { outcome, retryable: true, url });
 }

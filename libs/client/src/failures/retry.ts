@@ -65,7 +65,7 @@ export function retry<T>(
 function inDoubt(error: unknown): unknown {
   if (!(error instanceof QuorateError) || error.outcome === 'unknown') return error;
   const { code, about, retryable, leader, status, url, index, prefix } = error;
-  const message = `The call has ended with '${code}', but one of its attempts may have been applied. Check before you repeat it.`;
+  const message = `The call has ended with '${code}', but one of its attempts may have been applied. Check before you retry.`;
   const details = { about, retryable, leader, status, url, index, prefix, cause: error };
   return new QuorateError(code, message, { ...details, outcome: 'unknown' });
 }

@@ -81,7 +81,7 @@ export class OneAttempt implements Dispatcher {
   }
 
   async *#once(body: Write['body']): AsyncGenerator<Uint8Array> {
-    if (this.isSent) throw new Error('the global dispatcher has tried to repeat a write');
+    if (this.isSent) throw new Error('the global dispatcher has tried to resend a write');
     this.isSent = true;
     if (body !== null) yield* body;
   }

@@ -19,7 +19,7 @@ export interface HttpRequest {
   readonly json?: unknown;
 }
 
-/** Checks an answer. A zod schema is one. */
+/** Validates a response. Any zod schema fits. */
 export interface Schema<T> {
   safeParse(value: unknown): { success: true; data: T } | { success: false };
 }
@@ -92,24 +92,24 @@ export class Endpoint {
     return response;
   }
 
-  /** Waits for a part of an answer. */
+  /** Waits for a part of a response. */
   receive<T>(part: Promise<T>): Promise<T> {
     return part.catch((cause: unknown) => {
       throw networkError(this.url, cause);
     });
   }
 
-  /** The error that this node has answered with. */
+  /** The error that this node has responded with. */
   refusal({ status, error }: BatchFailure): QuorateError {
     const rotation = error.code === 'unauthorized' && this.#connection.tokens.refused();
     const details = { ...error, ...rotation, status, url: this.url };
     return new QuorateError(error.code, error.message, details);
   }
 
-  /** The error for an answer that no node sends: that of another server, or of a proxy in front of a node. */
+  /** The error for a response that no node sends: that of another server, or of a proxy in front of a node. */
   notANode(status: number, advice = adviceOn(status)): QuorateError {
     const { url } = this;
-    const message = `The answer from ${url} (status ${status}) is not from a node.${advice}`;
+    const message = `The response from ${url} (status ${status}) is not from a node.${advice}`;
     // A proxy checks the size before it passes a request on.
     const isTooLarge = isSizeStatus(status);
     return new QuorateError('not-a-node', message, {
@@ -121,7 +121,7 @@ export class Endpoint {
     });
   }
 
-  /** Reads a header that each node sends with this kind of answer. */
+  /** Reads a header that each node sends with this kind of response. */
   numberIn({ headers, status }: Response, name: string): number {
     const text = headers.get(name) ?? '';
     if (!/^\d+$/.test(text)) {
@@ -163,7 +163,7 @@ function checkRequestId(url: string, id: string, { headers }: Response): void {
   const repeated = headers.get(requestIdHeader);
   // An older node does not repeat the id. A proxy may remove the header, or double it.
   if (repeated === null || repeated.split(',')[0] === id) return;
-  const message = `A cache has answered for ${url} with the answer to an earlier request. Turn off the cache for this URL, in the proxy or in fetch.`;
+  const message = `A cache has returned the response to an earlier request for ${url}. Disable the cache for this URL, in the proxy or in fetch.`;
   // A cache may also pass the request on, to refresh its copy.
   throw new QuorateError('cached-answer', message, { outcome: 'unknown', url });
 }

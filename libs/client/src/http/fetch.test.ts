@@ -108,7 +108,7 @@ describe('a call over HTTP', () => {
     await expect(db.set('a', '1')).rejects.toMatchObject({
       code: 'unreachable',
       outcome: 'unknown',
-      message: expect.stringContaining(`No answer from ${url} (other side closed).`) as string,
+      message: expect.stringContaining(`No response from ${url} (other side closed).`) as string,
     });
   });
 

@@ -14,7 +14,7 @@ export function networkError(url: string, cause: unknown, isSent = false): Quora
   const { code, syscall, message } = reasonOf(cause);
   if (!isSent && refusedCertificate.test(code)) {
     const advice = unknownAuthority.test(code)
-      ? ' Name the file of its certificate authority in NODE_EXTRA_CA_CERTS.'
+      ? ' Set NODE_EXTRA_CA_CERTS to the file of its certificate authority (CA).'
       : '';
     const explained = `The certificate of ${url} is not trusted: ${message} (${code}).${advice}`;
     return new QuorateError('tls', explained, { url, cause });
@@ -25,7 +25,7 @@ export function networkError(url: string, cause: unknown, isSent = false): Quora
   const isUnsent = neverSent.test(code) || syscall === 'connect';
   const reason = /^E[A-Z_]+$/.test(code) ? code : message;
   const lookup = syscall === 'getaddrinfo' ? ' The DNS lookup of its host name has failed.' : '';
-  return new QuorateError('unreachable', `No answer from ${url} (${reason}).${lookup}`, {
+  return new QuorateError('unreachable', `No response from ${url} (${reason}).${lookup}`, {
     outcome: isUnsent && !isSent ? 'not-applied' : 'unknown',
     retryable: true,
     url,

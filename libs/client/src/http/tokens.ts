@@ -7,9 +7,12 @@ const rotationMs = 60_000;
 
 type Source = Extract<NodeOptions['token'], () => unknown>;
 
-/** The token of a client. If the option is a function, it is called before the first request, and again after a node refuses the token. */
+/**
+ * The token of a client. If the option is a function, it is called before the first request, and again after a node
+ * rejects the token.
+ */
 export class Tokens {
-  /** Empty if there is no token. null if the function has to be asked. */
+  /** Empty if there is no token. null if the function has to be called. */
   current: string | null;
   readonly #source: Source | null;
   #asking: Promise<string> | null = null;
@@ -22,7 +25,7 @@ export class Tokens {
     this.current = typeof given === 'function' ? null : checked(given);
   }
 
-  /** Simultaneous requests share one call of the function. Rejects with `unauthorized` if it gives no token. */
+  /** Concurrent requests share one call of the function. Rejects with `unauthorized` if it returns no token. */
   async ask(signal: AbortSignal): Promise<string> {
     const asking = (this.#asking ??= (async () => checked(await this.#source?.()))());
     let stopListening: (() => void) | undefined;
@@ -47,7 +50,10 @@ export class Tokens {
     this.#refusedSince = null;
   }
 
-  /** Returns what the refusal means. During a rotation, another node or a later attempt may accept the token. */
+  /**
+   * Classifies the error after a node has rejected the token. During a rotation, another node or a later attempt may
+   * accept the token.
+   */
   refused(): Partial<Pick<QuorateError, 'about' | 'retryable'>> {
     if (this.#source === null) return {};
     this.current = null;

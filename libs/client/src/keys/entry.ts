@@ -2,7 +2,7 @@ import type { FoundValue, KeyValue } from '@quorate/contract';
 import { QuorateError } from '../error.js';
 import { decodeValue } from './values.js';
 
-/** A key with its value, and where the value comes from. */
+/** A key with its value, and metadata such as the log index of its last write. */
 export class Entry implements KeyValue {
   readonly key: string;
   /** The text, or base64 if the value is not UTF-8. */
@@ -14,7 +14,7 @@ export class Entry implements KeyValue {
   readonly createdIndex: number;
   /** Number of writes since the key was created, that one included. */
   readonly version: number;
-  /** The time that was left at the read, if the key expires by itself or with its lease. */
+  /** The remaining TTL at the time of the read, if the key expires by itself or with its lease. */
   declare readonly ttlMs?: number;
   declare readonly lease?: number;
 

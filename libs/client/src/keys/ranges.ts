@@ -80,7 +80,7 @@ export async function removePages(
   } catch (cause) {
     if (removed === 0) throw cause;
     const { code, retryable, status, url } = cause as QuorateError;
-    const message = `At least ${removed} keys were removed before the error '${code}'. Repeat the call for the rest.`;
+    const message = `At least ${removed} keys were removed before the error '${code}'. Retry the call for the rest.`;
     throw new QuorateError(code, message, { outcome: 'unknown', retryable, status, url, cause });
   }
 }

@@ -108,7 +108,7 @@ function encodePart(part: unknown): unknown {
   const encoded = { ...part, ...lifetimeOf(part) };
   must(
     part.type !== 'touch' || (part.ttlMs ?? part.lease) !== undefined,
-    'A touch needs ttlMs or lease. To make a key stay, write it without them.',
+    'A touch needs ttlMs or lease. To make a key permanent, write it without them.',
   );
   if (!(part.value instanceof Uint8Array)) return encoded;
   checkValue(part.value);

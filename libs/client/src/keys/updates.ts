@@ -5,7 +5,7 @@ import { Call, type CallTerms, type KnowsOutage } from '../routing/call.js';
 import { type Deadline, withDeadline } from '../time/deadline.js';
 import type { Entry } from './entry.js';
 
-/** Returns the new value for the present one, which is undefined if there is no such key. It may run several times. */
+/** Returns the new value for the current one, which is undefined if there is no such key. It may run several times. */
 export type Update<T> = (value: T | undefined) => T | Promise<T>;
 
 /**
@@ -94,11 +94,11 @@ async function inTime<T>(
 }
 
 function tooSlow(key: string): QuorateError {
-  const message = `The new value of '${key}' was not ready within the time limit. Nothing was changed. Raise timeoutMs.`;
+  const message = `The new value of '${key}' was not ready within the timeout. Nothing was changed. Raise timeoutMs.`;
   return new QuorateError('timeout', message, { retryable: true });
 }
 
 function contended(key: string): QuorateError {
-  const message = `Other updates have kept the key '${key}' busy until the time limit. Try again, or use increment or a lock.`;
+  const message = `Other updates have kept the key '${key}' busy until the timeout. Try again, or use increment or a lock.`;
   return new QuorateError('contended', message, { retryable: true });
 }

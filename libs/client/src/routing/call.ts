@@ -4,7 +4,7 @@ import { Deadline, type Terms } from '../time/deadline.js';
 import { onAbort } from '../time/on-abort.js';
 
 export interface CallTerms extends Terms {
-  /** How long a healthy node may hold its answer back. Default 0. */
+  /** How long a healthy node may delay its response. Default 0. */
   readonly waitMs?: number;
 }
 
@@ -122,7 +122,7 @@ export class Call<T = unknown> {
         ? ''
         : ` The DNS lookup of ${[...hosts].join(', ')} has not completed: check the name servers.`;
     const failure = (url === null ? this.queuedFor?.outageCause : null) ?? this.failure;
-    const message = `No answer from ${url ?? 'any node'} within ${timeoutMs} ms.${lookup}`;
+    const message = `No response from ${url ?? 'any node'} within ${timeoutMs} ms.${lookup}`;
     if (failure === null) {
       this.reject(new QuorateError('timeout', message, { retryable: true, url }));
     } else if (failure.code === 'unreachable' && failure.status === null) {
@@ -148,9 +148,9 @@ function messageOf(error: QuorateError, outcome: QuorateError['outcome']): strin
   const doubt =
     outcome === 'unknown' ? ' to one attempt, but the outcome of another attempt is unknown' : '';
   const what = isFromNode
-    ? `${error.url ?? 'The node'} answered '${error.code}'${doubt}.`
+    ? `${error.url ?? 'The node'} responded with '${error.code}'${doubt}.`
     : error.message;
   return outcome === 'unknown'
-    ? `${what} The write may have been applied. Check before you repeat it.`
+    ? `${what} The write may have been applied. Check before you retry.`
     : `${what} Nothing was changed.`;
 }

@@ -26,11 +26,11 @@ export class KnownNode extends Endpoint {
   /** Runs a task in a later turn, also under fake timers. Only the node in this process has it. */
   readonly soon: ((task: () => void) => void) | undefined = undefined;
   report: Report | null = null;
-  /** When the last probe was answered; null if it has failed. */
+  /** When the last probe got its response; null if it has failed. */
   reportedAt: number | null = null;
   /** The cluster that this node has last named. It stays known while the node returns with an empty volume. */
   clusterId: string | null = null;
-  /** Why no node could be reached here; null if one has answered since. */
+  /** Why no node could be reached here; null if one has responded since. */
   failure: QuorateError | null = null;
   /** Whether the probe waits for a slow DNS lookup, which is no failure of the node. */
   isResolving = false;
@@ -122,7 +122,7 @@ export class KnownNode extends Endpoint {
     }
   }
 
-  /** Waits for the answer of a route that older nodes lack. */
+  /** Waits for the response of a route that older nodes lack. */
   async ifUpgraded<T>(answer: Promise<T>): Promise<T> {
     try {
       return await answer;

@@ -10,7 +10,7 @@ import { OwnCluster } from './own-cluster.js';
 /**
  * Where a request should go. `leader`: to the leader, or a node that can reach it. `spread`: the same, but the
  * first attempts go to the nodes that know the leader in turn. `freshest`: like `leader`, but the request needs no
- * leader. `first`: to the first given node that answers.
+ * leader. `first`: to the first given node that responds.
  */
 export type Target = 'leader' | 'spread' | 'freshest' | 'first';
 
@@ -119,7 +119,7 @@ export class Nodes {
     if (!isRecent()) {
       throw (
         node.failure ??
-        new QuorateError('unreachable', `No answer from ${url}.`, { retryable: true, url })
+        new QuorateError('unreachable', `No response from ${url}.`, { retryable: true, url })
       );
     }
     if (node.isOfOtherCluster) throw this.#wrongCluster(node);

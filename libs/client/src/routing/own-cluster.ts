@@ -16,7 +16,7 @@ export class OwnCluster {
     return this.#latest?.clusterId ?? null;
   }
 
-  /** Whether the node with this report refuses requests for another cluster. Without a report, it is like the others. */
+  /** Whether the node with this report rejects requests for another cluster. Without a report, it is like the others. */
   isCheckedBy(report: Report | null): boolean {
     return (report ?? this.#latest)?.firstClusterId !== undefined;
   }

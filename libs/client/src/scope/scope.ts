@@ -10,8 +10,8 @@ import { waitAtMost } from '../time/pause.js';
 type Closer = () => unknown;
 
 /**
- * What sets a client for a prefix apart from the client that it shares everything else with: its names, and what ends
- * when it closes. A parent does not know its children, so one that is dropped without `close` leaves nothing behind.
+ * The state that a prefixed client does not share with its parent: its name prefix, and the resources that end when it
+ * closes. A parent does not know its children, so one that is dropped without `close` leaves nothing behind.
  */
 export class Scope {
   /** This scope and its parents, except for the root, whose client closes the shared parts itself. */

@@ -14,7 +14,7 @@ export type Change =
 
 export type WatchEvent = { readonly index: number; readonly cursor: string } & (
   | {
-      /** The whole watched state. It replaces all that was seen before. */
+      /** The whole watched state. It replaces the state from all earlier events. */
       readonly type: 'reset';
       readonly reason: ResetReason;
       readonly items: readonly Entry[];

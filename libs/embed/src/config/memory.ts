@@ -71,6 +71,6 @@ export function memoryWarnings(plan: MemoryPlan): string[] {
   const safe = defaultQuota(plan);
   if (plan.quotaBytes <= safe) return [];
   return [
-    `QUORATE_QUOTA is ${sizeText(plan.quotaBytes)}, but with ${describeMemory(plan)}, only ${sizeText(safe)} is safe. This node may run out of memory before it refuses writes.`,
+    `QUORATE_QUOTA is ${sizeText(plan.quotaBytes)}, but with ${describeMemory(plan)}, only ${sizeText(safe)} is safe. This node may run out of memory before it rejects writes.`,
   ];
 }

@@ -126,7 +126,7 @@ function holdWarning(feature: string): string {
 }
 
 function logQuota(bytes: number, reading: Reading, { memory }: Config, log: Log): void {
-  const text = `this node now has room for a quota of ${sizeText(bytes)}: the process uses ${sizeText(reading.heapBytes)} of its heap limit of ${sizeText(memory.heap)}`;
+  const text = `this node now has capacity for a quota of ${sizeText(bytes)}: the process uses ${sizeText(reading.heapBytes)} of its heap limit of ${sizeText(memory.heap)}`;
   if (bytes === memory.quotaBytes || reading.storeBytes < bytes / 2) return log.info(text);
   log.warn(
     `${text}, and the store has ${sizeText(reading.storeBytes)}. Remove data, or give the process a larger heap.`,

@@ -63,7 +63,7 @@ export class Stop {
       this.#leaving = undefined;
       throw error;
     });
-    this.log.info('leaving the cluster for good, after the open requests and jobs');
+    this.log.info('leaving the cluster permanently, after the open requests and jobs');
     this.announce();
     try {
       await drain();

@@ -87,8 +87,8 @@ export class NodeMachine implements StateMachine<NodeResult> {
       .filter((feature) => this.postpones(feature))
       .map(
         (feature) =>
-          `the feature ${feature} stays off: it counts typed state more exactly, and the store would then use over ${100 * recountShare} % of its quota. ` +
-          'Remove data, or give the members more memory or a higher QUORATE_QUOTA. The cluster then switches it on.',
+          `the feature ${feature} stays disabled: it counts typed state more exactly, and the store would then use over ${100 * recountShare} % of its quota. ` +
+          'Remove data, or give the members more memory or a higher QUORATE_QUOTA. The cluster then enables it.',
       );
   }
 
@@ -150,7 +150,7 @@ export class NodeMachine implements StateMachine<NodeResult> {
     const { usedBytes } = this.store.quota;
     if (usedBytes + addedBytes <= bytes) return null;
     return quotaExceeded(
-      `the heap of this replica has room for a store of ${sizeText(bytes)}. The store uses ${sizeText(usedBytes)}, and this change of the state ` +
+      `the heap of this replica has capacity for a store of ${sizeText(bytes)}. The store uses ${sizeText(usedBytes)}, and this change of the state ` +
         `'${state}' needs ${sizeText(addedBytes)} more. Nothing was changed. Call the action at another replica, or free or enlarge this heap.`,
     );
   }
@@ -160,7 +160,7 @@ export class NodeMachine implements StateMachine<NodeResult> {
     if (quota === undefined) return null;
     return quotaExceeded(
       `the store is full: it uses ${sizeText(quota.used)} of ${sizeText(quota.limit)}, and this change of the state ` +
-        `'${state}' needs ${sizeText(addedBytes)} more. Nothing was changed. Remove keys or data of a state to make room. ` +
+        `'${state}' needs ${sizeText(addedBytes)} more. Nothing was changed. Remove keys or data of a state to free space. ` +
         quotaAdvice(this.store.clusterQuota.cause),
     );
   }

@@ -40,7 +40,7 @@ test.each(['log', 'snapshot', 'backup'])(
     await node.features.require('majority-quota', { timeoutMs: 30_000 });
     await table.resize(540);
     expect(machine.store.quota.usedBytes / quotaBytes).toBeCloseTo(0.6, 1);
-    expect(machine.warnings).toEqual([expect.stringContaining('state-costs stays off')]);
+    expect(machine.warnings).toEqual([expect.stringContaining('state-costs stays disabled')]);
 
     await table.resize(300);
     await eventually(() => expect(node.features.has('state-costs')).toBe(true));

@@ -118,8 +118,8 @@ it.each([
   ['server-only', 'ca', 'both serverAuth and clientAuth'],
   ['client-only', 'ca', 'both serverAuth and clientAuth'],
   ['other-name', 'ca', 'is for DNS:n2, not for the node id n1'],
-  ['of-old-ca', 'ca', 'does not confirm'],
-  ['of-middle', 'ca', 'does not confirm'],
+  ['of-old-ca', 'ca', 'does not verify'],
+  ['of-middle', 'ca', 'does not verify'],
   ['right', 'empty', "/empty': the file is empty"],
   ['right', 'der', "/der': the format is DER"],
 ])('the certificate %s with the authority %s is refused for peers', async (cert, ca, cause) => {
@@ -129,7 +129,7 @@ it.each([
 it.each([
   ['client-only', 'must allow serverAuth'],
   ['other-name', 'no longer for n1'],
-  ['of-old-ca', 'unknown authority'],
+  ['of-old-ca', 'unknown certificate authority'],
   ['of-middle', 'lacks an intermediate'],
 ])('the certificate %s does not replace a good one for HTTPS', async (cert, cause) => {
   await expect(proveHttps(cert)).rejects.toThrow(cause);
@@ -179,8 +179,8 @@ it('a node starts with a doubtful certificate, and logs the cause', async () => 
 
 it.each([
   ['right', 365, ''],
-  ['chain', 20, "/chain': the authority CN=middle expires in 19 days"],
-  ['of-old-ca', 5, "/both-cas': the authority CN=old-ca expires in 4 days"],
+  ['chain', 20, "/chain': the certificate authority CN=middle expires in 19 days"],
+  ['of-old-ca', 5, "/both-cas': the certificate authority CN=old-ca expires in 4 days"],
 ])(
   'the certificate %s expires with the first of its chain, in %i days',
   async (cert, days, warning) => {

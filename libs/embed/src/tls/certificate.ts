@@ -71,7 +71,7 @@ export class Certificate<Name extends string = 'key'> {
         this.#refusal = (error as Error).message;
         if (this.#refusal === logged) return;
         this.log.error(
-          `${this.#refusal}. The certificate from before stays in use until the node restarts.`,
+          `${this.#refusal}. The previous certificate stays in use until the node restarts.`,
         );
       });
   }
@@ -87,7 +87,9 @@ export class Certificate<Name extends string = 'key'> {
     const { variable } = this.files.cert;
     this.log.info(`${variable} has changed: new connections use the new certificate`);
     if (this.#chain.authority !== authority) {
-      this.log.warn(`${variable} has another authority now. All who connect must trust it.`);
+      this.log.warn(
+        `${variable} now has a different certificate authority (CA). Everything that connects to this node must trust that CA.`,
+      );
     }
     this.#warnBeforeExpiry();
   }

@@ -137,7 +137,8 @@ export class Chain {
   /** Names the certificate that expires first, for a message. */
   get expiring(): string {
     const { firstToExpire: first, own } = this;
-    const which = first === own ? 'certificate' : `authority ${first.certificate.subject}`;
+    const which =
+      first === own ? 'certificate' : `certificate authority ${first.certificate.subject}`;
     return `${first.file.variable}='${first.file.path}': the ${which}`;
   }
 }

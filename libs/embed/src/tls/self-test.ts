@@ -43,7 +43,7 @@ export function peerProof(id: string): Proof<'ca'> {
       files.cert,
       code === 'INVALID_PURPOSE'
         ? 'the certificate must allow both serverAuth and clientAuth (extendedKeyUsage)'
-        : `the authority in ${files.ca.path} does not confirm the certificate (${code})`,
+        : `the certificate authority (CA) in ${files.ca.path} does not verify the certificate (${code})`,
     );
   };
 }
@@ -74,7 +74,7 @@ export function httpsProof(hosts: readonly string[], authority: PemFile | null):
     if (code !== null && (await distrustOf(inUse, authority).catch(String)) === null) {
       throw fileError(
         files.cert,
-        `the certificate has an unknown authority, or lacks an intermediate certificate (${code})`,
+        `the certificate has an unknown certificate authority (CA), or lacks an intermediate certificate (${code})`,
       );
     }
   };

@@ -35,7 +35,7 @@ export function takeLimits(
     const where = `prefix ${read.length + 1} in line ${number}`;
     if (/operator/i.test(role)) {
       throw new Error(
-        `line ${number} limits an operator, who could still read all keys in a backup. Only reader and writer can have limits`,
+        `line ${number} scopes an operator, who could still read all keys in a backup. Only reader and writer tokens can be scoped`,
       );
     }
     if (read.length === MAX_PREFIXES) {

@@ -187,7 +187,7 @@ describe('a line with limits', () => {
   it.each([
     ['writer: a/', 'is empty'],
     ['writer:""', 'is empty'],
-    ['operator:a/', 'limits an operator'],
+    ['operator:a/', 'scopes an operator'],
     ["writer:'a/'", 'wrong quote'],
     ['writer:"a/', 'wrong quote'],
     ['"writer:a/"', 'does not begin with'],

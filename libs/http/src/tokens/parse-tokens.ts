@@ -120,7 +120,7 @@ function parseRole(word: string | undefined, number: number): Role {
   const role = roles.find((each) => each === word?.toLowerCase());
   if (role === undefined) {
     throw new Error(
-      `line ${number} does not begin with ${roles.join(', ')}, or a limit such as writer:team-a/. ${example}`,
+      `line ${number} does not begin with ${roles.join(', ')}, or a scope such as writer:team-a/. ${example}`,
     );
   }
   return role;

@@ -36,7 +36,7 @@ export class FaultsService {
 
   get #faults(): Faults {
     if (this.injector !== null) return this.injector;
-    const message = `Fault injection is off on ${this.nodeId}. Start the node with QUORATE_CHAOS=on.`;
+    const message = `Fault injection is disabled on ${this.nodeId}. Start the node with QUORATE_CHAOS=on.`;
     throw new HttpError(404, errorBody('chaos-off', message));
   }
 }

@@ -20,7 +20,7 @@ export const noRoom: BatchFailure = {
   status: 413,
   error: errorBody(
     'answer-too-large',
-    'The answer has no room for the values of this operation. Nothing was changed. Send it in another request.',
+    'The response has no space for the values of this operation. Nothing was changed. Send it in another request.',
     { retryable: true },
   ),
 };
@@ -55,7 +55,10 @@ export function batchAnswer(outcomes: readonly Outcome[], roomBytes = maxBatchBy
   return { results: outcomes.map((outcome, i) => first[i] ?? encode(outcome)) };
 }
 
-/** Replaces all that can be read again by this refusal. */
+/**
+ * Replaces the result of each read-only operation with the given error, because the client can safely retry a read.
+ * The results of writes stay, since those writes have been applied, and so do earlier errors.
+ */
 export function withoutReads(outcomes: readonly Outcome[], { status, body }: HttpError): Outcome[] {
   const failure = { status, error: body };
   return outcomes.map((outcome) => (hasWritten(outcome) || 'error' in outcome ? outcome : failure));
@@ -73,6 +76,6 @@ function isWritingTxn(outcome: Outcome): outcome is Written & TxnDone {
 function leftOut(outcome: Outcome): BatchResult {
   if (!isWritingTxn(outcome)) return noRoom;
   if (!outcome.results.some(({ type }) => type === 'get')) return txnAnswer(outcome);
-  const message = `The transaction ran at index ${outcome.index}, but the answer has no room for its values. To get them, send it again with the same sequence number or idempotency key.`;
+  const message = `The transaction ran at index ${outcome.index}, but the response has no space for its values. To get them, send it again with the same sequence number or idempotency key.`;
   return { status: noRoom.status, error: { ...noRoom.error, message, outcome: 'unknown' } };
 }

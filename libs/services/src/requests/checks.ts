@@ -33,7 +33,9 @@ export function checkLifetime({ ttlMs, lease }: Lifetime): void {
 export function checkNewLifetime(lifetime: Lifetime): void {
   checkLifetime(lifetime);
   if ((lifetime.ttlMs ?? lifetime.lease) === undefined) {
-    throw badRequest('A touch needs ttlMs or lease. To make a key stay, write it without them.');
+    throw badRequest(
+      'A touch needs ttlMs or lease. To make a key permanent, write it without them.',
+    );
   }
 }
 

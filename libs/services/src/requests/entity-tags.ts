@@ -42,7 +42,7 @@ function tagsIn(headers: RequestHeaders, name: 'if-match' | 'if-none-match'): Ta
   if (tags !== null) return tags;
   const title = name === 'if-match' ? 'If-Match' : 'If-None-Match';
   throw badRequest(
-    `${title}: ${header} is neither * nor a list of entity tags in quotes. Send the ETag of an earlier answer.`,
+    `${title}: ${header} is neither * nor a list of entity tags in quotes. Send the ETag of an earlier response.`,
   );
 }
 

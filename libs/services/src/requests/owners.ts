@@ -70,7 +70,9 @@ export class Owners {
   /** @throws HttpError 403 */
   async checkClose(id: number, { caller, forward }: RequestOptions): Promise<void> {
     if (!caller?.limits || this.#isOwnOrEnded(id, await this.#reach(id, forward), caller)) return;
-    throw outsideLimits(`A token with limits can only close the sessions of its name, not ${id}.`);
+    throw outsideLimits(
+      `A scoped token can only close sessions that belong to its name, not ${id}.`,
+    );
   }
 
   /** Otherwise a token that was narrowed could keep a lock that another team needs, or remove that team's keys. */
@@ -103,7 +105,9 @@ export function mayUse({ owner }: Pick<Lease, 'owner'>, caller: Principal | unde
 /** @throws HttpError 403 */
 export function checkOwner(lease: Lease, caller: Principal | undefined): void {
   if (mayUse(lease, caller)) return;
-  throw outsideLimits(`A token with limits can only use the leases of its name, not ${lease.id}.`);
+  throw outsideLimits(
+    `A scoped token can only use leases that belong to its name, not ${lease.id}.`,
+  );
 }
 
 /**

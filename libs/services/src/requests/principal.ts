@@ -26,7 +26,7 @@ export type LimitedUse =
   | 'refused';
 
 export const notForLimited = outsideLimits(
-  'Your token is limited to prefixes, and this request is about the whole cluster. Use a token without limits.',
+  'Your token is scoped to prefixes, but this request applies to the whole cluster. Use an unscoped token.',
 );
 
 /**

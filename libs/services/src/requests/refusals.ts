@@ -63,7 +63,7 @@ export function refusalError(
       return error(
         refused,
         `The store is full: it ${use}`,
-        `Remove keys to make room. ${quotaAdvice(cause)} ${again}`,
+        `Remove keys to free space. ${quotaAdvice(cause)} ${again}`,
       );
     }
     case 'too-many-leases':

@@ -32,7 +32,10 @@ export interface RoutedRequest {
   readonly isJsonChecked?: boolean;
 }
 
-/** What the way on which a request arrives knows about its sender. */
+/**
+ * The context of a request: who sent it, and the hooks of its transport. The WebSocket gateway, the embedded client
+ * and the playground each supply their own.
+ */
 export interface Sender {
   /** undefined if the sender may do everything. */
   readonly caller: Principal | undefined;
@@ -44,12 +47,12 @@ export interface Sender {
   readonly isAbandoned?: (lock: string) => boolean;
   /** Gets the owner of the lease or lock that the request has ended. */
   readonly onEnded?: (owner: string) => void;
-  /** Gets what a batch has done, and returns what its answer shall contain. */
+  /** Gets what a batch has done, and returns what its response should contain. */
   readonly afterBatch?: (
     operations: BatchRequest['operations'],
     outcomes: readonly Outcome[],
   ) => readonly Outcome[];
-  /** Passes a leadership transfer on to the leader that the refusal names. */
+  /** Passes a leadership transfer on to the leader that the error names. */
   readonly askLeader?: (refusal: RaftError, query: TransferQuery) => Promise<NodeStatus>;
 }
 
@@ -59,7 +62,8 @@ export type RoutedAnswer = {
 } & ({ readonly json: unknown } | { readonly body: string | Buffer | null });
 
 /**
- * Does for a request as an object what guard, pipe and controller do for HTTP.
+ * Handles a request that arrives as an object instead of over HTTP. It checks the permission, validates the input
+ * and calls the service, as the guard, the pipe and a controller do for an HTTP request.
  * @throws the errors of the library, and HttpError: 404 for a route that only the server has
  */
 export async function route(

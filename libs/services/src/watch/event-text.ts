@@ -115,9 +115,9 @@ const endMessages = {
   stale:
     'This node has lost contact with the majority. Resume after the last event at another node.',
   stopped: 'This node is stopping. Resume after the last event at another node.',
-  unauthorized: 'The token was withdrawn. Resume after the last event with a valid one.',
+  unauthorized: 'The token was revoked. Resume after the last event with a valid token.',
   'outside-limits':
-    'The limits of the token have changed, and no longer include all that this stream selects.',
+    'The scope of the token has changed, and no longer includes everything that this stream selects.',
 };
 
 /** Why a node ends a stream. */

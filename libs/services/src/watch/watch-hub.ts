@@ -172,7 +172,7 @@ export class WatchHub {
     }
     if (this.#pace.admit(reader, this.host.now())) return;
     this.#memory.dismiss(reader.selection);
-    throw overloaded('is short of memory, and sends one large reset at a time');
+    throw overloaded('is low on memory, and sends one large reset at a time');
   }
 
   #end(stream: Stream, reason: EndReason): void {

@@ -126,7 +126,7 @@ export class Connection {
         return await this.run(step, 'work', access);
       } catch (cause) {
         if (!isStoreFull(cause) || access.retryPolicy.timeoutMs !== Infinity) throw cause;
-        const message = `A job of '${access.keys.name}' waits for room. ${cause.message} Remove finished jobs with clean.`;
+        const message = `A job of '${access.keys.name}' is waiting for space. ${cause.message} Remove finished jobs with clean.`;
         onNoRoom?.();
         const error = new QuorateError(cause.code, message, { prefix: cause.prefix, cause });
         await this.pauseAfterError(error, this.signal);
@@ -179,6 +179,7 @@ export function connectionClosed(): QuorateError {
 }
 
 function interruption(cause: QuorateError): QuorateError {
-  const message = 'The worker is stopping, and its job has no room. The job will run again.';
+  const message =
+    'The worker is stopping, and there is no space to store its job. The job will run again.';
   return new QuorateError('quota-exceeded', message, { prefix: cause.prefix, cause });
 }

@@ -274,7 +274,7 @@ export class TransactionQueue {
 
 function othersTakeTheReserve(): QuorateError {
   const message =
-    'A job waits for room. The store or a limited prefix is full, and faster workers keep using the reserve first. Remove finished jobs with clean.';
+    'A job is waiting for space. The store or a limited prefix is full, and faster workers keep using the reserve first. Remove finished jobs with clean.';
   return new QuorateError('quota-exceeded', message);
 }
 
@@ -289,7 +289,7 @@ export function withOutcome(cause: QuorateError, outcome: QuorateError['outcome'
   const { code, retryable, about, status, prefix } = cause;
   const advice =
     outcome === 'unknown'
-      ? 'It may have been applied. Check before you repeat it.'
+      ? 'It may have been applied. Check before you retry.'
       : `Nothing was changed.${isOutage(cause) ? ' Try again.' : ''}`;
   const message = `The change of the queue has failed with '${code}'. ${advice}`;
   return new QuorateError(code, message, { outcome, retryable, about, status, prefix, cause });

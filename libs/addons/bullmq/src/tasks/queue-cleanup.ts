@@ -66,7 +66,7 @@ export class QueueCleanup {
     const { quota } = await store.db.status();
     if (bytes < (quota?.limitBytes ?? Infinity) * warnedShare) return;
     warnOnce(
-      `The BullMQ queue '${keys.name}' keeps its ${state} jobs for ever, and they already take a tenth of the store's quota or more. A full store refuses new jobs and all other new keys. Set ${removalOptions[state]}, for example to { count: 1000 }.`,
+      `The BullMQ queue '${keys.name}' keeps its ${state} jobs forever, and they already take a tenth of the store's quota or more. A full store rejects new jobs and all other new keys. Set ${removalOptions[state]}, for example to { count: 1000 }.`,
     );
   }
 

@@ -92,6 +92,6 @@ export class Attempt {
 
 function warnOfLongJob(queue: string): void {
   warnOnce(
-    `A job of the queue '${queue}' has run for ${longJobMinutes} minutes; list('running') shows it. A handler that hangs keeps its slot for ever, unless the worker has the option timeoutMs.`,
+    `A job of the queue '${queue}' has run for ${longJobMinutes} minutes; list('running') shows it. A handler that hangs keeps its slot forever, unless the worker has the option timeoutMs.`,
   );
 }

@@ -48,7 +48,7 @@ export class AnswerSender {
     const text = encode({ from: this.own.id, number: 0, message });
     checkSize(text);
     if (this.#waitingBytes >= maxWaitingBytes) {
-      const problem = `${maxWaitingBytes} bytes of answers wait, so further answers do not reach the servers that asked. Check the cluster, or ask less often.`;
+      const problem = `${maxWaitingBytes} bytes of responses are queued, so further responses do not reach the requesting servers. Check the cluster, or send fewer requests.`;
       throw new QuorateError('overloaded', problem);
     }
     const asker = this.#askers.get(askerId) ?? this.#addAsker(askerId);
@@ -121,7 +121,7 @@ export class AnswerSender {
     const options = { timeoutMs: ttlMs, signal: this.ended, mayRepeat: isTemporary };
     await retry(async (terms) => {
       if ((await this.db.txn(transaction, terms)).succeeded) return;
-      const problem = `A server has not read its earlier answers in ${asker.prefix}, so further answers have not reached it. Check that server.`;
+      const problem = `A server has not read its earlier responses in ${asker.prefix}, so further responses have not reached it. Check that server.`;
       throw new QuorateError('overloaded', problem, { retryable: true });
     }, options);
     asker.lastKeys = [...asker.lastKeys, key].slice(-maxUnreadKeys);

@@ -24,7 +24,7 @@ const fault = {
 const descriptions: readonly [DescribedEvent, string][] = [
   [
     { type: 'refused-as-copy', peer: 'n1', reason: 'this is a copy' },
-    'refused by n1: this is a copy',
+    'rejected by n1: this is a copy',
   ],
   [
     { type: 'address-recorded', peer: 'n2', before: '10.0.0.2:9000', address: '10.0.0.9:9000' },
@@ -83,7 +83,7 @@ const descriptions: readonly [DescribedEvent, string][] = [
   ],
   [
     { type: 'storage-fault', fault: 'stalled' },
-    'the disk does not complete writes: this node refuses writes until the disk recovers',
+    'the disk does not complete writes: this node rejects writes until the disk recovers',
   ],
   [{ type: 'disk-stalled', ms: 2000.4 }, 'the disk has completed no write for 2000 ms'],
   [
@@ -96,7 +96,7 @@ const descriptions: readonly [DescribedEvent, string][] = [
   ],
   [
     { type: 'autopilot-removed', peer: 'n3', silentMs: 60_400 },
-    'removed n3, which had not answered for 60 s',
+    'removed n3, which had not responded for 60 s',
   ],
   [
     { ...fault, type: 'fault-injected', direction: 'out' },

@@ -47,7 +47,7 @@ export function describe(event: DescribedEvent): Description {
     case 'not-taken-back':
       return warn(`did not readmit ${event.peer}, which has a new volume: ${event.reason}`);
     case 'refused-as-copy':
-      return error(`refused by ${event.peer}: ${event.reason}`);
+      return error(`rejected by ${event.peer}: ${event.reason}`);
     case 'address-recorded':
       return info(`changed the address of ${event.peer} from ${event.before} to ${event.address}`);
     case 'adopted':
@@ -142,7 +142,7 @@ export function describe(event: DescribedEvent): Description {
     case 'storage-fault':
       return event.fault === null
         ? info('the disk accepts writes again')
-        : error(`${storageFaults[event.fault]}: this node refuses writes until the disk recovers`);
+        : error(`${storageFaults[event.fault]}: this node rejects writes until the disk recovers`);
     case 'bad-message':
       return warn(`ignored an invalid message from ${event.peer}: ${event.reason}`);
     case 'torn-write-cut':
@@ -166,7 +166,7 @@ export function describe(event: DescribedEvent): Description {
         `the DNS lookup of ${event.host} is slow: check the name servers. Its last known address, if any, is used meanwhile`,
       );
     case 'connection-refused':
-      return warn(`refused a connection from ${event.remote}: ${event.reason}`);
+      return warn(`rejected a connection from ${event.remote}: ${event.reason}`);
     case 'write-failed':
       return error(`a disk write failed, will retry: ${event.error}`);
     case 'volume-lost':
@@ -193,13 +193,13 @@ export function describe(event: DescribedEvent): Description {
     case 'fault-healed':
       return warn(describeFault(event));
     case 'autopilot-removed':
-      return warn(`removed ${event.peer}, which had not answered for ${seconds(event.silentMs)}`);
+      return warn(`removed ${event.peer}, which had not responded for ${seconds(event.silentMs)}`);
     case 'autopilot-would-remove':
       return warn(
-        `would remove ${event.peer}, which has not answered for ${seconds(event.silentMs)}`,
+        `would remove ${event.peer}, which has not responded for ${seconds(event.silentMs)}`,
       );
     case 'autopilot-failed':
-      return warn(`could not remove ${event.peer}, which does not answer: ${event.error}`);
+      return warn(`could not remove ${event.peer}, which does not respond: ${event.error}`);
     case 'stopping':
       return info('shutting down');
     case 'failed':
@@ -268,7 +268,7 @@ const storageFaults: Readonly<Record<NonNullable<Of<'storage-fault'>['fault']>, 
 
 const stepDownReasons: Readonly<Record<Of<'stepped-down'>['reason'], string>> = {
   'higher-term': 'another node reached a higher term',
-  'lost-quorum': 'no majority of the voters has answered in time',
+  'lost-quorum': 'no majority of the voters has responded in time',
   removed: 'this node is no longer a voter',
   'storage-fault': 'the disk of this node does not work',
   transferred: 'leadership was transferred',

@@ -25,14 +25,19 @@ const loneWarning = ({ volumeDir }: Config) =>
 
 /** A whole node in this process. */
 export interface Embedded extends AsyncDisposable {
-  /** Keys, locks and watches. It calls the node directly, and closes with it. */
+  /** The client for keys, locks and watches. It calls the node directly, and closes with it. */
   readonly db: Client;
   readonly node: RaftNode<unknown>;
   /** Why this node or one of its states cannot serve requests now, for a readiness probe; null when all can. */
   readonly unreadiness: string | null;
   /**
-   * Resolves when `unreadiness` is null, or when only the connection to the leader is missing. Logs meanwhile what it waits for.
+   * Resolves when `unreadiness` is null, or when only the connection to the leader is missing. Until then, logs what it waits for.
    * @throws RaftError `stopped` if the node closes first; `deadline`, `aborted`
+   * @example
+   * ```ts
+   * await app.ready({ timeoutMs: 30_000 });
+   * server.listen(3000);
+   * ```
    */
   ready(options?: ReadyOptions): Promise<void>;
   /**
@@ -42,17 +47,29 @@ export interface Embedded extends AsyncDisposable {
   announceStop(): void;
   /**
    * Closes `db`, and stays while another stopping replica needs this node's vote. Then transfers leadership, and closes all ports
-   * and files. Closing twice is no error.
+   * and files. Closing twice is not an error.
+   * @example
+   * ```ts
+   * await once(process, 'SIGTERM');
+   * app.announceStop();
+   * await once(server.close(), 'close'); // Requests need the node, so it closes last.
+   * await app.close();
+   * ```
    */
   // oxlint-disable-next-line typescript/unified-signatures -- The second signature lets `close` be a listener, whatever its argument.
   close(options?: CloseOptions): Promise<void>;
   close(): Promise<void>;
   /**
-   * Leaves the cluster for good: gives up the vote, calls `announceStop`, waits for `drain`, removes this member, and closes.
-   * A second call gets the result of the first, unless that was a refusal.
+   * Leaves the cluster permanently: gives up the vote, calls `announceStop`, waits for `drain`, removes this member, and closes.
+   * A second call gets the result of the first, unless the first was rejected.
    * @param drain stops your server and workers, as at SIGTERM. It may call `close`.
    * @throws RaftError `last-voter`, or `peer-unreachable` if the others would have no majority. After these, and after the errors of
    * an outage, `drain` was not called and the replica keeps running. If only the removal fails, the replica closes, and the error says so.
+   * @example
+   * ```ts
+   * await once(process, 'SIGUSR2');
+   * await app.leave(() => once(server.close(), 'close'));
+   * ```
    */
   leave(drain?: () => unknown): Promise<void>;
 }
@@ -63,9 +80,16 @@ export class StartError extends Error {
 }
 
 /**
- * Starts a whole node in this process, with the variables of `quorate node`. Without variables it is a cluster by itself.
+ * Starts a whole node in this process, with the environment variables of `quorate node`. Without them, it is a single-node cluster.
  * Resolves when its volume is loaded, and does not wait for other nodes.
  * @throws StartError; you can then call it again with the same states
+ * @example
+ * ```ts
+ * const app = await embed({ strict: true });
+ * await app.ready();
+ * await app.db.set('greeting', 'hello');
+ * await app.close();
+ * ```
  */
 export async function embed(options: EmbedOptions = {}): Promise<Embedded> {
   checkOptions(options);

@@ -25,7 +25,7 @@ const clientStatuses: ReadonlyMap<string, number> = new Map([
   ['quota-exceeded', 507],
 ]);
 
-/** A client can repeat the request at another replica. */
+/** Errors that concern only this replica, so a client can retry the request at another one. */
 const aboutThisReplica: readonly RaftErrorCode[] = ['stopped', 'older-program', 'state-differs'];
 
 /** These errors are recognised by name, because an idempotency key keeps the name of an error, and not its class. */
@@ -36,7 +36,10 @@ const programmingErrors: readonly unknown[] = [
   'AssertionError',
 ];
 
-/** The answer for a RaftError or QuorateError, for your own filters. An HttpException that an action threw keeps its status and body. */
+/**
+ * The HTTP exception for a RaftError or QuorateError, for your own filters. An HttpException that an action threw keeps its
+ * status and body.
+ */
 export function httpExceptionOf(error: RaftError | QuorateError): HttpException {
   if (error instanceof QuorateError) return clientExceptionOf(error);
   const { code, outcome } = error;
@@ -52,8 +55,8 @@ export function httpExceptionOf(error: RaftError | QuorateError): HttpException 
 }
 
 /**
- * The status of the cluster is not that of the application: a token that the cluster refuses is no fault of the caller. The
- * message stays in the log, because it names keys and nodes.
+ * The cluster's HTTP status is not passed on: if the cluster rejects the application's token, the caller is not at fault. The
+ * message is only logged, because it names keys and nodes.
  */
 function clientExceptionOf(error: QuorateError): HttpException {
   const { code, outcome, retryable, about } = error;
@@ -63,7 +66,7 @@ function clientExceptionOf(error: QuorateError): HttpException {
   return new HttpException(body, statusCode, { cause: error });
 }
 
-/** Whether the error shows a fault in the application's code. Its message is not meant for clients. */
+/** Whether the error shows a bug in the application's code. Its message is not meant for clients. */
 export function isProgrammingError({ code, cause }: RaftError): boolean {
   if (code === 'migration-failed') return true;
   const { name } = (cause ?? {}) as { name?: unknown };
@@ -90,7 +93,7 @@ function thrownAnswerOf({ code, cause }: RaftError): { status: number; response:
   return isHttp ? { status, response } : null;
 }
 
-/** Whether Node.js can end an answer with this status. */
+/** Whether Node.js can end a response with this status. */
 function isFinalStatus(status: unknown): status is number {
   return typeof status === 'number' && Number.isInteger(status) && status >= 200 && status <= 999;
 }

@@ -16,8 +16,8 @@ export type StateClass = Type<Pick<ReplicatedState, 'read'>>;
 /** How the node behaves in its application. */
 export interface ApplicationOptions {
   /**
-   * At shutdown, jobs of queues get this time to end, and then open requests get it again. Default 10,000, but then BullMQ's
-   * processors have no limit, and your shutdown hooks run only after them.
+   * At shutdown, queue jobs get this time to finish, and then open requests get the same time again. Default 10,000. If the
+   * option is not set, BullMQ's processors have no timeout, and your shutdown hooks run only after they have finished.
    */
   readonly drainMs?: number;
   /** Whether to log elections, connections and faults with Nest's logger. Default true. */
@@ -29,7 +29,7 @@ export interface StoreOptions extends ApplicationOptions, Omit<EmbedOptions, 'st
   readonly store: true;
 }
 
-/** A cluster elsewhere. */
+/** Options for a remote cluster. */
 export interface UrlOptions extends ApplicationOptions, ConnectOptions {
   /** The URL of a node, or the URLs of several nodes. The application does not start without one. */
   readonly url: string | readonly string[] | undefined;

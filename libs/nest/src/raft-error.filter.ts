@@ -5,7 +5,7 @@ import { RaftError } from '@quorate/raft';
 import { throwError } from 'rxjs';
 import { httpExceptionOf, isProgrammingError } from './http-exceptions.js';
 
-/** Answers a RaftError or QuorateError that no filter of the application catches. */
+/** Sends the response for a RaftError or QuorateError that no filter of the application catches. */
 @Catch(RaftError, QuorateError)
 export class RaftErrorFilter extends BaseExceptionFilter {
   readonly #logger = new Logger('Raft');

@@ -50,15 +50,42 @@ export interface RaftModuleOptions<Result>
 /** Runs a node inside a Nest application, or connects it to a cluster. All modules can inject `Client` and `RaftService`. */
 @Module({})
 export class RaftModule {
+  /**
+   * Configures the node or the connection. Import it once, in the root module.
+   * @example
+   * ```ts
+   * RaftModule.forRoot({ store: true }); // a node in this process
+   * RaftModule.forRoot({ url: 'http://127.0.0.1:8000' }); // or a remote cluster
+   * ```
+   */
   static forRoot<Result>(options: Options<Result> & WithState = {}): DynamicModule {
     return RaftModule.forRootAsync({ state: options.state, useFactory: () => options });
   }
 
+  /**
+   * Like `forRoot`, with options that come from other providers.
+   * @example
+   * ```ts
+   * RaftModule.forRootAsync({
+   *   imports: [SettingsModule],
+   *   inject: [Settings],
+   *   useFactory: (settings: Settings) => ({ url: settings.quorateUrl }),
+   * });
+   * ```
+   */
   static forRootAsync<Result>(options: RaftModuleOptions<Result>): DynamicModule {
     return moduleOf(options, chooseHost);
   }
 
-  /** Lets the importing module inject these states. Several modules can name one class, and get the same instance. */
+  /**
+   * Lets the importing module inject these states. Several modules can name one class, and get the same instance.
+   * @example
+   * ```ts
+   * class Counter extends Replicated({ n: 0 }, { next: (state) => ++state.n }, { name: 'counter' }) {}
+   *
+   * const imports = [RaftModule.forRoot({ store: true }), RaftModule.forFeature([Counter])];
+   * ```
+   */
   static forFeature(states: readonly StateClass[]): DynamicModule {
     if (!Array.isArray(states) || !states.every((state) => typeof state === 'function')) {
       throw new TypeError('RaftModule.forFeature takes a list of classes, such as [Stock].');
@@ -88,6 +115,12 @@ export class RaftModule {
   /**
    * A whole node in memory. The node is the leader as soon as the module is compiled, even without `init`. Close the module
    * afterwards. If you pass `state` or an option of `replicate`, the node has no key-value store.
+   * @example
+   * ```ts
+   * const module = await Test.createTestingModule({ imports: [RaftModule.forTest()] }).compile();
+   * await module.get(Client).set('greeting', 'hello');
+   * await module.close();
+   * ```
    */
   static forTest(options: StateOptions & ApplicationOptions & WithState = {}): DynamicModule {
     const useFactory = (): Options => {
@@ -162,7 +195,7 @@ async function chooseHost(
   }
   if (onlyState !== undefined) {
     throw new TypeError(
-      'Beside store or url, RaftModule takes no state. Name it in RaftModule.forFeature. If its volume has data, also set formerState.',
+      'With store or url, RaftModule does not accept the option state. Register the state with RaftModule.forFeature. If its volume has data, also set formerState.',
     );
   }
   if (store === false) return new RemoteHost(options as UrlOptions);

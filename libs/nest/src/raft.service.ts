@@ -70,7 +70,7 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
   }
 
   /**
-   * Resolves when `unreadiness` is null, or when only the connection to the leader is missing. Logs meanwhile what it waits for.
+   * Resolves when `unreadiness` is null, or when only the connection to the leader is missing. Until then, logs what it waits for.
    * @throws RaftError `stopped` if the node closes first; `deadline`, `aborted`
    */
   ready(options?: ReadyOptions): Promise<void> {
@@ -78,7 +78,7 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
   }
 
   /**
-   * Leaves the cluster for good, like `leave` of an embedded node. The application's usual shutdown drains it.
+   * Leaves the cluster permanently, like `leave` of an embedded node. The application's usual shutdown drains it.
    * @param close closes the application: `() => app.close()`
    * @throws RaftError `last-voter`, or `peer-unreachable` if the others would have no majority. The application then keeps running.
    */

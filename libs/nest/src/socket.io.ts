@@ -1,4 +1,4 @@
-// This is an entry of its own, so that `quorate/nest` loads without socket.io.
+// This is a separate entry point, so that `quorate/nest` loads without socket.io.
 
 import { inspect } from 'node:util';
 import type { INestApplicationContext } from '@nestjs/common';
@@ -8,7 +8,7 @@ import type { Server, ServerOptions } from 'socket.io';
 import { Host } from './hosts/host.js';
 
 export interface QuorateIoAdapterOptions extends AdapterOptions {
-  /** The prefix of the topic's keys, for a token that is limited to it. */
+  /** The prefix of the topic's keys, for a token that is scoped to it. */
   readonly prefix?: string | undefined;
 }
 
@@ -45,7 +45,10 @@ export class QuorateIoAdapter extends IoAdapter {
     return server;
   }
 
-  /** Gateways with another path or port have another server. Replicas on one machine differ in their ports, so the path comes first. */
+  /**
+   * Gateways with another path or port have their own server, which needs its own topic. The path is preferred as its name,
+   * because replicas on one machine have different ports.
+   */
   #newTopic(base: string, port: number, path = ''): string {
     const byPath = base + path.replaceAll('/', ':');
     const name = this.#topics.has(byPath) ? `${byPath}@${port}` : byPath;

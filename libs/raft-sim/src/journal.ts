@@ -100,7 +100,7 @@ export interface Counts {
   starts: number;
   /** Starts that removed an incomplete write of the previous process. */
   tornWritesCut: number;
-  /** Damaged volumes that refused to open. */
+  /** Corrupt volumes that failed to open. */
   volumesRefused: number;
   /** `transactions`, `lists`, `expiries`, `lockChanges` and `watchEvents` are checked only in runs of the key-value store. */
   transactions: number;

@@ -91,7 +91,7 @@ export class Recovery {
       this.cluster.running().flatMap(({ raft }) => raft.features.status.waiting);
     if (await this.within(formMs, () => waiting().length === 0)) return null;
     const names = new Set(waiting().map(({ feature }) => feature));
-    return `after ${formMs} ms, these features are still off: ${[...names].join(', ')}`;
+    return `after ${formMs} ms, these features are still disabled: ${[...names].join(', ')}`;
   }
 
   private async agree(): Promise<string | null> {

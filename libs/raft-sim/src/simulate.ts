@@ -36,7 +36,7 @@ export interface SimulationOptions<Machine extends StateMachine<unknown> = State
   readonly seed: number;
   /**
    * A state machine that all nodes run. Without one, the run tests only the library. A list holds releases of one
-   * application with typed state, the oldest first. The nodes change between them one at a time, forwards and back.
+   * application with typed state, the oldest first. The nodes move between them in rolling upgrades and downgrades.
    */
   readonly workload?: Workload<Machine> | readonly Workload[] | undefined;
   /** Default 3. */

@@ -103,7 +103,7 @@ export class RaftError extends Error {
 }
 
 /**
- * Throw this from `apply` to refuse one command, before you change anything. The reason may depend only on the state and
+ * Throw this from `apply` to reject one command, before you change anything. The reason may depend only on the state and
  * the command. The node continues, and the caller gets `command-failed` with the outcome `not-applied`.
  */
 export class RefusedCommandError extends Error {
@@ -123,11 +123,11 @@ export class CannotApplyError extends Error {
 
 /**
  * `in-use`: another process has the volume open. `foreign`: it belongs to another node or cluster. `corrupt`: its
- * data is damaged or missing. `full`: the disk is full. `failed`: any other error of the system.
+ * data is corrupt or missing. `full`: the disk is full. `failed`: any other error of the system.
  */
 export type StorageErrorCode = 'in-use' | 'foreign' | 'corrupt' | 'full' | 'failed';
 
-/** An error of a volume or a snapshot store. The message names the file, and the offset of any damage. */
+/** An error of a volume or a snapshot store. The message names the file, and the offset of any corruption. */
 export class StorageError extends Error {
   readonly code: StorageErrorCode;
 

@@ -208,7 +208,7 @@ test('a replica that a member of version 0.1 refuses names the cause and the cur
   await stock.add(1);
 
   const refused = await cluster.start('b', { stock: new Stock() }, moving);
-  const cause = /b knows no leader: a refuses it, .*action:add.* First upgrade Quorate/;
+  const cause = /b knows no leader: a rejects it, .*action:add.* First upgrade Quorate/;
   await eventually(async () => {
     expect(refused.node.unreadiness).toMatch(cause);
     await expect(refused.node.barrier({ timeoutMs: 100 })).rejects.toThrow(cause);

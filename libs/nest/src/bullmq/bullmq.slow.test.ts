@@ -313,13 +313,13 @@ it('an idle application stops without waiting for a cluster that is down', async
 it('does not start beside BullModule.forRoot', async () => {
   const raft = RaftModule.forRoot({ url: `http://127.0.0.1:${await freePorts(1)}` });
   const imports = [raft, ...mailModules(), BullModule.forRoot({ connection })];
-  await expect(start({ imports })).rejects.toThrow('takes the place of BullModule.forRoot');
+  await expect(start({ imports })).rejects.toThrow('replaces BullModule.forRoot');
 });
 
 it('throws where a queue would otherwise use Redis', async () => {
   const { app, close } = await start({ imports: [...mailModules(), RaftModule.forTest()] });
   const { opts } = mailOf(app);
-  expect(() => Object.assign({}, opts.connection)).toThrow('a client of Redis');
+  expect(() => Object.assign({}, opts.connection)).toThrow('a Redis client');
   expect(JSON.stringify(opts)).toContain('Quorate');
   await close();
   expect(() => new Queue('late', { connection })).toThrow('no QuorateBullModule was running');

@@ -6,10 +6,13 @@ import { Workers } from './workers.js';
 
 type FactoryArguments = Parameters<bullmq.BackendFactory>;
 
-/** The connections of this process. The first one serves each queue that has a `connection` of its own. */
+/** The open connections of this process. The first one serves queues whose `connection` option is not one of them. */
 let open: readonly Connection[] = [];
 
-/** From now on, each new queue of this process uses a `Connection` or throws, unless its constructor gets a backend. */
+/**
+ * Replaces BullMQ's default backend: from now on, each new queue of this process uses a `Connection` or throws, unless its
+ * constructor gets a backend.
+ */
 export function replaceRedis(): void {
   if (!('setDefaultBackendFactory' in bullmq)) {
     throw new Error('QuorateBullModule needs bullmq 6.2 or newer. Run: npm install bullmq@6');
@@ -20,7 +23,7 @@ export function replaceRedis(): void {
     const connection = options.connection instanceof Connection ? options.connection : open[0];
     if (connection === undefined) {
       throw new Error(
-        `The queue '${name}' was created while no QuorateBullModule was running. Replace each BullModule.forRoot by QuorateBullModule.forRoot, and call BullMQ's constructors only from onModuleInit on.`,
+        `The queue '${name}' was created while no QuorateBullModule was running. Replace each BullModule.forRoot with QuorateBullModule.forRoot, and do not call BullMQ's constructors before onModuleInit.`,
       );
     }
     // Nest passes this option of a queue on to its workers and listeners.
@@ -46,7 +49,7 @@ export class Connection implements ClientUser {
     const { db, clientUsers } = host;
     this.#createBackend = createBackend(keyPrefix ? db.withPrefix(keyPrefix) : db, settings);
     this.#workers = new Workers(host);
-    // A client of Redis would otherwise connect to localhost.
+    // A Redis client that gets this object reads `host`. The getter throws, so that the client does not connect to localhost.
     Object.defineProperty(this, 'host', { enumerable: true, get: refuseRedis });
     clientUsers.add(this);
     open = isNamed ? [...open, this] : [this, ...open];
@@ -66,7 +69,7 @@ export class Connection implements ClientUser {
     return this.#workers.stop();
   }
 
-  /** Listeners stay until now, because an open request may wait for the result of a job. */
+  /** Event listeners are closed only now, because an open request may wait for the result of a job. */
   async close(): Promise<void> {
     open = open.filter((connection) => connection !== this);
     const listeners = [...this.#listeners].map((listener) => listener.close());
@@ -81,6 +84,6 @@ export class Connection implements ClientUser {
 
 function refuseRedis(): never {
   throw new Error(
-    'The connection of QuorateBullModule was passed to a client of Redis. Check that `npm ls bullmq` shows one copy, and that your code does not call setDefaultBackendFactory.',
+    'The connection of QuorateBullModule was passed to a Redis client. Check that `npm ls bullmq` shows one copy, and that your code does not call setDefaultBackendFactory.',
   );
 }

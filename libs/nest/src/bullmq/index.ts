@@ -1,4 +1,4 @@
-// This is an entry of its own, so that `quorate/nest` loads without BullMQ.
+// This is a separate entry point, so that `quorate/nest` loads without BullMQ.
 
 import {
   BullModule,
@@ -14,7 +14,7 @@ import { Connection, replaceRedis } from './connection.js';
 
 /** The options of `BullModule.forRoot`. `connection` is ignored. */
 export interface QuorateBullOptions extends Partial<BullRootModuleOptions>, BackendOptions {
-  /** Comes before all keys of the queues, for a token that is limited to this prefix. */
+  /** The prefix of all queue keys, for a token that is scoped to this prefix. */
   readonly keyPrefix?: string | undefined;
 }
 
@@ -23,7 +23,7 @@ export interface QuorateBullAsyncOptions extends Omit<SharedBullAsyncConfigurati
   readonly useFactory?: FactoryProvider<Omit<QuorateBullOptions, 'extraOptions'>>['useFactory'];
 }
 
-/** Takes the place of `BullModule.forRoot`, and stores all queues of BullMQ through the `Client` of `RaftModule`. */
+/** Replaces `BullModule.forRoot`, and stores all BullMQ queues through the `Client` of `RaftModule`. */
 @Module({})
 export class QuorateBullModule {
   static forRoot(
@@ -52,10 +52,10 @@ function moduleOf(configKey: string | undefined, options: QuorateBullAsyncOption
     provide: token,
     inject: [getSharedConfigToken(givenKey), Host, DiscoveryService],
     useFactory(given: QuorateBullOptions, host: Host, discovery: DiscoveryService) {
-      // The order of the modules would decide which configuration a queue gets.
+      // With both modules, the import order would decide which configuration a queue gets.
       if (discovery.getProviders({ include: [BullModule] }).some((one) => one.token === token)) {
         throw new Error(
-          'QuorateBullModule takes the place of BullModule.forRoot and forRootAsync. Move their options to it, and remove them.',
+          'QuorateBullModule replaces BullModule.forRoot and forRootAsync. Move their options to it, and remove them.',
         );
       }
       const { keyPrefix, removeJobsWhenFull, ...shared } = given;

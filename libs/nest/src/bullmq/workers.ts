@@ -9,7 +9,7 @@ type Backend = IQueueBackend & WithRunningJobs;
 
 const pollMs = 10;
 
-/** Stops the workers of BullMQ at a shutdown, and while their replica is removed from the cluster. */
+/** Stops BullMQ workers at a shutdown, and while their replica is removed from the cluster. */
 export class Workers {
   readonly #backends = new Map<Worker, Backend>();
   readonly #closed = new AbortController();
@@ -45,7 +45,7 @@ export class Workers {
     let isReported = false;
     while (worker.isRunning() && now() < end && this.#pausedByRemoval === null) {
       await pause(pollMs);
-      // Without a limit of the user, only storing the end of a job has one.
+      // Unless the user has set `drainMs`, processors may run indefinitely. Only storing a job's result has a timeout.
       if (hasDrainLimit || backend.runningJobs.length === 0) continue;
       end = now() + drainMs;
       if (!isReported) logger.info(`the shutdown waits for the running jobs of '${worker.name}'`);
@@ -74,7 +74,7 @@ export class Workers {
   }
 
   async #giveBack(queue: string, backend: Backend, job: Backend['runningJobs'][number]) {
-    let fate = 'It could not be given back, so BullMQ will count it as stalled.';
+    let fate = 'It could not be returned to its queue, so BullMQ will count it as stalled.';
     const given = backend.moveJobFromActiveToWait(job.id, job.token).then(
       () => (fate = 'It is back in its queue, and has lost no attempt.'),
       () => null,
@@ -96,7 +96,7 @@ export class Workers {
     const workers = [...this.#backends.keys()];
     this.#pausedByRemoval = workers.filter((worker) => worker.isRunning() && !worker.isPaused());
     for (const worker of this.#pausedByRemoval) worker.pause(true).catch(() => null);
-    // Another worker will run the jobs, so the sooner their processors end, the less is done twice.
+    // Another worker will run the jobs, so the sooner their processors end, the less work is done twice.
     for (const worker of workers) worker.cancelAllJobs(removal.message);
   }
 }

@@ -120,7 +120,7 @@ test.each([
   ['Two states are named stock', inMemory, [Stock, counter('stock')]],
   ['needs a node in this process', { url: 'http://localhost:1' }, [Stock]],
   ['needs a node in this process', members('n1')[0], [Stock]],
-  ['takes no state', { ...inMemory, state: Counter }, []],
+  ['does not accept the option state', { ...inMemory, state: Counter }, []],
   ['either store: true, or the url', { ...inMemory, url: 'http://localhost:1' }, []],
   ['url of RaftModule is empty', { url: undefined }, []],
   ['inMemory needs store: true', { inMemory: true }, []],

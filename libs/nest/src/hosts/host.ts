@@ -4,7 +4,7 @@ import type { Logger as NodeLogger } from '@quorate/embed';
 import type { Period, RaftNode } from '@quorate/raft';
 import type { ApplicationOptions, StateClass, StoreOptions } from '../options.js';
 
-/** Longer than a usual call, because a run is lost if the replica that has claimed it gives up waiting. */
+/** Longer than the usual call timeout, because a run is lost if the replica that has claimed it times out. */
 export const claimTimeoutMs = 30_000;
 
 const logger = new Logger('Raft');
@@ -18,11 +18,11 @@ export const nestLogger: NodeLogger = {
 
 const silence: NodeLogger = { info: ignore, warn: ignore, error: ignore };
 
-/** A part of another library that uses the client. The shutdown calls these methods in this order. */
+/** An integration that uses the client, such as BullMQ or socket.io. The shutdown calls these methods in this order. */
 export interface ClientUser {
-  /** Takes no more jobs, and waits for running jobs. It keeps its own time limits. */
+  /** Takes no more jobs, and waits for running jobs. It enforces its own timeouts. */
   stopWorkers?(): Promise<void>;
-  /** Ends the connections of sockets. Their long polls would count as open requests. */
+  /** Closes socket.io connections. Their long polls would count as open requests. */
   disconnect?(): void;
   /** Makes the last calls of the client. */
   close(): Promise<void>;
@@ -36,7 +36,7 @@ export abstract class Host {
   readonly logger: NodeLogger;
   /** This is true from the start of the application's shutdown on. */
   isStopping = false;
-  /** Nest closes gateways and the workers of BullMQ only after the client, so the module does it earlier. */
+  /** Nest closes gateways and BullMQ workers only after the client, so the module does it earlier. */
   readonly clientUsers = new Set<ClientUser>();
 
   constructor(options: ApplicationOptions & Pick<StoreOptions, 'logger'>) {
@@ -49,7 +49,10 @@ export abstract class Host {
     this.logger = logger ?? (logEvents === false ? silence : nestLogger);
   }
 
-  /** An earlier process of this application keeps the volume for its `StopLimit`, and then while its node closes. */
+  /**
+   * How long to wait for the volume lock. A previous process of this application holds it for its `StopLimit`, and then while its
+   * node closes.
+   */
   protected get volumeWaitMs(): number {
     return 2 * this.drainMs + 5000;
   }
@@ -86,7 +89,7 @@ export abstract class Host {
   /** Whether no other replica can exist. */
   async isAlone(): Promise<boolean> {
     const { node } = this;
-    // A node knows no members until its cluster is founded.
+    // A node knows no members until its cluster is bootstrapped.
     if (node.status.configuration.members.length === 0) {
       await node.barrier({ timeoutMs: claimTimeoutMs });
     }

@@ -30,7 +30,7 @@ export class MachineHost extends Host {
     const namesState = 'state' in options && options.state !== undefined;
     if ('stateMachine' in options ? state !== undefined : namesState && state === undefined) {
       throw new TypeError(
-        'Pass state to RaftModule without a stateMachine, and beside useFactory, not in its result.',
+        'Pass state to RaftModule without a stateMachine, and next to useFactory, not in its result.',
       );
     }
     if (state !== undefined) mapFailures(state, rethrowWithStatus);
@@ -47,7 +47,7 @@ export class MachineHost extends Host {
 
   async open(): Promise<void> {
     if (this.#node !== null) return;
-    // Only now, because getters may use providers that had to start first.
+    // The options are read only now, because their getters may use providers that had to start first.
     const options = forwarded(this.#options);
     const open = () =>
       'stateMachine' in options
@@ -122,11 +122,11 @@ function lineOf(
     case 'peer-disconnected':
       return ['warn', `lost the connection to ${event.peer}`];
     case 'connection-refused':
-      return ['warn', `refused a connection from ${event.remote}: ${event.reason}`];
+      return ['warn', `rejected a connection from ${event.remote}: ${event.reason}`];
     case 'not-taken-back':
       return ['warn', `cannot add ${event.peer} again: ${event.reason}`];
     case 'refused-as-copy':
-      return ['error', `${event.peer} refuses this node: ${event.reason}`];
+      return ['error', `${event.peer} rejects this node: ${event.reason}`];
     case 'rolled-back':
       return [
         'warn',
@@ -140,7 +140,7 @@ function lineOf(
         `${event.reason}: this node rejects writes. If its volume was only renamed or moved within its file system, move it back and restart. Otherwise, save its state with node.exportSnapshot() before you stop it`,
       ];
     case 'disk-stalled':
-      return ['warn', `the disk has not answered for ${Math.round(event.ms)} ms`];
+      return ['warn', `the disk has not responded for ${Math.round(event.ms)} ms`];
     case 'founded-twice':
     case 'stranger-refused':
       return ['error', event.message];

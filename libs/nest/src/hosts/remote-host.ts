@@ -5,10 +5,10 @@ import type { Period, RaftNode } from '@quorate/raft';
 import { forwarded, type UrlOptions } from '../options.js';
 import { claimTimeoutMs, Host } from './host.js';
 
-/** A claim outlasts its period by this, for replicas whose clocks are behind. */
+/** A claim outlasts its period by this time, so that a replica whose clock is behind does not run the job again. */
 const clockDifferenceMs = 60 * 60 * 1000;
 
-/** A cluster elsewhere. The application has no node, and needs no disk. */
+/** A remote cluster. The application has no node, and needs no disk. */
 export class RemoteHost extends Host {
   readonly db: Client;
 
@@ -17,7 +17,7 @@ export class RemoteHost extends Host {
     const { url } = options;
     if (!url) {
       throw new TypeError(
-        'The url of RaftModule is empty. Pass that of a node, or store: true for a node in this process.',
+        'The url of RaftModule is empty. Pass a node URL, or store: true for a node in this process.',
       );
     }
     this.db = connect(url, forwarded(options));
@@ -27,7 +27,7 @@ export class RemoteHost extends Host {
     throw new Error('With url, this application has no node. Inject Client.');
   }
 
-  /** A cluster that is down does not count: taking all replicas out of service would not bring it back. */
+  /** A cluster outage does not make the replica unready: taking all replicas out of service would not bring the cluster back. */
   override get unreadiness(): string | null {
     return this.isStopping ? 'This replica is stopping.' : null;
   }

@@ -5,7 +5,7 @@ import { Host } from '../hosts/host.js';
 import { providedBy } from './marked-methods.js';
 import { scheduledMethods, type Guard, type MarkedMethod } from './once-per-cluster.js';
 
-/** Minifiers give out names of this length first. */
+/** Minifiers assign the shortest names first, so a class name of at most this length is probably minified. */
 const minifiedLength = 2;
 
 /** Connects the methods that have `@OncePerCluster` with the cluster. */
@@ -55,7 +55,7 @@ export class ClusterJobs implements OnModuleInit {
   }
 }
 
-/** Has another name after a minifier has processed this library. */
+/** Detects minification: this class has another name after a minifier has processed this library. */
 class NameProbe extends Error {}
 
 /**
@@ -67,7 +67,7 @@ function jobName({ constructor }: object, { key, name }: MarkedMethod): string {
   const derived = `${constructor.name}.${String(key)}`;
   if (constructor.name.length <= minifiedLength || NameProbe.name !== 'NameProbe') {
     new Logger('Raft').warn(
-      `The job ${derived} is named after its class, and a bundler seems to have renamed classes. If the next release has another name for it, runs are doubled while both are up. Name the job: @OncePerCluster('${String(key)}').`,
+      `The job ${derived} is named after its class, and a bundler seems to have renamed classes. If the next release has another name for it, the job runs twice while both releases are up. Name the job: @OncePerCluster('${String(key)}').`,
     );
   }
   return derived;
@@ -86,7 +86,7 @@ interface CronOptions extends Zone {
   readonly waitForCompletion?: boolean;
 }
 
-/** A time of Luxon, with its zone. */
+/** A Luxon time, with its time zone. */
 interface DateTime {
   toMillis(): number;
   plus(ms: number): DateTime;
@@ -108,14 +108,17 @@ const registryMethods = ['getCronJobs', 'addCronJob', 'addInterval', 'addTimeout
 /** The smallest step of a cron expression. */
 const secondMs = 1000;
 
-/** Goes by the methods, because a bundler renames classes. Asks the prototype, because a mock may claim to have any method. */
+/**
+ * Detects the registry by its methods, because a bundler renames classes. Checks the prototype, because a mock may claim to have
+ * any method.
+ */
 function isRegistry(instance: object): instance is SchedulerRegistry {
   const prototype = Reflect.getPrototypeOf(instance);
   return prototype !== null && registryMethods.every((name) => name in prototype);
 }
 
 /**
- * Returns a function that gives the present period of a job. Its start and end are the same at all replicas, however their
+ * Returns a function that gives the current period of a job. Its start and end are the same at all replicas, however their
  * clocks differ, and however late a timer fires within the period.
  * @throws Error if the method has no schedule
  */

@@ -5,11 +5,11 @@ interface Provided {
   readonly hasDefaultScope: boolean;
 }
 
-/** The methods that have one decorator, with what the decorator has noted about each. */
+/** The methods that have a certain decorator, with the metadata that the decorator has recorded for each. */
 export class MarkedMethods<Mark> {
   readonly #metadataKey = Symbol('MarkedMethods');
 
-  /** @param replaces selects the earlier marks that end, such as the mark of an overridden method */
+  /** @param replaces selects the earlier marks to remove, such as the mark of an overridden method */
   add(prototype: object, mark: Mark, replaces: (earlier: Mark) => boolean): void {
     const others = this.#of(prototype).filter((earlier) => !replaces(earlier));
     Reflect.defineMetadata(this.#metadataKey, [...others, mark], prototype);

@@ -2,7 +2,7 @@ import { MarkedMethods } from './marked-methods.js';
 
 type Method = (this: object, ...args: unknown[]) => unknown;
 
-/** Calls `run` if this replica wins the present run of a job. */
+/** Calls `run` if this replica wins the current run of a job. */
 export type Guard = (run: () => unknown) => unknown;
 
 export interface MarkedMethod {
@@ -16,7 +16,9 @@ export const scheduledMethods = new MarkedMethods<MarkedMethod>();
 
 /**
  * Runs a method that has `@Cron` or `@Interval` on only one replica. A replica claims each run in the log, so the run starts at most
- * once. If that replica dies, no other replica repeats the run. A direct call of the method counts as the run of the present period.
+ * once. If that replica dies, no other replica repeats the run. A direct call of the method counts as the run of the current period.
+ *
+ * Example: `@Cron('0 * * * *') @OncePerCluster('report') async report() { … }`
  * @param name the name of the job in the cluster. Default: the names of the class and the method. Pass a name if you minify the code.
  */
 export function OncePerCluster(name?: string): MethodDecorator {

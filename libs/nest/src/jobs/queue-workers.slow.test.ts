@@ -113,5 +113,5 @@ it('a worker that the cluster has refused logs that, and tries again', async () 
   const db = (await start({ imports, providers: [Mailer] })).app.get(Client);
   await queue(db, 'mail').add(1);
   await eventually(async () => expect(await db.get('sent')).toBe('1'));
-  expect(logger.error.mock.calls).toEqual([[expect.stringMatching(/refused.*Only a reader/)]]);
+  expect(logger.error.mock.calls).toEqual([[expect.stringMatching(/rejected.*Only a reader/)]]);
 });

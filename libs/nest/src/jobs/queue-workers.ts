@@ -18,7 +18,7 @@ interface MarkedMethod extends QueueWorkerOptions {
   readonly name: string;
 }
 
-/** How long a worker waits after an error about the call, such as a refused token. */
+/** How long a worker pauses after an error that is not an outage, such as a rejected token. */
 const refusedPauseMs = 5000;
 
 const workerMethods = new MarkedMethods<MarkedMethod>();
@@ -26,6 +26,8 @@ const workerMethods = new MarkedMethods<MarkedMethod>();
 /**
  * Makes a method of a provider or controller a worker of the queue with this name, from the start of the application to its shutdown.
  * The method gets a `Job`, like the handler of `work`. Its class must have Nest's default scope.
+ *
+ * Example: `@QueueWorker('mail', { concurrency: 8 }) async send({ data }: Job<Mail>) { … }`
  */
 export function QueueWorker(name: string, options: QueueWorkerOptions = {}): MethodDecorator {
   return (prototype, key) => {
@@ -49,14 +51,14 @@ export class QueueWorkers {
     for (const { instance, hasDefaultScope, marked } of workerMethods.findIn(this.discovery)) {
       if (!hasDefaultScope) {
         throw new Error(
-          `The worker of the queue '${marked.name}' needs a class with the default scope, which injects nothing of a request.`,
+          `The worker of the queue '${marked.name}' needs a class with the default scope, which injects no request-scoped provider.`,
         );
       }
       this.#startWorker(instance, marked);
     }
   }
 
-  /** Resolves when all jobs have ended or gone back. */
+  /** Resolves when all jobs have ended or returned to their queues. */
   async stop(): Promise<void> {
     this.#stopping.abort();
     await Promise.all(this.#working);
@@ -78,7 +80,7 @@ export class QueueWorkers {
     this.#working.push(this.#keepWorking(name, () => jobs.work(method.bind(instance), settings)));
   }
 
-  /** Nothing else would notice that a worker has ended. */
+  /** Restarts a worker that has failed, because nothing else would notice that it has ended. */
   async #keepWorking(name: string, work: () => Promise<void>): Promise<void> {
     const { signal } = this.#stopping;
     while (!signal.aborted) {
@@ -86,7 +88,7 @@ export class QueueWorkers {
         await work();
         return;
       } catch (error) {
-        this.host.logger.error(`The worker of the queue '${name}' was refused: ${inspect(error)}`);
+        this.host.logger.error(`The worker of the queue '${name}' was rejected: ${inspect(error)}`);
         await sleep(refusedPauseMs, null, { signal }).catch(() => null);
       }
     }

@@ -36,7 +36,7 @@ export function orderHooks(
   const starting = distancesWith(used, 'onModuleInit');
   const ending = distancesWith(used, 'onModuleDestroy', 'beforeApplicationShutdown');
   const all = [...starting, ...ending];
-  // Global modules have a distance from which nothing can be subtracted.
+  // The distance of a global module is too large for a subtraction to change it, so it is capped.
   const nearest = all.length > 0 ? Math.min(2 ** 32, ...all) : 0;
   for (const module of modules.values()) {
     if (module.providers.get(Host)?.instance === host) module.distance = Infinity;

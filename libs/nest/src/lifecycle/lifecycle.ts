@@ -34,7 +34,7 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
   readonly #order: HookOrder;
   readonly #limit: StopLimit;
   #requests: OpenRequests | null = null;
-  /** Those of the two modules that have called the last hook. Before Nest 12, a signal during `close` calls each hook again. */
+  /** Which of the two modules have called the last hook. Before Nest 12, a signal during `close` calls each hook again. */
   readonly #shutdownCallers = new Set<object>();
   #workersStopped: Promise<void> | null = null;
   #stopped: Promise<void> | null = null;
@@ -145,7 +145,7 @@ export function lifecycleParts(): Required<Pick<DynamicModule, 'imports' | 'prov
   };
 }
 
-/** The requests that an HTTP server has not answered yet. */
+/** The requests that an HTTP server has not responded to yet. */
 class OpenRequests {
   readonly #responses = new Set<ServerResponse>();
   #drained: (() => void) | null = null;
@@ -161,7 +161,7 @@ class OpenRequests {
     });
   }
 
-  /** Accepts no more connections, ends each connection after its answer, and resolves when no request is open. */
+  /** Accepts no more connections, ends each connection after its response, and resolves when no request is open. */
   drain(): Promise<void> {
     if (this.server.listening) this.server.close();
     for (const response of this.#responses) response.shouldKeepAlive = false;

@@ -1,14 +1,14 @@
 import { now, waitAtMost } from '@quorate/embed/internals';
 
-/** After `drainMs`: the time in which unfinished jobs go back. */
+/** The time after `drainMs` in which unfinished jobs are returned to their queues. */
 export const giveBackMs = 1000;
-/** The least time for the last messages, and for the release of locks. */
+/** The minimum time for the last messages, and for the release of locks. */
 const closingMs = 500;
 
 /**
- * The time of a whole shutdown: `drainMs` for jobs, and as much again for requests. Closing gets what these leave, so an idle
- * replica can stay for a busy one. The application's hooks do not count, because a hook may wait on purpose for a load balancer.
- * Nor does the time for which BullMQ's processors run beyond the default of `drainMs`.
+ * The time budget of a whole shutdown: `drainMs` for jobs, and the same again for requests. Closing the node gets the rest, so an
+ * idle replica can keep voting while a busy one drains. The application's hooks are not counted, because a hook may deliberately
+ * wait for a load balancer. Neither is the time for which BullMQ's processors run beyond the default `drainMs`.
  */
 export class StopLimit {
   leftMs: number;
@@ -20,7 +20,7 @@ export class StopLimit {
   async wait(step: Promise<unknown>, maxMs = this.leftMs): Promise<void> {
     const begun = now();
     await waitAtMost(maxMs, step);
-    // A blocked event loop must not take the time of the later steps.
+    // A blocked event loop must not use up the budget of the later steps.
     this.leftMs -= Math.min(now() - begun, maxMs);
   }
 }

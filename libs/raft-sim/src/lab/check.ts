@@ -78,7 +78,7 @@ class Search {
     if (best === null) return this.#compare();
     if (best.error) return { type: 'error', runs, error: best.error, run: best.run };
     const damage = replay(best.run)?.damage;
-    if (!damage) throw new Error('The lab found a failing run, but cannot repeat it.');
+    if (!damage) throw new Error('The lab found a failing run, but cannot reproduce it.');
     const type = best.severity === severities.stall ? 'no-progress' : 'unsafe';
     return { type, runs, run: best.run, damage, isEarlierRun };
   }

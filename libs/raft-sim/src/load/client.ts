@@ -63,7 +63,7 @@ export abstract class Client {
     this.cluster.world.timeline.after(this.random.between(span), act);
   }
 
-  /** Sends one attempt to any node. If no answer comes in time, the command may have been applied, or may still be. */
+  /** Sends one attempt to any node. If no response arrives in time, the command may have been applied, or may still be. */
   protected attempt<T extends { readonly index: number }>(
     name: string,
     attempt: Attempt<T>,

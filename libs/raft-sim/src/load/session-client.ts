@@ -86,7 +86,7 @@ export class SessionClient extends Client {
         }
         inDoubt ||= answer.outcome === 'unknown';
         if (answer.code === 'session-sequence' || answer.code === 'key-reused') {
-          const detail = `write ${write.id} is refused: ${answer.code}`;
+          const detail = `write ${write.id} is rejected: ${answer.code}`;
           journal.violate(rules.firstResult, detail);
         } else if (answer.code === 'session-expired') {
           if (this.session === session) this.session = null;

@@ -19,7 +19,7 @@ export class Elections {
     if (core.term >= promised || volume.rolledBackFrom !== null) return;
     this.journal.violate(
       rules.termsRise,
-      `${id} starts in term ${core.term}, but has already answered in term ${promised}`,
+      `${id} starts in term ${core.term}, but has already responded in term ${promised}`,
     );
   }
 
@@ -78,7 +78,7 @@ export class Elections {
   private promised({ volume: { incarnation, image } }: Subject, term: Term): void {
     this.promisedTerms.set(incarnation, Math.max(term, this.promisedTerms.get(incarnation) ?? 0));
     if (image.hardState.term >= term) return;
-    const detail = `${incarnation} answers in term ${term}, but its disk has term ${image.hardState.term}`;
+    const detail = `${incarnation} responds in term ${term}, but its disk has term ${image.hardState.term}`;
     this.journal.violate(rules.durableFirst, detail);
   }
 }

@@ -74,7 +74,7 @@ const clockGrace = 1.1;
  * Checks the results of clients in two ways. First, with the log: a write takes effect at its index, and a
  * read after the last command that it saw. Calls are linearizable exactly if none takes effect before a call
  * that had ended when it began. Second, at the end of the run and without any log: a checker tests whether
- * the answers alone are possible.
+ * the responses alone are possible.
  */
 export class History {
   private readonly writes: Known[] = [];
@@ -115,7 +115,7 @@ export class History {
     this.journal.violate(rules.appliedInOrder, detail);
   }
 
-  /** Called for each committed command; if it is repeated in a session, only for the first copy. */
+  /** Called for each committed command; if it is retried in a session, only for the first copy. */
   private commandApplied(command: Command): Observation {
     const { index, data } = command;
     const observation = this.ledger.apply(command);
@@ -219,7 +219,7 @@ export class History {
     this.journal.counts.readsFailed++;
   }
 
-  /** Checks at the end of the run whether the answers alone are possible. */
+  /** Checks at the end of the run whether the responses alone are possible. */
   judge(): void {
     const { journal } = this;
     const judgement = checkHistory([...this.operations.values()]);
@@ -228,7 +228,7 @@ export class History {
     const { key, witness } = judgement;
     journal.log('ORACLE', () => witness.slice(-witnessLines).map(describeOperation).join('; '));
     const last = witness.reduce((a, b) => ((a.ended ?? 0) > (b.ended ?? 0) ? a : b));
-    const detail = `no order of the calls explains the answers for key ${key}; the last one is that of: ${describeAction(last.action)}`;
+    const detail = `no order of the calls explains the results for key ${key}; the last one is that of: ${describeAction(last.action)}`;
     journal.violate(rules.linearizable, detail);
   }
 

@@ -13,7 +13,7 @@ import { Logs } from './logs.js';
 import type { Step, Subject } from './subject.js';
 
 /**
- * All checks of a run. They are called after every step, before every message is sent, and for every answer
+ * All checks of a run. They are called after every step, before every message is sent, and for every response
  * to a client.
  */
 export class Oracles {

@@ -99,7 +99,7 @@ class CutsWhatIsDamaged extends FileLog {
 
 /** Matches damage in frames, not in the header of a file. */
 const damagedAt =
-  /^(?<path>\/volume\/log\/\d+\.log) is damaged at byte (?<offset>\d{4,}|5[1-9]\d|[6-9]\d\d):/;
+  /^(?<path>\/volume\/log\/\d+\.log) is corrupt at byte (?<offset>\d{4,}|5[1-9]\d|[6-9]\d\d):/;
 
 /** Reads as much as possible of an incomplete write. */
 class KeepsTheTornTail extends FileLog {

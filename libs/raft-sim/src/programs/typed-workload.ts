@@ -17,7 +17,7 @@ export type ActionCall<A> = {
 
 export interface TypedWorkload<State, A> {
   /**
-   * Returns the next call of a client. Use only `random` for choices, so that the seed repeats the run.
+   * Returns the next call of a client. Use only `random` for choices, so that the seed reproduces the run.
    * @param state the state of the replica that gets the call
    */
   readonly command: (random: Random, state: State) => ActionCall<A>;

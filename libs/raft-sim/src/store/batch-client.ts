@@ -121,7 +121,7 @@ export class BatchClient extends Client {
     write.inDoubt ||= answer.outcome === 'unknown';
     if (answer.code === 'session-expired') this.session = null;
     if (answer.code === 'session-sequence') {
-      const detail = `write ${write.begun.id} is refused: ${answer.code}`;
+      const detail = `write ${write.begun.id} is rejected: ${answer.code}`;
       this.cluster.world.journal.violate(rules.firstResult, detail);
     }
     return true;

@@ -11,7 +11,7 @@ export interface Workload<
   /** Returns a new state machine in its initial state. It must share nothing with the others. */
   create(): Machine;
   /**
-   * Returns the next command of a client. Use only `random` for choices, so that the seed repeats the run.
+   * Returns the next command of a client. Use only `random` for choices, so that the seed reproduces the run.
    * @param machine has applied all committed commands. Do not change it.
    */
   command(random: Random, machine: Machine): Uint8Array;
@@ -39,7 +39,7 @@ export interface AppliedCommand {
 }
 
 export interface Inspector {
-  /** An entry was committed and applied. `commands` leaves out repeats. */
+  /** An entry was committed and applied. `commands` leaves out duplicates. */
   committed(index: LogIndex, commands: readonly AppliedCommand[]): void;
   /** The last checks, on a cluster that has recovered from all faults. */
   finish(): Promise<void>;

@@ -83,7 +83,7 @@ export class Cluster {
 
   /**
    * The committed configuration, and all later ones on any disk or in any memory. Empty before the cluster is
-   * founded.
+   * bootstrapped.
    */
   configurations(): readonly Configuration[] {
     const { index } = this.committed;
@@ -100,7 +100,7 @@ export class Cluster {
     return all.filter(({ members }) => members.length > 0);
   }
 
-  /** Whether the node still has the volume with which it was added, without known damage or a rollback. */
+  /** Whether the node still has the volume with which it was added, without known corruption or a rollback. */
   isIntact({ id, incarnation }: Member): boolean {
     const node = this.node(id);
     return (

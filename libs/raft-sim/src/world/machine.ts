@@ -95,7 +95,7 @@ export abstract class SimMachine<Process> {
     );
   }
 
-  /** Ends the process at once, with its timers and connections. */
+  /** Ends the process immediately, with its timers and connections. */
   protected endProcess(kind: CrashKind): void {
     this.lifetime?.end();
     void this.transport?.close();

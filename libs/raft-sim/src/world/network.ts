@@ -46,9 +46,9 @@ const closedReason = 'the connection was closed';
 
 export interface NetworkOptions {
   readonly links: LinkConditions;
-  /** If false, each hello names the listener's present incarnation, so the cores must detect emptied nodes themselves. */
+  /** If false, each hello names the listener's current incarnation, so the cores must detect emptied nodes themselves. */
   readonly checksIncarnation: boolean;
-  /** Whether each frame arrives in one piece, and no answer to a probe is late. Default false. */
+  /** Whether each frame arrives in one piece, and no response to a probe is late. Default false. */
   readonly isPunctual?: boolean;
   readonly timeline: Timeline;
   readonly random: Random;
@@ -135,7 +135,7 @@ export class Network implements Wire<NetworkTransport> {
     return () => cancel();
   }
 
-  /** A paused process still receives bytes, but answers no handshake. */
+  /** A paused process still receives bytes, but responds to no handshake. */
   find({ host }: NetworkTransport, address: string): NetworkTransport | null {
     const { links } = this.options;
     const listener = this.listening.get(address);
@@ -171,7 +171,7 @@ export class Network implements Wire<NetworkTransport> {
       };
       const fail = (why: string) => end(() => reject(unreachable(`${address}: ${why}`)));
       const cancelTimeout = timeline.after(probeTimeoutMs, () =>
-        fail('no answer before the timeout'),
+        fail('no response before the timeout'),
       );
       timeline.after(random.between(dialMs), () => {
         const listener = this.listening.get(address);
@@ -206,7 +206,7 @@ export class Network implements Wire<NetworkTransport> {
     }
   }
 
-  /** The present end of the connection that carries the requests of `from`. */
+  /** The current end of the connection that carries the requests of `from`. */
   private dialledEnd(from: NodeId, to: NodeId): End | null | undefined {
     const dialler = [...this.listening.values()].find(
       ({ host }) => host.id === from && !host.isCopy,

@@ -30,7 +30,7 @@ const restartMs: Span = [100, 500];
 const noticeMs: Span = [50, 1500];
 /** The other processes have a log store that cannot read entries. */
 const readsLogChance = 0.8;
-const namesPlace = /\/volume\/\S+ (is damaged at byte \d+|is missing): /;
+const namesPlace = /\/volume\/\S+ (is corrupt at byte \d+|is missing): /;
 
 /** A machine of the simulator. It reports everything to the journal and the oracles. */
 export class SimNode extends SimMachine<Process> {
@@ -43,7 +43,7 @@ export class SimNode extends SimMachine<Process> {
   release = 0;
   /** The list of initial members for the next start; empty if the administrator bootstraps the cluster. */
   initialMembers: readonly InitialMember[] = [];
-  /** The volume refused to open because of damage, and has not been emptied yet. */
+  /** The volume failed to open because it is corrupt, and has not been emptied yet. */
   private isKnownDamaged = false;
   private volumes = 0;
 
@@ -66,7 +66,7 @@ export class SimNode extends SimMachine<Process> {
     });
   }
 
-  /** Closes the node in order, and then ends the process. A process that still reads its log ends at once. */
+  /** Closes the node gracefully, and then ends the process. A process that still reads its log ends immediately. */
   shutDown(): void {
     if (this.process === null) return this.crash('kill');
     const { raft, lifetime } = this.process;
@@ -79,7 +79,7 @@ export class SimNode extends SimMachine<Process> {
     lifetime.enter(() => void raft.close().then(exit, exit));
   }
 
-  /** Ends the process at once. */
+  /** Ends the process immediately. */
   crash(kind: CrashKind): void {
     if (this.lifetime === null) return;
     this.world.journal.log(this.id, () => `crashes (${kind})`);
@@ -119,7 +119,7 @@ export class SimNode extends SimMachine<Process> {
     };
   }
 
-  /** Whether it was rolled back, and may still refuse to vote because of that. */
+  /** Whether it was rolled back, and may still withhold its vote because of that. */
   get isRolledBack(): boolean {
     const { volume, process } = this;
     if (typeof volume?.rolledBackFrom !== 'number') return false;
@@ -133,7 +133,7 @@ export class SimNode extends SimMachine<Process> {
     if (this.volume === null) return;
     const where = damage(this.disk.atRest, this.random);
     this.volume.isDamaged = true;
-    this.world.journal.log(this.id, () => `its disk is damaged: ${where}`);
+    this.world.journal.log(this.id, () => `its disk is corrupted: ${where}`);
   }
 
   /**

@@ -19,7 +19,7 @@ export class Volume {
   clusterId: string | null = null;
   /** The highest index that the log ever had, even if that entry was removed later. */
   furthestIndex: LogIndex = 0;
-  /** Some of its bytes were damaged. It does not count as intact until it has been read without an error. */
+  /** Some of its bytes were corrupted. It does not count as intact until it has been read without an error. */
   isDamaged = false;
   /** It was emptied, so it no longer contains anything. */
   isLost = false;
@@ -66,7 +66,7 @@ export class Volume {
     this.clusterId = clusterId;
   }
 
-  /** @returns a function that makes the model expect the present contents again */
+  /** @returns a function that makes the model expect the current contents again */
   save(): () => void {
     const { clusterId, adopting, isRollbackStored } = this;
     const saved = { image: after(this.image, []), writing: [...this.writing] };

@@ -30,7 +30,7 @@ export interface NodeSettings {
    * bootstraps it.
    */
   readonly hasInitialMembers: boolean;
-  /** The time limits of calls. By default, each kind of client has its own. */
+  /** Call timeouts. By default, each kind of client has its own. */
   readonly callTimeoutMs?: Span;
 }
 

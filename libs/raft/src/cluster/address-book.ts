@@ -51,13 +51,13 @@ export class AddressBook {
 
   /**
    * The member has accepted a connection at this address.
-   * @returns addresses to probe. Pass the answers to `checked`.
+   * @returns addresses to probe. Pass the responses to `checked`.
    */
   answered(id: NodeId, address: string, identity: LocalIdentity): readonly string[] {
     return this.members.get(id)?.answered(address, identity) ?? [];
   }
 
-  /** A connection attempt at this address has failed. `refusal` is the refusal's code; null if no node answered. */
+  /** A connection attempt at this address has failed. `refusal` is the rejection code; null if no node responded. */
   failed(id: NodeId, address: string, refusal: string | null): void {
     this.members.get(id)?.failed(address, refusal);
   }

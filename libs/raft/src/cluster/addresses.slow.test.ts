@@ -115,7 +115,7 @@ it('refuses a process on a copy of a volume until it is restarted without the me
   await original.node.close();
   await until(first, ({ connections }) => connections.some(({ connected }) => !connected));
   const again = first.node.membership.add({ id: 'n3', address: 'copy:1' });
-  await expect(again).rejects.toThrow('stays refused until it is restarted');
+  await expect(again).rejects.toThrow('is rejected until it is restarted');
   expect(copy.node.status.leader).toBeNull();
 
   const restarted = await move(copy, 'copy:1');

@@ -4,7 +4,7 @@ import { RaftError } from '../errors.js';
 import type { LogStore, VolumeIdentity } from '../storage/log-store.js';
 import type { LocalIdentity } from '../transport/hello-parts.js';
 
-/** The cluster that this node's volume belongs to: none, one that it founded, or one that it joined. */
+/** The cluster that this node's volume belongs to: none, one that it bootstrapped, or one that it joined. */
 export class ClusterIdentity {
   readonly id: NodeId;
   readonly incarnation: string;
@@ -47,8 +47,8 @@ export class ClusterIdentity {
   }
 
   /**
-   * Makes this node the founder of a cluster. The cluster id is the random id of the founder's volume. So a founder
-   * that crashed before it wrote its first entry can found the same cluster again, and a node that joined another
+   * Records that this node bootstraps a cluster. The cluster id is the random id of this node's volume. So a node
+   * that crashed before it wrote its first entry can bootstrap the same cluster again, and a node that joined another
    * cluster cannot, because the ids differ.
    * @throws RaftError `already-bootstrapped`
    */
@@ -64,7 +64,7 @@ export class ClusterIdentity {
     );
   }
 
-  /** Stores the id of the cluster that the node joins or founds. It is durable when this resolves. */
+  /** Stores the id of the cluster that the node joins or bootstraps. It is durable when this resolves. */
   async adopt(clusterId: string): Promise<void> {
     this.storing = this.log.adopt(clusterId);
     try {

@@ -198,7 +198,7 @@ it('a member that missed the switch and returns older gets nothing, until it is 
   }
   await write(n1, 'c');
   await expect(older.node.barrier({ timeoutMs: 300 })).rejects.toMatchObject({ code: 'no-leader' });
-  expect(older.node.unreadiness).toMatch(/refuses it, because .*\(y\): upgrade n3\.$/);
+  expect(older.node.unreadiness).toMatch(/rejects it, because .*\(y\): upgrade n3\.$/);
   expect(older.stateMachine.list).toEqual([]);
   const { node, stateMachine } = await restart(older, ['x', 'y']);
   expect(await node.read(() => stateMachine.list, patient)).toEqual(['a', 'b', 'c']);

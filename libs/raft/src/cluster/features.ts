@@ -17,23 +17,26 @@ const connectMs = 1500;
 /** Which features of this program can be used. */
 export interface FeaturesStatus {
   readonly enabled: readonly string[];
-  /** The features that are off, each with the members that lack the feature, have `holdFeatures`, or are not connected to this node. */
+  /**
+   * The features that are disabled, each with the members that lack the feature, have `holdFeatures`, or are not connected to
+   * this node.
+   */
   readonly waiting: readonly { readonly feature: string; readonly members: readonly NodeId[] }[];
 }
 
-/** The features that the cluster has switched on: see `RaftExtensions.features`. */
+/** The features that the cluster has enabled: see `RaftExtensions.features`. */
 export interface Features {
   readonly status: FeaturesStatus;
-  /** Whether this node knows that the feature is on. It then stays on. */
+  /** Whether this node knows that the feature is enabled. It then stays enabled. */
   has(name: string): boolean;
   /**
-   * Resolves when the feature is on. Call it before you propose a command that needs the feature.
+   * Resolves when the feature is enabled. Call it before you propose a command that needs the feature.
    * @throws RaftError `older-member`, which names the members to upgrade or start, or those with `holdFeatures`; the errors of a read
    */
   require(name: string, options?: CallOptions): Promise<void>;
 }
 
-/** On the leader, switches a feature on as soon as all members have it, none holds it back, and the state machine does not postpone it. */
+/** On the leader, enables a feature as soon as all members have it, none holds it back, and the state machine does not postpone it. */
 export class FeatureSwitch implements Features {
   private cancelTimer: (() => void) | null = null;
   private readonly stopped = new AbortController();
@@ -101,7 +104,7 @@ export class FeatureSwitch implements Features {
     });
   }
 
-  /** The features that this node can switch on now. */
+  /** The features that this node can enable now. */
   private ready(): readonly string[] {
     if (this.program.holdFeatures) return [];
     const { id, core, replica } = this.driver;
@@ -159,7 +162,7 @@ function heldBack(name: string, members: readonly NodeId[]): RaftError {
 function stillOff(name: string, members: readonly NodeId[], older: readonly NodeId[]): RaftError {
   const down = members.filter((id) => !older.includes(id));
   const message = [
-    `the feature ${name} stays off until all members have it. Nothing was changed.`,
+    `the feature ${name} stays disabled until all members support it. Nothing was changed.`,
     ...(older.length > 0 ? [`Upgrade ${older.join(', ')}.`] : []),
     ...(down.length > 0 ? [`Start with the new version, or remove: ${down.join(', ')}.`] : []),
   ].join(' ');

@@ -7,14 +7,14 @@ import type { LocalIdentity } from '../transport/hello-parts.js';
 export type DialerVerdict =
   | { readonly type: 'accepted' }
   /**
-   * It may run on a copy of the member's volume. Probe these addresses, and pass the answers to `checked`. Refuse the
+   * It may run on a copy of the member's volume. Probe these addresses, and pass the responses to `checked`. Reject the
    * dialer until then: it tries again.
    */
   | { readonly type: 'unchecked'; readonly addresses: readonly string[] }
-  /** The member itself answers at `original`, so the dialer runs on a copy of its volume. */
+  /** The member itself responds at `original`, so the dialer runs on a copy of its volume. */
   | { readonly type: 'copy'; readonly original: string };
 
-/** The node that answered at an address; null if none did. */
+/** The node that responded at an address; null if none did. */
 export interface CheckedAddress {
   readonly address: string;
   readonly identity: LocalIdentity | null;

@@ -209,7 +209,7 @@ describe('adding a member', () => {
 
     const mismatch = membership.add({ id: 'n2', address: 'other:1' });
     await expect(mismatch).rejects.toMatchObject({ code: 'peer-mismatch', outcome: 'not-applied' });
-    await expect(mismatch).rejects.toThrow('other answers at other:1, not n2');
+    await expect(mismatch).rejects.toThrow('other responds at other:1, not n2');
 
     const unreachable = membership.add({ id: 'n2', address: 'n2:1' });
     await expect(unreachable).rejects.toMatchObject({

@@ -40,7 +40,7 @@ export interface MembershipChanges {
   readonly remove?: readonly NodeId[];
 }
 
-/** The condition and the time limit of a change. */
+/** The precondition and the timeout of a membership change. */
 export interface ChangeOptions extends CallOptions {
   /**
    * Make the change only if the cluster's configuration still has this index (`status.configuration.index`), so that it
@@ -50,7 +50,7 @@ export interface ChangeOptions extends CallOptions {
 }
 
 export interface MembershipPeers extends Pick<Transport, 'probe'> {
-  /** Resolves with the refusal if the server runs on a copy of a member's volume, otherwise with null. */
+  /** Resolves with the rejection if the server runs on a copy of a member's volume, otherwise with null. */
   refusalOf(server: LocalIdentity): Promise<HelloRefusal | null>;
   /** Why the server's program cannot be a member; null if it can. */
   whyTooOld(server: LocalIdentity): string | null;
@@ -127,7 +127,7 @@ export class Membership {
   }
 
   /**
-   * Resolves with the identity of the node that answers at an address, `host:port`. Changes nothing.
+   * Resolves with the identity of the node that responds at an address, `host:port`. Changes nothing.
    * @throws RaftError `peer-unreachable`, `peer-mismatch`, `invalid-argument`
    */
   probe(address: string, options: CallOptions = {}): Promise<LocalIdentity> {
@@ -209,7 +209,7 @@ export class Membership {
   private checkPeer({ id, address }: NewMember, peer: LocalIdentity): void {
     const { id: self, incarnation, clusterId } = this.identity;
     if (peer.nodeId !== id) {
-      throw refusal('peer-mismatch', `${peer.nodeId} answers at ${address}, not ${id}.`);
+      throw refusal('peer-mismatch', `${peer.nodeId} responds at ${address}, not ${id}.`);
     }
     if (peer.incarnation === incarnation && clusterId === null) {
       const message = `${id} is this node itself, and it belongs to no cluster. To add it to a cluster, send the request to a member of that cluster. To create a new cluster with ${id}, bootstrap it.`;
@@ -223,7 +223,7 @@ export class Membership {
       const remedy =
         clusterId === null
           ? `and ${self} to none. To add ${self} to that cluster, send the request to ${id} and name ${self}.`
-          : `not to ${clusterId}. ${howToMove(id, clusterId)}. Its data is lost. If its present cluster has other members, remove it there first.`;
+          : `not to ${clusterId}. ${howToMove(id, clusterId)}. Its data is lost. If its current cluster has other members, remove it there first.`;
       const message = `${id} at ${address} belongs to the cluster ${peer.clusterId}, ${remedy}`;
       throw refusal('cluster-mismatch', message);
     }

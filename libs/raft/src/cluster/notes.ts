@@ -7,7 +7,7 @@ import type { Clock } from '../driver/options.js';
 
 const retryMs = 1000;
 
-/** The notes of this node's volume. A change applies at once, and is written until the write succeeds. */
+/** The notes of this node's volume. A change applies immediately, and is written until the write succeeds. */
 export class Notes {
   private stored: VolumeNotes | null;
   private isWriting = false;

@@ -17,12 +17,12 @@ import type { RollbackWatch } from './rollback-watch.js';
  */
 const copyGoneMs = 10_000;
 
-/** A process that runs on a copy of a member's volume. This node refuses its connections. */
+/** A process that runs on a copy of a member's volume. This node rejects its connections. */
 export interface RefusedCopy {
   readonly id: NodeId;
   /** The address that it reports, `host:port`. */
   readonly address: string;
-  /** The address at which the member itself answers. */
+  /** The address at which the member itself responds. */
   readonly original: string;
 }
 
@@ -54,7 +54,7 @@ export class PeerAddresses implements PeerDirectory {
   /** Why one of these members refuses this node's program. null if none does. */
   programRefusalBy(members: readonly { readonly id: NodeId }[]): string | null {
     const by = members.find(({ id }) => this.programRefusals.has(id))?.id;
-    return by === undefined ? null : `${by} refuses it, because ${this.programRefusals.get(by)}.`;
+    return by === undefined ? null : `${by} rejects it, because ${this.programRefusals.get(by)}.`;
   }
 
   addressOf(peer: NodeId): string | undefined {
@@ -97,7 +97,7 @@ export class PeerAddresses implements PeerDirectory {
       }
       case 'unchecked': {
         this.check(dialer, verdict.addresses);
-        const message = `${this.driver.id} first checks whether another process answers as ${id}`;
+        const message = `${this.driver.id} first checks whether another process responds as ${id}`;
         return { code: 'unchecked', message };
       }
       case 'copy': {
@@ -106,9 +106,9 @@ export class PeerAddresses implements PeerDirectory {
         return {
           code: 'copy',
           message:
-            `${id} answers at ${original}, so the node at ${address} runs on a copy of its volume. ` +
+            `${id} responds at ${original}, so the node at ${address} runs on a copy of its volume. ` +
             'Together they could vote twice in one term, so stop one of them. ' +
-            'This process stays refused until it is restarted',
+            'This process is rejected until it is restarted',
         };
       }
     }

@@ -55,7 +55,7 @@ export class Peers {
     return this.isConnected(id) ? this.programs.get(id) : undefined;
   }
 
-  /** Connects to the present addresses of all members. Keeps the connections that already lead there. */
+  /** Connects to the current addresses of all members. Keeps the connections that already lead there. */
   dial(): void {
     const before = new Map(this.peers);
     this.peers.clear();
@@ -73,14 +73,14 @@ export class Peers {
 
   /**
    * Sends a message, or drops it if there is no connection. A peer that is too old gets no requests, so it counts as down.
-   * It gets responses: it may be a leader that is about to overwrite an uncommitted switch.
+   * It gets responses: it may be a leader that is about to overwrite the uncommitted entry that enables a feature.
    */
   send(to: NodeId, message: Message): void {
     if (this.tooOld.has(to) && !isResponse(message)) return;
     this.transport.send(to, message, this.tapping.sent(to, message));
   }
 
-  /** Asks which node answers at an address. Never rejects. */
+  /** Asks which node responds at an address. Never rejects. */
   async probe(address: string): Promise<Reply> {
     try {
       return { identity: await this.transport.probe(address) };

@@ -73,7 +73,7 @@ it('a rolled-back member gives no vote, also after a restart, so a write that it
   await until(restarted, () => restarted.node.traffic.has('n2'));
   expect(eventsOf(restarted, 'vote-cast')).toEqual([]);
   expect(restarted.node.status.rolledBack).toEqual(['n3']);
-  expect(restarted.node.unreadiness).toContain('less than it acknowledged');
+  expect(restarted.node.unreadiness).toContain('lost data that it had acknowledged');
   await expect(restarted.node.campaign()).rejects.toMatchObject({ code: 'not-a-voter' });
 
   await cluster.open('n1', { log: first.log });

@@ -28,7 +28,7 @@ export const snapshotInfo: Field<SnapshotInfo> = {
     const configuration = { ...readConfiguration(reader), index: configurationIndex };
     const id = Buffer.from(blob.read(reader)).toString('latin1');
     // The store uses the id as a file name.
-    if (!idPattern.test(id)) throw new MalformedMessageError('the id of the snapshot is invalid');
+    if (!idPattern.test(id)) throw new MalformedMessageError('the snapshot id is invalid');
     return { index, term, configuration, id, bytes: number.read(reader) };
   },
 };

@@ -3,12 +3,12 @@ import type { LogIndex, NodeId, Term } from './entry.js';
 import type { RaftLog } from './log.js';
 import type { Message } from './message.js';
 
-/** What the volume of a member has stored. A volume that has less later was rolled back. */
+/** The term and the entry that a member is known to have stored. If its volume later lacks them, it was rolled back. */
 export interface Acknowledged {
   readonly nodeId: NodeId;
   readonly incarnation: string;
   readonly term: Term;
-  /** A committed entry, because a leader may replace any other. */
+  /** The index of a committed entry. Uncommitted entries prove nothing, because a leader may replace them. */
   readonly index: LogIndex;
   /** The term of that entry; 0 if it is unknown. */
   readonly entryTerm: Term;
@@ -44,7 +44,7 @@ export class Acknowledgements {
     if (stored !== undefined) stored.index = Math.max(stored.index, index);
   }
 
-  /** @param commitIndex of this node: only up to it, the terms in its log are those of the committed entries */
+  /** @param commitIndex this node's commit index. Only up to that index is the local log known to hold the committed entries. */
   list(commitIndex: LogIndex): Acknowledged[] {
     return everyMember(this.log.configuration).flatMap(({ id: nodeId }) => {
       const stored = this.stored.get(nodeId);

@@ -4,14 +4,17 @@ import type { SnapshotInfo } from './snapshot.js';
 
 /** Limit of the entries kept for followers that are catching up, as a multiple of the snapshot limits. */
 const keptSnapshots = 4;
-/** On disk, the limit of their number does not depend on `snapshotEntries`. A small entry can occupy a whole sector. */
+/**
+ * The limit of entries kept on disk, independent of `snapshotEntries`. Their number needs a limit, because a small entry can
+ * occupy a whole sector.
+ */
 const keptEntriesOnDisk = 400_000;
 /**
  * The disk may also keep this multiple of the snapshot's size. A follower needs the log since its snapshot was taken, and
  * the log that is written during the transfer. If it can keep up, each is smaller than the snapshot.
  */
 const keptSizesOnDisk = 2;
-/** No entries are kept for a follower that has not answered for this many election timeouts. */
+/** No entries are kept for a follower that has not responded for this many election timeouts. */
 const silentTimeouts = 10;
 
 /** This node has stored a snapshot of its state: compacts the log, in memory and on disk (paper §7). */
@@ -36,18 +39,18 @@ export function evictEntries(raft: RaftState, appliedIndex: LogIndex): void {
   freeMemory(raft, appliedIndex, Math.max(trailingEntries, snapshotEntries));
 }
 
-/** Frees the entries that this node kept for followers while it led. A full disk has no room for the next snapshot. */
+/** Frees the entries that this node kept for followers while it led. A full disk has no space for the next snapshot. */
 export function releaseKeptEntries(raft: RaftState): void {
   const upTo = lastCovered(raft);
   if (raft.log.evicted.base.index < upTo) compactDisk(raft, upTo);
 }
 
-/** The last entry that has left the memory, and that a snapshot covers. A restart does not need it. */
+/** The last entry that is both evicted from memory and covered by a snapshot. A restart does not need it. */
 function lastCovered({ log, snapshot }: RaftState): LogIndex {
   return Math.min(log.base.index, snapshot?.index ?? 0);
 }
 
-/** `kept` entries up to `index` stay for followers that lag slightly. */
+/** Evicts the entries up to `index` from memory, except the last `kept` of them, which slightly lagging followers may need. */
 function freeMemory(raft: RaftState, index: LogIndex, kept: number): void {
   const { log, limits, disk } = raft;
   // Entries that are not durable yet must stay: the log on disk cannot start after an entry that it does not have.
@@ -75,7 +78,7 @@ function baseForCatchingUp({ leadership, now, timing }: RaftState): LogIndex {
   return Math.min(...needed);
 }
 
-/** The lowest base that a slow follower can cause on disk. */
+/** How far a slow follower can hold back compaction on disk: the lowest base index that the log keeps for it. */
 function lowestOnDisk({ log, limits, snapshot }: RaftState, index: LogIndex): LogIndex {
   const byLimits = log.evicted.baseKeeping(keptSnapshots * limits.snapshotBytes, index);
   return Math.min(
@@ -84,7 +87,7 @@ function lowestOnDisk({ log, limits, snapshot }: RaftState, index: LogIndex): Lo
   );
 }
 
-/** The lowest base that a slow follower can cause in memory, if the log store cannot read entries. */
+/** How far a slow follower can hold back eviction from memory, if the log store cannot read entries back. */
 function lowestInMemory({ log, limits, snapshot }: RaftState, index: LogIndex): LogIndex {
   const { snapshotEntries, snapshotBytes, snapshotPercent = 0 } = limits;
   return Math.min(

@@ -16,7 +16,7 @@ export interface Member {
   readonly role: MemberRole;
   /** Whether the leader makes this learner a voter when it has caught up. */
   readonly promote: boolean;
-  /** Information of the application, for example its HTTP address. The library does not use it. */
+  /** Application metadata, for example the member's HTTP address. The library does not use it. */
   readonly attributes: Readonly<Record<string, string>>;
 }
 
@@ -28,7 +28,7 @@ export interface Configuration {
    * both. Otherwise null.
    */
   readonly outgoing: readonly Member[] | null;
-  /** The features that are switched on: see `RaftExtensions.features`. Missing if there are none. */
+  /** The features that are enabled: see `RaftExtensions.features`. Missing if there are none. */
   readonly features?: readonly string[];
   /** The index of the first entry of a restored or recovered cluster. Missing if an older version restored or recovered the cluster. */
   readonly replacedAt?: LogIndex;
@@ -76,7 +76,7 @@ export interface ChangeRequest {
   readonly changes: readonly MembershipChange[];
   /** Apply the changes only if the configuration still has this index; null for any configuration. */
   readonly expectedIndex: LogIndex | null;
-  /** Features to switch on. Only the leader itself requests this, so it is never sent. */
+  /** Features to enable. Only the leader itself requests this, so it is never sent. */
   readonly features?: readonly string[];
 }
 

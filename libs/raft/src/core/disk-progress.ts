@@ -5,7 +5,7 @@ export type StorageFault = 'full' | 'failed' | 'stalled';
 
 interface PendingWrite {
   readonly id: number;
-  /** After this write, the log on disk matches the present log up to this index. */
+  /** After this write, the log on disk matches the in-memory log up to this index. */
   lastIndex: LogIndex;
 }
 
@@ -13,7 +13,7 @@ interface PendingWrite {
 export class DiskProgress {
   /** Id of the latest write. Increases by one with each write. */
   lastWrite = 0;
-  /** The log on disk matches the present log up to this index. Never exceeds the last index of the log. */
+  /** The log on disk matches the in-memory log up to this index. Never exceeds the last index of the log. */
   durableIndex: LogIndex;
   /** Id of the last completed write. */
   private durableWrite = 0;

@@ -14,12 +14,12 @@ export interface LogWrite {
   readonly hardState: HardState | null;
   /** If not null, discard the whole log: it was replaced by a snapshot that ends with this entry (paper figure 13). */
   readonly base: LogBase | null;
-  /** The commit index, so that a restarted node can apply entries at once. A change of it alone causes no write. */
+  /** The commit index, so that a restarted node can apply entries immediately. A change of it alone causes no write. */
   readonly commit: LogIndex;
   readonly entries: Entries;
 }
 
-/** The answer to a caller's request. Each request gets exactly one. */
+/** The response to a caller's request. Each request gets exactly one. */
 export type Answer =
   /**
    * The commands of the request, or its configuration, were appended from `index` on in `term`. They are committed if,
@@ -43,7 +43,7 @@ export type Answer =
       readonly unconfirmed?: readonly NodeId[];
     };
 
-/** What the runner must do after one step. Each message has the id of the write that must be durable before it is sent. */
+/** What the driver must do after one step. Each message has the id of the write that must be durable before it is sent. */
 export interface Effects {
   write: LogWrite | null;
   messages: Outbound[];

@@ -10,7 +10,10 @@ import type { RaftState } from './raft-state.js';
 import { trackPeers } from './progress-tracker.js';
 
 const nothing = new Uint8Array(0);
-/** Long enough for each further node with a faulty link to be elected, stall and be replaced. */
+/**
+ * How long a replaced stalled leader lets others campaign first. Long enough for every other node with a faulty link to be
+ * elected, stall and be replaced.
+ */
 const yieldMs = 60_000;
 
 /**
@@ -32,7 +35,10 @@ export function followerTick(raft: RaftState, overslept: boolean): void {
   campaign(raft, { preVote: raft.elections.preVote, transfer: false });
 }
 
-/** Always begins with a pre-vote, and keeps following the leader, so that reads continue if no other node can win. */
+/**
+ * Campaigns against a stalled leader. Always begins with a pre-vote and keeps following the leader, so that reads continue if no
+ * other node can win.
+ */
 function challengeStalledLeader(raft: RaftState): void {
   if (!raft.campaignsByItself) return raft.resetElectionDeadline();
   const { term, leader: lastLeader } = raft;
@@ -42,7 +48,7 @@ function challengeStalledLeader(raft: RaftState): void {
 
 /**
  * Starts a campaign that a caller has requested. It begins with a pre-vote, so that a working leader is not replaced
- * for nothing. The voters answer although they hear from a leader, except with lease reads: a lease relies on voters
+ * needlessly. The voters consider it although they hear from a leader, except with lease reads: a lease relies on voters
  * that elect no other node (thesis §6.4.1).
  */
 export function campaignOnRequest(raft: RaftState, id: number): void {
@@ -97,7 +103,7 @@ export function campaign(
   countOwnVote(raft);
 }
 
-/** Asks a voter that has not answered in the current campaign. */
+/** Asks a voter that has not responded in the current campaign. */
 export function requestVote(raft: RaftState, peer: NodeId): void {
   if (raft.campaign === null || raft.campaign.votes.has(peer)) return;
   if (!isVoter(raft.configuration, peer)) return;
@@ -128,7 +134,7 @@ export function handleVoteRequest(raft: RaftState, from: NodeId, request: VoteRe
   castVote(raft, from, request, refusal ?? judgeCandidate(raft, from, request));
 }
 
-/** Candidates that are refused without adopting their term. */
+/** Why a candidate is rejected before this node adopts its term; null if the request must be considered. */
 function earlyRefusal(raft: RaftState, from: NodeId, request: VoteRequest): VoteRefusal | null {
   if (hasBeenRemoved(raft, from, request)) return 'not-a-member';
   // A node that hears from its leader ignores candidates: they were partitioned or removed.
@@ -179,7 +185,7 @@ export function handleVoteResponse(raft: RaftState, from: NodeId, response: Vote
   if (campaign?.preVote !== response.preVote) return;
   const asked = campaign.preVote ? raft.term + 1 : raft.term;
   if (response.refusal === null && response.term !== asked) return;
-  // A granted vote is final. A refusal may be a late one for an earlier campaign.
+  // A granted vote is final. A rejection may be a late one for an earlier campaign.
   if (!isVoter(raft.configuration, from) || campaign.votes.get(from) === true) return;
   recordVote(raft, from, response.refusal);
 }

@@ -36,7 +36,7 @@ export class EntryBatch implements Entries {
   }
 
   /**
-   * Encodes entries. Returns the same object if they are a run already.
+   * Encodes entries. Returns the same object if they are a batch already.
    * @throws RangeError when they need more than 1 GiB
    */
   static of(entries: Entries): EntryBatch {
@@ -57,7 +57,7 @@ export class EntryBatch implements Entries {
     return run;
   }
 
-  /** Combines several runs into one. */
+  /** Combines several batches into one. */
   static join(runs: readonly EntryBatch[]): EntryBatch {
     const [first = EntryBatch.none] = runs;
     return runs.length <= 1 ? first : EntryBatch.copy(runs);
@@ -119,7 +119,7 @@ export class EntryBatch implements Entries {
     return count;
   }
 
-  /** Creates a new object with each call. Its data is a view of the run. */
+  /** Creates a new object with each call. Its data is a view of the batch. */
   at(position: number): Entry | undefined {
     if (position < 0 || position >= this.length) return undefined;
     const data = this.buffer.subarray(this.mark(position) + headerBytes, this.mark(position + 1));
@@ -138,7 +138,7 @@ export class EntryBatch implements Entries {
     }
   }
 
-  /** JSON represents a run as an array of entries. */
+  /** JSON represents a batch as an array of entries. */
   toJSON(): readonly Entry[] {
     return [...this];
   }
@@ -171,7 +171,7 @@ export class EntryBatch implements Entries {
     return new EntryBatch(this.buffer, this.marks.subarray(Math.max(0, start), end + 1));
   }
 
-  /** Copies the run if it uses less than half of its buffer, so that a long-lived run does not keep unused memory. */
+  /** Copies the batch if it uses less than half of its buffer, so that a long-lived batch does not keep unused memory. */
   compacted(): EntryBatch {
     return 2 * this.bytes.length < this.buffer.buffer.byteLength ? EntryBatch.copy([this]) : this;
   }

@@ -1,22 +1,25 @@
 import type { Entries, Entry, EntryType, Term } from './entry.js';
 import { EntryBatch } from './entry-batch.js';
 
-/** A run with fewer entries and fewer bytes is small. Small runs are merged once they have this many entries together. */
+/** A batch below both of these limits is small. Small batches are merged once they have `smallEntries` entries together. */
 const smallEntries = 128;
 const smallBytes = 8 * 1024;
 
-/** A run and its place in the list. Places are counted from the first entry that was ever in the list. */
+/**
+ * A batch and its place in the list. A place is an offset from the first entry that was ever in the list, so dropping entries
+ * does not change it.
+ */
 interface Piece {
   readonly run: EntryBatch;
-  /** Place of the first entry of the run. */
+  /** Place of the first entry of the batch. */
   readonly start: number;
-  /** Size of all entries before this run, counted from place 0. */
+  /** Size of all entries before this batch, counted from place 0. */
   readonly sizeBefore: number;
 }
 
 /**
- * A list of entries with positions from 0 on. It can have millions of entries, so it keeps them in the runs in which they
- * were appended, without an object for each. Small runs are merged.
+ * A list of entries with positions from 0 on. It can have millions of entries, so it keeps them in the batches in which they
+ * were appended, without an object for each. Small batches are merged.
  */
 export class EntryList implements Entries {
   /** In order and without gaps. */
@@ -134,7 +137,7 @@ export class EntryList implements Entries {
     this.small = this.pieces.length;
   }
 
-  /** The entries from position `start` up to, but not including, `end`, as runs. */
+  /** The entries from position `start` up to, but not including, `end`, as batches. */
   private *between(start: number, end: number): Generator<EntryBatch> {
     const from = this.first + start;
     const to = Math.min(this.first + end, this.end);

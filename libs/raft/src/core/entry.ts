@@ -48,7 +48,7 @@ export function entrySize(entry: Entry): number {
   return entry.data.length + entryOverhead;
 }
 
-/** Term and vote. They must be durable before a node answers a request on their basis (paper figure 2). */
+/** Term and vote. They must be durable before a node sends a response that depends on them (paper figure 2). */
 export interface HardState {
   readonly term: Term;
   readonly votedFor: NodeId | null;

@@ -39,7 +39,7 @@ export type CoreEvent =
       readonly votesNeeded: number;
     }
   | {
-      /** A voter has answered this candidate. */
+      /** A voter has responded to this candidate. */
       readonly type: 'vote-received';
       readonly from: NodeId;
       readonly term: Term;
@@ -50,7 +50,7 @@ export type CoreEvent =
       readonly votesNeeded: number;
     }
   | {
-      /** This node has answered a candidate. */
+      /** This node has responded to a candidate. */
       readonly type: 'vote-cast';
       readonly candidate: NodeId;
       readonly term: Term;
@@ -116,16 +116,16 @@ export type CoreEvent =
   | { readonly type: 'transfer-started'; readonly to: NodeId }
   | { readonly type: 'transfer-ended'; readonly to: NodeId; readonly succeeded: boolean }
   | {
-      /** A peer has another incarnation than the member with its id. Its answers do not count. */
+      /** A peer has another incarnation than the member with its id. Its responses do not count. */
       readonly type: 'identity-mismatch';
       readonly peer: NodeId;
       readonly incarnation: string;
     }
   | {
-      /** This node has less than it acknowledged to `peer`. It does not vote until it has caught up. */
+      /** This node has lost data that it had acknowledged to `peer`. It does not vote until it has caught up. */
       readonly type: 'rolled-back';
       readonly peer: NodeId;
-      /** The term and the entry that it had. */
+      /** The term and the entry that this node had acknowledged. */
       readonly term: Term;
       readonly index: LogIndex;
       /** The end of its log now. */
@@ -133,7 +133,7 @@ export type CoreEvent =
     }
   /** This node was rolled back, and has now stored the committed entries up to `index`. It votes again. */
   | { readonly type: 'rollback-repaired'; readonly index: LogIndex }
-  /** A peer has less than it acknowledged. It does not vote until it has caught up. */
+  /** A peer has lost data that it had acknowledged. It does not vote until it has caught up. */
   | { readonly type: 'peer-rolled-back'; readonly peer: NodeId }
   /** The disk accepts no writes; null when it works again. */
   | { readonly type: 'storage-fault'; readonly fault: StorageFault | null }

@@ -2,14 +2,14 @@ import type { LogIndex, Term } from './entry.js';
 import type { EntryBatch } from './entry-batch.js';
 import type { LogBase } from './snapshot.js';
 
-/** Consecutive entries of one term that have left the memory together. `index` is that of the last one. */
+/** Consecutive entries of one term that were evicted from memory together. `index` is that of the last one. */
 export interface Span extends LogBase {
   readonly size: number;
 }
 
 /**
- * What the log remembers of the entries that only its disk has: their terms, and about their sizes. All of them are
- * committed and durable.
+ * What the log remembers about entries that were evicted from memory and exist only on disk: their terms and approximate sizes.
+ * All of them are committed and durable.
  */
 export class EvictedEntries {
   /** In order. The first one starts after `base`. */

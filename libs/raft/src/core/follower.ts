@@ -9,7 +9,7 @@ import { findMalformed } from './well-formed.js';
 
 /** AppendEntries, receiver (paper figure 2). */
 export function handleAppendRequest(raft: RaftState, from: NodeId, request: AppendRequest): void {
-  // 1. Reply false if term < currentTerm. The answer's term makes an old leader step down.
+  // 1. Reply false if term < currentTerm. The response's term makes an old leader step down.
   if (request.term < raft.term) {
     rejectAppend(raft, from, { ...request, session: noSession });
     return;

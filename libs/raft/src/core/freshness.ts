@@ -34,8 +34,8 @@ export class Freshness {
 }
 
 /**
- * A node has caught up if it has all entries that were committed this long ago. Even an idle follower learns that only
- * after four heartbeats.
+ * The lag up to which a node counts as caught up: it must have all entries that were committed this long ago. Even an idle
+ * follower needs four heartbeats to learn that it has them.
  */
 export function maxLagMs({ heartbeatMs, electionMs }: Timing): number {
   return 4 * heartbeatMs + electionMs[1];

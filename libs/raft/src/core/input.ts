@@ -22,13 +22,13 @@ export type Input =
   | { readonly type: 'peer-disconnected'; readonly peer: NodeId }
   /** The connection to this peer has opened, closed, or failed to open. The peer may have restarted with an older log. */
   | { readonly type: 'connection-changed'; readonly peer: NodeId; readonly connected: boolean }
-  /** A peer has said in a handshake what it has seen of this node's volume. */
+  /** In a handshake, a peer has reported the term and the entry that it knows this node to have stored. */
   | { readonly type: 'acknowledged'; readonly peer: NodeId; readonly seen: Acknowledged }
   /** A peer has said in a handshake that it was rolled back. */
   | { readonly type: 'peer-rolled-back'; readonly peer: NodeId }
   /** This write and all before it are durable. */
   | { readonly type: 'persisted'; readonly write: number }
-  /** This write has failed. The runner retries it; `persisted` follows when it succeeds. */
+  /** This write has failed. The driver retries it; `persisted` follows when it succeeds. */
   | {
       readonly type: 'persist-failed';
       readonly write: number;
@@ -36,7 +36,7 @@ export type Input =
     }
   /** The current write takes too long. `persisted` or `persist-failed` follows when it ends. */
   | { readonly type: 'disk-stalled' }
-  /** The runner has stored a snapshot of this node's state machine. */
+  /** The driver has stored a snapshot of this node's state machine. */
   | { readonly type: 'snapshot-taken'; readonly snapshot: SnapshotInfo }
   /** Frees the memory of older entries. The state machine has applied those up to `appliedIndex`. */
   | { readonly type: 'evict-entries'; readonly appliedIndex: LogIndex }
@@ -67,7 +67,7 @@ export type Input =
       readonly snapshot: SnapshotInfo;
       readonly received: number;
     }
-  /** Changes timing and limits. The runner has validated them. */
+  /** Changes timing and limits. The driver has validated them. */
   | { readonly type: 'reconfigure'; readonly timing: Timing; readonly limits: Limits }
   /** Makes a blank node the first voter of a new cluster, the only one unless there are `others`. */
   | {
@@ -89,7 +89,7 @@ export type Input =
       readonly type: 'read';
       readonly id: number;
       readonly forward: boolean;
-      /** Whether a leader with a lease may answer without a round of heartbeats. */
+      /** Whether a leader with a lease may serve the read without a round of heartbeats. */
       readonly lease: boolean;
     }
   | {

@@ -14,7 +14,7 @@ export function handleSnapshotRequest(
   request: SnapshotRequest,
 ): void {
   const { session, snapshot, offset, data } = request;
-  // 1. Reply immediately if term < currentTerm. The higher term in the answer makes an old leader step down.
+  // 1. Reply immediately if term < currentTerm. The higher term in the response makes an old leader step down.
   if (request.term < raft.term) {
     answer(raft, { from, session: noSession, snapshot }, 0);
     return;
@@ -51,7 +51,7 @@ export function handleSnapshotRequest(
   raft.effects.snapshots.push({ type: 'store', snapshot, offset, data });
 }
 
-/** While the store is busy, only the chunks that continue its work may wait for it, within the limits. */
+/** Whether a chunk may be queued while the store is busy: it must directly follow the queued chunks, and fit within the limits. */
 function hasRoomFor(
   { limits }: RaftState,
   { snapshot, storing }: Installing,
@@ -104,7 +104,7 @@ function keepsLog(raft: RaftState, { index, term }: SnapshotInfo): boolean {
   return true;
 }
 
-/** What an answer to the leader needs. */
+/** The data that a response to the leader needs. */
 interface SnapshotSource {
   readonly from: NodeId;
   readonly session: number;

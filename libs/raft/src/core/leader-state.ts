@@ -34,7 +34,7 @@ export class Leadership {
   /** The replication to each other member of the current and the outgoing configuration, and of `nonMembers`. */
   readonly progress = new Map<NodeId, Progress>();
   readonly reads = new Reads();
-  /** By the voters after the requested change. */
+  /** The quorum checks in progress, keyed by the set of voters after the requested change. */
   readonly checks = new Map<string, QuorumCheck>();
   transfer: Transfer | null = null;
   /**
@@ -61,8 +61,8 @@ export class Leadership {
     /** When to send the next heartbeats. */
     public heartbeatDeadline: number,
     /**
-     * The quorum check counts this as the time of the last contact if there was no later one. So a new leader, one
-     * with new voters, and one whose process was paused give the others time to answer.
+     * CheckQuorum assumes a contact at this time if there was no later one. This gives the followers time to respond after an
+     * election, a change of voters, or a pause of the leader's process.
      */
     public assumedContactAt: number,
     /** Size of all uncommitted entries in the log, including those of earlier terms. */

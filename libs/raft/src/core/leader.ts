@@ -29,8 +29,8 @@ export function lead(raft: RaftState): void {
 }
 
 /**
- * Sends heartbeats when they are due. Steps down if no quorum has answered for an election timeout (thesis §6.2). After a
- * pause of this process, answers may wait to be read, so the leader stays for at least one more heartbeat interval.
+ * Sends heartbeats when they are due. Steps down if no quorum has responded for an election timeout (thesis §6.2). After a
+ * pause of this process, responses may wait to be read, so the leader stays for at least one more heartbeat interval.
  */
 export function leaderTick(raft: RaftState, wasPaused: boolean): void {
   const { leadership, timing } = raft;

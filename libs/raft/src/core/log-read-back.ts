@@ -9,8 +9,8 @@ const maxFailures = 3;
 const readShare = 1 / 4;
 
 /**
- * The entries of the next append request to a follower whose next entry has left the memory. If they have not been read
- * yet, returns none and asks the runner for them.
+ * The entries of the next append request to a follower whose next entry was evicted from memory. If they have not been read
+ * yet, returns none and asks the driver for them.
  */
 export function readBack(raft: RaftState, { id: to, next: from, readAhead }: Progress): EntryBatch {
   const entries = readAhead.batch(from, raft.limits);
@@ -22,7 +22,7 @@ export function readBack(raft: RaftState, { id: to, next: from, readAhead }: Pro
   return entries;
 }
 
-/** The runner has read entries from the log store, or failed to. Only entries with the expected terms are ever sent. */
+/** The driver has read entries from the log store, or failed to. Only entries with the expected terms are ever sent. */
 export function entriesRead(
   raft: RaftState,
   { to, from, result }: Extract<Input, { type: 'entries-read' }>,
@@ -31,7 +31,7 @@ export function entriesRead(
   if (readAhead?.reading !== from) return;
   readAhead.reading = null;
   const { evicted } = raft.log;
-  // Compacted during the read.
+  // The entries were compacted during the read.
   if (from <= evicted.base.index) return;
   // Entries after the evicted ones may have been replaced since they were written.
   const entries =

@@ -6,11 +6,11 @@ import { EvictedEntries } from './evicted-entries.js';
 import { type LogBase, noBase, type SnapshotMeta } from './snapshot.js';
 
 /**
- * The replicated log of one node in memory, with its configurations. The entries up to the base have left the
- * memory. The last of them can be read from the disk (`evicted`). The others are compacted (paper §7).
+ * The replicated log of one node in memory, with its configurations. The entries up to the base are no longer in memory: the
+ * newer ones can be read back from disk (`evicted`), and the older ones are compacted (paper §7).
  */
 export class RaftLog {
-  /** Ends at the base. */
+  /** The entries that exist only on disk. The last of them is the base. */
   evicted: EvictedEntries;
   private start: LogBase;
   /** The entry at position i has the index start.index + 1 + i. */
@@ -36,7 +36,7 @@ export class RaftLog {
     }
   }
 
-  /** The last entry that has left the memory. */
+  /** The last entry that is no longer in memory. */
   get base(): LogBase {
     return this.start;
   }

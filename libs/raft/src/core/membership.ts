@@ -16,7 +16,7 @@ import type { RaftState } from './raft-state.js';
 import { restartProgress, trackPeers } from './progress-tracker.js';
 
 /**
- * Returns the configuration after the changes, or the reason for a refusal. Returns the same object if nothing changes.
+ * Returns the configuration after the changes, or the reason for a rejection. Returns the same object if nothing changes.
  * If at most one voter changes, old and new majorities overlap (thesis §4.1). Otherwise the result is a joint
  * configuration (§4.3).
  */
@@ -108,7 +108,7 @@ function differingVoters(before: readonly Member[], after: readonly Member[]): n
 }
 
 /**
- * Appends the changed configuration (thesis §4.1, §4.3). Returns its index and term, the reason for a refusal, or the
+ * Appends the changed configuration (thesis §4.1, §4.3). Returns its index and term, the reason for a rejection, or the
  * voters whose confirmation is missing.
  */
 export function changeMembership(
@@ -141,7 +141,7 @@ export function changeMembership(
 }
 
 /**
- * Ends joint consensus after the joint configuration is committed (thesis §4.3). The present leader does this, also if
+ * Ends joint consensus after the joint configuration is committed (thesis §4.3). The current leader does this, also if
  * an earlier one started the change.
  */
 export function leaveJoint(raft: RaftState): void {
@@ -158,7 +158,7 @@ function appendConfiguration(raft: RaftState, next: Configuration): void {
     if (known !== undefined && known.incarnation !== incarnation) restartProgress(raft, id);
   }
   trackPeers(raft);
-  // New voters have not answered yet.
+  // New voters have not responded yet.
   if (raft.leadership !== null) raft.leadership.assumedContactAt = raft.now;
 }
 

@@ -16,18 +16,18 @@ export interface VoteRequest {
   readonly lastTerm: Term;
 }
 
-/** Why a vote was refused. */
+/** Why a vote was rejected. */
 export type VoteRefusal =
   | 'stale-term'
   | 'already-voted'
   | 'log-behind'
   | 'leader-alive'
-  /** The voter has no log. Only earlier versions refuse for this reason. */
+  /** The voter has no log. Only earlier versions reject for this reason. */
   | 'blank'
   /** The candidate has been removed from the cluster and should not campaign again. */
   | 'not-a-member';
 
-/** The answer to a VoteRequest (paper figure 2). */
+/** The response to a VoteRequest (paper figure 2). */
 export interface VoteResponse {
   readonly type: 'vote-response';
   /** The voter's term; for a granted pre-vote, the term of the request. */
@@ -43,7 +43,7 @@ export interface VoteResponse {
 export interface AppendRequest {
   readonly type: 'append-request';
   readonly term: Term;
-  /** Number of the leader's session with this follower. Answers to an earlier session are stale. */
+  /** Number of the leader's session with this follower. Responses from an earlier session are stale. */
   readonly session: number;
   readonly prevIndex: LogIndex;
   readonly prevTerm: Term;
@@ -51,7 +51,7 @@ export interface AppendRequest {
   readonly commit: LogIndex;
 }
 
-/** The answer to an AppendRequest: how far the logs match, or where they may match (paper §5.3). */
+/** The response to an AppendRequest: how far the logs match, or where they may match (paper §5.3). */
 export interface AppendResponse {
   readonly type: 'append-response';
   readonly term: Term;
@@ -74,11 +74,11 @@ export interface Heartbeat {
   readonly session: number;
   /** A committed entry that the leader has stored and the follower has acknowledged. */
   readonly commit: LogIndex;
-  /** Increases with every round of reads. An answer confirms only the reads up to its own position. */
+  /** Increases with every round of reads. A response confirms only the reads up to its own position. */
   readonly readPosition: number;
   /** The leader's lease clock in whole milliseconds, rounded down. A lease starts at this time. */
   readonly sentAt: number;
-  /** `clock` of the follower's latest answer; 0 for none. */
+  /** `clock` of the follower's latest response; 0 for none. */
   readonly echo: number;
   /** No entry after this index was committed `quorumAgeMs` before this message was sent. 0 if unknown. */
   readonly known: LogIndex;
@@ -114,7 +114,7 @@ export interface SnapshotRequest {
   readonly data: Uint8Array;
 }
 
-/** The answer to a SnapshotRequest. */
+/** The response to a SnapshotRequest. */
 export interface SnapshotResponse {
   readonly type: 'snapshot-response';
   readonly term: Term;
@@ -127,7 +127,7 @@ export interface SnapshotResponse {
   readonly done: boolean;
 }
 
-/** The leader asks the target of a leadership transfer to start an election at once (thesis §3.10). */
+/** The leader asks the target of a leadership transfer to start an election immediately (thesis §3.10). */
 export interface TimeoutNow {
   readonly type: 'timeout-now';
   readonly term: Term;
@@ -135,7 +135,7 @@ export interface TimeoutNow {
   readonly lastIndex: LogIndex;
 }
 
-/** Why a request was refused. A refused request is never applied, not even in part. */
+/** Why a request was rejected. A rejected request is never applied, not even in part. */
 export type Refusal =
   | 'not-leader'
   | 'no-leader'
@@ -166,7 +166,7 @@ export interface ProposeRequest {
 }
 
 /**
- * The answer to a ProposeRequest: index and term of the first appended command, or a refusal. The follower learns from its
+ * The response to a ProposeRequest: index and term of the first appended command, or a rejection. The follower learns from its
  * log whether the commands are committed.
  */
 export interface ProposeResponse {
@@ -186,7 +186,7 @@ export interface ReadRequest {
   readonly id: number;
 }
 
-/** The answer to a ReadRequest: the read index, or a refusal. */
+/** The response to a ReadRequest: the read index, or a rejection. */
 export interface ReadResponse {
   readonly type: 'read-response';
   readonly term: Term;
@@ -203,7 +203,7 @@ export interface MembershipRequest {
   readonly change: ChangeRequest;
 }
 
-/** The answer to a MembershipRequest: index and term of the new configuration, or a refusal. */
+/** The response to a MembershipRequest: index and term of the new configuration, or a rejection. */
 export interface MembershipResponse {
   readonly type: 'membership-response';
   readonly term: Term;
@@ -236,7 +236,7 @@ export type Message =
 /** The name of a message between nodes, as in the paper where it has one. */
 export type MessageType = Message['type'];
 
-/** Whether the message is an answer. Answers are sent on the connection of their request. */
+/** Whether the message is a response. Responses are sent on the connection of their request. */
 export function isResponse(message: Message): boolean {
   return message.type.endsWith('-response');
 }
@@ -247,14 +247,14 @@ export function isResponse(message: Message): boolean {
  */
 export const noSession = 0;
 
-/** A message that the runner must send. */
+/** A message that the driver must send. */
 export interface Outbound {
   readonly to: NodeId;
   readonly message: Message;
-  /** Id of the disk write that must be durable before the message is sent; 0 to send it at once. */
+  /** Id of the disk write that must be durable before the message is sent; 0 to send it immediately. */
   readonly after: number;
   /**
-   * The message only carries the commit index. The runner may delay it for a moment, and drop it if another append request
+   * The message only carries the commit index. The driver may delay it for a moment, and drop it if another append request
    * to that node follows.
    */
   readonly mayWait?: true;

@@ -8,7 +8,7 @@ export interface Timing {
   /** Range of the random election timeouts. Default [500, 1000]. */
   readonly electionMs: readonly [min: number, max: number];
   /**
-   * If the disk completes no part of a write for this time, the node has a storage fault until the write ends: it refuses
+   * If the disk completes no part of a write for this time, the node has a storage fault until the write ends: it rejects
    * writes, steps down and does not campaign. Default twice the longest election timeout.
    */
   readonly stallMs: number;
@@ -35,21 +35,21 @@ export interface Limits {
   readonly maxAppendBytes: number;
   /** Number of entries in one append request. Default 1024. */
   readonly maxAppendEntries: number;
-  /** Number of unanswered append requests, or chunks of a snapshot, to one follower. Default 16. */
+  /** Number of in-flight append requests, or chunks of a snapshot, to one follower. Default 16. */
   readonly maxInflight: number;
   /**
-   * Size of the entries in unanswered append requests to one follower. No request with entries is sent once it is reached,
+   * Size of the entries in in-flight append requests to one follower. No request with entries is sent once it is reached,
    * so the last one may exceed it. Also limits the chunks of a snapshot. Default 16 MiB.
    */
   readonly maxInflightBytes: number;
   /**
    * Limits the size of entries that wait. Default 64 MiB.
-   * - Proposals are refused with `overloaded` when the uncommitted entries reach this size.
+   * - Proposals are rejected with `overloaded` when the uncommitted entries reach this size.
    * - A leader delays commits while the committed entries that are not yet on its own disk exceed both this size and 4 MiB.
    * - A follower delays its acknowledgements while the entries that it still has to apply exceed this size.
    */
   readonly maxUncommittedBytes: number;
-  /** Number of waiting reads and forwarded requests. Further ones are refused with `overloaded`. Default 65,536. */
+  /** Number of waiting reads and forwarded requests. Further ones are rejected with `overloaded`. Default 65,536. */
   readonly maxWaiting: number;
   /** A snapshot is taken after this number of applied entries, but see `snapshotPercent`. Default 100,000. */
   readonly snapshotEntries: number;
@@ -59,7 +59,7 @@ export interface Limits {
    * Lets the log on disk grow beyond `snapshotEntries` and `snapshotBytes`, up to this percentage of the last snapshot's size (thesis
    * §5.1.2). `snapshotEntries` and `snapshotBytes` then limit the applied entries that stay in memory. The members also take their
    * snapshots in turns, starting when the log has reached half of its limit.
-   * 0 switches off both the additional growth and the turns. Default 100, but 0 if `snapshotEntries` or `snapshotBytes` is given.
+   * 0 disables both the additional growth and the turns. Default 100, but 0 if `snapshotEntries` or `snapshotBytes` is given.
    */
   readonly snapshotPercent?: number;
   /**
@@ -112,7 +112,7 @@ export interface CoreOptions extends Tuning {
   readonly commitIndex: LogIndex;
   /** The latest snapshot in the store. The state machine must have been restored from it. */
   readonly snapshot: SnapshotInfo | null;
-  /** Whether the runner can read entries from the log store. Otherwise those that a follower needs stay in memory. */
+  /** Whether the driver can read entries from the log store. Otherwise those that a follower needs stay in memory. */
   readonly readsLog?: boolean;
   /** The stored value of `RaftCore.rollback`. */
   readonly rollback?: Rollback | null;

@@ -11,7 +11,7 @@ const maxTimeoutFactor = 8;
  * The transfer of a snapshot to one follower. It starts with one chunk in flight, because the follower may have a part
  * already. Each acknowledgement allows one more, within the limits of append requests.
  *
- * The unacknowledged chunks are sent again when the follower reports a gap, or when it answers heartbeats but
+ * The unacknowledged chunks are sent again when the follower reports a gap, or when it responds to heartbeats but
  * acknowledges nothing within a timeout. The timeout is doubled each time, because the connection may just be slow.
  */
 export class OutgoingSnapshot {
@@ -25,7 +25,7 @@ export class OutgoingSnapshot {
   private window = 1;
   /** Lowered by each gap. Followers of earlier releases drop the chunks that arrive while they store one. */
   private maxWindow = Infinity;
-  /** The end of the chunks that were sent before a repetition. Their late answers look like gaps. */
+  /** The end offset of the chunks that were sent before a retransmission. Late responses to them look like gaps. */
   private repeatsUpTo = 0;
   private read: 'none' | 'running' | 'failed' = 'none';
   private timeoutMs: number;
@@ -101,7 +101,7 @@ export class OutgoingSnapshot {
     this.repeatsUpTo = 0;
   }
 
-  /** A single chunk cannot leave a gap, so then the answer is late or a duplicate. */
+  /** A single chunk cannot leave a gap, so then the response is late or a duplicate. */
   private gapReported(): void {
     if (this.inflight.length <= 1) return;
     this.maxWindow = Math.floor(this.inflight.length / 2);

@@ -37,7 +37,7 @@ export function replicateToNonMember(raft: RaftState, server: Member, deadline: 
   if (progress !== undefined) progress.removal = { index: Infinity, deadline };
 }
 
-/** Starts a new session with a peer: the leader assumes nothing about its log and ignores answers to earlier requests. */
+/** Starts a new session with a peer: the leader assumes nothing about its log and ignores responses to earlier requests. */
 export function restartProgress(raft: RaftState, peer: NodeId): void {
   const { next } = restartStream(raft, peer);
   raft.emit({ type: 'replication-started', peer, next });
@@ -51,7 +51,7 @@ function restartStream(raft: RaftState, peer: NodeId): Progress {
 
 /**
  * Stops replicating to removed members that know that their removal is committed, and to others after an election
- * timeout. A new session starts when the removal is committed. So each acknowledgement in it answers a request whose
+ * timeout. A new session starts when the removal is committed. So each acknowledgement in it responds to a request whose
  * commit index included the removal.
  */
 export function stopReplicatingToRemoved(raft: RaftState): void {

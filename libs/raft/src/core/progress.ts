@@ -13,7 +13,7 @@ const leaseShare = 0.9;
  * The leader's view of the replication to one follower (paper figure 2: nextIndex, matchIndex).
  *
  * - `probe`: the leader does not know where the logs match. It sends one append request at a time and waits
- *   for the answer.
+ *   for the response.
  * - `replicate`: the logs match up to `match`. Requests are pipelined within the limits of `Limits`.
  * - `snapshot`: the follower needs entries that the log has compacted. It receives a snapshot, and no
  *   append requests.
@@ -24,9 +24,9 @@ export class Progress {
   state: ProgressState = 'probe';
   /** The follower durably has the leader's log up to this index. Never decreases within a session. */
   match: LogIndex = 0;
-  /** For reports only: `match`, or that of the previous session until the follower has answered in this one. */
+  /** For reports only: `match`, or that of the previous session until the follower has responded in this one. */
   lastKnownMatch: LogIndex = 0;
-  /** The latest time whose committed entries the follower has acknowledged in this session. */
+  /** The latest time at which the follower was caught up in this session: it has acknowledged all entries that were committed by then. */
   caughtUpAt = -Infinity;
   /** For reports only: the follower has said that it was rolled back, and has not caught up since. */
   isRolledBack = false;
@@ -53,27 +53,27 @@ export class Progress {
   /** The snapshot that is being sent. Not null exactly while the state is `snapshot`. */
   outgoing: OutgoingSnapshot | null = null;
   readonly readAhead = new ReadAhead();
-  /** The follower has needed entries that have left the memory, and has not reached `catchUpTarget` since. */
+  /** The follower has needed entries that were evicted from memory, and has not reached `catchUpTarget` since. */
   isCatchingUp = false;
-  /** Time at which the latest answered heartbeat was sent, on the leader's lease clock. */
+  /** Time at which the latest acknowledged heartbeat was sent, on the leader's lease clock. */
   confirmedAt = -Infinity;
   /** Until this time of the leader's lease clock, the follower elects no other leader. */
   leaseUntil = -Infinity;
   /** The follower's lease clock in its latest heartbeat response. The next heartbeat echoes it. */
   clock = 0;
   /**
-   * Last index and size of each pipelined request without an answer, oldest first. Both lists are empty unless
+   * Last index and size of each pipelined request without a response, oldest first. Both lists are empty unless
    * the state is `replicate`.
    */
   private readonly inflight: LogIndex[] = [];
   private readonly inflightSizes: number[] = [];
   /** Sum of `inflightSizes`. */
   inflightBytes = 0;
-  /** In the state `probe`: whether a request is unanswered. Otherwise false. */
+  /** In the state `probe`: whether a request is in flight. Otherwise false. */
   private probing = false;
-  /** Whether since the last heartbeat a request was answered or none was in flight. If not, one may be lost. */
+  /** Whether a response has arrived since the last heartbeat, or no request was in flight. If false, a request may be lost. */
   private answered = true;
-  /** Whether to send a request even without new entries, because an earlier request or its answer may be lost. */
+  /** Whether to send a request even without new entries, because an earlier request or its response may be lost. */
   private mustRetry = false;
   private freshness = new Freshness();
 
@@ -81,7 +81,7 @@ export class Progress {
     readonly id: NodeId,
     /** Index of the next entry to send. */
     public next: LogIndex,
-    /** The follower echoes it, so that the leader can recognize answers to an earlier session as stale. */
+    /** The follower echoes it, so that the leader can recognize responses from an earlier session as stale. */
     public session: number,
   ) {}
 
@@ -156,7 +156,7 @@ export class Progress {
     this.become('probe');
   }
 
-  /** The follower may have restarted with an older log. Nothing that it has acknowledged counts until it repeats it. */
+  /** The follower may have restarted with an older log. Nothing that it has acknowledged counts until it acknowledges it again. */
   confirmAgain(session: number): void {
     if (this.state === 'replicate') this.next = this.match + 1;
     this.session = session;
@@ -202,8 +202,8 @@ export class Progress {
   }
 
   /**
-   * The follower works. Allows a new probe, and a retry if no request was answered since the heartbeat was sent.
-   * A request without entries is enough for that: its answer shows what the follower lacks.
+   * The follower has responded to a heartbeat. Allows a new probe, and a retry if no append response has arrived since the
+   * heartbeat was sent. The retry needs no entries, because its response shows what the follower lacks.
    */
   heartbeatAnswered(): void {
     this.probing = false;

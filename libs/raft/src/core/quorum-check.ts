@@ -28,7 +28,7 @@ export function unconfirmedVoters(
   const hasConfirmed = (voter: Member): boolean => {
     if (raft.isSelf(voter)) return raft.disk.durableIndex >= index;
     // The change replaces a member's volume. The old volume will no longer count. The leader cannot replicate to the new
-    // one beside it, and relies on the caller's handshake.
+    // one at the same time, and relies on the caller's handshake.
     if (findMember(next, voter.id)?.incarnation !== voter.incarnation) return false;
     if (!raft.isPresent(voter)) return true;
     return leadership.progress.get(voter.id)?.hasStored(index, raft.now - electionMs) === true;
@@ -47,7 +47,7 @@ export function unconfirmedVoters(
   return [...new Set(missing.map(({ id }) => id))];
 }
 
-/** Each set of voters has its own check, so a waiting change neither delays another nor lends it old confirmations. */
+/** Each set of voters has its own check, so one waiting change neither delays another nor lets it reuse old confirmations. */
 function currentCheck(raft: RaftState, { checks }: Leadership, next: Configuration): QuorumCheck {
   for (const [key, { deadline }] of checks) if (raft.now >= deadline) checks.delete(key);
   const key = JSON.stringify(voters(next).map(({ id, incarnation }) => [id, incarnation]));

@@ -57,7 +57,7 @@ export function isQuorum(configuration: Configuration, holds: (voter: Member) =>
 
 export type VoteOutcome = 'won' | 'lost' | 'open';
 
-/** The outcome of an election, from each voter's answer; undefined for no answer yet (paper §5.2). */
+/** The outcome of an election, from each voter's response; undefined for no response yet (paper §5.2). */
 export function voteOutcome(
   configuration: Configuration,
   voteOf: (voter: Member) => boolean | undefined,

@@ -56,7 +56,7 @@ export class RaftCore {
   }
 
   /**
-   * Processes one input and returns what the runner must do. No message makes it throw, even an invalid one.
+   * Processes one input and returns what the driver must do. No message makes it throw, even an invalid one.
    * @param now monotonic time in milliseconds
    * @param wall wall clock in milliseconds, which also advances while the machine is suspended
    */
@@ -165,7 +165,7 @@ export class RaftCore {
     return this.state.isRemoved;
   }
 
-  /** Not null while this node has less than it acknowledged. The runner must store it. */
+  /** Not null while this node lacks data that it had acknowledged. The driver must store it. */
   get rollback(): Rollback | null {
     return this.state.rollback;
   }
@@ -323,7 +323,7 @@ export class RaftCore {
     }
   }
 
-  /** Whether the message is a member's answer with a higher term, after which a leader must step down (paper §5.1). */
+  /** Whether the message is a member's response with a higher term, after which a leader must step down (paper §5.1). */
   private isOutdatedLeader(from: NodeId, message: Message): boolean {
     const { leadership, term, configuration } = this.state;
     const isAnswer = isCounted(message) && message.type !== 'vote-response';
@@ -352,7 +352,7 @@ export class RaftCore {
     if (connected) raft.disconnected.delete(peer);
     else raft.disconnected.add(peer);
     raft.leadership?.progress.get(peer)?.confirmAgain(raft.nextSession());
-    // A node that has just started can get the leadership before its own connections are open.
+    // A node that has just started can be asked to take over the leadership before its own connections are open.
     if (connected && raft.role === 'candidate') requestVote(raft, peer);
   }
 
@@ -378,7 +378,7 @@ export class RaftCore {
   }
 }
 
-/** Whether the message is an answer that counts towards a majority. */
+/** Whether the message is a response that counts towards a majority. */
 function isCounted({ type }: Message): boolean {
   switch (type) {
     case 'vote-response':

@@ -32,11 +32,11 @@ import type { Installing, LogBase, SnapshotInfo } from './snapshot.js';
 /** An election in which this node is a candidate, or a pre-vote before it. */
 export interface Campaign {
   readonly preVote: boolean;
-  /** The election was requested, so voters must answer even if they hear from a leader. */
+  /** The election was requested, so voters must consider it even if they hear from a leader. */
   readonly transfer: boolean;
   /** Until this time, a pre-vote against a living leader continues even if this node hears from that leader. */
   readonly until: number;
-  /** The answers so far: whether each voter has granted its vote. */
+  /** The responses so far: whether each voter has granted its vote. */
   readonly votes: Map<NodeId, boolean>;
   /** Id of the disk write with this node's vote for itself, which counts only after that write is durable. */
   readonly write: number;
@@ -197,7 +197,7 @@ export class RaftState extends Identity {
 
   /**
    * Whether this node starts an election after an election timeout. With priority 0 it does so only if perhaps no
-   * other node can: if it is the only voter, or has just founded the cluster and the others may have no log yet.
+   * other node can: if it is the only voter, or has just bootstrapped the cluster and the others may have no log yet.
    */
   get campaignsByItself(): boolean {
     if (!this.canCampaign) return false;
@@ -228,7 +228,7 @@ export class RaftState extends Identity {
     return this.now - this.leaderContact < this.timing.electionMs[0];
   }
 
-  /** Whether this node must refuse candidates: it hears from a leader (thesis §4.2.3), or has promised to wait. */
+  /** Whether this node must reject candidates: it hears from a leader (thesis §4.2.3), or has promised to wait. */
   get hearsLeader(): boolean {
     if (this.role === 'leader' || this.now < this.noElectionBefore) return true;
     if (this.leader === null || this.leaderSuspected) return false;
@@ -258,7 +258,7 @@ export class RaftState extends Identity {
     this.effects.messages.push({ to, message, after: 0 });
   }
 
-  /** Sends a message that only carries the commit index. The runner may delay it and send it with a later one. */
+  /** Sends a message that only carries the commit index. The driver may delay it and send it with a later one. */
   sendAlong(to: NodeId, message: Message): void {
     this.effects.messages.push({ to, message, after: 0, mayWait: true });
   }
@@ -455,7 +455,7 @@ export class RaftState extends Identity {
 
   /**
    * Whether a peer has another incarnation than the member with its id. A node that has lost its data has also lost its
-   * votes and its log, so its answers must not count. Its requests are handled normally, because the configuration of
+   * votes and its log, so its responses must not count. Its requests are handled normally, because the configuration of
    * this node may be outdated.
    */
   isImpostor(peer: NodeId, incarnation: string): boolean {
@@ -464,7 +464,7 @@ export class RaftState extends Identity {
   }
 
   /**
-   * Whether the answers of the node with this id count for this voter. They do not if the voter is the previous
+   * Whether the responses of the node with this id count for this voter. They do not if the voter is the previous
    * incarnation of a node that has lost its data, which the outgoing configuration can still contain.
    */
   isPresent({ id, incarnation }: Member): boolean {

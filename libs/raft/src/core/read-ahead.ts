@@ -8,7 +8,7 @@ export class ReadAhead {
   reading: LogIndex | null = null;
   /** Number of failed reads since the last one that succeeded. */
   failures = 0;
-  /** After a failure, the next read waits for the answer to a heartbeat. */
+  /** After a failure, the next read waits for the response to a heartbeat. */
   isPaused = false;
   private entries = EntryBatch.none;
 

@@ -9,15 +9,15 @@ export interface ReadTicket {
 
 /** Reads that are confirmed by the same heartbeats (thesis §6.4). */
 interface Round {
-  /** The round is confirmed when a quorum has answered heartbeats with this read position or a later one. */
+  /** The round is confirmed when a quorum has acknowledged heartbeats with this read position or a later one. */
   readonly position: number;
   readonly index: LogIndex;
   readonly tickets: readonly ReadTicket[];
 }
 
 /**
- * The linearizable reads of a leader. One round of heartbeats at a time confirms the leadership for all reads that started
- * before it. Positions only increase, so an answer to an old heartbeat can never confirm a newer read.
+ * The leader's queue of ReadIndex requests (linearizable reads). One round of heartbeats at a time confirms the leadership for
+ * all reads that started before it. Positions only increase, so a response to an old heartbeat can never confirm a newer read.
  */
 export class Reads {
   /** Position of the latest round. Every heartbeat contains it. */
@@ -52,7 +52,7 @@ export class Reads {
     return round;
   }
 
-  /** Removes and returns all reads without an answer. */
+  /** Removes and returns all reads that are still waiting. */
   takeAll(): readonly ReadTicket[] {
     const all = [...(this.round?.tickets ?? []), ...this.waiting];
     this.round = null;

@@ -5,8 +5,8 @@ import type { ReadTicket } from './read-index-queue.js';
 import { broadcastHeartbeat, confirmedReads } from './replication.js';
 
 /**
- * Starts a round of heartbeats for waiting reads and answers the reads of a confirmed round. Reads wait until an entry of
- * the current term is committed, because the commit index may be too low before (thesis §6.4).
+ * ReadIndex (thesis §6.4): starts a round of heartbeats for waiting reads, and responds to the reads of a confirmed round. Reads
+ * wait until an entry of the current term is committed, because the commit index may be too low before that.
  */
 export function answerReads(raft: RaftState): void {
   const { leadership } = raft;
@@ -24,7 +24,7 @@ export function answerReads(raft: RaftState): void {
   if (reads.wantsRound) answerReads(raft);
 }
 
-/** Sends the read index or a refusal to the caller, through its follower if the read was forwarded. */
+/** Sends the read index or a rejection to the caller, through its follower if the read was forwarded. */
 export function answerRead(
   raft: RaftState,
   { id, from }: ReadTicket,

@@ -23,7 +23,7 @@ export function hasBeenRemoved(raft: RaftState, from: NodeId, request: VoteReque
 
 /**
  * A member that does not campaign, such as a learner, would never learn of a removal that its leader did not report. So
- * it asks with a pre-vote for its present term. That changes no state, and it counts no answer as a vote.
+ * it asks with a pre-vote for its current term. That changes no state, and it counts no response as a vote.
  */
 export function askAboutRemoval(raft: RaftState): void {
   if (!raft.mayMissRemoval) return;
@@ -37,8 +37,8 @@ export function askAboutRemoval(raft: RaftState): void {
 }
 
 /**
- * Marks this node as removed if a voter has answered that it is not a member, and returns whether it did. Ignores the
- * answer if this node has a later configuration than the voter.
+ * Marks this node as removed if a voter has responded that it is not a member, and returns whether it did. Ignores the
+ * response if this node has a later configuration than the voter.
  */
 export function acceptRemoval(raft: RaftState, from: NodeId, response: VoteResponse): boolean {
   const { refusal, configurationIndex } = response;

@@ -27,7 +27,7 @@ export function checkReplication(raft: RaftState): void {
   const overdue = now - raft.timing.electionMs[1];
   if (leadership.waitsSince > overdue) return;
 
-  // A peer stays in the set when it reconnects, because a handshake passes where a heartbeat does.
+  // A peer stays in the set when it reconnects, because a link that loses entries still carries handshakes, as it does heartbeats.
   for (const id of raft.disconnected) interrupted.add(id);
   const peers = raft.peers().filter((id) => {
     const { lastContact = -Infinity, cannotStore = false } = leadership.progress.get(id) ?? {};

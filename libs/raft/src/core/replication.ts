@@ -12,7 +12,7 @@ import { reachedByQuorum } from './quorum.js';
 import type { RaftState } from './raft-state.js';
 import { readBack } from './log-read-back.js';
 
-/** A disk that keeps up can have this much in flight. */
+/** Even a healthy disk can have this many bytes in flight, so a smaller lag never delays commits. */
 const normalDiskLagBytes = 4 * 1024 * 1024;
 
 /** Sends each follower the entries that it lacks, as far as the limits allow (paper §5.3). */
@@ -29,8 +29,8 @@ export function replicate(raft: RaftState): void {
 }
 
 /**
- * Whether the peer has come back with a new volume, and the change that takes it back may still be undone. It gets no
- * entries until then: only a node with an empty log asks the next leader to take it back.
+ * Whether the peer has returned with a new volume, and the membership change that readmits it may still be undone. The peer gets
+ * no entries until that change is committed, because only a node with an empty log asks the next leader for readmission.
  */
 function awaitsReadmission(raft: RaftState, peer: NodeId): boolean {
   if (raft.configurationCommitted) return false;
@@ -80,7 +80,7 @@ function sendAppend(raft: RaftState, progress: Progress, entries: EntryBatch): v
 
 /**
  * The progress to which a response belongs; undefined for a response to an earlier session, term or run of this node.
- * Such a response says nothing about the present log of the peer.
+ * Such a response says nothing about the current log of the peer.
  */
 export function currentStream(
   raft: RaftState,
@@ -163,7 +163,7 @@ export function handleHeartbeatResponse(
     raft.emit({
       type: 'bad-message',
       peer: from,
-      reason: 'answers a heartbeat that was never sent',
+      reason: 'responds to a heartbeat that was never sent',
     });
     return;
   }
@@ -171,7 +171,7 @@ export function handleHeartbeatResponse(
   progress.confirmed(response);
   progress.heartbeatAnswered();
   progress.outgoing?.heartbeatAnswered(raft.now);
-  // Only on an answer, so that a follower that is down causes no snapshots.
+  // Only after a response, so that a follower that is down causes no snapshots.
   if (awaitsNewSnapshot(raft, progress)) raft.effects.snapshots.push({ type: 'take' });
 }
 

@@ -23,7 +23,7 @@ import type { RaftState } from './raft-state.js';
 import type { ReadTicket } from './read-index-queue.js';
 
 /**
- * Founds a cluster: appends its first configuration to the log of this blank node. The only member elects itself at once.
+ * Bootstraps a cluster: appends its first configuration to the log of this blank node. The only member elects itself immediately.
  * Otherwise the election starts a little later, because this node must connect to the other members first.
  */
 export function bootstrap(
@@ -45,7 +45,7 @@ export function bootstrap(
   else raft.electionDeadline = Math.max(raft.now + raft.timing.heartbeatMs, raft.noElectionBefore);
 }
 
-/** Appends commands on the leader. Other nodes forward them or refuse. */
+/** Appends commands on the leader. Other nodes forward them or reject them. */
 export function propose(
   raft: RaftState,
   id: number,
@@ -61,7 +61,7 @@ export function propose(
 }
 
 /**
- * Appends forwarded commands. Refuses requests of an earlier term, even if this node was the leader then: later commands
+ * Appends forwarded commands. Rejects requests of an earlier term, even if this node was the leader then: later commands
  * of the same follower may already be in the log, and the order of its commands must be kept.
  */
 export function handleProposeRequest(raft: RaftState, from: NodeId, request: ProposeRequest): void {
@@ -74,7 +74,7 @@ export function handleProposeRequest(raft: RaftState, from: NodeId, request: Pro
 
 /**
  * A node learns the result of a write from its own log, and gets no entries after its removal. So the leader appends
- * nothing for it after that entry. The refusal is temporary, because the removal may still be undone.
+ * nothing for it after that entry. The rejection is temporary, because the removal may still be undone.
  */
 function refusalOfSender(raft: RaftState, from: NodeId): Refusal | null {
   if (raft.leadership === null) return 'not-leader';
@@ -93,7 +93,7 @@ function appendCommands(raft: RaftState, commands: readonly NewCommand[]): Place
 }
 
 /**
- * Answers a read by the lease if possible. Otherwise the leader first confirms its leadership with a round of heartbeats,
+ * Serves a read from the lease if possible. Otherwise the leader first confirms its leadership with a round of heartbeats,
  * and other nodes forward the read to the leader.
  */
 export function read(raft: RaftState, id: number, forward: boolean, lease: boolean): void {
@@ -145,13 +145,13 @@ export function handleMembershipRequest(
   raft.send(from, { type: 'membership-response', ...placement(raft, request.id, placed) });
 }
 
-/** Clients of that node wait until it has applied the present log, so it must learn the commit index without delay. */
+/** Clients of that node wait until it has applied the current log, so it must learn the commit index without delay. */
 function expectCallers(raft: RaftState, from: NodeId): void {
   const progress = raft.leadership?.progress.get(from);
   if (progress !== undefined) progress.awaited = raft.log.lastIndex;
 }
 
-/** The leader has answered a request that this node had forwarded. */
+/** The leader has responded to a request that this node had forwarded. */
 export function handleForwarded(
   raft: RaftState,
   response: ProposeResponse | MembershipResponse | ReadResponse,
@@ -170,7 +170,7 @@ interface Placed {
 
 type Placement = ReturnType<typeof changeMembership>;
 
-/** Every version can decode this code, and retries after it. */
+/** The error code for a change that waits for its quorum check. Every version can decode this code, and retries after it. */
 const awaitsQuorum = 'change-in-progress';
 
 function answerPlaced(raft: RaftState, id: number, placed: Placement): void {

@@ -29,8 +29,8 @@ export function peerRolledBack(raft: RaftState, peer: NodeId): void {
 }
 
 /**
- * Ends the rollback when this node has stored all that a leader had committed after the rollback was noticed. That
- * includes an entry of the leader's term, so a forgotten vote of that term cannot be given to another candidate.
+ * Ends the rollback when this node has stored everything that a leader had committed after the rollback was detected. That
+ * includes an entry of the leader's term, so this node cannot give a forgotten vote of that term to another candidate.
  */
 export function catchUp(raft: RaftState, { known }: Heartbeat): void {
   if (raft.rollback === null || known === 0) return;

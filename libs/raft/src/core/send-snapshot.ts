@@ -6,7 +6,7 @@ import type { Progress } from './progress.js';
 import type { RaftState } from './raft-state.js';
 import { currentStream, reportProgress } from './replication.js';
 
-/** Starts, continues and ends the snapshot transfers to followers whose next entry is compacted (paper §7). */
+/** InstallSnapshot, sender: starts, continues and ends the snapshot transfers to followers whose next entry is compacted (paper §7). */
 export function sendSnapshots(raft: RaftState): void {
   for (const progress of raft.leadership?.progress.values() ?? []) {
     const needsSnapshot = progress.next <= raft.log.evicted.base.index;
@@ -36,7 +36,7 @@ function readChunk(raft: RaftState, { id: to, session, outgoing }: Progress): vo
   raft.effects.snapshots.push({ type: 'read', to, session, snapshot, offset });
 }
 
-/** The runner has read a chunk from this node's store: sends it. */
+/** The driver has read a chunk from this node's store: sends it. */
 export function snapshotRead(
   raft: RaftState,
   { to, session, snapshot, offset, data }: Extract<Input, { type: 'snapshot-read' }>,
@@ -76,7 +76,7 @@ export function handleSnapshotResponse(
   }
 }
 
-/** The follower has everything up to `index`. `isCurrent`: by the snapshot that is being sent. */
+/** The follower has everything up to `index`. `isCurrent` says whether its response is about the snapshot that is being sent. */
 function completed(
   raft: RaftState,
   progress: Progress,

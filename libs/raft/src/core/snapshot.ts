@@ -28,7 +28,7 @@ export interface SnapshotInfo extends SnapshotMeta {
 /** A snapshot that this node is receiving from a leader. */
 export interface Installing {
   readonly snapshot: SnapshotInfo;
-  /** The sender and its session, for the answers. */
+  /** The sender and its session, for the responses. */
   readonly from: NodeId;
   readonly session: number;
   /** The store has the first `received` bytes. */
@@ -37,7 +37,7 @@ export interface Installing {
   readonly storing: readonly { readonly offset: number; readonly end: number }[];
 }
 
-/** A task for the runner. Tasks must be executed in order. */
+/** A task for the driver. Tasks must be executed in order. */
 export type SnapshotTask =
   /** Take a snapshot, unless one is being taken: the latest is too old for a follower. */
   | { readonly type: 'take' }

@@ -18,7 +18,7 @@ export interface PeerProgress {
   readonly state: ProgressState;
   readonly match: LogIndex;
   readonly next: LogIndex;
-  /** Number of append requests without an answer. */
+  /** Number of append requests without a response. */
   readonly inflight: number;
   /** The snapshot that the follower receives, because it needs entries that the log has compacted. */
   readonly snapshot: SnapshotTransfer | null;
@@ -51,7 +51,7 @@ export interface CoreStatus {
   /** Followers that lack entries which were committed more than a moment ago. Empty unless this node is the leader. */
   readonly lagging: readonly NodeId[];
   /**
-   * Members that have come back with less than they had acknowledged, and have not caught up yet. A node reports itself,
+   * Members that have restarted without data that they had acknowledged, and have not caught up yet. A node reports itself,
    * and a leader its followers.
    */
   readonly rolledBack: readonly NodeId[];
@@ -65,6 +65,6 @@ export interface CoreStatus {
   readonly installing: SnapshotTransfer | null;
   /** Index of the latest snapshot in this node's store; 0 for none. */
   readonly snapshotIndex: LogIndex;
-  /** Why the disk accepts no writes. Until a write succeeds, this node refuses writes and does not lead. */
+  /** Why the disk accepts no writes. Until a write succeeds, this node rejects writes and does not lead. */
   readonly storageFault: StorageFault | null;
 }

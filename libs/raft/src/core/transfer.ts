@@ -30,8 +30,8 @@ export function startTransfer(raft: RaftState, id: number, wanted: NodeId | null
 }
 
 /**
- * Whether a node can be the target: a voter of the new configuration that has answered recently and needs no snapshot.
- * Proposals are refused during the transfer, so it must not take long or fail.
+ * Whether a node can be the target: a voter of the new configuration that has responded recently and needs no snapshot.
+ * Proposals are rejected during the transfer, so it must not take long or fail.
  */
 function canTakeOver(raft: RaftState, id: NodeId): boolean {
   const { leadership, configuration, now, timing } = raft;
@@ -75,7 +75,7 @@ export function expireTransfer(raft: RaftState): void {
   raft.refuse(transfer.id, 'transfer-timed-out');
 }
 
-/** Answers the caller of a transfer once this node, which has stepped down, knows the next leader. */
+/** Responds to the caller of a transfer once this node, which has stepped down, knows the next leader. */
 export function finishHandover(raft: RaftState): void {
   const { handover, leader } = raft;
   if (handover === null || leader === null) return;

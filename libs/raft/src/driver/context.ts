@@ -25,7 +25,7 @@ export interface NodeContext {
   readonly leaderId: NodeId | null;
   /** Whether this node is connected to the leader, or leads itself. */
   readonly isLeaderReachable: boolean;
-  /** Whether there is a leader, but no connection to it. A forwarded request would be lost without an answer. */
+  /** Whether there is a leader, but no connection to it. A forwarded request would be lost without a response. */
   readonly isLeaderCutOff: boolean;
   /** Whether this node is blank and will join a cluster automatically. */
   readonly awaitsCluster: boolean;

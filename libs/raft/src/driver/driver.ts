@@ -91,7 +91,7 @@ export class Driver<Result = unknown> implements NodeContext {
   private leader: NodeId | null = null;
   /** The peers that the node was last given. */
   private linked: readonly Member[] = [];
-  /** The part of `linked` that is kept only for answers. */
+  /** The part of `linked` that is kept only for responses. */
   private removedPeers: readonly Member[] = [];
   private running = false;
   private timerAt = Infinity;
@@ -257,7 +257,7 @@ export class Driver<Result = unknown> implements NodeContext {
   }
 
   /**
-   * An answer returns on the connection of its request, so a removed leader stays a peer while it may still answer. And a leader
+   * A response returns on the connection of its request, so a removed leader stays a peer while it may still respond. And a leader
    * that steps down keeps its peers until it knows the next leader, because closing would drop its last messages.
    */
   private readonly needsLink = ({ id }: Member): boolean =>

@@ -3,7 +3,7 @@ import type { Limits, Timing } from '../core/options.js';
 import type { FaultEvent } from '../transport/faults/fault.js';
 import type { SessionEvent } from '../replica/sessions/session-event.js';
 
-/** Why a node with an empty log does not found a cluster yet. The message of `founding-waits` explains it. */
+/** Why a node with an empty log does not bootstrap a cluster yet. The message of `founding-waits` explains it. */
 export type FoundingObstacle =
   | 'listening'
   | 'unanswered'
@@ -25,7 +25,7 @@ export type FoundingObstacle =
 /** The step that failed in `snapshot-failed`. */
 export type SnapshotAttempt = 'take' | 'send' | 'receive' | 'restore' | 'compact';
 
-/** The events of a node that do not come from its core: about disk, network, snapshots, founding and sessions. */
+/** The events of a node that do not come from its core: about disk, network, snapshots, bootstrapping and sessions. */
 export type RunnerEvent =
   | SessionEvent
   | FaultEvent
@@ -50,9 +50,9 @@ export type RunnerEvent =
     }
   /** At the start, the configuration has another address for this node than its transport. */
   | { readonly type: 'address-differs'; readonly recorded: string; readonly own: string }
-  /** This node founds a cluster with the members in its list, itself included. */
+  /** This node bootstraps a cluster with the members in its list, itself included. */
   | { readonly type: 'founding'; readonly clusterId: string; readonly members: readonly string[] }
-  /** The attempt to found the cluster failed. The node tries again. */
+  /** The attempt to bootstrap the cluster failed. The node tries again. */
   | { readonly type: 'founding-failed'; readonly error: string }
   /** This node has a list of initial members, but is in no cluster yet. The message says why, and what to do. */
   | { readonly type: 'founding-waits'; readonly why: FoundingObstacle; readonly message: string }
@@ -75,9 +75,9 @@ export type RunnerEvent =
     }
   /** This node adds a member again that has returned with a new, empty volume. */
   | { readonly type: 'taking-back'; readonly peer: string }
-  /** A member with a new volume could not be added again. It repeats its request every second. */
+  /** A member with a new volume could not be added again. It retries its request every second. */
   | { readonly type: 'not-taken-back'; readonly peer: string; readonly reason: string }
-  /** The peer refuses this node, because it runs on a copy of a member's volume. */
+  /** The peer rejects this node, because it runs on a copy of a member's volume. */
   | { readonly type: 'refused-as-copy'; readonly peer: string; readonly reason: string }
   /** The configuration now has a new address for the peer, on this node's request. */
   | {
@@ -98,9 +98,9 @@ export type RunnerEvent =
   | { readonly type: 'peer-lost'; readonly peer: string; readonly reason: string }
   /** The DNS lookup of a peer's host name takes more than a second. Reported at most once a minute for each name. */
   | { readonly type: 'slow-lookup'; readonly host: string }
-  /** A connection to this node was refused, or closed because of invalid data. */
+  /** A connection to this node was rejected, or closed because of invalid data. */
   | { readonly type: 'connection-refused'; readonly remote: string; readonly reason: string }
-  /** A write to the disk failed. It is repeated until it succeeds. */
+  /** A write to the disk failed. It is retried until it succeeds. */
   | { readonly type: 'write-failed'; readonly error: string }
   /** The log was deleted or replaced. The node rejects writes until it restarts. Before that, `exportSnapshot` can save its state. */
   | { readonly type: 'volume-lost'; readonly reason: string }
@@ -134,7 +134,7 @@ export type RunnerEvent =
   /** The leader's snapshot has replaced the state of the state machine. */
   | { readonly type: 'snapshot-restored'; readonly index: number }
   | {
-      /** The step is repeated later, by this node or by the leader. */
+      /** The step is retried later, by this node or by the leader. */
       readonly type: 'snapshot-failed';
       readonly attempt: SnapshotAttempt;
       readonly error: string;

@@ -12,7 +12,7 @@ import type { StateMachine } from '../replica/state-machine.js';
 export interface SteadyClock {
   /** Milliseconds. */
   now(): number;
-  /** Calls `fire` once after the delay, never at once. The returned function cancels the timer. */
+  /** Calls `fire` once after the delay, never synchronously. The returned function cancels the timer. */
   setTimer(delayMs: number, fire: () => void): () => void;
 }
 
@@ -20,7 +20,7 @@ export interface SteadyClock {
 export interface Clock extends SteadyClock {
   /** Milliseconds of the wall clock. It can be set forward or back, and continues while the machine is suspended. */
   wall(): number;
-  /** Calls `fire` after the input that already waits, never at once. Default: the event loop of this process. */
+  /** Calls `fire` after the input that already waits, never synchronously. Default: the event loop of this process. */
   soon?(fire: () => void): void;
   /**
    * The node reports whether its state machine has deadlines, after each change.
@@ -44,7 +44,7 @@ export interface RaftNodeOptions<Result> extends FailureOptions {
   readonly snapshots?: SnapshotStore;
   readonly transport: Transport;
   /**
-   * Information of the application, for example the node's HTTP address. Peers get it, and the cluster's configuration
+   * Application metadata, for example the node's HTTP address. Peers get it, and the cluster's configuration
    * records it. At most 4 KiB as JSON. Default none.
    */
   readonly attributes?: Readonly<Record<string, string>>;
@@ -53,7 +53,7 @@ export interface RaftNodeOptions<Result> extends FailureOptions {
    * The members that create the cluster, including this node. Give all members the same list, and start them in any order. When all
    * are running, the first member in the list creates the cluster, with all listed members as voters. If a listed member has lost its
    * volume, the other members add it again. Once a node has a log, the list does not change
-   * the membership. The node then tries the listed addresses for members that do not answer at their recorded addresses.
+   * the membership. The node then tries the listed addresses for members that do not respond at their recorded addresses.
    * Default none: the node waits for `bootstrap`, or until a member adds it.
    */
   readonly initialMembers?: readonly InitialMember[];
@@ -67,8 +67,8 @@ export interface RaftNodeOptions<Result> extends FailureOptions {
   readonly elections?: Partial<Elections>;
   readonly limits?: Partial<Limits>;
   /**
-   * Whether a leader may answer `lease` reads without a round of messages (thesis §6.4.1). All voters need the same
-   * value. Leases are only safe if the speeds of the members' clocks differ by less than 10 %. They also make the
+   * Whether a leader may serve `lease` reads without a round of messages (thesis §6.4.1). All voters need the same
+   * value. Leases are only safe if the rates of the members' clocks differ by less than 10 %. They also make the
    * election after a failure slower: a voter waits for the whole `electionMs[0]`, even if its connection to the leader
    * broke or it has just started. Do not lower `electionMs` while this is on. Default false.
    */
@@ -131,8 +131,8 @@ export interface CallOptions {
 /** How a node becomes the first member of a new cluster. */
 export interface BootstrapOptions extends CallOptions {
   /**
-   * How long this node listens before it founds a cluster, in milliseconds. Members of an existing cluster that know
-   * this node contact it every second. If one does, no second cluster is founded. Default 0.
+   * How long this node listens before it bootstraps a cluster, in milliseconds. Members of an existing cluster that know
+   * this node contact it every second. If one does, no second cluster is bootstrapped. Default 0.
    */
   readonly listenMs?: number;
 }
@@ -155,7 +155,7 @@ export interface ProposeOptions extends CallOptions {
   /**
    * An alternative to `key`, for a server whose clients number their own commands (thesis §6.3). `id` is an open session, and
    * `sequence` is the command's number in that session. Each number is applied once. `acknowledgedBelow` says that the client no
-   * longer waits for lower numbers, so the cluster drops their results and refuses commands with those numbers. The cluster keeps at
+   * longer waits for lower numbers, so the cluster drops their results and rejects commands with those numbers. The cluster keeps at
    * most 128 other results of a session. Default none.
    */
   readonly session?:
@@ -178,7 +178,7 @@ export interface ProposeOptions extends CallOptions {
  *   a leader without a lease, do the same as for `linearizable`.
  * - `bounded`: includes everything that was committed `maxStaleMs` ago. Needs no messages at a node that hears from a
  *   leader with a majority. Other nodes wait for such a leader, and fail with `stale` at the deadline.
- * - `local`: the current state of this node, at once.
+ * - `local`: the current state of this node, immediately.
  */
 export type Consistency = 'linearizable' | 'lease' | 'bounded' | 'local';
 

@@ -37,7 +37,7 @@ describe('a leader logs its corrupt snapshot, and sends a new one', () => {
     const { dir, leader, words, path, addMember } = await compactedLeader(bytes);
     writeFileSync(path, corrupt(readFileSync(path)));
     expect(await addMember()).toEqual(words.list);
-    expect(eventsOf(leader, 'snapshot-failed')[0]?.error).toContain(`${path} is damaged`);
+    expect(eventsOf(leader, 'snapshot-failed')[0]?.error).toContain(`${path} is corrupt`);
     expect(readdirSync(dir).map((name) => join(dir, name))).not.toContain(path);
   });
 });

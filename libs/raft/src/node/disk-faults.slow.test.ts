@@ -160,7 +160,7 @@ describe('a disk whose writes do not end', () => {
     const leader = await cluster.leaderOf(second, third);
     await expect(first.node.propose(word('no'), { forward: false })).rejects.toMatchObject({
       code: 'storage-fault',
-      message: expect.stringContaining('does not answer') as string,
+      message: expect.stringContaining('does not respond') as string,
     });
     const { index } = await leader.node.propose(word('b'));
     recover();

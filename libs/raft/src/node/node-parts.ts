@@ -453,6 +453,6 @@ export class NodeParts<Result> {
 }
 
 function stillOpen(id: NodeId): RaftError {
-  const message = `${id} could not close its connections and log within ${releaseMs} ms. End the process to let go of them.`;
+  const message = `${id} could not close its connections and log within ${releaseMs} ms. End the process to release them.`;
   return new RaftError('deadline', message, { outcome: 'unknown', retryable: false });
 }

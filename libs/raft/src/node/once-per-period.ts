@@ -21,7 +21,7 @@ export interface Period {
   /** The scheduled time of this run. It identifies the run, also if the schedule changes. */
   readonly start: number;
   /**
-   * The scheduled time of the next run. While the feature `once-per-period` is off, `end` identifies the present run instead of
+   * The scheduled time of the next run. While the feature `once-per-period` is disabled, `end` identifies the current run instead of
    * `start`.
    */
   readonly end: number;
@@ -83,6 +83,6 @@ function warnOfMissingFeature(
     ? 'Upgrade and start all members. Remove RAFT_HOLD_FEATURES (holdFeatures in the library) if it is set.'
     : 'Add it to raftExtensions.features of the state machine.';
   warnOnce(
-    `The feature ${oncePerPeriodFeature} is off, so the job ${job} may run twice if its period is longer than a day or its schedule changes, and waitForCompletion does not hold between nodes. ${advice}`,
+    `The feature ${oncePerPeriodFeature} is disabled, so the job ${job} may run twice if its period is longer than a day or its schedule changes, and waitForCompletion does not hold between nodes. ${advice}`,
   );
 }

@@ -43,7 +43,7 @@ export let partsOf: <Result>(node: RaftNode<Result>) => NodeParts<Result>;
 /** One member of a Raft cluster. It runs the core with real time, disk and network. */
 export class RaftNode<Result> implements AsyncDisposable {
   readonly membership: Membership;
-  /** null if it is off. */
+  /** null if the autopilot is disabled. */
   readonly autopilot: Autopilot | null;
   /** The entries in this node's log. */
   readonly log: LogView;
@@ -65,6 +65,16 @@ export class RaftNode<Result> implements AsyncDisposable {
    * @throws RaftError `invalid-argument`, StorageError, and errors of the state machine when its snapshot is restored,
    * or of the transport when it cannot listen; CannotApplyError if the state machine lacks a feature of the cluster.
    * Everything that was opened is closed then.
+   * @example
+   * ```ts
+   * const node = await RaftNode.open({
+   *   id: 'n1',
+   *   stateMachine: words,
+   *   log: fileLog({ dir: 'data' }),
+   *   transport: tcpTransport({ listen: { host: '127.0.0.1', port: 9000 } }),
+   *   initialMembers: [{ id: 'n1', address: '127.0.0.1:9000' }],
+   * });
+   * ```
    */
   static async open<Result>(options: RaftNodeOptions<Result>): Promise<RaftNode<Result>> {
     return new RaftNode(await NodeParts.open(plainOptions(options)));
@@ -92,7 +102,7 @@ export class RaftNode<Result> implements AsyncDisposable {
     };
   }
 
-  /** The present state of this node, as it knows it. */
+  /** The current state of this node, as it knows it. */
   get status(): RaftStatus {
     return this.parts.status;
   }
@@ -106,7 +116,7 @@ export class RaftNode<Result> implements AsyncDisposable {
     return this.parts.unreadiness;
   }
 
-  /** The features that the cluster has switched on. */
+  /** The features that the cluster has enabled. */
   get features(): Features {
     return this.parts.featureSwitch;
   }
@@ -147,10 +157,15 @@ export class RaftNode<Result> implements AsyncDisposable {
   }
 
   /**
-   * Resolves when the command is committed and applied on this node. The bytes are not copied at once: do not change
+   * Resolves when the command is committed and applied on this node. The bytes are not copied immediately: do not change
    * them before the call has ended.
    * @throws RaftError, whose `outcome` says whether the command may have been applied; `key-reused` if its key was used
    * for another command
+   * @example
+   * ```ts
+   * // With an idempotency key, a retry of this request does not apply the command twice.
+   * const { index, result } = await node.propose(Buffer.from('quorum'), { key: requestId });
+   * ```
    */
   propose(command: Uint8Array, options: ProposeOptions = {}): Promise<Proposed<Result>> {
     return this.parts.caller.propose(command, options);
@@ -170,6 +185,11 @@ export class RaftNode<Result> implements AsyncDisposable {
    * Opens a session. Each of its commands is applied exactly once (thesis §6.3). The session sends keep-alives until it
    * is closed, or this node is.
    * @throws RaftError `overloaded` if the cluster already has 10,000 sessions
+   * @example
+   * ```ts
+   * await using session = await node.openSession({ ttlMs: 60_000 });
+   * const { result } = await session.propose(Buffer.from('quorum'));
+   * ```
    */
   openSession(options: SessionOptions = {}): Promise<Session<Result>> {
     return this.parts.sessions.open(options);
@@ -231,8 +251,13 @@ export class RaftNode<Result> implements AsyncDisposable {
   /**
    * Runs `query` on the state machine as soon as the state is as recent as required. `query` is synchronous, and must
    * not change the state. If it throws, the read rejects with its error.
-   * @throws RaftError `stale` if the state was older than `maxStaleMs` all the time; `deadline` if no answer came in
+   * @throws RaftError `stale` if the state was older than `maxStaleMs` all the time; `deadline` if no response arrived in
    * time, or `minIndex` was not applied
+   * @example
+   * ```ts
+   * const count = await node.read(() => words.count('quorum')); // linearizable
+   * const recent = await node.read(() => words.count('quorum'), { consistency: 'bounded', maxStaleMs: 200 });
+   * ```
    */
   read<T>(query: () => T, options: ReadOptions = {}): Promise<T> {
     const { caller, core, driver } = this.parts;
@@ -286,7 +311,7 @@ export class RaftNode<Result> implements AsyncDisposable {
   /**
    * Starts an election although there may be a leader. If this node wins, the leader steps down. A pre-vote comes first,
    * so a node that cannot win does not disturb the cluster. Resolves when the election has started, with its term. Does
-   * nothing on a leader. With `leaseReads`, voters refuse as long as they hear from their leader.
+   * nothing on a leader. With `leaseReads`, voters reject the candidate as long as they hear from their leader.
    * @throws RaftError `not-a-voter`, `not-bootstrapped`, `removed`, `storage-fault`
    */
   async campaign(options: CallOptions = {}): Promise<Term> {
@@ -297,7 +322,7 @@ export class RaftNode<Result> implements AsyncDisposable {
   }
 
   /**
-   * Changes timing and limits at once. Values that are not given stay as they are. Use the same timing on all members,
+   * Changes timing and limits immediately. Values that are not given stay as they are. Use the same timing on all members,
    * because the heartbeats of a leader must fit the election timeouts of its followers.
    * @returns the settings that apply now
    * @throws RaftError `invalid-argument` with the name of a setting that is wrong or cannot be changed, or `stopped`.
@@ -308,7 +333,7 @@ export class RaftNode<Result> implements AsyncDisposable {
   }
 
   /**
-   * Takes a snapshot of the present state, or of a slightly later one. Resolves when it is durable. The node also takes
+   * Takes a snapshot of the current state, or of a slightly later one. Resolves when it is durable. The node also takes
    * snapshots automatically: see `Limits.snapshotEntries`. The default of `timeoutMs` is 600,000.
    * After the event `volume-lost`, the snapshot exists only in memory, for `exportSnapshot`.
    * @throws RaftError `not-bootstrapped`, `invalid-argument` without a snapshot store; StorageError
@@ -321,12 +346,22 @@ export class RaftNode<Result> implements AsyncDisposable {
    * The latest snapshot as bytes for a file. If there is none, takes one first. `RaftNode.restore` reads these bytes.
    * The snapshot stays in its store until the generator ends, so read it to its end or call `return`.
    * @throws the errors of `snapshot`
+   * @example
+   * ```ts
+   * await pipeline(node.exportSnapshot(), createWriteStream('backup.snapshot'));
+   * ```
    */
   exportSnapshot(options: ExportOptions = {}): AsyncGenerator<Uint8Array> {
     return this.parts.snapshots.export(options);
   }
 
-  /** Yields the present status, and the new one after each change. A slow reader skips some of them. */
+  /**
+   * Yields the current status, and the new one after each change. A slow reader skips some of them.
+   * @example
+   * ```ts
+   * for await (const { role, term } of node.watch({ signal })) console.log(`${role} in term ${term}`);
+   * ```
+   */
   watch(options: { readonly signal?: AbortSignal } = {}): AsyncIterableIterator<RaftStatus> {
     return this.parts.statuses.read(options.signal);
   }
@@ -335,6 +370,12 @@ export class RaftNode<Result> implements AsyncDisposable {
    * Yields events, starting with the event whose `seq` is `since`. By default, starts with the next new event. The node keeps its
    * latest 4096 events. Events of sessions and routine snapshots push out no other events.
    * A reader that has missed events gets one `dropped` item in their place.
+   * @example
+   * ```ts
+   * for await (const event of node.events({ signal })) {
+   *   if (event.type === 'storage-fault') console.warn('disk:', event.fault ?? 'recovered');
+   * }
+   * ```
    */
   events(
     options: { readonly signal?: AbortSignal; readonly since?: number } = {},
@@ -358,13 +399,13 @@ export class RaftNode<Result> implements AsyncDisposable {
    * @throws RaftError `invalid-argument` if there is another tap
    */
   tap(tap: Tap): () => void {
-    must(!this.parts.tapping.isOpen, 'tap', 'the only one: remove the present tap first');
+    must(!this.parts.tapping.isOpen, 'tap', 'the only one: remove the current tap first');
     return this.parts.tapping.open(tap);
   }
 
   /**
    * Transfers the leadership if possible, waits up to one second for open calls, rejects the others, and closes
-   * connections and stores. Later calls reject with `stopped`. Closing a node twice is no error.
+   * connections and stores. Later calls reject with `stopped`. Closing a node twice is not an error.
    */
   close(): Promise<void> {
     return this.parts.close();

@@ -60,7 +60,7 @@ export function unreadinessOf(status: RaftStatus, facts: ReadinessFacts): string
   if (status.removed) return `${id} has been removed from the cluster.`;
   if (storageFault !== null) return `The disk of ${id} accepts no writes: ${storageFault}.`;
   if (status.rolledBack.includes(id)) {
-    return `${id} has less than it acknowledged, and does not vote until it has caught up. That needs a leader, which the other voters must elect. If they are no majority, recover the cluster from the member with the most recent log.`;
+    return `${id} has lost data that it had acknowledged, and does not vote until it has caught up. That needs a leader, which the other voters must elect. If they are not a majority, recover the cluster from the member with the most recent log.`;
   }
   if (status.leader === null && findMember(configuration, id) === undefined) {
     return `${id} knows no leader, and its log does not list it as a member. If it has left the cluster or was removed, add it again at a member.`;

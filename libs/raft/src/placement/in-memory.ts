@@ -4,7 +4,7 @@ import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
 import { memoryNetwork } from '../transport/memory-transport.js';
 import { testClock } from './test-clock.js';
 
-/** The options that say who a node is, where it keeps its data, and how it reaches the other members. */
+/** The options that say which id a node has, where it stores its data, and how it reaches the other members. */
 export type Placement = Required<
   Pick<
     RaftNodeOptions<unknown>,
@@ -13,7 +13,7 @@ export type Placement = Required<
 >;
 
 /**
- * The options of a single node without files and ports, for tests. The node leads at once, and keeps running under fake timers.
+ * The options of a single node without files and ports, for tests. The node leads immediately, and keeps running under fake timers.
  * Advancing the fake timers moves the node's clock only while the state machine has deadlines.
  */
 export function inMemory(): Placement & Pick<RaftNodeOptions<unknown>, 'clock'> {

@@ -12,7 +12,7 @@ export interface Command {
   /** The id of the `Session` that it came through; undefined for a command without one. */
   readonly session?: number;
   /**
-   * The time of the cluster. It is the same on every node and never goes back. It can be a minute old, and stops while
+   * The time of the cluster. It is the same on every node and never decreases. It can be a minute old, and stops while
    * nothing can expire, so do not compute the end of a lease from it: use `RaftExtensions.deadlines`. A node always sets it.
    */
   readonly clusterTimeMs?: number;
@@ -47,7 +47,7 @@ export interface StateMachine<Result> {
   readonly hasImmutableResults?: boolean;
 
   /**
-   * Returns the current state in chunks of about 64 KiB. The node reads the first chunk at once. It reads the others
+   * Returns the current state in chunks of about 64 KiB. The node reads the first chunk immediately. It reads the others
    * later, and applies commands in between: these must not change any chunk. So a generator copies the state before
    * its first `yield`. This method cannot be async.
    *
@@ -70,8 +70,8 @@ export interface StateMachine<Result> {
 export interface RaftExtensions<Result = unknown> {
   /**
    * Feature names. Add a name when you add commands that earlier versions of this state machine cannot apply, and call
-   * `node.features.require` before you propose such a command. The cluster switches a feature on when all members list the name. From
-   * then on, the cluster refuses programs that lack the name, so never remove a name. At most 100 bytes for each name, and 16 KiB for
+   * `node.features.require` before you propose such a command. The cluster enables a feature when all members list the name. From
+   * then on, the cluster rejects programs that lack the name, so never remove a name. At most 100 bytes for each name, and 16 KiB for
    * all.
    */
   readonly features?: readonly string[];
@@ -150,14 +150,14 @@ export interface RaftExtensions<Result = unknown> {
 
   /**
    * Called in place of `apply` for a command that its session or idempotency key keeps from the state machine. The reason is
-   * `repeat` or the code of the refusal. It must not change the replicated state.
+   * `repeat` or the code of the rejection. It must not change the replicated state.
    * @internal
    */
   commandSkipped?(index: LogIndex, reason: string): void;
 
   /**
    * The same command in its other encoding, or null. Sessions and idempotency keys then recognize a command that is sent
-   * again after an upgrade has changed its bytes. The answer may depend only on the bytes, in all later versions too. It
+   * again after an upgrade has changed its bytes. The result may depend only on the bytes, in all later versions too. It
    * must not throw.
    * @internal
    */

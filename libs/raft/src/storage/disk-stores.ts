@@ -22,7 +22,7 @@ export interface FileLogOptions {
   readonly dir: string;
 }
 
-/** A log store on disk. `volume/volume.ts` describes its files. */
+/** A log store on disk: the write-ahead log. `volume/volume.ts` describes its files. */
 export function fileLog(options: FileLogOptions): LogStore {
   const dir = resolve(options.dir);
   const watch = new LogWatch(logPath(dir));

@@ -103,7 +103,7 @@ describe('a damaged log', () => {
         const before = contents(files);
         const error = await refusal(files);
         expect(error.code).toBe('corrupt');
-        const at = Number(/damaged at byte (\d+)/.exec(error.message)?.[1]);
+        const at = Number(/corrupt at byte (\d+)/.exec(error.message)?.[1]);
         expect(error.message).toContain(path);
         expect(at).toBeLessThanOrEqual(Math.max(offset, headerBytes));
         expect(contents(files)).toEqual(before);
@@ -149,7 +149,7 @@ describe('a damaged log', () => {
       files.node(identityFile).damage(offset, 1);
       const error = await refusal(files);
       expect(error.code).toBe('corrupt');
-      expect(error.message).toContain(`${identityFile} is damaged at byte 0`);
+      expect(error.message).toContain(`${identityFile} is corrupt at byte 0`);
     }
   });
 
@@ -206,7 +206,7 @@ describe('a damaged log', () => {
     const file = await files.open(segments[0]!);
     await file.write(other.node(segments[0]!).content, 0);
     expect((await refusal(files)).message).toContain(
-      `${segments[0]!} is damaged at byte 16: it belongs to another volume`,
+      `${segments[0]!} is corrupt at byte 16: it belongs to another volume`,
     );
   });
 
@@ -216,7 +216,7 @@ describe('a damaged log', () => {
     await files.rename(second, '/v/log/x');
     await files.rename(third, second);
     await files.rename('/v/log/x', third);
-    expect((await refusal(files)).message).toContain(`${second} is damaged at byte 20`);
+    expect((await refusal(files)).message).toContain(`${second} is corrupt at byte 20`);
   });
 
   test('is refused when a segment lacks its last frames', async () => {
@@ -226,7 +226,7 @@ describe('a damaged log', () => {
     node.write(Buffer.alloc(700), end - 700);
     const error = await refusal(files);
     expect(error.code).toBe('corrupt');
-    expect(error.message).toMatch(/00000001\.log is damaged at byte \d+: frame \d+ is missing/);
+    expect(error.message).toMatch(/00000001\.log is corrupt at byte \d+: frame \d+ is missing/);
   });
 });
 

@@ -101,7 +101,7 @@ describe('reading entries from a log in files', () => {
     const { log, files } = await opened();
     await fill(log, 1, 2);
     await (await files.open('/v/log/00000001.log')).write(Buffer.from('y'), 700);
-    await expect(log.readEntries(1, 1)).rejects.toThrow('00000001.log is damaged at byte 512');
+    await expect(log.readEntries(1, 1)).rejects.toThrow('00000001.log is corrupt at byte 512');
   });
 
   test('a read fails if its file is reused for another segment meanwhile', async () => {

@@ -17,7 +17,7 @@ interface Opened {
   identity: VolumeIdentity;
 }
 
-/** A log store in files. `volume/volume.ts` describes them. */
+/** The write-ahead log (WAL): a log store in files. `volume/volume.ts` describes them. */
 export class FileLog implements LogStore {
   private readonly parts: VolumeParts;
   private opened: Opened | null = null;

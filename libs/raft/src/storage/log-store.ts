@@ -8,7 +8,7 @@ export interface VolumeIdentity {
   readonly nodeId: string;
   /** Random for each new volume, so an emptied volume differs from the old one of the same node id. */
   readonly incarnation: string;
-  /** null until the node founds or joins a cluster. */
+  /** null until the node bootstraps or joins a cluster. */
   readonly clusterId: string | null;
 }
 
@@ -22,7 +22,7 @@ export interface Claimant {
 
 /** What a node has learned from others about its own volume, and must still know after a restart. */
 export interface VolumeNotes {
-  /** This is not null while the volume has less than the node has acknowledged. */
+  /** This is not null while the volume lacks data that the node has acknowledged. */
   readonly rollback: Rollback | null;
   readonly claimants: readonly Claimant[];
 }
@@ -61,9 +61,10 @@ export interface LogStore {
   open(nodeId: string): Promise<StoredState>;
 
   /**
-   * Stores the id of the cluster that the node creates or joins. Durable when the call resolves. While the log has no entries, a
-   * different id replaces the stored id. A store may refuse to replace the id. That matters when the node has voted for the founder of
-   * a cluster, and the founder then loses its disk: with such a store, an operator has to empty this node's volume.
+   * Stores the id of the cluster that the node bootstraps or joins. Durable when the call resolves. While the log has no entries,
+   * a different id replaces the stored id. A store may reject that replacement. That matters when the node has voted for the node
+   * that bootstrapped a cluster, and that node then loses its disk: with such a store, an operator has to empty this node's
+   * volume.
    * @throws StorageError `foreign` when the store has entries of another cluster
    */
   adopt(clusterId: string): Promise<void>;
@@ -101,7 +102,7 @@ export interface LogStore {
 
   /**
    * Consecutive entries from the durable entry at `from` on: at least one, and about `maxBytes` at most. Several
-   * reads may run at once, also during a write. A leader uses it for followers that lack entries which have left its
+   * reads may run concurrently, also during a write. A leader uses it for followers that lack entries which were evicted from its
    * memory. With a store that lacks this method, it keeps more entries in memory and sends more snapshots.
    * @throws StorageError `failed`, also when it does not have the entry; `corrupt`
    */

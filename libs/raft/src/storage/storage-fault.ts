@@ -40,7 +40,7 @@ export function corrupt(
   found: string,
   advice = afterDamage,
 ): StorageError {
-  return new StorageError('corrupt', `${file} is damaged at byte ${offset}: ${found}. ${advice}`);
+  return new StorageError('corrupt', `${file} is corrupt at byte ${offset}: ${found}. ${advice}`);
 }
 
 /** A file that was durable no longer exists. */

@@ -12,7 +12,7 @@ export type BlankLog = () => Promise<() => LogStore>;
 
 const first = { term: 1, votedFor: 'n1' };
 
-/** Tests everything that a node relies on in a log store, except for its behaviour after a crash or disk damage. */
+/** Tests everything that a node relies on in a log store, except for its behaviour after a crash or disk corruption. */
 export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
   {
     name: 'is empty at first: no cluster, no term, no vote, no entry',

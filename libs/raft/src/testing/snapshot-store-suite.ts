@@ -14,7 +14,7 @@ const volume: VolumeIdentity = { nodeId: 'n1', incarnation: 'i1', clusterId: 'c1
 const other: VolumeIdentity = { nodeId: 'n2', incarnation: 'i2', clusterId: 'c1' };
 const pieceBytes = 1000;
 
-/** Tests everything that a node relies on in a snapshot store, except for its behaviour after a crash or disk damage. */
+/** Tests everything that a node relies on in a snapshot store, except for its behaviour after a crash or disk corruption. */
 export const snapshotStoreSuite: readonly SuiteCase<BlankSnapshots>[] = [
   {
     name: 'is empty at first',

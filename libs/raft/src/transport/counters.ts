@@ -7,7 +7,7 @@ export interface TransportCounters {
   bytesReceived: number;
   /** Messages that were not sent because a limit was reached. */
   dropped: number;
-  /** Connections that were refused, or that closed before the other side had identified itself. */
+  /** Connections that were rejected, or that closed before the other side had identified itself. */
   refused: number;
   /** Connections that were closed because of invalid bytes from the other side. */
   brokenFrames: number;

@@ -21,7 +21,7 @@ export function transportClosed(): RaftError {
 
 /** @param where the address and the reason: `host:port: reason` */
 export function unreachable(where: string): RaftError {
-  return new RaftError('peer-unreachable', `no node answers at ${where}`, {
+  return new RaftError('peer-unreachable', `no node responds at ${where}`, {
     outcome: 'not-applied',
     retryable: true,
   });
@@ -29,11 +29,11 @@ export function unreachable(where: string): RaftError {
 
 /** @param where the address and the reason: `host:port: reason` */
 export function noNode(where: string): RaftError {
-  return failure('peer-mismatch', `no compatible Raft node answers there: ${where}`);
+  return failure('peer-mismatch', `no compatible Raft node responds there: ${where}`);
 }
 
 export function refusedBy(address: string, reason: string): RaftError {
-  return failure('peer-mismatch', `the node at ${address} refused: ${reason}`);
+  return failure('peer-mismatch', `the node at ${address} rejected the connection: ${reason}`);
 }
 
 export function failure(

@@ -19,13 +19,13 @@ import type { ProtocolRange } from './protocol.js';
 
 /**
  * The first frame on a connection. Every protocol version must keep these fields, so that it can explain a
- * refusal to a node of any other version.
+ * rejection to a node of any other version.
  */
 export interface Hello {
   readonly protocols: ProtocolRange;
   readonly lane: Lane;
   readonly from: LocalIdentity;
-  /** The node that the dialer expects; null for a probe, which only asks which node answers. */
+  /** The node that the dialer expects; null for a probe, which only asks which node responds. */
   readonly to: HelloTarget | null;
 }
 
@@ -44,11 +44,11 @@ export type RefusalCode =
   /** The dialer runs on a copy of a member's data. */
   | 'copy';
 
-/** Why a node refuses a connection from another one. */
+/** Why a node rejects a connection from another one. */
 export interface HelloRefusal {
   /** A `RefusalCode`, or a code of a later version. */
   readonly code: string;
-  /** Explains the refusal to the operator of the dialer. */
+  /** Explains the rejection to the operator of the dialer. */
   readonly message: string;
 }
 

@@ -19,7 +19,7 @@ export interface LocalIdentity {
   readonly founding?: FoundingClaim;
   /** What the other members have stored, as far as the node has seen it. Missing from nodes of older versions. */
   readonly acknowledged?: readonly Acknowledged[];
-  /** Whether the node has less than it acknowledged. Missing from nodes of older versions. */
+  /** Whether the node has lost data that it had acknowledged. Missing from nodes of older versions. */
   readonly isRolledBack?: boolean;
   /**
    * Only present while the node takes itself for removed. Missing from nodes of older versions.
@@ -39,7 +39,7 @@ export interface LocalIdentity {
   readonly digest?: string;
 }
 
-/** What other nodes must know about a node with an empty log before they found a cluster with it. */
+/** What other nodes must know about a node with an empty log before they bootstrap a cluster with it. */
 export interface FoundingClaim {
   /** The list that this node was started with, in its order; empty if it has none. */
   readonly initialMembers: readonly InitialMember[];
@@ -52,7 +52,7 @@ export interface FoundingClaim {
   readonly restored?: { readonly backup: string; readonly index: number };
 }
 
-/** A member in the list with which nodes found a cluster. */
+/** A member in the list with which nodes bootstrap a cluster. */
 export interface InitialMember {
   readonly id: NodeId;
   /** `host:port` of its peer port. */

@@ -49,7 +49,7 @@ test('a name that is gone is not dialled at its old address, and works again whe
   lookup.mockResolvedValue(loopback);
   await node.probe(address);
   lookup.mockRejectedValueOnce(failure('ENOTFOUND'));
-  await expect(node.probe(address)).rejects.toThrow(/no node answers at n2.invalid.*ENOTFOUND/);
+  await expect(node.probe(address)).rejects.toThrow(/no node responds at n2.invalid.*ENOTFOUND/);
   expect(await node.probe(address)).toMatchObject(n2);
 });
 

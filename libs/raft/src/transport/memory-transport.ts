@@ -45,7 +45,7 @@ interface Link {
   cancelDial?: () => void;
 }
 
-/** Dials, greets, refuses and reconnects, on any wire. All transports of one wire must be of the same class. */
+/** Dials, greets, rejects and reconnects, on any wire. All transports of one wire must be of the same class. */
 export class MemoryTransport implements Transport, Endpoint {
   isClosed = false;
   private listeningHandler: TransportHandler | null = null;

@@ -20,7 +20,7 @@ export interface Endpoint {
   readonly isClosed: boolean;
   /** @throws RaftError if the transport does not listen yet */
   readonly identity: LocalIdentity;
-  /** Accepts or refuses a dialer. */
+  /** Accepts or rejects a dialer. */
   judge(hello: DialHello): Verdict;
   answerProbe(from: LocalIdentity): LocalIdentity;
   /** A message has arrived at an end of this transport. */
@@ -50,7 +50,7 @@ export interface Wire<T extends Endpoint> {
   turn(): Promise<void>;
   /** Calls `dial` later. @returns a function that may cancel the call */
   dialLater(dialer: T, isRetry: boolean, dial: () => void): () => void;
-  /** The transport that answers a dialer at this address; null if no transport does. */
+  /** The transport that responds to a dialer at this address; null if no transport does. */
   find(dialer: T, address: string): T | null;
   /** Brings a hello to the listener, and its verdict back. */
   handshake(dialer: T, listener: T, hello: DialHello): Verdict;

@@ -3,7 +3,7 @@ import type { HelloRefusal, Probe, Verdict } from './handshake.js';
 import type { LocalIdentity } from './hello-parts.js';
 
 /**
- * The current addresses of a node's peers. A transport that uses it finds peers that have moved, and refuses
+ * The current addresses of a node's peers. A transport that uses it finds peers that have moved, and rejects
  * nodes that run on copies of their data. Without it, a peer is only dialled at the address from `setPeers`.
  */
 export interface PeerDirectory {
@@ -13,12 +13,12 @@ export interface PeerDirectory {
   answered(peer: NodeId, address: string, identity: LocalIdentity): void;
   /**
    * A connection attempt failed.
-   * @param refusal why the node at this address refused; null if no node answered
+   * @param refusal why the node at this address rejected the connection; null if no node responded
    */
   failed(peer: NodeId, address: string, refusal: HelloRefusal | null): void;
   /** The connection to the peer closed. */
   closed(peer: NodeId): void;
-  /** Whether to refuse a dialer that uses the id of a member. @returns null to accept it, else the reason */
+  /** Whether to reject a dialer that uses the id of a member. @returns null to accept it, else the reason */
   refusalOf(dialer: LocalIdentity): HelloRefusal | null;
 }
 

@@ -10,7 +10,7 @@ export interface PeerAddress {
   readonly id: NodeId;
   /** `host:port` */
   readonly address: string;
-  /** A node with this id but another incarnation refuses the connection. */
+  /** A node with this id but another incarnation rejects the connection. */
   readonly incarnation: string;
 }
 
@@ -56,8 +56,8 @@ export interface TransportHandler {
   /** Called at every handshake, because a node may join a cluster at any time. */
   identity(): LocalIdentity;
   /**
-   * Finds peers that have moved, and refuses copies of members. If absent, the addresses from `setPeers` are
-   * used. The node also learns the features of its peers from `answered`: without that call, no new one is switched on.
+   * Finds peers that have moved, and rejects copies of members. If absent, the addresses from `setPeers` are
+   * used. The node also learns the features of its peers from `answered`: without that call, no new one is enabled.
    */
   readonly directory?: PeerDirectory;
   /** A message was received. Messages of one lane are received in the order in which they were sent. */
@@ -65,7 +65,7 @@ export interface TransportHandler {
   /** The connection with this peer's requests closed: the peer may have failed. */
   disconnected(peer: NodeId, reason: string): void;
   /**
-   * A connection from `remote` was refused, or closed before the other side had identified itself, or was the
+   * A connection from `remote` was rejected, or closed before the other side had identified itself, or was the
    * bulk lane of a connected peer and closed because of invalid bytes or silence.
    */
   refused(remote: string, reason: string): void;
@@ -75,7 +75,7 @@ export interface TransportHandler {
   slowLookup?(host: string): void;
   /** A message was lost at this node. A transport may leave out this call. */
   lost?(lost: LostMessage): void;
-  /** A dialer has identified itself. It is accepted or refused after this call. `to` is null for a probe. */
+  /** A dialer has identified itself. It is accepted or rejected after this call. `to` is null for a probe. */
   greeted?(from: LocalIdentity, to: HelloTarget | null): void;
   /** Called when an injected fault begins or ends. */
   fault?(event: FaultEvent): void;
@@ -109,9 +109,9 @@ export interface Transport {
   send(to: NodeId, message: Message, traceId?: number): void;
 
   /**
-   * Asks which node answers at an address, for example before it is added as a member. Settles within 3
+   * Asks which node responds at an address, for example before it is added as a member. Settles within 3
    * seconds, plus the time for the first lookup of a host name.
-   * @throws RaftError `peer-unreachable`; `peer-mismatch` if no compatible node answers; `invalid-argument`
+   * @throws RaftError `peer-unreachable`; `peer-mismatch` if no compatible node responds; `invalid-argument`
    *   if the address is not `host:port`; `stopped`
    */
   probe(address: string): Promise<LocalIdentity>;

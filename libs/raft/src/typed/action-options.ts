@@ -8,7 +8,7 @@ export const fencesFeature = 'state-fences';
 export interface ActionOptions {
   /** Applies the action only while the grant with this fencing token holds the lock. Otherwise the call fails with `lock-lost`. */
   readonly fence?: { readonly lock: string; readonly token: number } | undefined;
-  /** An idempotency key, for callers that repeat a request: see `ProposeOptions.key`. */
+  /** An idempotency key, for callers that retry a request: see `ProposeOptions.key`. */
   readonly key?: string | undefined;
   /** Ends the call with `aborted`. The error's `outcome` says whether the action may have been applied. */
   readonly signal?: AbortSignal | undefined;

@@ -75,7 +75,7 @@ export interface ReplicateOptions extends Omit<
   RaftNodeOptions<unknown>,
   'stateMachine' | 'results' | 'failedCommands'
 > {
-  /** How long an action or a read is tried. An action that waits behind others can take twice as long. Default 5000. */
+  /** The timeout of an action or a read, including retries. An action that waits behind others can take twice as long. Default 5000. */
   readonly timeoutMs?: number;
 }
 

@@ -105,7 +105,7 @@ function range(from: number, to: number): readonly number[] {
 test.each([
   ['acknowledges entry 9', appendResponse({ term: 2, match: 9 })],
   ['confirms read position 9', heartbeatResponse({ term: 2, readPosition: 9 })],
-  ['answers a heartbeat that was never sent', heartbeatResponse({ term: 2, sentAt: 2 ** 47 })],
+  ['responds to a heartbeat that was never sent', heartbeatResponse({ term: 2, sentAt: 2 ** 47 })],
   ['acknowledges 0 bytes of snapshot 9', snapshotResponse({ term: 2, index: 9 })],
 ])('a leader reports that an invalid response %s', (reason, message) => {
   const net = withLeader();

@@ -27,8 +27,8 @@ const reportAfterMs = 1000;
 type Founding = Extract<FoundingDecision, { type: 'found' }>;
 
 /**
- * Founds a cluster: on request, or with the list of initial members. While this node's log is empty, it probes the other
- * members in its list, and founds the cluster when `decideFounding` says so.
+ * Bootstraps a cluster: on request, or with the list of initial members. While this node's log is empty, it probes the other
+ * members in its list, and bootstraps the cluster when `decideFounding` says so.
  */
 export class Bootstrapper {
   private readonly list: readonly InitialMember[];
@@ -44,7 +44,7 @@ export class Bootstrapper {
   private obstacle: Obstacle = { type: 'listening' };
   /** Identifies the current obstacle, with the time since which it exists, and whether it was reported. */
   private waiting = { key: '', since: 0, isReported: false };
-  /** Failed attempts are repeated every second, but the same reason is reported only once a minute. */
+  /** Failed attempts are retried every second, but the same reason is reported only once a minute. */
   private readonly reasons: RepeatFilter;
 
   constructor(
@@ -70,7 +70,7 @@ export class Bootstrapper {
     return inWords(this.obstacle, this.driver.id, this.list);
   }
 
-  /** The fields for this node's handshakes. While its log is empty, they contain what other nodes need to found a cluster. */
+  /** The fields for this node's handshakes. While its log is empty, they contain what other nodes need to bootstrap a cluster. */
   get report(): Pick<LocalIdentity, 'founding' | 'hasLeader'> {
     const { isBlank, leader } = this.driver.core;
     return { ...(isBlank && { founding: this.claim }), hasLeader: leader !== null };
@@ -209,8 +209,8 @@ export class Bootstrapper {
   }
 
   /**
-   * Whether this node can leave the cluster that it has voted in, because its founder has lost its volume since.
-   * Messages of that founder may still arrive, and if the cluster has members that are not in the list, they will
+   * Whether this node can leave the cluster that it has voted in, because the node that bootstrapped it has lost its volume since.
+   * Messages of that node may still arrive, and if the cluster has members that are not in the list, they will
    * contact this node. So it waits for `quietMs` without a message from a leader.
    */
   private get mayLeaveCluster(): boolean {
@@ -236,7 +236,7 @@ export class Bootstrapper {
     };
   }
 
-  /** A restored node without a list founds its cluster alone. */
+  /** A restored node without a list bootstraps its cluster alone. */
   private foundingList(initialMembers: readonly InitialMember[]): readonly InitialMember[] {
     const { id, clusterId, incarnation } = this.identity;
     const { restored } = this.driver.core.configuration;

@@ -17,12 +17,12 @@ const roundMs = 1000;
 const maxClaimants = 32;
 
 /**
- * Keeps two clusters from serving under the same names. A node neither serves nor founds a cluster while it knows a
+ * Keeps two clusters from serving under the same names. A node neither serves nor bootstraps a cluster while it knows a
  * claimant: a member of another cluster that has dialled it as one of its own. A node that is alone in its cluster also
  * asks the other members in its list. Claimants are stored, and are forgotten when they have left their cluster.
  *
  * A member of a cluster without a leader may be a leftover machine. It is a claimant only for a blank node, and for a
- * founder that is the only voter. All others refuse and report it.
+ * node that has bootstrapped its cluster and is the only voter. All others reject and report it.
  */
 export class FoundingClaims {
   private wasBlank: boolean;
@@ -59,7 +59,7 @@ export class FoundingClaims {
     return (
       `${id} does not serve, because there is a second cluster, ${otherCluster}, with ${others}. Decide whose data to keep. ` +
       `${howToMove(id, otherCluster)}. To keep the cluster of ${id}, stop ${others}, keep copies of their volumes, and start each with an empty volume. ` +
-      `If the second cluster is gone for good, ${howToForget(id, otherCluster)}.`
+      `If the second cluster is permanently gone, ${howToForget(id, otherCluster)}.`
     );
   }
 
@@ -100,13 +100,13 @@ export class FoundingClaims {
     return clusterId !== this.identity.clusterId && founding === undefined;
   }
 
-  /** A cluster with a leader takes writes, so this node must not. Without one, only a cluster founded by mistake stops. */
+  /** A cluster with a leader takes writes, so this node must not. Without one, only a cluster bootstrapped by mistake stops. */
   private isRival(node: LocalIdentity): boolean {
     return this.isStranger(node) && (node.hasLeader === true || this.mayBeEmptiedFounder);
   }
 
   /**
-   * A single node founds a cluster at any start with an empty volume. Several voters were set up on purpose, and so was a
+   * A single node bootstraps a cluster at any start with an empty volume. Several voters were set up on purpose, and so was a
    * restored or recovered cluster. A node that joins sees earlier configurations in its log, but is not their only voter.
    */
   private get mayBeEmptiedFounder(): boolean {
@@ -122,7 +122,7 @@ export class FoundingClaims {
     const { identity, driver, reasons } = this;
     const message =
       `${peer} at ${address ?? 'an unknown address'} belongs to another cluster, ${clusterId}, which also has a member ${identity.id}. ` +
-      `That cluster has no leader, so ${identity.id} refuses ${peer} and keeps serving. It stops if that cluster elects one. ` +
+      `That cluster has no leader, so ${identity.id} rejects ${peer} and keeps serving. It stops if that cluster elects one. ` +
       `Stop that ${peer}. Keep its volume if you need its data: this cluster may not have it.`;
     if (reasons.isNew(message)) driver.tell({ type: 'stranger-refused', peer, clusterId, message });
   }
@@ -157,7 +157,7 @@ export class FoundingClaims {
     return isAlone ? initialMembers.filter(({ id }) => id !== identity.id) : [];
   }
 
-  /** The probe of an emptied node also asks the claimant to take it back: see `Readmission`. */
+  /** The probe of an emptied node also asks the claimant to readmit it: see `Readmission`. */
   private async runRounds(): Promise<void> {
     const { signal } = this.stopped;
     this.runsRounds = true;

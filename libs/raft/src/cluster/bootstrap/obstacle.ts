@@ -53,34 +53,34 @@ export function inWords(obstacle: Obstacle, id: NodeId, list: List): string {
     case 'unanswered': {
       const { silent } = obstacle;
       const ids = silent.map((each) => each.id).join(' and ');
-      return `The cluster is bootstrapped when all initial members are running. No answer from ${ids}: ${silent.map(({ error }) => error).join('; ')}.`;
+      return `The cluster is bootstrapped when all initial members are running. No response from ${ids}: ${silent.map(({ error }) => error).join('; ')}.`;
     }
     case 'other-node': {
       const { listed, answering } = obstacle;
-      return `${answering} answers at ${listed.address}, where the list of initial members has ${listed.id}. Correct the list on all nodes.`;
+      return `${answering} responds at ${listed.address}, where the list of initial members has ${listed.id}. Correct the list on all nodes.`;
     }
     case 'older-version':
       return `${obstacle.id} runs an older version, which cannot bootstrap a cluster from a list of initial members. Update it.`;
     case 'no-list':
       return `${obstacle.id} has no list of initial members. Start it with the same list as ${id}.`;
     case 'different-list':
-      return `${obstacle.id} has another list of initial members than ${id}: ${difference(obstacle, id, list)}. Give all nodes the same list, in the same order.`;
+      return `${obstacle.id} has a different list of initial members than ${id}: ${difference(obstacle, id, list)}. Give all nodes the same list, in the same order.`;
     case 'not-listed':
       return `The list of initial members does not name ${id}. Bootstrap the cluster with the listed nodes, then add ${id} at one of them.`;
     case 'first-founds':
-      return `All initial members answer, and ${obstacle.first} bootstraps the cluster.`;
+      return `All initial members respond, and ${obstacle.first} bootstraps the cluster.`;
     case 'joining':
       return `${obstacle.id} has joined the cluster ${obstacle.clusterId}, but has no data of it yet. If no node has the data of that cluster, empty the volume of ${obstacle.id} and start it again.`;
     case 'bound':
       return `${obstacle.id} has voted in the cluster ${obstacle.clusterId}, but no initial member has data of it. If no leader of that cluster contacts ${obstacle.id} within 2 seconds, ${obstacle.id} leaves it.`;
     case 'known-elsewhere':
-      return `No new cluster is bootstrapped, because the cluster ${obstacle.clusterId} has ${obstacle.id} as a member with another volume. It takes ${obstacle.id} back as soon as it has a leader, so start the members that have its data. If they are no majority, recover the cluster from one of them, and add ${obstacle.id} to it again. To give up its data, stop all its members. Then ${howToForget(obstacle.id, obstacle.clusterId)}.`;
+      return `No new cluster is bootstrapped, because the cluster ${obstacle.clusterId} has ${obstacle.id} as a member with another volume. That cluster adds ${obstacle.id} again as soon as it has a leader, so start the members that have its data. If they are not a majority, recover the cluster from one of them, and add ${obstacle.id} to it again. To discard its data, stop all its members. Then ${howToForget(obstacle.id, obstacle.clusterId)}.`;
     case 'returning':
-      return `The volume of ${id} is empty, and the cluster ${obstacle.clusterId} runs. It takes ${id} back as soon as it has a leader, which needs a majority of its voters without ${id}. If ${id} was removed, add ${id} at a member. If a majority has lost its data, recover the cluster from a member that has it.`;
+      return `The volume of ${id} is empty, and the cluster ${obstacle.clusterId} runs. That cluster adds ${id} again as soon as it has a leader, which needs a majority of its voters without ${id}. If ${id} was removed, add ${id} at a member. If a majority has lost its data, recover the cluster from a member that has it.`;
     case 'not-a-member':
       return `The volume of ${id} is empty, and the cluster ${obstacle.clusterId} runs without a member ${id}. Add ${id} at a member, at ${obstacle.member} for example.`;
     case 'restored-beside-cluster':
-      return `${id} was restored from a backup, but the cluster ${obstacle.clusterId} still has members. To return ${id} to that cluster, stop ${id} and start it with an empty volume. To go back to the backup, stop all nodes, copy the volumes to keep their newer data, empty all volumes, restore the backup again and start the nodes.`;
+      return `${id} was restored from a backup, but the cluster ${obstacle.clusterId} still has members. To return ${id} to that cluster, stop ${id} and start it with an empty volume. To roll back to the backup, stop all nodes, copy the volumes to keep their newer data, empty all volumes, restore the backup again and start the nodes.`;
     case 'different-backups':
       return `${obstacle.ids.join(' and ')} were restored from different backups. Stop the one whose backup you do not want, and start it with an empty volume.`;
     case 'several-clusters': {

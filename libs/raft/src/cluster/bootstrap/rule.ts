@@ -4,7 +4,7 @@ import type { LocalIdentity, FoundingClaim, InitialMember } from '../../transpor
 import { commonFeatures } from '../../replica/features.js';
 import { type MemberCluster, isSameList, type Obstacle } from './obstacle.js';
 
-/** The answer of a listed member to a probe, or why there was none. */
+/** The response of a listed member to a probe, or why there was none. */
 export type Reply = { readonly identity: LocalIdentity } | { readonly error: string };
 
 /** A node whose log is empty. */

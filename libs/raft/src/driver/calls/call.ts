@@ -29,17 +29,17 @@ type SingleInput = Extract<
 type WithoutId<I> = I extends unknown ? Omit<I, 'id'> : never;
 export type Order = WithoutId<SingleInput>;
 
-/** The state that all kinds of calls have, from the caller's request to its answer. */
+/** The state that all kinds of calls have, from the caller's request to its response. */
 abstract class BaseCall {
-  /** Whether the caller still waits for an answer. */
+  /** Whether the caller still waits for a response. */
   open = true;
   /** The position in the list of `OpenCalls`. */
   slot = 0;
   /** The outcome to report if the call fails now. */
   outcome: Outcome = 'not-applied';
-  /** An earlier attempt may have been applied, so the outcome stays `unknown` even if a later one is refused. */
+  /** An earlier attempt may have been applied, so the outcome stays `unknown` even if a later one is rejected. */
   inDoubt = false;
-  /** Why the last attempt was refused, while the call waits for the next one. */
+  /** Why the last attempt was rejected, while the call waits for the next one. */
   refusal: Refusal | null = null;
   /** Removes the listener from `signal`. */
   stopListening: (() => void) | null = null;
@@ -139,7 +139,7 @@ export interface CallOwner<Result> {
   /** Sends later in this turn of the event loop, so that all calls of the turn go together. */
   flushSoon(): void;
   serve(read: Read): void;
-  /** Keeps the call for another attempt if the refusal is temporary, else rejects it. */
+  /** Keeps the call for another attempt if the rejection is temporary. Otherwise the call fails. */
   refuse(call: Call<Result>, refusal: Refusal): void;
   refuseForGood(call: Call<Result>, refusal: Refusal): void;
   /** The attempt failed, or its outcome is unknown: sends the call again if that is safe, else rejects it. */

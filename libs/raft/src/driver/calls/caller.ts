@@ -23,7 +23,7 @@ import type { RaftExtensions } from '../../replica/state-machine.js';
 
 export const defaultTimeoutMs = 5000;
 
-/** Offers the calls of a node as promises. Each one ends with its answer, its deadline or its abort signal. */
+/** Offers the calls of a node as promises. Each one ends with its response, its deadline or its abort signal. */
 export class Caller<Result> {
   private closed = false;
 
@@ -37,7 +37,7 @@ export class Caller<Result> {
     return this.driver.failures;
   }
 
-  /** Refuses all further calls. Calls in flight continue. */
+  /** Rejects all further calls. Calls in flight continue. */
   close(): void {
     this.closed = true;
   }

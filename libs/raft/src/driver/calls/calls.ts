@@ -38,9 +38,9 @@ type CallsDriver = Pick<
 >;
 
 /**
- * Sends the calls of this node to the core, and makes sure that each call gets exactly one answer. Calls that arrive
- * together are sent together. A call that is refused for a temporary reason, such as an election, waits here and is
- * sent again until its deadline. Repeatable proposals are also sent again after an unknown outcome.
+ * Sends the calls of this node to the core, and makes sure that each call gets exactly one response. Calls that arrive
+ * together are sent together. A call that is rejected for a temporary reason, such as an election, waits here and is
+ * sent again until its deadline. Idempotent proposals are also sent again after an unknown outcome.
  */
 export class Calls<Result> implements CallOwner<Result> {
   private readonly open: OpenCalls<Result>;
@@ -52,7 +52,7 @@ export class Calls<Result> implements CallOwner<Result> {
   private cancelSweep: (() => void) | null = null;
   private stopped: { readonly cause: unknown } | null = null;
 
-  /** @param lastId a random number, so that a late answer to a request from before a restart matches no request */
+  /** @param lastId a random number, so that a late response to a request from before a restart matches no request */
   constructor(
     private readonly driver: CallsDriver,
     private readonly clock: Scheduler,
@@ -65,7 +65,7 @@ export class Calls<Result> implements CallOwner<Result> {
     this.placed = new PendingProposals(driver, this);
   }
 
-  /** Number of calls without an answer. */
+  /** Number of calls without a response. */
   get size(): number {
     return this.open.size;
   }
@@ -98,7 +98,7 @@ export class Calls<Result> implements CallOwner<Result> {
 
   // --- from the driver -----------------------------------------------------------------------------
 
-  /** The core has answered a request. Its calls may all have ended already. */
+  /** The core has responded to a request. Its calls may all have ended already. */
   answer(answer: Answer): void {
     const { proposals, orders, reads } = this;
     const { id } = answer;
@@ -147,7 +147,7 @@ export class Calls<Result> implements CallOwner<Result> {
     this.reads.serveBounded();
   }
 
-  /** There is a new leader or a new connection to it. Sends waiting calls, and repeats unanswered calls that are safe to repeat. */
+  /** There is a new leader or a new connection to it. Sends waiting calls, and retries in-flight calls that are safe to retry. */
   leaderFound(leader: NodeId): void {
     this.reads.askAgain((asked) => asked !== leader);
     for (const proposal of this.proposals.abandoned(leader)) {
@@ -156,7 +156,7 @@ export class Calls<Result> implements CallOwner<Result> {
     this.retry();
   }
 
-  /** Sends waiting calls again. If there is no leader, the core refuses them for good if this node was removed. */
+  /** Sends waiting calls again. If there is no leader, the core rejects them permanently if this node was removed. */
   retry(): void {
     for (const kind of [this.proposals, this.orders, this.reads]) kind.retry();
   }
@@ -165,7 +165,7 @@ export class Calls<Result> implements CallOwner<Result> {
     return [this.proposals, this.orders, this.reads].some((kind) => kind.awaitsAnswerFrom(leader));
   }
 
-  /** The connection to this peer closed, so its answers can no longer arrive. */
+  /** The connection to this peer closed, so its responses can no longer arrive. */
   connectionLost(peer: NodeId): void {
     const isLost = (asked: NodeId | null) => asked === peer;
     this.reads.askAgain(isLost);
@@ -298,7 +298,7 @@ export class Calls<Result> implements CallOwner<Result> {
     if (this.open.size > 0) this.cancelSweep = this.clock.setTimer(sweepMs, () => this.sweep());
   }
 
-  /** Ends the calls that wait for entries or for a leader. A forwarded call first gets its answer, which decides its outcome. */
+  /** Ends the calls that wait for entries or for a leader. A forwarded call first gets its response, which decides its outcome. */
   private endAfterRemoval(): void {
     for (const call of [...this.placed.waiting, ...this.reads.waitingForState]) {
       this.refuseForGood(call, 'removed');

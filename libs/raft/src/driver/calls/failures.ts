@@ -30,7 +30,7 @@ export interface ServingObstacles {
   awaited(): string | null;
   /** Why the node does not serve beside a second cluster, and what to do. null if it knows no second cluster. */
   conflict(): string | null;
-  /** Why members refuse this node's program, and what to do. null if no member refuses it. */
+  /** Why members reject this node's program, and what to do. null if no member rejects it. */
   refusal?(): string | null;
 }
 
@@ -50,7 +50,7 @@ export class Failures {
     return { id, address, attributes };
   }
 
-  /** @param outcome `unknown` if an earlier attempt of the refused request may have been applied */
+  /** @param outcome `unknown` if an earlier attempt of the rejected request may have been applied */
   refused(cause: Refusal, outcome: Outcome = 'not-applied'): RaftError {
     // A node whose disk fails cannot lead. If there is no leader either, the disk is the likely cause.
     const refusal =
@@ -81,7 +81,7 @@ export class Failures {
     return this.error(code, 'unknown', retryable, message);
   }
 
-  /** The entry is committed, but the session table refused it (thesis §6.3). */
+  /** The entry is committed, but the session table rejected it (thesis §6.3). */
   refusedBySessions(refusal: SessionRefusal, inDoubt: boolean): RaftError {
     // An earlier attempt may follow this one in the log, and may be applied.
     const outcome = inDoubt ? 'unknown' : 'not-applied';
@@ -91,7 +91,7 @@ export class Failures {
   }
 
   deadline({ timeoutMs, outcome }: FailedCall): RaftError {
-    const message = `${this.id} got no answer within ${timeoutMs} ms: ${inWords(outcome)}`;
+    const message = `${this.id} got no response within ${timeoutMs} ms: ${inWords(outcome)}`;
     return this.error('deadline', outcome, true, message);
   }
 
@@ -126,7 +126,7 @@ export class Failures {
   commandFailed({ index, term }: FailedEntry, { name, message }: CommandFailure): RaftError {
     const cause = Object.assign(new Error(message), { name: name.replace(refusalPrefix, '') });
     if (name.startsWith(refusalPrefix)) {
-      const refused = `the command was refused, and nothing was changed: ${message}`;
+      const refused = `the command was rejected, and nothing was changed: ${message}`;
       return this.error('command-failed', 'not-applied', false, refused, cause, { index, term });
     }
     const explained =
@@ -150,15 +150,15 @@ export class Failures {
     return this.error('leadership-lost', 'not-applied', true, message);
   }
 
-  /** The connection to the leader closed before its answer arrived. */
+  /** The connection to the leader closed before its response arrived. */
   leaderGone(leader: NodeId): RaftError {
-    const message = `the connection to the leader ${leader} broke before it answered: ${inWords('unknown')}`;
+    const message = `the connection to the leader ${leader} broke before it responded: ${inWords('unknown')}`;
     return this.error('leadership-lost', 'unknown', true, message);
   }
 
   /** The leader reported the command's index so late that this node had already discarded its result. */
   resultGone(): RaftError {
-    const message = `the leader answered so late that the result was no longer stored: ${inWords('unknown')}`;
+    const message = `the leader responded so late that the result was no longer stored: ${inWords('unknown')}`;
     return this.error('deadline', 'unknown', true, message);
   }
 
@@ -193,15 +193,15 @@ export class Failures {
       case 'already-bootstrapped':
         return `${this.id} already belongs to a cluster and cannot bootstrap another.`;
       case 'transfer-in-progress':
-        return `a transfer of the leadership is in progress. Try again.`;
+        return `a leadership transfer is in progress. Try again.`;
       case 'transfer-target-unfit':
-        return `the leadership cannot be transferred to that node: the target has to be another voter that answers and has an up-to-date log.`;
+        return `the leadership cannot be transferred to that node: the target has to be another voter that responds and has an up-to-date log.`;
       case 'transfer-timed-out':
         return `the target of the leadership transfer did not win an election in time; ${elsewhere}.`;
       case 'change-in-progress':
-        return `an earlier change of the membership is not committed yet. Try again.`;
+        return `an earlier membership change is not committed yet. Try again.`;
       case 'configuration-changed':
-        return `the membership has changed since this change was prepared: ${this.id} now has configuration ${this.core.configuration.index}. Check its members, and repeat the change if it is still needed.`;
+        return `the membership has changed since this change was prepared: ${this.id} now has configuration ${this.core.configuration.index}. Check its members, and retry the change if it is still needed.`;
       case 'not-a-voter':
         return `${this.id} has no vote, and only voters can campaign. Promote a learner first; a rolled-back member must catch up.`;
       case 'unknown-member':
@@ -278,7 +278,7 @@ const sessionRefusals: Readonly<
 const storageFaults: Readonly<Record<StorageFault, string>> = {
   full: 'is full. Free some space: no restart is needed.',
   failed: "fails to write. See the node's log.",
-  stalled: 'does not answer: a write takes too long. Try again, or use another node.',
+  stalled: 'does not respond: a write takes too long. Try again, or use another node.',
 };
 
 const refusalCodes: Readonly<Record<Refusal, readonly [code: RaftErrorCode, retryable: boolean]>> =

@@ -40,6 +40,7 @@ export class Applier {
     private readonly clock: Pick<Scheduler, 'now' | 'soon'>,
   ) {}
 
+  /** The index of the last entry that the state machine has applied (paper figure 2: lastApplied). */
   get appliedIndex(): LogIndex {
     return this.applied;
   }

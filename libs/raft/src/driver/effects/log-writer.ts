@@ -19,9 +19,9 @@ interface Batch {
 }
 
 /**
- * Writes the core's log writes to the disk in order. Writes that arrive while a batch is in flight form the next
+ * Writes the core's log writes to the write-ahead log in order. Writes that arrive while a batch is in flight form the next
  * batch, so that many proposals share one sync. A large batch does not have to wait for the previous batch. Failed
- * batches are repeated until they succeed, because the core already relies on them.
+ * batches are retried until they succeed, because the core already relies on them.
  */
 export class LogWriter {
   private readonly watch: StallWatch;
@@ -30,9 +30,9 @@ export class LogWriter {
   /** Batches in flight, oldest first. */
   private readonly underWay: Batch[] = [];
   private lastBatchEnded = Promise.resolve();
-  /** Failed writes to repeat before any other. */
+  /** Failed writes to retry before any other. */
   private failures: LogWrite[] = [];
-  /** Failed writes that cannot be repeated yet, because a later batch is still in flight. */
+  /** Failed writes that cannot be retried yet, because a later batch is still in flight. */
   private failedBeside: LogWrite[] = [];
   /** Calls of `whenDurable`, each with the id of the write that it waits for. */
   private waiting: { readonly write: number; readonly resolve: (isDurable: boolean) => void }[] =

@@ -15,7 +15,7 @@ const noticeDelayMs = 5;
 /**
  * Sends the core's messages. A message that depends on a disk write is held back until that write is durable (paper
  * figure 2: "updated on stable storage before responding"). A message that may wait is sent together with the next
- * one to the same peer. Dropping a message is safe in Raft, because requests are repeated.
+ * one to the same peer. Dropping a message is safe in Raft, because requests are retried.
  */
 export class Outbox {
   private held: Outbound[] = [];

@@ -67,7 +67,7 @@ export class Meters {
 
   // --- calls -----------------------------------------------------------------------------------------
 
-  /** Counts a call that waited and got its result. Calls that are answered at once are not passed here. */
+  /** Counts a call that waited and got its result. Calls that complete immediately are not passed here. */
   succeeded(call: Call<unknown>, now: number, commands = 1): void {
     const latency = now - (call.deadline - call.timeoutMs);
     if (call.kind === 'proposal') {

@@ -9,7 +9,7 @@ import type { Consistency } from '../options.js';
 export type Tally<Name extends string> = Readonly<Partial<Record<Name, number>>>;
 
 /**
- * Counters and histograms of a node since it was opened, and the present length of its queues. Durations are
+ * Counters and histograms of a node since it was opened, and the current length of its queues. Durations are
  * in milliseconds.
  */
 export interface RaftMetrics {
@@ -54,7 +54,7 @@ export interface RaftMetrics {
     readonly stepDowns: Tally<StepDownReason>;
   };
   readonly replication: {
-    /** Append requests that followers refused because their logs differed. */
+    /** Append requests that followers rejected because their logs differed. */
     readonly rejected: number;
   };
   readonly snapshots: {
@@ -67,11 +67,11 @@ export interface RaftMetrics {
     readonly installed: number;
     /** The time from the first piece until the snapshot was installed. */
     readonly installDuration: HistogramData;
-    /** Failed attempts, by kind. Each is repeated. */
+    /** Failed attempts, by kind. Each is retried. */
     readonly failed: Tally<SnapshotAttempt>;
   };
   readonly storage: {
-    /** Failed writes. Each repeated attempt counts. */
+    /** Failed writes. Each retry counts. */
     readonly failedWrites: number;
     /** Writes that took longer than `timing.stallMs`. */
     readonly stalls: number;

@@ -21,7 +21,7 @@ export interface Tap {
   /**
    * Until this time, in milliseconds of the node's clock, the tap gets fewer callbacks: none of `changed`, and
    * only messages that have a trace id, are rare (`isSeldom`) or are sent as responses. A busy node has
-   * thousands of others a second, which `RaftNode.traffic` still counts. Default: all callbacks.
+   * thousands of others per second, which `RaftNode.traffic` still counts. Default: all callbacks.
    */
   readonly restsUntil?: number;
   /**
@@ -37,7 +37,7 @@ export interface Tap {
   changed(): void;
 }
 
-/** Whether the message is of a rare kind that explains what happens: votes, refusals, snapshots. */
+/** Whether the message is of a rare kind that explains what happens: votes, rejections, snapshots. */
 export function isSeldom(message: Message): boolean {
   switch (message.type) {
     case 'append-request':

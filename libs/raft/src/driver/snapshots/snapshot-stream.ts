@@ -65,7 +65,7 @@ export async function readExport(
     const found = await reader.check(onChunk);
     // The head has no checksum of its own.
     if (described !== null && !headOf(found).equals(described.head)) {
-      throw bytes.invalid('has a damaged description');
+      throw bytes.invalid('has a corrupt description');
     }
     if ((await bytes.takeUpTo(1)).length > 0) throw bytes.invalid('has data after its end');
     return found;

@@ -125,7 +125,7 @@ export class Snapshots {
     return data;
   }
 
-  /** The core also gets an error if the store throws at once, or returns something other than entries. */
+  /** The core also gets an error if the store throws synchronously, or returns something other than entries. */
   private async readEntries({ to, from, maxBytes }: Task<'read-entries'>): Promise<void> {
     const read = async () => EntryBatch.of((await this.log.readEntries?.(from, maxBytes)) ?? []);
     const result = await read().catch((error: unknown) => ({ error: messageOf(error) }));
@@ -144,7 +144,7 @@ export class Snapshots {
 
   /**
    * Replaces the state machine's state by a snapshot. If the disk fails, it starts again, because the old state is already
-   * lost. If the snapshot is damaged or the state machine throws, the node has to stop.
+   * lost. If the snapshot is corrupt or the state machine throws, the node has to stop.
    * @param signal aborts when a newer snapshot has to be restored, or the node stops
    */
   private async restore(snapshot: SnapshotInfo, signal: AbortSignal): Promise<void> {

@@ -75,7 +75,7 @@ export function unfinishedSwitch(
 export function stateDiffers(id: NodeId, other: NodeId): RaftError {
   const message =
     `${id} does not serve, because its state differs from that of ${other}. Before Quorate 0.2, each replica ran the ` +
-    'actions itself, so a changed action, a clock or chance could cause this. Nothing was changed. To take the state of ' +
+    'actions itself, so a changed action, a clock or randomness could cause this. Nothing was changed. To take the state of ' +
     `${other}: stop ${id}, move its data directory away, and start it again. Repair one replica at a time.`;
   return new RaftError('state-differs', message, { outcome: 'not-applied', retryable: false });
 }

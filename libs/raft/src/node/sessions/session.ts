@@ -24,7 +24,7 @@ export interface SessionOptions extends CallOptions {
 export interface SessionPlace {
   readonly id: number;
   /**
-   * The sequence number of the next command. To repeat the last command after an unknown outcome, pass the
+   * The sequence number of the next command. To retry the last command after an unknown outcome, pass the
    * number of that command and propose it again. It is applied once, and returns its first result.
    */
   readonly nextSequence: number;
@@ -49,7 +49,7 @@ export class Session<Result> implements AsyncDisposable {
   private next: number;
   private readonly unanswered = new Set<number>();
   private readonly ttlMs: number;
-  /** When the last answered call was sent: the cluster has received something since then. */
+  /** When the last acknowledged call was sent: the cluster has received something since then. */
   private lastContactAt: number;
   private cancelTimer: (() => void) | null = null;
   private closed = false;
@@ -76,7 +76,7 @@ export class Session<Result> implements AsyncDisposable {
    * Like `RaftNode.propose`, but the command is applied once however often it has to be sent. If the call
    * fails, the command is not sent again. With the outcome `unknown` it may still be applied later.
    * @throws RaftError `session-expired` when the session no longer exists, `session-sequence` when another
-   * client has used this number, `overloaded` when this call is 128 ahead of the oldest unanswered one
+   * client has used this number, `overloaded` when this call is 128 ahead of the oldest pending one
    */
   async propose(command: Uint8Array, options: CallOptions = {}): Promise<Proposed<Result>> {
     this.caller.check(command);

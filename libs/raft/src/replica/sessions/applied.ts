@@ -1,7 +1,7 @@
 import type { Proposed } from '../proposed.js';
 import type { CommandFailure } from './command-failure.js';
 
-/** Why the session table refused an entry (thesis §6.3). The entry changed nothing. */
+/** Why the session table rejected an entry (thesis §6.3). The entry changed nothing. */
 export type SessionRefusal =
   | 'session-expired'
   | 'session-sequence'
@@ -12,7 +12,7 @@ export type SessionRefusal =
   | 'malformed';
 
 /**
- * The outcome of a committed entry: index, term and result of the command, or the reason for a refusal. For a
+ * The outcome of a committed entry: index, term and result of the command, or the reason for a rejection. For a
  * command that was sent again, index and result are those of its first attempt.
  */
 export type Applied<Result> =

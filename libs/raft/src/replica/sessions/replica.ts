@@ -29,7 +29,7 @@ const asyncApply =
   'stateMachine.apply is async. The node does not wait for it, so commands overlap and the states of members can differ. Make it synchronous.';
 
 const rejectedError =
-  "stateMachine.apply threw, and the node continues because of failedCommands: 'reject'. If only this machine had the error, its state now differs. Remove the option, and throw RefusedCommandError to refuse a command.";
+  "stateMachine.apply threw, and the node continues because of failedCommands: 'reject'. If only this machine had the error, its state now differs. Remove the option, and throw RefusedCommandError to reject a command.";
 
 export interface ReplicaOptions<Result> extends FailureOptions {
   readonly stateMachine: StateMachine<Result>;

@@ -16,7 +16,7 @@ export type SessionEntry =
       readonly session: number;
       /** The number of the command within its session, from 1. */
       readonly sequence: number;
-      /** The client has the answers to all commands with lower numbers and will not send those again. */
+      /** The client has the results of all commands with lower numbers and will not send those again. */
       readonly acknowledgedBelow: number;
       readonly data: Uint8Array;
     }
@@ -32,7 +32,7 @@ export type SessionEntry =
       readonly type: 'run';
       readonly job: string;
       readonly start: number;
-      /** The key with which the run was claimed if that happened before such entries were switched on. */
+      /** The key with which the run was claimed if that happened before such entries were enabled. */
       readonly olderKey: string;
       readonly claimant: number;
       /** Is open while the run is going on. 0 if the run may overlap others. */

@@ -3,9 +3,9 @@
  * nodes with different limits would reach different states.
  */
 export interface SessionRules {
-  /** Open sessions. Further ones are refused. */
+  /** Open sessions. Further ones are rejected. */
   readonly maxSessions: number;
-  /** Results stored for one session, so the number of calls after the oldest unanswered one is limited too. */
+  /** Results stored for one session, so the number of calls after the oldest pending one is limited too. */
   readonly maxKeptResults: number;
   /** Idempotency keys. When there are more, the owner that has the most loses its oldest. */
   readonly maxKeys: number;

@@ -23,7 +23,7 @@ import { maxKeptBytes, sessionRules, type SessionRules } from './session-rules.j
 
 export interface SessionTablePorts<Result> {
   apply(command: Command): Result;
-  /** Returns an answer that can be kept, because later commands do not change it. */
+  /** Returns a result that can be kept, because later commands do not change it. */
   detach(answer: Proposed<Result>): Proposed<Result>;
   readonly extensions: Pick<
     RaftExtensions,
@@ -126,7 +126,7 @@ export class SessionTable<Result> {
     if (this.keys.size > this.rules.maxKeys) this.keys.evict(this.large);
   }
 
-  /** The present content, for a snapshot. */
+  /** The current content, for a snapshot. */
   image(): SessionSnapshot<Result> {
     const { clusterTime, sessions, keys } = this;
     return {
@@ -157,7 +157,7 @@ export class SessionTable<Result> {
 
   // --- one method for each kind of entry -----------------------------------------------------------
 
-  /** Refuses a session over the limit instead of removing another one, because clients rely on theirs. */
+  /** Rejects a session over the limit instead of removing another one, because clients rely on theirs. */
   private register(place: Place, { ttlMs, owner }: EntryOf<'register'>): Applied<Result> {
     if (this.sessions.size >= this.rules.maxSessions) return 'overloaded';
     this.sessions.set(place.index, opened(place.index, ttlMs, owner));
@@ -211,14 +211,14 @@ export class SessionTable<Result> {
     return answer;
   }
 
-  /** Answers without the state machine: with a refusal, or with the answer to the first attempt. */
+  /** Responds without the state machine: with a rejection, or with the result of the first attempt. */
   private skip({ index }: Place, answer: Applied<Result>, commands = 1): Applied<Result> {
     const reason = typeof answer === 'string' ? answer : 'repeat';
     for (let one = 0; one < commands; one++) this.ports.extensions.commandSkipped?.(index, reason);
     return answer;
   }
 
-  /** The first answer; null if it belongs to another command. */
+  /** The first result; null if it belongs to another command. */
   private repeated(earlier: KeptResult<Result>, data: Uint8Array): Proposed<Result> | null {
     const { fingerprint, answer } = earlier;
     if (fingerprint === fingerprintOf(data)) return answer;
@@ -233,7 +233,7 @@ export class SessionTable<Result> {
     return isFirst ? done(place) : 'key-reused';
   }
 
-  /** A run that is refused because another is going on leaves its period free. */
+  /** A run that is rejected because another is in progress leaves its period free. */
   private run(place: Place, entry: EntryOf<'run'>): Applied<Result> {
     const { job, start, olderKey, claimant, session } = entry;
     const key = runKey(job, start);

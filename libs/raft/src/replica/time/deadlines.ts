@@ -40,7 +40,7 @@ export class Deadlines {
   }
 
   /**
-   * Sets or replaces a deadline. The deadline passes no earlier than `afterMs` after the present command was proposed.
+   * Sets or replaces a deadline. The deadline passes no earlier than `afterMs` after the current command was proposed.
    * @throws RangeError if `afterMs` is negative or not a number
    */
   set(name: string, afterMs: number): void {
@@ -101,7 +101,7 @@ export class Deadlines {
   }
 
   /**
-   * Takes the deadlines of a snapshot as they are read. The present ones stay until `finish`.
+   * Takes the deadlines of a snapshot as they are read. The current ones stay until `finish`.
    * @internal
    */
   restore(): { add(deadline: Deadline): void; finish(now: number): void } {

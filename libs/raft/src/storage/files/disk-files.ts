@@ -73,7 +73,7 @@ class DiskFile implements VolumeFile {
       const left = bytes.length - done;
       this.lastWrite = writeAt(this.fd, bytes, done, left, position + done);
       const { bytesWritten } = await this.lastWrite;
-      if (bytesWritten === 0) throw new Error('the file system took no byte of a write');
+      if (bytesWritten === 0) throw new Error('the file system wrote 0 bytes');
       done += bytesWritten;
     }
   }

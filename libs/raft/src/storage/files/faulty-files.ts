@@ -66,7 +66,7 @@ export class FaultyFiles implements VolumeFiles {
     );
   }
 
-  /** The content of a file, for tests that read or damage it. */
+  /** The content of a file, for tests that read or corrupt it. */
   node(path: string): FaultyNode {
     const node = this.directories.get(dirname(path))?.get(basename(path));
     if (node === undefined) throw systemError('ENOENT', `no such file: ${path}`);

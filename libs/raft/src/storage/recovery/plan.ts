@@ -13,7 +13,7 @@ export interface RecoveryPlan {
   readonly firstClusterId?: string;
   /** The members of the last configuration in this node's log. To return, they must be emptied and joined again. */
   readonly members: readonly Member[];
-  /** The features that are switched on in that configuration. Missing if there are none. */
+  /** The features that are enabled in that configuration. Missing if there are none. */
   readonly features?: readonly string[];
   /** The role of this node in that configuration. null if it was not a member. */
   readonly role: Member['role'] | null;

@@ -48,13 +48,13 @@ export function planRecovery(options: RecoveryOptions): Promise<RecoveryPlan> {
 }
 
 /**
- * Turns a node into a new cluster of one node, after its cluster has lost a majority of its voters for good. Use
+ * Turns a node into a new cluster of one node, after its cluster has permanently lost a majority of its voters. Use
  * it only if that is certain: if the other nodes still run, the two clusters diverge.
  *
  * - All entries in this node's log take effect, even those that were never committed. Committed entries that this
  *   node never received are lost. So choose the node whose plan has the last entry with the highest term and,
  *   among equal terms, the highest index (paper §5.4.1).
- * - The node gets a new cluster id, so members of the old cluster are refused. To return, they must be emptied and
+ * - The node gets a new cluster id, so members of the old cluster are rejected. To return, they must be emptied and
  *   joined again.
  * - At its next start, a node with a snapshot store continues far above all indexes of the old cluster.
  * - The file `recoveries.jsonl` in the volume and a note in the configuration entry record the recovery.

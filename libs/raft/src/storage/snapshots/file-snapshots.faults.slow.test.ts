@@ -205,7 +205,7 @@ describe('a damaged snapshot', () => {
     await fc.assert(
       fc.asyncProperty(fc.nat(bytes - 1), fc.nat(254), async (offset, bit) => {
         files.node(path).damage(offset, bit + 1);
-        expect(await refusal()).toMatch(new RegExp(`^${path} is damaged at byte \\d+: `));
+        expect(await refusal()).toMatch(new RegExp(`^${path} is corrupt at byte \\d+: `));
         files.node(path).damage(offset, bit + 1);
         expect(await names()).toEqual(before);
       }),
@@ -245,7 +245,7 @@ describe('a damaged snapshot', () => {
     files.node(`/s/${snapshot.id}.snapshot`).damage(snapshot.bytes - 60, 1);
     const loading = load(snapshot);
     await expect(loading).rejects.toMatchObject({ code: 'corrupt' });
-    await expect(loading).rejects.toThrow(`/s/${snapshot.id}.snapshot is damaged at byte`);
+    await expect(loading).rejects.toThrow(`/s/${snapshot.id}.snapshot is corrupt at byte`);
   });
 
   test('is refused when identity.json is missing beside it', async () => {

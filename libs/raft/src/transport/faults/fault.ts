@@ -24,7 +24,7 @@ export interface FaultRequest {
   readonly effect: FaultEffect;
   /** Who injected the fault. It is shown in lists and events. */
   readonly owner: string;
-  /** Milliseconds until the fault ends by itself, at most an hour. */
+  /** Milliseconds until the fault expires, at most an hour. */
   readonly ttlMs: number;
 }
 
@@ -35,7 +35,7 @@ export interface InjectedFault extends FaultRequest {
 
 /** An active fault. */
 export interface Fault extends InjectedFault {
-  /** Milliseconds until the fault ends by itself. */
+  /** Milliseconds until the fault expires. */
   readonly leftMs: number;
 }
 

@@ -76,7 +76,7 @@ export class Faults {
     for (const one of this.active) this.end(one, 'healed');
   }
 
-  /** Drops all faults without events, and refuses new ones. @internal */
+  /** Drops all faults without events, and rejects new ones. @internal */
   close(): void {
     this.closed = true;
     for (const { expiry } of this.active) clearTimeout(expiry);

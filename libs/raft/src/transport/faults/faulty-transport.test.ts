@@ -256,7 +256,7 @@ describe('a message that a fault loses', () => {
     await arrived();
     expect(seen()).toEqual([
       ['out', 5, 'cut by ann'],
-      ['in', 6, 'lost by chance, by ann'],
+      ['in', 6, 'lost at random, by ann'],
     ]);
     expect(lost[0]).toMatchObject({ peer: 'n2', message: heartbeat(1) });
   });

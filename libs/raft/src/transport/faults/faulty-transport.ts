@@ -98,7 +98,7 @@ export class FaultyTransport implements Transport {
     await this.transport.close();
   }
 
-  /** When a fault is healed before its time, the delayed messages of that peer are sent at once. */
+  /** When a fault is healed before its time, the delayed messages of that peer are sent immediately. */
   private faultChanged(event: FaultEvent): void {
     if (event.type === 'fault-healed' && event.why === 'healed') {
       for (const lines of Object.values(this.lines)) lines.get(event.peer)?.flush();
@@ -146,7 +146,7 @@ export class FaultyTransport implements Transport {
 }
 
 function inWords({ effect, owner }: InjectedFault): string {
-  return effect.type === 'loss' ? `lost by chance, by ${owner}` : `cut by ${owner}`;
+  return effect.type === 'loss' ? `lost at random, by ${owner}` : `cut by ${owner}`;
 }
 
 /** Delays messages and keeps their order, even if a later message has a shorter delay. */

@@ -14,7 +14,7 @@ export interface TcpTls extends Pick<SecureContextOptions, 'passphrase' | 'crl'>
   readonly key: string | Buffer;
   /** The certificate of this node, PEM, followed by intermediate certificates if there are any. */
   readonly cert: string | Buffer;
-  /** The authority that signs the certificates of all nodes, PEM. No other authority is trusted. */
+  /** The certificate authority (CA) that signs the certificates of all nodes, PEM. No other CA is trusted. */
   readonly ca: string | Buffer | (string | Buffer)[];
 }
 

@@ -36,7 +36,7 @@ export class HeapGuard {
     if (neededBytes < limitBytes * usableShare) return;
     if (neededBytes - this.leastBytes < limitBytes * ownShare) return;
     throw new RangeError(
-      `the heap of this process (${Math.round(limitBytes / MIB)} MiB) has no room for so much data in one call. ` +
+      `the heap of this process (${Math.round(limitBytes / MIB)} MiB) has no space for so much data in one call. ` +
         'Split the call into steps, each with a part of the data, or raise --max-old-space-size',
     );
   }

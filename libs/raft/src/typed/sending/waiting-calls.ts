@@ -34,7 +34,7 @@ export type CallReply = { readonly answer: EncodedResult } | { readonly error: R
 /** The reply to a call, from the result of its command, or of its idempotency key. */
 export function replyAt(result: TypedResult, position: number): CallReply {
   const answer = typeof result === 'object' ? result[position] : undefined;
-  if (answer === undefined) throw new Error('the result of a command lacks the answer to a call');
+  if (answer === undefined) throw new Error('the result of a command lacks the outcome of a call');
   return { answer };
 }
 

@@ -141,8 +141,8 @@ export class Upgrader {
   private readsUnlogged(): false {
     this.hasReadUnlogged = true;
     warnOnce(
-      `${this.proposer.id} has answered a read with initial values that the log could not take yet. If they are random or ` +
-        'come from the clock, other replicas have others. Set such values in an action.',
+      `${this.proposer.id} has served a read with initial values that could not be written to the log yet. If they are random or ` +
+        'come from the clock, other replicas have different values. Set such values in an action.',
     );
     return false;
   }

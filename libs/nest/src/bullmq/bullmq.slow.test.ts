@@ -1,5 +1,4 @@
 import { once } from 'node:events';
-import type { Server } from 'node:http';
 import { join } from 'node:path';
 import {
   BullModule,
@@ -170,7 +169,7 @@ it('keeps listeners open for the last requests, and closes them before the clien
     @Get()
     async get() {
       this.isOpen = true;
-      await until('the server to close', () => !(app.getHttpServer() as Server).listening);
+      await until('the server to close', () => !app.getHttpServer().listening);
       const added = once(this.listener.queueEvents, 'added');
       await mailOf(app).add('ann', {});
       return added;

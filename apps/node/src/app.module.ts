@@ -1,4 +1,5 @@
-import { type DynamicModule, Module } from '@nestjs/common';
+import { type DynamicModule, Module, StandardSchemaValidationPipe } from '@nestjs/common';
+import { APP_FILTER, APP_GUARD, APP_PIPE } from '@nestjs/core';
 import {
   Certificates,
   Log,
@@ -6,6 +7,7 @@ import {
   type OpenNode,
   type NodeEnvironment,
 } from '@quorate/embed/internals';
+import { invalidRequest, OriginGuard } from '@quorate/http';
 import { RaftModule } from '@quorate/nest';
 import {
   BatchService,
@@ -17,9 +19,11 @@ import {
   LockService,
   MembershipService,
   NodeBudget,
+  TraceService,
   UsageService,
   WatchService,
 } from '@quorate/services';
+import { AccessGuard } from './access/access.guard.js';
 import { Audit } from './access/audit.js';
 import { Tokens } from './access/tokens.js';
 import { ClusterGuard } from './cluster/cluster.guard.js';
@@ -49,10 +53,13 @@ import { UsageController } from './controllers/usage.controller.js';
 import { WatchController } from './controllers/watch.controller.js';
 import { ChannelGateway } from './gateway/channel.gateway.js';
 import { NodeGateway } from './gateway/node.gateway.js';
+import { RouterService } from './gateway/router.service.js';
 import { AllowedMethods } from './http/allowed-methods.js';
+import { ErrorFilter } from './http/error-filter.js';
 import { LargeResponses } from './http/large-responses.js';
-import { CONFIG, OPEN_NODE } from './injection-tokens.js';
+import { CONFIG, READ_STATUS, RUN_ID, STOP_SIGNAL } from './injection-tokens.js';
 import { TokenComparisonController } from './legacy/token-comparison.controller.js';
+import { MetricsService } from './metrics/metrics.service.js';
 import { RequestCounter } from './metrics/request-counter.js';
 import { ApiDocument } from './openapi/api-document.js';
 
@@ -84,6 +91,16 @@ import { ApiDocument } from './openapi/api-document.js';
     OpenApiController,
   ],
   providers: [
+    // Guards run in this order, so only an authorised client learns the cluster id. `useExisting` shares each guard with the
+    // channels, which call it directly.
+    { provide: APP_GUARD, useExisting: AccessGuard },
+    { provide: APP_GUARD, useExisting: ClusterGuard },
+    {
+      provide: APP_PIPE,
+      useFactory: () => new StandardSchemaValidationPipe({ exceptionFactory: invalidRequest }),
+    },
+    { provide: APP_FILTER, useClass: ErrorFilter },
+    AccessGuard,
     AllowedMethods,
     ApiDocument,
     Audit,
@@ -92,17 +109,19 @@ import { ApiDocument } from './openapi/api-document.js';
     ClusterService,
     JoinService,
     LargeResponses,
+    MetricsService,
     NodeGateway,
     RequestCounter,
     TokenChecks,
   ],
 })
 export class AppModule {
-  /** Provides the node and its services. The client in the node's process uses the same services. */
+  /** Provides the open node as `RaftService`, and its services, which the embedded client shares. */
   static forRoot(
     { config, log, certificates }: NodeEnvironment,
     open: OpenNode,
     tokens: Tokens | null,
+    origins: OriginGuard,
   ): DynamicModule {
     return {
       module: AppModule,
@@ -112,7 +131,10 @@ export class AppModule {
         { provide: Log, useValue: log },
         { provide: Certificates, useValue: certificates },
         { provide: Tokens, useValue: tokens },
-        { provide: OPEN_NODE, useValue: open },
+        { provide: OriginGuard, useValue: origins },
+        { provide: RUN_ID, useValue: open.run },
+        { provide: READ_STATUS, useValue: open.status },
+        { provide: STOP_SIGNAL, useValue: open.stopped },
         { provide: NodeMachine, useValue: open.machine },
         { provide: NodeBudget, useValue: open.budget },
         { provide: KvService, useValue: open.kv },
@@ -125,6 +147,8 @@ export class AppModule {
         { provide: MembershipService, useValue: open.membership },
         { provide: LeadershipService, useValue: open.leadership },
         { provide: FaultsService, useValue: open.faults },
+        { provide: TraceService, useValue: open.trace },
+        { provide: RouterService, useValue: new RouterService(open) },
       ],
     };
   }

@@ -89,6 +89,14 @@ describe('the dashboard', () => {
   });
 });
 
+it('a request is checked for access, then for its cluster, and then for its parameters', async () => {
+  const path = '/get?key=a&unknown=1';
+  const otherCluster = { 'quorate-cluster': 'other' };
+  await failure(send(path, { ...evil, ...otherCluster }, 'POST'), 403, 'forbidden');
+  await failure(send(path, otherCluster, 'POST'), 421, 'wrong-cluster');
+  await failure(send(path, {}, 'POST'), 400, 'bad-request');
+});
+
 it('a request from the address bar of a browser is accepted', async () => {
   await success(send('/set?key=typed&value=1', { 'sec-fetch-site': 'none' }));
 });

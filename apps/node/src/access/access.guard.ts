@@ -1,10 +1,11 @@
-import type { CanActivate, ExecutionContext } from '@nestjs/common';
+import { type CanActivate, type ExecutionContext, Inject, Injectable } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
-import { errorBody, HttpError, type OriginGuard, type Token } from '@quorate/http';
+import { errorBody, HttpError, OriginGuard, type Token } from '@quorate/http';
 import { checkUser, type RoutePermission } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
-import type { Audit, AuditedRequest } from './audit.js';
-import type { Tokens } from './tokens.js';
+import { AllowedMethods } from '../http/allowed-methods.js';
+import { Audit, type AuditedRequest } from './audit.js';
+import { Tokens } from './tokens.js';
 
 declare module 'fastify' {
   interface FastifyRequest {
@@ -28,13 +29,14 @@ type CheckedRequest = AuditedRequest & Pick<FastifyRequest, 'headers'>;
 const safeMethods: ReadonlySet<string> = new Set(['GET', 'HEAD', 'OPTIONS']);
 
 /** Checks host, origin and token of every request. */
+@Injectable()
 export class AccessGuard implements CanActivate {
   /** @param tokens null on a node without tokens */
   constructor(
     private readonly reflector: Reflector,
     private readonly origins: OriginGuard,
-    private readonly tokens: Tokens | null,
-    private readonly methods: { refusal(request: FastifyRequest): HttpError },
+    @Inject(Tokens) private readonly tokens: Tokens | null,
+    private readonly methods: AllowedMethods,
     private readonly audit: Audit,
   ) {}
 

@@ -1,8 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { AutopilotStatus, NodeStatus } from '@quorate/contract';
-import type { Config, OpenNode } from '@quorate/embed/internals';
+import type { Config } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
-import { CONFIG, OPEN_NODE } from '../injection-tokens.js';
+import { RaftService } from '@quorate/nest';
+import { CONFIG, READ_STATUS, STOP_SIGNAL } from '../injection-tokens.js';
 import { versions } from '../version.js';
 import { TokenChecks } from './token-checks.js';
 
@@ -10,20 +11,22 @@ import { TokenChecks } from './token-checks.js';
 @Injectable()
 export class ClusterService {
   constructor(
-    @Inject(OPEN_NODE) private readonly open: OpenNode,
+    private readonly raft: RaftService,
+    @Inject(READ_STATUS) private readonly readStatus: () => NodeStatus,
+    @Inject(STOP_SIGNAL) private readonly stopped: AbortSignal,
     @Inject(CONFIG) private readonly config: Config,
     private readonly tokenChecks: TokenChecks,
   ) {}
 
   get status(): NodeStatus {
-    const status = this.open.status();
-    const { unreadiness } = this.open.node;
+    const status = this.readStatus();
+    const { unreadiness } = this.raft;
     return { ...status, version: versions.version, unreadiness, ...this.tokenChecks.of(status) };
   }
 
   /** What the autopilot of this node would do now about members that have failed. */
   get autopilot(): AutopilotStatus {
-    const plan = this.open.node.autopilot?.plan() ?? null;
+    const plan = this.raft.node.autopilot?.plan() ?? null;
     const mode = this.config.autopilot?.dryRun === true ? 'dry-run' : 'on';
     return {
       mode: this.config.autopilot === null ? 'off' : mode,
@@ -33,8 +36,7 @@ export class ClusterService {
 
   /** @throws HttpError 503 with the reason if this node cannot serve requests. */
   checkReady(): void {
-    const { node, stopped } = this.open;
-    const reason = stopped.aborted ? `${this.config.id} is stopping.` : node.unreadiness;
+    const reason = this.stopped.aborted ? `${this.config.id} is stopping.` : this.raft.unreadiness;
     if (reason === null) return;
     throw new HttpError(503, errorBody('not-ready', reason, { retryable: true }));
   }

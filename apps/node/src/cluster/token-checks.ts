@@ -5,10 +5,9 @@ import {
   type OnModuleDestroy,
 } from '@nestjs/common';
 import type { NodeStatus, TokenCheck } from '@quorate/contract';
-import type { OpenNode } from '@quorate/embed/internals';
+import { RaftService } from '@quorate/nest';
 import { exchangeDigests } from '@quorate/raft/internals';
 import { Tokens } from '../access/tokens.js';
-import { OPEN_NODE } from '../injection-tokens.js';
 
 const INTERVAL_MS = 5000;
 /** The digest of a node without tokens. */
@@ -21,7 +20,7 @@ export class TokenChecks implements OnApplicationBootstrap, OnModuleDestroy {
   #timer: NodeJS.Timeout | undefined;
 
   constructor(
-    @Inject(OPEN_NODE) private readonly open: OpenNode,
+    private readonly raft: RaftService,
     @Inject(Tokens) private readonly tokens: Tokens | null,
   ) {}
 
@@ -58,6 +57,6 @@ export class TokenChecks implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   async #exchange(): Promise<void> {
-    this.#digests = await exchangeDigests(this.open.node, this.tokens?.digest ?? NONE);
+    this.#digests = await exchangeDigests(this.raft.node, this.tokens?.digest ?? NONE);
   }
 }

@@ -3,14 +3,14 @@ import { Inject, type OnModuleDestroy } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import { type OnGatewayConnection, WebSocketGateway, WebSocketServer } from '@nestjs/websockets';
 import { type ChannelAnswer, channelPath, type ChannelRequest, isCarried } from '@quorate/contract';
-import { Log, type OpenNode } from '@quorate/embed/internals';
+import { Log } from '@quorate/embed/internals';
 import { HttpError, parseQuery, type Token } from '@quorate/http';
 import {
   hasWritten,
+  NodeBudget,
   noRoom,
   type Outcome,
   type RequestMemory,
-  route,
   type Sender,
   SMALL_REQUEST_BYTES,
   valueBytesOf,
@@ -22,9 +22,9 @@ import { Audit, auditedRequest, noteEnding } from '../access/audit.js';
 import { Tokens } from '../access/tokens.js';
 import { ClusterGuard } from '../cluster/cluster.guard.js';
 import { httpErrorOf } from '../http-error-of.js';
-import { OPEN_NODE } from '../injection-tokens.js';
 import { RequestCounter } from '../metrics/request-counter.js';
 import { Channel } from './channel.js';
+import { RouterService } from './router.service.js';
 
 /** A large answer goes over HTTP. On a channel, it would hold up the client's other calls, such as its renewals. */
 const tooLarge = new HttpError(noRoom.status, noRoom.error);
@@ -35,7 +35,8 @@ export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
   @WebSocketServer() private readonly server!: Server;
 
   constructor(
-    @Inject(OPEN_NODE) private readonly open: OpenNode,
+    private readonly router: RouterService,
+    private readonly budget: NodeBudget,
     @Inject(Tokens) private readonly tokens: Tokens | null,
     private readonly http: HttpAdapterHost,
     private readonly cluster: ClusterGuard,
@@ -47,7 +48,7 @@ export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
   handleConnection(socket: WebSocket, { socket: tcp, headers }: IncomingMessage): void {
     const { connections } = this.http.httpAdapter.getInstance<FastifyInstance>();
     let token = this.tokens?.inHeader(headers.authorization);
-    const channel = new Channel(socket, tcp, this.open.budget, connections, (request, memory) => {
+    const channel = new Channel(socket, tcp, this.budget, connections, (request, memory) => {
       token &&= this.tokens?.present(token);
       // Over HTTP, the client gets the reason.
       if (token === null || !isCarried(request.method, request.path)) return { id: request.id };
@@ -87,7 +88,7 @@ export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
     try {
       if (method !== 'GET' && path !== '/batch') checkWriter();
       this.cluster.check(cluster);
-      const work = route(this.open, { method, path, query, headers: {}, body, json }, sender);
+      const work = this.router.route({ method, path, query, headers: {}, body, json }, sender);
       const answered = await (method === 'DELETE' ? this.audit.recordEnding(request, work) : work);
       if (!('json' in answered)) return { id };
       answer = answered;

@@ -7,21 +7,24 @@ import {
   WebSocketServer,
 } from '@nestjs/websockets';
 import { type ClientToNode, maxKeyBytes, type NodeToClient, Resume } from '@quorate/contract';
-import { Log, type OpenNode } from '@quorate/embed/internals';
+import { Log, NodeMachine } from '@quorate/embed/internals';
 import { errorBody } from '@quorate/http';
+import { RaftService } from '@quorate/nest';
 import {
   eventBatch,
   KeySubscription,
   MetricsHistory,
   MetricsSampler,
+  NodeBudget,
   StatusFrames,
-  storeMetrics,
+  TraceService,
   Viewer,
 } from '@quorate/services';
 import type { Server } from 'socket.io';
 import { z } from 'zod';
 import { ClusterService } from '../cluster/cluster.service.js';
-import { OPEN_NODE } from '../injection-tokens.js';
+import { RUN_ID } from '../injection-tokens.js';
+import { MetricsService } from '../metrics/metrics.service.js';
 import { ProcessMeter } from '../metrics/process-meter.js';
 import { machineClock } from './machine-clock.js';
 import { isFlooded, isIdle, MAX_SOCKETS, type NodeSocket } from './node-socket.js';
@@ -57,38 +60,42 @@ export class NodeGateway
   readonly #viewers = new Map<NodeSocket, Viewer>();
   readonly #frames: StatusFrames;
   readonly #process = new ProcessMeter();
-  #metrics: MetricsHistory | null = null;
+  #history: MetricsHistory | null = null;
   /** Runs only while there are viewers. */
   #loop: PacedLoop | null = null;
   /** Sequence number of the last event before the latest update. */
   #sentSeq = 0;
 
   constructor(
-    @Inject(OPEN_NODE) private readonly open: OpenNode,
+    private readonly raft: RaftService,
+    @Inject(RUN_ID) private readonly run: string,
+    private readonly machine: NodeMachine,
+    private readonly budget: NodeBudget,
+    private readonly trace: TraceService,
+    private readonly metrics: MetricsService,
     private readonly cluster: ClusterService,
     private readonly log: Log,
   ) {
-    this.#frames = new StatusFrames(open.run, machineClock());
+    this.#frames = new StatusFrames(run, machineClock());
   }
 
   onApplicationBootstrap(): void {
-    const { node, store, watches, budget, run } = this.open;
-    const read = () => ({ ...node.metrics(), store: storeMetrics(store, watches.hub, budget) });
-    const sampler = new MetricsSampler(run, read, this.#process, performance.now());
-    this.#metrics = new MetricsHistory({
+    const read = () => this.metrics.totals();
+    const sampler = new MetricsSampler(this.run, read, this.#process, performance.now());
+    this.#history = new MetricsHistory({
       next: (now) => this.log.attempt('sampling the metrics', () => sampler.next(now)),
       stop: () => sampler.stop(),
     });
   }
 
   onModuleDestroy(): void {
-    this.#metrics?.stop();
-    this.#metrics = null;
+    this.#history?.stop();
+    this.#history = null;
   }
 
   handleConnection(socket: NodeSocket): void {
     const { size } = this.server.sockets.sockets;
-    if (size <= MAX_SOCKETS && SendMemory.admit(socket.conn, this.open.budget)) {
+    if (size <= MAX_SOCKETS && SendMemory.admit(socket.conn, this.budget)) {
       this.#startFeed(socket);
       return;
     }
@@ -119,10 +126,10 @@ export class NodeGateway
     if (!resume.success || socket.disconnected) return;
     this.#stopFeed(socket);
     this.#viewers.get(socket)?.leave();
-    this.#viewers.set(socket, new Viewer(socket, eventsOf(this.open), resume.data));
+    this.#viewers.set(socket, new Viewer(socket, eventsOf(this.raft, this.run), resume.data));
     this.#loop ??= this.#startUpdates();
     if (resume.data.pastMetrics === true) {
-      socket.emit('past-metrics', { at: performance.now(), samples: this.#metrics?.samples ?? [] });
+      socket.emit('past-metrics', { at: performance.now(), samples: this.#history?.samples ?? [] });
     }
     await socket.join(WATCHING);
     this.#frames.renew();
@@ -133,7 +140,7 @@ export class NodeGateway
     const viewer = this.#viewers.get(socket);
     const on = Switch.safeParse(message);
     if (!on.success || viewer === undefined) reject(socket, 'trace');
-    else viewer.follow(on.data ? this.open.trace.open() : null);
+    else viewer.follow(on.data ? this.trace.open() : null);
   }
 
   @SubscribeMessage('keys')
@@ -142,12 +149,12 @@ export class NodeGateway
     const prefix = Prefix.safeParse(message);
     if (!prefix.success || viewer === undefined) reject(socket, 'keys');
     else if (prefix.data === null) viewer.subscribe(null);
-    else viewer.subscribe(new KeySubscription(this.open.store, prefix.data));
+    else viewer.subscribe(new KeySubscription(this.machine.store, prefix.data));
   }
 
   #startFeed(socket: NodeSocket): void {
-    const feed = new StateFeed(socket, this.open.node);
-    feed.update(this.open.node.status);
+    const feed = new StateFeed(socket, this.raft.node);
+    feed.update(this.raft.node.status);
     if (this.#feeds.size === 0) {
       const update = () => this.log.attempt('updating the stream', () => this.#updateFeeds());
       this.#feedTimer = setInterval(update, FEED_INTERVAL_MS);
@@ -161,17 +168,17 @@ export class NodeGateway
   }
 
   #updateFeeds(): void {
-    const { status } = this.open.node;
+    const { status } = this.raft.node;
     for (const [socket, feed] of this.#feeds) if (isIdle(socket)) feed.update(status);
   }
 
   #startUpdates(): PacedLoop {
     // Ends the period without viewers now, so that `past-metrics` contains it.
-    this.#metrics?.next(performance.now());
+    this.#history?.next(performance.now());
     this.#process.start();
     return new PacedLoop(
       () => this.log.attempt('updating the dashboards', () => this.#sendUpdate()),
-      () => this.open.node.lastEventSeq !== this.#sentSeq,
+      () => this.raft.node.lastEventSeq !== this.#sentSeq,
     );
   }
 
@@ -182,11 +189,11 @@ export class NodeGateway
   #sendUpdate(): void {
     const idle = [...this.#viewers].filter(([socket]) => isIdle(socket));
     const now = performance.now();
-    this.#sentSeq = this.open.node.lastEventSeq;
+    this.#sentSeq = this.raft.node.lastEventSeq;
     const { status } = this.cluster;
     const frame = this.#frames.next(now, status);
     if (frame !== null) this.server.to(WATCHING).volatile.emit('status', frame);
-    const metrics = this.#metrics?.next(now) ?? null;
+    const metrics = this.#history?.next(now) ?? null;
     for (const [, viewer] of idle) viewer.send({ now, appliedIndex: status.appliedIndex, metrics });
   }
 }
@@ -196,7 +203,7 @@ function reject(socket: NodeSocket, event: keyof ClientToNode): void {
   socket.disconnect(true);
 }
 
-function eventsOf({ node, run }: OpenNode) {
+function eventsOf({ node }: RaftService, run: string) {
   return {
     run,
     get lastSeq() {

@@ -1,5 +1,5 @@
 import { type ArgumentsHost, Catch, type ExceptionFilter } from '@nestjs/common';
-import type { Log } from '@quorate/embed/internals';
+import { Log } from '@quorate/embed/internals';
 import type { HttpError } from '@quorate/http';
 import type { FastifyReply } from 'fastify';
 import { httpErrorOf } from '../http-error-of.js';

@@ -1,6 +1,5 @@
 import type { OutgoingHttpHeaders } from 'node:http';
-import { Catch, Inject, type ArgumentsHost } from '@nestjs/common';
-import { Log } from '@quorate/embed/internals';
+import { Catch, type ArgumentsHost } from '@nestjs/common';
 import { watchProgressHeader, watchProgressMs } from '@quorate/contract';
 import type { HttpError } from '@quorate/http';
 import { endText, retryText, type Watch, type WatchSink } from '@quorate/services';
@@ -67,10 +66,6 @@ export class EventStream implements WatchSink {
 
 @Catch()
 export class EventSourceFilter extends ErrorFilter {
-  constructor(@Inject(Log) log: Log) {
-    super(log);
-  }
-
   override catch(error: unknown, host: ArgumentsHost): void {
     const reply = host.switchToHttp().getResponse<FastifyReply>();
     if (!answerEventSource(reply, httpErrorOf(error))) super.catch(error, host);

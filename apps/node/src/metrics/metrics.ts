@@ -4,8 +4,9 @@ import {
   type PrefixLimit,
   type TokenCheck,
 } from '@quorate/contract';
-import type { Certificates, OpenNode } from '@quorate/embed/internals';
+import type { Certificates, NodeMachine } from '@quorate/embed/internals';
 import { bytesOf, type KvStateMachine } from '@quorate/kv';
+import type { RaftService } from '@quorate/nest';
 import type {
   Consistency,
   RaftErrorCode,
@@ -13,7 +14,12 @@ import type {
   StepDownReason,
   Tally,
 } from '@quorate/raft';
-import { type Principal, visibleLimits } from '@quorate/services';
+import {
+  type NodeBudget,
+  type Principal,
+  visibleLimits,
+  type WatchService,
+} from '@quorate/services';
 import type { ClusterService } from '../cluster/cluster.service.js';
 import type { ConnectionLimit } from '../http/connection-limit.js';
 import { versions } from '../version.js';
@@ -64,7 +70,10 @@ const readErrors = [...callErrors, 'stale'] satisfies RaftErrorCode[];
 const startedAt = Date.now() / 1000 - process.uptime();
 
 interface Sources {
-  readonly open: OpenNode;
+  readonly raft: RaftService;
+  readonly machine: NodeMachine;
+  readonly budget: NodeBudget;
+  readonly watches: WatchService;
   readonly cluster: ClusterService;
   readonly certificates: Certificates;
   readonly requests: RequestCounter;
@@ -75,8 +84,9 @@ interface Sources {
 
 /** All metrics of a node with their present values, in the order of `/metrics`. */
 export function metricsOf(sources: Sources): Metric[] {
-  const { open, cluster, certificates, requests, connections } = sources;
-  const { node, store, budget } = open;
+  const { machine, budget, cluster, certificates, requests, connections } = sources;
+  const { node } = sources.raft;
+  const { store } = machine;
   const { status } = node;
   const { members } = status.configuration;
   const { proposals, reads, queues, log, storage, snapshots, ...rest } = node.metrics();
@@ -90,7 +100,7 @@ export function metricsOf(sources: Sources): Metric[] {
       return value === null ? [] : [labelled({ prefix: limit.prefix }, value)];
     });
   const cpu = process.cpuUsage();
-  const watches = open.watches.hub.metrics;
+  const watches = sources.watches.hub.metrics;
   const own = cluster.status;
   const { tokenChecks = [], isTokensFileInvalid = false, ignoredTokenLines = [], disk } = own;
   return [
@@ -288,7 +298,7 @@ export function metricsOf(sources: Sources): Metric[] {
     gauge(
       'quorate_quota_member_bytes',
       'The quota for which this node has room.',
-      open.quota.bytes,
+      machine.ownQuota.bytes,
     ),
     counter('quorate_quota_refusals_total', 'Writes that did not fit.', counts.quotaRefusals),
     gauge(

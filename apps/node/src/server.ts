@@ -6,8 +6,8 @@ import { createAdapter } from './http/adapter.js';
 import { answerWhileLoading } from './loading/answer-while-loading.js';
 
 /**
- * REST and the gateway of a node, on `HTTP_HOST` and `HTTP_SERVER_PORT`. They are a Nest application of their own, so the
- * guards and the HTTP framework of an application that embeds the node do not apply.
+ * Creates the REST and WebSocket server of a node, on `HTTP_HOST` and `HTTP_SERVER_PORT`. It is a separate Nest application,
+ * so the guards and the HTTP framework of an application that embeds the node do not apply.
  */
 export function serve(): Server {
   return { start };

@@ -14,7 +14,7 @@ export function stopOnRequest(stop: () => Promise<void>, log: Log): void {
   let stopping = false;
   const request = (reason: string) => {
     if (stopping) {
-      log.warn(`${reason}: exiting at once`);
+      log.warn(`${reason}: exiting immediately`);
       process.exit(1);
     }
     stopping = true;

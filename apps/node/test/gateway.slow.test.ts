@@ -288,7 +288,9 @@ describe('a WebSocket connection', () => {
     expect(await outcome(late)).toBe('open');
     await until('the last connection closes', () => late.disconnected);
     expect(await refusal).toMatchObject({ event: 'connect', error: { code: 'overloaded' } });
-    await until('the refusal is logged', () => node.output.includes('refused a stream connection'));
+    await until('the refusal is logged', () =>
+      node.output.includes('rejected a stream connection'),
+    );
   });
 });
 

@@ -182,7 +182,7 @@ describe('in a cluster of three', () => {
     n1.signal('SIGINT');
     await until('the node is stopping', () => n1.output.includes('SIGINT: stopping'));
     expect(await n1.end('SIGTERM')).toEqual({ code: 1, signal: null });
-    expect(n1.output).toContain('exiting at once');
+    expect(n1.output).toContain('exiting immediately');
   });
 
   it('a stopping node reports that it is not ready, and refuses new requests', async () => {

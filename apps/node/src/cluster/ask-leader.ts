@@ -46,7 +46,7 @@ export async function askLeaderToTransfer(
     const options = { method: 'POST', headers, ...(isSignedByCa && { ca }) };
     answer = await askNode(`${url}/leadership/transfer?${query.toString()}`, options, TIMEOUT_MS);
   } catch (cause) {
-    const message = `The leader ${id} did not answer. It may have transferred its leadership. Check who leads before you try again.`;
+    const message = `The leader ${id} did not respond. It may have transferred its leadership. Check which node is the leader before you retry.`;
     const details = { outcome: 'unknown', retryable: true } as const;
     throw new HttpError(504, errorBody('deadline', message, details), { cause });
   }

@@ -31,7 +31,7 @@ const EMPTY_PREFIX_DEPRECATED = '@1797811200';
 
 const setting = { body: valueBody, errors: [507] } as const;
 
-/** `*` is the rest of the path, decoded. The parameter `key` can name a key that is impossible in a path. */
+/** The key is the decoded rest of the path (`*`), or the query parameter `key` if a URL path cannot express it. */
 @ApiTags('keys')
 @Controller()
 export class KeysController {

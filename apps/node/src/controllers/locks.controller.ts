@@ -37,7 +37,7 @@ const errors = [413, ...clusterErrors] as const;
 const acquiring = { body, errors: [404, 507, ...errors] } as const;
 const settingValue = { body, errors: [507, ...errors] } as const;
 
-/** Each change also takes the name in the query, because a proxy may alter a path with `//` or `..`. */
+/** Each write route has a variant with the lock name in the query, because a proxy may alter a path with `//` or `..`. */
 @ApiTags('locks')
 @Controller()
 export class LocksController {

@@ -4,7 +4,7 @@ import type { FastifyRequest } from 'fastify';
 import { NeedsRole } from '../access/access.guard.js';
 import { AllowedMethods, anyPath } from '../http/allowed-methods.js';
 
-/** Answers a wrong path or method. The handler that NestJS has for them would not ask the guard. */
+/** Responds with 404 or 405 to an unknown path or method. Nest's own not-found handler would bypass the guards. */
 @ApiExcludeController()
 @Controller()
 export class NoRouteController {

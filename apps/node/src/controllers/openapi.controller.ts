@@ -7,13 +7,13 @@ import { ApiDocument } from '../openapi/api-document.js';
 import page from '../openapi/docs.html?raw';
 
 /**
- * The description of the API. It needs no token, because it is the same on every node and a browser cannot send one for a
- * page. `SwaggerModule.setup` would add routes that do not pass the guard.
+ * Serves the OpenAPI document and Swagger UI. They need no token, because they are the same on every node, and a browser cannot
+ * send a token when it opens a page. `SwaggerModule.setup` would add routes that bypass the guards.
  */
 @ApiTags('docs')
 @Controller()
 export class OpenApiController {
-  // All answers share these bytes, so clients that read slowly take no memory.
+  // All responses share these buffers, so slow clients use no extra memory.
   #script: Buffer | undefined;
   #style: Buffer | undefined;
 
@@ -25,7 +25,7 @@ export class OpenApiController {
     return this.api.read();
   }
 
-  /** The page can change the cluster, so no other page may show it in a frame. */
+  /** Swagger UI can change the cluster, so `frame-ancestors` prevents clickjacking. */
   @Get('docs')
   @Endpoint(routes.getDocsPage, 'Open Swagger UI', { answer: content('text/html') })
   @Header('content-type', 'text/html; charset=utf-8')

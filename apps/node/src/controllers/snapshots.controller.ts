@@ -14,9 +14,9 @@ import { clusterErrors, content, Endpoint, WithoutQuery } from '../http/endpoint
 import { whenSent } from '../http/request-memory.js';
 import { CONFIG } from '../injection-tokens.js';
 
-/** The pieces that a download has read and not sent yet. */
+/** Reserved per download, for the chunks that are read but not sent yet. */
 const DOWNLOAD_BYTES = 1024 * 1024;
-/** Each takes a file descriptor while it reads, and keeps its snapshot on the disk. */
+/** Each download holds a file descriptor while it reads, and keeps its snapshot from being deleted. */
 const MAX_DOWNLOADS = 32;
 
 const snapshotFile = content('application/octet-stream', {
@@ -38,7 +38,7 @@ export class SnapshotsController {
     private readonly budget: NodeBudget,
   ) {}
 
-  /** Answers once the snapshot is durable. */
+  /** Responds once the snapshot is durable. */
   @Post('snapshot')
   @Endpoint(routes.takeSnapshot, 'Take a snapshot', { errors: [503, 504] })
   async takeSnapshot(
@@ -71,8 +71,9 @@ export class SnapshotsController {
   }
 
   /**
-   * A snapshot that is being saved may be older than this request's read. So all requests that arrive meanwhile share
-   * the next snapshot. They get the earlier snapshot only if nothing has been applied since.
+   * Reads first, so that the snapshot includes every acknowledged write. A snapshot that is already being saved may be
+   * older than that read, so all requests that arrive meanwhile share the next snapshot. They get the earlier one only if
+   * nothing has been applied since.
    */
   @Get('backup')
   @Endpoint(routes.getBackup, 'Download a backup with every write acknowledged so far', {
@@ -99,14 +100,14 @@ export class SnapshotsController {
         description = this.#describe(snapshot, bytes);
       },
     });
-    // Wait for the first chunk, because an error before it can still be answered normally.
+    // Wait for the first chunk, because an error before it can still be sent as a normal error response.
     const first = await withoutIdleTimeout(request, pieces.next());
     void reply
       .headers(await description)
       .type('application/octet-stream')
       .header('content-disposition', `attachment; filename="${this.config.id}.snapshot"`);
     if (request.method === 'HEAD') await pieces.return(undefined);
-    // When the client leaves, the stream ends `pieces`, so that the node can remove the snapshot.
+    // When the client disconnects, the stream ends `pieces`, so that the node can remove the snapshot.
     const file = Readable.from(pieces, { objectMode: false });
     file.unshift(first.value);
     void reply.send(file);

@@ -62,7 +62,7 @@ export class TxnController {
     endIfSlow(reply);
   }
 
-  /** A transaction with writes is refused for these headers. A transaction that only reads has always been accepted. */
+  /** These headers make a transaction with writes fail. For compatibility, a read-only transaction ignores them, with one warning. */
   #warnOfCondition({ headers }: FastifyRequest): void {
     if (this.#hasWarned || (headers['if-match'] ?? headers['if-none-match']) === undefined) return;
     this.#hasWarned = true;

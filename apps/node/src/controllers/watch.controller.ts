@@ -47,7 +47,7 @@ export class WatchController {
     const watch = this.watches.hub.open(request, stream);
     stream.start(watch);
 
-    // The stream ends when its token is withdrawn or narrowed. That may have happened during `prepare`.
+    // The stream ends when its token is revoked or its scope narrowed, which may already have happened during `prepare`.
     const checkToken = () => {
       const present = this.tokens?.inHeader(headers.authorization);
       if (present === null) watch.end('unauthorized');

@@ -26,10 +26,10 @@ import { RequestCounter } from '../metrics/request-counter.js';
 import { Channel } from './channel.js';
 import { RouterService } from './router.service.js';
 
-/** A large answer goes over HTTP. On a channel, it would hold up the client's other calls, such as its renewals. */
+/** Makes the client fetch a large response over HTTP. On a channel, it would delay other calls, such as lease renewals. */
 const tooLarge = new HttpError(noRoom.status, noRoom.error);
 
-/** Passes the requests of channels to the router, with the roles, limits, budget and audit of HTTP. */
+/** Passes channel requests to the router, with the same roles, token scopes, memory budget and audit log as over HTTP. */
 @WebSocketGateway({ path: channelPath })
 export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
   @WebSocketServer() private readonly server!: Server;
@@ -50,7 +50,7 @@ export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
     let token = this.tokens?.inHeader(headers.authorization);
     const channel = new Channel(socket, tcp, this.budget, connections, (request, memory) => {
       token &&= this.tokens?.present(token);
-      // Over HTTP, the client gets the reason.
+      // A response with only an id declines the request. The client resends it over HTTP, which reports any error.
       if (token === null || !isCarried(request.method, request.path)) return { id: request.id };
       return this.#answer(request, memory, channel, token);
     });
@@ -103,7 +103,11 @@ export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
   }
 }
 
-/** After a write, the client asks again only for the reads. @throws tooLarge if nothing was written */
+/**
+ * Keeps a large batch response off the channel. A batch that may have written must not be resent, so only its reads fail, and
+ * the client retries those.
+ * @throws tooLarge if nothing was written, so that the client resends the whole batch over HTTP
+ */
 function withoutLargeReads(outcomes: readonly Outcome[]): readonly Outcome[] {
   if (valueBytesOf(outcomes) <= SMALL_REQUEST_BYTES) return outcomes;
   const mayHaveWritten = (one: Outcome) =>

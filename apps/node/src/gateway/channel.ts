@@ -13,18 +13,18 @@ import { TEXT_COPIES } from '../http/bodies.js';
 import type { ConnectionLimit } from '../http/connection-limit.js';
 import { whileOthersAreRefused } from '../http/request-memory.js';
 
-/** A message that is arriving, and the read in which it has begun. */
+/** Reserved per channel: one incomplete message, and the socket read buffer in which it starts. */
 const CHANNEL_BYTES = 2 * maxChannelRequestBytes;
-/** What the connection of a request would cover over HTTP. */
+/** Reserved per request. Over HTTP, the connection's reservation covers this overhead. */
 const REQUEST_BYTES = TINY_REQUEST_BYTES + 4096;
-/** For the pings and pongs between two messages. Each fragment of a message keeps its whole read alive, with these frames. */
+/** Limits the pings and pongs between two messages. A message fragment retains its whole read buffer, including these frames. */
 const MAX_CONTROL_BYTES = 16 * 1024;
 const CONTROL_HEADER_BYTES = 6;
 const SILENCE_MS = 60_000;
 
 /**
- * After this refusal, every client leaves its channel and repeats the call. If the node closed the channel instead, a
- * request that is under way would have an unknown outcome.
+ * On this error, every client abandons its channel and retries the call. If the node closed the channel instead, a request
+ * in flight would have an unknown outcome.
  */
 const tooOld = {
   status: 429,
@@ -40,15 +40,15 @@ type Answerer = (
   memory: RequestMemory,
 ) => ChannelAnswer | Promise<ChannelAnswer>;
 
-/** Keeps the channel of one client within the budget. It declines a request for which there is no room. */
+/** One client's channel. Reserves its memory from the budget, and declines a request that does not fit. */
 export class Channel {
   readonly address: string;
   readonly openedAt = performance.now();
   #openRequests = 0;
   #controlBytes = 0;
-  /** The content of the latest ping, until its pong has left the process. */
+  /** The payload of the latest ping, until its pong has left the process. */
   #latestPing: Uint8Array | null = null;
-  /** Set while answers wait for the client to read them. No request is read meanwhile. */
+  /** Set during backpressure: no request is read until the client has read the pending responses. */
   #slowReader: NodeJS.Timeout | null = null;
 
   constructor(
@@ -120,7 +120,7 @@ export class Channel {
   #receivePing(content: Buffer): void {
     this.#countControlFrame(content);
     const isPongWaiting = this.#latestPing !== null;
-    // A copy does not keep the whole read alive.
+    // Copied, because a slice would retain the whole read buffer.
     this.#latestPing = new Uint8Array(content);
     if (!isPongWaiting) this.#sendPong();
   }
@@ -135,7 +135,7 @@ export class Channel {
 
   #send(answer: ChannelAnswer, memory: RequestMemory, sent: (error: unknown) => void): void {
     const text = this.isClosed ? '' : JSON.stringify(answer);
-    // The client repeats a request whose answer is lost.
+    // The client retries a request whose response is lost.
     if (!memory.resize(Buffer.byteLength(text))) this.close();
     this.#write(text, sent);
   }

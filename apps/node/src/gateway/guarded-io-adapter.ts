@@ -47,7 +47,7 @@ export class GuardedIoAdapter extends IoAdapter {
   #createChannelServer(): WebSocketServer {
     const server = new WebSocketServer({
       noServer: true,
-      // Unlimited pongs and pieces of a message would take memory that nothing has reserved. `Channel` answers pings.
+      // Unlimited pongs and message fragments would use memory outside the budget. `Channel` sends the pongs itself.
       autoPong: false,
       ...{ maxFragments: 64, maxBufferedChunks: 128 },
       maxPayload: maxChannelRequestBytes,

@@ -3,7 +3,7 @@ import type { Socket } from 'socket.io';
 
 export type NodeSocket = Socket<ClientToNode, NodeToClient>;
 
-/** Each costs processor time. */
+/** Limits the stream's clients, because each one costs CPU time. */
 export const MAX_SOCKETS = 100;
 
 /**
@@ -15,7 +15,7 @@ export function isIdle({ conn }: Pick<NodeSocket, 'conn'>): boolean {
   return transport.writable && writeBuffer.length === 0;
 }
 
-/** More than one update and the answers to one `resume`. */
+/** Exceeds what a well-behaved client has queued: one update, and the responses to one `resume`. */
 const MAX_UNSENT_MESSAGES = 16;
 
 /** Whether the client keeps asking for messages that it does not read. */

@@ -46,8 +46,9 @@ const usage: Readonly<Record<keyof ClientToNode, string>> = {
 };
 
 /**
- * Streams the state of the node. A client receives its role, term and commit index, or the dashboard's full stream after
- * `resume`. While no client is connected, the gateway only keeps the history of the metrics.
+ * Streams the node's state over socket.io. A new client has a feed, which sends `role`, `term` and `commit-index`. After it
+ * sends `resume`, it is a viewer instead, and receives the dashboard's full stream. While no client is connected, the gateway
+ * only records the metrics history.
  */
 @WebSocketGateway()
 export class NodeGateway
@@ -99,8 +100,9 @@ export class NodeGateway
       this.#startFeed(socket);
       return;
     }
-    const reason = size <= MAX_SOCKETS ? 'the budget has no room' : `${MAX_SOCKETS} are open`;
-    this.log.warn(`refused a stream connection: ${reason}`);
+    const reason =
+      size <= MAX_SOCKETS ? 'the memory budget is exhausted' : `${MAX_SOCKETS} are open`;
+    this.log.warn(`rejected a stream connection: ${reason}`);
     const message = `This node accepts no more stream connections: ${reason}. Connect again later.`;
     const error = errorBody('overloaded', message, { retryable: true });
     socket.emit('refused', { event: 'connect', error });
@@ -173,7 +175,7 @@ export class NodeGateway
   }
 
   #startUpdates(): PacedLoop {
-    // Ends the period without viewers now, so that `past-metrics` contains it.
+    // Samples now, so that `past-metrics` includes the last interval without viewers.
     this.#history?.next(performance.now());
     this.#process.start();
     return new PacedLoop(

@@ -1,6 +1,6 @@
 /** The task runs at most 20 times per second. */
 const MIN_PAUSE_MS = 50;
-/** The task runs at least twice per second, so that a user sees that the node works. */
+/** The task runs at least twice per second, so that the dashboard shows that the node is alive. */
 const MAX_PAUSE_MS = 500;
 /** The pause after a run is this many times as long as the run, within the limits above. */
 const PAUSE_PER_RUN = 500;

@@ -1,7 +1,7 @@
 import { type NodeBudget, type Reservation, TINY_REQUEST_BYTES } from '@quorate/services';
 import type { Socket } from 'engine.io';
 
-/** One update, which is all that a slow client usually has waiting. */
+/** Reserved per socket: the size of one update, which is usually all that is queued for a slow client. */
 const SOCKET_BYTES = 256 * 1024;
 
 const memories = new WeakMap<Socket, SendMemory>();

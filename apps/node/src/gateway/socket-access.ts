@@ -5,19 +5,19 @@ import type { Server, Socket } from 'socket.io';
 import { accessOf } from '../access/caller.js';
 import type { Tokens } from '../access/tokens.js';
 
-/** Throws an HttpError if a limited token may not send this message. */
+/** Throws an HttpError if a scoped token may not send this message. */
 type Check = (token: Token, message: unknown) => void;
 
-/** An event without a check is refused. */
+/** For a scoped token, an event without a check is rejected. */
 export const socketChecks: Readonly<Record<keyof ClientToNode, Check>> = {
-  // The status, the events and the metrics name no key.
+  // Always allowed, because the status, the events and the metrics contain no keys.
   resume: () => undefined,
   trace: (_token, on) => on === false || refuse(),
   keys: (token, prefix) =>
     prefix === null || checkRead(token, typeof prefix === 'string' ? prefix : ''),
 };
 
-/** Accepts only sockets with a token, reports what it may do, and keeps it within its limits. */
+/** Accepts only sockets with a valid token, sends them the token's permissions, and enforces its scope. */
 export function installSocketAccess(server: Server, tokens: Tokens): void {
   server.use((socket, next) => {
     if (tokenOf(socket, tokens) !== null) {
@@ -29,7 +29,7 @@ export function installSocketAccess(server: Server, tokens: Tokens): void {
   });
 
   const known = new WeakMap<Socket, Token>();
-  /** Closes the socket if its token was withdrawn or narrowed. That ends all its subscriptions. */
+  /** Closes the socket if its token was revoked or its scope narrowed. That ends all its subscriptions. */
   const presentToken = (socket: Socket): Token | null => {
     const token = tokenOf(socket, tokens);
     if (token !== null && readsAllOf(token, known.get(socket) ?? token)) {
@@ -56,7 +56,7 @@ export function installSocketAccess(server: Server, tokens: Tokens): void {
   });
 }
 
-/** Answers a refused message with the event `refused`. */
+/** Checks a message against the token's scope, and emits `refused` if it is rejected. */
 function isAccepted(socket: Socket, token: Token, event: string, message: unknown): boolean {
   if (token.limits === null) return true;
   const check = Object.entries(socketChecks).find(([name]) => name === event)?.[1] ?? refuse;
@@ -79,7 +79,7 @@ function readsAllOf(token: Token, { limits }: Token): boolean {
   return limits.read.every((prefix) => mayRead(token, prefix));
 }
 
-/** A proxy can only add a header, and browsers can only send `auth`. */
+/** Accepts the token in either place, because a proxy can only add a header, and a browser can only send `auth`. */
 function tokenOf({ handshake: { auth, headers } }: Socket, tokens: Tokens): Token | null {
   const { token } = auth as { readonly token?: unknown };
   return typeof token === 'string' ? tokens.find(token) : tokens.inHeader(headers.authorization);

@@ -18,7 +18,7 @@ const MAX_MESSAGE_BYTES = 16 * 1024;
 class StreamEngine extends Engine {
   readonly polling = new LongPolling(this);
 
-  /** An open poll would get a close packet, after which Python's client does not reconnect. */
+  /** Aborts the open polls, which would otherwise get a close packet, after which Python's client does not reconnect. */
   override close(): this {
     this.polling.abortPolls();
     return super.close();
@@ -30,7 +30,7 @@ class StreamEngine extends Engine {
  * Fastify's limits and CORS, and its `allowRequest` sees only the first request of a session.
  */
 export function createStreamEngine(http: FastifyInstance, guard: OriginGuard): Engine {
-  // Compression would take memory that nothing has reserved.
+  // Compression would use memory outside the budget.
   const engine = new StreamEngine({ maxHttpBufferSize: MAX_MESSAGE_BYTES, httpCompression: false });
   engine.on('connection', (conn: Socket) => {
     closeWhenFlooded(conn);

@@ -35,7 +35,7 @@ export class AllowedMethods {
         errorBody('not-found', `There is no route ${sent}. GET /docs shows all routes.`),
       );
     }
-    const message = `${sent} does not have the method ${method}. Use ${allow}.`;
+    const message = `${sent} does not support the method ${method}. Use ${allow}.`;
     return new HttpError(405, errorBody('method-not-allowed', message), { headers: { allow } });
   }
 }

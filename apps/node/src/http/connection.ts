@@ -125,7 +125,7 @@ function brokenRequest(code: string | undefined): HttpError {
     }
     case 'ERR_HTTP_REQUEST_TIMEOUT': {
       const message =
-        'The request did not arrive completely in time. Nothing was changed. Send it again.';
+        'The node timed out while receiving the request. Nothing was changed. Send it again.';
       return new HttpError(408, errorBody('request-timeout', message, { retryable: true }));
     }
     case 'HPE_INVALID_URL':

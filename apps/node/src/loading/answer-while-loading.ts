@@ -33,7 +33,7 @@ export async function answerWhileLoading(
   });
   server.get('/health/live', (): Healthy => ({ status: 'ok' }));
   const message =
-    'This node is loading its data. Nothing was changed. Try again later, or ask another node.';
+    'This node is loading its data. Nothing was changed. Retry later, or use another node.';
   const notReady = new HttpError(503, errorBody('not-ready', message, { retryable: true }));
   server.get('/watch', (_request, reply) => {
     if (!answerEventSource(reply, notReady)) sendError(reply, notReady);

@@ -78,7 +78,7 @@ interface Sources {
   readonly certificates: Certificates;
   readonly requests: RequestCounter;
   readonly connections: ConnectionLimit;
-  /** A token with limits must not learn the prefixes of others. */
+  /** A scoped token must not see the prefixes outside its scope. */
   readonly caller: Principal | undefined;
 }
 
@@ -132,7 +132,7 @@ export function metricsOf(sources: Sources): Metric[] {
     gauge('quorate_members', 'Members of the cluster, as this node knows them.', members.length),
     gauge(
       'quorate_voters',
-      'Members that vote.',
+      'Voting members.',
       members.filter(({ role }) => role === 'voter').length,
     ),
     gauge(
@@ -142,7 +142,7 @@ export function metricsOf(sources: Sources): Metric[] {
     ),
     gauge(
       'quorate_tolerated_failures',
-      'Ready voters that may fail before writes stop. Only the leader sees lagging and stalled ones. Negative: too few.',
+      'Ready voters that can fail before writes stop; negative if too few are ready. Only the leader sees lagging and stalled voters.',
       failureToleranceOf(own, [own]).tolerance,
     ),
     gauge('quorate_keys', 'Keys in the store.', store.size),
@@ -151,12 +151,12 @@ export function metricsOf(sources: Sources): Metric[] {
     counter('quorate_proposals_total', 'Writes committed and applied.', proposals.accepted),
     counter(
       'quorate_proposals_failed_total',
-      'Writes that ended with an error.',
+      'Failed writes.',
       by('code', withZeros(writeErrors, proposals.failed)),
     ),
     durations(
       'quorate_proposal_duration_seconds',
-      'Time from a write to its result.',
+      'Write latency, from proposal to result.',
       proposals.latency,
     ),
     counter(
@@ -166,15 +166,11 @@ export function metricsOf(sources: Sources): Metric[] {
     ),
     counter(
       'quorate_reads_failed_total',
-      'Reads that ended with an error.',
+      'Failed reads.',
       by('code', withZeros(readErrors, reads.failed)),
     ),
-    durations(
-      'quorate_read_duration_seconds',
-      'Duration of reads that had to wait.',
-      reads.latency,
-    ),
-    gauge('quorate_open_calls', 'Calls without an answer yet.', queues.openCalls),
+    durations('quorate_read_duration_seconds', 'Latency of reads that had to wait.', reads.latency),
+    gauge('quorate_open_calls', 'Calls in flight.', queues.openCalls),
 
     // The log
     counter('quorate_entries_committed_total', 'Committed entries.', log.committed),
@@ -186,19 +182,19 @@ export function metricsOf(sources: Sources): Metric[] {
       'Duration of writing and syncing a batch of entries.',
       log.writeDuration,
     ),
-    histogram('quorate_log_batch_entries', 'Entries per sync.', log.batch),
+    histogram('quorate_log_batch_entries', 'Entries per fsync.', log.batch),
     counter('quorate_log_write_failures_total', 'Failed disk writes.', storage.failedWrites),
     counter(
       'quorate_disk_stalls_total',
-      'Disk writes that exceeded the time limit.',
+      'Disk writes that exceeded the stall timeout.',
       storage.stalls,
     ),
     durations(
       'quorate_disk_stall_duration_seconds',
-      'Duration of these writes.',
+      'Duration of disk writes that exceeded the stall timeout.',
       storage.stallDuration,
     ),
-    gauge('quorate_held_messages', 'Messages that wait for the disk.', queues.heldMessages),
+    gauge('quorate_held_messages', 'Messages waiting for a disk write.', queues.heldMessages),
     gauge(
       'quorate_unapplied_entries',
       'Committed entries that are not applied yet.',
@@ -219,7 +215,7 @@ export function metricsOf(sources: Sources): Metric[] {
     counter('quorate_snapshots_sent_total', 'Snapshots sent to followers.', snapshots.sent),
     counter(
       'quorate_snapshots_installed_total',
-      'Installed snapshots from a leader.',
+      'Snapshots installed from a leader.',
       snapshots.installed,
     ),
     durations(
@@ -248,17 +244,17 @@ export function metricsOf(sources: Sources): Metric[] {
     counter('quorate_elections_won_total', 'Elections that this node has won.', elections.won),
     counter(
       'quorate_leader_changes_total',
-      'Changes of the known leader.',
+      'Leader changes seen by this node.',
       elections.leaderChanges,
     ),
     counter(
       'quorate_step_downs_total',
-      'Losses of leadership.',
+      'Times that this node stepped down as leader.',
       by('reason', withZeros(stepDownReasons, elections.stepDowns)),
     ),
     counter(
       'quorate_appends_rejected_total',
-      'Append requests that a follower has rejected.',
+      'AppendEntries requests rejected by a follower.',
       replication.rejected,
     ),
     counter('quorate_peer_sent_bytes_total', 'Bytes to peers.', transport?.bytesSent),
@@ -268,95 +264,115 @@ export function metricsOf(sources: Sources): Metric[] {
       'Messages to peers that were not sent.',
       transport?.dropped,
     ),
-    counter('quorate_peer_refused_connections_total', 'Refused connections.', transport?.refused),
+    counter(
+      'quorate_peer_refused_connections_total',
+      'Rejected peer connections.',
+      transport?.refused,
+    ),
     counter(
       'quorate_peer_broken_frames_total',
-      'Invalid data from connections.',
+      'Invalid frames received on peer connections.',
       transport?.brokenFrames,
     ),
 
     // The store. Its counters include the entries that the node applied again at its start.
     gauge('quorate_keys_with_ttl', 'Keys with their own TTL.', keysWithTtl),
-    gauge('quorate_leases', 'Leases that have not ended.', leases.size),
+    gauge('quorate_leases', 'Active leases.', leases.size),
     gauge('quorate_locks', 'Locks that are held.', locks.size),
-    gauge('quorate_lock_waiters', 'Requests in queues of locks.', locks.requests - locks.size),
+    gauge('quorate_lock_waiters', 'Requests waiting for a lock.', locks.requests - locks.size),
     counter('quorate_transactions_total', 'Transactions in the log.', counts.transactions),
     counter('quorate_expired_keys_total', 'Keys that expired.', counts.expiredKeys),
     counter('quorate_expired_leases_total', 'Leases that expired.', counts.expiredLeases),
-    counter('quorate_lock_grants_total', 'Locks that got a new holder.', counts.lockGrants),
+    counter('quorate_lock_grants_total', 'Lock acquisitions.', counts.lockGrants),
     gauge(
       'quorate_features_waiting',
-      'Features that are off until all members are upgraded.',
+      'Cluster features that are not enabled yet, for example until all members are upgraded.',
       node.features.status.waiting.length,
     ),
-    gauge('quorate_quota_used_bytes', 'What the store counts towards its quota.', quota.usedBytes),
+    gauge('quorate_quota_used_bytes', 'Usage of the storage quota.', quota.usedBytes),
     gauge(
       'quorate_quota_limit_bytes',
-      'The quota of the cluster; 0 while it has none.',
+      'The storage quota of the cluster; 0 while it has none.',
       quota.limitBytes ?? 0,
     ),
     gauge(
       'quorate_quota_member_bytes',
-      'The quota for which this node has room.',
+      'The storage quota that this node can hold.',
       machine.ownQuota.bytes,
     ),
-    counter('quorate_quota_refusals_total', 'Writes that did not fit.', counts.quotaRefusals),
+    counter(
+      'quorate_quota_refusals_total',
+      'Writes rejected by the storage quota.',
+      counts.quotaRefusals,
+    ),
     gauge(
       'quorate_prefix_used_bytes',
-      'What the keys of a limited prefix count towards the quota.',
+      'Storage quota used by the keys under a prefix that has a limit.',
       byPrefix(({ usedBytes }) => usedBytes),
     ),
     gauge(
       'quorate_prefix_limit_bytes',
-      'The limit on a prefix.',
+      'The storage limit of a key prefix.',
       byPrefix(({ limitBytes }) => limitBytes),
     ),
     counter(
       'quorate_prefix_refusals_total',
-      'Writes that did not fit into a limited prefix.',
+      'Writes rejected by a prefix limit.',
       byPrefix(({ prefix }) => store.store.limits.refusalsOf(prefix)),
     ),
     gauge(
       'quorate_last_backup_seconds',
-      'Time of the last backup that was verified and recorded, in seconds since 1970; 0 for none.',
+      'Unix time of the last verified and recorded backup, in seconds; 0 for none.',
       lastBackupSeconds(store),
     ),
 
     // The budget
-    gauge('quorate_budget_used_bytes', 'Memory that is reserved for clients.', budget.usedBytes),
-    gauge('quorate_budget_limit_bytes', 'Memory that clients may use.', budget.limitBytes),
-    counter('quorate_budget_refusals_total', 'Reservations without room.', budget.refusals),
-    gauge('quorate_client_connections', 'Open connections of clients.', connections.size),
+    gauge('quorate_budget_used_bytes', 'Usage of the memory budget for clients.', budget.usedBytes),
+    gauge(
+      'quorate_budget_limit_bytes',
+      'Size of the memory budget for clients.',
+      budget.limitBytes,
+    ),
+    counter(
+      'quorate_budget_refusals_total',
+      'Reservations rejected by the memory budget.',
+      budget.refusals,
+    ),
+    gauge('quorate_client_connections', 'Open client connections.', connections.size),
     gauge(
       'quorate_client_connections_limit',
-      'Connections that clients may open.',
+      'Maximum number of client connections.',
       connections.limit,
     ),
 
     // The process and its disk. Every client of Prometheus has the names with `process_`.
     gauge('quorate_build_info', 'Versions of this node.', [labelled(versions, 1)]),
-    counter('process_cpu_seconds_total', 'Processor time.', (cpu.user + cpu.system) / 1e6),
-    gauge('process_resident_memory_bytes', 'Memory in use.', process.memoryUsage.rss()),
-    gauge('process_start_time_seconds', 'Time of the start, in seconds since 1970.', startedAt),
+    counter('process_cpu_seconds_total', 'CPU time.', (cpu.user + cpu.system) / 1e6),
+    gauge('process_resident_memory_bytes', 'Resident memory (RSS).', process.memoryUsage.rss()),
+    gauge('process_start_time_seconds', 'Unix time of the process start, in seconds.', startedAt),
     gauge('quorate_volume_free_bytes', 'Free space on the disk of the volume.', disk?.freeBytes),
     gauge('quorate_volume_size_bytes', 'Size of the disk of the volume.', disk?.sizeBytes),
 
     // Requests and watches
-    counter('quorate_http_requests_total', 'Answered HTTP requests.', requests.samples),
+    counter(
+      'quorate_http_requests_total',
+      'Completed requests, over HTTP and on channels.',
+      requests.samples,
+    ),
     gauge('quorate_watch_streams', 'Open watch streams.', watches.streams),
     counter(
       'quorate_watch_starts_total',
-      'Opened streams: resumed, or by the reason of their reset.',
+      'Opened watch streams. The reason is resumed, or the cause of the reset.',
       by('reason', watches.starts),
     ),
     counter(
       'quorate_watch_endings_total',
-      'Streams that this node has ended.',
+      'Watch streams that this node has ended.',
       by('reason', watches.endings),
     ),
     gauge(
       'quorate_watch_history_bytes',
-      'Size of the changes that are kept for watches.',
+      'Size of the change history retained for watches.',
       watches.historyBytes,
     ),
     gauge(
@@ -368,22 +384,22 @@ export function metricsOf(sources: Sources): Metric[] {
     // Certificates and tokens
     gauge(
       'quorate_certificate_expiry_seconds',
-      'Time at which a certificate of this node expires, in seconds since 1970.',
+      'Unix time at which a certificate of this node expires, in seconds.',
       by('certificate', expirySeconds(certificates)),
     ),
     gauge(
       'quorate_peer_tokens_differ',
-      '1 if the peer has other tokens than this node, or none. Missing while that is not known.',
+      '1 if the peer has different access tokens from this node, or none. Absent while unknown.',
       by('peer', differingTokens(tokenChecks)),
     ),
     gauge(
       'quorate_tokens_file_invalid',
-      '1 while this node cannot use its changed tokens file, and keeps its former tokens.',
+      '1 while this node cannot use its changed tokens file, and keeps its previous tokens.',
       Number(isTokensFileInvalid),
     ),
     gauge(
       'quorate_tokens_line_ignored',
-      '1 while a line of the tokens file gives no access, because of a mistake.',
+      '1 while a line of the tokens file grants no access because of a mistake.',
       Number(ignoredTokenLines.length > 0),
     ),
   ];

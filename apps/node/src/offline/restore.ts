@@ -36,7 +36,7 @@ function listedSteps({ initialMembers }: Config, formerMembers: readonly string[
   return [
     `Start all nodes of RAFT_INITIAL_MEMBERS, each with an empty volume or with this backup: ${listed.join(', ')}. They form one new cluster when all of them run.`,
     ...(differs ? [`The backup was taken with other members: ${formerMembers.join(', ')}.`] : []),
-    'If the list does not name the present machines, correct it on all nodes first. `quorate init` does that with --add, --retire, --move or --update, and with --cluster-is-gone if it asks for the old cluster. The restore need not be repeated.',
+    'If the list does not name the current machines, correct it on all nodes first. `quorate init` does that with --add, --retire, --move or --update, and with --cluster-is-gone if it asks for the old cluster. The restore need not be repeated.',
     '',
   ].join('\n');
 }

@@ -17,7 +17,10 @@ export async function keepingOwner<T>(
   const { uid, gid } = statSync(isNew ? dirname(top) : top);
   if (uid === 0) {
     const result = await change();
-    if (isNew) log.warn(`${top} belongs to root. If the node has another user, chown -R it.`);
+    if (isNew)
+      log.warn(
+        `${top} is owned by root. If the node runs as another user, change the owner with chown -R.`,
+      );
     return result;
   }
   const before = new Set(filesOfRoot(top));

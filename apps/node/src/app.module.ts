@@ -23,7 +23,6 @@ import {
   UsageService,
   WatchService,
 } from '@quorate/services';
-import { AccessGuard } from './access/access.guard.js';
 import { Audit } from './access/audit.js';
 import { Tokens } from './access/tokens.js';
 import { ClusterGuard } from './cluster/cluster.guard.js';
@@ -54,6 +53,7 @@ import { WatchController } from './controllers/watch.controller.js';
 import { ChannelGateway } from './gateway/channel.gateway.js';
 import { NodeGateway } from './gateway/node.gateway.js';
 import { RouterService } from './gateway/router.service.js';
+import { AccessGuard } from './http/access.guard.js';
 import { AllowedMethods } from './http/allowed-methods.js';
 import { ErrorFilter } from './http/error-filter.js';
 import { LargeResponses } from './http/large-responses.js';

@@ -8,7 +8,7 @@ import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { NeedsRole } from '../src/access/access.guard.js';
+import { NeedsRole } from '../src/http/access.guard.js';
 import { createApp } from '../src/app.js';
 import { ClusterController } from '../src/controllers/cluster.controller.js';
 import { send } from './coordination-requests.js';

@@ -7,7 +7,7 @@ import { type Namespace, Server, type ServerOptions } from 'socket.io';
 import { WebSocketServer } from 'ws';
 import { installSocketAccess } from './socket-access.js';
 import { createStreamEngine } from './stream-engine.js';
-import type { AccessGuard } from '../access/access.guard.js';
+import type { AccessGuard } from '../http/access.guard.js';
 import { auditedRequest } from '../access/audit.js';
 import type { Tokens } from '../access/tokens.js';
 import { httpErrorOf } from '../http-error-of.js';

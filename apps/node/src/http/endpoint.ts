@@ -4,8 +4,8 @@ import { ApiBearerAuth, ApiExtension, ApiOperation, ApiResponse } from '@nestjs/
 import { ConditionFailedBody, ErrorBody, NoQuery, QuotaExceededBody } from '@quorate/contract';
 import type { Route } from '@quorate/services/routes';
 import type { z } from 'zod';
-import { isChanging, NeedsRole } from '../access/access.guard.js';
 import { AuditInterceptor } from '../access/audit.js';
+import { isChanging, NeedsRole } from './access.guard.js';
 import { jsonBody } from './bodies.js';
 import { lastingGuard } from './connection-limit.js';
 import type { RouteSettings } from './route-settings.js';

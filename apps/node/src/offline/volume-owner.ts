@@ -17,10 +17,11 @@ export async function keepingOwner<T>(
   const { uid, gid } = statSync(isNew ? dirname(top) : top);
   if (uid === 0) {
     const result = await change();
-    if (isNew)
+    if (isNew) {
       log.warn(
         `${top} is owned by root. If the node runs as another user, change the owner with chown -R.`,
       );
+    }
     return result;
   }
   const before = new Set(filesOfRoot(top));

@@ -3,9 +3,9 @@ import { Reflector } from '@nestjs/core';
 import { errorBody, HttpError, OriginGuard, type Token } from '@quorate/http';
 import { checkUser, type RoutePermission } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
-import { AllowedMethods } from '../http/allowed-methods.js';
-import { Audit, type AuditedRequest } from './audit.js';
-import { Tokens } from './tokens.js';
+import { Audit, type AuditedRequest } from '../access/audit.js';
+import { Tokens } from '../access/tokens.js';
+import { AllowedMethods } from './allowed-methods.js';
 
 declare module 'fastify' {
   interface FastifyRequest {

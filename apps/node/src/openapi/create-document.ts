@@ -60,6 +60,8 @@ const names = new Map<unknown, string>([
   ...Object.entries(contract)
     .filter(([id, schema]) => schema instanceof z.ZodObject && !/(Query|Path)$/.test(id))
     .map(([id, schema]) => [schema, id] as const),
+  // Generated clients depend on the published name.
+  [contract.TokenScope, 'Limits'],
   [contract.WatchEvent, 'WatchEvent'],
   ...contract.WatchEvent.options.map((event) => [event, `Watch${kindOf(event)}Event`] as const),
   ...contract.WatchedChange.options.map((change) => [change, `Watched${kindOf(change)}`] as const),

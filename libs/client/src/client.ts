@@ -489,7 +489,7 @@ export class Client extends ClusterCalls {
     return lock && { ...lock, name };
   }
 
-  /** Force-releases a lock. Its holder may still be working. It needs the role `operator`. */
+  /** Force-releases a lock. Its holder may still be working. The call needs the role `operator`. */
   async unlock(name: string, options: UnlockOptions = {}): Promise<Removed> {
     checkOptions('unlock', options, this.strict);
     return this.#locks.unlock(this.#lockName(name), options.ifToken, this.terms(options));

@@ -57,7 +57,7 @@ export interface ListOptions extends CountOptions {
 }
 
 export interface FencedOptions extends CallOptions {
-  /** The fencing token must still hold its lock. Otherwise nothing is changed, and the error has the code `lock-lost`. */
+  /** The lock must still be held with this fencing token. Otherwise nothing is changed, and the error has the code `lock-lost`. */
   readonly fence?: Fence | undefined;
 }
 

@@ -62,7 +62,7 @@ export class TxnController {
     endIfSlow(reply);
   }
 
-  /** These headers make a transaction with writes fail. For compatibility, a read-only transaction ignores them, with one warning. */
+  /** `If-Match` and `If-None-Match` make a transaction with writes fail. For compatibility, a read-only one ignores them, with one warning. */
   #warnOfCondition({ headers }: FastifyRequest): void {
     if (this.#hasWarned || (headers['if-match'] ?? headers['if-none-match']) === undefined) return;
     this.#hasWarned = true;

@@ -71,7 +71,7 @@ export class Progress {
   inflightBytes = 0;
   /** In the state `probe`: whether a request is in flight. Otherwise false. */
   private probing = false;
-  /** Whether a response has arrived since the last heartbeat, or no request was in flight. If false, a request may be lost. */
+  /** Whether an append response has arrived since the last heartbeat, or no request was in flight. If false, a request may be lost. */
   private answered = true;
   /** Whether to send a request even without new entries, because an earlier request or its response may be lost. */
   private mustRetry = false;

@@ -40,7 +40,7 @@ export function describe(event: DescribedEvent): Description {
       return info(`caught up to index ${event.index} after the rollback: voting again`);
     case 'peer-rolled-back':
       return warn(
-        `${event.peer} has less than it acknowledged: its volume was rolled back. It does not vote until it has caught up`,
+        `${event.peer} has lost data that it had acknowledged: its volume was rolled back. It does not vote until it has caught up`,
       );
     case 'taking-back':
       return info(`readmitting ${event.peer}, which has lost its data and has a new volume`);

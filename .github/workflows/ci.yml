@@ -12,19 +12,19 @@ jobs:
   test:
     # This image has Google Chrome, which the end-to-end tests find in PATH.
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
-        # The oldest version that package.json allows, and the current LTS.
-        node: ['20.19.0', 'lts/*']
+        # The oldest version that package.json allows, and the later LTS versions. The image uses 24.
+        node: ['20.19.0', '22', '24', 'lts/*']
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # The tests of upgrades build earlier releases.
           fetch-depth: 0
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
           cache: npm
@@ -36,10 +36,10 @@ jobs:
     runs-on: windows-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: lts/*
           cache: npm

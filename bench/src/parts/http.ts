@@ -28,6 +28,7 @@ const setups = {
   'Quorate with quorate/client': { writes: [256, 8, 1], reads: [256, 8, 1] },
   'Quorate with quorate/client and TTLs': { writes: [256], reads: [] },
   'Quorate with quorate/client on fetch': { writes: [1], reads: [1] },
+  'Quorate with quorate/client, local reads': { writes: [], reads: [1] },
   'Quorate with wrk': { writes: [256], reads: [256] },
   'Quorate with wrk on /set and /get': { writes: [256], reads: [256] },
   'Quorate embedded': { writes: [256, 1], reads: [1] },
@@ -165,6 +166,7 @@ function clientsOf(cluster: Compared): [Setup, false | RunLoad][] {
         ['Quorate with quorate/client', (load) => clientLoad(cluster, load)],
         ['Quorate with quorate/client on fetch', (load) => fetchLoad(cluster, load)],
         ['Quorate with quorate/client and TTLs', (load) => ttlLoad(cluster, load)],
+        ['Quorate with quorate/client, local reads', (load) => localLoad(cluster, load)],
         ['Quorate with wrk', hasWrk && ((load) => wrkLoad(cluster, load))],
         [
           'Quorate with wrk on /set and /get',
@@ -210,6 +212,16 @@ async function ttlLoad(cluster: HttpCluster, load: Load): Promise<Outcome> {
     get: (key) => db.get(key),
   };
   return await measureCalls(withTtls, load);
+}
+
+/** Like those of NATS, these reads contact no other node. */
+async function localLoad(cluster: HttpCluster, load: Load): Promise<Outcome> {
+  await using db = connect(await cluster.leaderUrl());
+  const local: KeyClient = {
+    set: (key, text) => db.set(key, text),
+    get: (key) => db.get(key, { consistency: 'local' }),
+  };
+  return await measureCalls(local, load);
 }
 
 async function proposeLoad(cluster: LibraryCluster, { callers, seconds }: Load): Promise<Outcome> {

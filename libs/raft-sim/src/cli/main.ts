@@ -3,10 +3,11 @@ import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { formatReport, type SimulationReport } from '../report.js';
 import { runJob, type Runner } from './job.js';
-import { help, readOptions, UsageError, type Options } from './options.js';
+import { help, readOptions, type Options } from './options.js';
 import { print } from './output.js';
 import { huntAll, recordAll } from './planted.js';
 import { jobOf, runSeeds } from './seeds.js';
+import { runCommand } from './usage.js';
 
 const wholeStory = 10_000_000;
 
@@ -58,10 +59,4 @@ function runnerIn(worker: Worker): Runner {
   };
 }
 
-try {
-  process.exitCode = await main(process.argv.slice(2));
-} catch (error) {
-  if (!(error instanceof UsageError)) throw error;
-  process.stderr.write(`${error.message} --help shows all options.\n`);
-  process.exitCode = 2;
-}
+await runCommand(main);

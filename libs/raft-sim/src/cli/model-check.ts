@@ -1,11 +1,10 @@
-import { parseArgs } from 'node:util';
 import { type Bound, longBounds, modelOf, quickBounds } from '../model-check/bounds.js';
 import type { Model } from '../model-check/model.js';
 import { search } from '../model-check/search.js';
 import { describeTrace, nameOf, replay, traceOf } from '../model-check/trace.js';
 import { allPlanted } from '../planted/all.js';
-import { UsageError } from './options.js';
 import { print } from './output.js';
+import { parseCommandLine, runCommand, UsageError } from './usage.js';
 
 const allBounds = [...quickBounds, ...longBounds];
 const names = (bounds: readonly Bound[]) => bounds.map(({ name }) => name).join(', ');
@@ -105,17 +104,7 @@ function parse(args: string[]) {
     replay: text,
     help: flag,
   };
-  try {
-    return parseArgs({ args, options, allowPositionals: true });
-  } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error));
-  }
+  return parseCommandLine({ args, options, allowPositionals: true });
 }
 
-try {
-  process.exitCode = main(process.argv.slice(2));
-} catch (error) {
-  if (!(error instanceof UsageError)) throw error;
-  process.stderr.write(`${error.message} --help shows all options.\n`);
-  process.exitCode = 2;
-}
+await runCommand(main);

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { nodesOf, readOptions, UsageError } from './options.js';
+import { nodesOf, readOptions } from './options.js';
+import { UsageError } from './usage.js';
 
 describe('the command line of the simulator', () => {
   test('has default values', () => {

@@ -1,4 +1,4 @@
-import { parseArgs } from 'node:util';
+import { parseCommandLine, UsageError } from './usage.js';
 
 export const help = `npm run sim -- [options]
 
@@ -30,9 +30,6 @@ Exit code: 0 if no rule was broken, 1 if one was broken or a planted bug was not
 export type NodeCount = readonly [least: number, most: number];
 
 export type Options = ReturnType<typeof readOptions>;
-
-/** The command line is invalid. The message names the option. */
-export class UsageError extends Error {}
 
 /** @throws UsageError */
 export function readOptions(args: readonly string[], cores: number) {
@@ -72,28 +69,24 @@ export function nodesOf(seed: number, [least, most]: NodeCount): number {
 }
 
 function parse(args: readonly string[]) {
-  try {
-    return parseArgs({
-      args: [...args],
-      options: {
-        seeds: { type: 'string' },
-        from: { type: 'string' },
-        nodes: { type: 'string' },
-        steps: { type: 'string' },
-        seed: { type: 'string' },
-        store: { type: 'boolean' },
-        'no-faults': { type: 'boolean' },
-        careless: { type: 'boolean' },
-        trace: { type: 'boolean' },
-        planted: { type: 'boolean' },
-        record: { type: 'boolean' },
-        workers: { type: 'string' },
-        help: { type: 'boolean', short: 'h' },
-      },
-    }).values;
-  } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error));
-  }
+  return parseCommandLine({
+    args: [...args],
+    options: {
+      seeds: { type: 'string' },
+      from: { type: 'string' },
+      nodes: { type: 'string' },
+      steps: { type: 'string' },
+      seed: { type: 'string' },
+      store: { type: 'boolean' },
+      'no-faults': { type: 'boolean' },
+      careless: { type: 'boolean' },
+      trace: { type: 'boolean' },
+      planted: { type: 'boolean' },
+      record: { type: 'boolean' },
+      workers: { type: 'string' },
+      help: { type: 'boolean', short: 'h' },
+    },
+  }).values;
 }
 
 function integer(option: string, text: string | undefined): number | undefined {

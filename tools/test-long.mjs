@@ -31,7 +31,7 @@ const parts = {
     `${sim} --planted`,
     deep('libs/raft-sim', 'plain-objects planted full-store linearizability time', 40),
   ],
-  'model-check': [2, 'node libs/raft-sim/dist/cli/model-check.js --long'],
+  'model-check': [5, 'node libs/raft-sim/dist/cli/model-check.js --long'],
   library: [10, deep('libs/raft')],
   store: [3, deep('libs/kv'), long('libs/kv'), deep('libs/services')],
   clients: [

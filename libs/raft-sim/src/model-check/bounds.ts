@@ -8,6 +8,7 @@ import {
   deposedLeader,
   figure8,
   ledWith,
+  pendingJoint,
   pendingRemoval,
   restartedLeader,
   type Start,
@@ -127,6 +128,12 @@ export const quickBounds = limitedTo(3_000_000, {
     allows: { reads: 2, writes: 1 },
     reaches: ['a served read', 'a committed write'],
   },
+  reconnect: {
+    start: led,
+    terms: 2,
+    allows: { timeouts: 1, reconnects: 1, writes: 1 },
+    reaches: [commits, 'a committed write'],
+  },
   'deposed-leader': {
     start: deposedLeader,
     terms: 3,
@@ -161,5 +168,19 @@ export const longBounds = limitedTo(40_000_000, {
     oldMessages: true,
     allows: { timeouts, crashes: 1, reads: 1 },
     reaches: [commits, 'a served read', 'a message of an older term'],
+  },
+  'joint-two-terms': {
+    start: pendingJoint,
+    nodes: 4,
+    learner: 'n4',
+    terms: 2,
+    allows: { timeouts },
+    reaches: [commits, 'a finished change', 'a truncated log'],
+  },
+  'two-writes': {
+    start: led,
+    terms: 2,
+    allows: { timeouts, crashes: 1, writes: 2 },
+    reaches: [commits, 'a committed write', 'a truncated log'],
   },
 });

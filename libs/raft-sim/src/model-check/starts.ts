@@ -71,3 +71,18 @@ export const pendingRemoval: Start = {
     cluster.exchange('n2', ['n3', 'n4'], 1);
   },
 };
+
+export const pendingJoint: Start = {
+  about: 'n1 leads, and has just sent the joint configuration in which the learner n4 replaces it.',
+  prepare(cluster) {
+    const change = [
+      { type: 'promote', id: 'n4' },
+      { type: 'remove', id: 'n1' },
+    ] as const;
+    ledWith('n2', 'n3', 'n4').prepare(cluster);
+    cluster.change('n1', change);
+    cluster.exchange('n1', ['n2', 'n3', 'n4']);
+    cluster.loseMessages();
+    cluster.change('n1', change);
+  },
+};

@@ -134,3 +134,17 @@ it.each([
   await using program = Program.node(['--input-type=module', '--eval', example]);
   await program.printed(text);
 });
+
+it('keeps the name of each released schema, because generated clients use it as a type name', () => {
+  const released = `Access AutopilotStatus BatchAnswer BatchFailure BatchRequest BatchTouch BatchTxn CommandEffect ConditionFailedBody
+    Connection ElectionStarted ErrorBody Fault FaultList FaultRequest Fence Folder FolderPage FoundValue Healthy
+    KeyCount KeyList KeySearch KeyTree KeyValue Leader LeaseContents LeaseDetails LeaseGranted LeaseList Limits Lock
+    LockHolder LockList LockReleased LockRequester LogEntry LogPage Member MemberChanges MemberList NodeStatus
+    NodeVersion PrefixLimit PrefixLimitList PrefixRemoved ProbeRequest Probed Progress QuotaCause QuotaExceededBody
+    QuotaParts QuotaStatus RefusedCopy Removed RenewalList RenewalRequest SessionOpened SnapshotTaken SnapshotTransfer
+    StateChild StateHistory StateHistoryEntry StateLevel StateList StateSummary TokenCheck TokenComparison Touched
+    TreeKey TxnAnswer TxnRequest Usage WatchChangeEvent WatchEndEvent WatchEvent WatchProgressEvent WatchResetEvent
+    WatchedLock WatchedRemove WatchedSet Written`;
+  const names = Object.keys(document.components?.schemas ?? {});
+  expect(released.split(/\s+/).filter((name) => !names.includes(name))).toEqual([]);
+});

@@ -35,8 +35,6 @@ export interface NodeEnvironment {
 
 export interface OpenNode extends RunningServices {
   readonly machine: NodeMachine;
-  /** The quota for which this node has room now. */
-  readonly quota: Pick<HeapQuota, 'bytes'>;
 }
 
 /** Opens the Raft node, which takes long with a large volume, and builds its services. */
@@ -113,7 +111,7 @@ export async function openNode(
     ...(config.holdFeatures ? heldFeatures(node).map(holdWarning) : []),
   ];
   logWarnings(node, warnings, log, ended);
-  return { ...services, machine, quota };
+  return { ...services, machine };
 }
 
 /** A node without a committed configuration does not know yet which features are enabled. */

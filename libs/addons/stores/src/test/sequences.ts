@@ -37,7 +37,7 @@ export function sampling<Values>(count: number, examples: Values[]): fc.Paramete
   return {
     examples,
     numRuns: examples.length + runs(count),
-    plugins: [fc.unbiased() as fc.Plugin<Values>],
+    plugins: [fc.unbiased()],
   };
 }
 

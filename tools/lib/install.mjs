@@ -5,8 +5,6 @@ import { root, say, ToolError } from './workspace.mjs';
 
 const options = [
   '--loglevel=error',
-  // The lock file has a checksum for each package, so npm need not ask whether its cached copies are still current.
-  '--prefer-offline',
   // No dependency needs its script, and our own `prepare` may be the caller.
   '--ignore-scripts',
   // An outer npm passes its settings on, for example `npm pack --dry-run`.

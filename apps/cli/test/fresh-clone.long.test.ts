@@ -12,6 +12,6 @@ testInstallation((dir) => {
 it('npm ci in a checkout builds nothing', () => {
   const dir = temporaryFolder(onTestFinished);
   const clone = cloneInto(dir);
-  run('npm', ['ci', '--silent', '--prefer-offline'], clone);
+  run('npm', ['ci', '--silent'], clone);
   expect(existsSync(join(clone, 'libs', 'raft', 'dist'))).toBe(false);
 });

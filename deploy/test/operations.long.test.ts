@@ -57,12 +57,37 @@ it(
       await step();
       await check(step.name);
     }
-    expect([...docs.unused]).toEqual([]);
   },
 );
 
+it('a node without initial members is added again after it has lost its volume', async () => {
+  await using network = new Network();
+  const nodes = await startUnprotected(network);
+  const lost = nodes[2]!;
+  await empty(lost);
+  lost.start('grep -v INITIAL_MEMBERS open.env > alone.env; quorate node --config alone.env');
+  await admin.reaches('http://n3.example:8000/health/live');
+  await admin.run(docs.with('members add n3'));
+  await admin.reaches('http://n3.example:8000/health/ready');
+  expect(await admin.run('curl -s http://n3.example:8000/kv/greeting')).toBe('hello');
+});
+
 it('a running cluster keeps its data when it gets TLS and tokens, and records its new addresses', async () => {
   await using network = new Network();
+  const nodes = await startUnprotected(network);
+  await Promise.all(nodes.map((node) => node.stop()));
+  await start(...nodes);
+  expect(await admin.operate('quorate get greeting')).toBe('hello');
+  await eventually(async () =>
+    expect(await admin.operate('quorate members')).not.toContain('http:'),
+  );
+});
+
+it('the tests above have run each command of the operations pages', () => {
+  expect([...docs.unused]).toEqual([]);
+});
+
+async function startUnprotected(network: Network): Promise<Host[]> {
   const nodes = ['n1', 'n2', 'n3'].map((id) => network.add(id, `${id}.example`));
   admin = nodes[0]!;
   await Promise.all(nodes.map((node) => node.install()));
@@ -72,13 +97,8 @@ it('a running cluster keeps its data when it gets TLS and tokens, and records it
     node.start('grep -v _FILE /etc/quorate/node.env > open.env; quorate node --config open.env');
   }
   await eventually(() => admin.run('quorate set greeting hello --url n1.example:8000'));
-  await Promise.all(nodes.map((node) => node.stop()));
-  await start(...nodes);
-  expect(await admin.operate('quorate get greeting')).toBe('hello');
-  await eventually(async () =>
-    expect(await admin.operate('quorate members')).not.toContain('http:'),
-  );
-});
+  return nodes;
+}
 
 /** Each member has the data, accepts exactly today's tokens, and lists the members. Then writes a key for the step. */
 async function check(step: string) {

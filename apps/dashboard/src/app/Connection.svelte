@@ -19,10 +19,11 @@
       <span class="hidden-text">Supervisor connected. </span>Live
     </span>
   {:else if cluster.view.verdict.health !== 'disconnected'}
-    {@const problem =
+    {const problem = $derived(
       supervisor === 'connecting'
         ? 'Connecting to the supervisor'
-        : 'Supervisor unreachable, trying again'}
+        : 'Supervisor unreachable, trying again',
+    )}
     <span title={problem}>{problem}</span>
   {/if}
 </p>

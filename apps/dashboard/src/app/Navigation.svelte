@@ -9,7 +9,7 @@
 
 <nav aria-label="Pages">
   {#each pages as page (page)}
-    {@const isCurrent = router.missing === null && router.page === page}
+    {const isCurrent = $derived(router.missing === null && router.page === page)}
     <a href={href(page)} aria-current={isCurrent ? 'page' : undefined}>
       {pageName(page)}
     </a>

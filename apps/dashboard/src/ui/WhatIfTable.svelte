@@ -34,7 +34,7 @@
   </thead>
   <tbody>
     {#each rows as { name, of } (name)}
-      {@const [before, after] = [of(whatIf.before), of(whatIf.after)]}
+      {const [before, after] = $derived([of(whatIf.before), of(whatIf.after)])}
       <tr class={{ changed: before !== after }}>
         <th scope="row">{name}</th>
         <td>{before}</td>

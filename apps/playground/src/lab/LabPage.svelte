@@ -30,7 +30,7 @@
       <h1>Lab</h1>
       {#key bench.outcome}
         {#each exercises as exercise, position (exercise.id)}
-          {@const verdict = loadVerdict(exercise)}
+          {const verdict = $derived(loadVerdict(exercise))}
           <a
             href={addressOf(exercise)}
             aria-current={exercise === bench.exercise && 'page'}

@@ -134,7 +134,7 @@
       <Prose text={stop.seen} />
     </p>
     {#if next === undefined}
-      {@const { paper, thesis } = lesson.source}
+      {const { paper, thesis } = $derived(lesson.source)}
       <p class="remember">
         <Prose text={lesson.remember} />
         <cite>

@@ -11,7 +11,7 @@
 
 <div>
   {#each { length: count }, step (step)}
-    {@const name = `Step ${step + 1} of ${count}`}
+    {const name = $derived(`Step ${step + 1} of ${count}`)}
     <button
       type="button"
       aria-label={name}

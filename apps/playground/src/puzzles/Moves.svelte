@@ -54,7 +54,7 @@
 </header>
 <ul class="messages" aria-label="Messages" bind:this={list}>
   {#each board.messages as { id, from, to, label, move } (id)}
-    {@const name = `${from} to ${to}: ${label}`}
+    {const name = $derived(`${from} to ${to}: ${label}`)}
     <li class={{ old: old.some((one) => one.id === id) }}>
       <b class="mono">{from}→{to}</b>
       <p>{label}</p>

@@ -9,7 +9,7 @@
 </script>
 
 {#each puzzles as puzzle, position (puzzle.id)}
-  {@const earlier = earlierPuzzles.filter(({ successor }) => successor === puzzle.id)}
+  {const earlier = $derived(earlierPuzzles.filter(({ successor }) => successor === puzzle.id))}
   <ListLink
     href="?puzzle={puzzle.id}"
     open={() => playground.openPuzzle(drawId(puzzle))}

@@ -20,7 +20,7 @@
     <a href={href('data', 'jobs')} style:color="inherit">Jobs in {count(rows.length, 'queue')}</a>
     {#if failed > 0}· <span class="problem">{count(failed, 'job')} failed</span>{/if}
     {#each new Set(troubles) as trouble (trouble)}
-      {@const queues = troubles.filter((one) => one === trouble)}
+      {const queues = $derived(troubles.filter((one) => one === trouble))}
       {' '}· <span class="warning">{count(queues.length, 'queue')} {trouble}</span>
     {/each}
     {#if !cluster.present.leadership.confirmed}<i class="eyebrow">(last known)</i>{/if}

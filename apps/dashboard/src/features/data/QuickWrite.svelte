@@ -151,7 +151,7 @@
         <p data-field="problem">{failureText(problemOf(error, 'read'))}</p>
       {/await}
     {:else if latest?.conflict}
-      {@const { theirs } = latest.conflict}
+      {const { theirs } = $derived(latest.conflict)}
       {#await loadConflictView() then ConflictView}
         <ConflictView
           write={latest}

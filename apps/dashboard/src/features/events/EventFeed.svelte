@@ -41,13 +41,13 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ol tabindex="0" aria-labelledby="events-title">
     {#each shown as line (line.key)}
-      {@const { kind, text, since, t, failover } = line}
+      {const { kind, text, since, t, failover } = $derived(line)}
       <li data-event={kind}>
         <p>
           {text}
           {#if t - since >= 1_000}<span class="eyebrow">(first at {second(since)})</span>{/if}
           {#if failover && isRecorded(cluster.history, failover)}
-            {@const { name, run } = replayAction(cluster, router, failover)}
+            {const { name, run } = $derived(replayAction(cluster, router, failover))}
             <button
               type="button"
               class="button replay"
@@ -63,7 +63,7 @@
         {#if t < openedAt}
           <span class="eyebrow" title="Before this page was opened">{second(t)}</span>
         {:else}
-          {@const at = shownAt(cluster.history, line)}
+          {const at = $derived(shownAt(cluster.history, line))}
           <a
             class="eyebrow"
             href={href('cluster', null, { ...router.params, t: String(at) })}

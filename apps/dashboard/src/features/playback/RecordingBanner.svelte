@@ -59,7 +59,9 @@
   </div>
 {/if}
 {#if open}
-  {@const name = open.clusterId === null ? 'no cluster' : `cluster ${open.clusterId.slice(0, 8)}`}
+  {const name = $derived(
+    open.clusterId === null ? 'no cluster' : `cluster ${open.clusterId.slice(0, 8)}`,
+  )}
   <section class="note recorded" aria-label="Recording">
     <p>
       <b>This is a recording of {name}, made {day(open.madeAt)}.</b>

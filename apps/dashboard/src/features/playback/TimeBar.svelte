@@ -34,7 +34,7 @@
 </script>
 
 {#snippet control(name: 'back' | 'play' | 'pause' | 'step')}
-  {@const action = actions.find(`time:${name}`)}
+  {const action = $derived(actions.find(`time:${name}`))}
   {#if action}
     <button
       type="button"

@@ -15,7 +15,7 @@
 </script>
 
 {#snippet plain(part: unknown)}
-  {@const entries = Entries.safeParse(part).data}
+  {const entries = $derived(Entries.safeParse(part).data)}
   {#if entries}
     <ol>
       {#each entries as { index, term }, at (at)}

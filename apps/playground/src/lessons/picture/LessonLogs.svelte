@@ -40,8 +40,8 @@
       columns.map(({ to }) => to),
     )}
     {#each pointersAt(node).filter(({ label }) => label) as pointer (pointer.index)}
-      {@const column = columns.findIndex(({ to }) => to === pointer.index)}
-      {@const caret = (column + 1) / (columns.length + 1)}
+      {const column = $derived(columns.findIndex(({ to }) => to === pointer.index))}
+      {const caret = $derived((column + 1) / (columns.length + 1))}
       <p hidden={column < 0}>
         <span
           style:left="{((column + 0.5) / columns.length) * 100}%"

@@ -168,10 +168,12 @@
       />
     {/each}
     {#each notes as note, position (position)}
-      {@const place = places[position]}
+      {const place = $derived(places[position])}
       {#if place && note.colour !== 'none'}
-        {@const start = nearestIn(place, note.at)}
-        {@const tip = along(note.at, start, note.radius / Math.max(1, distance(note.at, start)))}
+        {const start = $derived(nearestIn(place, note.at))}
+        {const tip = $derived(
+          along(note.at, start, note.radius / Math.max(1, distance(note.at, start))),
+        )}
         <path
           d="M{start.x} {start.y} {tip.x} {tip.y}"
           stroke={note.colour}

@@ -27,7 +27,7 @@
 
 <section class="card" aria-label="Change the cluster">
   {#if node}
-    {@const shown = nodeStateOf(node)}
+    {const shown = $derived(nodeStateOf(node))}
     <div
       role="group"
       aria-label="Selected node"

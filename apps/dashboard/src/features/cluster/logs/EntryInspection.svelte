@@ -36,7 +36,7 @@
 {/snippet}
 
 {#snippet content(entry: LogEntry, mark: EntryMark, url: string)}
-  {@const { command, text, subject, condition, effects, bytes } = entry}
+  {const { command, text, subject, condition, effects, bytes } = $derived(entry)}
   <dl>
     {@render fact('Effect', effects && describeEffects(effects))}
     {@render fact('Kind', mark && marks[mark].text)}

@@ -75,24 +75,26 @@
 {/if}
 <!-- Keyed by column: under load, all indexes change with each update. -->
 {#each shown as column, at (at)}
-  {@const index = Math.max(column.from, Math.min(column.to, log.last))}
-  {@const state = cellOf(log, leader, end, index)}
-  {@const term = termAt(log, index)}
-  {@const content = term === null ? null : contentOf(index, term, log.id)}
-  {@const mark = markOf(log, index, content)}
-  {@const refused = withoutEffect(index <= log.commit && index === column.from ? content : null)}
-  {@const look = lookOf?.(log.id, index, content)}
-  {@const outline = contains(column, cursor) ? 'var(--ink)' : look?.outline}
-  {@const colour = term === null ? undefined : termStyle(term)}
-  {@const match = contains(column, progress?.match)}
-  {@const next = progress?.next === index && progress.match !== index - 1}
-  {@const title = [
+  {const index = $derived(Math.max(column.from, Math.min(column.to, log.last)))}
+  {const state = $derived(cellOf(log, leader, end, index))}
+  {const term = $derived(termAt(log, index))}
+  {const content = $derived(term === null ? null : contentOf(index, term, log.id))}
+  {const mark = $derived(markOf(log, index, content))}
+  {const refused = $derived(
+    withoutEffect(index <= log.commit && index === column.from ? content : null),
+  )}
+  {const look = $derived(lookOf?.(log.id, index, content))}
+  {const outline = $derived(contains(column, cursor) ? 'var(--ink)' : look?.outline)}
+  {const colour = $derived(term === null ? undefined : termStyle(term))}
+  {const match = $derived(contains(column, progress?.match))}
+  {const next = $derived(progress?.next === index && progress.match !== index - 1)}
+  {const title = $derived([
     index > column.from ? marks.session.text : describeCell(log, index, state),
     content?.command?.key,
     content?.text,
     match && '● The leader knows that this log matches up to here.',
     next && '○ The leader sends this entry next.',
-  ]}
+  ])}
   <div
     role="presentation"
     class={{ match, next, saved: index <= log.snapshot && !hasOnlyTerms }}

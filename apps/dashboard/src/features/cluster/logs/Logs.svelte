@@ -202,7 +202,7 @@
       <small>{integer(from)}{from < to ? '…' : ''}</small>
     {/each}
     {#each logs as log, row (log.id)}
-      {@const node = nodes.find(({ id }) => id === log.id)}
+      {const node = $derived(nodes.find(({ id }) => id === log.id))}
       <b class="mono">
         {#if node}<Glyph shape={nodeStateOf(node).shape} size={12} />{/if}{log.id}
       </b>

@@ -37,7 +37,7 @@
 </script>
 
 {#each pairs as { key, from, to, state, isPlanned, path } (key)}
-  {@const editor = href('cluster', null, { link: `${from}>${to}`, effect: 'cut' })}
+  {const editor = $derived(href('cluster', null, { link: `${from}>${to}`, effect: 'cut' }))}
   <!-- Not in the Tab order, because seven nodes have 21 links. The editor itself can choose each of them. -->
   <a href={areEditable ? editor : undefined} tabindex={areEditable ? -1 : undefined}>
     <title>Link between {from} and {to}: {state}</title>

@@ -25,7 +25,7 @@
   <ul aria-label="Joint configuration: both majorities are needed">
     <!-- The new voters come first: the ring goes clockwise, so nodes that were added last are on its left. -->
     {#each availability.majorities as { voters, quorum }, at (at)}
-      {@const stored = voters.filter(hasEntry).length}
+      {const stored = $derived(voters.filter(hasEntry).length)}
       <li>
         <p>
           <b>{at === 0 ? 'New' : 'Old'}</b>

@@ -131,7 +131,9 @@
   <Canvas {draw} {moving} frameMs={cluster.attention.level === 'calm' ? calmFrameMs : 0} />
   {#if isStopped}
     {#each sprites().slice(-maxButtons) as { id, from, to, message, isLost, ...at } (id)}
-      {@const name = `${inPaperWords(message).name} ${from} → ${to}${isLost ? ', lost' : ''}`}
+      {const name = $derived(
+        `${inPaperWords(message).name} ${from} → ${to}${isLost ? ', lost' : ''}`,
+      )}
       {@render button(at, name, () => open(id))}
     {/each}
     {#each simulation ? timers() : [] as { id, ...at } (id)}

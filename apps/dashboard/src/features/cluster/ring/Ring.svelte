@@ -114,7 +114,7 @@
   </svg>
   {@render children?.(layout)}
   {#each nodes as node (node.id)}
-    {@const at = layout.nodes.get(node.id)}
+    {const at = $derived(layout.nodes.get(node.id))}
     {#if at}
       <RingNode
         {node}

@@ -35,7 +35,7 @@
 </script>
 
 {#if ballot}
-  {@const granted = ballot.votes.filter(({ state }) => state === 'granted').length}
+  {const granted = $derived(ballot.votes.filter(({ state }) => state === 'granted').length)}
   <span
     role="img"
     aria-label="{ballot.preVote ? 'Pre-votes' : 'Votes'}: {granted} of {ballot.needed} needed"

@@ -31,7 +31,7 @@
 {/if}
 {#if found?.queues.length}
   <QueueTable queues={found.queues} />
-  {@const own = found.queues.filter(({ kind }) => kind === 'quorate')}
+  {const own = $derived(found.queues.filter(({ kind }) => kind === 'quorate'))}
   <p class="note">
     {#if own.length > 0}Click a number to see its jobs.{/if}
     A job between two attempts is delayed.

@@ -46,7 +46,9 @@
         {#if job.isRunning && total}<progress max={total} value={job.progress} aria-label={title}
           ></progress>{/if}
         <!-- A job that has done a part of its work has not failed as a whole. -->
-        {@const heading = job.problem && job.progress > 0 ? states.stopped : states[job.state]}
+        {const heading = $derived(
+          job.problem && job.progress > 0 ? states.stopped : states[job.state],
+        )}
         <p role="status"><b>{heading}</b> {describe(job.progress)}</p>
         {#if job.problem}<p class="problem" role="alert">
             {job.problem.code === 'quota-exceeded'

@@ -80,7 +80,7 @@
   <PaneHead name={key} {go}><CopyButton text={key} name="Copy the key" /></PaneHead>
   {#if problem}<ReadProblem {problem} />{/if}
   {#if answer}
-    {@const { address, consistency } = answer.source}
+    {const { address, consistency } = $derived(answer.source)}
     {#if found}<KeyFacts {found} readAt={answer.at} />{:else}<p class="note">
         There is no such key.
       </p>{/if}

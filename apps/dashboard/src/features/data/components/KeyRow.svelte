@@ -33,7 +33,7 @@
     <span class="facts">{count(row.keys, 'key')}</span>
   {/if}
 {:else if row.kind === 'key'}
-  {@const preview = previews.textOf(row.key)}
+  {const preview = $derived(previews.textOf(row.key))}
   <span class="label" style:flex="0 1 auto">{row.label}</span>
   {#if preview}
     <bdi class="preview mono note" dir="ltr">{preview}</bdi>

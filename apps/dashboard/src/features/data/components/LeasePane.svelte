@@ -65,7 +65,7 @@
 {:else if lease.problem}
   <ReadProblem problem={lease.problem} />
 {:else if lease.answer}
-  {@const { value, at } = lease.answer}
+  {const { value, at } = $derived(lease.answer)}
   <p class="note">Unless it is renewed, it expires <TimeLeft until={at + value.remainingMs} /></p>
   <p><ActionButton action={revocation(value)} /> <span class="note">{whyNot()}</span></p>
   {@render links('Locks that it holds or waits for', value.locks, 'locks', 'lock')}

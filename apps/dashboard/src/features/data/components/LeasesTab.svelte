@@ -25,7 +25,7 @@
       empty="No client has a lease."
     >
       {#snippet row({ id, ttlMs, remainingMs, owner, contents }: Lease, at: number)}
-        <tr class:selected={id === selected}>
+        <tr class={{ selected: id === selected }}>
           <th scope="row">
             <a href={href('data', 'leases', { ...router.params, lease: String(id) })}>
               Lease {id}

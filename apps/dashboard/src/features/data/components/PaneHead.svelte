@@ -31,7 +31,7 @@
     </nav>
   {/if}
   <div class="name">
-    <h2 id="key-title" class:mono={own !== ''}>{own || 'All keys'}</h2>
+    <h2 id="key-title" class={{ mono: own !== '' }}>{own || 'All keys'}</h2>
     {@render children?.()}
   </div>
 </header>

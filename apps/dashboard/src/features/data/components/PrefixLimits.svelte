@@ -34,8 +34,8 @@
     <h3 id="limits-title" class="eyebrow">Prefix limits</h3>
     <ul>
       {#each limits as limit (limit.prefix)}
-        {@const use = storeUse(limit)}
-        <li class:warning={use} title={originText(limit)}>
+        {const use = $derived(storeUse(limit))}
+        <li class={{ warning: use }} title={originText(limit)}>
           <p>
             <a class="mono" href={linkTo({ prefix: limit.prefix }, router.params)}>
               {limit.prefix}

@@ -41,7 +41,7 @@
   <h2 style:margin-right="auto">The {listed} jobs</h2>
   <button type="button" class="button" onclick={() => refreshes++}>Refresh</button>
   {#each listed === 'failed' ? changes : [] as one (one)}
-    {@const onclick = () => (asked = { ...one, job: new Job() })}
+    {const onclick = $derived(() => (asked = { ...one, job: new Job() }))}
     <button type="button" class="button" disabled={!!unavailable} {onclick}>{one.label}…</button>
   {/each}
 </div>
@@ -60,12 +60,13 @@
 <p class="note">This list stays as it is until you refresh it. {unavailable}</p>
 
 {#if asked}
-  {@const { change, label, done, effect, job } = asked}
-  {@const run = (source: Source) =>
+  {const { change, label, done, effect, job } = $derived(asked)}
+  {const run = $derived((source: Source) =>
     job.run(
       changeFailedJobs(source, cluster, queue, change, (failed) => (total = failed)),
       'change',
-    )}
+    ),
+  )}
   <JobDialog
     title="{label} failed jobs"
     {job}

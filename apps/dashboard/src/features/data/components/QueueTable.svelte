@@ -55,7 +55,7 @@
   </thead>
   <tbody>
     {#each rows.answer?.value ?? [] as row (JSON.stringify([row.kind, row.prefix, row.name]))}
-      {@const params = { ...router.params, under: row.prefix, queue: row.name, job: '' }}
+      {const params = $derived({ ...router.params, under: row.prefix, queue: row.name, job: '' })}
       <tr>
         <th scope="row" class="mono">
           <span class="note">{row.prefix}</span>{row.name}

@@ -20,7 +20,7 @@
       <tr>
         <th scope="row">
           {#if 'label' in part}{part.label}{:else}
-            {@const target = 'key' in part ? { key: part.key } : { prefix: part.prefix }}
+            {const target = $derived('key' in part ? { key: part.key } : { prefix: part.prefix })}
             <a class="mono" href={linkTo(target, router.params)}>
               {target.key ?? target.prefix}
             </a>

@@ -28,7 +28,7 @@
   <select value={node ?? ''} onchange={({ currentTarget }) => onnode(currentTarget.value)}>
     {#if node === undefined}<option value="" disabled>none responding</option>{/if}
     {#each cluster.present.nodes.filter(({ url }) => url !== null) as { id, leads, liveness } (id)}
-      {@const remark = liveness === 'live' ? leads && 'leader' : livenessNames[liveness]}
+      {const remark = $derived(liveness === 'live' ? leads && 'leader' : livenessNames[liveness])}
       <option value={id}>{remark ? `${id} (${remark})` : id}</option>
     {/each}
   </select>

@@ -18,7 +18,7 @@
   <span class="label group">{row.summary.name}</span>
   <span class="facts">{sizeText(row.summary.bytes)} · index {integer(row.summary.index)}</span>
 {:else if row.kind === 'value'}
-  {@const { key, kind, size, preview } = row.child}
+  {const { key, kind, size, preview } = $derived(row.child)}
   <span class="label">
     <bdi>{key}</bdi>:
     <bdi class="note">{kind === 'string' ? JSON.stringify(preview) : preview}</bdi>
@@ -30,7 +30,7 @@
     {row.problem ? 'Try again' : 'Reading…'}
   </span>
 {:else}
-  {@const end = Math.min(row.start + pageSize, row.all)}
+  {const end = $derived(Math.min(row.start + pageSize, row.all))}
   <span class="label rest">
     <u>{row.kind === 'next' ? 'Next' : 'Previous'}</u>
     {#if row.all > 0}{integer(row.start + 1)}–{integer(end)} of {integer(row.all)}{/if}

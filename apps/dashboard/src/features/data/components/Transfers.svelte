@@ -27,7 +27,7 @@
 
 <div class="buttons">
   {#each kinds as kind (kind)}
-    {@const reason = store.source === null ? 'No node is responding.' : reasons[kind]}
+    {const reason = $derived(store.source === null ? 'No node is responding.' : reasons[kind])}
     <button
       type="button"
       class="button"

@@ -97,7 +97,7 @@
   {onkeydown}
 >
   {#snippet row(at: number)}
-    {@const shown = rows.at(at)}
+    {const shown = $derived(rows.at(at))}
     {#if shown}
       <!-- The tree has the focus and handles the keys. -->
       <!-- svelte-ignore a11y_click_events_have_key_events -->

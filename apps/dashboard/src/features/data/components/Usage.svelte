@@ -31,14 +31,19 @@
 </script>
 
 {#if usage?.quota}
-  {@const { largestFolders = [], largestKeys = [], usedBytes = 0, quota } = usage}
-  {@const rest = largestFolders.reduce((left, folder) => left - folder.usedBytes, usedBytes)}
-  {@const others = { label: 'Other keys', usedBytes: rest < usedBytes ? rest : 0 }}
+  {const { largestFolders = [], largestKeys = [], usedBytes = 0 } = $derived(usage)}
+  {const quota = $derived(usage.quota)}
+  {const rest = $derived(
+    largestFolders.reduce((left, folder) => left - folder.usedBytes, usedBytes),
+  )}
+  {const others = $derived({ label: 'Other keys', usedBytes: rest < usedBytes ? rest : 0 })}
   {#if prefix === '' && quota.usedBytes > quota.parts.keys}
-    {@const parts = partNames.map((name) => ({
-      label: partLabels[name],
-      usedBytes: quota.parts[name],
-    }))}
+    {const parts = $derived(
+      partNames.map((name) => ({
+        label: partLabels[name],
+        usedBytes: quota.parts[name],
+      })),
+    )}
     <SizeTable
       title="The {sizeText(quota.usedBytes)} in the quota"
       total={quota.usedBytes}

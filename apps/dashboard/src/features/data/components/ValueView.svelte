@@ -47,7 +47,7 @@
         aria-label="Value"
       >
         {#snippet row(at: number)}
-          {@const { offset, hex, ascii } = hexRow(value, at)}
+          {const { offset, hex, ascii } = $derived(hexRow(value, at))}
           <div class="line"><i>{offset}</i><span>{hex}</span><b>{ascii}</b></div>
         {/snippet}
       </VirtualRows>

@@ -30,7 +30,7 @@
     {/each}
   </header>
   {#if node}
-    {@const { status, process, problem } = node}
+    {const { status, process, problem } = $derived(node)}
     <NodeTable nodes={[node]} />
     {#if status?.clusterId === null}<p>Its volume is empty: it has not joined a cluster.</p>{/if}
     {#if node.membership === 'removed'}<p>

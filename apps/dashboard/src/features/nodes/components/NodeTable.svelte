@@ -36,8 +36,8 @@
 </script>
 
 {#snippet role(node: NodeView)}
-  {@const { id, liveness, membership } = node}
-  {@const { word } = nodeStateOf(node)}
+  {const { id, liveness, membership } = $derived(node)}
+  {const { word } = $derived(nodeStateOf(node))}
   <span data-field="role">{stateNames[word]}</span>
   {#if configuration.leaving.some((member) => member.id === id)}
     <small>leaving</small>
@@ -50,8 +50,8 @@
 {/snippet}
 
 {#snippet replication({ id, membership, differs, status: reported }: NodeView)}
-  {@const status = membership === 'blank' ? null : reported}
-  {@const progress = leader?.peers.find((peer) => peer.id === id)}
+  {const status = $derived(membership === 'blank' ? null : reported)}
+  {const progress = $derived(leader?.peers.find((peer) => peer.id === id))}
   <td data-label="Term" class={['reported', { warning: differs.term }]}>
     {status?.term ?? '–'}{differs.term && leader ? ` (leader: ${leader.term})` : ''}
   </td>
@@ -72,11 +72,12 @@
 {/snippet}
 
 {#snippet process({ id, url, liveness }: NodeView)}
-  {@const member = configuration.members.find((one) => one.id === id)}
-  {@const sample = cluster.history.metricsAt(id, at)}
+  {const member = $derived(configuration.members.find((one) => one.id === id))}
+  {const sample = $derived(cluster.history.metricsAt(id, at))}
   <!-- Just after a restart, the latest sample is still that of the former process. -->
-  {@const running =
-    liveness === 'live' && sample?.run === frameOf(id)?.run ? sample?.process : null}
+  {const running = $derived(
+    liveness === 'live' && sample?.run === frameOf(id)?.run ? sample?.process : null,
+  )}
   <td data-label="Version" class="reported">{sample?.process.version ?? '–'}</td>
   <td data-label="Uptime">{running ? duration(running.uptimeMs) : '–'}</td>
   <td data-label="Memory">{running?.rssBytes ? sizeText(running.rssBytes) : '–'}</td>

@@ -25,8 +25,10 @@
     <span class="fault" style={scale.bar(fault)} title={faultInWords(fault)}></span>
   {/each}
   {#each scale.visible(tenures) as tenure (tenure.key)}
-    {@const { term, from, to } = tenure}
-    {@const name = `${node} leads term ${term} for ${duration((to ?? scale.span.to) - from)}`}
+    {const { term, from, to } = $derived(tenure)}
+    {const name = $derived(
+      `${node} leads term ${term} for ${duration((to ?? scale.span.to) - from)}`,
+    )}
     <span
       class="tenure"
       style="{scale.bar(tenure)}; --term: {termStyle(term)}"
@@ -38,11 +40,11 @@
     </span>
   {/each}
   {#each scale.visible(downSpans(timeline.processEvents, node)) as down, at (at)}
-    {@const name = `${node} is down`}
+    {const name = $derived(`${node} is down`)}
     <span class="down" style={scale.bar(down)} role="img" aria-label={name} title={name}></span>
   {/each}
   {#each marks as mark, at (at)}
-    {@const name = markInWords(mark)}
+    {const name = $derived(markInWords(mark))}
     <i class={mark.kind} style:left="{scale.at(mark.t)}%" role="img" aria-label={name} title={name}>
       {signs[mark.kind]}
     </i>

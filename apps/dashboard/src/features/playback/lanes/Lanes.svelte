@@ -115,7 +115,7 @@
       onpointercancel={() => (brush = null)}
     >
       {#each nodes as node (node)}
-        {@const own = marks.filter((mark) => mark.node === node)}
+        {const own = $derived(marks.filter((mark) => mark.node === node))}
         <Lane {node} {timeline} {scale} marks={withoutOverlaps(own, xOf)} />
       {/each}
       <i class="playhead" style:left="{scale.at(at)}%"></i>

@@ -1,3 +1,4 @@
+import { setFlagsFromString } from 'node:v8';
 import { expect, it } from 'vitest';
 import { defaultLimits, defaultTiming } from '../../core/options.js';
 import { Read } from './call.js';
@@ -15,6 +16,8 @@ function heavyCall(): Read {
 }
 
 it('OpenCalls keeps no references to ended calls, so a minor garbage collection frees them', () => {
+  // Each call survives one collection here, so optimized code would soon allocate all calls in the old generation.
+  setFlagsFromString('--no-turbofan --no-maglev');
   const collect = globalThis.gc as (options: { type: 'minor' }) => void;
   const open = new OpenCalls<unknown>({ tuning: { timing: defaultTiming, limits } });
   // Move the list itself to the old generation, as in a process that has run for a while.

@@ -12,6 +12,8 @@ interface NodeStatus {
 
 const pages = ['set-up', 'members', 'secure', 'back-up', 'upgrade', 'repair'];
 const docs = new Commands(...pages.map((page) => `../docs/operations/${page}.md`));
+/** The only command that the first test leaves to another one. */
+const addLostNode = docs.with('members add n3');
 const curl = 'curl -s --cacert quorate-cluster/ca.pem';
 
 let admin: Host, n1: Host, n2: Host, n3: Host, n4: Host, n5: Host;
@@ -57,6 +59,7 @@ it(
       await step();
       await check(step.name);
     }
+    expect([...docs.unused]).toEqual([]);
   },
 );
 
@@ -67,7 +70,7 @@ it('a node without initial members is added again after it has lost its volume',
   await empty(lost);
   lost.start('grep -v INITIAL_MEMBERS open.env > alone.env; quorate node --config alone.env');
   await admin.reaches('http://n3.example:8000/health/live');
-  await admin.run(docs.with('members add n3'));
+  await admin.run(addLostNode);
   await admin.reaches('http://n3.example:8000/health/ready');
   expect(await admin.run('curl -s http://n3.example:8000/kv/greeting')).toBe('hello');
 });
@@ -81,10 +84,6 @@ it('a running cluster keeps its data when it gets TLS and tokens, and records it
   await eventually(async () =>
     expect(await admin.operate('quorate members')).not.toContain('http:'),
   );
-});
-
-it('the tests above have run each command of the operations pages', () => {
-  expect([...docs.unused]).toEqual([]);
 });
 
 async function startUnprotected(network: Network): Promise<Host[]> {

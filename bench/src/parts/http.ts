@@ -1,4 +1,4 @@
-import { connect } from '@quorate/client';
+import { connect, type ConnectOptions, type ReadOptions, type SetOptions } from '@quorate/client';
 import type { HttpCluster } from '../clusters/http-cluster.js';
 import { EmbeddedCluster, FloorCluster, LibraryCluster } from '../clusters/in-process.js';
 import type { NatsCluster } from '../clusters/nats.js';
@@ -164,9 +164,13 @@ function clientsOf(cluster: Compared): [Setup, false | RunLoad][] {
     case 'quorate':
       return [
         ['Quorate with quorate/client', (load) => clientLoad(cluster, load)],
-        ['Quorate with quorate/client on fetch', (load) => fetchLoad(cluster, load)],
-        ['Quorate with quorate/client and TTLs', (load) => ttlLoad(cluster, load)],
-        ['Quorate with quorate/client, local reads', (load) => localLoad(cluster, load)],
+        // A client that is given a `fetch` sends each batch as an HTTP request.
+        ['Quorate with quorate/client on fetch', optionsLoad(cluster, { connect: { fetch } })],
+        ['Quorate with quorate/client and TTLs', optionsLoad(cluster, { set: withTtl })],
+        [
+          'Quorate with quorate/client, local reads',
+          optionsLoad(cluster, { get: { consistency: 'local' } }),
+        ],
         ['Quorate with wrk', hasWrk && ((load) => wrkLoad(cluster, load))],
         [
           'Quorate with wrk on /set and /get',
@@ -198,30 +202,19 @@ function clientsOf(cluster: Compared): [Setup, false | RunLoad][] {
   }
 }
 
-/** A client that is given a `fetch` sends each batch as an HTTP request. */
-async function fetchLoad(cluster: HttpCluster, load: Load): Promise<Outcome> {
-  await using db = connect(await cluster.leaderUrl(), { fetch });
-  return await measureCalls(db, load);
-}
-
-/** A load of Quorate's client in which each write has a TTL. */
-async function ttlLoad(cluster: HttpCluster, load: Load): Promise<Outcome> {
-  await using db = connect(await cluster.leaderUrl());
-  const withTtls: KeyClient = {
-    set: (key, text) => db.set(key, text, withTtl),
-    get: (key) => db.get(key),
+/** A load of Quorate's client with other options than its defaults. */
+function optionsLoad(
+  cluster: HttpCluster,
+  options: { connect?: ConnectOptions; set?: SetOptions; get?: ReadOptions },
+): RunLoad {
+  return async (load) => {
+    await using db = connect(await cluster.leaderUrl(), options.connect);
+    const withOptions: KeyClient = {
+      set: (key, text) => db.set(key, text, options.set),
+      get: (key) => db.get(key, options.get),
+    };
+    return await measureCalls(withOptions, load);
   };
-  return await measureCalls(withTtls, load);
-}
-
-/** Like those of NATS, these reads contact no other node. */
-async function localLoad(cluster: HttpCluster, load: Load): Promise<Outcome> {
-  await using db = connect(await cluster.leaderUrl());
-  const local: KeyClient = {
-    set: (key, text) => db.set(key, text),
-    get: (key) => db.get(key, { consistency: 'local' }),
-  };
-  return await measureCalls(local, load);
 }
 
 async function proposeLoad(cluster: LibraryCluster, { callers, seconds }: Load): Promise<Outcome> {

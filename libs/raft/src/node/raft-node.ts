@@ -71,6 +71,7 @@ export class RaftNode<Result> implements AsyncDisposable {
    *   id: 'n1',
    *   stateMachine: words,
    *   log: fileLog({ dir: 'data' }),
+   *   snapshots: fileSnapshots({ dir: 'data/snapshots' }),
    *   transport: tcpTransport({ listen: { host: '127.0.0.1', port: 9000 } }),
    *   initialMembers: [{ id: 'n1', address: '127.0.0.1:9000' }],
    * });
@@ -348,6 +349,7 @@ export class RaftNode<Result> implements AsyncDisposable {
    * @throws the errors of `snapshot`
    * @example
    * ```ts
+   * await node.snapshot(); // Otherwise the backup lacks the writes since the latest snapshot.
    * await pipeline(node.exportSnapshot(), createWriteStream('backup.snapshot'));
    * ```
    */

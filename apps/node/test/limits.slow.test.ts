@@ -300,7 +300,7 @@ describe('every route', () => {
 
 it('a refusal names the prefixes that the token may use, as GET /access does', async () => {
   expect((await failure(send('a', 'GET /kv'), 403, 'outside-limits')).message).toBe(
-    "Your token may not read everything, only what begins with 'shared/' or 'team-a.' or 'team-a/'. Nothing was changed.",
+    "Your token may not read everything. Its read scope is limited to the prefix 'shared/' or 'team-a.' or 'team-a/'. Nothing was changed.",
   );
   await failure(send('viewer', 'PUT /kv/team-a/1'), 403, 'needs-writer');
   await failure(send('a', 'GET /nowhere'), 404, 'not-found');

@@ -24,7 +24,8 @@ export function installSocketAccess(server: Server, tokens: Tokens): void {
       next();
       return;
     }
-    const message = 'This node needs a token. Send a valid one as `auth.token` of socket.io.';
+    const message =
+      'The token is missing, or the node does not know it. Send a valid one as `auth.token` of socket.io.';
     next(Object.assign(new Error(message), { data: errorBody('unauthorized', message) }));
   });
 

@@ -42,7 +42,7 @@ async function checkMajority(
   const { id, rolledBack } = node.status;
   const unchanged = `Nothing was changed, and ${id} keeps running.`;
   if (others.length === 0) {
-    const message = `${id} cannot leave, because it is the last voter. ${unchanged} To end the cluster, only stop it.`;
+    const message = `${id} cannot leave, because it is the last voter. ${unchanged} To shut the cluster down, stop this node without leaving.`;
     throw new RaftError('last-voter', message, { outcome: 'not-applied', retryable: false });
   }
   const answers = await Promise.all(

@@ -126,7 +126,7 @@ function check(limits: TokenScope, use: keyof TokenScope, name: string): void {
   if (prefixes.length > listed.length) listed.push('another prefix of GET /access');
   const wanted = name === '' ? 'everything' : quoted(name);
   throw outsideLimits(
-    `Your token may not ${use} ${wanted}, only what begins with ${listed.join(' or ')}.`,
+    `Your token may not ${use} ${wanted}. Its ${use} scope is limited to the prefix ${listed.join(' or ')}.`,
   );
 }
 

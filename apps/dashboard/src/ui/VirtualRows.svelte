@@ -2,14 +2,23 @@
   import type { Snippet } from 'svelte';
   import type { HTMLAttributes } from 'svelte/elements';
 
-  interface Props extends HTMLAttributes<HTMLDivElement> {
+  // A spread of attributes would add Svelte's code for all kinds of attributes to the first page's script.
+  type Attribute =
+    | 'class'
+    | 'role'
+    | 'aria-label'
+    | 'aria-activedescendant'
+    | 'tabindex'
+    | 'onkeydown';
+
+  interface Props extends Pick<HTMLAttributes<HTMLDivElement>, Attribute> {
     readonly count: number;
     /** Height of a row, px. */
     readonly rowHeight: number;
     readonly row: Snippet<[number]>;
   }
   /** A scrolling list that renders only the visible rows. */
-  const { count, rowHeight, row, ...rest }: Props = $props();
+  const { count, rowHeight, row, ...attributes }: Props = $props();
 
   /** Additional rows above and below the visible ones, so that scrolling shows no gaps. */
   const spare = 6;
@@ -35,8 +44,15 @@
   }
 </script>
 
+<!-- Keyboard users must be able to scroll it. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div
-  {...rest}
+  class={attributes.class}
+  role={attributes.role}
+  aria-label={attributes['aria-label']}
+  aria-activedescendant={attributes['aria-activedescendant']}
+  tabindex={attributes.tabindex}
+  onkeydown={attributes.onkeydown}
   bind:this={scroller}
   bind:clientHeight={height}
   onscroll={() => (top = scroller.scrollTop)}

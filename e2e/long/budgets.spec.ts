@@ -85,7 +85,7 @@ test('the dashboard reconnects within a second after a network failure, and miss
     await dashboard.expectHealthy(after);
     await dashboard.goTo('cluster');
     const events = page.getByRole('list', { name: 'Events', exact: true });
-    await expect(events.getByText(/leads|over/).first()).toContainText(after);
+    await expect(events.getByText(/leads|transferred/).first()).toContainText(after);
     await expect(page.locator('[data-event="gap"]')).toHaveCount(0);
     return updatedMs - openMs;
   });

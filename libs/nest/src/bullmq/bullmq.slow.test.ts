@@ -93,7 +93,10 @@ it('passes removeJobsWhenFull to the workers', async () => {
     Array.from({ length: 12 }, () => ({ name: 'ann', data: {} })),
   );
   const worker = new Worker('mail', () => Promise.resolve('x'.repeat(50_000)), { connection });
-  await until('the last job to complete', () => jobs.at(-1)!.isCompleted());
+  // The store cannot tell which jobs have completed, because even the last one may be removed at once.
+  let completed = 0;
+  worker.on('completed', () => completed++);
+  await until('all jobs to complete', () => completed === jobs.length);
   expect(await mailOf(app).getCompletedCount()).toBeLessThan(jobs.length);
   await worker.close();
 });

@@ -68,7 +68,7 @@ test('the playground opens on the ring and offers lesson 1, within its budget of
   await stopTime(page);
   const sizes = [...files].map((file) => gzipSync(readFileSync(`${root}/dist/${file}`)).length);
   expect([...files].join()).toContain('worker');
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(308_000);
+  expect.soft(sizes.reduce((sum, size) => sum + size)).toBeLessThan(308_000);
   await expectAccessible(page);
   await button(page, 'Start lesson 1').click();
   await expect(page.getByRole('heading', { name: /^1\. / })).toBeVisible();

@@ -93,7 +93,7 @@ it('passes removeJobsWhenFull to the workers', async () => {
     Array.from({ length: 12 }, () => ({ name: 'ann', data: {} })),
   );
   const worker = new Worker('mail', () => Promise.resolve('x'.repeat(50_000)), { connection });
-  // The store cannot tell which jobs have completed, because even the last one may be removed at once.
+  // Count events instead of reading a job's state, because the worker may remove any completed job immediately.
   let completed = 0;
   worker.on('completed', () => completed++);
   await until('all jobs to complete', () => completed === jobs.length);

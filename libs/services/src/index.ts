@@ -49,7 +49,8 @@ export {
   notForLimited,
   type RoutePermission,
 } from './requests/principal.js';
-export { encodeKeyList, foundValue, txnAnswer, valueAnswer } from './requests/kv-answers.js';
+export { foundValue } from './requests/json-values.js';
+export { encodeKeyList, txnAnswer, valueAnswer } from './requests/kv-answers.js';
 export { KvService } from './requests/kv-service.js';
 export { knownHttpError, leaderOf, raftHttpError } from './requests/raft-http-error.js';
 export { type WriteOptions, writeOptions } from './requests/request-options.js';

@@ -8,7 +8,8 @@ import {
 } from '@quorate/contract';
 import { errorBody, type HttpError } from '@quorate/http';
 import type { StoredValue, TxnDone } from '@quorate/kv';
-import { foundValue, txnAnswer } from '../requests/kv-answers.js';
+import { foundValue } from '../requests/json-values.js';
+import { txnAnswer } from '../requests/kv-answers.js';
 
 /** The result of an operation. A large value is still that of the store, so it takes no memory of its own. */
 export type Outcome = StoredValue | Written | Removed | (Written & TxnDone) | BatchFailure;

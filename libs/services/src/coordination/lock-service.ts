@@ -26,7 +26,7 @@ import type { RaftNode } from '@quorate/raft';
 import { Budget, overloaded } from '../budget/budget.js';
 import { checkCommand, checkRead } from '../requests/principal.js';
 import { checkLockName, checkValue } from '../requests/checks.js';
-import { lockHolder } from '../requests/kv-answers.js';
+import { lockHolder } from '../requests/json-values.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
 import { refusalError } from '../requests/refusals.js';
 import type { RequestOptions } from '../requests/request-options.js';

@@ -1,22 +1,8 @@
-import type {
-  ConditionFailed,
-  ErrorBody,
-  FoundValue,
-  KeyList,
-  LockHolder,
-  TxnAnswer,
-} from '@quorate/contract';
+import type { ConditionFailed, ErrorBody, KeyList, TxnAnswer } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
-import {
-  bytesOf,
-  type Holder,
-  isUtf8,
-  MAX_PAGE_BYTES,
-  type Page,
-  type TimedValue,
-  toJson,
-} from '@quorate/kv';
+import { bytesOf, isUtf8, MAX_PAGE_BYTES, type Page, type TimedValue } from '@quorate/kv';
 import { etagOf, isExpected, isKnown, type RequestHeaders } from './entity-tags.js';
+import { foundValue } from './json-values.js';
 
 /** An answer that is not JSON. */
 export interface ValueAnswer {
@@ -103,19 +89,7 @@ export function keyList({ items, more }: Page): KeyList {
   };
 }
 
-/** A value as it is written in JSON. */
-export function foundValue(stored: TimedValue): FoundValue {
-  const { index, createdIndex, version, ttlMs, lease } = stored;
-  const { value, encoding } = toJson(stored.value);
-  return { index, createdIndex, version, value, encoding, ttlMs, lease };
-}
-
 /** Leaves out what only the store needs of a transaction's result. */
 export function txnAnswer({ index, term, succeeded, results }: TxnAnswer): TxnAnswer {
   return { index, term, succeeded, results };
-}
-
-/** A holder as it is written in JSON. */
-export function lockHolder(name: string, { token, lease, request, value }: Holder): LockHolder {
-  return { name, token, lease, request, ...toJson(value) };
 }

@@ -8,7 +8,7 @@ import {
 } from '@quorate/contract';
 import { errorBody } from '@quorate/http';
 import { bytesOf, encodingOf, type StoreChange, type StoredValue } from '@quorate/kv';
-import { foundValue, lockHolder } from '../requests/kv-answers.js';
+import { foundValue, lockHolder } from '../requests/json-values.js';
 import type { SelectedState } from './selected-state.js';
 
 // Server-sent events whose data is a `WatchEvent`. A reader drops an event that lacks the empty line at its end. The id

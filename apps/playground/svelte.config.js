@@ -1,3 +1,7 @@
 export default {
-  compilerOptions: { runes: true },
+  compilerOptions: {
+    runes: true,
+    // Shorter than the default class, which almost every element of the first load has.
+    cssHash: ({ hash, filename }) => `s${hash(filename)}`,
+  },
 };

@@ -22,6 +22,7 @@ export default defineConfig({
     // The first load has few scripts, because many small ones are larger when compressed.
     rolldownOptions: {
       transform,
+      optimization: { inlineConst: { mode: 'all', pass: 2 } },
       output: {
         codeSplitting: {
           groups: [
@@ -29,9 +30,16 @@ export default defineConfig({
             {
               name: 'shared',
               tags: ['$initial'],
-              test: /[\\/](zod|contract)[\\/]|package\.json|playground.src.protocol|preload-helper|scripts.progress\./,
+              test: /[\\/](zod|contract|buffer)[\\/]|package\.json|playground.src.protocol|preload-helper|scripts.progress\./,
             },
             { name: 'page', tags: ['$initial'], test: /apps.(dashboard|playground.src.page)/ },
+            // The rest is the worker's. With its dependencies, it would get all that a library's index exports.
+            {
+              name: 'cluster',
+              tags: ['$initial'],
+              test: /\.[jt]s$/,
+              includeDependenciesRecursively: false,
+            },
           ],
         },
       },

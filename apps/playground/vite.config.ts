@@ -19,6 +19,8 @@ export default defineConfig({
     license: { fileName: 'NOTICES.md' },
     // Preloading needs a document, which the worker does not have.
     modulePreload: false,
+    // The worker's chunk is large on purpose. A test limits the size of the whole first load.
+    chunkSizeWarningLimit: 600,
     // The first load has few scripts, because many small ones are larger when compressed.
     rolldownOptions: {
       transform,
@@ -33,11 +35,12 @@ export default defineConfig({
               test: /[\\/](zod|contract|buffer)[\\/]|package\.json|playground.src.protocol|preload-helper|scripts.progress\./,
             },
             { name: 'page', tags: ['$initial'], test: /apps.(dashboard|playground.src.page)/ },
-            // The rest is the worker's. With its dependencies, it would get all that a library's index exports.
+            // The rest is the worker's, without its entry: importing this chunk must start nothing.
+            // With dependencies, it would get all that a library's index exports.
             {
               name: 'cluster',
               tags: ['$initial'],
-              test: /\.[jt]s$/,
+              test: /(?<!worker)\.[jt]s$/,
               includeDependenciesRecursively: false,
             },
           ],

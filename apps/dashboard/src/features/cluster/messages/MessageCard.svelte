@@ -2,7 +2,8 @@
   import type { Snippet } from 'svelte';
   import type { Flight } from '../../../history/flights/flight.js';
   import Icon from '../../../ui/Icon.svelte';
-  import { inPaperWords } from './message-fields.js';
+  import { paperFields } from './message-fields.js';
+  import { paperName } from './message-name.js';
 
   interface Props {
     flight: Pick<Flight, 'from' | 'to' | 'message'>;
@@ -13,7 +14,7 @@
 
   const { flight, onclose, children }: Props = $props();
 
-  const { name, fields } = $derived(inPaperWords(flight.message));
+  const name = $derived(paperName(flight.message));
 
   /** Takes the focus, and returns it to the button that opened the card. */
   function focused(card: HTMLElement): () => void {
@@ -34,7 +35,7 @@
   </div>
   <table>
     <tbody>
-      {#each fields as { name, value, meaning } (name)}
+      {#each paperFields(flight.message) as { name, value, meaning } (name)}
         <tr>
           <th scope="row" class="mono">{name}</th>
           <td class="mono value">{value}</td>

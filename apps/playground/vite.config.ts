@@ -19,7 +19,7 @@ export default defineConfig({
     license: { fileName: 'NOTICES.md' },
     // Preloading needs a document, which the worker does not have.
     modulePreload: false,
-    // The worker's chunk is large on purpose. A test limits the size of the whole first load.
+    // The chunk `cluster` is large on purpose. A test limits the size of the whole first load.
     chunkSizeWarningLimit: 600,
     // The first load has few scripts, because many small ones are larger when compressed.
     rolldownOptions: {
@@ -36,7 +36,7 @@ export default defineConfig({
             },
             { name: 'page', tags: ['$initial'], test: /apps.(dashboard|playground.src.page)/ },
             // The rest is the worker's, without its entry: importing this chunk must start nothing.
-            // With dependencies, it would get all that a library's index exports.
+            // Including dependencies would add every module that a library's index re-exports.
             {
               name: 'cluster',
               tags: ['$initial'],

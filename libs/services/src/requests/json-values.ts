@@ -8,7 +8,7 @@ export function foundValue(stored: TimedValue): FoundValue {
   return { index, createdIndex, version, value, encoding, ttlMs, lease };
 }
 
-/** A holder as it is written in JSON. */
+/** A lock holder as it is written in JSON. */
 export function lockHolder(name: string, { token, lease, request, value }: Holder): LockHolder {
   return { name, token, lease, request, ...toJson(value) };
 }

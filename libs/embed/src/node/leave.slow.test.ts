@@ -124,7 +124,7 @@ it('a removal from outside aborts the jobs of a worker, which continues when the
     await until('the job to start', () => signals.length === count);
     await staying.db.changeMembers([{ type: 'remove', id: 'n1' }]);
     await eventually(() => expect(signals.at(-1)?.reason).toMatchObject({ code: 'removed' }));
-    expect(removed.unreadiness).toContain('removed');
+    expect(removed.unreadiness).toMatch(/has been removed.*add it again/);
   }
   stop.abort();
   await working;

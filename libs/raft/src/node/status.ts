@@ -57,7 +57,9 @@ export function unreadinessOf(status: RaftStatus, facts: ReadinessFacts): string
   if (configuration.members.length === 0) {
     return `${id} belongs to no cluster yet. ${awaited ?? ''}`.trimEnd();
   }
-  if (status.removed) return `${id} has been removed from the cluster.`;
+  if (status.removed) {
+    return `${id} has been removed from the cluster. Stop it, or add it again at a member.`;
+  }
   if (storageFault !== null) return `The disk of ${id} accepts no writes: ${storageFault}.`;
   if (status.rolledBack.includes(id)) {
     return `${id} has lost data that it had acknowledged, and does not vote until it has caught up. That needs a leader, which the other voters must elect. If they are not a majority, recover the cluster from the member with the most recent log.`;

@@ -68,7 +68,9 @@ it('a node without initial members is added again after it has lost its volume',
   const nodes = await startUnprotected(network);
   const lost = nodes[2]!;
   await empty(lost);
-  lost.start('grep -v INITIAL_MEMBERS open.env > alone.env; quorate node --config alone.env');
+  // Without the list, the node cannot know its own host name.
+  lost.start(`grep -v INITIAL_MEMBERS open.env > alone.env
+    RAFT_ADVERTISE_HOST=n3.example HTTP_ADVERTISE_HOST=n3.example quorate node --config alone.env`);
   await admin.reaches('http://n3.example:8000/health/live');
   await admin.run(addLostNode);
   await admin.reaches('http://n3.example:8000/health/ready');

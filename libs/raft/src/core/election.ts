@@ -131,7 +131,22 @@ export function handleVoteRequest(raft: RaftState, from: NodeId, request: VoteRe
   if (refusal === null && !request.preVote && request.term > raft.term) {
     becomeFollower(raft, request.term);
   }
-  castVote(raft, from, request, refusal ?? judgeCandidate(raft, from, request));
+  const verdict = refusal ?? judgeCandidate(raft, from, request);
+  castVote(raft, from, request, verdict);
+  if (verdict === null && request.preVote) yieldToRival(raft, from, request);
+}
+
+/**
+ * Two pre-candidates that grant each other's pre-vote would split the vote. So one of them ends its campaign, in favour of
+ * a requested election, a better log, or a lower id. It yields once per term, because the rival may be unable to win.
+ */
+function yieldToRival(raft: RaftState, rival: NodeId, request: VoteRequest): void {
+  const { campaign, log, term } = raft;
+  if (campaign?.preVote !== true || campaign.transfer || raft.yieldedTerm === term) return;
+  const hasBetterLog = request.lastTerm > log.lastTerm || request.lastIndex > log.lastIndex;
+  if (!request.transfer && !hasBetterLog && rival > raft.id) return;
+  raft.yieldedTerm = term;
+  becomeFollower(raft, term);
 }
 
 /** Why a candidate is rejected before this node adopts its term; null if the request must be considered. */
@@ -206,8 +221,15 @@ function recordVote(raft: RaftState, from: NodeId, refusal: VoteRefusal | null):
     case 'lost':
       return becomeFollower(raft, raft.term);
     case 'open':
-      if (refusal === 'already-voted' && isSplitForGood(raft, voteOf)) raft.scheduleEarlyElection();
+      if (refusal === 'already-voted' && isSplitForGood(raft, voteOf)) {
+        raft.scheduleEarlyElection(retryWindowMs(raft));
+      }
   }
+}
+
+/** Doubles with each term that has had no leader, until it is long enough to separate distant candidates. */
+function retryWindowMs({ term, log, timing }: RaftState): number {
+  return Math.min(timing.heartbeatMs * 2 ** (term - log.lastTerm), timing.electionMs[0]);
 }
 
 /**

@@ -85,6 +85,8 @@ export class RaftState extends Identity {
   leaderContact = -Infinity;
   /** This node has campaigned since it last heard from a leader, and no leader has been elected since. */
   hasCampaigned = false;
+  /** The term in which this node has ended its pre-vote in favour of a rival; null since it last heard from a working leader. */
+  yieldedTerm: Term | null = null;
   /** The leader whose connection has closed, until this node hears from a leader again. It may have failed. */
   lostLeader: NodeId | null = null;
   /** The term of the latest heartbeat, if it said that replication has stalled. */
@@ -314,7 +316,9 @@ export class RaftState extends Identity {
     this.leaderContact = this.now;
     this.lostLeader = null;
     this.hasCampaigned = false;
-    if (!this.isLeaderStalled) this.resetElectionDeadline();
+    if (this.isLeaderStalled) return;
+    this.yieldedTerm = null;
+    this.resetElectionDeadline();
   }
 
   resetElectionDeadline(): void {
@@ -336,9 +340,9 @@ export class RaftState extends Identity {
    * Starts an election soon, because the leader has probably failed. The short random delay keeps several nodes from
    * starting at the same time.
    */
-  scheduleEarlyElection(): void {
+  scheduleEarlyElection(windowMs = this.timing.heartbeatMs): void {
     const from = Math.max(this.now, this.noElectionBefore);
-    const soon = from + this.random() * this.timing.heartbeatMs + this.priorityDelayMs;
+    const soon = from + this.random() * windowMs + this.priorityDelayMs;
     this.electionDeadline = Math.min(this.electionDeadline, soon);
   }
 

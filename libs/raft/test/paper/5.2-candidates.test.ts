@@ -130,6 +130,8 @@ describe('§5.2 candidates', () => {
   test('after a split vote, a leader is elected in a later term', () => {
     const net = new Network({ members: five.slice(0, 4) });
     for (const id of ['S1', 'S2']) net.expire(id);
+    // S2 would yield to this request.
+    net.take({ from: 'S1', to: 'S2' });
     net.deliver({ type: 'vote-request' });
     net.deliver({ type: 'vote-response' });
     expect(net.status('S1').role).toBe('candidate');
@@ -186,7 +188,7 @@ describe('§5.2 a candidate among five voters', () => {
   });
 
   test.each([
-    ['retries early if only the lost leader could decide a split vote', 'already-voted', 55],
+    ['retries early if only the lost leader could decide a split vote', 'already-voted', 110],
     ['waits for its whole timeout if the voters reject its log', 'log-behind', 775],
   ] as const)('%s', (_, refusal, electionInMs) => {
     const net = campaigning();

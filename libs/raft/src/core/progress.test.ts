@@ -38,7 +38,7 @@ describe('Progress', () => {
     const progress = new Progress('S2', 10, 1);
     send(progress, 20);
     progress.heartbeatSent(0, 0);
-    progress.heartbeatAnswered();
+    progress.heartbeatAnswered(0, 0);
     expect(send(progress, 20)).toBe(1);
   });
 
@@ -97,7 +97,7 @@ describe('Progress', () => {
     const progress = replicating(10);
     send(progress, 14);
     progress.heartbeatSent(0, 0);
-    progress.heartbeatAnswered();
+    progress.heartbeatAnswered(0, 0);
     expect(progress.inflightCount).toBe(4);
     expect(send(progress, 14)).toBe(1);
     expect(send(progress, 14)).toBe(0);
@@ -108,7 +108,7 @@ describe('Progress', () => {
     send(progress, 14);
     progress.heartbeatSent(0, 0);
     progress.matched(11);
-    progress.heartbeatAnswered();
+    progress.heartbeatAnswered(0, 0);
     expect(send(progress, 14)).toBe(0);
   });
 
@@ -154,7 +154,7 @@ describe('Progress', () => {
         else if (what === 'rejected' && !progress.isStaleRejection(at)) progress.rejected(at);
         else if (what === 'heartbeat') {
           progress.heartbeatSent(0, 0);
-          progress.heartbeatAnswered();
+          progress.heartbeatAnswered(0, 0);
         } else if (what === 'grow') lastIndex += at;
         send(progress, lastIndex, limits, batch);
         expect(progress.match).toBeGreaterThanOrEqual(match);
@@ -192,7 +192,7 @@ test('neither a probe nor a retry may be delayed', () => {
   send(progress, 11);
   expect(progress.canWait).toBe(true);
   progress.heartbeatSent(0, 0);
-  progress.heartbeatAnswered();
+  progress.heartbeatAnswered(0, 0);
   expect(progress.canWait).toBe(false);
 });
 

@@ -12,7 +12,7 @@ const leaseShare = 0.9;
 /**
  * The leader's view of the replication to one follower (paper figure 2: nextIndex, matchIndex).
  *
- * - `probe`: the leader does not know where the logs match. It sends one append request at a time and waits
+ * - `probe`: the leader does not know where the logs match. It sends one append request with entries, and waits
  *   for the response.
  * - `replicate`: the logs match up to `match`. Requests are pipelined within the limits of `Limits`.
  * - `snapshot`: the follower needs entries that the log has compacted. It receives a snapshot, and no
@@ -75,6 +75,7 @@ export class Progress {
   private answered = true;
   /** Whether to send a request even without new entries, because an earlier request or its response may be lost. */
   private mustRetry = false;
+  private retriedAt = -Infinity;
   private freshness = new Freshness();
 
   constructor(
@@ -94,16 +95,17 @@ export class Progress {
     return this.match >= index && this.lastContact > since;
   }
 
-  /** Whether the limits allow another request with entries. */
+  /** Whether another request may have entries. A follower with a storage fault would drop them. */
   hasRoom({ maxInflight, maxInflightBytes }: Limits): boolean {
-    return this.inflightCount < maxInflight && this.inflightBytes < maxInflightBytes;
+    if (this.probing || this.cannotStore) return false;
+    return this.inflight.length < maxInflight && this.inflightBytes < maxInflightBytes;
   }
 
   /** Whether an append request should be sent now. */
   needsRequest(lastIndex: LogIndex, commit: LogIndex, limits: Limits): boolean {
     if (this.state === 'snapshot') return false;
-    if (this.state === 'probe') return !this.probing;
     if (this.mustRetry) return true;
+    if (this.state === 'probe') return !this.probing;
     if (this.next <= lastIndex) return this.hasRoom(limits);
     return this.commitSent < commit;
   }
@@ -202,13 +204,16 @@ export class Progress {
   }
 
   /**
-   * The follower has responded to a heartbeat. Allows a new probe, and a retry if no append response has arrived since the
-   * heartbeat was sent. The retry needs no entries, because its response shows what the follower lacks.
+   * The follower has responded to a heartbeat, so a request that is still unanswered may be lost. It may also be slow, so
+   * the retry repeats no entries: its response shows what the follower lacks. Reads cause many heartbeats, and a follower
+   * with a full disk queues a response to each retry, so there is at most one per `intervalMs`.
    */
-  heartbeatAnswered(): void {
-    this.probing = false;
+  heartbeatAnswered(now: number, intervalMs: number): void {
     this.readAhead.isPaused = false;
-    if (!this.answered && this.inflight.length > 0) this.mustRetry = true;
+    const mayBeLost = this.probing || (!this.answered && this.inflight.length > 0);
+    if (!mayBeLost || now < this.retriedAt + intervalMs) return;
+    this.mustRetry = true;
+    this.retriedAt = now;
   }
 
   private become(state: ProgressState): void {

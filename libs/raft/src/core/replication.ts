@@ -169,7 +169,7 @@ export function handleHeartbeatResponse(
   }
   progress.lastContact = raft.now;
   progress.confirmed(response);
-  progress.heartbeatAnswered();
+  progress.heartbeatAnswered(raft.now, raft.timing.heartbeatMs);
   progress.outgoing?.heartbeatAnswered(raft.now);
   // Only after a response, so that a follower that is down causes no snapshots.
   if (awaitsNewSnapshot(raft, progress)) raft.effects.snapshots.push({ type: 'take' });

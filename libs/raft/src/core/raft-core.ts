@@ -91,7 +91,7 @@ export class RaftCore {
     const transfer = leadership?.transfer ?? handover;
     const waits = campaignsByItself || leader !== null || this.state.mayMissRemoval;
     const next = leadership?.heartbeatDeadline ?? (waits ? electionDeadline : Infinity);
-    return Math.min(next, transfer?.deadline ?? Infinity);
+    return Math.min(next, transfer?.deadline ?? Infinity, leadership?.reads.overlapAt ?? Infinity);
   }
 
   status(now: number): CoreStatus {

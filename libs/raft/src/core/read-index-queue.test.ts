@@ -8,20 +8,20 @@ describe('Reads', () => {
   test('reads that arrive during a round wait for the next one', () => {
     const reads = new Reads();
     reads.add(ticket(1));
-    reads.startRound(7);
+    reads.startRound(7, 0);
     reads.add(ticket(2));
-    expect(reads.wantsRound).toBe(false);
+    expect(reads.wantsRound(0)).toBe(false);
     expect(reads.finishRound(1)).toEqual({ position: 1, index: 7, tickets: [ticket(1)] });
-    expect(reads.wantsRound).toBe(true);
+    expect(reads.wantsRound(0)).toBe(true);
   });
 
   test('a round is not confirmed by the position of an earlier round', () => {
     const reads = new Reads();
     reads.add(ticket(1));
-    reads.startRound(7);
+    reads.startRound(7, 0);
     reads.finishRound(1);
     reads.add(ticket(2));
-    reads.startRound(8);
+    reads.startRound(8, 0);
     expect(reads.finishRound(1)).toBeNull();
     expect(reads.finishRound(2)).toMatchObject({ index: 8 });
   });
@@ -29,20 +29,20 @@ describe('Reads', () => {
   test('`takeAll` returns the waiting reads and ends the current round', () => {
     const reads = new Reads();
     reads.add(ticket(1));
-    reads.startRound(7);
+    reads.startRound(7, 0);
     reads.add(ticket(2));
     expect(reads.takeAll()).toEqual([ticket(1), ticket(2)]);
-    expect(reads).toMatchObject({ count: 0, wantsRound: false });
+    expect([reads.count, reads.wantsRound(0)]).toEqual([0, false]);
     expect(reads.finishRound(99)).toBeNull();
   });
 
   test('a new round has a higher position, even after an abandoned one', () => {
     const reads = new Reads();
     reads.add(ticket(1));
-    reads.startRound(7);
+    reads.startRound(7, 0);
     reads.takeAll();
     reads.add(ticket(2));
-    reads.startRound(7);
+    reads.startRound(7, 0);
     expect(reads.position).toBe(2);
   });
 
@@ -60,7 +60,7 @@ describe('Reads', () => {
         reads.add(ticket(++ids));
         positionAtStart.set(ids, reads.position);
       } else if (what === 'start') {
-        if (reads.wantsRound) reads.startRound(0);
+        if (reads.wantsRound(0)) reads.startRound(0, 0);
       } else {
         const confirmed = what === 'confirm' ? reads.position : reads.position - 1;
         const round = reads.finishRound(confirmed);

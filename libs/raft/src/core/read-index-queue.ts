@@ -15,47 +15,61 @@ interface Round {
   readonly tickets: readonly ReadTicket[];
 }
 
+/** A round that is unconfirmed for this long no longer delays the next one. On a local network, rounds do not overlap. */
+const roundSpacingMs = 10;
+/** The limit of unconfirmed rounds, so that a leader without a quorum sends no flood of heartbeats. */
+const maxRounds = 8;
+
 /**
- * The leader's queue of ReadIndex requests (linearizable reads). One round of heartbeats at a time confirms the leadership for
- * all reads that started before it. Positions only increase, so a response to an old heartbeat can never confirm a newer read.
+ * The leader's queue of ReadIndex requests (linearizable reads). A round of heartbeats confirms the leadership for all reads
+ * that started before it. Positions only increase, so a response to an old heartbeat can never confirm a newer read.
  */
 export class Reads {
   /** Position of the latest round. Every heartbeat contains it. */
   position = 0;
   private waiting: ReadTicket[] = [];
-  private round: Round | null = null;
+  /** The unconfirmed rounds, oldest first. */
+  private rounds: Round[] = [];
+  private lastRoundAt = 0;
 
   get count(): number {
-    return this.waiting.length + (this.round?.tickets.length ?? 0);
+    return this.rounds.reduce((sum, { tickets }) => sum + tickets.length, this.waiting.length);
   }
 
   add(ticket: ReadTicket): void {
     this.waiting.push(ticket);
   }
 
-  /** Whether a new round should start: there are waiting reads and no unconfirmed round. */
-  get wantsRound(): boolean {
-    return this.round === null && this.waiting.length > 0;
+  /** When the waiting reads get a round beside the unconfirmed ones; Infinity if only an input can start the next round. */
+  get overlapAt(): number {
+    const { waiting, rounds } = this;
+    const mayOverlap = waiting.length > 0 && rounds.length > 0 && rounds.length < maxRounds;
+    return mayOverlap ? this.lastRoundAt + roundSpacingMs : Infinity;
+  }
+
+  wantsRound(now: number): boolean {
+    return this.rounds.length === 0 ? this.waiting.length > 0 : now >= this.overlapAt;
   }
 
   /** Starts a round with all waiting reads, whose read index is `index`. Heartbeats must be sent after this. */
-  startRound(index: LogIndex): void {
-    this.round = { position: ++this.position, index, tickets: this.waiting };
+  startRound(index: LogIndex, now: number): void {
+    this.rounds.push({ position: ++this.position, index, tickets: this.waiting });
     this.waiting = [];
+    this.lastRoundAt = now;
   }
 
-  /** Ends and returns the round if a quorum has confirmed its position or a later one, otherwise returns null. */
+  /** Ends and returns the oldest round if a quorum has confirmed its position or a later one, otherwise returns null. */
   finishRound(confirmed: number): Round | null {
-    if (this.round === null || confirmed < this.round.position) return null;
-    const { round } = this;
-    this.round = null;
-    return round;
+    const [oldest] = this.rounds;
+    if (oldest === undefined || confirmed < oldest.position) return null;
+    this.rounds.shift();
+    return oldest;
   }
 
   /** Removes and returns all reads that are still waiting. */
   takeAll(): readonly ReadTicket[] {
-    const all = [...(this.round?.tickets ?? []), ...this.waiting];
-    this.round = null;
+    const all = [...this.rounds.flatMap(({ tickets }) => tickets), ...this.waiting];
+    this.rounds = [];
     this.waiting = [];
     return all;
   }

@@ -5,7 +5,7 @@ import type { ReadTicket } from './read-index-queue.js';
 import { broadcastHeartbeat, confirmedReads } from './replication.js';
 
 /**
- * ReadIndex (thesis §6.4): starts a round of heartbeats for waiting reads, and responds to the reads of a confirmed round. Reads
+ * ReadIndex (thesis §6.4): starts a round of heartbeats for waiting reads, and responds to the reads of confirmed rounds. Reads
  * wait until an entry of the current term is committed, because the commit index may be too low before that.
  */
 export function answerReads(raft: RaftState): void {
@@ -13,15 +13,15 @@ export function answerReads(raft: RaftState): void {
   if (leadership === null || leadership.reads.count === 0) return;
   if (raft.commitIndex < leadership.termStart) return;
   const { reads } = leadership;
-  if (reads.wantsRound) {
-    reads.startRound(raft.commitIndex);
+  if (reads.wantsRound(raft.now)) {
+    reads.startRound(raft.commitIndex, raft.now);
     broadcastHeartbeat(raft);
   }
   const round = reads.finishRound(confirmedReads(raft));
   if (round === null) return;
   const { index } = round;
   for (const ticket of round.tickets) answerRead(raft, ticket, { refusal: null, index });
-  if (reads.wantsRound) answerReads(raft);
+  answerReads(raft);
 }
 
 /** Sends the read index or a rejection to the caller, through its follower if the read was forwarded. */

@@ -77,10 +77,9 @@ describe('thesis §6.4 a linearizable read at the leader', () => {
   test('one round of heartbeats confirms all reads that started before it', () => {
     const net = withLeader();
     const first = net.read('S1');
-    net.take();
+    net.take({ to: 'S3' });
     const reads = [net.read('S1'), net.read('S1'), net.read('S1')];
-    expect(net.sent()).toEqual([]);
-    net.expire('S1');
+    expect(net.sent()).toHaveLength(1);
     net.deliver({ to: 'S2' });
     net.deliver({ from: 'S2' });
     expect(net.answer('S1', first)).toMatchObject({ type: 'readable' });
@@ -89,6 +88,35 @@ describe('thesis §6.4 a linearizable read at the leader', () => {
     for (const read of reads) expect(net.answer('S1', read)).toBeUndefined();
     net.settle();
     for (const read of reads) expect(net.answer('S1', read)).toMatchObject({ type: 'readable' });
+  });
+
+  test('reads wait at most 10 ms for an unconfirmed round, and then need a confirmation of their own', () => {
+    const net = withLeader();
+    const first = net.read('S1');
+    net.deliver();
+    const earlier = net.take();
+    const start = net.now;
+    net.now += 9;
+    const second = net.read('S1');
+    expect(net.sent()).toEqual([]);
+    net.expire('S1');
+    expect(net.now - start).toBe(10);
+    expect(net.sent({ to: 'S2' })).toMatchObject([{ type: 'heartbeat', readPosition: 2 }]);
+    for (const response of earlier) net.hand(response);
+    expect(net.answer('S1', first)).toMatchObject({ type: 'readable' });
+    expect(net.answer('S1', second)).toBeUndefined();
+    net.settle();
+    expect(net.answer('S1', second)).toMatchObject({ type: 'readable' });
+  });
+
+  test('a leader without a quorum starts at most eight rounds, and one late confirmation ends them all', () => {
+    const net = withLeader();
+    const reads = Array.from({ length: 20 }, () => ((net.now += 10), net.read('S1')));
+    const heartbeats = net.take({ to: 'S2' });
+    expect(heartbeats).toHaveLength(8);
+    net.hand(heartbeats[7]!);
+    net.deliver({ from: 'S2' });
+    expect(reads.filter((read) => net.answer('S1', read))).toEqual(reads.slice(0, 8));
   });
 
   test('duplicate and delayed heartbeat responses never confirm a later read', () => {

@@ -49,6 +49,9 @@ export class Leadership {
   /** The latest time at which the commit index advanced, to `lastCommitIndex`, or no entry was waiting. */
   waitsSince = 0;
   lastCommitIndex: LogIndex = -1;
+  /** The time of the latest step, and how long this process has been paused since `waitsSince`. */
+  steppedAt = 0;
+  pausedMs = 0;
   /** The peers that were disconnected while commits were overdue. */
   readonly interrupted = new Set<NodeId>();
 

@@ -12,19 +12,24 @@ import type { RaftState } from './raft-state.js';
 /**
  * Replication has stalled if nothing was committed for an election timeout, and each quorum needs a voter that is silent,
  * cannot store entries, or was disconnected after that timeout. Missing acknowledgements alone prove nothing, because a
- * link or a disk may just be slow. The transport keeps a connection open while bytes arrive.
+ * link or a disk may just be slow. The transport keeps a connection open while bytes arrive. A pause of this process does
+ * not count, because responses may wait to be read.
  */
 export function checkReplication(raft: RaftState): void {
   const { leadership, commitIndex, now } = raft;
   if (leadership === null) return;
   const { interrupted } = leadership;
+  // A leader that runs takes a step in each heartbeat interval.
+  leadership.pausedMs += Math.max(0, now - leadership.steppedAt - raft.timing.heartbeatMs);
+  leadership.steppedAt = now;
   if (commitIndex === raft.log.lastIndex || commitIndex > leadership.lastCommitIndex) {
     leadership.lastCommitIndex = commitIndex;
     leadership.waitsSince = now;
+    leadership.pausedMs = 0;
     leadership.isStalled = false;
     if (interrupted.size > 0) interrupted.clear();
   }
-  const overdue = now - raft.timing.electionMs[1];
+  const overdue = now - leadership.pausedMs - raft.timing.electionMs[1];
   if (leadership.waitsSince > overdue) return;
 
   // A peer stays in the set when it reconnects, because a link that loses entries still carries handshakes, as it does heartbeats.

@@ -227,3 +227,31 @@ test('a follower forgets a stalled leader that has become silent', () => {
   net.elapse(2000);
   expect(net.status('S2').leader).toBeNull();
 });
+
+describe('a pause of the leader’s own process', () => {
+  test.each([0, 5000])(
+    'is not blamed on its followers, if an entry has waited %i ms',
+    (waitedMs) => {
+      const net = withLeader();
+      for (const id of ['S2', 'S3']) net.slowDisk(id);
+      net.propose('S1', 'waits');
+      net.elapse(waitedMs);
+      net.now += 1500;
+      net.read('S1');
+      net.propose('S1', 'next');
+      expect(net.events('S1', 'replication-stalled')).toEqual([]);
+    },
+  );
+
+  test('delays the detection of a stall only by a bounded time, even if every step is late', () => {
+    const net = withLeader();
+    for (const id of ['S2', 'S3']) fillDisk(net, id);
+    for (let step = 0; step < 10; step++) {
+      net.now += 400;
+      net.tick('S1');
+      net.deliver({ type: 'heartbeat' });
+      net.deliver({ type: 'heartbeat-response' });
+    }
+    expect(net.events('S1', 'replication-stalled')).toHaveLength(1);
+  });
+});

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { noTrailingEntries, withLaggingFollower } from '../cluster/lagging-follower.js';
-import { appendRequest, command, snapshotRequest } from '../cluster/messages.js';
-import { Network, withLeader } from '../cluster/network.js';
+import { appendRequest, command, snapshotRequest, voteRequest } from '../cluster/messages.js';
+import { joining, Network, withLeader } from '../cluster/network.js';
 
 describe('§7 compaction of the log', () => {
   test('a compacted log keeps the index and term of its last entry, and accepts new entries', () => {
@@ -56,6 +56,23 @@ describe('§7 compaction of the log', () => {
     net.elapse(2000);
     expect(net.log('S1')).toEqual([3]);
     for (const id of ['S1', 'S2', 'S3']) expect(net.applied(id)).toEqual(['a', 'b']);
+  });
+
+  test('a server whose log is compacted completely rejects a candidate with an older last term', () => {
+    const net = withLaggingFollower();
+    net.restart('S1');
+    net.heal();
+    net.receive('S1', 'S3', voteRequest({ term: 3, lastIndex: 9, lastTerm: 1 }));
+    expect(net.sent({ to: 'S3' })).toMatchObject([{ refusal: 'log-behind' }]);
+  });
+
+  test('a snapshot stores the configuration at its own index, and not a later, uncommitted one', () => {
+    const net = withLeader();
+    net.addBlank('S4');
+    net.change('S1', joining('S4'));
+    expect(net.status('S1')).toMatchObject({ commitIndex: 2, configuration: { index: 3 } });
+    net.takeSnapshot('S1');
+    expect(net.server('S1').snapshots.latest).toMatchObject({ configuration: { index: 1 } });
   });
 
   test('a restarted server restores snapshot, configuration and commit index', () => {

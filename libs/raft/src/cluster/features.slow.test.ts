@@ -7,7 +7,14 @@ import { recoverVolume } from '../storage/recovery/recover.js';
 import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
 import type { RaftNodeOptions } from '../driver/options.js';
 import { partsOf, RaftNode } from '../node/raft-node.js';
-import { listOf, quickElections, TestCluster, until, word } from '../node/test/cluster.js';
+import {
+  holdWrites,
+  listOf,
+  quickElections,
+  TestCluster,
+  until,
+  word,
+} from '../node/test/cluster.js';
 import { Timers } from '../node/test/timers.js';
 
 let cluster: TestCluster;
@@ -161,6 +168,24 @@ it('an older program cannot join if a feature is enabled while its addition wait
   const adding = addOlder(n2, () => restart(old, ['x']).then(() => untilOn(n2)));
   await expect(adding).rejects.toMatchObject(refusal('(x): upgrade n4'));
   expect(n2.node.status.configuration.members).toHaveLength(3);
+});
+
+it('an older program cannot join with the `expectedIndex` of a configuration that is still enabling a feature', async () => {
+  cluster.timing = { heartbeatMs: 25, electionMs: [5_000, 10_000], stallMs: 60_000 };
+  const [n1, n2, old] = await found(['x'], ['x'], []);
+  await n1.node.transferLeadership('n1', patient);
+  await write(n1, 'a');
+  await open('n4', []);
+  await old.node.close();
+  const release = holdWrites(n1.log, n2.log, old.log);
+  const upgraded = open('n3', ['x'], old.options);
+  const { configuration } = await until(n1, (status) => 'features' in status.configuration);
+  const options = { ...patient, expectedIndex: configuration.index };
+  const adding = n1.node.membership.add({ id: 'n4', address: 'n4:1' }, options);
+  await eventually(() => expect(partsOf(n1.node).driver.calls.size).toBe(2));
+  release();
+  await expect(adding).rejects.toMatchObject(refusal('(x): upgrade n4'));
+  await upgraded;
 });
 
 it('an older program joins although the members change while its addition waits', async () => {

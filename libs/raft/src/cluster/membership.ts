@@ -1,4 +1,4 @@
-import type { MembershipChange } from '../core/configuration.js';
+import type { ChangeRequest, MembershipChange } from '../core/configuration.js';
 import type { LogIndex, NodeId, Term } from '../core/entry.js';
 import { RaftError, refusal } from '../errors.js';
 import { type HelloRefusal, howToMove } from '../transport/handshake.js';
@@ -136,7 +136,7 @@ export class Membership {
 
   /**
    * The leader may enable a feature while a change waits. So an older server is added only to the configuration that it was
-   * checked against, and is checked again if that configuration has been replaced.
+   * checked against, and is checked again if that configuration has been replaced. The check uses the committed configuration.
    */
   private async commit(
     changes: MembershipChanges,
@@ -145,6 +145,17 @@ export class Membership {
   ): Promise<Placed | null> {
     const { add = [], promote = [], demote = [], remove = [] } = changes;
     const byId = (type: 'promote' | 'demote' | 'remove') => (id: NodeId) => ({ type, id }) as const;
+    const { forward } = terms;
+    const order = (change: ChangeRequest) =>
+      this.caller.order({ type: 'change-membership', change, forward }, terms);
+    if (
+      add.length > 0 &&
+      expectedIndex !== undefined &&
+      expectedIndex > this.peers.committedIndex()
+    ) {
+      // An empty change resolves when this node has committed the expected configuration.
+      await order({ changes: [], expectedIndex });
+    }
     for (;;) {
       const checkedIndex = this.peers.committedIndex();
       const servers = await Promise.all(add.map((member) => this.introduce(member, terms)));
@@ -158,9 +169,8 @@ export class Membership {
         ],
         expectedIndex: expectedIndex ?? (addsOlder ? checkedIndex : null),
       };
-      const { forward } = terms;
       try {
-        return await this.caller.order({ type: 'change-membership', change, forward }, terms);
+        return await order(change);
       } catch (error) {
         const isOutdated = error instanceof RaftError && error.code === 'configuration-changed';
         if (!isOutdated || change.expectedIndex === expectedIndex) throw error;

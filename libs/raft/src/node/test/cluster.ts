@@ -162,3 +162,14 @@ export async function copyOf(id: string, log: LogStore): Promise<LogStore> {
 export function untilReady(node: TestNode): Promise<RaftStatus> {
   return until(node, () => node.node.unreadiness === null);
 }
+
+/** From now on, these disks complete no write. Returns a function that completes them. */
+export function holdWrites(...logs: readonly LogStore[]): () => void {
+  let release!: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  for (const log of logs) {
+    const write = log.write.bind(log);
+    log.write = (...batch) => released.then(() => write(...batch));
+  }
+  return release;
+}

@@ -60,6 +60,8 @@ abstract class BaseCall {
 interface ProposalTerms {
   /** The command has a session or a key, so it is applied once, however often it is sent. */
   readonly repeatable?: boolean | undefined;
+  /** See `retryKeyOf`. */
+  readonly retryKey?: string | undefined;
   /** Called with the index and term of the command each time a leader has appended it. */
   readonly placed?: ProposeOptions['placed'];
   /** The number of commands, if the entry is a list. */
@@ -70,6 +72,7 @@ interface ProposalTerms {
 export class Proposal<Result> extends BaseCall {
   readonly kind = 'proposal';
   readonly repeatable: boolean;
+  readonly retryKey: string | undefined;
   readonly placed: ProposalTerms['placed'];
   readonly commands: number;
   /** The position among all proposals of this node. Determines the order in which they are sent. */
@@ -79,10 +82,11 @@ export class Proposal<Result> extends BaseCall {
     readonly command: NewCommand,
     terms: CallTerms,
     readonly settle: Settle<Proposed<Result>>,
-    { repeatable = false, placed, commands = 1 }: ProposalTerms = {},
+    { repeatable = false, retryKey, placed, commands = 1 }: ProposalTerms = {},
   ) {
     super(terms);
     this.repeatable = repeatable;
+    this.retryKey = retryKey;
     this.placed = placed;
     this.commands = commands;
   }

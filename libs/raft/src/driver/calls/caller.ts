@@ -1,4 +1,5 @@
 import type { Proposed } from '../../replica/proposed.js';
+import { retryKeyOf } from './appended-commands.js';
 import { bounded } from './bounded.js';
 import {
   type CallTerms,
@@ -10,7 +11,6 @@ import {
   type Settle,
   Single,
 } from './call.js';
-import type { NewCommand } from '../../core/entry.js';
 import type { RaftError } from '../../errors.js';
 import type { Failures } from './failures.js';
 import type { Driver } from '../driver.js';
@@ -61,11 +61,13 @@ export class Caller<Result> {
     return new Promise((resolve, reject) => {
       warnOfUnknown('propose', options, proposeOptions);
       checkCommand(command);
-      const entry = entryOf(command, options);
-      const repeatable = entry.type === 'session';
+      const entry = sessionEntryOf(command, options);
       const placed = options.placed && orElse(reject, options.placed);
       const terms = this.begin(options);
-      const proposal = new Proposal(entry, terms, { resolve, reject }, { repeatable, placed });
+      const settle = { resolve, reject };
+      const proposal = entry
+        ? sessionProposal(entry, terms, settle, placed)
+        : new Proposal({ type: 'command', data: command }, terms, settle, { placed });
       const send = () => {
         this.extensions?.checkProposal?.(command);
         this.driver.calls.submit(proposal);
@@ -82,12 +84,13 @@ export class Caller<Result> {
     const delay = first && this.extensions?.delayProposal?.(first.data);
     if (delay) await this.prepare(delay, terms);
     for (const { data } of list.commands) this.check(data);
-    const data = encodeSessionEntry({ type: 'list', ...list });
-    checkCommand(data);
-    const proposal = { repeatable: list.session !== 0, commands: list.commands.length };
     const { result } = await new Promise<Proposed<unknown>>((resolve, reject) => {
-      const command = { type: 'session', data } as const;
-      this.driver.calls.submit(new Proposal<Result>(command, terms, { resolve, reject }, proposal));
+      const proposal = sessionProposal<Result>({ type: 'list', ...list }, terms, {
+        resolve,
+        reject,
+      });
+      checkCommand(proposal.command.data);
+      this.driver.calls.submit(proposal);
     });
     // `Calls.endList` gives a list this result.
     return result as ListOutcomes<Result>;
@@ -96,9 +99,7 @@ export class Caller<Result> {
   /** Proposes a command that is applied once. It is sent again after an unknown outcome, until the deadline. */
   appendOnce(entry: SessionEntry, terms: CallTerms): Promise<Proposed<Result>> {
     return new Promise((resolve, reject) => {
-      const command = { type: 'session', data: encodeSessionEntry(entry) } as const;
-      const proposal = new Proposal(command, terms, { resolve, reject }, { repeatable: true });
-      this.driver.calls.submit(proposal);
+      this.driver.calls.submit(sessionProposal(entry, terms, { resolve, reject }));
     });
   }
 
@@ -131,21 +132,38 @@ export class Caller<Result> {
   }
 }
 
-/** @throws RaftError `invalid-argument` */
-function entryOf(data: Uint8Array, { key, keyOwner: owner, session }: ProposeOptions): NewCommand {
+function sessionProposal<Result>(
+  entry: SessionEntry,
+  terms: CallTerms,
+  settle: Settle<Proposed<Result>>,
+  placed?: ProposeOptions['placed'],
+): Proposal<Result> {
+  const isList = entry.type === 'list';
+  return new Proposal({ type: 'session', data: encodeSessionEntry(entry) }, terms, settle, {
+    repeatable: !isList || entry.session !== 0,
+    retryKey: retryKeyOf(entry),
+    commands: isList ? entry.commands.length : 1,
+    placed,
+  });
+}
+
+/** null for a command without a key or a session. @throws RaftError `invalid-argument` */
+function sessionEntryOf(
+  data: Uint8Array,
+  { key, keyOwner: owner, session }: ProposeOptions,
+): SessionEntry | null {
   if (key !== undefined) {
     checkKey(key);
     must(session === undefined, 'key', 'left out for a command of a session');
-    return { type: 'session', data: encodeSessionEntry({ type: 'keyed', key, owner, data }) };
+    return { type: 'keyed', key, owner, data };
   }
-  if (session === undefined) return { type: 'command', data };
+  if (session === undefined) return null;
   const { id, sequence, acknowledgedBelow } = session;
   checkCounter('session.id', id);
   checkCounter('session.sequence', sequence);
   checkCounter('session.acknowledgedBelow', acknowledgedBelow);
   must(acknowledgedBelow <= sequence, 'session.acknowledgedBelow', 'at most session.sequence');
-  const entry = { type: 'command', session: id, sequence, acknowledgedBelow, data } as const;
-  return { type: 'session', data: encodeSessionEntry(entry) };
+  return { type: 'command', session: id, sequence, acknowledgedBelow, data };
 }
 
 /** Passes errors of `call` to `failed`. So an error in the caller's own callback is reported to the caller. */

@@ -7,11 +7,13 @@ import { CommandFailure } from '../../replica/sessions/command-failure.js';
 import type { Scheduler } from '../clock.js';
 import type { NodeContext } from '../context.js';
 import type { Proposed } from '../../replica/proposed.js';
+import { AppendedCommands } from './appended-commands.js';
 import {
   callBytes,
   type Call,
   type CallOwner,
   type Placed,
+  type Proposal,
   type Read,
   type Write,
 } from './call.js';
@@ -48,6 +50,7 @@ export class Calls<Result> implements CallOwner<Result> {
   private readonly orders: AdminRequestQueue;
   private readonly reads: Reads;
   private readonly placed: PendingProposals<Result>;
+  private readonly appended = new AppendedCommands();
   private flushing = false;
   private cancelSweep: (() => void) | null = null;
   private stopped: { readonly cause: unknown } | null = null;
@@ -82,7 +85,7 @@ export class Calls<Result> implements CallOwner<Result> {
       return;
     }
     this.cancelSweep ??= this.clock.setTimer(sweepMs, () => this.sweep());
-    if (call.kind === 'proposal') this.proposals.add(call);
+    if (call.kind === 'proposal') this.propose(call);
     else if (call.kind === 'read') this.reads.add(call);
     else this.orders.add(call);
     if (call.open && call.signal !== undefined) this.failOnAbort(call, call.signal);
@@ -139,6 +142,7 @@ export class Calls<Result> implements CallOwner<Result> {
 
   /** The state machine has applied all entries up to `appliedIndex`. */
   advanced(appliedIndex: LogIndex): void {
+    this.appended.forgetUpTo(appliedIndex);
     this.reads.advanced(appliedIndex);
   }
 
@@ -243,9 +247,19 @@ export class Calls<Result> implements CallOwner<Result> {
     if (signal.aborted) abort();
   }
 
+  /** A retry waits for the entry of an earlier attempt. Without a leader it does not, so that its error names that cause. */
+  private propose(proposal: Proposal<Result>): void {
+    const earlier = this.appended.find(proposal);
+    if (earlier === undefined || !this.driver.isLeaderReachable)
+      return this.proposals.add(proposal);
+    proposal.outcome = 'unknown';
+    this.place([proposal], earlier);
+  }
+
   /** The writes have consecutive entries, from `index` on. */
   private place(writes: readonly Write<Result>[], { index, term }: Placed): void {
     for (const [position, write] of writes.entries()) {
+      if (write.kind === 'proposal') this.appended.add(write, index + position, term);
       if (!write.open) continue;
       if (write.kind === 'proposal') write.placed?.(index + position, term);
       else write.unconfirmed = undefined;

@@ -51,6 +51,16 @@ describe('PendingProposals', () => {
     expect(told).toEqual(['1 one', 'deadline unknown']);
   });
 
+  it('reports a write as not applied as soon as an earlier index has an entry of a later term', () => {
+    const { writes, told, proposal, applied } = setup();
+    writes.place(proposal(), 9, 1);
+    writes.place(proposal(), 3, 2);
+    applied(command(2, 2), 'two', false);
+    writes.place(proposal(), 8, 1);
+    applied(command(3, 2), 'three', false);
+    expect(told).toEqual(['leadership-lost not-applied', 'leadership-lost not-applied', '3 three']);
+  });
+
   it('settles all writes whose entries a snapshot covers, and no others', () => {
     const { writes, told, proposal, applied } = setup();
     writes.place(proposal(), 4, 1);

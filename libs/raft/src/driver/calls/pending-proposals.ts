@@ -27,7 +27,8 @@ interface Past<Result> {
 
 /**
  * Writes whose index and term in the log are known. A write is committed if and only if an entry of its term is
- * applied at its index (Log Matching, paper §5.3). So this node's own log decides, even if the leader changes.
+ * applied at its index (Log Matching, paper §5.3). So this node's own log decides, even if the leader changes. Terms never
+ * decrease in a log, so a write is also lost once an entry of a later term is applied before its index.
  */
 export class PendingProposals<Result> {
   /**
@@ -47,6 +48,7 @@ export class PendingProposals<Result> {
   /** The index of the latest joint configuration that was applied. */
   private lastJoint: LogIndex = 0;
   private appliedIndex: LogIndex = 0;
+  private appliedTerm: Term = 0;
 
   constructor(
     private readonly driver: Pick<NodeContext, 'tuning' | 'failures'>,
@@ -60,7 +62,9 @@ export class PendingProposals<Result> {
 
   place(write: Write<Result>, index: LogIndex, term: Term): void {
     if (index > this.appliedIndex) {
-      this.enqueue({ write, index, term });
+      const isLost = term < this.appliedTerm && term !== committed;
+      if (isLost) this.calls.lose(write, this.driver.failures.leadershipLost());
+      else this.enqueue({ write, index, term });
       return;
     }
     const past =
@@ -75,11 +79,14 @@ export class PendingProposals<Result> {
     const { index, term } = entry;
     this.appliedIndex = index;
     const waits = this.takeUpTo(index);
-    if (waits.length === 0 && !keep && entry.type !== 'configuration') return;
     const past = { index, term, applied };
     if (entry.type === 'configuration') this.configured(entry, past);
     if (keep) this.remember(past);
     for (const wait of waits) this.settle(wait.write, wait.term, past);
+    if (term === this.appliedTerm) return;
+    this.appliedTerm = term;
+    for (const wait of this.takeUpTo(Number.MAX_SAFE_INTEGER))
+      this.place(wait.write, wait.index, wait.term);
   }
 
   /** The state was replaced by a snapshot that covers all entries up to `index`. */
@@ -111,7 +118,7 @@ export class PendingProposals<Result> {
     else this.waits.splice(at, 0, wait);
   }
 
-  /** Takes the writes up to this index. Without a snapshot, they all have the same index. */
+  /** Takes the writes up to this index. */
   private takeUpTo(index: LogIndex): readonly Wait<Result>[] {
     const from = this.taken;
     while ((this.waits[this.taken]?.index ?? Infinity) <= index) this.taken++;

@@ -250,8 +250,10 @@ export class Calls<Result> implements CallOwner<Result> {
   /** A retry waits for the entry of an earlier attempt. Without a leader it does not, so that its error names that cause. */
   private propose(proposal: Proposal<Result>): void {
     const earlier = this.appended.find(proposal);
-    if (earlier === undefined || !this.driver.isLeaderReachable)
-      return this.proposals.add(proposal);
+    if (earlier === undefined || !this.driver.isLeaderReachable) {
+      this.proposals.add(proposal);
+      return;
+    }
     proposal.outcome = 'unknown';
     this.place([proposal], earlier);
   }

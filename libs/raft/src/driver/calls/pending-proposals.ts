@@ -85,8 +85,8 @@ export class PendingProposals<Result> {
     for (const wait of waits) this.settle(wait.write, wait.term, past);
     if (term === this.appliedTerm) return;
     this.appliedTerm = term;
-    for (const wait of this.takeUpTo(Number.MAX_SAFE_INTEGER))
-      this.place(wait.write, wait.index, wait.term);
+    const later = this.takeUpTo(Number.MAX_SAFE_INTEGER);
+    for (const wait of later) this.place(wait.write, wait.index, wait.term);
   }
 
   /** The state was replaced by a snapshot that covers all entries up to `index`. */

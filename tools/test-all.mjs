@@ -8,6 +8,8 @@ import { runTool } from './lib/workspace.mjs';
 // These tests also depend on the package and on earlier releases, which the cache of Nx does not know.
 const slowTests = `${withoutBuild} -t test --configuration=slow --skip-nx-cache`;
 
+const sim = 'nice -n 10 node libs/raft-sim/dist/cli/main.js';
+
 const stages = [
   [{ name: 'Build', command: 'node tools/prepare.mjs' }],
   [
@@ -28,9 +30,14 @@ const stages = [
       command: 'npx playwright test --config e2e --project=journeys',
       needsBrowser: true,
     },
+    { name: '170 seeds of the simulator', command: `${sim} --seeds 170 --nodes 1..7` },
     {
-      name: '200 seeds of the simulator',
-      command: 'nice -n 10 node libs/raft-sim/dist/cli/main.js --seeds 200 --nodes 1..7',
+      name: '30 seeds with the store',
+      command: `${sim} --store --seeds 30 --nodes 1..5 --workers 1`,
+    },
+    {
+      name: '30 seeds with distant nodes',
+      command: `${sim} --distant --seeds 30 --nodes 3..5 --workers 1`,
     },
     {
       name: 'Bounded model checking',

@@ -1,6 +1,8 @@
 import type { Member, StateMachine } from '@quorate/raft';
 import { isQuorum } from '@quorate/raft/internals';
 import { RollbackTrial, tryCopiedVolume, tryToFoundAgain } from './trials.js';
+import { CostTrial } from './distant/cost-trial.js';
+import { DistantLinks } from './distant/distant-links.js';
 import { Faults } from './faults/faults.js';
 import { Journal } from './journal.js';
 import { Administrator } from './load/administrator.js';
@@ -73,7 +75,9 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   const [machine] = programs ? [] : [options.workload].flat();
   const workload = machine && new WorkloadRun(machine, journal, random.fork());
   const oracles = new Oracles(journal, workload, programs === undefined);
-  const links = new LinkConditions(weather.conditions, timeline, random.fork());
+  const links = weather.distance
+    ? new DistantLinks(weather.distance, timeline, random.fork())
+    : new LinkConditions(weather.conditions, timeline, random.fork());
   const network = new Network({
     links,
     checksIncarnation: weather.checksIncarnation,
@@ -110,6 +114,7 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   timeline.after(weather.faultsFromMs, () => faults.start());
   await timeline.runUntil(durationMs, () => isBroken() || journal.counts.steps >= steps);
   const loadMs = timeline.now;
+  if (links instanceof DistantLinks && !isBroken()) await new CostTrial(context, links).run();
 
   releases?.stop();
   faults.heal();
@@ -126,8 +131,8 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   const lost = missing !== null && hasLostMajority(cluster);
   if (missing !== null && !lost) journal.violate(rules.liveness, missing);
   const isWell = () => !isBroken() && missing === null;
-  // The trials are about the library alone, so a run with a workload saves their time.
-  const hasTrials = options.workload === undefined;
+  // The trials are about the library alone, so a run with a workload saves their time. Their timeouts assume a local network.
+  const hasTrials = options.workload === undefined && weather.distance === undefined;
   if (isWell()) programs?.finish(cluster);
   if (isWell()) await workload?.finish();
   if (isWell() && hasTrials) await new RollbackTrial(cluster, caller, recovery, random).run();

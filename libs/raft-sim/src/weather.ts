@@ -1,5 +1,6 @@
 import type { Limits, Timing } from '@quorate/raft';
 import { defaultElections, defaultLimits, defaultTiming } from '@quorate/raft/internals';
+import type { Distance } from './distant/distant-links.js';
 import { type FaultKind, faultKinds, partialFailureKinds } from './faults/fault-kinds.js';
 import type { FaultsOptions } from './faults/faults.js';
 import type { Pace } from './load/client.js';
@@ -32,7 +33,9 @@ export interface RunConfig extends NodeSettings {
   readonly isPlanned?: boolean;
   /** Whether the operator makes those changes at random, while a minority has failed. */
   readonly isCareless?: boolean;
-  /** Virtual milliseconds before the first fault: 0, or enough for the cluster to form. */
+  /** Set if the nodes are distant. The run then checks costs. */
+  readonly distance?: Distance;
+  /** Virtual milliseconds before the first fault: 0, enough for the cluster to form, or Infinity. */
   readonly faultsFromMs: number;
 }
 

@@ -31,6 +31,7 @@ export function queryOf({ job, until }: PausedJob, version: string): string {
     if (job.store === true) query.set('store', '1');
     if (job.planned === true) query.set('planned', '1');
     if (job.careless === true) query.set('careless', '1');
+    if (job.distant === true) query.set('distant', '1');
   }
   query.set('pauseMs', String(until));
   query.set('version', version);
@@ -56,6 +57,7 @@ export function jobIn(query: URLSearchParams): (PausedJob & { readonly version: 
           ...(query.has('store') && { store: true }),
           ...(query.has('planned') && { planned: true }),
           ...(query.has('careless') && { careless: true }),
+          ...(query.has('distant') && { distant: true }),
         }
       : { type: 'planted', seed, name };
   return { job, until: number('pauseMs') ?? 0, version: query.get('version') ?? 'unknown' };

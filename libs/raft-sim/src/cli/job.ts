@@ -1,3 +1,4 @@
+import { distanceOf, distantWeather } from '../distant/distant-weather.js';
 import { carelessWeather, plannedWeather } from '../planned/planned-weather.js';
 import { allPlanted } from '../planted/all.js';
 import type { SimulationReport } from '../report.js';
@@ -14,13 +15,15 @@ export type Job =
       readonly store?: boolean;
       readonly planned?: boolean;
       readonly careless?: boolean;
+      readonly distant?: boolean;
     }
   | { readonly type: 'planted'; readonly seed: number; readonly name: string };
 
 /** @param spectator see `SimulationOptions` */
 export async function runJob(job: Job, spectator?: Spectator): Promise<SimulationReport> {
   if (job.type === 'seed') {
-    const weather = job.careless ? carelessWeather : job.planned && plannedWeather;
+    const distant = job.distant && distantWeather(distanceOf(job.run.seed));
+    const weather = distant || (job.careless ? carelessWeather : job.planned && plannedWeather);
     const kind = weather ? { weather } : job.store && storeRun();
     return simulate({ ...kind, ...job.run, spectator });
   }

@@ -13,10 +13,17 @@ test('a violation prints numbered steps, and a command that prints the same step
   expect(summary).toMatch(/^crashes: VIOLATION after [\d,]+ states, depth 7, \d+ s$/);
   const command = trace.pop()!.replace('Replay: npm run model-check -- ', '');
   expect(trace).toContain('  1. n1 reaches its election timeout');
+  expect(found.stdout).toContain('n1: candidate in term 2, votedFor n1,');
   expect(trace.at(-1)).toMatch(/^Violated: election safety/);
 
   const again = run(...command.split(' '));
   expect(again).toMatchObject({ status: 1, stdout: `${trace.join('\n')}\n` });
+});
+
+test('the summary of a complete search says what its bound allows', () => {
+  const { status, stdout } = run('two-reads');
+  expect(stdout).toContain('Allows only nodes: 3, terms: 1, reads: 2, writes: 1. Start: n1 leads');
+  expect(status).toBe(0);
 });
 
 test.each([

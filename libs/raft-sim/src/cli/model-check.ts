@@ -1,8 +1,9 @@
 import { type Bound, longBounds, modelOf, quickBounds } from '../model-check/bounds.js';
 import type { Model } from '../model-check/model.js';
+import { describeScope } from '../model-check/scope.js';
 import { search } from '../model-check/search.js';
 import { describeTrace, nameOf, replay, traceOf } from '../model-check/trace.js';
-import { allPlanted } from '../planted/all.js';
+import { corePlanted } from '../planted/all.js';
 import { print } from './output.js';
 import { parseCommandLine, runCommand, UsageError } from './usage.js';
 
@@ -32,9 +33,8 @@ function main(args: string[]): number {
   }
   const named = positionals.map((name) => find(allBounds, name, 'bound'));
   const bounds = named.length > 0 ? named : values.long ? longBounds : quickBounds;
-  const coreBugs = allPlanted.filter((bug) => bug.product?.core !== undefined);
   const bug =
-    values.planted === undefined ? null : find(coreBugs, values.planted, 'bug of the core');
+    values.planted === undefined ? null : find(corePlanted, values.planted, 'bug of the core');
   const allowsBadMessages = values['allow-bad-messages'] === true;
   const flags = `${bug ? ` --planted ${bug.name}` : ''}${allowsBadMessages ? ' --allow-bad-messages' : ''}`;
   if (values.replay !== undefined && named.length !== 1) {
@@ -70,6 +70,9 @@ function check(model: Model<Bound>, flags: string): boolean {
   }
   const missed = result.unreached.map((goal) => `; NEVER REACHED ${goal}`).join('');
   print(`${name}: complete, no violation: ${figures}${missed}`);
+  print(
+    `  Allows only ${describeScope(model.scope)}. Start: ${model.scope.start?.about ?? 'No node leads.'}`,
+  );
   return missed === '';
 }
 

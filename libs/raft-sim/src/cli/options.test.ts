@@ -16,6 +16,7 @@ describe('the command line of the simulator', () => {
     [['--seeds', 'many'], '--seeds needs a whole number'],
     [['--nodes', '7..3'], '--nodes needs a number'],
     [['--trace'], '--trace prints one run'],
+    [['--store', '--distant'], '--distant does not work together with --store'],
     [['--sed', '1'], "Unknown option '--sed'"],
   ])('refuses %j with the reason', (args, why) => {
     expect(() => readOptions(args, 1)).toThrow(UsageError);

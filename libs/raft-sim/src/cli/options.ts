@@ -16,6 +16,8 @@ the rules of Raft after each step. The same seed always leads to the same run.
                  (default: every eighth seed, and none with --store)
   --careless     a minority fails permanently, an operator changes members and leaders at random, and the
                  cluster must remain available
+  --distant      links have a delay of up to 120 ms and little bandwidth: limits the terms of a failover, the bytes
+                 sent to a lagging follower, and the log entries of a retried write
   --seed N       one seed only
   --trace        with --seed: prints all events of the run, one line each
   --planted      tests the simulator: builds each known bug into the library and searches for a seed that finds it
@@ -26,6 +28,9 @@ the rules of Raft after each step. The same seed always leads to the same run.
 
 Exit code: 0 if no rule was broken, 1 if one was broken or a planted bug was not found, 2 for wrong options.
 `;
+
+/** The kinds of run other than the default. */
+const modes = ['distant', 'careless', 'no-faults', 'store'] as const;
 
 export type NodeCount = readonly [least: number, most: number];
 
@@ -41,20 +46,16 @@ export function readOptions(args: readonly string[], cores: number) {
   if (values.record === true && values.planted !== true) {
     throw new UsageError('--record only works together with --planted.');
   }
-  if (values['no-faults'] === true && values.store === true) {
-    throw new UsageError('--no-faults does not work together with --store.');
-  }
-  if (values.careless === true && (values['no-faults'] === true || values.store === true)) {
-    throw new UsageError('--careless does not work together with --no-faults or --store.');
+  const [mode, otherMode] = modes.filter((name) => values[name] === true);
+  if (otherMode !== undefined) {
+    throw new UsageError(`--${mode} does not work together with --${otherMode}.`);
   }
   return {
     seeds: seed === undefined ? (integer('--seeds', values.seeds) ?? 1000) : 1,
     from: seed ?? integer('--from', values.from) ?? 1,
     nodes: nodeCount(values.nodes),
     steps: integer('--steps', values.steps),
-    store: values.store ?? false,
-    noFaults: values['no-faults'] ?? false,
-    careless: values.careless ?? false,
+    mode,
     trace: values.trace ?? false,
     planted: values.planted ?? false,
     record: values.record ?? false,
@@ -80,6 +81,7 @@ function parse(args: readonly string[]) {
       store: { type: 'boolean' },
       'no-faults': { type: 'boolean' },
       careless: { type: 'boolean' },
+      distant: { type: 'boolean' },
       trace: { type: 'boolean' },
       planted: { type: 'boolean' },
       record: { type: 'boolean' },

@@ -36,12 +36,12 @@ export async function runSeeds(runners: readonly Runner[], options: Options): Pr
 
 export function jobOf(
   seed: number,
-  { nodes, steps, store, noFaults, careless }: Options,
+  { nodes, steps, mode }: Options,
 ): Extract<Job, { type: 'seed' }> {
   const run = { seed, nodes: nodesOf(seed, nodes), ...(steps !== undefined && { steps }) };
-  if (careless) return { type: 'seed', careless, run };
-  const planned = noFaults || (!store && seed % plannedEvery === 0);
-  return { type: 'seed', store, planned, run };
+  const planned = mode === undefined ? seed % plannedEvery === 0 : mode === 'no-faults';
+  const [store, careless, distant] = [mode === 'store', mode === 'careless', mode === 'distant'];
+  return { type: 'seed', store, planned, careless, distant, run };
 }
 
 function waysToRepeat(report: SimulationReport, options: Options): string {
@@ -50,11 +50,8 @@ function waysToRepeat(report: SimulationReport, options: Options): string {
 }
 
 /** The command that repeats a run exactly. */
-function commandFor(
-  { seed, nodes }: SimulationReport,
-  { steps, store, noFaults, careless }: Options,
-): string {
-  const kind = store ? ' --store' : noFaults ? ' --no-faults' : careless ? ' --careless' : '';
+function commandFor({ seed, nodes }: SimulationReport, { steps, mode }: Options): string {
+  const kind = mode === undefined ? '' : ` --${mode}`;
   const bound = steps === undefined ? '' : ` --steps ${steps}`;
   return `npm run sim -- --seed ${seed} --nodes ${nodes}${bound}${kind} --trace`;
 }

@@ -45,6 +45,12 @@ const fixed: readonly LocalAction[] = [
     perform: timer('heartbeat'),
   },
   {
+    name: 'read-round',
+    text: 'starts a round of reads beside an unconfirmed one',
+    isEnabled: ({ raft }) => (raft.leadership?.reads.overlapAt ?? Infinity) < Infinity,
+    perform: timer('readRound'),
+  },
+  {
     name: 'step-down',
     kind: 'stepDowns',
     text: 'has not heard from a quorum',

@@ -128,6 +128,12 @@ export const quickBounds = limitedTo(3_000_000, {
     allows: { reads: 2, writes: 1 },
     reaches: ['a served read', 'a committed write'],
   },
+  'overlapping-reads': {
+    start: led,
+    terms: 2,
+    allows: { timeouts: 1, reads: 2 },
+    reaches: [commits, 'a served read', 'overlapping read rounds'],
+  },
   reconnect: {
     start: led,
     terms: 2,

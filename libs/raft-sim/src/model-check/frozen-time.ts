@@ -18,6 +18,9 @@ export const timers = {
   heartbeat({ leadership }: RaftState): void {
     if (leadership !== null) leadership.heartbeatDeadline = now;
   },
+  readRound({ leadership }: RaftState): void {
+    Object.assign(leadership?.reads ?? {}, { lastRoundAt: now - timing.heartbeatMs });
+  },
   checkQuorum({ leadership }: RaftState): void {
     if (leadership === null) return;
     leadership.assumedContactAt = 0;
@@ -33,11 +36,18 @@ export function forgetTimes(raft: RaftState): void {
   raft.electionDeadline = now + 1;
   raft.leaderContact = -Infinity;
   raft.hasCampaigned = false;
+  // A node that does not yield equals one that has granted the pre-vote before its own timeout.
+  raft.yieldedTerm = null;
   const freshness = () => new (raft.freshness.constructor as new () => unknown)();
   Object.assign(raft, { freshness: freshness() });
   Object.assign(raft.acknowledgements, { stored: new Map() });
+  Object.assign(raft.leadership?.reads ?? {}, { lastRoundAt: now });
   for (const progress of raft.leadership?.progress.values() ?? []) {
     const times = { lastContact: now, caughtUpAt: 0, confirmedAt: -Infinity, clock: 0 };
-    Object.assign(progress, times, { lastKnownMatch: 0, freshness: freshness() });
+    Object.assign(progress, times, {
+      retriedAt: -Infinity,
+      lastKnownMatch: 0,
+      freshness: freshness(),
+    });
   }
 }

@@ -14,6 +14,8 @@ export const goals = {
     step.after.term === terms + 1 && commitsAsLeader(step, 'noop'),
   'a committed write': (step: Step) => commitsAsLeader(step, 'command'),
   'a served read': ({ output }: Step) => output.answers.some(({ type }) => type === 'readable'),
+  'overlapping read rounds': ({ action, sent }: Step) =>
+    action.name === 'read-round' && sent.length > 0,
   'a truncated log': reports('log-truncated'),
   'a won pre-vote': ({ before, after }: Step) =>
     before.role === 'pre-candidate' && after.role === 'candidate',

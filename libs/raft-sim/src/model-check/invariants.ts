@@ -58,9 +58,10 @@ export function afterStep(past: History, step: Step): History {
   }
   for (const entry of output.committed) {
     const { index } = entry;
-    const { text } = logEntryOf(entry);
+    const logEntry = logEntryOf(entry);
+    const { text } = logEntry;
     if (index === committed.length) {
-      committed.push({ term: entry.term, text, inTerm: term });
+      committed.push({ ...logEntry, inTerm: term });
       history.quorums = quorumsOf(entry, step);
     }
     if (committed[index]?.text === text) continue;
@@ -72,6 +73,13 @@ export function afterStep(past: History, step: Step): History {
   for (const snapshot of output.restored) {
     if (committed[snapshot.index]?.term === snapshot.term) continue;
     violate('stateMachineSafety', `${name} restores the uncommitted entry ${snapshot.index}`);
+  }
+  // A compacted entry is a committed one.
+  const last = after.log
+    .map((entry, at) => entry ?? committed[at])
+    .findLast((entry) => entry?.voters);
+  if (last?.voters !== after.configuration) {
+    violate('lastConfiguration', `${name} uses ${after.configuration}, not ${last?.text}`);
   }
 
   // A leader responds to its reads in order. It rejects all when it steps down, and forgets them in a crash.

@@ -40,6 +40,8 @@ export interface Step {
 export interface LogEntry {
   readonly term: number;
   readonly text: string;
+  /** Only for a configuration. */
+  readonly voters?: string;
 }
 
 /** One state of one node. Equal states are one object. */
@@ -159,14 +161,16 @@ function attempt(node: ModelNode, action: Action): Pick<Step, 'output' | 'violat
 
 /** What the invariants and traces need to know about a node. */
 function viewOf({ id: name, core, disk, snapshot }: ModelNode) {
-  const { role, term, commitIndex, log } = core;
+  const { role, term, votedFor, commitIndex, log } = core;
   return {
     name,
     role,
     term,
+    votedFor,
     commitIndex,
     log: byIndex(log.base, log.between(log.base.index + 1, log.lastIndex)),
     voterGroups: voterGroupsOf(core.configuration),
+    configuration: votersText(core.configuration),
     storedTerm: disk.hardState.term,
     storedLog: byIndex(disk.base, disk.entries),
     snapshotIndex: snapshot?.index ?? 0,
@@ -180,8 +184,13 @@ function byIndex(base: LogBase, entries: Entries): readonly (LogEntry | undefine
 
 export function logEntryOf({ term, type, data }: Entry): LogEntry {
   if (type !== 'configuration') return { term, text: `${type}@${term}` };
-  const groups = voterGroupsOf(decodeConfiguration(data)).map((ids) => ids.join('+'));
-  return { term, text: `(${groups.join(' and ')})@${term}` };
+  const voters = votersText(decodeConfiguration(data));
+  return { term, text: `${voters}@${term}`, voters };
+}
+
+function votersText(configuration: Configuration): string {
+  const groups = voterGroupsOf(configuration).map((ids) => ids.join('+'));
+  return `(${groups.join(' and ')})`;
 }
 
 /** Each group needs a majority. */

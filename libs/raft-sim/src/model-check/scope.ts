@@ -33,3 +33,20 @@ export interface Scope {
   readonly oldMessages?: boolean;
   readonly maxAppendEntries?: number;
 }
+
+/** What may happen in an execution, such as "nodes: 3, terms: 2, timeouts: any, preVote". */
+export function describeScope(scope: Scope): string {
+  const { nodes = 3, terms, allows, changes = [], preVote, slowDisks, oldMessages } = scope;
+  const limits = {
+    nodes,
+    terms,
+    ...allows,
+    ...(changes.length > 0 && { changes: changes.length }),
+  };
+  return [
+    ...Object.entries(limits).map(([name, most]) => `${name}: ${most === Infinity ? 'any' : most}`),
+    ...Object.entries({ preVote, slowDisks, oldMessages }).flatMap(([name, is]) =>
+      is ? name : [],
+    ),
+  ].join(', ');
+}

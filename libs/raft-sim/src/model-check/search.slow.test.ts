@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { allPlanted } from '../planted/all.js';
+import { corePlanted } from '../planted/all.js';
 import { type Bound, longBounds, modelOf, quickBounds } from './bounds.js';
 import { allReductions, type Reductions, search } from './search.js';
 import { nameOf, replay, traceOf } from './trace.js';
@@ -12,7 +12,7 @@ const small: Bound = {
   reaches: [],
   maxStates: 1_000_000,
 };
-const plantedOf = (name: string) => allPlanted.find((bug) => bug.name === name)!.product;
+const plantedOf = (name: string) => corePlanted.find((bug) => bug.name === name)!.product;
 
 /** The states of the nodes that a search visits, without the nodes' names. */
 function visit(reductions: Reductions) {
@@ -77,6 +77,8 @@ describe('the model checker finds the planted bug, and the correct core passes i
     ['answers-before-the-sync', 'slow-disks', 'majorityCommit'],
     ['asks-only-the-new-half', 'joint-two-voters', 'majorityCommit'],
     ['joins-the-round-under-way', 'two-reads', 'linearizable'],
+    ['confirms-later-rounds', 'overlapping-reads', 'linearizable'],
+    ['keeps-a-truncated-configuration', 'pending-removal', 'lastConfiguration'],
     ['confirms-old-heartbeats', 'restarted-leader', 'linearizable'],
   ])('%s in the bound %s', (bug, name, rule) => {
     const bound = [...quickBounds, ...longBounds, secondRemoval].find((one) => one.name === name)!;

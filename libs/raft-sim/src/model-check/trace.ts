@@ -61,10 +61,18 @@ export function describeTrace(
   ];
 }
 
-function describeNode({ name, role, term, commitIndex, log, storedLog }: NodeState): string {
+function describeNode({
+  name,
+  role,
+  term,
+  votedFor,
+  commitIndex,
+  log,
+  storedLog,
+}: NodeState): string {
   const entries = log.slice(1).map((entry, at) => {
     if (entry === undefined) return 'compacted';
     return storedLog[at + 1]?.text === entry.text ? entry.text : `${entry.text} (not synced)`;
   });
-  return `${name}: ${role} in term ${term}, commit index ${commitIndex}, log: ${entries.join(', ')}`;
+  return `${name}: ${role} in term ${term}, votedFor ${votedFor ?? 'none'}, commit index ${commitIndex}, log: ${entries.join(', ')}`;
 }

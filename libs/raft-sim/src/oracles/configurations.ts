@@ -10,10 +10,21 @@ export class Configurations {
 
   stepped({ subject, effects }: Step): void {
     const { core } = subject;
+    if (effects.events.some(({ type }) => type === 'log-truncated')) this.truncated(subject);
     if (core.role !== 'leader') return;
     for (const entry of effects.write?.entries ?? []) {
       if (entry.type === 'configuration' && entry.term === core.term) this.begun(subject, entry);
     }
+  }
+
+  private truncated({ id, core: { log, configuration } }: Subject): void {
+    const { index } = configuration;
+    if (index <= log.base.index || log.between(index, index).at(0)?.type === 'configuration')
+      return;
+    this.journal.violate(
+      rules.lastConfiguration,
+      `${id} uses the truncated configuration ${index}`,
+    );
   }
 
   private begun(leader: Subject, entry: Entry): void {

@@ -43,6 +43,7 @@ export const rules = {
     'joint consensus contains the old and the new configuration unchanged',
     'thesis §4.3',
   ),
+  lastConfiguration: rule('a node uses the last configuration in its log', 'thesis §4.1'),
   featuresOfAll: rule(
     'a feature is only switched on when all members have it',
     'cluster/features.ts',
@@ -86,6 +87,12 @@ export const rules = {
   toleratesMinority: rule(
     'a write commits in bounded time while a healthy quorum is fully connected',
     'core/replication-stall.ts',
+  ),
+  fewTerms: rule('a failover takes few terms', 'core/election.ts'),
+  fewBytes: rule('a follower gets little more than the bytes that it lacks', 'core/progress.ts'),
+  oneEntry: rule(
+    'a write that is retried at one node is appended once',
+    'driver/calls/appended-commands.ts',
   ),
   liveness: rule('a cluster works again after all faults are healed', 'paper §5.6'),
 } as const;

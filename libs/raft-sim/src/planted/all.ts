@@ -1,9 +1,10 @@
 import { commitFaults } from './committing.js';
+import { costFaults } from './costs.js';
 import { drainingFaults } from './draining.js';
 import { foundingFaults } from './founding.js';
 import { membershipFaults } from './membership.js';
 import type { Planted } from './planted.js';
-import { readFaults } from './reading.js';
+import { laterRoundFault, readFaults } from './reading.js';
 import { replicationFaults } from './replication.js';
 import { returningFaults } from './returning.js';
 import { runnerFaults } from './runner.js';
@@ -28,4 +29,8 @@ export const allPlanted: readonly Planted[] = [
   ...sessionFaults,
   ...runnerFaults,
   ...storeFaults,
+  ...costFaults,
 ];
+
+/** The planted faults with which the model checker can run. */
+export const corePlanted = [...allPlanted, laterRoundFault].filter(({ product }) => product?.core);

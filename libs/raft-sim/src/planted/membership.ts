@@ -78,6 +78,20 @@ export const membershipFaults: readonly Planted[] = [
     nodes: 4,
   },
   {
+    name: 'keeps-a-truncated-configuration',
+    what: 'still uses a configuration after a new leader has overwritten its entry',
+    product: withCore(({ log }) => {
+      const inside = log as unknown as { entries: { truncate(position: number): void } };
+      log.truncate = (from) => inside.entries.truncate(from - log.base.index - 1);
+    }),
+    breaks: ['lastConfiguration'],
+    weather: {
+      hasInitialMembers: true,
+      faults: { kinds: ['interrupted-readmission'], everyMs: [2000, 6000] },
+    },
+    nodes: 5,
+  },
+  {
     name: 'changes-voters-unchecked',
     what: 'changes the voters without checking that the new majority responds',
     product: beforeStep((raft) => {

@@ -140,6 +140,7 @@ export interface PrivateNodeParts {
     readonly calls: {
       readonly reads: { serveFrom(index: LogIndex, reads: readonly unknown[]): void };
       readonly proposals: { sendAgain(proposal: unknown, outcome: Outcome): void };
+      readonly appended: { find(proposal: unknown): unknown };
       readonly placed: { settle(write: unknown, term: Term, applied: { term: Term }): void };
     };
   };

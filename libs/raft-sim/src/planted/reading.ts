@@ -8,6 +8,11 @@ import {
 } from './planted.js';
 import { delayedHeartbeats, heartbeatsOfEarlierRuns, staleLeaders } from './conditions.js';
 
+interface PrivateReads {
+  readonly waiting: unknown[];
+  readonly rounds: readonly { position: number; readonly tickets: unknown[] }[];
+}
+
 /** Faults in reads, which use no log entry (thesis §6.4). */
 export const readFaults: readonly Planted[] = [
   {
@@ -48,14 +53,9 @@ export const readFaults: readonly Planted[] = [
     // etcd-io/etcd#20418
     product: beforeStep(({ leadership }) => {
       if (leadership === null) return;
-      const reads = leadership.reads as unknown as {
-        waiting: unknown[];
-        round: { tickets: unknown[] } | null;
-      };
-      leadership.reads.add = (ticket) => {
-        if (reads.round === null) reads.waiting.push(ticket);
-        else reads.round.tickets = [...reads.round.tickets, ticket];
-      };
+      const reads = leadership.reads as unknown as PrivateReads;
+      leadership.reads.add = (ticket) =>
+        (reads.rounds.at(-1)?.tickets ?? reads.waiting).push(ticket);
     }),
     breaks: ['linearizable'],
     weather: staleLeaders,
@@ -103,3 +103,14 @@ export const readFaults: readonly Planted[] = [
     weather: delayedHeartbeats,
   },
 ];
+
+/** Needs an order of messages that is too rare for the simulator. The model checker finds it. */
+export const laterRoundFault: Planted = {
+  name: 'confirms-later-rounds',
+  what: 'the responses to one round of reads also confirm the later rounds that are in flight',
+  product: beforeStep(({ leadership }) => {
+    const { rounds = [] } = (leadership?.reads ?? {}) as Partial<PrivateReads>;
+    for (const round of rounds) round.position = rounds[0]?.position ?? 0;
+  }),
+  breaks: ['linearizable'],
+};

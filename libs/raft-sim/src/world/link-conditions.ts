@@ -65,7 +65,7 @@ export class LinkConditions {
   constructor(
     private usual: Conditions,
     protected readonly timeline: Timeline,
-    private readonly random: Random,
+    protected readonly random: Random,
   ) {}
 
   get conditions(): Conditions {

@@ -13,6 +13,7 @@ interface EtcdStatus {
   readonly raftTerm?: string;
 }
 
+const defaultElectionMs = 1000;
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 const encodedValue = base64(value);
 
@@ -37,7 +38,7 @@ export class EtcdCluster extends HttpCluster {
     const first = await network.ports(2 * nodes);
     const addresses = Array.from({ length: nodes }, (_, at) => ({
       name: `e${at + 1}`,
-      url: `http://${network.host}:${first + 2 * at}`,
+      url: `http://${network.clientHost ?? network.host}:${first + 2 * at}`,
       peerUrl: `http://${network.host}:${first + 2 * at + 1}`,
     }));
     const all = addresses.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',');
@@ -51,6 +52,7 @@ export class EtcdCluster extends HttpCluster {
         ['--initial-advertise-peer-urls', peerUrl],
         ['--initial-cluster', all],
         ['--log-level', 'error'],
+        ['--election-timeout', String(Math.max(defaultElectionMs, network.electionMs ?? 0))],
         // etcd keeps old revisions, so the part `large` would exceed its default of 2 GiB.
         ['--quota-backend-bytes', String(8 * 2 ** 30)],
       ].flat();

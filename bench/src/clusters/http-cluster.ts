@@ -55,6 +55,10 @@ export abstract class HttpCluster extends Cluster<HttpMember> {
     return (await this.leader()).url;
   }
 
+  async leaderTerm(): Promise<number> {
+    return (await this.stateOf(await this.leaderUrl())).term;
+  }
+
   async writeOnce(): Promise<void> {
     const leader = await this.leaderUrl();
     const answer = await send(leader, this.write, 'once', AbortSignal.timeout(1000));

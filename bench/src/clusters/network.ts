@@ -6,6 +6,10 @@ import { freePorts } from '@quorate/test-kit';
 /** Members listen on 127.0.0.1. Clients and other members reach them at `host`, with the same port. */
 export interface Network {
   readonly host: string;
+  /** Set if clients reach the members at another host. */
+  readonly clientHost?: string;
+  /** The shortest election timeout that this network needs. A system keeps its default if that is longer. */
+  readonly electionMs?: number;
   /** Returns the first of `count` free ports in a row. */
   ports(count: number): Promise<number>;
 }
@@ -45,4 +49,9 @@ export function delayedNetwork(delayMs: number): Network {
     return first;
   }
   return { host, ports };
+}
+
+/** Delays only the traffic between members. The election timeout is ten round trips, as Quorate and etcd advise. */
+export function distantNetwork(delayMs: number): Network {
+  return { ...delayedNetwork(delayMs), clientHost: directNetwork.host, electionMs: 20 * delayMs };
 }

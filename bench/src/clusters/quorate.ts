@@ -50,21 +50,22 @@ export class QuorateCluster extends HttpCluster {
 
   /** Starts another node and returns its HTTP origin once it is a voter. */
   async add(id: string, first = false): Promise<string> {
-    const { host } = this.network;
+    const { host, clientHost = host, electionMs } = this.network;
     const httpPort = await this.network.ports(2);
     const raftPort = httpPort + 1;
-    const url = `http://${host}:${httpPort}`;
+    const url = `http://${clientHost}:${httpPort}`;
     const launch = (founds = false) => {
       const env = {
         NODE_ENV: 'production',
         RAFT_NODE_ID: id,
         HTTP_SERVER_PORT: String(httpPort),
         RAFT_SERVER_PORT: String(raftPort),
-        HTTP_ADVERTISE_HOST: host,
+        HTTP_ADVERTISE_HOST: clientHost,
         RAFT_ADVERTISE_HOST: host,
         RAFT_VOLUME_DIR: join(this.dir, id),
         RAFT_BOOTSTRAP: String(founds),
         LOG_LEVEL: 'warn',
+        ...(electionMs && { RAFT_ELECTION_MS: `${electionMs}-${2 * electionMs}` }),
       };
       return startChild(id, process.execPath, [...this.nodeOptions, main], env, true);
     };

@@ -1,7 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Failure, type HttpCluster, send } from '../clusters/http-cluster.js';
-import { httpSystems } from '../clusters/side-by-side.js';
+import { distantNetwork } from '../clusters/network.js';
+import { httpSystems, quorateAndEtcd } from '../clusters/side-by-side.js';
 import { type Row, type Run, withRange } from '../part.js';
 import { median } from '../stats.js';
 
@@ -13,9 +14,20 @@ const warmUpMs = 500;
 /** Interval in which a new write is sent to each remaining node. */
 const probeMs = 5;
 const timeoutMs = 30_000;
+/** One-way delays between distant nodes. */
+const distancesMs = [35, 75];
+/** For a restarted node to connect to the other follower too. */
+const reconnectMs = 2000;
 
 /** Measures how long each system takes no writes after a failure of its leader. */
-export async function failover({ dir, failovers, progress }: Run): Promise<Row[]> {
+export async function failover(run: Run): Promise<Row[]> {
+  const rows = await localFailovers(run);
+  if (run.quick || process.platform !== 'linux') return rows;
+  for (const delayMs of distancesMs) rows.push(...(await distantFailovers(run, delayMs)));
+  return rows;
+}
+
+async function localFailovers({ dir, failovers, progress }: Run): Promise<Row[]> {
   const measured: { system: string; signal: Failure; ms: number }[] = [];
   for (let round = 1; round <= failovers; round++) {
     for (const system of httpSystems) {
@@ -37,6 +49,48 @@ export async function failover({ dir, failovers, progress }: Run): Promise<Row[]
       );
     }),
   );
+}
+
+/** Split votes are rare events, so each cluster loses its leader more often than on a local network. */
+async function distantFailovers(
+  { dir, failovers, progress }: Run,
+  delayMs: number,
+): Promise<Row[]> {
+  const measured: DistantFailovers[] = [];
+  for (const system of quorateAndEtcd) {
+    await using cluster = await system.start(dir, distantNetwork(delayMs));
+    progress(`${delayMs} ms each way: ${cluster.name}`);
+    const own: DistantFailovers = { system: cluster.name, durations: [], terms: [] };
+    while (own.terms.length <= 2 * failovers) {
+      await sleep(reconnectMs);
+      const term = await cluster.leaderTerm();
+      own.durations.push(await failoverMs(cluster, 'SIGKILL'));
+      own.terms.push((await cluster.leaderTerm()) - term);
+    }
+    measured.push(own);
+  }
+  return distantRows(delayMs, measured);
+}
+
+interface DistantFailovers {
+  readonly system: string;
+  readonly durations: number[];
+  readonly terms: number[];
+}
+
+export function distantRows(delayMs: number, measured: readonly DistantFailovers[]): Row[] {
+  const etcd = measured.find(({ system }) => system === 'etcd');
+  return measured.map(({ system, durations, terms }) => {
+    const inOneTerm = terms.filter((count) => count === 1).length;
+    const isFast = etcd === undefined || median(durations) <= median(etcd.durations) / 2;
+    const passed = isFast && inOneTerm >= 0.9 * terms.length;
+    const target = { text: "half of etcd's median, and 90 % in one term", passed };
+    return {
+      name: `first write after SIGKILL, ${delayMs} ms each way: ${system}`,
+      value: `${withRange(durations, ' ms')}; ${inOneTerm} of ${terms.length} in one term, at most ${Math.max(...terms)}`,
+      ...(system === 'quorate' && { target }),
+    };
+  });
 }
 
 export function failoverRow(system: string, signal: Failure, durations: readonly number[]): Row {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Row } from '../part.js';
-import { failoverRow } from './failover.js';
+import { distantRows, failoverRow } from './failover.js';
 import { type HttpFigure, httpRows, type Setup } from './http.js';
 import { limitRows } from './limits.js';
 import { lockRows } from './locks.js';
@@ -81,6 +81,13 @@ test('an idle node may take 95 MiB', () => {
 test('one very slow failover misses the target for failover', () => {
   const withLongest = (ms: number) => passed(failoverRow('quorate', 'SIGKILL', [100, 100, ms]));
   expect([withLongest(600), withLongest(601)]).toEqual([[true], [false]]);
+});
+
+test('a distant failover must take half of etcd’s time, and mostly one term', () => {
+  const etcd = { system: 'etcd', durations: [1000], terms: [1] };
+  const ours = (ms: number, terms: number[]) =>
+    passed(distantRows(35, [{ system: 'quorate', durations: [ms], terms }, etcd]));
+  expect([ours(500, [1]), ours(501, [1]), ours(500, [1, 2])]).toEqual([[true], [false], [false]]);
 });
 
 test('hand-overs are compared with the faster way of etcd3, and not at all without etcd', () => {

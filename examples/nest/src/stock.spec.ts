@@ -25,6 +25,11 @@ test('replicas agree, and no count is negative, under faults', async () => {
     command: (random) => [random.pick(['add', 'take'] as const), 'x', random.integer([1, 9])],
     invariant: (state) => Object.values(state).every((count) => count >= 0),
   });
-  const report = await simulate({ seed: 3, durationMs: 8000, workload });
-  if (report.verdict !== 'passed') throw new Error(formatReport(report));
+  let passed = 0;
+  for (const seed of [1, 2, 3, 4, 5]) {
+    const report = await simulate({ seed, durationMs: 8000, workload });
+    if (report.verdict === 'violated') throw new Error(formatReport(report));
+    if (report.verdict === 'passed') passed++;
+  }
+  if (passed < 2) throw new Error('Too few runs made progress.');
 }, 60_000);

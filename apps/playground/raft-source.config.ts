@@ -15,7 +15,7 @@ export function sourceAsPage({ file, name }: { file: string; name: string }): st
   const text = escape(readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'));
   const comment = String.raw`(?: */\*\*(?:(?!\*/)[^])*\*/\n)?`;
   const rule = new RegExp(
-    String.raw`^${comment}( *)(?:export )?(?:function )?${name}\(.*\{$[^]*?^\1\}$`,
+    String.raw`^${comment}( *)(?:export )?(?:function )?${name}\((?:.*\{)?$[^]*?^\1\}$`,
     'm',
   );
   if (!rule.test(text)) throw new Error(`The lab links to ${name}, but ${path} does not have it.`);

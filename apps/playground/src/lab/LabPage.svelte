@@ -37,7 +37,7 @@
             onclick={(event) => open(event, exercise)}
           >
             {position + 1}
-            <span class="name">{exercise.id === 'all' ? 'all seven' : exercise.id}</span>
+            <span class="name">{exercise.id === 'all' ? 'all eight' : exercise.id}</span>
             {#if verdict === 'agrees'}
               <b role="img" aria-label="finished">✓</b>
             {:else if verdict === 'differs'}

@@ -5,7 +5,7 @@ import { createEditor, replaceCode } from './editor/editor.js';
 import { countTurns, hasOuterVariable } from './editor/syntax.js';
 import { rulesOf } from './exercises/catalogue.js';
 import type { Exercise, Rule } from './exercises/exercise.js';
-import { scenarios } from './exercises/scenarios.js';
+import { scenariosOf } from './exercises/scenarios.js';
 import type { Codes, Job, Outcome } from './sandbox/outcome.js';
 import { checkInSandbox } from './sandbox/sandbox.js';
 import { loadCode, loadRuns, saveCode, saveRun, saveVerdict } from './storage.js';
@@ -84,7 +84,7 @@ export class Workbench {
     this.#checking = new AbortController();
     this.progress = 0;
     const onProgress = (runs: number) => (this.progress = runs);
-    const job = { codes, earlierRuns, scenario: scenarios[exercise.id], ...search };
+    const job = { codes, earlierRuns, scenarios: scenariosOf(exercise), ...search };
     const outcome = await checkInSandbox(job, this.#checking.signal, onProgress);
     this.progress = null;
     if (outcome === null) return;

@@ -85,6 +85,7 @@ const forms: { [D in Decision]: (value: unknown, args: Arguments<D>) => Answer<D
       ? logOf(value, log, entries)
       : wrongType('The result must be the new log, or false.');
   },
+  matchIndex: (value) => integerOf(value, 'matchIndex'),
   leaderCommit: (value, [server]) => commitIndexOf(value, server),
   followerCommit: (value, [server]) => commitIndexOf(value, server),
   persist(value, [server]) {
@@ -115,7 +116,7 @@ export function answerOf<D extends Decision>(
 }
 
 /**
- * Adapts an answer to a simulated run, which limits terms, and always keeps entry 1 because it lists the servers.
+ * Adapts an answer to a simulated run, which limits terms and indexes, and always keeps entry 1 because it lists the servers.
  * @throws ImpossibleAnswer
  */
 export function fitToRun(
@@ -125,7 +126,10 @@ export function fitToRun(
   const fitLog = (log: LogEntry[]) =>
     log.length < 2 && 'log' in server ? server.log.slice(0, 2) : log;
   if (typeof answer === 'boolean') return answer;
-  if (typeof answer === 'number') return Math.max(0, answer);
+  if (typeof answer === 'number') {
+    if (answer > limits.entries) impossible(`No log in this run has an entry ${answer}.`);
+    return Math.max(0, answer);
+  }
   if (Array.isArray(answer)) return fitLog(answer);
   const { currentTerm = 0 } = answer;
   if (currentTerm < 0 || currentTerm > limits.term) {

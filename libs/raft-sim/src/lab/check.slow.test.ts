@@ -59,9 +59,15 @@ test('a vote for any log is shown by the loss of a confirmed write', () => {
   });
 });
 
-test('one mistake is found among six correct answers', () => {
+test('one mistake is found among seven correct answers', () => {
   const verdict = check({ ...figure2, ...mistake('persist forgets its vote') });
   expect(verdict).toMatchObject({ damage: { type: 'two-leaders' }, run: { decisions } });
+});
+
+test('a matchIndex beyond the log is not blamed on a leaderCommit that reads the log there', () => {
+  const leaderCommit: Decisions['leaderCommit'] = (leader) =>
+    Math.min(leader.log[Math.max(...leader.matchIndex)]!.index, figure2.leaderCommit(leader));
+  expect(check({ ...mistake('matchIndex is one too high'), leaderCommit }).type).toBe('unsafe');
 });
 
 test('an earlier run is tried first, and does not count against a corrected answer', () => {
@@ -93,6 +99,7 @@ test('the run of functions that answer at random replays with the same damage', 
       state: random() < 0.5 ? state : 'follower',
     }),
     appendEntries: ({ log }) => log.slice(0, upTo(log.length)),
+    matchIndex: ({ log }) => upTo(log.length + 1),
     leaderCommit: ({ log }) => upTo(log.length - 1),
     followerCommit: ({ log }) => upTo(log.length - 1),
     persist: ({ currentTerm, log }) => ({
@@ -129,6 +136,8 @@ describe('a function without a usable answer', () => {
     [{ seeTerm: () => ({ currentTerm: 2, state: 'follower' }) }, 'votedFor must be null'],
     [{ persist: () => ['log'] }, 'must be an object'],
     [{ seeTerm: (node: object) => ({ ...node, state: 'leader' }) }, 'can only keep its state'],
+    [{ matchIndex: () => true }, 'returned true. matchIndex must be an integer.'],
+    [{ matchIndex: () => 999 }, 'No log in this run has an entry 999.'],
     [{ followerCommit: () => 99 }, 'cannot commit entry 99'],
     [
       { appendEntries: () => [{ index: 1, term: 1 }] },

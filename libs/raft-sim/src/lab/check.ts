@@ -17,8 +17,8 @@ interface CheckOptions {
   readonly runs?: number;
   /** Failing runs of earlier checks. They are tried first. */
   readonly earlierRuns?: readonly Run[];
-  /** Written to explain a known bug. If it ends in a clear safety violation, it is reported without a search. */
-  readonly scenario?: Scenario | undefined;
+  /** Written for known bugs. The first that ends in a clear safety violation is reported without a search. */
+  readonly scenarios?: readonly Scenario[];
   /** Called after each run, and with an unchanged count while a run is shortened or single calls are compared. */
   readonly onProgress?: (runs: number) => void;
 }
@@ -72,7 +72,7 @@ class Search {
       if (this.#best) break;
     }
     const isEarlierRun = this.#best !== null;
-    this.#best ??= this.#playScenario();
+    for (const scenario of this.options.scenarios ?? []) this.#best ??= this.#play(scenario);
     if (this.#best === null) this.#search();
     const [runs, best] = [this.#runs, this.#best];
     if (best === null) return this.#compare();
@@ -83,9 +83,7 @@ class Search {
     return { type, runs, run: best.run, damage, isEarlierRun };
   }
 
-  #playScenario(): Failure | null {
-    const { scenario } = this.options;
-    if (scenario === undefined) return null;
+  #play(scenario: Scenario): Failure | null {
     this.#runs++;
     const failure = judge(new Cluster(scenario, this.answers).follow(scenario.moves), 0);
     return failure && failure.severity >= severities.commands ? failure : null;

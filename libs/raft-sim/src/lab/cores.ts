@@ -9,7 +9,14 @@ import {
   RaftCore,
   type RaftState,
 } from '@quorate/raft/internals';
-import type { Answer, Arguments, Decision, LogEntry, VoteReply } from './decisions.js';
+import type {
+  Answer,
+  AppendEntries,
+  Arguments,
+  Decision,
+  LogEntry,
+  VoteReply,
+} from './decisions.js';
 
 /** Gets the answer of a decision. It must be one that the node can carry out. */
 export type Ask = <D extends Decision>(
@@ -20,13 +27,21 @@ export type Ask = <D extends Decision>(
 
 type MessageOf<T> = Extract<Message, { type: T }>;
 
+/**
+ * The requests to which the followers of a cluster have replied. The paper's leader knows the request of each reply, but
+ * the core's response does not name it. So a response carries its position in this list in place of its session.
+ */
+type Requests = { readonly request: AppendEntries; readonly session: number }[];
+
 const noInput: Input = { type: 'persisted', write: 0 };
 
 /** Creates the cores of one cluster. A node that restarts gets what `persist` keeps of its previous core. */
 export function coresOf(ask: Ask): (options: CoreOptions) => RaftCore {
   const latest = new Map<string, PaperNode>();
+  const requests: Requests = [];
   return (options) => {
-    const node = new PaperNode({ ...options, ...latest.get(options.id)?.persisted() }, ask);
+    const persisted = latest.get(options.id)?.persisted();
+    const node = new PaperNode({ ...options, ...persisted }, ask, requests);
     latest.set(options.id, node);
     return node.core;
   };
@@ -42,10 +57,13 @@ class PaperNode {
   readonly #commitTo: (index: number) => void;
   /** The replies in each campaign. */
   readonly #replies = new Map<object, VoteReply[]>();
+  /** By the core's progress of a follower, which lasts for one leadership. Commits use these values, and replication the core's own. */
+  readonly #matchIndex = new WeakMap<object, number>();
 
   constructor(
     options: CoreOptions,
     private readonly ask: Ask,
+    private readonly requests: Requests,
   ) {
     this.core = new RaftCore(options);
     const raft = (this.core as unknown as { readonly state: RaftState }).state;
@@ -113,9 +131,7 @@ class PaperNode {
         return this.#appendEntries(from, { ...message, prevIndex, prevTerm, entries: [] });
       }
       case 'append-response':
-        this.#seeTerm('reply', message.term);
-        handleAppendResponse(this.#raft, from, message);
-        return this.#leaderCommit();
+        return this.#updateMatchIndex(from, message);
       default:
     }
   }
@@ -206,7 +222,7 @@ class PaperNode {
     raft.sendWhenDurable(from, {
       type: 'append-response',
       term: raft.term,
-      session,
+      session: this.requests.push({ request, session }) - 1,
       match: log ? prevIndex + sent.length : null,
       rejectedIndex: log ? 0 : prevIndex,
       conflictIndex,
@@ -226,12 +242,35 @@ class PaperNode {
     if (added.length > 0) raft.append(added);
   }
 
+  #updateMatchIndex(from: string, response: MessageOf<'append-response'>): void {
+    const raft = this.#raft;
+    const asked = this.requests[response.session];
+    if (asked === undefined) return;
+    const { request, session } = asked;
+    this.#seeTerm('reply', response.term);
+    handleAppendResponse(raft, from, { ...response, session });
+    const progress = raft.leadership?.progress.get(from);
+    if (progress === undefined) return;
+    const server = {
+      currentTerm: raft.term,
+      log: this.#log(),
+      nextIndex: progress.next,
+      matchIndex: this.#matchIndex.get(progress) ?? 0,
+    };
+    const reply = { term: response.term, success: response.match !== null };
+    this.#matchIndex.set(progress, this.ask(raft.id, 'matchIndex', server, request, reply));
+    this.#leaderCommit();
+  }
+
   #leaderCommit(): void {
-    const { id, term, commitIndex, leadership, configuration, disk } = this.#raft;
+    const { id, term, commitIndex, leadership, configuration, disk, log } = this.#raft;
     if (leadership === null) return;
-    const matchIndex = configuration.members.map(
-      (member) => leadership.progress.get(member.id)?.match ?? disk.durableIndex,
-    );
+    const matchIndex = configuration.members.map((member) => {
+      const progress = leadership.progress.get(member.id);
+      if (progress === undefined) return disk.durableIndex;
+      // A correct leaderCommit may read the log at any of these indexes.
+      return Math.min(this.#matchIndex.get(progress) ?? 0, log.lastIndex);
+    });
     const server = { currentTerm: term, commitIndex, log: this.#log(), matchIndex };
     this.#commitTo(this.ask(id, 'leaderCommit', server));
   }

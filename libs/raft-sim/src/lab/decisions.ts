@@ -57,6 +57,12 @@ export interface Decisions {
     server: Pick<Server, 'currentTerm' | 'log'>,
     request: AppendEntries,
   ) => LogEntry[] | false;
+  /** Returns the new matchIndex of the follower that has replied to `request`. `nextIndex` is already updated. */
+  matchIndex: (
+    server: Pick<Server, 'currentTerm' | 'log'> & { nextIndex: number; matchIndex: number },
+    request: AppendEntries,
+    reply: { term: number; success: boolean },
+  ) => number;
   /** `matchIndex` has a number for each server, also for the leader. */
   leaderCommit: (server: Omit<Server, 'votedFor'> & { matchIndex: number[] }) => number;
   /** Runs after `appendEntries` has accepted the request, with the new log. */
@@ -100,6 +106,11 @@ export const figure2: Decisions = {
     return hasNews ? log.slice(0, prevLogIndex + 1).concat(entries) : log;
   },
 
+  matchIndex({ currentTerm, matchIndex }, { term, prevLogIndex, entries }, reply) {
+    if (!reply.success || term !== currentTerm || reply.term !== currentTerm) return matchIndex;
+    return Math.max(matchIndex, prevLogIndex + entries.length);
+  },
+
   leaderCommit({ currentTerm, commitIndex, log, matchIndex }) {
     const isOnMajority = (index: number) =>
       matchIndex.filter((match) => match >= index).length > matchIndex.length / 2;
@@ -118,6 +129,13 @@ export const figure2: Decisions = {
 export const alternatives: {
   [D in Decision]?: (answer: Answer<D>, ...args: Arguments<D>) => boolean;
 } = {
+  // The paper takes no maximum, so a late reply can lower matchIndex. That only delays a commit.
+  // One of the two terms is enough to check, because they differ in a success only if another rule is wrong.
+  matchIndex(index, { currentTerm, matchIndex }, { term, prevLogIndex, entries }, reply) {
+    const last = prevLogIndex + entries.length;
+    const isCurrent = term === currentTerm || reply.term === currentTerm;
+    return reply.success && isCurrent && (index === last || index === Math.max(matchIndex, last));
+  },
   // "If there exists an N": it need not be the highest.
   leaderCommit: (index, leader) =>
     index > leader.commitIndex &&

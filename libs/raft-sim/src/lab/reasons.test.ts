@@ -14,6 +14,9 @@ const replies = [
   { from: 'n3', term: 2, voteGranted: true },
 ];
 
+const leader = { currentTerm: 3, log: node.log, nextIndex: 4, matchIndex: 0 };
+const accepted = { term: 3, success: true };
+
 type Mistake = { [D in Decision]: [D, reason: string, answer: unknown, ...Arguments<D>] }[Decision];
 
 const mistakes: Mistake[] = [
@@ -81,6 +84,10 @@ const mistakes: Mistake[] = [
     node,
     { ...append, entries: logOf(1, 2, 3, 3).slice(2) },
   ],
+  ['matchIndex', 'rejection confirms no entry', 1, leader, append, { term: 3, success: false }],
+  ['matchIndex', 'belongs to term 2', 1, leader, { ...append, term: 2 }, { ...accepted, term: 2 }],
+  ['matchIndex', 'index 1, where the request ends, and says nothing', 3, leader, append, accepted],
+  ['matchIndex', 'index 1, where the request ends.', 0, leader, append, accepted],
   [
     'leaderCommit',
     '2 of 3 nodes store entry 3, which is a majority',
@@ -111,3 +118,8 @@ test.each(mistakes)(
     expect(reasonOf(call)).toContain(reason);
   },
 );
+
+test('matchIndex is not blamed if a faulty follower has accepted a request of an old term', () => {
+  const args: Arguments<'matchIndex'> = [leader, { ...append, term: 2 }, accepted];
+  expect(callOf(() => 1, { node: 'n1', decision: 'matchIndex', args }).differs).toBe(false);
+});

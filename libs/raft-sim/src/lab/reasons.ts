@@ -61,6 +61,17 @@ const reasons: { [D in Decision]: (answer: Answer<D>, ...args: Arguments<D>) => 
       : `${matches}, and nothing conflicts, so the node appends the entries from index ${first.index} on.`;
   },
 
+  matchIndex(answer, { currentTerm, matchIndex }, { term, prevLogIndex, entries }, reply) {
+    const stays = `so matchIndex stays ${matchIndex}`;
+    if (!reply.success) return `A rejection confirms no entry, ${stays}.`;
+    if (term !== currentTerm || reply.term !== currentTerm) {
+      const other = term === currentTerm ? reply.term : term;
+      return `The reply belongs to term ${other}, and both logs may have changed before the leader’s term ${currentTerm}, ${stays}.`;
+    }
+    const last = prevLogIndex + entries.length;
+    return `The reply confirms the follower’s log up to index ${last}, where the request ends${answer > last ? ', and says nothing about later entries' : ''}.`;
+  },
+
   leaderCommit(answer, leader) {
     const { currentTerm, commitIndex, log, matchIndex } = leader;
     const index = Math.max(answer, figure2.leaderCommit(leader));

@@ -88,6 +88,21 @@ export class Situations implements Generators {
     return [{ currentTerm, log: isStale ? this.#extend(log, currentTerm) : log }, request];
   }
 
+  matchIndex(): Arguments<'matchIndex'> {
+    const { leaderLog, log: followerLog, request } = this.#replication();
+    const success = followerLog[request.prevLogIndex]?.term === request.prevLogTerm;
+    const currentTerm = request.term + this.#gap();
+    const log = currentTerm > request.term ? this.#extend(leaderLog, currentTerm) : leaderLog;
+    const matchIndex = this.#upTo(log.length - 1);
+    // A follower that is already in the leader's term rejects a request of an earlier one.
+    const term = success ? request.term : this.random.pick([request.term, currentTerm]);
+    const reply = { term, success };
+    const server = { currentTerm, log, nextIndex: 0, matchIndex };
+    const known = figure2.matchIndex(server, request, reply);
+    server.nextIndex = known + 1 + this.#upTo(log.length - 1 - known);
+    return [server, request, reply];
+  }
+
   leaderCommit(): Arguments<'leaderCommit'> {
     const { term: currentTerm, leaderLog: log } = this.#history();
     const last = log.length - 1;
@@ -138,7 +153,7 @@ export class Situations implements Generators {
     const prevLogTerm = leaderLog[prevLogIndex]?.term ?? 0;
     const entries = leaderLog.slice(prevLogIndex + 1).slice(0, this.#upTo(last - prevLogIndex));
     const request = { term, prevLogIndex, prevLogTerm, entries, leaderCommit: this.#upTo(last) };
-    return { log, request, matching };
+    return { leaderLog, log, request, matching };
   }
 
   #extend(log: LogEntry[], term: number): LogEntry[] {

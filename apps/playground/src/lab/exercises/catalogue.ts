@@ -1,12 +1,13 @@
 import { grantVote, hasWon, seeTerm } from './elections.js';
 import type { Exercise, Rule } from './exercise.js';
-import { appendEntries, followerCommit, leaderCommit, persist } from './logs.js';
+import { appendEntries, followerCommit, leaderCommit, matchIndex, persist } from './logs.js';
 
 export const rules: readonly Rule[] = [
   grantVote,
   hasWon,
   seeTerm,
   appendEntries,
+  matchIndex,
   leaderCommit,
   followerCommit,
   persist,
@@ -16,10 +17,10 @@ const all: Exercise = {
   id: 'all',
   title: 'Your own Raft',
   question:
-    'So far, each of your functions ran beside our other six. Now your seven answers run together. Does your Raft keep every write that it has acknowledged?',
+    'So far, each of your functions ran beside our other seven. Now your eight answers run together. Does your Raft keep every write that it has acknowledged?',
   lesson: 'rules',
   hints: [
-    'Solve the seven exercises first. A run with one bug is easier to follow.',
+    'Solve the eight exercises first. A run with one bug is easier to follow.',
     'Two answers that differ from figure 2 can be harmless alone and unsafe together. Look at the call that did the harm.',
   ],
 };

@@ -39,6 +39,46 @@ export const appendEntries: Rule = {
   source: { file: 'follower.ts', name: 'handleAppendRequest' },
 };
 
+export const matchIndex: Rule = {
+  id: 'matchIndex',
+  title: 'Track a follower',
+  question:
+    'A follower replies to AppendEntries, perhaps late, twice or out of order. The leader’s commit rule relies on a matchIndex for each follower. What is this follower’s matchIndex now?',
+  lesson: 'without-a-majority',
+  parameters: {
+    node: {
+      currentTerm,
+      log,
+      nextIndex:
+        'The next entry to send to this follower, already updated for this reply. The leader may send more before a reply arrives.',
+      matchIndex:
+        'The highest index that this follower is known to store. It is 0 after each election.',
+    },
+    request: { ...request, term: 'The leader’s term when it sent this request.' },
+    reply: {
+      term: 'The follower’s term.',
+      success: 'true if the follower has accepted the request.',
+    },
+  },
+  result: 'The follower’s new matchIndex.',
+  start: `function matchIndex(node, request, reply) {
+  if (!reply.success) return node.matchIndex;
+  return node.log.at(-1).index;
+}`,
+  hints: [
+    'Much can happen before a reply arrives: the leader appends entries, or even loses its leadership and wins again. What does the reply prove?',
+    'A success confirms the log only up to the last entry of its *request*, or *prevLogIndex* for a heartbeat. Ignore a reply that is not of *currentTerm*.',
+  ],
+  answer: `function matchIndex(node, request, reply) {
+  const isOld = reply.term < node.currentTerm;
+  if (isOld || !reply.success) return node.matchIndex;
+  const { prevLogIndex, entries } = request;
+  const last = prevLogIndex + entries.length;
+  return Math.max(node.matchIndex, last);
+}`,
+  source: { file: 'replication.ts', name: 'handleAppendResponse' },
+};
+
 export const leaderCommit: Rule = {
   id: 'leaderCommit',
   title: 'Commit as the leader',

@@ -6,8 +6,8 @@ const related: Record<Decision, readonly string[]> = {
   hasWon: ['two-of-four', 'make-n3-leader'],
   seeTerm: ['cut-off', 'pre-vote'],
   appendEntries: ['an-entry-is-removed', 'the-consistency-check'],
+  matchIndex: ['without-a-majority'],
   leaderCommit: [
-    'without-a-majority',
     'the-leader-fails',
     'an-entry-of-an-old-term',
     'figure-8-other-ending',

@@ -7,7 +7,7 @@ export type Codes = Partial<Record<Decision, string>>;
 export interface Job {
   readonly codes: Codes;
   readonly earlierRuns: readonly Run[];
-  readonly scenario: Scenario | undefined;
+  readonly scenarios: readonly Scenario[];
   readonly seed?: number;
   readonly runs?: number;
 }
@@ -26,7 +26,7 @@ export type Verdict = z.infer<typeof Verdict>;
 const Call = z.object({
   decision: z.enum(decisions),
   node: Text,
-  args: z.readonly(z.array(Value).check(z.maxLength(2))),
+  args: z.readonly(z.array(Value).check(z.maxLength(3))),
   /** A call that has failed has neither this field nor the next two. */
   answer: z.optional(Value),
   expected: z.optional(Value),

@@ -1,5 +1,6 @@
 import type { Verdict } from '../check.js';
 import {
+  type AppendEntries,
   type Arguments,
   type Decision,
   type Decisions,
@@ -56,6 +57,16 @@ function changing(
 ): Decisions['appendEntries'] {
   return (server, request) => figure2.appendEntries(server, request) && change(server.log, request);
 }
+
+/** Ignores rejections and replies of old terms, as figure 2 does. */
+function matching(afterSuccess: Decisions['matchIndex']): Decisions['matchIndex'] {
+  return (leader, request, reply) =>
+    reply.success && reply.term === leader.currentTerm
+      ? afterSuccess(leader, request, reply)
+      : leader.matchIndex;
+}
+
+const endOf = ({ prevLogIndex, entries }: AppendEntries) => prevLogIndex + entries.length;
 
 type Leader = Arguments<'leaderCommit'>[0];
 
@@ -223,6 +234,29 @@ export const mistakes: readonly Sample[] = [
       'appends entries that it has already': changing((log, { entries }) => [...log, ...entries]),
     },
   }),
+  ...samples('matchIndex', {
+    unsafe: {
+      "takes the leader's last index": matching(({ log }) => log.length - 1),
+      'takes nextIndex - 1': matching(({ nextIndex }) => nextIndex - 1),
+      'adds the number of entries': matching(
+        ({ matchIndex }, { entries }) => matchIndex + entries.length,
+      ),
+      'is one too high': matching((_, request) => endOf(request) + 1),
+      'counts a rejection': (leader, request, reply) =>
+        figure2.matchIndex(leader, request, { ...reply, success: true }),
+    },
+    'no-progress': {
+      'never changes': ({ matchIndex }) => matchIndex,
+    },
+    differs: {
+      'takes prevLogIndex': matching((_, { prevLogIndex }) => prevLogIndex),
+      'ignores heartbeats': matching(
+        ({ matchIndex }, { entries }) => entries.at(-1)?.index ?? matchIndex,
+      ),
+      'starts again after a rejection': (leader, request, reply) =>
+        reply.success ? figure2.matchIndex(leader, request, reply) : 0,
+    },
+  }),
   ...samples('leaderCommit', {
     unsafe: {
       'counts the copies of an old entry': committing((copies, servers) => copies > servers / 2),
@@ -375,6 +409,13 @@ export const edgeCaseMistakes: readonly Sample[] = [
         figure2.appendEntries(server, { ...request, entries: request.entries.slice(0, 1_000) }),
     },
   }),
+  ...samples('matchIndex', {
+    differs: {
+      // It is unsafe, but only in a long run. The playground has a scenario for that.
+      'accepts a reply of an old term': ({ matchIndex }, request, { success }) =>
+        success ? Math.max(matchIndex, endOf(request)) : matchIndex,
+    },
+  }),
   ...samples('leaderCommit', {
     differs: {
       'never commits alone': committing(
@@ -485,6 +526,19 @@ const correctParts = [
       },
     },
   }),
+  ...samples('matchIndex', {
+    agrees: {
+      'takes no maximum': matching((_, request) => endOf(request)),
+      "checks only the request's term": ({ currentTerm, matchIndex }, request, { success }) =>
+        success && request.term === currentTerm ? Math.max(matchIndex, endOf(request)) : matchIndex,
+      'relies on its log having the entries of the request': matching(
+        ({ log, matchIndex }, request) => Math.max(matchIndex, log[endOf(request)]!.index),
+      ),
+      'relies on nextIndex being updated': matching(({ nextIndex }, request) =>
+        Math.min(nextIndex - 1, endOf(request)),
+      ),
+    },
+  }),
   ...samples('leaderCommit', {
     agrees: {
       'commits the smallest valid index': (leader) =>
@@ -544,7 +598,7 @@ function together(name: string, verdict: Verdict['type'], parts: readonly Sample
 /** Those with the verdict `differs` are safe and make progress, although figure 2 answers otherwise. */
 export const correctAnswers: readonly Sample[] = [
   ...correctParts,
-  together('all seven in other words', 'agrees', correctParts),
-  together('all seven with legal changes', 'differs', correctParts),
-  together('all seven with other legal changes', 'differs', correctParts.toReversed()),
+  together('all eight in other words', 'agrees', correctParts),
+  together('all eight with legal changes', 'differs', correctParts),
+  together('all eight with other legal changes', 'differs', correctParts.toReversed()),
 ];

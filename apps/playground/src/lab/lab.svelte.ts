@@ -1,4 +1,5 @@
 import type { Run } from '@quorate/raft-sim/lab';
+import { withMatchIndex } from '../legacy/earlier-lab-links.js';
 import { unpackWork, type Work } from '../links/lab-link.js';
 import { keepAddress, replaceAddress } from '../page/address.js';
 import type { Playground } from '../page/playground.svelte.js';
@@ -60,7 +61,8 @@ class Lab {
 /** A link must have each function of its exercise. */
 function complete<Problem extends string>(link: Work | Problem, exercise: Exercise) {
   if (typeof link === 'string') return link;
-  return rulesOf(exercise).every(({ id }) => id in link.codes) ? link : 'damaged';
+  const work = exercise.id === 'all' ? withMatchIndex(link) : link;
+  return rulesOf(exercise).every(({ id }) => id in work.codes) ? work : 'damaged';
 }
 
 export const lab = new Lab();

@@ -19,6 +19,10 @@ test.afterAll(() => server.stop());
 const exercise = (page: Page, name: string) =>
   page.getByRole('navigation', { name: 'Exercises' }).getByRole('link', { name });
 
+/** Copied from release 0.7: the starting code of appendEntries, the six other solutions, and their failing run. */
+const linkOf07 =
+  '?lab=all#/cluster?work=H4sIAAAAAAAAA51WTW_bOBD9K6wKNBKqqJFT9CDXDoqiKQp099Jie_D6wEhjm6hEuSSdpHX933eGpCTKdnaBPcQRh_P55nHIfXQPSotWRkWeRmVbgY6KfbRWXJq_WgNREa12sjSowXphLFEvZQp-7ECbhO3_loyJFYu9JDOgGvaWkVpW7pQCab6iKEETs1OSrXitYUpWZSu1YULfKgA2cxb3GKK6bRWbzVCyq2v2-zfpsjPbXcSSy0pU3MCnatpl88y5fTJqzfHHx6zbdcZNfJknVsFbdN5J83O7phpsVFrbIl1aN8eKn2QFj2zuFQWtnGZx1uV8cIjRD1Eabbj-Rj0ZwHcSjzzUYKUeelcO4aI0FtTtZgq2tQDtQmcrUaNCHJP0Z8Jmc2a_LJ4fqbVQJf-hajoATjrrDRu-PbVaqbYZwZqzl0zCA_sCJnZZJ5kWvwCBsI41KGIle8UmHg8NQGFCQLzII9KA1nwNI0D2zPzc4p7N-oDAeKWeIMaBf0rTvSvHp7tnwWZh3aWsY2FhGZoybZB8BbtYtXXdPoC6YAcb5zDkgy383A6UsxYWzYuevRfsxQsXm1J3m--2W5DVB2kU9pIU2JNtCEHuot1g_lmWOZjOZImcpD0PNA-DhXCPNs4OgA70rYL77gyk3eqrBQ2cuW2GN57-_9lBVt3hXYRRlzfOyzOEKIh_xoUXLDxAdgzoWpQQX6WjQpCxeZISkL6GpQesBl6Bet82jTAhXqHcZnmEUml3PEgYFinMTblxwQ6eIzbHFY66uAbDJEopwRrk2mzYJcunKJuHrlBwednzlwAibORywOMUV8zICLlzwboEy3ZLjZoFWfVTwYrs-bZfNOdkMh1COtsuzXnowsvwYPfNkMMx8ZKwHgdyR9dTmMc7_8rLsCPpEUufIuZwUfyJ82p2TAlv5ssKLL7L9oHa9Qc3m6wRMh4H9w5HQ9Gp8kdH6RE9rLfEY7Gl-1qPQPCiszQbOj3MLEu4McnOjboTA5vBIaUnQyVKSmEnNV8BZqV2kt4N4WOiglLQAsfIInhQ9JfbMNWPx87RqTrp_wDCElXbNUVY5MvU_6Hwjij3Ba-UqHjzOo2a9h5sGkY0oJicoAs5mctr-n8979f583M7G-DK3AE3ztD7yPHzQQkc4YM7Zx44tG7ywV3u15Pn133Ia6qCS4312UImV-niKs3TyZIqUVALflfDLV6iUUF3zeHwDzV1dke1CQAA';
+
 function linkTo(work: object): string {
   const packed = gzipSync(JSON.stringify({ version: 1, ...work })).toString('base64url');
   return `${server.url}?lab=persist#/cluster?work=${packed}`;
@@ -73,7 +77,7 @@ test('a student sees the starting answer fail, takes the hints, passes, and keep
   await expect(editor(page)).toContainText('request.lastLogTerm > last.term');
   await expect(exercise(page, 'grantVote')).toContainText('✓');
 
-  await exercise(page, 'all seven').click();
+  await exercise(page, 'all eight').click();
   await page.getByRole('group').getByText('grantVote').first().click();
   await expect(editor(page)).toContainText('request.lastLogTerm > last.term');
   await check(page);
@@ -83,6 +87,24 @@ test('a student sees the starting answer fail, takes the hints, passes, and keep
   await expect(editor(page)).not.toContainText('lastLogTerm');
   await button(page, 'Undo reset').click();
   await expect(editor(page)).toContainText('lastLogTerm');
+});
+
+test('matchIndex loses a write with its starting code, then with a reply of an old term, and then agrees', async ({
+  page,
+}) => {
+  await page.goto(`${server.url}?lab=matchIndex`);
+  await check(page);
+  await expect(page.getByTestId('cause')).toContainText('up to index 2, where the request ends');
+  const withoutTerms = `const matchIndex = (node, request, reply) =>
+    reply.success ? request.prevLogIndex + request.entries.length : node.matchIndex`;
+  await check(page, withoutTerms);
+  await expect(page.getByTestId('cause')).toContainText('The reply belongs to term 4');
+  await board(page).getByRole('button', { name: 'End' }).click();
+  await expect(page.getByTestId('damage')).toContainText('“red” is lost');
+  await check(page, 'const matchIndex = (node, request) => request.prevLogIndex.no.field');
+  await expect(verdict(page).getByTestId('call')).toContainText(/nextIndex[^]*entries[^]*success/);
+  await check(page, withoutTerms.replace('success', 'success && reply.term === node.currentTerm'));
+  await expect(verdict(page)).toContainText('Agrees with figure 2');
 });
 
 test('the board steps through a run, marks the harmful call, and names the damage', async ({
@@ -138,6 +160,20 @@ test('a differing answer replaces the tick of 0.5 with its own mark, and offers 
   await expect(page.getByText(/([5-9]|\d\d),\d+ runs…|40,000 runs/)).toBeVisible();
   await page.reload();
   await expect(exercise(page, 'persist')).toContainText('≠');
+});
+
+test('the answers and verdicts that 0.7 has stored stay, and matchIndex begins unsolved', async ({
+  page,
+}) => {
+  await page.addInitScript(() => {
+    if (window !== top) return;
+    localStorage.setItem('quorate.lab.code.leaderCommit', '// mine');
+    localStorage.setItem('quorate.lab.verdict.leaderCommit', 'agrees');
+    localStorage.setItem('quorate.lab.verdict.all', 'agrees');
+  });
+  await page.goto(`${server.url}?lab=leaderCommit`);
+  await expect(editor(page)).toHaveText('// mine');
+  await expect(exercise(page, 'finished')).toHaveText([/leaderCommit/, /all eight/]);
 });
 
 test('the first counterexample draws the overwritten entry, and names the violated property', async ({
@@ -345,6 +381,30 @@ test('a link shows its code and its run, and leaves the visitor’s own code alo
   await expect(editor(page)).toContainText('theirs');
 });
 
+test('a link of 0.7 to the last exercise replays its run, and gets the solution of matchIndex', async ({
+  page,
+}) => {
+  const codeOf = (name: string) => page.getByRole('textbox', { name: `Code of ${name}` });
+  await page.goto(`${server.url}${linkOf07}`);
+  await expect(page.getByText('The link says: “Unsafe”.')).toBeVisible();
+  await expect(codeOf('matchIndex')).toContainText('the lab’s solution');
+  await expect(page.getByTestId('cause')).toContainText('On n3, appendEntries returns');
+  await board(page).getByRole('button', { name: 'End' }).click();
+  await expect(page.getByTestId('damage')).toContainText('“red” is lost');
+  await check(page);
+  await expect(verdict(page)).toContainText('An earlier failing run still fails.');
+
+  await codeOf('appendEntries').clear();
+  await codeOf('appendEntries').fill(`function appendEntries({ currentTerm, log }, request) {
+    const { term, prevLogIndex, prevLogTerm, entries } = request;
+    if (term < currentTerm || log[prevLogIndex]?.term !== prevLogTerm) return false;
+    if (entries.every((entry) => log[entry.index]?.term === entry.term)) return log;
+    return log.slice(0, prevLogIndex + 1).concat(entries);
+  }`);
+  await check(page);
+  await expect(verdict(page)).toContainText('Agrees with figure 2');
+});
+
 test('a link’s code runs only after a click, and its verdict is only a claim', async ({ page }) => {
   let frames = 0;
   page.on('frameattached', () => frames++);
@@ -364,6 +424,7 @@ test('a damaged, huge or later link gets a message', async ({ page }) => {
     [linkTo({ codes: { persist: '// cut off' } }).slice(0, -6), 'incomplete or corrupt'],
     [linkTo({ codes: { persist: ' '.repeat(20_000_000) } }), 'size limit'],
     [linkTo({ codes: {} }), 'incomplete or corrupt'],
+    [linkTo({ codes: {} }).replace('persist', 'matchIndex'), 'incomplete or corrupt'],
     [linkTo({ version: 2 }), 'later version'],
     [`${server.url}?lab=vote`, 'There is no exercise “vote”.'],
   ] as const) {

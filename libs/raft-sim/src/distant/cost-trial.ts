@@ -8,8 +8,8 @@ import type { DistantLinks } from './distant-links.js';
 
 /** Unequal delays can split one vote, because a rival's pre-vote request arrives too late. */
 const mostTerms = 2;
-/** A follower with a full disk drops the entries that are in flight, and gets them again. */
-const mostBytesPerByte = 2.5;
+/** A rejected probe, a closed connection and a full disk can each waste one copy of the entries. */
+const mostBytesPerByte = 4;
 /** Longer than the 5 s of one attempt. A follower forwards the write in half of this time, before the leader sends it. */
 const largeWriteMs: Span = [6000, 8000];
 const fullDiskMs = 5000;
@@ -29,7 +29,7 @@ export class CostTrial {
     const { cluster, random } = this.context;
     const crashed = cluster.node(cluster.leader()?.id ?? '');
     if (crashed === undefined || cluster.nodes.length < 3) return;
-    const lastStored = cluster.leader()?.core.durableIndex ?? 0;
+    const lastKept = cluster.leader()?.core.commitIndex ?? 0;
     const leader = await this.failOver(crashed);
     if (leader === undefined) return;
 
@@ -54,7 +54,7 @@ export class CostTrial {
     const hasCaughtUp = () => (crashed.process?.core.durableIndex ?? 0) >= lastIndex;
     await this.until(`${crashed.id} has caught up`, hasCaughtUp);
     const sent = (this.links.bytesTo.get(crashed.id) ?? 0) - bytesBefore;
-    const ratio = sent / entriesAfter(leader, lastStored).size;
+    const ratio = sent / entriesAfter(leader, lastKept).size;
     this.limit(rules.fewBytes, 'bytes sent for each missing byte', ratio, mostBytesPerByte);
   }
 

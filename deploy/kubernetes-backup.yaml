@@ -39,7 +39,7 @@ spec:
             seccompProfile: { type: RuntimeDefault }
           containers:
             - name: backup
-              image: quorate-node:0.7.0
+              image: quorate-node:0.8.0
               command:
                 [
                   quorate,

@@ -583,7 +583,7 @@ export class Client extends ClusterCalls {
     await closing;
     await this.keys.close();
     await this.#locks.close();
-    for (const node of this.nodes.all) node.closeChannel();
+    this.nodes.close();
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -48,6 +48,9 @@ interface Delivery {
 export class ClusterRouter implements Router {
   readonly #deliveries = new Set<Delivery>();
   readonly #outage: Outage;
+  /** The nodes that left an attempt without a response. Their probes outlive the calls, or short calls would never find a silent node. */
+  readonly #suspects = new Set<KnownNode>();
+  #attempts = 0;
   #probeWatch: ReturnType<typeof setTimeout> | null = null;
   #isSurveyPlanned = false;
 
@@ -95,8 +98,9 @@ export class ClusterRouter implements Router {
       const isSpread = target === 'spread' && failures === 0;
       const node = isSpread ? nodes.nextInTurn() : nodes.best(target, delivery.avoided);
       const open = calls.filter(isOpen);
-      await this.#try(node, open, delivery, attempt);
-      this.#learnFrom(node, open, delivery);
+      const isAbandoned = await this.#try(node, open, delivery, attempt);
+      if (isAbandoned) void this.#examine(node);
+      this.#learnFrom(node, open, delivery, isAbandoned);
       const hasBetter = calls.some(isOpen) && nodes.hasBetter(node, target, delivery.avoided);
       this.#endHopeless(calls.filter(isOpen), node, delivery, hasBetter);
       if (!calls.some(isOpen) || hasBetter) continue;
@@ -111,13 +115,16 @@ export class ClusterRouter implements Router {
     return this.nodes.given.some(({ report }) => report !== null);
   }
 
-  /** Makes one attempt. If it is late, looks for a better node, and gives the attempt up once it has found such a node. */
+  /**
+   * Makes one attempt. If it is late, looks for a better node, and gives the attempt up once it has found such a node.
+   * @returns whether the attempt was abandoned too early to show that its node is silent
+   */
   async #try<C extends Call>(
     node: KnownNode,
     calls: readonly C[],
     delivery: Delivery,
     attempt: Attempt<C>,
-  ): Promise<void> {
+  ): Promise<boolean> {
     const { target, avoided, limitMs } = delivery;
     const dueMs = calls[0]?.waitMs ?? 0;
     const control = new AbortController();
@@ -136,6 +143,7 @@ export class ClusterRouter implements Router {
       if (isOver) control.abort(`silent for ${waitedMs} ms`);
     }, checkMs);
     for (const call of calls) call.url = node.url;
+    this.#attempts++;
     try {
       // An attempt waits for the probe's slow lookup, because its own lookup would only queue behind it.
       if (node.mayServeOtherCluster || node.isResolving) {
@@ -145,11 +153,24 @@ export class ClusterRouter implements Router {
     } catch (error) {
       for (const call of calls) call.attemptFailed(error);
       // The answer may have a body that nothing reads.
-      control.abort();
+      control.abort('failed');
     } finally {
       clearInterval(check);
+      this.#attempts--;
     }
-    if (waitedMs >= dueMs + limitMs) delivery.limitMs *= 2;
+    const isLost = waitedMs >= dueMs + limitMs;
+    if (isLost) delivery.limitMs *= 2;
+    return !isLost && control.signal.aborted && control.signal.reason !== 'failed';
+  }
+
+  /** Lets a probe decide whether the node is silent. */
+  async #examine(node: KnownNode): Promise<void> {
+    if (node.failure !== null || this.nodes.isClosed) return;
+    this.#suspects.add(node);
+    const probe = node.probe();
+    this.#watchProbes();
+    await probe;
+    this.#suspects.delete(node);
   }
 
   /** Records what an attempt has shown about its node and the cluster. */
@@ -157,6 +178,7 @@ export class ClusterRouter implements Router {
     node: KnownNode,
     calls: readonly Call[],
     { target, avoided, hopeless }: Delivery,
+    isAbandoned: boolean,
   ): void {
     for (const call of calls) {
       const { failure } = call;
@@ -166,7 +188,7 @@ export class ClusterRouter implements Router {
         this.#outage.end();
       } else if (call.isOpen && failure !== null) {
         this.#metOutage(failure);
-        if (isUnreached(failure, node)) node.failure = failure;
+        if (!isAbandoned && isUnreached(failure, node)) node.failure = failure;
         else if (isAboutNode(failure, target)) avoided.add(node);
         if (!failure.retryable) hopeless.add(node);
       }
@@ -223,14 +245,19 @@ export class ClusterRouter implements Router {
     await survey;
   }
 
-  /** Cancels the probes once no call is open, so that a silent node does not keep the process alive. */
+  /** Cancels the probes once no call needs them, so that a silent node does not keep the process alive. */
   #watchProbes(): void {
     if (this.#probeWatch !== null) return;
     if (!this.#outage.isLong && !this.nodes.all.some(({ isProbed }) => isProbed)) return;
     this.#probeWatch = setTimeout(() => {
       this.#probeWatch = null;
-      if ([...this.#deliveries].some(({ calls }) => calls.some(isOpen))) this.#watchProbes();
-      else for (const node of this.nodes.all) node.cancelProbe();
+      if (this.nodes.isClosed) this.#suspects.clear();
+      const isInUse =
+        this.#attempts > 0 || [...this.#deliveries].some(({ calls }) => calls.some(isOpen));
+      for (const node of this.nodes.all) {
+        if (!isInUse && !this.#suspects.has(node)) node.cancelProbe();
+      }
+      if (isInUse || this.#suspects.size > 0) this.#watchProbes();
     }, checkMs);
   }
 }

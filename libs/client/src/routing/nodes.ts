@@ -28,6 +28,7 @@ const noNodes: ReadonlySet<KnownNode> = new Set();
 export class Nodes {
   readonly cluster = new OwnCluster();
   readonly given: readonly KnownNode[];
+  isClosed = false;
   /** The members that no given URL leads to, at the URLs that they publish. */
   #published: readonly KnownNode[] = [];
   #surveyedAt = -Infinity;
@@ -99,6 +100,12 @@ export class Nodes {
   hasBetter(present: KnownNode, target: Target, avoided: ReadonlySet<KnownNode>): boolean {
     const best = this.best(target, avoided);
     return !(avoided.has(best) && avoided.has(present)) && isBetter(best, present, target, avoided);
+  }
+
+  /** Open calls can still use the nodes. */
+  close(): void {
+    this.isClosed = true;
+    for (const node of this.all) node.closeChannel();
   }
 
   /** Whether the client can use no other nodes than these. */

@@ -1,3 +1,5 @@
+import { nodeProcess } from '../runtime.js';
+
 /** The interface of undici through which the `fetch` of Node.js sends its requests. */
 export interface Dispatcher {
   readonly isMockActive?: boolean;
@@ -38,10 +40,8 @@ let requestEvents: { readonly hasSubscribers: boolean } | undefined;
 
 /** Tracers such as OpenTelemetry leave `fetch` as it is, and subscribe to its diagnostics, at any time. */
 function mayBeTraced(): boolean {
-  const runtime: Partial<typeof process> = globals.process;
-  // Bundles for browsers would refuse an import. Node.js 22.2 lacks this function.
-  requestEvents ??= runtime
-    .getBuiltinModule?.('diagnostics_channel')
+  requestEvents ??= nodeProcess()
+    ?.getBuiltinModule?.('diagnostics_channel')
     .channel('undici:request:create');
   return requestEvents?.hasSubscribers ?? true;
 }

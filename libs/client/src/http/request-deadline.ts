@@ -1,44 +1,68 @@
-import { hasNodeFunctions } from '../runtime.js';
+import { nodeProcess } from '../runtime.js';
 import { Deadline } from '../time/deadline.js';
-import { pause } from '../time/pause.js';
 
 const checkMs = 250;
-/** The application's own lookups may never cease. */
-const maxQueueMs = 60_000;
+/** The application's own lookups may never cease. `fetch` abandons a connection after the same time. */
+const maxExtensionMs = 10_000;
+
+/** The unique `accept` header of the latest request with each signal. */
+export const acceptHeaders = new WeakMap<AbortSignal, string>();
 
 /**
  * The client's own timeout for one request. It begins when the DNS lookup has ended, because a slow name server says
  * nothing about the node.
  *
- * `fetch` does not report its lookups, and a second lookup would wait in the same queue. But Node.js lists the pending
- * lookups of the process, so the request's lookup has ended as soon as that list is empty. Other runtimes have no list.
+ * `fetch` does not report its lookups, and a second lookup would wait in the same queue. But the request's lookup has ended
+ * once `fetch` writes the request to a connection, or once the process has no pending lookup. Only Node.js reports either.
  */
 export class RequestDeadline {
   #deadline: Deadline;
+  #isSent = false;
   readonly #check: ReturnType<typeof setInterval> | undefined;
+  readonly #writes = nodeProcess()
+    ?.getBuiltinModule?.('diagnostics_channel')
+    .channel('undici:client:sendHeaders');
 
-  /** @param onCheck learns whether the lookup is still pending */
-  constructor(url: string, ms: number, onEnd: () => void, onCheck: (isPending: boolean) => void) {
+  /**
+   * @param signal identifies the request
+   * @param onCheck learns whether the lookup may still be pending
+   */
+  constructor(
+    url: string,
+    private readonly signal: AbortSignal,
+    ms: number,
+    onEnd: () => void,
+    onCheck: (isPending: boolean) => void,
+  ) {
     this.#deadline = new Deadline(ms, onEnd);
     if (!hasHostName(url)) return;
+    this.#writes?.subscribe(this.#onWrite);
+    let extensionMs = checkMs;
     this.#check = setInterval(() => {
-      const isPending = isAnyLookupPending();
+      const isPending = !this.#isSent && isAnyLookupPending();
       onCheck(isPending);
-      if (!isPending) return clearInterval(this.#check);
+      if (!isPending) return this.#stopChecking();
+      if ((extensionMs += checkMs) > maxExtensionMs) return;
       this.#deadline.stop();
       this.#deadline = new Deadline(ms + checkMs, onEnd);
     }, checkMs);
   }
 
   stop(): void {
-    clearInterval(this.#check);
+    this.#stopChecking();
     this.#deadline.stop();
   }
-}
 
-/** Waits until a new lookup would not queue behind others. */
-export async function untilLookupsEnd(): Promise<void> {
-  for (let ms = 0; ms < maxQueueMs && isAnyLookupPending(); ms += checkMs) await pause(checkMs);
+  #stopChecking(): void {
+    clearInterval(this.#check);
+    this.#writes?.unsubscribe(this.#onWrite);
+  }
+
+  readonly #onWrite = (event: unknown): void => {
+    const own = acceptHeaders.get(this.signal);
+    this.#isSent ||=
+      own !== undefined && String((event as { headers: unknown }).headers).includes(own);
+  };
 }
 
 function hasHostName(url: string): boolean {
@@ -46,6 +70,5 @@ function hasHostName(url: string): boolean {
 }
 
 function isAnyLookupPending(): boolean {
-  const globals: { process?: Partial<typeof process> } = hasNodeFunctions() ? globalThis : {};
-  return globals.process?.getActiveResourcesInfo?.().includes('GetAddrInfoReqWrap') === true;
+  return nodeProcess()?.getActiveResourcesInfo?.().includes('GetAddrInfoReqWrap') === true;
 }

@@ -120,7 +120,7 @@ export class Call<T = unknown> {
     const lookup =
       hosts.size === 0
         ? ''
-        : ` The DNS lookup of ${[...hosts].join(', ')} has not completed: check the name servers.`;
+        : ` The DNS lookup of ${[...hosts].join(', ')} may still be pending: check the name servers.`;
     const failure = (url === null ? this.queuedFor?.outageCause : null) ?? this.failure;
     const message = `No response from ${url ?? 'any node'} within ${timeoutMs} ms.${lookup}`;
     if (failure === null) {

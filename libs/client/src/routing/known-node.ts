@@ -4,7 +4,7 @@ import { Channels } from '../http/channel.js';
 import { noticeClosedConnections } from '../http/closed-connections.js';
 import { type Connection, Endpoint, type HttpRequest, type Schema } from '../http/endpoint.js';
 import { isConnectTimeout } from '../http/network-error.js';
-import { RequestDeadline, untilLookupsEnd } from '../http/request-deadline.js';
+import { RequestDeadline } from '../http/request-deadline.js';
 import { queryText } from '../http/urls.js';
 import {
   explainMissingReverse,
@@ -167,7 +167,7 @@ export class KnownNode extends Endpoint {
   async #askStatus(control: AbortController): Promise<void> {
     const giveUp = () => control.abort(`silent for ${probeTimeoutMs} ms`);
     const onCheck = (isPending: boolean) => (this.isResolving = isPending);
-    const deadline = new RequestDeadline(this.url, probeTimeoutMs, giveUp, onCheck);
+    const deadline = new RequestDeadline(this.url, control.signal, probeTimeoutMs, giveUp, onCheck);
     try {
       this.report = await this.json({ path: '/status' }, Report, control.signal);
       this.clusterId = this.report.clusterId ?? this.clusterId;
@@ -186,8 +186,6 @@ export class KnownNode extends Endpoint {
       this.failure = asQuorateError(error, this.url);
     } finally {
       deadline.stop();
-      // Otherwise the probes would queue lookups faster than a dead name server ends them.
-      if (this.isResolving) await untilLookupsEnd();
       this.#probe = null;
     }
   }

@@ -49,9 +49,15 @@ export function nodeRouter(node: KnownNode, silentMs = Infinity): Router {
       const control = new AbortController();
       Promise.any(open.map(({ result }) => result)).catch(() => control.abort());
       const timeOut = () => open.forEach((call) => call.timeOut(silentMs));
-      const deadline = new RequestDeadline(node.url, silentMs, timeOut, (isPending) => {
-        for (const call of open) call.lookups = isPending ? { resolvingUrls: [node.url] } : null;
-      });
+      const deadline = new RequestDeadline(
+        node.url,
+        control.signal,
+        silentMs,
+        timeOut,
+        (isPending) => {
+          for (const call of open) call.lookups = isPending ? { resolvingUrls: [node.url] } : null;
+        },
+      );
       void Promise.allSettled(open.map(({ result }) => result)).then(() => deadline.stop());
       for (const call of open) call.url = node.url;
       try {

@@ -35,6 +35,13 @@ function withLookups(lookupMs: (host: string) => number) {
   return { cluster, lookups, client: (given = urls) => connect(given, { fetch }) };
 }
 
+function acceptAnyStatus(): void {
+  const anyStatus = vi
+    .spyOn(NodeStatus, 'safeParse')
+    .mockImplementation((data) => ({ success: true, data: data as NodeStatus }));
+  onTestFinished(() => anyStatus.mockRestore());
+}
+
 it('Node.js lists a pending lookup under the name that the client looks for', async () => {
   const found = lookup('localhost');
   expect(process.getActiveResourcesInfo()).toContain(lookupResource);
@@ -65,18 +72,18 @@ it('a slow lookup does not delay the status of a cluster without a leader', asyn
 });
 
 it.each([
-  [1000, 'timeout'],
-  [40_000, 'unreachable'],
-])("a call names the lookups at the caller's timeout of %i ms", async (timeoutMs, code) => {
+  [1000, 'timeout', 3],
+  [35_000, 'unreachable', 12],
+])('a call names the lookups at its timeout of %i ms', async (timeoutMs, code, maxLookups) => {
   const { client, lookups } = withLookups(() => 60_000);
   const call = client().set('a', '1', { timeoutMs });
   expect(await after(timeoutMs - 100, call)).toBe('open');
   expect(await after(200, call)).toMatchObject({
     code,
     outcome: 'not-applied',
-    message: expect.stringContaining('The DNS lookup of n1, n2, n3 has not completed') as string,
+    message: expect.stringContaining('The DNS lookup of n1, n2, n3 may still be pending') as string,
   });
-  expect(lookups.begun).toBe(3);
+  expect(lookups.begun).toBeLessThanOrEqual(maxLookups);
 });
 
 it.each([
@@ -100,10 +107,7 @@ it('silent nodes fail a first call before its timeout, and no lookup is blamed',
 
 it("memberStatuses waits for a member's slow lookup, but not for a silent member", async () => {
   const { client, cluster, lookups } = withLookups((host) => ({ n1: 1000, n2: 7000 })[host] ?? 0);
-  const anyStatus = vi
-    .spyOn(NodeStatus, 'safeParse')
-    .mockImplementation((data) => ({ success: true, data: data as NodeStatus }));
-  onTestFinished(() => anyStatus.mockRestore());
+  acceptAnyStatus();
   cluster.intercept = ({ node }) => (node === 'n3' ? 'silence' : undefined);
   expect(await after(12_500, client().memberStatuses())).toMatchObject([
     { status: { id: 'n1' } },
@@ -111,4 +115,25 @@ it("memberStatuses waits for a member's slow lookup, but not for a silent member
     { error: { code: 'timeout' } },
   ]);
   expect(lookups.begun).toBe(2);
+});
+
+it("the application's lookups delay the replacement of a silent connection by at most 10 s", async () => {
+  const { client, cluster, lookups } = withLookups(() => 0);
+  lookups.pending = Infinity;
+  const db = client('http://n1');
+  await after(2100, db.get('a'));
+  cluster.intercept = () => 'silence';
+  const call = db.get('a', { timeoutMs: 60_000 });
+  await after(1000, call);
+  cluster.intercept = () => undefined;
+  expect(await after(12_000, call)).toBe('a');
+});
+
+it("the application's lookups delay the report on a silent member by at most 10 s", async () => {
+  const { client, cluster, lookups } = withLookups(() => 0);
+  lookups.pending = Infinity;
+  acceptAnyStatus();
+  cluster.intercept = ({ node }) => (node === 'n3' ? 'silence' : undefined);
+  const statuses = await after(13_100, client().memberStatuses({ timeoutMs: 60_000 }));
+  expect(statuses).toMatchObject([{ status: {} }, { status: {} }, { error: { code: 'timeout' } }]);
 });

@@ -1,5 +1,5 @@
 import { onAbort } from './on-abort.js';
-import { hasNodeFunctions } from '../runtime.js';
+import { nodeProcess } from '../runtime.js';
 
 /** The longest delay of a timer. */
 export const maxTimeoutMs = 2 ** 31 - 1;
@@ -19,9 +19,7 @@ type Timers = Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>;
 const realTimers = /* @__PURE__ */ copyTimers();
 
 function copyTimers(): Timers {
-  const globals: { process?: Partial<typeof process> } = hasNodeFunctions() ? globalThis : {};
-  // Bundles for browsers would refuse an import. Node.js 22.2 lacks this function.
-  const { setTimeout, clearTimeout } = globals.process?.getBuiltinModule?.('timers') ?? globalThis;
+  const { setTimeout, clearTimeout } = nodeProcess()?.getBuiltinModule?.('timers') ?? globalThis;
   return { setTimeout, clearTimeout };
 }
 

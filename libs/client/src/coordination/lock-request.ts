@@ -185,7 +185,9 @@ export class LockRequest implements LeasedRequest {
   async #releaseAndJudge(): Promise<QuorateError | null> {
     const { knowsEvictions } = this.lease;
     const isInQuestion = () => this.hasWorked && this.loss === null;
-    const options = { timeoutMs: this.terms.timeoutMs, mayRepeat: isTemporary };
+    // A waiter's place ends with its lease. A holder still has to learn whether its grant held.
+    const signal = this.hasWorked ? undefined : this.lease.signal;
+    const options = { timeoutMs: this.terms.timeoutMs, signal, mayRepeat: isTemporary };
     // An older cluster cannot say afterwards whether an operator or an earlier attempt has ended the grant.
     let isChecked = knowsEvictions || !isInQuestion();
     const release = async (terms: CallTerms) => {

@@ -169,6 +169,20 @@ describe('a lock', () => {
     expect(cluster.locks.leases.size).toBe(0);
   });
 
+  it('whose wait is aborted during an outage leaves no timer after close()', async () => {
+    const { cluster, db } = connected();
+    const control = new AbortController();
+    cluster.answer('POST /locks', 'silence');
+    const call = db.lock('a', done, { signal: control.signal });
+    await after(100, call);
+    cluster.intercept = () => 'silence';
+    control.abort();
+    await pass(100);
+    expect(await after(2100, db.close())).toBeUndefined();
+    expect(await after(200, call)).toMatchObject({ code: 'aborted' });
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
   it('whose release is not confirmed in time does not succeed, and is released later', async () => {
     const { cluster, db } = connected();
     const lease = (await after(0, db.lease())) as Lease;

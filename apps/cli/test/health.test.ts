@@ -1,22 +1,26 @@
 import type { NodeStatus } from '@quorate/contract';
 import { faultTable } from '@quorate/test-kit/fault-table';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { health } from '../src/commands/health.js';
 import { quorumOf } from '../src/commands/quorum.js';
 import type { Context } from '../src/context.js';
 
 const statusesWith = (name: string) => faultTable.find((one) => one.name === name)!.statuses;
 
-/** Runs `health --writes` on a cluster that confirms reads, and reports these statuses in turn. */
-function checkWrites(timeoutMs: number, ...rounds: (readonly NodeStatus[])[]): Promise<void> {
+/** Runs `health --writes` on a cluster that confirms reads, and reports these statuses in turn. Returns its standard error. */
+async function checkWrites(timeoutMs: number, ...rounds: (readonly NodeStatus[])[]) {
   const next = () => (rounds.length > 1 ? rounds.shift() : rounds[0])!;
   const client = {
     timeoutMs,
     getEntry: () => Promise.resolve(null),
+    status: () => Promise.resolve(next()[0]),
     memberStatuses: () => Promise.resolve(next().map((status) => ({ status }))),
   };
-  const context = { client, print: () => Promise.resolve(), printError: () => undefined };
-  return health(context as unknown as Context, { writes: true });
+  let errors = '';
+  const printError = (text: string) => (errors += text);
+  const context = { client, print: () => Promise.resolve(), printError };
+  await health(context as unknown as Context, { writes: true });
+  return errors;
 }
 
 it.each(faultTable)('`status` reports a tolerance of $tolerance with $name', (fault) => {
@@ -53,4 +57,23 @@ it('`health --writes` waits for the pending entries, and fails if they do not co
 it('`health --writes` fails if the only node within reach has a full disk', async () => {
   const [, follower] = statusesWith('two full followers');
   await expect(checkWrites(0, [follower!])).rejects.toThrow('n2 has a storage fault');
+});
+
+describe('`health --writes` behind a proxy, where one member responds at a time,', () => {
+  const [leader, follower] = statusesWith('no fault');
+  const behind = [{ ...follower!, commitIndex: 10, lastIndex: 10 }];
+  const stuck = [{ ...leader, commitIndex: 10, lastIndex: 11 }];
+  const recovered = [{ ...leader, commitIndex: 11, lastIndex: 11 }];
+
+  it("looks for the leader's status, whose problem no follower clears", async () => {
+    await expect(checkWrites(900, behind, behind, stuck, behind)).rejects.toThrow('log entry 11');
+  });
+
+  it('succeeds once the leader has committed its pending entries', async () => {
+    expect(await checkWrites(60_000, stuck, behind, behind, recovered)).toBe('');
+  });
+
+  it('succeeds with a warning if only followers respond', async () => {
+    expect(await checkWrites(100, behind)).toContain('Writes could not be confirmed');
+  });
 });

@@ -1,12 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Client, type MemberStatus, QuorateError } from '@quorate/client';
+import { type Client, QuorateError } from '@quorate/client';
 import { healthWarnings, isImpaired, StateList, type NodeStatus } from '@quorate/contract';
 import { show, type Context } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
-import { diagnosisOptions, warningTimeoutMs, whyUnhealthy } from './diagnosis.js';
+import { contactedStatus, diagnosisOptions, warningTimeoutMs, whyUnhealthy } from './diagnosis.js';
 import { lostVoters, newestStatus, quorumOf, statusesIn } from './quorum.js';
 
 const pollMs = 100;
+const leaderSearchMs = 1000;
+const searchPauseMs = 20;
+const unconfirmed =
+  'Writes could not be confirmed, because only followers have responded. Specify a URL for each member in --url.\n';
 
 /** A linearizable read of any key succeeds only when a quorum confirms its leader. */
 export async function health(context: Context, { writes }: { writes?: true }): Promise<void> {
@@ -22,37 +26,55 @@ export async function health(context: Context, { writes }: { writes?: true }): P
     const message = `No quorum has responded. ${await whyUnhealthy(client, cause)}`;
     throw new CommandError(exitCodes.failed, message, { cause });
   }
-  const checked = writes && (await untilWritable(client, deadline));
+  const checked = writes && (await untilWritable(context, deadline));
   const text = `healthy: the cluster has a leader and a quorum${writes ? ' that stores entries' : ''}`;
   await show(context, { healthy: true }, text);
-  const reports =
-    checked ?? (await client.memberStatuses({ timeoutMs: warningTimeoutMs }).catch(() => []));
-  for (const warning of warningsOf(statusesIn(reports))) context.printError(`${warning}\n`);
+  const statuses =
+    checked ??
+    statusesIn(await client.memberStatuses({ timeoutMs: warningTimeoutMs }).catch(() => []));
+  for (const warning of warningsOf(statuses)) context.printError(`${warning}\n`);
 }
 
 /**
  * A member that cannot store entries still confirms reads. So a quorum must be able to store entries, and the entries that
  * wait now must commit. The second check also covers leaders of earlier releases, which report no stalled followers.
  */
-async function untilWritable(client: Client, deadline: number): Promise<MemberStatus[]> {
-  let awaited = Infinity;
+async function untilWritable(context: Context, deadline: number): Promise<NodeStatus[]> {
+  const awaited = { leader: Infinity, follower: Infinity };
+  let leadersProblem: string | null = null;
   for (;;) {
-    const reports = await client
-      .memberStatuses(diagnosisOptions(client))
-      .catch((cause: unknown) => {
-        throw new CommandError(exitCodes.failed, messageOf(cause), { cause });
-      });
-    const newest = newestStatus(reports);
+    const reports = await reportsWithLeader(context.client, deadline);
+    const [newest, statuses] = [newestStatus(reports), statusesIn(reports)];
+    const role = newest?.role === 'leader' ? 'leader' : 'follower';
     // A new leader may have replaced the entries.
-    awaited = Math.min(awaited, newest?.lastIndex ?? Infinity);
-    const statuses = statusesIn(reports);
-    const problem = whyUnwritable(newest, statuses, awaited);
-    if (problem === null) return reports;
+    awaited[role] = Math.min(awaited[role], newest?.lastIndex ?? Infinity);
+    const seen = whyUnwritable(newest, statuses, awaited[role]);
+    // A follower does not know the entries that never reach it.
+    if (role === 'leader') leadersProblem = seen;
+    const problem = leadersProblem ?? seen;
+    if (problem === null) {
+      if (role === 'follower') context.printError(unconfirmed);
+      return statuses;
+    }
     if (performance.now() >= deadline) {
       throw new CommandError(exitCodes.failed, [problem, ...warningsOf(statuses)].join(' '));
     }
     await sleep(pollMs);
   }
+}
+
+/** Behind a proxy, each request may reach another member, so further requests can find the leader. */
+async function reportsWithLeader(client: Client, deadline: number) {
+  const reports = await client.memberStatuses(diagnosisOptions(client)).catch((cause: unknown) => {
+    throw new CommandError(exitCodes.failed, messageOf(cause), { cause });
+  });
+  if (newestStatus(reports)?.role === 'leader') return reports;
+  const end = Math.min(performance.now() + leaderSearchMs, deadline);
+  for (let leftMs; (leftMs = end - performance.now()) > 0; await sleep(searchPauseMs)) {
+    const status = await contactedStatus(client, Math.ceil(leftMs));
+    if (status?.role === 'leader') return [...reports, { status }];
+  }
+  return reports;
 }
 
 function whyUnwritable(newest: NodeStatus | undefined, statuses: NodeStatus[], awaited: number) {

@@ -16,12 +16,14 @@ export interface Quorum {
   readonly text: string;
 }
 
-export function statusesIn(reports: readonly MemberStatus[]): NodeStatus[] {
+type Report = MemberStatus | { readonly status: NodeStatus };
+
+export function statusesIn(reports: readonly Report[]): NodeStatus[] {
   return reports.flatMap((report) => ('status' in report ? report.status : []));
 }
 
 /** The status to trust about the cluster: the leader's, or else the one with the most up-to-date log. */
-export function newestStatus(reports: readonly MemberStatus[]): NodeStatus | undefined {
+export function newestStatus(reports: readonly Report[]): NodeStatus | undefined {
   const rank = ({ role, leader }: NodeStatus) =>
     Number(role === 'leader') + Number(leader !== null);
   return statusesIn(reports)

@@ -1,4 +1,4 @@
-import { QuorateError } from '../error.js';
+import { hasCode, QuorateError } from '../error.js';
 import { backoffMs } from '../failures/retry.js';
 import { pause, waitAtMost } from '../time/pause.js';
 import type { Call } from './call.js';
@@ -100,6 +100,7 @@ export class ClusterRouter implements Router {
       const open = calls.filter(isOpen);
       const isAbandoned = await this.#try(node, open, delivery, attempt);
       if (isAbandoned) void this.#examine(node);
+      if (!node.urlCheck.isDone && open.some(lacksRoute)) await this.#blameWrongUrl(node, open);
       this.#learnFrom(node, open, delivery, isAbandoned);
       const hasBetter = calls.some(isOpen) && nodes.hasBetter(node, target, delivery.avoided);
       this.#endHopeless(calls.filter(isOpen), node, delivery, hasBetter);
@@ -145,6 +146,7 @@ export class ClusterRouter implements Router {
     for (const call of calls) call.url = node.url;
     this.#attempts++;
     try {
+      if (node.urlCheck.isNeeded) await this.nodes.checkUrl(node, control.signal);
       // An attempt waits for the probe's slow lookup, because its own lookup would only queue behind it.
       if (node.mayServeOtherCluster || node.isResolving) {
         await this.nodes.confirm(node, control.signal);
@@ -161,6 +163,12 @@ export class ClusterRouter implements Router {
     const isLost = waitedMs >= dueMs + limitMs;
     if (isLost) delivery.limitMs *= 2;
     return !isLost && control.signal.aborted && control.signal.reason !== 'failed';
+  }
+
+  /** A server that lacks a route may be an older node, or no node at all. */
+  async #blameWrongUrl(node: KnownNode, calls: readonly Call[]): Promise<void> {
+    await node.probe();
+    for (const call of calls.filter(lacksRoute)) call.failure = node.urlCheck.error ?? call.failure;
   }
 
   /** Lets a probe decide whether the node is silent. */
@@ -270,6 +278,10 @@ function isVerdict({ about, retryable }: QuorateError): boolean {
 /** Each node has its own memory for what is spread. Other calls would only be forwarded to the same leader. */
 function isAboutNode({ about, status }: QuorateError, target: Target): boolean {
   return about === 'node' || (target === 'spread' && status === 429);
+}
+
+function lacksRoute({ failure }: Call): boolean {
+  return hasCode(failure, 'not-found') || hasCode(failure, 'older-member');
 }
 
 function isUnreached({ url, code, about }: QuorateError, node: KnownNode): boolean {

@@ -15,6 +15,7 @@ import {
   upgradeMs,
 } from '../legacy/older-node.js';
 import { type OwnCluster, Report } from './own-cluster.js';
+import { UrlCheck } from './url-check.js';
 
 /** A node that does not report its status in this time after its DNS lookup counts as unreachable. */
 export const probeTimeoutMs = 2000;
@@ -34,6 +35,7 @@ export class KnownNode extends Endpoint {
   failure: QuorateError | null = null;
   /** Whether the probe waits for a slow DNS lookup, which is no failure of the node. */
   isResolving = false;
+  readonly urlCheck = new UrlCheck(this.url);
   /** null if the user's own `fetch` has to get every request. */
   readonly #channels: Channels | null;
   #lacksBatchUntil = -Infinity;
@@ -112,9 +114,11 @@ export class KnownNode extends Endpoint {
     try {
       const response = await super.send(this.#namingCluster(request), signal);
       channels?.answeredByFetch();
-      if (!hasIgnoredReverse(request, response)) return response;
+      // Below the path `/kv`, the status is the value of a key.
+      const isKey = request.path === '/status' && response.headers.has('quorate-created-index');
+      if (!isKey && !hasIgnoredReverse(request, response)) return response;
       await response.body?.cancel();
-      throw lacksReverse(this.url);
+      throw isKey ? this.urlCheck.foundWrong(response.status) : lacksReverse(this.url);
     } catch (error) {
       if (hasCode(error, 'key-not-found')) channels?.answeredByFetch();
       if (mayLackParameter(request, error)) await refuseIfOlder(this, signal);
@@ -173,6 +177,7 @@ export class KnownNode extends Endpoint {
       this.clusterId = this.report.clusterId ?? this.clusterId;
       this.reportedAt = performance.now();
       this.failure = null;
+      this.urlCheck.probed(null);
       this.cluster.learn(this.report, this.isGiven);
       this.#channels?.probed();
       // `fetch` frees its connection in a later turn. An earlier request would open another one, with another lookup.
@@ -183,7 +188,9 @@ export class KnownNode extends Endpoint {
       this.isResolving &&= isConnectTimeout(error);
       if (control.signal.reason === 'cancelled') return;
       this.reportedAt = null;
-      this.failure = asQuorateError(error, this.url);
+      const failure = asQuorateError(error, this.url);
+      this.urlCheck.probed(failure);
+      this.failure = this.urlCheck.error ?? failure;
     } finally {
       deadline.stop();
       this.#probe = null;

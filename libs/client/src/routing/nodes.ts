@@ -116,20 +116,15 @@ export class Nodes {
   /** Rejects unless a recent report shows that the node does not belong to another cluster. */
   async confirm(node: KnownNode, signal: AbortSignal): Promise<void> {
     const isRecent = () => performance.now() - (node.reportedAt ?? -Infinity) < confirmedMs;
-    if (!isRecent()) {
-      await new Promise<void>((resolve) => {
-        const stopListening = onAbort(signal, resolve);
-        void node.probe().then(stopListening).then(resolve);
-      });
-    }
-    const { url } = node;
-    if (!isRecent()) {
-      throw (
-        node.failure ??
-        new QuorateError('unreachable', `No response from ${url}.`, { retryable: true, url })
-      );
-    }
+    if (!isRecent()) await untilProbed(node, signal);
+    if (!isRecent()) throw noResponse(node);
     if (node.isOfOtherCluster) throw this.#wrongCluster(node);
+  }
+
+  /** Rejects if a probe shows that the URL is not that of a node. */
+  async checkUrl(node: KnownNode, signal: AbortSignal): Promise<void> {
+    await untilProbed(node, signal);
+    if (node.urlCheck.error !== null) throw node.urlCheck.error;
   }
 
   hasSurvey(maxAgeMs: number): boolean {
@@ -209,6 +204,18 @@ export class Nodes {
   }
 }
 
+function untilProbed(node: KnownNode, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const stopListening = onAbort(signal, () => reject(noResponse(node)));
+    void node.probe().then(stopListening).then(resolve);
+  });
+}
+
+function noResponse({ failure, url }: KnownNode): QuorateError {
+  const message = `No response from ${url}.`;
+  return failure ?? new QuorateError('unreachable', message, { retryable: true, url });
+}
+
 function isBetter(
   one: KnownNode,
   other: KnownNode,
@@ -220,6 +227,7 @@ function isBetter(
   // A refusal, for example of the token or by another cluster, is more useful than no answer.
   const inReach =
     lead((node) => node.failure === null) ||
+    lead((node) => node.urlCheck.error === null) ||
     lead((node) => node.failure?.status !== null) ||
     lead((node) => !node.isResolving) ||
     lead((node) => !node.isOfOtherCluster) ||

@@ -53,23 +53,10 @@ export function escaped(text: string): string {
   );
 }
 
-function adviceFor({ status, code, url, cause }: QuorateError): string {
-  if (status === 401) return ' Use --token-file or QUORATE_TOKEN.';
+function adviceFor({ status, code }: QuorateError): string {
   if (code === 'not-bootstrapped') return ' `quorate status` says what the node is waiting for.';
-  // A TLS server closes a connection that begins with plain HTTP.
-  if (code === 'unreachable' && url?.startsWith('http:') && isClosedConnection(cause)) {
-    return ' If the node uses TLS, begin its address in --url or QUORATE_URL with https://.';
-  }
-  if (code === 'not-a-node' || (code === 'unreachable' && status === null)) {
-    return ' --url or QUORATE_URL names the nodes.';
-  }
-  return '';
-}
-
-/** `fetch` names the reason of its error in a chain of causes. */
-function isClosedConnection(error: unknown): boolean {
-  if (hasCode(error, 'UND_ERR_SOCKET') || hasCode(error, 'ECONNRESET')) return true;
-  return error instanceof Error && isClosedConnection(error.cause);
+  const isAboutUrl = code === 'not-a-node' || (code === 'unreachable' && status === null);
+  return isAboutUrl ? ' --url or QUORATE_URL names the nodes.' : '';
 }
 
 /** Whether this is the system's error with this code, for example `EPIPE`. */

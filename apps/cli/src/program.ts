@@ -1,4 +1,5 @@
 import { connect } from '@quorate/client';
+import { tokenSetting } from '@quorate/client/internals';
 import type { NodeStatus } from '@quorate/contract';
 import { followedToken, type ClientToken } from '@quorate/http';
 import { Command, CommanderError, Option } from 'commander';
@@ -31,6 +32,7 @@ Exit codes: 0 success, 1 failed and nothing was changed, 2 invalid arguments, 3 
 /** How long a node of a repeated `--url` may take to name its cluster. */
 const statusTimeoutMs = 2000;
 const usualTimeoutMs = 15_000;
+const ownNames = { [tokenSetting]: '--token-file or QUORATE_TOKEN' };
 
 interface GlobalOptions {
   readonly url: readonly string[];
@@ -138,7 +140,7 @@ function withClientOf(program: Command, io: ProcessIo, warn: (text: string) => v
       const isShort = timeout === undefined && defaultTimeoutMs < usualTimeoutMs;
       const timeoutMs =
         isShort && (await hasSlowDns(urls)) ? usualTimeoutMs : (timeout ?? defaultTimeoutMs);
-      const client = connect(urls, { token, timeoutMs });
+      const client = connect(urls, { token, timeoutMs, ...ownNames });
       const input = () => (tokenFile === '-' ? refuseUsedInput() : io.input());
       try {
         return await command({ ...io, input, client, json }, ...args);

@@ -198,7 +198,10 @@ it('an answer of another server is an error, and never a value', async () => {
 });
 
 it('`usage` says that a node without its route needs an upgrade', async () => {
-  const urls = await serving((_, response) => refuse(response, 404, 'not-found'));
+  const urls = await serving((request, response) => {
+    if (request.url === '/status') passOn(request, response, url);
+    else refuse(response, 404, 'not-found');
+  });
   expect(await quorate(['usage'], { urls })).toMatchObject({
     code: 1,
     errors: containing('Upgrade'),
@@ -227,7 +230,7 @@ it('sends the token in --token-file, and a refusal says how to send one', async 
   await writeFile(file, '3f9c\n');
   const got = await quorate(['get', 'first', '--token-file', file], { urls });
   expect(got).toMatchObject({ code: 0, output: '1' });
-  const errors = 'quorate: This node needs a token. Use --token-file or QUORATE_TOKEN.\n';
+  const errors = `quorate: http://${urls} needs a token. Pass it with --token-file or QUORATE_TOKEN.\n`;
   expect(await quorate(['get', 'a'], { urls })).toMatchObject({ code: 1, errors });
 });
 

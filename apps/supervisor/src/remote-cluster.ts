@@ -1,4 +1,5 @@
 import { connectNode, QuorateError } from '@quorate/client';
+import { firstContactAdvice, tokenSetting } from '@quorate/client/internals';
 import { type Member, type NodeAddress, NodeStatus, type ProcessList } from '@quorate/contract';
 import type { ClientToken } from '@quorate/http';
 import { SupervisorError } from './errors.js';
@@ -145,17 +146,14 @@ function baseOf({ origin, pathname }: URL): string {
 }
 
 async function statusAt(url: string, token: ClientToken) {
+  const options = { token, timeoutMs: answerMs, [tokenSetting]: '--token-file or QUORATE_TOKEN' };
   try {
-    return await connectNode(url, { token, timeoutMs: answerMs }).request(
-      { path: '/status' },
-      Status,
-    );
+    return await connectNode(url, options).request({ path: '/status' }, Status);
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
-    const advice = error.status === 401 ? ' Use --token-file or QUORATE_TOKEN.' : '';
     throw new SupervisorError(
       'not-found',
-      `The cluster cannot be shown. ${error.message}${advice}`,
+      `The cluster cannot be shown. ${error.message}${firstContactAdvice(error)}`,
     );
   }
 }

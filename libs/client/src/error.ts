@@ -75,9 +75,14 @@ export function needsServer(what: string, leader: Leader | null = null): Quorate
 /** Anything else than a `QuorateError` is a mistake in a program, such as a `fetch` or a schema that throws. */
 export function asQuorateError(cause: unknown, url: string | null): QuorateError {
   if (cause instanceof QuorateError) return cause;
-  const what = cause instanceof Error ? `${cause.name}: ${cause.message}` : 'see its cause';
+  const what = isError(cause) ? `${cause.name}: ${cause.message}` : 'see its cause';
   const message = `The call has failed unexpectedly (${what}).`;
   return new QuorateError('unexpected', message, { outcome: 'unknown', url, cause });
+}
+
+/** Avoids `instanceof`, because Jest runs programs in a context where the errors of Node.js are not instances of `Error`. */
+export function isError(value: unknown): value is Error {
+  return typeof (value as Partial<Error> | null | undefined)?.message === 'string';
 }
 
 export function hasCode(error: unknown, code: ErrorCode): boolean {

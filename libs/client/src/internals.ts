@@ -22,7 +22,16 @@ export { warnOnce, warnOrReject } from './arguments/warn-once.js';
 export { connectDirect } from './direct/connect-direct.js';
 export type { OwnNode } from './direct/direct-node.js';
 export { ownReplicaOf, setOwnReplica } from './direct/own-replica.js';
-export { asQuorateError, closedError, hasCode, isWholeNumber, must, needsServer } from './error.js';
+export {
+  asQuorateError,
+  closedError,
+  hasCode,
+  isError,
+  isWholeNumber,
+  must,
+  needsServer,
+} from './error.js';
+export { firstContactAdvice, tokenSetting } from './failures/advice.js';
 export {
   type FailureKind,
   isOutage,

@@ -2,7 +2,7 @@ import type { Client } from '@quorate/client';
 import { limitWarnings, setOwnReplica, warnOnce } from '@quorate/client/internals';
 import type { RaftNode } from '@quorate/raft';
 import { refusalOf } from '@quorate/raft/internals';
-import { closest } from 'fastest-levenshtein';
+import { closest, distance } from 'fastest-levenshtein';
 import { directClient } from './client/direct-client.js';
 import { readApplicationConfig } from './config/application-config.js';
 import { type Config, ConfigError } from './config/config.js';
@@ -200,9 +200,11 @@ function checkOptions(options: EmbedOptions): void {
   for (const [name, value] of Object.entries(options)) {
     const [isValid, what] = known.get(name) ?? [];
     if (isValid === undefined) {
+      const nearest = closest(name, [...known.keys()]);
+      const guess = distance(name, nearest) < name.length / 2 ? ` Did you mean ${nearest}?` : '';
       throw new StartError(
-        `An embedded node has no option ${name}. Did you mean ${closest(name, [...known.keys()])}? ` +
-          "Its id, members, volume and timing are variables: 'quorate node --help' lists them.",
+        `An embedded node has no option ${name}.${guess} ` +
+          "Set its id, members, ports, volume and timing in the option variables: 'quorate node --help' lists them.",
       );
     }
     if (value !== undefined && !isValid(value)) throw new StartError(`${name} must be ${what}.`);

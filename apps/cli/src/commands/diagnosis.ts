@@ -32,6 +32,7 @@ export async function whyUnhealthy(client: Client, cause: unknown): Promise<stri
   const own = isOutage(cause) ? await contactedStatus(client) : null;
   if (own === null) return messageOf(cause);
   return [
+    'No quorum has responded.',
     lostContact(own) ?? `${own.id} is running, but could not confirm a read in time.`,
     ...(own.unreadiness ? [own.unreadiness] : []),
     quorumAdvice,

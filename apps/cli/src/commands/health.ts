@@ -23,8 +23,7 @@ export async function health(context: Context, { writes }: { writes?: true }): P
       return client.request({ path: '/states' }, StateList);
     });
   } catch (cause) {
-    const message = `No quorum has responded. ${await whyUnhealthy(client, cause)}`;
-    throw new CommandError(exitCodes.failed, message, { cause });
+    throw new CommandError(exitCodes.failed, await whyUnhealthy(client, cause), { cause });
   }
   const checked = writes && (await untilWritable(context, deadline));
   const text = `healthy: the cluster has a leader and a quorum${writes ? ' that stores entries' : ''}`;

@@ -1,4 +1,5 @@
 import { must, QuorateError } from '../error.js';
+import { awaitAdvice } from '../failures/advice.js';
 import { type Habit, habitOf } from './option-hints.js';
 import { type CallName, knownOptions, type OptionType } from './known-options.js';
 import { warnOnce, warnOrReject } from './warn-once.js';
@@ -41,7 +42,7 @@ function whyIgnored(call: CallName, name: string, options: Record<string, unknow
   }
   if (type === undefined) return `${call} has no option ${name}. ${adviceFor(call, name, value)}`;
   if (value !== null && !hasType(value, type)) {
-    const message = `The option ${name} of ${call} must be of the type ${nameOf(type)}, not ${tagOf(value)}.`;
+    const message = `The option ${name} of ${call} must be of the type ${nameOf(type)}, not ${tagOf(value)}.${awaitAdvice(value)}`;
     if (type === 'boolean' && knownOptions[call].kind === 'read') return message;
     if (type !== 'numeric' || typeof value !== 'string' || !(Number(value) >= 0)) refuse(message);
     warnOnce(`${message} The text is read as a number.`);

@@ -1,5 +1,6 @@
 import { maxLeaseLocks, maxLockValueBytes, Removed } from '@quorate/contract';
 import { closedError, hasCode, must, type QuorateError } from '../error.js';
+import { awaitAdvice } from '../failures/advice.js';
 import { isTemporary } from '../failures/failure-kind.js';
 import { retry } from '../failures/retry.js';
 import { checkContent } from '../keys/values.js';
@@ -97,7 +98,10 @@ export class Locks {
   async #leaseFor({ lease, ttlMs }: LockOptions, terms: CallTerms): Promise<RenewedLease> {
     if (this.requests.isClosed) throw closedError();
     if (lease === undefined) return this.#shared.borrow(ttlMs ?? defaultLeaseTtlMs, terms);
-    must(lease instanceof RenewedLease, 'The lease of a lock must be the result of lease().');
+    must(
+      lease instanceof RenewedLease,
+      `The lease of a lock must be the result of lease().${awaitAdvice(lease)}`,
+    );
     return lease;
   }
 

@@ -11,6 +11,7 @@ export interface OwnNode {
   readonly name: string;
   /** Aborts when the node serves no more calls. */
   readonly stopped: AbortSignal;
+  knowsLeader(): boolean;
   /** Resolves with what the JSON of the answer would contain. */
   answer(request: HttpRequest, signal: AbortSignal): Promise<unknown>;
   /** A get without a batch; null if there is no such key. */

@@ -1,3 +1,4 @@
+import { noLeaderAdvice } from '../failures/advice.js';
 import type { KeyCall, KeySender } from '../keys/key-call.js';
 import type { OwnNode } from './direct-node.js';
 
@@ -16,6 +17,10 @@ export class DirectReads implements KeySender {
     private readonly batches: KeySender,
   ) {}
 
+  get delayCause(): string {
+    return this.own.knowsLeader() ? '' : noLeaderAdvice(this.own.name);
+  }
+
   send(call: KeyCall): void {
     const { own, batches } = this;
     const consistency = plainConsistency(call);
@@ -24,6 +29,7 @@ export class DirectReads implements KeySender {
     const isPlain = consistency !== null && operation.type === 'get' && operation.key !== '';
     if (!isPlain || own.stopped.aborted || !this.#takeTurn()) return batches.send(call);
     call.url = own.name;
+    call.sentBy = this;
     own.get(operation.key, consistency).then(
       (found) => call.resolve(found),
       () => batches.send(call),

@@ -1,9 +1,56 @@
 // What a user can do about the usual mistakes. Other interfaces add only the names of their own options.
+import type { QuorateError } from '../error.js';
+import { isLoopback } from '../http/urls.js';
+import { reasonOf } from './reason.js';
 
 const httpPort = "the node's HTTP port (8000 by default)";
 
+/** The key of a further option of `connect`: how its caller's users set the token. */
+export const tokenSetting = Symbol('tokenSetting');
+
+export const plainHttpAdvice = `Use http:// and ${httpPort}, not its peer port.`;
+
+export const unknownCaAdvice =
+  'Set NODE_EXTRA_CA_CERTS to the file of its certificate authority (CA), before Node.js starts.';
+
 export function wrongUrlAdvice(path: string): string {
   return path === ''
-    ? `This may be the dashboard's port. Use ${httpPort}.`
+    ? `If this is the dashboard's port, use ${httpPort}.`
     : `Check its path ${path}: the URL of a node has no path, except for the prefix of a proxy.`;
+}
+
+/** For a URL at which no node has ever responded. Empty, or begins with a space. */
+export function firstContactAdvice({ url, cause }: QuorateError): string {
+  const { code } = reasonOf(cause);
+  if (url === null) return '';
+  if (code === 'ECONNREFUSED' && isLoopback(url)) {
+    return ' Check the port, or start a local cluster with `npx quorate start`.';
+  }
+  if (code !== 'UND_ERR_SOCKET' && code !== 'ECONNRESET') return '';
+  // A TLS server and a peer port both close a connection that begins with plain HTTP.
+  const tls = url.startsWith('http:') ? ' If the node uses TLS, use https://.' : '';
+  return `${tls} If this is a peer port, use ${httpPort}.`;
+}
+
+/** The node's own message advises an HTTP header. */
+export function tokenAdvice(url: string, hasToken: boolean, setting = 'the option token'): string {
+  return hasToken
+    ? `${url} does not know this token. Pass a valid one with ${setting}.`
+    : `${url} needs a token. Pass it with ${setting}.`;
+}
+
+/** Empty unless there are such URLs. */
+export function lookupAdvice(urls: readonly string[]): string {
+  const hosts = [...new Set(urls.map((url) => new URL(url).hostname))].join(', ');
+  return hosts && ` The DNS lookup of ${hosts} may still be pending: check the name servers.`;
+}
+
+export function noLeaderAdvice(node: string): string {
+  return ` ${node} is running, but knows no leader: check that a majority of the voters is running.`;
+}
+
+/** Empty unless the value is a Promise. */
+export function awaitAdvice(value: unknown): string {
+  const isPromise = typeof (value as Partial<Promise<unknown>> | null)?.then === 'function';
+  return isPromise ? ' It is a Promise: await it first.' : '';
 }

@@ -5,6 +5,7 @@ import {
   maxChannelAgeMs,
   maxChannelRequestBytes,
 } from '@quorate/contract';
+import { isError } from '../error.js';
 import { onAbort } from '../time/on-abort.js';
 import { channelDispatcher, type Dispatcher } from './dispatcher.js';
 import type { Tokens } from './tokens.js';
@@ -154,7 +155,7 @@ export class Channel {
       });
       this.#waiting.set(id, (answer) => {
         stopListening();
-        if (answer instanceof Error) reject(answer);
+        if (isError(answer)) reject(answer);
         else resolve(answer);
       });
       this.socket.ref();

@@ -1,5 +1,6 @@
 import { acceptWithId, BatchFailure, requestIdHeader } from '@quorate/contract';
 import { QuorateError } from '../error.js';
+import { tokenAdvice, tokenSetting } from '../failures/advice.js';
 import { isSizeStatus } from '../failures/failure-kind.js';
 import type { NodeOptions } from '../options.js';
 import { OneAttempt } from './dispatcher.js';
@@ -29,6 +30,7 @@ export interface Schema<T> {
 export interface Connection {
   readonly tokens: Tokens;
   readonly fetch?: NodeOptions['fetch'];
+  readonly [tokenSetting]?: string;
 }
 
 /** A proxy answers with these, and with those from 500, while it has no node to pass the request to. */
@@ -103,9 +105,11 @@ export class Endpoint {
 
   /** The error that this node has responded with. */
   refusal({ status, error }: BatchFailure): QuorateError {
-    const rotation = error.code === 'unauthorized' && this.#connection.tokens.refused();
-    const details = { ...error, ...rotation, status, url: this.url };
-    return new QuorateError(error.code, error.message, details);
+    const { tokens, [tokenSetting]: setting } = this.#connection;
+    const message =
+      status === 401 ? tokenAdvice(this.url, tokens.current !== '', setting) : error.message;
+    const rotation = error.code === 'unauthorized' && tokens.refused();
+    return new QuorateError(error.code, message, { ...error, ...rotation, status, url: this.url });
   }
 
   /** The error for a response that no node sends: that of another server, or of a proxy in front of a node. */

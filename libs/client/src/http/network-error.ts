@@ -1,4 +1,6 @@
 import { QuorateError } from '../error.js';
+import { plainHttpAdvice, unknownCaAdvice } from '../failures/advice.js';
+import { reasonOf } from '../failures/reason.js';
 
 /** Codes that only occur before a request is sent. */
 const neverSent = /^(EAI_AGAIN|ECONNREFUSED|ENOTFOUND|UND_ERR_CONNECT_TIMEOUT)$/;
@@ -13,14 +15,12 @@ const speaksNoTls = /^ERR_SSL_(WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG)$/;
 export function networkError(url: string, cause: unknown, isSent = false): QuorateError {
   const { code, syscall, message } = reasonOf(cause);
   if (!isSent && refusedCertificate.test(code)) {
-    const advice = unknownAuthority.test(code)
-      ? ' Set NODE_EXTRA_CA_CERTS to the file of its certificate authority (CA).'
-      : '';
+    const advice = unknownAuthority.test(code) ? ` ${unknownCaAdvice}` : '';
     const explained = `The certificate of ${url} is not trusted: ${message} (${code}).${advice}`;
     return new QuorateError('tls', explained, { url, cause });
   }
   if (!isSent && speaksNoTls.test(code)) {
-    return new QuorateError('tls', `${url} does not use TLS. Try http://.`, { url, cause });
+    return new QuorateError('tls', `${url} does not use TLS. ${plainHttpAdvice}`, { url, cause });
   }
   const isUnsent = neverSent.test(code) || syscall === 'connect';
   const reason = /^E[A-Z_]+$/.test(code) ? code : message;
@@ -35,16 +35,4 @@ export function networkError(url: string, cause: unknown, isSent = false): Quora
 
 export function isConnectTimeout(error: unknown): boolean {
   return reasonOf(error).code === 'UND_ERR_CONNECT_TIMEOUT';
-}
-
-function reasonOf(error: unknown): { code: string; syscall: unknown; message: string } {
-  if (!(error instanceof Error)) return { code: '', syscall: null, message: String(error) };
-  if (error.cause instanceof Error) return reasonOf(error.cause);
-  // A name with several addresses fails with one error for each.
-  if (error instanceof AggregateError) return reasonOf(error.errors[0]);
-  return {
-    code: 'code' in error ? String(error.code) : '',
-    syscall: 'syscall' in error ? error.syscall : null,
-    message: error.message,
-  };
 }

@@ -1,4 +1,5 @@
-import { must, QuorateError } from '../error.js';
+import { isError, must, QuorateError } from '../error.js';
+import { awaitAdvice } from '../failures/advice.js';
 import type { NodeOptions } from '../options.js';
 import { onAbort } from '../time/on-abort.js';
 
@@ -37,7 +38,7 @@ export class Tokens {
         stopListening = onAbort(signal, abort);
       }));
     } catch (cause) {
-      const message = `The function for the token has failed. ${cause instanceof Error ? cause.message : String(cause)}`;
+      const message = `The function for the token has failed. ${isError(cause) ? cause.message : String(cause)}`;
       throw new QuorateError('unauthorized', message, { ...this.refused(), cause });
     } finally {
       stopListening?.();
@@ -65,7 +66,7 @@ export class Tokens {
 
 function checked(given: unknown): string {
   const text = given ?? '';
-  must(typeof text === 'string', 'The token must be a string.');
+  must(typeof text === 'string', `The token must be a string.${awaitAdvice(text)}`);
   // A token from a file often has a line break or a byte order mark.
   const token = text.trim();
   must(

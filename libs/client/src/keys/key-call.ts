@@ -10,6 +10,7 @@ import {
   type Written,
 } from '@quorate/contract';
 import { isWholeNumber, must } from '../error.js';
+import { awaitAdvice } from '../failures/advice.js';
 import type { Query } from '../http/urls.js';
 import type { FencedOptions, Lifetime, ReadOptions, WriteOptions } from '../options.js';
 import { Call, type CallTerms } from '../routing/call.js';
@@ -114,6 +115,6 @@ export function lifetimeOf({ ttlMs, lease }: Lifetime): { ttlMs?: number; lease?
   }
   if (lease === undefined) return {};
   const id = lease && typeof lease === 'object' ? lease.id : lease;
-  must(isWholeNumber(id, 1), 'lease must be a lease, or the id of one.');
+  must(isWholeNumber(id, 1), `lease must be a lease, or the id of one.${awaitAdvice(lease)}`);
   return { lease: id };
 }

@@ -8,6 +8,7 @@ import {
 import { isObject } from '../arguments/check-options.js';
 import { habitOf } from '../arguments/option-hints.js';
 import { must, QuorateError } from '../error.js';
+import { awaitAdvice } from '../failures/advice.js';
 import { Entry } from './entry.js';
 import { lifetimeOf, sizeOf } from './key-call.js';
 import { checkValue, encodeValue } from './values.js';
@@ -79,7 +80,9 @@ export function encodeTransaction(transaction: unknown): TxnRequest {
     .slice(0, 3)
     .map(({ path, message }) => (path.length === 0 ? message : `${path.join('.')}: ${message}`));
   const unknown = error.issues.flatMap((issue) => ('keys' in issue ? issue.keys : []));
-  const message = `The transaction is invalid. ${problems.join('; ')}.${adviceOn(unknown)}`;
+  const fields = Object.values(transaction).flat().filter(isObject).flatMap(Object.values);
+  const advice = fields.map(awaitAdvice).find(Boolean) ?? adviceOn(unknown);
+  const message = `The transaction is invalid. ${problems.join('; ')}.${advice}`;
   throw new QuorateError('invalid-argument', message);
 }
 
@@ -96,7 +99,7 @@ function checkedSize(request: TxnRequest): TxnRequest {
   if (sizeOf({ type: 'txn', ...request }).characters <= 2 * maxTxnBytes) return request;
   throw new QuorateError(
     'payload-too-large',
-    `The transaction has more than ${maxTxnBytes} bytes of keys and values.`,
+    `The transaction has more than ${maxTxnBytes} bytes of keys and values. Split it into smaller transactions.`,
   );
 }
 

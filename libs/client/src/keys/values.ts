@@ -2,6 +2,7 @@ import { type KeyValue, maxKeyBytes, maxValueBytes } from '@quorate/contract';
 import { isObject, tagOf } from '../arguments/check-options.js';
 import { warnOrReject } from '../arguments/warn-once.js';
 import { must, QuorateError } from '../error.js';
+import { awaitAdvice } from '../failures/advice.js';
 
 export type EncodedValue = Pick<KeyValue, 'value' | 'encoding'>;
 
@@ -41,10 +42,10 @@ export function jsonOf(value: unknown, strict: boolean): string {
     );
   }
   const isLost = json === '{}' && /^(Map|Promise|Set)$/.test(tagOf(value));
-  must(
-    json !== undefined && !isLost,
-    `A value of type ${tagOf(value)} cannot be serialized as JSON.`,
-  );
+  if (json === undefined || isLost) {
+    const message = `A value of type ${tagOf(value)} cannot be serialized as JSON.`;
+    throw new QuorateError('invalid-argument', message + awaitAdvice(value));
+  }
   // A replacer is slow, so it runs only if the content of an object may be missing.
   if (json.includes('{}')) reportLostContent(value, strict);
   return json;
@@ -62,7 +63,7 @@ function reportLostContent(whole: unknown, strict: boolean): void {
     hasWarned = true;
     warnOrReject(
       strict,
-      `JSON stores the ${type} in ${field === '' ? 'the value' : `the field '${field}'`} as {}. To keep its content, convert it to an object, a list or text.`,
+      `JSON stores the ${type} in ${field === '' ? 'the value' : `the field '${field}'`} as {}.${awaitAdvice(value) || ' To keep its content, convert it to an object, a list or text.'}`,
       'The rest of the value is stored.',
     );
     return value;
@@ -72,14 +73,14 @@ function reportLostContent(whole: unknown, strict: boolean): void {
 // A node checks keys and values, too. These checks keep one wrong call from failing a whole batch.
 
 export function checkKey(key: unknown, what = 'key'): void {
-  must(typeof key === 'string', `The ${what} must be a string.`);
+  must(typeof key === 'string', `The ${what} must be a string.${awaitAdvice(key)}`);
   checkContent(what, key, maxKeyBytes);
 }
 
 export function checkValue(value: unknown): void {
   must(
     typeof value === 'string' || value instanceof Uint8Array,
-    'The value must be a string or a Uint8Array. Use setJson for other values.',
+    `The value must be a string or a Uint8Array.${awaitAdvice(value) || ' Use setJson for other values.'}`,
   );
   checkContent('value', value, maxValueBytes);
 }
@@ -93,6 +94,8 @@ export function checkContent(what: string, content: string | Uint8Array, maxByte
   if (content.length * 3 <= maxBytes) return;
   const { length } = isText ? encoder.encode(content) : content;
   if (length <= maxBytes) return;
-  const message = `The ${what} has ${length} bytes; the limit is ${maxBytes}.`;
+  const advice =
+    what === 'value' ? 'Split it over several keys, or store it elsewhere.' : 'Shorten it.';
+  const message = `The ${what} has ${length} bytes; the limit is ${maxBytes}. ${advice}`;
   throw new QuorateError('payload-too-large', message);
 }

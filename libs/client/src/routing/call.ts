@@ -11,7 +11,12 @@ export interface CallTerms extends Terms {
 /** What a request does if it arrives twice: a `read` changes nothing, and an `idempotent-write` does no harm. */
 export type Effect = 'read' | 'idempotent-write' | 'write';
 
-export interface KnowsOutage {
+export interface KnowsDelay {
+  /** What is known to delay calls at present, for the message of a timeout. Empty, or begins with a space. */
+  readonly delayCause: string;
+}
+
+export interface KnowsOutage extends KnowsDelay {
   /** Why attempts fail at present; null if they do not. */
   readonly outageCause: QuorateError | null;
 }
@@ -30,8 +35,7 @@ export class Call<T = unknown> {
   url: string | null = null;
   /** For a call that may wait behind other calls. If they wait for the end of an outage, it reports that cause. */
   queuedFor: KnowsOutage | null = null;
-  /** A timeout names the DNS lookups that are still pending. */
-  lookups: { readonly resolvingUrls: readonly string[] } | null = null;
+  sentBy: KnowsDelay | null = null;
   #effect: Effect = 'read';
   #isWriting = false;
   #settle!: { resolve(value: T): void; reject(error: QuorateError): void };
@@ -116,18 +120,16 @@ export class Call<T = unknown> {
   /** Rejects because this time has passed without a result. */
   timeOut(timeoutMs: number): void {
     const { url } = this;
-    const hosts = new Set(this.lookups?.resolvingUrls.map((one) => new URL(one).hostname));
-    const lookup =
-      hosts.size === 0
-        ? ''
-        : ` The DNS lookup of ${[...hosts].join(', ')} may still be pending: check the name servers.`;
+    const delay = (this.sentBy ?? this.queuedFor)?.delayCause;
     const failure = (url === null ? this.queuedFor?.outageCause : null) ?? this.failure;
-    const message = `No response from ${url ?? 'any node'} within ${timeoutMs} ms.${lookup}`;
+    const message = delay
+      ? `The call has timed out after ${timeoutMs} ms.${delay}`
+      : `No response from ${url ?? 'any node'} within ${timeoutMs} ms.`;
     if (failure === null) {
       this.reject(new QuorateError('timeout', message, { retryable: true, url }));
     } else if (failure.code === 'unreachable' && failure.status === null) {
       // Its message names at most the time of one attempt.
-      const total = `${failure.message} The call has waited ${timeoutMs} ms in all.${lookup}`;
+      const total = `${failure.message} The call has waited ${timeoutMs} ms in all.${delay ?? ''}`;
       this.reject(new QuorateError(failure.code, total, failure));
     } else this.reject(failure);
   }

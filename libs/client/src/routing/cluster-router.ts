@@ -1,4 +1,5 @@
 import { hasCode, QuorateError } from '../error.js';
+import { firstContactAdvice } from '../failures/advice.js';
 import { backoffMs } from '../failures/retry.js';
 import { pause, waitAtMost } from '../time/pause.js';
 import type { Call } from './call.js';
@@ -62,6 +63,10 @@ export class ClusterRouter implements Router {
     return this.#outage.cause;
   }
 
+  get delayCause(): string {
+    return this.nodes.delayCause;
+  }
+
   async deliver<C extends Call>(
     calls: readonly C[],
     target: Target,
@@ -76,7 +81,7 @@ export class ClusterRouter implements Router {
       limitMs: lostMs,
     };
     this.#deliveries.add(delivery);
-    for (const call of calls) call.lookups = nodes;
+    for (const call of calls) call.sentBy = nodes;
     if (this.#hasReport && !this.#outage.isLong) this.#surveySoon();
     else {
       const survey = this.#survey(surveyMs);
@@ -219,21 +224,14 @@ export class ClusterRouter implements Router {
     for (const call of calls) {
       const { failure } = call;
       if (failure === null) continue;
-      if (!call.isRepeatable) call.reject(failure);
-      else if (isMisdirected && isUnreached(failure, node)) {
-        call.reject(this.#noNodeAnswers(failure));
-      } else if (failure.code === 'removed') {
+      if (isMisdirected && isUnreached(failure, node)) {
+        call.reject(noNodeAnswers(call.isRepeatable ? this.nodes.given : [node], failure));
+      } else if (!call.isRepeatable) call.reject(failure);
+      else if (failure.code === 'removed') {
         // The cluster lives on in its other members, even if none of them answers at this moment.
         if (!hasBetter && this.nodes.areAllIn(hopeless)) call.reject(failure);
       } else if (!mayHelp(failure, hasBetter)) call.reject(failure);
     }
-  }
-
-  /** Names each given URL with its failure. The code is that of the most specific failure. */
-  #noNodeAnswers(last: QuorateError): QuorateError {
-    const failures = this.nodes.given.flatMap(({ failure }) => failure ?? []);
-    const main = failures.find(({ code }) => code !== 'unreachable') ?? last;
-    return new QuorateError(main.code, failures.map(({ message }) => message).join(' '), main);
   }
 
   #surveySoon(): void {
@@ -268,6 +266,18 @@ export class ClusterRouter implements Router {
       if (isInUse || this.#suspects.size > 0) this.#watchProbes();
     }, checkMs);
   }
+}
+
+/** Names each URL with its failure. The code is that of the most specific failure. */
+function noNodeAnswers(nodes: readonly KnownNode[], last: QuorateError): QuorateError {
+  const failures = nodes.flatMap(({ url, failure }) => (url === last.url ? last : (failure ?? [])));
+  const main = failures.find(({ code }) => code !== 'unreachable') ?? last;
+  const advice = [...new Set(failures.map(firstContactAdvice))].join('');
+  return new QuorateError(
+    main.code,
+    failures.map(({ message }) => message).join(' ') + advice,
+    main,
+  );
 }
 
 /** Whether the cluster has judged the request, and so is in service. */

@@ -1,4 +1,5 @@
 import { QuorateError } from '../error.js';
+import { lookupAdvice, noLeaderAdvice } from '../failures/advice.js';
 import type { Connection } from '../http/endpoint.js';
 import { baseUrl, isEncrypted, isLoopback } from '../http/urls.js';
 import type { ConnectOptions } from '../options.js';
@@ -61,6 +62,11 @@ export class Nodes {
     return this.#usable().flatMap(({ url, isResolving }) => (isResolving ? url : []));
   }
 
+  get delayCause(): string {
+    const running = this.canServe('leader') ? undefined : this.#reporting().find(hasRecentReport);
+    return (running ? noLeaderAdvice(running.url) : '') + lookupAdvice(this.resolvingUrls);
+  }
+
   /** false if the client has only the node in this process. */
   get isRemote(): boolean {
     return this.given.some(({ isRemote }) => isRemote);
@@ -115,9 +121,8 @@ export class Nodes {
 
   /** Rejects unless a recent report shows that the node does not belong to another cluster. */
   async confirm(node: KnownNode, signal: AbortSignal): Promise<void> {
-    const isRecent = () => performance.now() - (node.reportedAt ?? -Infinity) < confirmedMs;
-    if (!isRecent()) await untilProbed(node, signal);
-    if (!isRecent()) throw noResponse(node);
+    if (!hasRecentReport(node)) await untilProbed(node, signal);
+    if (!hasRecentReport(node)) throw noResponse(node);
     if (node.isOfOtherCluster) throw this.#wrongCluster(node);
   }
 
@@ -202,6 +207,10 @@ export class Nodes {
       return published === null || this.given.some(leadsThere) ? [] : published;
     });
   }
+}
+
+function hasRecentReport({ reportedAt }: KnownNode): boolean {
+  return performance.now() - (reportedAt ?? -Infinity) < confirmedMs;
 }
 
 function untilProbed(node: KnownNode, signal: AbortSignal): Promise<void> {

@@ -1,3 +1,4 @@
+import { lookupAdvice } from '../failures/advice.js';
 import { noticeClosedConnections } from '../http/closed-connections.js';
 import { RequestDeadline } from '../http/request-deadline.js';
 import { Call, type CallTerms, type Effect, type KnowsOutage } from './call.js';
@@ -43,6 +44,7 @@ export function callAlone<T>(
 export function nodeRouter(node: KnownNode, silentMs = Infinity): Router {
   return {
     outageCause: null,
+    delayCause: '',
     async deliver(calls, _target, attempt) {
       const open = calls.filter(({ isOpen }) => isOpen);
       if (open.length === 0) return;
@@ -55,7 +57,8 @@ export function nodeRouter(node: KnownNode, silentMs = Infinity): Router {
         silentMs,
         timeOut,
         (isPending) => {
-          for (const call of open) call.lookups = isPending ? { resolvingUrls: [node.url] } : null;
+          for (const call of open)
+            call.sentBy = { delayCause: lookupAdvice(isPending ? [node.url] : []) };
         },
       );
       void Promise.allSettled(open.map(({ result }) => result)).then(() => deadline.stop());

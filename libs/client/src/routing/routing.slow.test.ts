@@ -303,7 +303,7 @@ describe('wrong settings', () => {
   it('are reported as a refused token even if the first node is down', async () => {
     const cluster = new FakeCluster();
     cluster.intercept = ({ node }) => (node === 'n1' ? refused : refusal(401, 'unauthorized'));
-    expect(await after(0, cluster.connect().get('a'))).toMatchObject({ message: 'unauthorized' });
+    expect(await after(0, cluster.connect().get('a'))).toMatchObject({ code: 'unauthorized' });
   });
 
   it.each([

@@ -32,6 +32,7 @@ export function ownNode(services: RunningServices): OwnNode {
   return {
     name: `embedded:${services.node.status.id}`,
     stopped: services.stopped,
+    knowsLeader: () => services.node.status.leader !== null,
     answer: (request, signal) => answer(services, request, signal),
     get: (key, consistency) => get(services, key, consistency),
     stream: (request, signal) => stream(services, request, signal),

@@ -1,3 +1,4 @@
+import { isError } from '@quorate/client/internals';
 import type { LogFormat, LogLevel } from '../config/environment.js';
 import type { Logger } from '../options.js';
 
@@ -47,7 +48,7 @@ export class Log {
 
   /** Logs an unexpected error with its stack trace. */
   failure(what: string, error: unknown): void {
-    const { message, stack } = error instanceof Error ? error : new Error(String(error));
+    const { message, stack } = isError(error) ? error : new Error(String(error));
     this.error(`${what}: ${message}`, { stack });
   }
 

@@ -1,3 +1,4 @@
+import { isError } from '@quorate/client/internals';
 import { RaftError, StorageError } from '@quorate/raft';
 import type { Config } from '../config/config.js';
 
@@ -12,7 +13,7 @@ export function describeStartFailure(error: unknown, config: Config): string {
   const listen = findListenError(error);
   if (listen !== null) return describeListenError(listen, config);
   if (error instanceof RaftError) return describeStop(error);
-  const message = error instanceof Error ? error.message : String(error);
+  const message = isError(error) ? error.message : String(error);
   if (!(error instanceof StorageError)) return message;
   const remedy = error.code === 'full' ? ' Then start this node again.' : '';
   return `RAFT_VOLUME_DIR='${config.volumeDir}': ${message}${remedy}`;
@@ -28,7 +29,7 @@ function describeListenError({ code, port }: ListenError, config: Config): strin
 
 /** Searches the causes too, because a library may have wrapped the system's error. */
 export function findListenError(error: unknown): ListenError | null {
-  if (!(error instanceof Error)) return null;
+  if (!isError(error)) return null;
   const { code, port } = error as Partial<ListenError>;
   if (typeof code === 'string' && typeof port === 'number') return { code, port };
   return findListenError(error.cause);

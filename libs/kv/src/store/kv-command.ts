@@ -77,8 +77,8 @@ export function otherEncoding(data: Uint8Array): Uint8Array | null {
     if (data[0] === PLAIN || data[0] === NUMBERED || !isKeyCommand(command)) return null;
     return data[0] === BINARY ? encodeJson(command) : encodeBinary(command);
   } catch (error) {
-    // JSON can hold numbers and keys that are too large for version 5.
-    if (error instanceof KvCommandError || error instanceof RangeError) return null;
+    // JSON can hold numbers and keys that are too large for version 5. In Jest, `instanceof` misses the errors of `Buffer`.
+    if (error instanceof KvCommandError || (error as Error).name === 'RangeError') return null;
     throw error;
   }
 }

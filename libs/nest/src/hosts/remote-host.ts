@@ -1,5 +1,5 @@
 import { type Client, connect, QuorateError } from '@quorate/client';
-import { maxTtlMs } from '@quorate/client/internals';
+import { maxTtlMs, tokenSetting } from '@quorate/client/internals';
 import { waitAtMost } from '@quorate/embed/internals';
 import type { Period, RaftNode } from '@quorate/raft';
 import { forwarded, type UrlOptions } from '../options.js';
@@ -20,7 +20,8 @@ export class RemoteHost extends Host {
         'The url of RaftModule is empty. Pass a node URL, or store: true for a node in this process.',
       );
     }
-    this.db = connect(url, forwarded(options));
+    const named = { ...forwarded(options), [tokenSetting]: 'the option token of RaftModule' };
+    this.db = connect(url, named);
   }
 
   get node(): RaftNode<unknown> {

@@ -34,7 +34,7 @@ export function txnCommand(request: TxnRequest): CommandOf<'txn'> {
   }
   if (bytes <= maxTxnBytes) return { type: 'txn', checks, success, failure };
   throw tooLarge(
-    `The keys and values of the transaction have ${bytes} bytes; the limit is ${maxTxnBytes}.`,
+    `The keys and values of the transaction have ${bytes} bytes; the limit is ${maxTxnBytes}. Split it into smaller transactions.`,
   );
 }
 

@@ -1,7 +1,9 @@
+import { once } from 'node:events';
+import { Agent, type IncomingMessage, request as httpRequest } from 'node:http';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { rawRequest } from './raw-request.js';
 
 const dashboard = 'http://localhost:8080';
@@ -19,6 +21,24 @@ afterAll(() => cluster[Symbol.asyncDispose]());
 
 const send = (path: string, headers: Record<string, string>, method = 'GET') =>
   rawRequest(node.url, path, { method, headers });
+
+it('closes the connection of a request for another host, so that its client resolves the name again', async () => {
+  const agent = new Agent({ keepAlive: true });
+  onTestFinished(() => agent.destroy());
+  const connectionFor = async (host: string, body = '') => {
+    const request = httpRequest(`${node.url}/kv/a`, {
+      method: 'PUT',
+      agent,
+      headers: { host },
+    }).end(body);
+    const [response] = (await once(request, 'response')) as [IncomingMessage];
+    return response.resume().headers.connection;
+  };
+  expect(await connectionFor('localhost')).toBe('keep-alive');
+  expect(await connectionFor('n2.example')).toBe('close');
+  // Its client could lose the response.
+  expect(await connectionFor('n2.example', 'x'.repeat(2 ** 20))).toBe('keep-alive');
+});
 
 describe('a foreign page', () => {
   it.each([

@@ -64,7 +64,9 @@ export class AccessGuard implements CanActivate {
     request.token = this.tokens?.inHeader(request.headers.authorization) ?? undefined;
     try {
       const refusal = this.origins.refusal(request, changesState);
-      if (refusal !== null) throw forbidden(refusal);
+      // A client whose host name has moved to another node would keep using its connection to this one.
+      if (refusal !== null)
+        throw forbidden(refusal, mayClose(request) ? { connection: 'close' } : {});
       if (this.tokens === null || users.role === 'anyone') return;
       if (request.token === undefined) throw unauthorized(request);
       checkUser(request.token, users);
@@ -76,8 +78,13 @@ export class AccessGuard implements CanActivate {
   }
 }
 
-function forbidden(message: string): HttpError {
-  return new HttpError(403, errorBody('forbidden', message));
+function forbidden(message: string, headers = {}): HttpError {
+  return new HttpError(403, errorBody('forbidden', message), { headers });
+}
+
+/** A client that is still sending a large body would lose the response. */
+function mayClose({ headers }: CheckedRequest): boolean {
+  return !headers['transfer-encoding'] && Number(headers['content-length'] ?? 0) <= 16 * 1024;
 }
 
 function unauthorized({ headers }: CheckedRequest): HttpError {

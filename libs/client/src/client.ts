@@ -648,8 +648,7 @@ export class Client extends ClusterCalls {
   ): Promise<KeyResults[Sent['type']]> {
     const call = new KeyCall(this.scope.withFullKeys(operation), query, this.terms(options));
     this.keys.send(call);
-    this.scope.awaits(call.result);
     // Each sender checks a result with the schema for the type of its operation.
-    return call.result as Promise<KeyResults[Sent['type']]>;
+    return this.scope.awaits(call.result) as Promise<KeyResults[Sent['type']]>;
   }
 }

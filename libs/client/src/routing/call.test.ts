@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
+import type { Client } from '../client.js';
 import { QuorateError } from '../error.js';
+import { after, FakeCluster, refusal } from '../test/fake-cluster.js';
 import { Call } from './call.js';
 
 it('a write that times out during a retry does not attribute its unknown outcome to the earlier rejection', async () => {
@@ -9,4 +11,16 @@ it('a write that times out during a retry does not attribute its unknown outcome
   call.sending('write');
   await expect(call.result).rejects.toMatchObject({ code: 'not-bootstrapped', outcome: 'unknown' });
   await expect(call.result).rejects.toThrow('the outcome of another attempt is unknown');
+});
+
+it.each([
+  ['a client', (db: Client) => db],
+  ['a client with a prefix', (db: Client) => db.withPrefix('shop/')],
+])('the stack of a rejected call of %s has the function that awaits it', async (_, clientOf) => {
+  const cluster = new FakeCluster();
+  cluster.answer('POST /batch', refusal(403, 'needs-writer'));
+  async function placeOrder() {
+    await clientOf(cluster.connect()).set('a', '1');
+  }
+  expect(((await after(0, placeOrder())) as Error).stack).toContain('placeOrder');
 });

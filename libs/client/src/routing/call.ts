@@ -109,7 +109,12 @@ export class Call<T = unknown> {
       prefix,
       cause,
     } as const;
-    this.#settle.reject(new QuorateError(code, messageOf(error, outcome), details));
+    // Within a promise chain that leads to the result, the error's stack gets the functions that await the call.
+    Promise.resolve()
+      .then(() => {
+        throw new QuorateError(code, messageOf(error, outcome), details);
+      })
+      .then(this.#settle.resolve, this.#settle.reject);
   }
 
   /** Rejects with the error of another call, which has carried this one. */

@@ -99,11 +99,9 @@ export class Scope {
     };
   }
 
-  /** Lets `close` wait for a call. */
-  awaits(result: Promise<unknown>): void {
-    if (this.isRoot) return;
-    const forget = this.onClose(() => result);
-    result.then(forget, forget);
+  /** Lets `close` wait for a call. Use the returned promise: a second listener would cut the stack of its error. */
+  awaits<T>(result: Promise<T>): Promise<T> {
+    return this.isRoot ? result : result.finally(this.onClose(() => result));
   }
 
   /** A signal that aborts with the given one, and when this scope closes. Call `release` when it is no longer needed. */

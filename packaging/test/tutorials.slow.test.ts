@@ -19,6 +19,7 @@ const tutorials = [
   { name: 'the tutorial of 0.4', page: join(await releasedCheckout('7766f20a'), tutorialPage) },
   { name: 'the tutorial of 0.5', page: join(await releasedCheckout('cc114777'), tutorialPage) },
   { name: 'the tutorial of 0.6', page: join(await releasedCheckout('f7614ea0'), tutorialPage) },
+  { name: 'the tutorial of 0.7', page: join(await releasedCheckout('cee4e340'), tutorialPage) },
 ];
 
 /** The package has no dependencies, so npm needs no registry. */

@@ -15,6 +15,7 @@ const releases = [
   { version: '0.4', commit: '7766f20a' },
   { version: '0.5', commit: 'cc114777' },
   { version: '0.6', commit: 'f7614ea0' },
+  { version: '0.7', commit: 'cee4e340' },
 ];
 
 it.each(releases)(

@@ -13,6 +13,7 @@ const released = {
   '0.4': await releasedEntries<typeof present>('7766f20a', entries),
   '0.5': await releasedEntries<typeof present>('cc114777', entries),
   '0.6': await releasedEntries<typeof present>('f7614ea0', entries),
+  '0.7': await releasedEntries<typeof present>('cee4e340', entries),
 };
 
 let url: string;
@@ -63,8 +64,8 @@ it.each(['app/bullmq/', 'app/bullmq/v1/queues/bull:q/'])(
   },
 );
 
-it('workers of releases 0.5 and 0.6 and new ones run each job once, within a limiter and a global concurrency', async () => {
-  const all = [released['0.5'], released['0.6'], present, present].map((release) =>
+it('workers of releases 0.5 to 0.7 and a new one run each job once, within a limiter and a global concurrency', async () => {
+  const all = [released['0.5'], released['0.6'], released['0.7'], present].map((release) =>
     processOf(release, 'turns/'),
   );
   await all[0]!.queue.setGlobalConcurrency(10);

@@ -13,6 +13,7 @@ import { count, hasCounts, startWorker } from './test/workers.js';
 let node: NodeProcess;
 const [release03, release04] = [await programOf('a8feca17'), await programOf('7766f20a')];
 const [release05, release06] = [await programOf('cc114777'), await programOf('f7614ea0')];
+const release07 = await programOf('cee4e340');
 
 async function programOf(commit: string) {
   const built = join(await releasedCheckout(commit), 'built');
@@ -50,6 +51,8 @@ it.each([
   ['a rollback to 0.5', undefined, release05],
   ['an upgrade from 0.6', release06, undefined],
   ['a rollback to 0.6', undefined, release06],
+  ['an upgrade from 0.7', release07, undefined],
+  ['a rollback to 0.7', undefined, release07],
 ])('keeps the jobs in every state through %s', async (name, first, second) => {
   const [from, to] = [open(name, first), open(name, second)];
   const fail = () => Promise.reject(new Error('no route'));
@@ -80,8 +83,8 @@ it.each([
   ]);
 });
 
-it('runs beside workers of 0.3 to 0.6, and loses and doubles no job when one of each ends', async () => {
-  const releases = [release03, release04, release05, release06, undefined];
+it('runs beside workers of 0.3 to 0.7, and loses and doubles no job when one of each ends', async () => {
+  const releases = [release03, release04, release05, release06, release07, undefined];
   const programs = [...releases, ...releases].map((one) => open('mixed', one));
   const { db } = open('mixed');
   const start = gate();

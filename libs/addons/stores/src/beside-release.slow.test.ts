@@ -12,6 +12,7 @@ const storesOf = async (commit: string) =>
   (await import(join(await releasedCheckout(commit), 'built/stores.js'))) as typeof current;
 const [release04, release05] = [await storesOf('7766f20a'), await storesOf('cc114777')];
 const release06 = await storesOf('f7614ea0');
+const release07 = await storesOf('cee4e340');
 const newClient = oneNode();
 
 describe.each([
@@ -21,6 +22,8 @@ describe.each([
   ['0.5 writes second', current, release05],
   ['0.6 writes first', release06, current],
   ['0.6 writes second', current, release06],
+  ['0.7 writes first', release07, current],
+  ['0.7 writes second', current, release07],
 ])('replicas of two releases share their keys if %s', (_, first, second) => {
   it.each(['short', 'long'.repeat(100)])('for Keyv, logins and both limiters (%#)', async (key) => {
     const db = newClient();

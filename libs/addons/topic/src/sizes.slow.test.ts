@@ -19,6 +19,7 @@ const releases = [
 ];
 const release05 = await releasedEntries<{ topic: typeof topic }>('cc114777', ['quorate/topic']);
 const release06 = await releasedEntries<{ topic: typeof topic }>('f7614ea0', ['quorate/topic']);
+const release07 = await releasedEntries<{ topic: typeof topic }>('cee4e340', ['quorate/topic']);
 const parts = 'topics/news/v1/parts/';
 const usedBy = async (db: Client) => (await db.usage('topics/news/')).usedBytes;
 
@@ -246,6 +247,8 @@ it.each([
   ['subscriber of release 0.5', topic, release05.topic],
   ['publisher of release 0.6', release06.topic, topic],
   ['subscriber of release 0.6', topic, release06.topic],
+  ['publisher of release 0.7', release07.topic, topic],
+  ['subscriber of release 0.7', topic, release07.topic],
 ])('a %s exchanges each kind of message with this release', async (_, from, to) => {
   const db = newClient();
   const start = await from(db, 'news').cursor();

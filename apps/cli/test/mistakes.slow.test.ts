@@ -24,7 +24,7 @@ const urls = {
 let db: Client;
 let embeddedAlone: Client;
 
-function fileWith(name: string, content: string): string {
+function fileWith(name: string, content: string | Buffer): string {
   writeFileSync(join(dir, name), content, { mode: 0o600 });
   return join(dir, name);
 }

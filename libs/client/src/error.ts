@@ -82,7 +82,8 @@ export function asQuorateError(cause: unknown, url: string | null): QuorateError
 
 /** Avoids `instanceof`, because Jest runs programs in a context where the errors of Node.js are not instances of `Error`. */
 export function isError(value: unknown): value is Error {
-  return typeof (value as Partial<Error> | null | undefined)?.message === 'string';
+  const { name, message } = (value ?? {}) as Partial<Error>;
+  return typeof name === 'string' && typeof message === 'string';
 }
 
 export function hasCode(error: unknown, code: ErrorCode): boolean {

@@ -69,9 +69,10 @@ async function reportsWithLeader(client: Client, deadline: number) {
   });
   if (newestStatus(reports)?.role === 'leader') return reports;
   const end = Math.min(performance.now() + leaderSearchMs, deadline);
-  for (let leftMs; (leftMs = end - performance.now()) > 0; await sleep(searchPauseMs)) {
-    const status = await contactedStatus(client, Math.ceil(leftMs));
+  for (let now = performance.now(); now < end; now = performance.now()) {
+    const status = await contactedStatus(client, Math.ceil(end - now));
     if (status?.role === 'leader') return [...reports, { status }];
+    await sleep(searchPauseMs);
   }
   return reports;
 }

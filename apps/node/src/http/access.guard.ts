@@ -64,9 +64,7 @@ export class AccessGuard implements CanActivate {
     request.token = this.tokens?.inHeader(request.headers.authorization) ?? undefined;
     try {
       const refusal = this.origins.refusal(request, changesState);
-      // A client whose host name has moved to another node would keep using its connection to this one.
-      if (refusal !== null)
-        throw forbidden(refusal, mayClose(request) ? { connection: 'close' } : {});
+      if (refusal !== null) throw forbidden(refusal, closingHeaders(request));
       if (this.tokens === null || users.role === 'anyone') return;
       if (request.token === undefined) throw unauthorized(request);
       checkUser(request.token, users);
@@ -82,9 +80,13 @@ function forbidden(message: string, headers = {}): HttpError {
   return new HttpError(403, errorBody('forbidden', message), { headers });
 }
 
-/** A client that is still sending a large body would lose the response. */
-function mayClose({ headers }: CheckedRequest): boolean {
-  return !headers['transfer-encoding'] && Number(headers['content-length'] ?? 0) <= 16 * 1024;
+/**
+ * A client whose host name has moved to another node would keep using its connection to this one. That connection stays
+ * open only while a large body is arriving, because the client would lose the response.
+ */
+function closingHeaders({ headers }: CheckedRequest): Record<string, string> {
+  const isLarge = 'transfer-encoding' in headers || Number(headers['content-length']) > 16 * 1024;
+  return isLarge ? {} : { connection: 'close' };
 }
 
 function unauthorized({ headers }: CheckedRequest): HttpError {

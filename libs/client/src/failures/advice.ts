@@ -1,6 +1,5 @@
 // What a user can do about the usual mistakes. Other interfaces add only the names of their own options.
 import type { QuorateError } from '../error.js';
-import { isLoopback } from '../http/urls.js';
 import { reasonOf } from './reason.js';
 
 const httpPort = "the node's HTTP port (8000 by default)";
@@ -21,14 +20,13 @@ export function wrongUrlAdvice(path: string): string {
 
 /** For a URL at which no node has ever responded. Empty, or begins with a space. */
 export function firstContactAdvice({ url, cause }: QuorateError): string {
-  const { code } = reasonOf(cause);
-  if (url === null) return '';
-  if (code === 'ECONNREFUSED' && isLoopback(url)) {
+  const { code, address = '' } = reasonOf(cause);
+  if (code === 'ECONNREFUSED' && /^(127\.|::1$)/.test(address)) {
     return ' Check the port, or start a local cluster with `npx quorate start`.';
   }
   if (code !== 'UND_ERR_SOCKET' && code !== 'ECONNRESET') return '';
   // A TLS server and a peer port both close a connection that begins with plain HTTP.
-  const tls = url.startsWith('http:') ? ' If the node uses TLS, use https://.' : '';
+  const tls = url?.startsWith('http:') ? ' If the node uses TLS, use https://.' : '';
   return `${tls} If this is a peer port, use ${httpPort}.`;
 }
 

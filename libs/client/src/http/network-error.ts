@@ -13,7 +13,7 @@ const speaksNoTls = /^ERR_SSL_(WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG)$/;
  * @param isSent the cause may be that of a later attempt of the dispatcher, such as a refused connection
  */
 export function networkError(url: string, cause: unknown, isSent = false): QuorateError {
-  const { code, syscall, message } = reasonOf(cause);
+  const { code = '', syscall, message } = reasonOf(cause);
   if (!isSent && refusedCertificate.test(code)) {
     const advice = unknownAuthority.test(code) ? ` ${unknownCaAdvice}` : '';
     const explained = `The certificate of ${url} is not trusted: ${message} (${code}).${advice}`;

@@ -4,6 +4,7 @@ import { Deadline } from '../time/deadline.js';
 const checkMs = 250;
 /** The application's own lookups may never cease. `fetch` abandons a connection after the same time. */
 const maxExtensionMs = 10_000;
+const requestWritten = 'undici:client:sendHeaders';
 
 /** The unique `accept` header of the latest request with each signal. */
 export const acceptHeaders = new WeakMap<AbortSignal, string>();
@@ -19,9 +20,7 @@ export class RequestDeadline {
   #deadline: Deadline;
   #isSent = false;
   readonly #check: ReturnType<typeof setInterval> | undefined;
-  readonly #writes = nodeProcess()
-    ?.getBuiltinModule?.('diagnostics_channel')
-    .channel('undici:client:sendHeaders');
+  readonly #diagnostics = nodeProcess()?.getBuiltinModule?.('diagnostics_channel');
 
   /**
    * @param signal identifies the request
@@ -36,7 +35,7 @@ export class RequestDeadline {
   ) {
     this.#deadline = new Deadline(ms, onEnd);
     if (!hasHostName(url)) return;
-    this.#writes?.subscribe(this.#onWrite);
+    this.#diagnostics?.subscribe(requestWritten, this.#onWrite);
     let extensionMs = checkMs;
     this.#check = setInterval(() => {
       const isPending = !this.#isSent && isAnyLookupPending();
@@ -55,7 +54,7 @@ export class RequestDeadline {
 
   #stopChecking(): void {
     clearInterval(this.#check);
-    this.#writes?.unsubscribe(this.#onWrite);
+    this.#diagnostics?.unsubscribe(requestWritten, this.#onWrite);
   }
 
   readonly #onWrite = (event: unknown): void => {

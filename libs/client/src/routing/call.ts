@@ -38,14 +38,14 @@ export class Call<T = unknown> {
   sentBy: KnowsDelay | null = null;
   #effect: Effect = 'read';
   #isWriting = false;
-  #settle!: { resolve(value: T): void; reject(error: QuorateError): void };
+  #settle!: Record<'resolve' | 'reject', (ending: unknown) => void>;
   readonly #deadline: Deadline;
   readonly #stopListening: (() => void) | undefined;
 
   constructor({ timeoutMs, signal, waitMs = 0 }: CallTerms) {
     this.waitMs = waitMs;
     this.result = new Promise((resolve, reject) => {
-      this.#settle = { resolve, reject };
+      this.#settle = { resolve: resolve as (value: unknown) => void, reject };
     });
     this.#stopListening = signal && onAbort(signal, () => this.reject(abortedError(signal)));
     this.#deadline = new Deadline(timeoutMs, () => this.timeOut(timeoutMs));

@@ -273,11 +273,8 @@ function noNodeAnswers(nodes: readonly KnownNode[], last: QuorateError): Quorate
   const failures = nodes.flatMap(({ url, failure }) => (url === last.url ? last : (failure ?? [])));
   const main = failures.find(({ code }) => code !== 'unreachable') ?? last;
   const advice = [...new Set(failures.map(firstContactAdvice))].join('');
-  return new QuorateError(
-    main.code,
-    failures.map(({ message }) => message).join(' ') + advice,
-    main,
-  );
+  const reasons = failures.map(({ message }) => message).join(' ');
+  return new QuorateError(main.code, reasons + advice, main);
 }
 
 /** Whether the cluster has judged the request, and so is in service. */

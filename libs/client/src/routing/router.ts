@@ -51,16 +51,11 @@ export function nodeRouter(node: KnownNode, silentMs = Infinity): Router {
       const control = new AbortController();
       Promise.any(open.map(({ result }) => result)).catch(() => control.abort());
       const timeOut = () => open.forEach((call) => call.timeOut(silentMs));
-      const deadline = new RequestDeadline(
-        node.url,
-        control.signal,
-        silentMs,
-        timeOut,
-        (isPending) => {
-          for (const call of open)
-            call.sentBy = { delayCause: lookupAdvice(isPending ? [node.url] : []) };
-        },
-      );
+      const onCheck = (isPending: boolean) => {
+        const delayCause = isPending ? lookupAdvice([node.url]) : '';
+        for (const call of open) call.sentBy = { delayCause };
+      };
+      const deadline = new RequestDeadline(node.url, control.signal, silentMs, timeOut, onCheck);
       void Promise.allSettled(open.map(({ result }) => result)).then(() => deadline.stop());
       for (const call of open) call.url = node.url;
       try {

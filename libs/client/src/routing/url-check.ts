@@ -20,7 +20,7 @@ export class UrlCheck {
   /** @param failure null if the probe has returned a status */
   probed(failure: QuorateError | null): void {
     if (failure !== this.error) this.error = null;
-    const { code, outcome, status = 200 } = { ...failure };
+    const { code, outcome, status } = failure ?? { status: 200 };
     if (code !== 'not-a-node' && (status === 404 || status === 405)) this.foundWrong(status);
     const isDown = status === null ? outcome === 'not-applied' : status >= 500;
     this.isDone = this.error === null && (this.isDone || !isDown);

@@ -198,7 +198,7 @@ it('a backup that cannot be recorded is kept, and the exit code is 5', async () 
   const proxy = await serving((request, response) => {
     if (request.method !== 'GET') refuse(response, 403, 'needs-writer', 'No. Nothing was changed.');
     else if (request.url !== '/status') passOn(request, response, node.url);
-    else refuse(response, 404, 'not-found');
+    else response.writeHead(404).end();
   });
   expect(await quorateAt(proxy, ['snapshot', folder, '--keep=1', '--record'])).toMatchObject({
     code: 5,

@@ -101,7 +101,19 @@ export class Scope {
 
   /** Lets `close` wait for a call. Use the returned promise: a second listener would cut the stack of its error. */
   awaits<T>(result: Promise<T>): Promise<T> {
-    return this.isRoot ? result : result.finally(this.onClose(() => result));
+    if (this.isRoot) return result;
+    const forget = this.onClose(() => result);
+    // `finally` would make two more promises for each call.
+    return result.then(
+      (value) => {
+        forget();
+        return value;
+      },
+      (error: unknown) => {
+        forget();
+        throw error;
+      },
+    );
   }
 
   /** A signal that aborts with the given one, and when this scope closes. Call `release` when it is no longer needed. */

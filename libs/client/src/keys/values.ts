@@ -73,15 +73,15 @@ function reportLostContent(whole: unknown, strict: boolean): void {
 // A node checks keys and values, too. These checks keep one wrong call from failing a whole batch.
 
 export function checkKey(key: unknown, what = 'key'): void {
-  must(typeof key === 'string', `The ${what} must be a string.${awaitAdvice(key)}`);
+  if (typeof key !== 'string') must(false, `The ${what} must be a string.${awaitAdvice(key)}`);
   checkContent(what, key, maxKeyBytes);
 }
 
 export function checkValue(value: unknown): void {
-  must(
-    typeof value === 'string' || value instanceof Uint8Array,
-    `The value must be a string or a Uint8Array.${awaitAdvice(value) || ' Use setJson for other values.'}`,
-  );
+  if (typeof value !== 'string' && !(value instanceof Uint8Array)) {
+    const advice = awaitAdvice(value) || ' Use setJson for other values.';
+    must(false, `The value must be a string or a Uint8Array.${advice}`);
+  }
   checkContent('value', value, maxValueBytes);
 }
 

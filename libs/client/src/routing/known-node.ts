@@ -170,7 +170,8 @@ export class KnownNode extends Endpoint {
 
   async #askStatus(control: AbortController): Promise<void> {
     const giveUp = () => control.abort(`silent for ${probeTimeoutMs} ms`);
-    const onCheck = (isPending: boolean) => (this.isResolving = isPending);
+    // It stays set until the probe ends, so that attempts wait for this connection instead of opening another.
+    const onCheck = (isPending: boolean) => (this.isResolving ||= isPending);
     const deadline = new RequestDeadline(this.url, control.signal, probeTimeoutMs, giveUp, onCheck);
     try {
       this.report = await this.json({ path: '/status' }, Report, control.signal);

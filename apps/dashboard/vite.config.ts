@@ -21,7 +21,6 @@ export default defineConfig({
     license: { fileName: 'NOTICES.md' },
     // All modules of the first page in one file, because many small ones are larger when compressed.
     rolldownOptions: {
-      optimization: { inlineConst: { mode: 'all', pass: 2 } },
       output: {
         codeSplitting: {
           groups: [

@@ -19,12 +19,9 @@ export default defineConfig({
     license: { fileName: 'NOTICES.md' },
     // Preloading needs a document, which the worker does not have.
     modulePreload: false,
-    // The chunk `cluster` is large on purpose. A test limits the size of the whole first load.
-    chunkSizeWarningLimit: 600,
     // The first load has few scripts, because many small ones are larger when compressed.
     rolldownOptions: {
       transform,
-      optimization: { inlineConst: { mode: 'all', pass: 2 } },
       output: {
         codeSplitting: {
           groups: [
@@ -32,17 +29,9 @@ export default defineConfig({
             {
               name: 'shared',
               tags: ['$initial'],
-              test: /[\\/](zod|contract|buffer)[\\/]|package\.json|playground.src.protocol|preload-helper|scripts.progress\./,
+              test: /[\\/](zod|contract)[\\/]|package\.json|playground.src.protocol|preload-helper|scripts.progress\./,
             },
             { name: 'page', tags: ['$initial'], test: /apps.(dashboard|playground.src.page)/ },
-            // The rest is the worker's, without its entry: importing this chunk must start nothing.
-            // Including dependencies would add every module that a library's index re-exports.
-            {
-              name: 'cluster',
-              tags: ['$initial'],
-              test: /(?<!worker)\.[jt]s$/,
-              includeDependenciesRecursively: false,
-            },
           ],
         },
       },

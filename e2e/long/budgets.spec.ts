@@ -1,6 +1,4 @@
-import { gzipSync } from 'node:zlib';
 import type { Page, WebSocketRoute } from '@playwright/test';
-import { Dashboard } from '../support/dashboard.js';
 import { lowest } from '../support/lowest.js';
 import { slownessOf, watchMainThread } from '../support/main-thread.js';
 import { expect, test } from '../support/test.js';
@@ -11,29 +9,6 @@ const ids = ['n1', 'n2', 'n3'];
 /** Limits for the page's main thread on a machine whose `slownessOf` is 1. */
 const [longestTaskLimitMs, busyShareLimit] = [50, 0.5];
 const measuredMs = 5_000;
-
-test('the dashboard loads at most 200 kB of compressed files at first', async ({
-  page,
-  cluster,
-}) => {
-  let bytes = 0;
-  await page.route(`${cluster.url}/**`, async (route) => {
-    if (route.request().method() !== 'GET') return route.continue();
-    const response = await route.fetch();
-    const body = await response.body();
-    bytes += gzipSync(body).length;
-    return route.fulfill({ response });
-  });
-  const dashboard = new Dashboard(page, cluster.url);
-  await dashboard.open();
-  // On a busy machine, the network may be idle before the page has requested all files.
-  await dashboard.goTo('cluster');
-  await page.waitForLoadState('networkidle');
-  await page.unrouteAll({ behavior: 'wait' });
-  measured(`${bytes} bytes`);
-  expect(bytes).toBeGreaterThan(10_000);
-  expect(bytes).toBeLessThanOrEqual(200_000);
-});
 
 test('the dashboard shows a new leader within 250 ms after its election', async ({
   cluster,

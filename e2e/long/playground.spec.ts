@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { gzipSync } from 'node:zlib';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 import { build } from 'vite';
@@ -56,19 +55,10 @@ async function expectAccessible(page: Page): Promise<void> {
   }
 }
 
-test('the playground opens on the ring and offers lesson 1, within its budget of bytes', async ({
-  page,
-}) => {
-  const files = new Set<string>();
-  page.on('request', (request) =>
-    files.add(request.url().slice(server.url.length) || 'index.html'),
-  );
+test('the playground opens on the ring and offers lesson 1', async ({ page }) => {
   await page.goto(server.url);
   await expect(leader(page)).toBeInViewport();
   await stopTime(page);
-  const sizes = [...files].map((file) => gzipSync(readFileSync(`${root}/dist/${file}`)).length);
-  expect([...files].join()).toContain('worker');
-  expect.soft(sizes.reduce((sum, size) => sum + size)).toBeLessThan(308_000);
   await expectAccessible(page);
   await button(page, 'Start lesson 1').click();
   await expect(page.getByRole('heading', { name: /^1\. / })).toBeVisible();

@@ -2,20 +2,20 @@
   import { backend } from '../api/backend.js';
   import { tabStorage } from '../api/node-token.js';
   import { lessonsUrl } from '../state/route.js';
-  import { useAccess, useCluster, useOverlay, useRouter } from '../state/context.js';
+  import { useCluster, useOverlay, useRouter } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';
   import Keys from '../ui/Keys.svelte';
   import Brand from './Brand.svelte';
   import Connection from './Connection.svelte';
   import Navigation from './Navigation.svelte';
   import { wayBackKey } from './shown-name.js';
+  import TokenMenu from './TokenMenu.svelte';
   import VerdictPill from './VerdictPill.svelte';
   import { toleranceText } from '../text/verdict.js';
 
   /** The bar above every page: navigation, state of the cluster, search, settings. */
   const { isPlain = false }: { isPlain?: boolean } = $props();
 
-  const access = useAccess();
   const cluster = useCluster();
   const overlay = useOverlay();
   const router = useRouter();
@@ -40,11 +40,7 @@
   </p>
   {#if !isSimulated}<Connection />{/if}
   <div class="tools">
-    {#if access.role !== null || access.hasOwnToken}
-      {#await import('./TokenMenu.svelte') then { default: TokenMenu }}
-        <TokenMenu />
-      {/await}
-    {/if}
+    <TokenMenu />
     {#if !isSimulated && !cluster.runsElsewhere}
       <a
         class="button lessons"

@@ -2,23 +2,14 @@
   import type { Snippet } from 'svelte';
   import type { HTMLAttributes } from 'svelte/elements';
 
-  // A spread of attributes would add Svelte's code for all kinds of attributes to the first page's script.
-  type Attribute =
-    | 'class'
-    | 'role'
-    | 'aria-label'
-    | 'aria-activedescendant'
-    | 'tabindex'
-    | 'onkeydown';
-
-  interface Props extends Pick<HTMLAttributes<HTMLDivElement>, Attribute> {
+  interface Props extends HTMLAttributes<HTMLDivElement> {
     readonly count: number;
     /** Height of a row, px. */
     readonly rowHeight: number;
     readonly row: Snippet<[number]>;
   }
   /** A scrolling list that renders only the visible rows. */
-  const { count, rowHeight, row, ...attributes }: Props = $props();
+  const { count, rowHeight, row, ...rest }: Props = $props();
 
   /** Additional rows above and below the visible ones, so that scrolling shows no gaps. */
   const spare = 6;
@@ -44,15 +35,8 @@
   }
 </script>
 
-<!-- Keyboard users must be able to scroll it. -->
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div
-  class={attributes.class}
-  role={attributes.role}
-  aria-label={attributes['aria-label']}
-  aria-activedescendant={attributes['aria-activedescendant']}
-  tabindex={attributes.tabindex}
-  onkeydown={attributes.onkeydown}
+  {...rest}
   bind:this={scroller}
   bind:clientHeight={height}
   onscroll={() => (top = scroller.scrollTop)}

@@ -19,39 +19,22 @@
   const text = $derived(labelOf(message, true));
   const more = $derived(count > 1 ? `, and ${count - 1} more` : '');
   const name = $derived(`${text} from ${from} to ${to}, term ${message.term}${more}`);
-  const classes = $derived(['queue', { old: isOfOldTerm(newest, cluster.view.nodes) }]);
 </script>
 
-{#snippet content()}
+<svelte:element
+  this={open ? 'button' : 'span'}
+  role={open ? 'button' : 'img'}
+  class={['queue', { old: isOfOldTerm(newest, cluster.view.nodes) }]}
+  style:--term={termStyle(message.term)}
+  data-testid="queue"
+  aria-label={name}
+  title={name}
+  onclick={() => open?.(id)}
+>
   {text}
   {#if count > 1}<small>+{count - 1}</small>{/if}
   <i style:rotate="{Math.atan2(lane[1].y - lane[0].y, lane[1].x - lane[0].x)}rad"></i>
-{/snippet}
-
-<!-- A dynamic element would add Svelte's code for arbitrary attributes to the first load. -->
-{#if open}
-  <button
-    class={classes}
-    style:--term={termStyle(message.term)}
-    data-testid="queue"
-    aria-label={name}
-    title={name}
-    onclick={() => open(id)}
-  >
-    {@render content()}
-  </button>
-{:else}
-  <span
-    role="img"
-    class={classes}
-    style:--term={termStyle(message.term)}
-    data-testid="queue"
-    aria-label={name}
-    title={name}
-  >
-    {@render content()}
-  </span>
-{/if}
+</svelte:element>
 
 <style>
   .queue {

@@ -2,8 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { Flight } from '../../../history/flights/flight.js';
   import Icon from '../../../ui/Icon.svelte';
-  import { paperFields } from './message-fields.js';
-  import { paperName } from './message-name.js';
+  import { inPaperWords } from './message-fields.js';
 
   interface Props {
     flight: Pick<Flight, 'from' | 'to' | 'message'>;
@@ -14,7 +13,7 @@
 
   const { flight, onclose, children }: Props = $props();
 
-  const name = $derived(paperName(flight.message));
+  const { name, fields } = $derived(inPaperWords(flight.message));
 
   /** Takes the focus, and returns it to the button that opened the card. */
   function focused(card: HTMLElement): () => void {
@@ -35,7 +34,7 @@
   </div>
   <table>
     <tbody>
-      {#each paperFields(flight.message) as { name, value, meaning } (name)}
+      {#each fields as { name, value, meaning } (name)}
         <tr>
           <th scope="row" class="mono">{name}</th>
           <td class="mono value">{value}</td>

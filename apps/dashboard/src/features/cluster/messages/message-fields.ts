@@ -6,59 +6,82 @@ interface Field {
   readonly meaning?: string;
 }
 
+/** A message with the names of the paper's figures 2 and 13, where it has them. */
+interface PaperMessage {
+  readonly name: string;
+  readonly fields: readonly Field[];
+}
+
 const field = (name: string, value: unknown, meaning: string): Field => ({
   name,
   value: String(value),
   meaning,
 });
 
+const answerTo = (name: string) => `Response to ${name}`;
+
 const itsTerm = 'the term of that entry';
 
-/** The fields of a message, with the names of the paper's figures 2 and 13 where it has them. */
-export function paperFields(message: TracedMessage): Field[] {
+export function inPaperWords(message: TracedMessage): PaperMessage {
+  const { name, fields } = withoutTerm(message);
   const term =
     message.preVote === true
       ? field('term', message.term, 'the term of the election')
       : field('term', message.term, 'the term of the sender');
-  return [term, ...withoutTerm(message)];
+  return { name, fields: [term, ...fields] };
 }
 
-function withoutTerm(message: TracedMessage): Field[] {
+function withoutTerm(message: TracedMessage): PaperMessage {
+  const request = message.preVote === true ? 'RequestVote (pre-vote)' : 'RequestVote';
   const commit = field('leaderCommit', message.commit, 'committed up to here');
   switch (message.type) {
     case 'append-request':
-      return [
-        field('prevLogIndex', message.prevIndex, 'the entry before the new ones'),
-        field('prevLogTerm', message.prevTerm, itsTerm),
-        field('entries', rangeOf(message.entries), 'the entries to store'),
-        commit,
-      ];
+      return {
+        name: 'AppendEntries',
+        fields: [
+          field('prevLogIndex', message.prevIndex, 'the entry before the new ones'),
+          field('prevLogTerm', message.prevTerm, itsTerm),
+          field('entries', rangeOf(message.entries), 'the entries to store'),
+          commit,
+        ],
+      };
     case 'append-response':
-      return appendAnswer(message);
+      return { name: answerTo('AppendEntries'), fields: appendAnswer(message) };
     case 'heartbeat':
-      return [commit];
+      return {
+        name: 'Heartbeat (AppendEntries without entries)',
+        fields: [commit],
+      };
     case 'heartbeat-response':
-      return [];
+      return { name: 'Response to a heartbeat', fields: [] };
     case 'vote-request':
-      return [
-        field('lastLogIndex', message.lastIndex, 'the candidate’s last entry'),
-        field('lastLogTerm', message.lastTerm, itsTerm),
-      ];
+      return {
+        name: request,
+        fields: [
+          field('lastLogIndex', message.lastIndex, 'the candidate’s last entry'),
+          field('lastLogTerm', message.lastTerm, itsTerm),
+        ],
+      };
     case 'vote-response': {
       const { refusal } = message;
       const granted = { name: 'voteGranted', value: String(refusal === null) };
       const reason = typeof refusal === 'string' ? [{ name: 'refusal', value: refusal }] : [];
-      return [granted, ...reason];
+      return { name: answerTo(request), fields: [granted, ...reason] };
     }
     case 'snapshot-request':
-      return [
-        field('lastIncludedIndex', message.index, 'the last entry that it replaces'),
-        field('lastIncludedTerm', message.snapshotTerm, itsTerm),
-      ];
-    default:
-      return Object.entries(message)
+      return {
+        name: 'InstallSnapshot',
+        fields: [
+          field('lastIncludedIndex', message.index, 'the last entry that it replaces'),
+          field('lastIncludedTerm', message.snapshotTerm, itsTerm),
+        ],
+      };
+    default: {
+      const fields = Object.entries(message)
         .filter(([name]) => name !== 'type' && name !== 'term')
         .map(([name, value]) => ({ name, value: String(value) }));
+      return { name: message.type, fields };
+    }
   }
 }
 

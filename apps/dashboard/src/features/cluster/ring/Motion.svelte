@@ -6,7 +6,7 @@
   import { useAppearance, useCluster, usePlayhead, useRouter } from '../../../state/context.js';
   import Canvas from '../../../ui/Canvas.svelte';
   import type { Pen } from '../../../ui/pen.js';
-  import { paperName } from '../messages/message-name.js';
+  import { inPaperWords } from '../messages/message-fields.js';
   import { tracedElectionAt } from './election-timer.js';
   import { clamp, distance, laneOf, type Layout, type Point } from './layout.js';
   import { labelOf, paintMessage, paintStream, paintTimer } from './painter.js';
@@ -131,7 +131,9 @@
   <Canvas {draw} {moving} frameMs={cluster.attention.level === 'calm' ? calmFrameMs : 0} />
   {#if isStopped}
     {#each sprites().slice(-maxButtons) as { id, from, to, message, isLost, ...at } (id)}
-      {const name = $derived(`${paperName(message)} ${from} → ${to}${isLost ? ', lost' : ''}`)}
+      {const name = $derived(
+        `${inPaperWords(message).name} ${from} → ${to}${isLost ? ', lost' : ''}`,
+      )}
       {@render button(at, name, () => open(id))}
     {/each}
     {#each simulation ? timers() : [] as { id, ...at } (id)}

@@ -18,3 +18,13 @@ test('in a low window, the ring, three logs and the latest events stay visible a
     await expect(part).toBeInViewport({ ratio: 1 });
   }
 });
+
+test('the example greeting=hello fits its log cell', async ({ dashboard, page }) => {
+  await dashboard.expectHealthy();
+  await dashboard.set('greeting', 'hello');
+  const label = new ClusterPage(page).logs.getByText('greeting=hello').first();
+  for (const screen of [screens.laptop, screens.desktop, { width: 1366, height: 768 }]) {
+    await page.setViewportSize(screen);
+    await expect.poll(() => label.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+  }
+});

@@ -38,7 +38,7 @@
   const contents = new EntryContents();
 
   /** Widths in px: of the nodes' names, and of a square with and without its key. */
-  const widths = { name: 40, square: 92, narrowSquare: 52 };
+  const widths = { name: 40, square: 110, narrowSquare: 52 };
   /** The entries before a fold are read in pages of this size, because they are likely to extend it. */
   const foldPage = 200;
   const reads = new Throttle(500, () => void read());

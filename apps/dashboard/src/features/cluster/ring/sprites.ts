@@ -2,7 +2,9 @@ import type { TracedMessage } from '@quorate/contract';
 import type { MessageInFlight } from '../../../embedding.js';
 import type { FlightLog } from '../../../history/flights/flight-log.js';
 import type { Flight } from '../../../history/flights/flight.js';
+import { kindOf } from '../../../history/flights/message-kind.js';
 import { along, clamp, laneOf, type Layout, type Point } from './layout.js';
+import { linkOf } from './traffic.js';
 
 /** A message as it is drawn at one moment. */
 export interface Sprite {
@@ -22,13 +24,27 @@ const minVisibleMs = 350;
 /** The traced messages at a time, oldest first. A lost one travels half the way, and stays there for a moment. */
 export function tracedSprites(flights: FlightLog, t: number, speed: number): Sprite[] {
   const minMs = minVisibleMs * speed;
-  return flights.all.between(t - flights.longestMs - 2 * minMs, t + minMs).flatMap((flight) => {
+  const roundTripMs = 2 * minMs;
+  const recent = flights.all.between(t - flights.longestMs - 2 * roundTripMs, t + minMs);
+  return withSparseHeartbeats(recent, roundTripMs).flatMap((flight) => {
     const start = departure(flight, minMs);
     const share = (t - start) / (arrival(flight, minMs) - start);
     if (share < 0 || share > 1) return [];
     const { key: id, from, to, message, loss } = flight;
     const isLost = loss !== null && share >= 0.5;
     return { id, from, to, message, share: isLost ? 0.5 : share, isLost };
+  });
+}
+
+/** Keeps the first heartbeat of each link in each period, with its response. Slowed down, all of them would hide the writes. */
+function withSparseHeartbeats(flights: readonly Flight[], periodMs: number): Flight[] {
+  const firsts = new Map<string, Flight>();
+  return flights.filter((flight) => {
+    if (kindOf(flight.message) !== 'heartbeat') return true;
+    const request = flight.answers ?? flight;
+    const period = `${linkOf(request.from, request.to)} ${Math.floor(request.t / periodMs)}`;
+    if (!firsts.has(period)) firsts.set(period, request);
+    return firsts.get(period) === request;
   });
 }
 

@@ -83,7 +83,7 @@ const reasons: Sentences<Reason> = {
   'voters-needed': ({ missing }) =>
     `Nothing can be written until ${missing === 1 ? 'one more voter is' : `${missing} more voters are`} back.`,
   agreement: ({ leader, term, ...share }) =>
-    `${leader} leads term ${term}; ${some(share)} ${verb(share.working, 'agrees', 'agree')}, ${share.quorum} needed.`,
+    `${leader} leads term ${term}. ${some(share)} ${verb(share.working, 'is', 'are')} in contact; a write needs ${share.quorum}.`,
   elected: ({ leader, term }) =>
     `${leader} has just won term ${term}. Not all followers know it yet.`,
   'enough-to-elect': (share) => `${some(share)} available, ${share.quorum} needed to elect.`,

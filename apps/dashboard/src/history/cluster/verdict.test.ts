@@ -24,7 +24,9 @@ test('three voters that agree are healthy and tolerate one failure', () => {
     headline: 'Healthy.',
     tolerance: 1,
   });
-  expect(verdict.reasons).toContain('n1 leads term 3; 3 of 3 voters agree, 2 needed.');
+  expect(verdict.reasons).toContain(
+    'n1 leads term 3. 3 of 3 voters are in contact; a write needs 2.',
+  );
 });
 
 test('a dead follower puts the cluster at risk, and the reason names it and its exit', () => {
@@ -85,7 +87,7 @@ test('a leader needs a quorum that reports it', () => {
   );
   expect(verdict.health).toBe('no-leader');
   expect(verdict.headline).toContain('n1 claims to lead');
-  expect(verdict.reasons[0]).toBe('n1 leads term 3; 1 of 3 voters agrees, 2 needed.');
+  expect(verdict.reasons[0]).toBe('n1 leads term 3. 1 of 3 voters is in contact; a write needs 2.');
 });
 
 test('if two nodes report that they lead, the higher term counts', () => {

@@ -21,6 +21,6 @@ test('the advice about a full store and the state of Raft have a paragraph each'
   renderWith(servicesSeeing(view), Verdict, {});
   expect(screen.getAllByRole('paragraph').map(({ textContent }) => textContent)).toEqual([
     expect.stringMatching(/^Writes that add data are rejected.*QUORATE_QUOTA\.$/),
-    'n1 leads term 3; 3 of 3 voters agree, 2 needed.',
+    'n1 leads term 3. 3 of 3 voters are in contact; a write needs 2.',
   ]);
 });

@@ -61,7 +61,7 @@ function paintPeriods(
     context.fillRect(left, terms.top, 2, terms.height);
     if (width < numberedFrom) continue;
     context.fillStyle = palette.ink;
-    const words = [`${term}`, `${term} ${leader}`].findLast(
+    const words = [`${term}`, `term ${term}`, `${leader} leads term ${term}`].findLast(
       (text) => context.measureText(text).width + 8 < width,
     );
     if (words !== undefined) context.fillText(words, left + 5, terms.top + 10);

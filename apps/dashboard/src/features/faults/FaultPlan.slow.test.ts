@@ -78,6 +78,16 @@ test('a fault that loses the quorum needs a confirmation in the dialog before it
   expect(asked).toEqual([]);
 });
 
+test('Escape closes the plan, but an open dialog first', async () => {
+  const { overlay } = await show('side=n2');
+  overlay.show('legend');
+  await fireEvent.keyDown(document, { key: 'Escape' });
+  expect(screen.queryByTestId('plan')).not.toBeNull();
+  overlay.close();
+  await fireEvent.keyDown(document, { key: 'Escape' });
+  expect(screen.queryByTestId('plan')).toBeNull();
+});
+
 test('the editor of a link plans effect, amount and direction', async () => {
   const services = await show('link=n1>n2&effect=cut');
   await fireEvent.change(screen.getByLabelText('Effect'), { target: { value: 'loss' } });

@@ -1,7 +1,13 @@
 <script lang="ts">
   import { ifLinks } from '../../actions/what-if/what-if.js';
   import { backend } from '../../api/backend.js';
-  import { useActions, useCluster, useRouter } from '../../state/context.js';
+  import {
+    useActions,
+    useCluster,
+    useConfirmation,
+    useOverlay,
+    useRouter,
+  } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
   import LinkEditor from './components/LinkEditor.svelte';
   import { type Draft, noDraft } from './draft.js';
@@ -18,13 +24,22 @@
 
   const actions = useActions();
   const cluster = useCluster();
+  const confirmation = useConfirmation();
   const injector = useFaultInjector();
+  const overlay = useOverlay();
   const router = useRouter();
 
   const effect = $derived(ifLinks(draft.rules, cluster.present));
   const { unplaced } = $derived(place(draft.rules, cluster.present));
   const apply = $derived(actions.find(applyId));
+
+  function onkeydown({ key }: KeyboardEvent): void {
+    // Dialogs are closed first.
+    if (key === 'Escape' && !overlay.open && !confirmation.asked) router.set(noDraft);
+  }
 </script>
+
+<svelte:document {onkeydown} />
 
 <!-- It takes the focus, because it replaces the button that opened it. -->
 <section

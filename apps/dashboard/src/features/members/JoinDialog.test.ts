@@ -57,6 +57,7 @@ test.each([
 
 test.each([
   ['a member', 'c1', 'n2 is already a member. Nothing was changed.'],
+  ['a node of another cluster', 'c2', /^n2 belongs to another cluster\./],
   ['a new node with the id of a member', null, /Start it with an unused RAFT_NODE_ID/],
 ])('%s is not joined, and the dialog says why', async (_, clusterId, reason) => {
   const { services, bodies } = await join('10.0.0.7:9000', 'n2', clusterId);

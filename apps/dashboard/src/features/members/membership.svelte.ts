@@ -8,7 +8,7 @@ import type { Address } from '../../api/node-stream.js';
 import { actOn, addNode, forgetNode } from '../../api/supervisor-api.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import { pageTime } from '../../state/page-clock.js';
-import { memberToAsk, peerAddress, whyTaken } from './logic/candidates.js';
+import { memberToAsk, peerAddress, whyNotJoin } from './logic/candidates.js';
 
 /** The page waits this long for a new process to answer, ms. */
 const reachableWithinMs = 20_000;
@@ -78,7 +78,7 @@ export class Membership {
   /** Adds the node that answers at a peer address. The caller shows a failure. */
   async addAt(address: string): Promise<void> {
     const probed = await probe(this.#member(), address);
-    const reason = whyTaken(probed, address, this.cluster.present);
+    const reason = whyNotJoin(probed, address, this.cluster.present);
     if (reason !== null) throw new QuorateError('peer-mismatch', reason);
     await changeMembers(this.#member(), [{ type: 'add', id: probed.id, address }]);
   }

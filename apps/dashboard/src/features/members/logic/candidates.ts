@@ -43,18 +43,21 @@ export function configurationIndex(view: ClusterView): number | undefined {
 }
 
 /**
- * Why the node that answers at an address must not be added under its id; null if it may. The cluster would take a new
+ * Why the node that answers at an address must not be added; null if it may. The cluster would take a new
  * node with a member's id for that member after a loss of its data, and the real member would lose its vote.
  */
-export function whyTaken(
+export function whyNotJoin(
   { id, clusterId }: Probed,
   address: string,
   { configuration }: ClusterView,
 ): string | null {
+  if (clusterId !== null && clusterId !== configuration.clusterId) {
+    return `${id} belongs to another cluster. Remove it there, stop it, delete its data, and start it without RAFT_BOOTSTRAP and RAFT_INITIAL_MEMBERS.`;
+  }
   const member = configuration.members.find((one) => one.id === id);
   if (!member) return null;
-  if (clusterId === configuration.clusterId) return `${id} is already a member.`;
-  return clusterId === null && member.address !== address
+  if (clusterId !== null) return `${id} is already a member.`;
+  return member.address !== address
     ? `The new node has the id of the member ${id} at ${member.address}. Start it with an unused RAFT_NODE_ID, or remove ${id} first.`
     : null;
 }

@@ -24,3 +24,17 @@ test('the lesson on elections stops at the deciding vote, corrects a wrong predi
     panel(page).getByRole('link', { name: '2 Leader election', exact: true }),
   ).toBeVisible();
 });
+
+test('the list groups the lessons under headings, and its button starts the first unfinished one', async ({
+  page,
+}) => {
+  await page.goto(`${server.url}?lesson`);
+  await expect(panel(page).getByRole('heading', { level: 3 })).toHaveCount(4);
+  await expect(button(page, 'Start lesson 1')).toBeVisible();
+  for (const part of ['one-node', 'three-nodes']) {
+    await page.evaluate((id) => localStorage.setItem(`quorate.lesson.${id}`, 'finished'), part);
+  }
+  await page.reload();
+  await button(page, 'Start lesson 2').click();
+  await expect(page.getByRole('heading', { name: '2. Leader election' })).toBeVisible();
+});

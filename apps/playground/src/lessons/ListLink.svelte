@@ -29,7 +29,7 @@
   a {
     display: grid;
     grid-template-columns: 1.5rem 1fr auto;
-    padding: 0.21875rem var(--space-1);
+    padding: 0.125rem var(--space-1);
     border-radius: var(--radius-s);
     color: inherit;
     text-decoration: none;

@@ -20,27 +20,15 @@ import { whyNothingIsLost } from './course/why-nothing-is-lost.js';
 import { withoutAMajority } from './course/without-a-majority.js';
 import type { Lesson } from './lesson.js';
 
-/** The numbered lessons, in the order in which a visitor should follow them. */
-export const course: readonly Lesson[] = [
-  oneNode,
-  electALeader,
-  splitVote,
-  commitAWrite,
-  withoutAMajority,
-  theLeaderFails,
-  whyNothingIsLost,
-  cutOff,
-  twoOfFour,
-  anEntryIsRemoved,
-  figure7,
-  figure8,
-  replaceTwoNodes,
-  preVote,
-  snapshot,
-  staleRead,
-  repeatedWrite,
-  fencingToken,
-];
+/** The numbered lessons under their headings, in the order in which a visitor should follow them. */
+export const chapters: Readonly<Record<string, readonly Lesson[]>> = {
+  Elections: [oneNode, electALeader, splitVote],
+  'Replication and failover': [commitAWrite, withoutAMajority, theLeaderFails, whyNothingIsLost],
+  'Partitions and conflicts': [cutOff, twoOfFour, anEntryIsRemoved, figure7, figure8],
+  'Raft in practice': [replaceTwoNodes, preVote, snapshot, staleRead, repeatedWrite, fencingToken],
+};
+
+export const course: readonly Lesson[] = Object.values(chapters).flat();
 
 /** Everything that has an address. */
 export const catalogue: readonly Lesson[] = [...course, ...brokenRules.map(lessonOf)].flatMap(

@@ -3,6 +3,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { svelteTesting } from '@testing-library/svelte/vite';
 import { defineConfig } from 'vitest/config';
 import { gzip } from '../../tools/rolldown/gzip.js';
+import { uplotLocale } from '../../tools/rolldown/uplot-locale.js';
 
 /** Tests of plain TypeScript: no Svelte, no page. */
 const plainTests = [
@@ -12,7 +13,7 @@ const plainTests = [
 ];
 
 export default defineConfig({
-  plugins: [svelte(), gzip],
+  plugins: [svelte(), uplotLocale, gzip],
   // The page works from any folder of any server.
   base: './',
   build: {

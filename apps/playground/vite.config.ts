@@ -3,6 +3,7 @@ import { sharedTestOptions } from '@quorate/test-kit/vitest';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import { gzip } from '../../tools/rolldown/gzip.js';
+import { uplotLocale } from '../../tools/rolldown/uplot-locale.js';
 import { raftSource } from './raft-source.config.js';
 import { workerEntry } from './worker-entry.config.js';
 
@@ -11,7 +12,7 @@ const buffer: [string, string] = [createRequire(import.meta.url).resolve('buffer
 const transform = { inject: { Buffer: buffer } };
 
 export default defineConfig({
-  plugins: [workerEntry('page'), svelte(), raftSource, gzip],
+  plugins: [workerEntry('page'), svelte(), raftSource, uplotLocale, gzip],
   // The page works from any folder of any server.
   base: './',
   build: {

@@ -33,12 +33,14 @@ export type Palette = Readonly<Record<(typeof names)[number], string>>;
 
 /** Reads the current colours from an element. */
 export function readPalette(element: HTMLElement): Palette {
-  const before = element.style.color;
+  const before = element.style.cssText;
+  // With forced colours, every name would give the colour of text.
+  element.style.setProperty('forced-color-adjust', 'none');
   const read = names.map((name) => {
     element.style.color = `var(--${name})`;
     return [name, getComputedStyle(element).color] as const;
   });
-  element.style.color = before;
+  element.style.cssText = before;
   return Object.fromEntries(read) as Palette;
 }
 

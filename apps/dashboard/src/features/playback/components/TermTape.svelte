@@ -125,6 +125,7 @@
     border-radius: 2px;
     background: var(--ink);
     box-shadow: 0 0 0 1.5px var(--surface);
+    forced-color-adjust: none;
     pointer-events: none;
   }
 

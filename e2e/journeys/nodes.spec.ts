@@ -47,18 +47,12 @@ test('a node is joined by its address, and a wrong address gets its cause and th
   await expect(main.locator('tr[data-node="n4"]')).toHaveAttribute('data-membership', 'voter');
 });
 
-test('"Transfer leadership" shows its effect, and then transfers leadership', async ({
-  dashboard,
-}) => {
+test('"Transfer leadership" needs no confirmation on a local cluster', async ({ dashboard }) => {
   const { page } = dashboard;
   await dashboard.expectHealthy();
-  const [leader, next] = [await dashboard.leader(), await dashboard.follower()];
+  const next = await dashboard.follower();
   await dashboard.goTo('nodes');
   await page.getByRole('button', { name: `Transfer leadership to ${next}` }).click();
-  const dialog = page.getByRole('dialog', { name: `Transfer leadership to ${next}` });
-  await expect(dialog.getByRole('row', { name: 'Leader' })).toContainText(leader);
-  await expect(dialog.getByRole('row', { name: 'Leader' })).toContainText(next);
-  await dialog.getByRole('button', { name: `Confirm transfer to ${next}` }).click();
   await dashboard.expectHealthy(next);
 });
 

@@ -51,7 +51,7 @@ for (const [where, host] of [
     await expect(value).toHaveValue(/curl .*colour/);
 
     const leader = await dashboard.leader();
-    await dashboard.actAndConfirm(leader, 'Kill');
+    await dashboard.act(leader, 'Kill');
     await dashboard.leaderAfter(leader);
     await dashboard.act(leader, 'Start');
     await dashboard.expectHealthy();

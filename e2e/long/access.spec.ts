@@ -37,10 +37,5 @@ test('a node can be killed with the keyboard only', async ({ dashboard }) => {
   const panel = dashboard.panel(follower);
   await panel.getByRole('button', { name: `Kill ${follower}` }).focus();
   await dashboard.page.keyboard.press('Enter');
-  const confirm = panel.getByRole('button', { name: `Confirm kill ${follower}` });
-  await expect(confirm).toBeFocused();
-  // The button is disabled for a moment, so that pressing a key twice by mistake does not confirm.
-  await expect(confirm).toBeEnabled();
-  await dashboard.page.keyboard.press('Enter');
   await expect(panel).toHaveAttribute('data-liveness', 'dead');
 });

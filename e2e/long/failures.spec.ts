@@ -10,7 +10,7 @@ test('the dashboard shows the state of each node while one after another is kill
   dashboard.page.on('load', () => (loads += 1));
   await dashboard.expectHealthy();
   for (const id of ids) {
-    await dashboard.actAndConfirm(id, 'Kill');
+    await dashboard.act(id, 'Kill');
     await expect(dashboard.panel(id)).toHaveAttribute('data-liveness', 'dead');
     const leader = await dashboard.leaderAfter(id);
     await dashboard.expectHealth('at-risk');
@@ -29,7 +29,9 @@ test('after all nodes are killed and started on the dashboard, the cluster has i
 }) => {
   await dashboard.expectHealthy();
   await dashboard.set('kept', 'through it all');
-  for (const id of ids) await dashboard.actAndConfirm(id, 'Kill');
+  await dashboard.act('n1', 'Kill');
+  await dashboard.expectHealth('at-risk');
+  for (const id of ['n2', 'n3']) await dashboard.actAndConfirm(id, 'Kill');
   for (const id of ids) {
     await dashboard.openNode(id);
     await expect(dashboard.panel(id)).toHaveAttribute('data-liveness', 'dead');
@@ -48,7 +50,7 @@ test('a node that is restarted on the dashboard rejoins the cluster', async ({
   await dashboard.expectHealthy();
   const leader = await dashboard.leader();
   const pid = (await cluster.node(leader)).pid;
-  await dashboard.actAndConfirm(leader, 'Restart');
+  await dashboard.act(leader, 'Restart');
   await expect.poll(async () => (await cluster.node(leader)).pid).not.toBe(pid);
   await dashboard.expectHealthy();
   await expect(dashboard.panel(leader)).toHaveAttribute('data-liveness', 'live');
@@ -62,7 +64,7 @@ test('the dashboard shows a paused follower, which catches up after it is resume
   const leader = await dashboard.leader();
   const follower = await dashboard.follower();
 
-  await dashboard.actAndConfirm(follower, 'Pause');
+  await dashboard.act(follower, 'Pause');
   await expect(dashboard.panel(follower)).toHaveAttribute('data-liveness', 'paused');
   await dashboard.expectHealth('at-risk');
   expect((await cluster.set(leader, 'meanwhile', 'yes')).status).toBe(200);

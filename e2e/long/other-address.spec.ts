@@ -26,7 +26,6 @@ test('the dashboard works in a folder of a reverse proxy, although the browser c
   await dashboard.openNode(follower);
   const panel = dashboard.panel(follower);
   await panel.getByRole('button', { name: `Kill ${follower}` }).click();
-  await panel.getByRole('button', { name: `Confirm kill ${follower}` }).click();
   await expect(panel).toHaveAttribute('data-liveness', 'dead');
   expect(elsewhere).toEqual([]);
   await page.close();
@@ -47,6 +46,16 @@ test('a dashboard can show a cluster that runs elsewhere, given the address of o
   await dashboard.expectHealthy((await cluster.leader()) ?? '');
   await dashboard.goTo('data');
   await expect(dashboard.main.getByRole('tree').getByText('greeting')).toBeVisible();
+
+  const [leader, next] = [await dashboard.leader(), await dashboard.follower()];
+  await dashboard.goTo('nodes');
+  await page.getByRole('button', { name: `Transfer leadership to ${next}` }).click();
+  const dialog = page.getByRole('dialog', { name: `Transfer leadership to ${next}` });
+  await expect(dialog.getByRole('row', { name: 'Leader' })).toContainText(leader);
+  await expect(dialog.getByRole('row', { name: 'Leader' })).toContainText(next);
+  await dialog.getByRole('button', { name: `Confirm transfer to ${next}` }).click();
+  await dashboard.expectHealthy(next);
+
   await page.goto(`http://localhost:${port}/#/overview`);
   await cluster.act('n3', 'kill');
   await dashboard.expectHealth('at-risk');

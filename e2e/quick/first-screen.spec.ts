@@ -52,7 +52,6 @@ test('a visitor watches the nodes, joins one, writes keys, kills the leader, rep
 
   await expect(suggestion).toContainText(`kill the leader ${leader}`);
   await clickInSight(`Kill ${leader}`);
-  await clickInSight(`Confirm kill ${leader}`);
   await expect(first.node(leader)).toHaveAccessibleName(/Down/);
   const next = await dashboard.leaderAfter(leader);
   await dashboard.expectHealth('at-risk');

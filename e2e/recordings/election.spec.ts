@@ -13,7 +13,7 @@ test('records the file for the tests: the leader is killed, another is elected, 
   const first = await dashboard.leader();
   for (const city of ['berlin', 'lagos', 'lima']) await cluster.set('n2', `city/${city}`, 'here');
   await page.waitForTimeout(quietMs);
-  await dashboard.actAndConfirm(first, 'Kill');
+  await dashboard.act(first, 'Kill');
   await cluster.until('another leader', async () => ((await cluster.leader()) ?? first) !== first);
   const second = (await cluster.leader())!;
   await cluster.set(second, 'city/berlin', 'still here');

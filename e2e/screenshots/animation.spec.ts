@@ -28,7 +28,6 @@ test('films a write, a kill, the replay of the election and a restart for the RE
     await leaveTimeToRead();
 
     await clickVisibly(first.button(`Kill ${leader}`));
-    await clickVisibly(first.button(`Confirm kill ${leader}`));
     await dashboard.leaderAfter(leader);
     await leaveTimeToRead();
     await clickVisibly(first.button('Replay the election'));

@@ -41,9 +41,9 @@ test('the field names the option that the arrow keys have selected', async () =>
 });
 
 test('a dangerous action from the palette is confirmed in the dialog', async () => {
-  await type('kill n2');
+  await type('demote n2');
   await fireEvent.keyDown(field(), { key: 'Enter' });
-  expect(services.confirmation.asked?.id).toBe('kill:n2');
+  expect(services.confirmation.asked?.id).toBe('demote:n2');
 });
 
 test('the palette says when no action matches', async () => {

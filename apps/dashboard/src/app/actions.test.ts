@@ -37,14 +37,6 @@ test('a fault that is in force now can be healed from the past, and not from a r
   );
 });
 
-test.each([
-  ['kill:n2', 'click'],
-  ['kill:n1', 'dialog'],
-  ['wipe:n1', undefined],
-])('%s of a healthy cluster asks for %s', (id, grade) => {
-  expect(servicesSeeing(observed()).actions.find(id)?.confirm?.grade).toBe(grade);
-});
-
 test('the only voter can be neither demoted nor removed', () => {
   const words = leading('n1', { members: [member('n1')], peers: [] });
   const { actions } = servicesSeeing(observed({ n1: { words } }));

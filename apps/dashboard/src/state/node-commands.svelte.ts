@@ -19,6 +19,11 @@ export class NodeCommands {
     return this.#pending[id] ?? null;
   }
 
+  /** The nodes with a pending command. A preview counts them as down, because the view does not show the effect yet. */
+  get busyNodes(): string[] {
+    return Object.keys(this.#pending);
+  }
+
   /** The node works again, so an earlier error is outdated. */
   returned(id: string): void {
     this.#problems = without(this.#problems, id);

@@ -32,11 +32,11 @@ test('the dialog for a membership change compares the cluster before and after',
   ]);
 });
 
-test('the dialog for killing the leader states the effect without a table, and needs one click', async () => {
-  const { services, run } = ask('kill:n1', observed());
-  expect(screen.getByText(/n1 leads; another must be elected/)).toBeTruthy();
+test('the dialog for a forced election states the effect without a table, and needs one click', async () => {
+  const { services, run } = ask('election:n2', observed());
+  expect(screen.getByText(/n2 starts an election in a new term/)).toBeTruthy();
   expect(screen.queryByRole('table')).toBeNull();
-  await fireEvent.click(button('Confirm kill n1'));
+  await fireEvent.click(button('Confirm election at n2'));
   expect(run).toHaveBeenCalledOnce();
   expect(services.confirmation.asked).toBeNull();
 });
@@ -57,7 +57,7 @@ test('a kill that would lose the quorum warns of that', () => {
 });
 
 test('cancelling does nothing', async () => {
-  const { services, run } = ask('kill:n1', observed());
+  const { services, run } = ask('demote:n1', observed());
   await fireEvent.click(button('Cancel'));
   expect(run).not.toHaveBeenCalled();
   expect(services.confirmation.asked).toBeNull();

@@ -14,19 +14,22 @@ function show(node: string, view = observed()) {
   return { services, menu, click, closed };
 }
 
+const withStoppedBlankNode = () =>
+  observed({ n4: { words: blank('n4'), process: process('n4', killed) } });
+
 test('closing the menu cancels the first click on an action', async () => {
-  const { services, click, closed } = show('n2');
-  await click('Stop n2');
-  expect(services.confirmation.isArmed('stop:n2')).toBe(true);
+  const { services, click, closed } = show('n4', withStoppedBlankNode());
+  await click('Wipe n4');
+  expect(services.confirmation.isArmed('wipe:n4')).toBe(true);
   await closed();
-  expect(services.confirmation.isArmed('stop:n2')).toBe(false);
+  expect(services.confirmation.isArmed('wipe:n4')).toBe(false);
 });
 
 test('a confirmation dialog that opens from the menu stays open when the menu closes', async () => {
   const { services, click, closed } = show('n1');
-  await click('Stop n1');
+  await click('Demote n1');
   await closed();
-  expect(services.confirmation.asked?.id).toBe('stop:n1');
+  expect(services.confirmation.asked?.id).toBe('demote:n1');
 });
 
 test('the menu closes when an action has run, because another one is then at its place', async () => {
@@ -38,9 +41,9 @@ test('the menu closes when an action has run, because another one is then at its
 });
 
 test('the menu stays open while an action waits for its second click', async () => {
-  const { menu, click } = show('n2');
+  const { menu, click } = show('n4', withStoppedBlankNode());
   const close = vi.spyOn(menu, 'hidePopover');
-  await click('Stop n2');
+  await click('Wipe n4');
   expect(close).not.toHaveBeenCalled();
 });
 

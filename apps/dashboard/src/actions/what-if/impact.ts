@@ -17,8 +17,14 @@ export interface Impact {
   readonly grade: Grade;
 }
 
-export function impactOf(act: Disruption, node: NodeView, view: ClusterView): Impact {
-  const whatIf = ifDown(view, [node.id]);
+/** @param alsoDown further nodes that count as down afterwards */
+export function impactOf(
+  act: Disruption,
+  node: NodeView,
+  view: ClusterView,
+  alsoDown: readonly string[] = [],
+): Impact {
+  const whatIf = ifDown(view, [node.id, ...alsoDown]);
   const losesData = act === 'wipe' && node.membership !== 'blank';
   return {
     act,

@@ -27,9 +27,13 @@ export function ifLinks(rules: readonly LinkRule[], view: ClusterView): WhatIf {
   return whatIf(view, (topology) => withoutLinks(topology, cuts));
 }
 
-/** The effect of a leadership transfer. */
-export function ifTransferred(view: ClusterView, leader: string): WhatIf {
-  return whatIf(view, (topology) => ({ ...topology, leader }));
+/** The effect of a leadership transfer. @param down nodes that count as down afterwards */
+export function ifTransferred(
+  view: ClusterView,
+  leader: string,
+  down: readonly string[] = [],
+): WhatIf {
+  return whatIf(view, (topology) => ({ ...withoutServers(topology, down), leader }));
 }
 
 /** The effect of a committed change that gives a member a vote, or takes it away. */

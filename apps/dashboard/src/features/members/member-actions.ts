@@ -3,6 +3,7 @@ import { gradeOf } from '../../actions/what-if/grade.js';
 import { ifTransferred, ifVotes, type WhatIf } from '../../actions/what-if/what-if.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
+import type { NodeCommands } from '../../state/node-commands.svelte.js';
 import type { Overlay } from '../../state/overlay.svelte.js';
 import type { Membership } from './membership.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
@@ -12,6 +13,7 @@ import { count } from '../../text/phrases.js';
 interface Dependencies {
   readonly cluster: Cluster;
   readonly membership: Membership;
+  readonly nodeCommands: NodeCommands;
   readonly overlay: Overlay;
 }
 
@@ -94,7 +96,7 @@ function changing(type: keyof typeof changeNames, id: string, deps: Dependencies
   );
   const whatIf = ifVotes(present, id, type === 'promote');
   const confirm = memberConfirm(whatIf, `Confirm ${type} ${id}`, id);
-  const local = present.nodes.filter(({ process }) => process !== null).map((node) => node.id);
+  const local = localNodes(present);
   // The supervisor does not delete its last node.
   const mayDelete = type === 'remove' && local.includes(id) && local.length > 1;
   const grade = confirm.grade === 'click' ? 'dialog' : confirm.grade;
@@ -133,6 +135,8 @@ function transfer(id: string, deps: Dependencies): Action[] {
   const { present } = deps.cluster;
   const { leader } = present.leadership;
   if (leader === null || leader === id || !present.availability.working.includes(id)) return [];
+  const whatIf = ifTransferred(present, id, deps.nodeCommands.busyNodes);
+  const isHarmless = whatIf.after.leader === id && localNodes(present).includes(id);
   return [
     action({
       id: `transfer:${id}`,
@@ -141,13 +145,17 @@ function transfer(id: string, deps: Dependencies): Action[] {
       key: 'l',
       label: 'Transfer leadership',
       name: `Transfer leadership to ${id}`,
-      confirm: memberConfirm(ifTransferred(present, id), `Confirm transfer to ${id}`, id),
+      confirm: isHarmless ? null : memberConfirm(whatIf, `Confirm transfer to ${id}`, id),
       busy: deps.membership.isPending('transfer', id) ? `Transferring to ${id}…` : null,
       unavailable: whyNoChange(present),
       run: () => void deps.membership.transfer(id),
     }),
   ];
 }
+
+/** The nodes that the supervisor runs. */
+const localNodes = ({ nodes }: ClusterView): string[] =>
+  nodes.filter(({ process }) => process !== null).map(({ id }) => id);
 
 /** The confirmation of a membership change. */
 function memberConfirm(whatIf: WhatIf, name: string, word: string): Confirm {

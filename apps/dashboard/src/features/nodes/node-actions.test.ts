@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { servicesSeeing } from '../../../test/services.js';
 import { blank, killed, leading, member, process, three } from '../../../test/fixtures.js';
-import { observed, type Seen } from '../../../test/observed.js';
+import { now, observed, observedHistory, type Seen } from '../../../test/observed.js';
 
 const actionsOf = (node: string, seen: Record<string, Seen> = {}) =>
   servicesSeeing(observed(seen)).actions.of(node);
@@ -31,8 +31,7 @@ test('a stopped member can be wiped but not forgotten; a stopped non-member can 
   expect(ids('n4', { n4: blankDown })).toContain('forget');
 });
 
-test('actions that change the leader or the voters need a confirmation, helpful ones do not', () => {
-  expect(grade('transfer:n2')).toBe('dialog');
+test('a forced election and a change of voters need a confirmation, helpful actions do not', () => {
   expect(grade('election:n2')).toBe('dialog');
   expect(grade('demote:n2')).toBe('dialog');
   expect(grade('snapshot:n2')).toBeNull();
@@ -43,4 +42,34 @@ test('a removal that loses the quorum needs a typed confirmation', () => {
   const down = { process: process('n3', killed) };
   expect(grade('remove:n2', { n3: down })).toBe('typed');
   expect(grade('remove:n3', { n3: down })).toBe('dialog');
+});
+
+test.each(['kill:n1', 'stop:n1', 'pause:n1', 'restart:n1', 'kill:n2', 'transfer:n2'])(
+  '%s needs no confirmation on a healthy local cluster',
+  (id) => {
+    expect(servicesSeeing(observed()).actions.find(id)).toMatchObject({ confirm: null });
+  },
+);
+
+test('a node with a pending command counts as down, so a second kill needs a typed confirmation', () => {
+  const { actions, nodeCommands } = servicesSeeing(observed());
+  vi.stubGlobal('fetch', () => new Promise(() => undefined));
+  onTestFinished(() => void vi.unstubAllGlobals());
+  void nodeCommands.perform('n3', 'restart');
+  expect(actions.find('kill:n1')?.confirm?.grade).toBe('typed');
+  expect(actions.find('transfer:n3')?.confirm).not.toBeNull();
+});
+
+test('a kill needs a confirmation while the quorum is lost, and so does a wipe at any time', () => {
+  const down = (id: string) => ({ process: process(id, killed) });
+  expect(grade('kill:n1', { n2: down('n2'), n3: down('n3') })).toBe('dialog');
+  expect(grade('wipe:n3', { n3: down('n3') })).toBe('typed');
+});
+
+test('a leadership transfer needs a confirmation on nodes that the supervisor does not run', () => {
+  const history = observedHistory();
+  const elsewhere = three.map(({ id, url }) => ({ id, url: url! }));
+  history.take({ t: now, kind: 'processes', list: { processes: [], elsewhere } });
+  const { actions } = servicesSeeing(history.viewAt(now));
+  expect(actions.find('transfer:n2')?.confirm?.grade).toBe('dialog');
 });

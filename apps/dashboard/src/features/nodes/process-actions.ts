@@ -94,8 +94,10 @@ function forgetting(id: string, deps: Dependencies): Action {
   });
 }
 
-function confirmation(command: Disruption, node: NodeView, deps: Dependencies): Confirm {
-  const impact = impactOf(command, node, deps.cluster.present);
+/** One click starts or resumes the node again, so only the loss of the quorum or of data needs a confirmation. */
+function confirmation(command: Disruption, node: NodeView, deps: Dependencies): Confirm | null {
+  const impact = impactOf(command, node, deps.cluster.present, deps.nodeCommands.busyNodes);
+  if (command !== 'wipe' && impact.whatIf.after.tolerance >= 0) return null;
   return {
     grade: impact.grade,
     name: `Confirm ${command} ${node.id}`,

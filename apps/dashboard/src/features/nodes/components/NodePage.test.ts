@@ -89,29 +89,37 @@ test('a blank node can be joined, through the leader', async () => {
   ]);
 });
 
-test('killing a follower needs a second click, which says what remains', async () => {
+test('Kill needs one click while the quorum survives', async () => {
   show('n2');
   await fireEvent.click(button('Kill n2'));
-  expect(asked).toEqual([]);
-  expect(screen.getByText(/2 of 3 voters would be up/)).toBeTruthy();
-  await vi.advanceTimersByTimeAsync(settleMs);
-  await fireEvent.click(button('Confirm kill n2'));
   expect(asked).toEqual([`POST ${location.origin}/api/nodes/n2/kill`]);
 });
 
+async function clickWipeOfBlankNode(): Promise<void> {
+  show('n4', observed({ n4: { words: blank('n4'), process: process('n4', killed) } }));
+  await fireEvent.click(button('Wipe n4'));
+}
+
+test('wiping a blank node needs a second click, which says what happens', async () => {
+  await clickWipeOfBlankNode();
+  expect(asked).toEqual([]);
+  expect(screen.getByText(/All data of n4/)).toBeTruthy();
+  await vi.advanceTimersByTimeAsync(settleMs);
+  await fireEvent.click(button('Confirm wipe n4'));
+  expect(asked).toEqual([`POST ${location.origin}/api/nodes/n4/wipe`]);
+});
+
 test('a double click counts as one click', async () => {
-  show('n2');
-  await fireEvent.click(button('Kill n2'));
-  await fireEvent.click(button('Confirm kill n2'));
+  await clickWipeOfBlankNode();
+  await fireEvent.click(button('Confirm wipe n4'));
   expect(asked).toEqual([]);
 });
 
 test('a first click on a dangerous action expires', async () => {
-  show('n2');
-  await fireEvent.click(button('Kill n2'));
+  await clickWipeOfBlankNode();
   await vi.advanceTimersByTimeAsync(6_000);
-  expect(button('Kill n2')).toBeTruthy();
-  expect(screen.queryByRole('button', { name: 'Confirm kill n2' })).toBeNull();
+  expect(button('Wipe n4')).toBeTruthy();
+  expect(screen.queryByRole('button', { name: 'Confirm wipe n4' })).toBeNull();
 });
 
 test('actions that heal need no confirmation', async () => {

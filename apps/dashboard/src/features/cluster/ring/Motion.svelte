@@ -79,7 +79,7 @@
       if (!at || !status || liveness !== 'live' || status.role === 'leader') return [];
       const end = simulation
         ? simulation.electionAt(id)
-        : tracedElectionAt(cluster.history.of(id), now);
+        : tracedElectionAt(cluster.history, id, now);
       return end === null
         ? []
         : { ...at, id, share: clamp((end - now) / status.timing.electionMs[1], 0, 1) };

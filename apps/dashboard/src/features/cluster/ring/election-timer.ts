@@ -1,25 +1,45 @@
 import type { TraceRecord } from '@quorate/contract';
+import type { History } from '../../../history/history.js';
 import type { NodeHistory, TimedFrame } from '../../../history/node-history.js';
+import { eventsOfType } from '../../../history/timeline/reported-event.js';
 
 /**
- * When a node's election timer runs out; null if none runs. Each message of the leader restarts it with a random
- * timeout that only the next status reports. Without that status, the middle of the range is assumed.
+ * When a node's election timer runs out; null if none runs. Each change draws a random timeout that only the next status
+ * reports. Without that status, the timeout is estimated.
  */
-export function tracedElectionAt(node: NodeHistory, t: number): number | null {
-  const { frames } = node;
+export function tracedElectionAt(history: History, id: string, t: number): number | null {
+  const { frames } = history.of(id);
   const count = frames.countUntil(t);
   const [before, after] = [frames.all()[count - 1], frames.all()[count]];
-  if (!before) return null;
-  const endsAt = endOf(before);
-  if (endsAt === null) return null;
-  const { electionMs } = before.frame.status.timing;
-  const heardAt = leaderHeardAt(node, t);
-  if (heardAt <= before.t) return endsAt;
-  const next = after ? endOf(after) : null;
-  if (after && next !== null && leaderHeardAt(node, after.t) === heardAt) {
-    return next;
-  }
-  return heardAt + (electionMs[0] + electionMs[1]) / 2;
+  if (!before || endOf(before) === null) return null;
+  const change = lastChange(history, before, t);
+  if (!change) return endOf(before);
+  const isReported = after && lastChange(history, before, after.t)?.t === change.t;
+  if (isReported && endOf(after) !== null) return endOf(after);
+  const { electionMs, heartbeatMs } = before.frame.status.timing;
+  if (!change.isShortened) return change.t + (electionMs[0] + electionMs[1]) / 2;
+  const soon = history.events.of(id).entries.between(change.t, change.t + heartbeatMs);
+  return eventsOfType(soon, ['election-timeout'])[0]?.t ?? change.t + heartbeatMs;
+}
+
+/**
+ * The last change of a timer between a status and a time. A message of the leader, a campaign and a granted vote restart
+ * the timer. The leader's closed connection shortens it to at most one heartbeat interval.
+ */
+function lastChange(history: History, since: TimedFrame, t: number) {
+  const { id, leader } = since.frame.status;
+  // On a busy machine, a status arrives well after it was made.
+  const reportedAt = history.clocks.timeOf(since.frame.run, since.frame.at);
+  const entries = history.events.of(id).entries.between(reportedAt, t);
+  const last = eventsOfType(entries, ['election-started', 'vote-cast', 'peer-lost']).findLast(
+    ({ event }) =>
+      event.type === 'election-started' ||
+      (event.type === 'vote-cast' && !event.preVote && event.refusal === null) ||
+      (event.type === 'peer-lost' && event.peer === leader?.id),
+  );
+  const heardAt = leaderHeardAt(history.of(id), t);
+  if (last && last.t >= heardAt) return { t: last.t, isShortened: last.event.type === 'peer-lost' };
+  return heardAt > reportedAt ? { t: heardAt, isShortened: false } : null;
 }
 
 function endOf({ t, frame }: TimedFrame): number | null {

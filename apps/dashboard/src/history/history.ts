@@ -138,6 +138,7 @@ export class History implements Received {
   viewAt(t: number): ClusterView {
     const observations = this.#observationsAt(t).map((observation) => ({
       ...observation,
+      ...(this.#runsUnseen(observation.id, t) && { link: 'open' as const, lastHeardAt: t }),
       process: this.#unreportedExit(observation.id, t) ?? observation.process,
       status: statusAt(this, observation.id, t),
       isReconnecting: this.#isReconnecting(observation.id, t),
@@ -208,6 +209,14 @@ export class History implements Received {
     const { listedAt = t } = this.#lastProcessEvent(id, t) ?? {};
     const later = listedAt > t ? this.processes.at(listedAt)?.list.processes : [];
     return later?.find((process) => process.id === id && process.state === 'exited');
+  }
+
+  /** A restarted node votes before it accepts a connection of this page. Its events cover that time afterwards. */
+  #runsUnseen(id: string, t: number): boolean {
+    const heardAt = this.#nodes.get(id)?.frames.at(t)?.t ?? Infinity;
+    const last = this.#lastProcessEvent(id, t);
+    const hasReportedStart = last?.what === 'started' && last.listedAt === undefined;
+    return hasReportedStart && last.t > heardAt && this.supervisor.at(t)?.link === 'open';
   }
 
   #lastProcessEvent(id: string, t: number): ProcessEvent | undefined {

@@ -57,10 +57,11 @@ function reportedStatus(history: Received, id: string, t: number): NodeStatus | 
   if (!node || !heard) return null;
   const { frame } = heard;
   const reportedAt = history.clocks.timeOf(frame.run, frame.at);
-  let { status } = frame;
+  let { status, run: currentRun } = frame;
   const entries = history.events.of(id).entries.between(reportedAt, t);
   for (const { run, event, t: at } of eventsOfType(entries, statusTypes)) {
-    if (run === frame.run) status = withEvent(status, event, at - heard.t);
+    if (event.type === 'started') currentRun = run;
+    if (run === currentRun) status = withEvent(status, event, at - heard.t);
   }
   const records = node.trace
     .between(reportedAt, t)
@@ -80,6 +81,7 @@ function reportedStatus(history: Received, id: string, t: number): NodeStatus | 
 }
 
 const statusTypes = [
+  'started',
   'role-changed',
   'leader-changed',
   'vote-cast',
@@ -101,6 +103,7 @@ function withEvent(
   const { term } = event;
   if (term < status.term) return status;
   const next = { ...status, term, votedFor: term > status.term ? null : status.votedFor };
+  if (event.type === 'started') return { ...next, role: 'follower', leader: null };
   if (event.type === 'role-changed') return { ...next, role: event.role };
   if (event.type === 'vote-cast') {
     return event.preVote || event.refusal !== null

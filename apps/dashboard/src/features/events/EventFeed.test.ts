@@ -47,11 +47,12 @@ test('in a low feed, writes take one line until more are asked for, and never pu
 test.each([
   [/^n1 was killed/, 'dead'],
   [/^n1 started/, 'live'],
-])('the link of %s leads to the first moment at which n1 is %s', async (text, liveness) => {
+])('the link of %s leads to the first report that n1 is %s', async (text, liveness) => {
   const { history, header } = await recordedElection();
   renderWith(servicesAt(history, header.to), EventFeed, {});
   const link = screen.getAllByText(text)[0]!.closest('li')!.querySelector('a')!;
   const t = Number(/t=([\d.]+)/.exec(link.href)![1]);
-  expect(history.viewAt(t).nodes[0]?.liveness).toBe(liveness);
-  expect(history.viewAt(t - 1).nodes[0]?.liveness).not.toBe(liveness);
+  const { heardAt, liveness: shown } = history.viewAt(t).nodes[0]!;
+  expect(shown).toBe(liveness);
+  expect(history.viewAt(t - 1).nodes[0]).not.toMatchObject({ heardAt, liveness });
 });

@@ -4,7 +4,7 @@ import { expect, test } from '../support/test.js';
 for (const [name, path] of [
   ['dashboard', '/'],
   ['playground', '/playground/'],
-]) {
+] as const) {
   test(`the ${name} draws its charts in a browser with a POSIX locale`, async ({
     page,
     cluster,

@@ -1,3 +1,4 @@
+import type { NodeProcess } from '@quorate/contract';
 import {
   type FaultyTransport,
   faultyTransport,
@@ -17,6 +18,7 @@ import { killed, process } from './fixtures.js';
 
 interface Machine {
   readonly node: RaftNode<null>;
+  readonly run: string;
   readonly transport: FaultyTransport;
   readonly trace: ReturnType<TraceService['open']>;
 }
@@ -25,9 +27,9 @@ interface Setup {
   readonly voters: number;
   readonly seed?: number;
   readonly limits?: RaftNodeOptions<null>['limits'];
+  readonly elections?: RaftNodeOptions<null>['elections'];
 }
 
-const latencyMs = 2;
 const stepMs = 100;
 /** Long enough for many elections. */
 const settleMs = 4_000;
@@ -37,6 +39,11 @@ export class SimulatedCluster {
   readonly history = new History();
   /** Reports cuts as TCP reports a real partition: by closed connections, without any injected fault. */
   hidesFaults = false;
+  latencyMs = 2;
+  /** Messages for which this returns true are lost, while the connections stay open. */
+  loses: (from: string, message: { readonly type: string }) => boolean = () => false;
+  readonly #starters = new Map<string, () => Promise<void>>();
+  readonly #states = new Map<string, Partial<NodeProcess>>();
   readonly #running = new Map<string, Machine>();
   readonly #cuts: LinkDirection[] = [];
 
@@ -44,13 +51,15 @@ export class SimulatedCluster {
 
   /** Runs a test on a cluster that has elected its first leader. */
   static async run(
-    { voters, seed = 1, limits = {} }: Setup,
+    setup: Setup,
     test: (cluster: SimulatedCluster) => Promise<void>,
   ): Promise<void> {
     vi.useFakeTimers({ now: 1_700_000_000_000 });
-    const cluster = new SimulatedCluster(Array.from({ length: voters }, (_, at) => `n${at + 1}`));
+    const cluster = new SimulatedCluster(
+      Array.from({ length: setup.voters }, (_, at) => `n${at + 1}`),
+    );
     try {
-      await cluster.#start(seed, limits);
+      await cluster.#start(setup);
       await test(cluster);
     } finally {
       vi.useRealTimers();
@@ -143,40 +152,77 @@ export class SimulatedCluster {
   /** The node sends nothing more, and its connections close. */
   kill(...ids: string[]): void {
     for (const id of ids) {
-      void this.#running.get(id)?.transport.close();
-      this.#running.delete(id);
+      const machine = this.#running.get(id);
+      void machine?.transport.close();
+      void machine?.node.close();
+      this.#end(id, killed);
+      this.history.take({ t: Date.now(), kind: 'link', node: id, link: 'closed', problem: null });
     }
-    this.#listProcesses();
   }
 
-  async #start(seed: number, limits: NonNullable<Setup['limits']>): Promise<void> {
+  /** The node sends nothing more, and its connections stay open. */
+  pause(id: string): void {
+    this.#end(id, { state: 'paused' });
+  }
+
+  /** Starts a killed node. It takes part in Raft for this long before the page connects to it. */
+  async restart(id: string, unseenMs: number): Promise<void> {
+    const others = this.running;
+    this.#states.set(id, { state: 'starting' });
+    this.#listProcesses();
+    await this.advance(stepMs);
+    await this.#starters.get(id)?.();
+    this.#states.delete(id);
+    this.#listProcesses();
+    await this.advance(unseenMs, others);
+    this.#connect(id);
+  }
+
+  async #start({ seed = 1, limits = {}, elections = {} }: Setup): Promise<void> {
     const numbers = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 499 });
     let drawn = 0;
     const network = memoryNetwork();
     const initialMembers = this.ids.map((id) => ({ id, address: `${id}:9000` }));
     for (const { id, address } of initialMembers) {
-      const transport = faultyTransport(network.transport(address));
-      const send = transport.send.bind(transport);
-      transport.send = (...message) => void setTimeout(send, latencyMs, ...message);
-      const opening = RaftNode.open<null>({
-        ...{ id, transport, initialMembers, limits, foundingWaitMs: 0 },
-        stateMachine: {
-          apply: () => null,
-          snapshot: () => [Uint8Array.of(1)],
-          restore: () => ({ write: () => undefined, finish: () => undefined }),
-        },
-        log: memoryLog(),
-        snapshots: memorySnapshots(),
-        random: () => numbers[drawn++ % numbers.length]! / 1_000,
-      });
-      await vi.advanceTimersByTimeAsync(20);
-      const node = await opening;
-      this.#running.set(id, { node, transport, trace: new TraceService(node, id).open() });
-      this.history.take({ t: Date.now(), kind: 'link', node: id, link: 'open', problem: null });
+      const disk = { log: memoryLog(), snapshots: memorySnapshots() };
+      const start = async () => {
+        const transport = faultyTransport(network.transport(address));
+        const send = transport.send.bind(transport);
+        transport.send = (to, message, ...rest) => {
+          const isLost = this.#states.get(id)?.state === 'paused' || this.loses(id, message);
+          if (!isLost) setTimeout(send, this.latencyMs, to, message, ...rest);
+        };
+        const opening = RaftNode.open<null>({
+          ...{ id, transport, initialMembers, limits, elections, foundingWaitMs: 0, ...disk },
+          stateMachine: {
+            apply: () => null,
+            snapshot: () => [Uint8Array.of(1)],
+            restore: () => ({ write: () => undefined, finish: () => undefined }),
+          },
+          random: () => numbers[drawn++ % numbers.length]! / 1_000,
+        });
+        await vi.advanceTimersByTimeAsync(20);
+        const node = await opening;
+        const run = `${id} ${Date.now()}`;
+        this.#running.set(id, { node, run, transport, trace: new TraceService(node, run).open() });
+      };
+      this.#starters.set(id, start);
+      await start();
+      this.#connect(id);
     }
     this.history.take({ t: Date.now(), kind: 'supervisor', link: 'open' });
     this.#listProcesses();
     await this.advance(2_000);
+  }
+
+  #connect(id: string): void {
+    this.history.take({ t: Date.now(), kind: 'link', node: id, link: 'open', problem: null });
+  }
+
+  #end(id: string, state: Partial<NodeProcess>): void {
+    this.#running.delete(id);
+    this.#states.set(id, state);
+    this.#listProcesses();
   }
 
   #leaders(): RaftNode<null>[] {
@@ -186,14 +232,14 @@ export class SimulatedCluster {
   }
 
   #listProcesses(): void {
-    const processes = this.ids.map((id) => process(id, this.#running.has(id) ? {} : killed));
+    const processes = this.ids.map((id) => process(id, this.#states.get(id)));
     this.history.take({ t: Date.now(), kind: 'processes', list: { processes } });
   }
 
   #report(id: string): void {
     const machine = this.#running.get(id);
     if (!machine) return;
-    const { node, transport, trace } = machine;
+    const { node, run, transport, trace } = machine;
     const status = nodeStatus(node.status, 0, this.hidesFaults ? null : transport.faults.list());
     const isCut = (peer: string) =>
       this.#cuts.some(({ from, to }) => [id, peer].every((end) => end === from || end === to));
@@ -204,7 +250,7 @@ export class SimulatedCluster {
     );
     const t = Date.now();
     const frame = {
-      run: id,
+      run,
       frame: 1,
       at: performance.now(),
       time: t,
@@ -212,7 +258,8 @@ export class SimulatedCluster {
       status,
     };
     this.history.take({ t, kind: 'frame', node: id, frame });
-    const events = eventBatch(node, id, this.history.cursor(id).seq, Infinity);
+    const cursor = this.history.cursor(id);
+    const events = eventBatch(node, run, cursor.run === run ? cursor.seq : 0, Infinity);
     this.history.take({ t, kind: 'events', node: id, batch: events });
     const batch = trace.next(Infinity);
     if (batch) this.history.take({ t, kind: 'trace', node: id, batch });

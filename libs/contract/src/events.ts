@@ -105,6 +105,9 @@ export const eventFields = {
   failed: { error },
 } satisfies Record<string, z.ZodRawShape>;
 
+/** The causes of an `election-timeout` that this version knows. */
+export type ElectionCause = 'timeout' | 'disconnected' | 'transfer' | 'asked' | 'stalled';
+
 export type EventType = keyof typeof eventFields;
 
 /** What every event has, also one of a later version. `isEvent` gives access to the other fields. */

@@ -5,8 +5,8 @@ import type { Replay } from './replay.js';
 /** Playback speeds, slowest first; 1 is real time. */
 export const speeds = [1 / 1_000, 1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 5, 1, 10, 100];
 
-/** The screen time of each step of a replay, ms. */
-const stepMs = 2_400;
+/** The screen time of a step of a replay, ms: to read its caption, and to look at the ring. */
+const stepMs = (caption = '') => 1_000 + 200 * caption.split(' ').length;
 /** The pace of a replay varies. The ring draws it as at this speed, which hardly stretches any message. */
 const replaySpeed = 1 / 5_000;
 
@@ -106,7 +106,8 @@ export class Playhead {
     if (this.#t === null || !this.#playing) return;
     // A busy or hidden page skips no step.
     if (this.#replay) {
-      return this.#showProgress(this.#progress + Math.min(elapsedMs / stepMs, 0.25));
+      const share = elapsedMs / stepMs(this.#replay.steps[this.step]?.text);
+      return this.#showProgress(this.#progress + Math.min(share, 0.25));
     }
     const next = this.#t + elapsedMs * this.#speed;
     const { to, live } = this.bounds();

@@ -1,7 +1,7 @@
 import { action, type Action } from '../../actions/action.js';
 import { elementIds } from '../../actions/element-ids.js';
 import type { SimulatedClock } from '../../embedding.js';
-import { lastFailover } from '../../history/timeline/failovers.js';
+import { failoverOf } from '../../history/timeline/failovers.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import { type Playhead, speeds } from '../../state/playhead.svelte.js';
 import type { Router } from '../../state/router.svelte.js';
@@ -22,7 +22,7 @@ interface Dependencies {
 /** Actions that move time or open a recording. None of them changes a real cluster. */
 export function timeActions(deps: Dependencies): Action[] {
   const { clock, cluster, playhead, router } = deps;
-  const failover = lastFailover(cluster.history, cluster.view.at);
+  const failover = failoverOf(cluster.history, cluster.view);
   return [
     ...(failover ? [replayAction(cluster, router, failover)] : []),
     ...(clock && playhead.isLive ? clockActions(clock) : playheadActions(deps)),

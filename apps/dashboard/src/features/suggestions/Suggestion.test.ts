@@ -6,7 +6,8 @@ import { recordedElection } from '../../../test/recorded-election.js';
 import { Recorded } from '../../../test/recorded.js';
 import { renderWith, servicesAt } from '../../../test/services.js';
 import type { History } from '../../history/history.js';
-import { lastFailover } from '../../history/timeline/failovers.js';
+import { isFailover } from '../../history/timeline/failovers.js';
+import { timelineOf } from '../../history/timeline/timeline.js';
 import { nextStep } from './logic/next-step.js';
 import Suggestion from './Suggestion.svelte';
 
@@ -29,7 +30,7 @@ test('the suggestions follow what the visitor has done: write, kill, replay, res
   expect(next(healthy.history, now)).toMatch(/^kill the leader n1/);
 
   const { history } = await recordedElection();
-  const elected = lastFailover(history, Infinity)!.until + 50;
+  const elected = timelineOf(history).elections.findLast(isFailover)!.until + 50;
   expect(next(history, elected)).toMatch(/^replay the election/);
   expect(next(history, elected, true)).toMatch(/^start n1 again/);
 

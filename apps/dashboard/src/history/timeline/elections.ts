@@ -20,8 +20,12 @@ export interface Round {
   readonly votes: readonly Vote[];
 }
 
-/** `lost`: it became a follower, started another election, or ended · `open`: not known yet */
-type Outcome = 'won' | 'lost' | 'open';
+/**
+ * - `yielded`: it granted a rival's pre-vote, and ended its own campaign
+ * - `lost`: it became a follower for another reason, started another election, or ended
+ * - `open`: not known yet
+ */
+type Outcome = 'won' | 'yielded' | 'lost' | 'open';
 
 /** One node's campaign, from its election timeout to the result. */
 export interface Election {
@@ -56,6 +60,7 @@ type Draft = Mutable<Omit<Election, 'rounds'>> & { rounds: RoundDraft[] };
 export function electionsOf(events: readonly ReportedEvent[]): Election[] {
   const all: Draft[] = [];
   const latest = new Map<string, Draft>();
+  const previous = new Map<string, ReportedEvent['event']>();
 
   function close(node: string, until: number, outcome: Outcome): void {
     const election = latest.get(node);
@@ -112,13 +117,20 @@ export function electionsOf(events: readonly ReportedEvent[]): Election[] {
         close(node, t, 'won');
         break;
       case 'role-changed':
-        if (event.role === 'follower') close(node, t, 'lost');
+        if (event.role === 'follower') {
+          close(node, t, grantsNextTerm(previous.get(node), event.term) ? 'yielded' : 'lost');
+        }
         break;
       default:
     }
+    previous.set(node, event);
   }
   return all;
 }
+
+/** Whether an event is a granted pre-vote for the term after this one. */
+const grantsNextTerm = (event: ReportedEvent['event'] | undefined, term: number) =>
+  event?.type === 'vote-cast' && event.preVote && event.refusal === null && event.term > term;
 
 function roundOf({ t, event }: ReportedEvent<'election-started'>): RoundDraft {
   return {

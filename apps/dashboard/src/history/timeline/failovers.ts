@@ -1,3 +1,4 @@
+import type { ClusterView } from '../cluster/cluster-view.js';
 import type { History } from '../history.js';
 import type { Election } from './elections.js';
 import { timelineOf } from './timeline.js';
@@ -14,10 +15,10 @@ export const isFailover = (election: Election): election is Failover =>
 export const isRecorded = (history: History, { t, candidate }: Election): boolean =>
   history.nodes.get(candidate)?.frames.at(t) !== undefined;
 
-/** The latest failover up to a time, if the page has recorded it. */
-export function lastFailover(history: History, t: number): Failover | null {
+/** The failover by which the working leader of a view was elected, if the page has recorded it. */
+export function failoverOf(history: History, { at, availability }: ClusterView): Failover | null {
   const last = timelineOf(history)
     .elections.filter(isFailover)
-    .findLast(({ until }) => until <= t);
-  return last && isRecorded(history, last) ? last : null;
+    .findLast(({ until }) => until <= at);
+  return last?.candidate === availability.leader && isRecorded(history, last) ? last : null;
 }

@@ -72,7 +72,7 @@ export const electALeader: Lesson = {
         wait(300, scriptSpeeds.fast),
       ],
       goal: all(isDown('n1'), noLeader, timersDiffer),
-      seen: 'No heartbeat arrives any more, so the timers run down.',
+      seen: 'No heartbeat arrives any more, so the timers run down. That is the paper’s rule. Outside the lessons, Quorate takes a shortcut: a closed connection shortens the timers.',
       pointers: followers.map((id) => atTimer(id)),
       shows: beforeTheElection,
     },

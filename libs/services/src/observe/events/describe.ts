@@ -1,3 +1,4 @@
+import type { ElectionCause } from '@quorate/contract';
 import type { FaultEffect, FaultEvent, RaftEvent } from '@quorate/raft';
 import { describeMembers } from './describe-members.js';
 
@@ -211,7 +212,7 @@ type Of<T extends DescribedEvent['type']> = Extract<DescribedEvent, { type: T }>
 
 function describeTimeout({ cause, lastLeader, term }: Of<'election-timeout'>): Description {
   const leader = `last leader ${lastLeader ?? 'none'}, term ${term}`;
-  switch (cause) {
+  switch (cause satisfies ElectionCause) {
     case 'timeout':
       // Each first election begins without a leader.
       return lastLeader === null

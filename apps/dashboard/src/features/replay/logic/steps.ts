@@ -22,18 +22,16 @@ export function replayOf(history: History, election: Failover): Replay {
   const committedAt = commitOf(history, election, index);
   const flights = history.flights.between(start - instantMs, committedAt ?? until);
   const messages = flights.filter((one) => belongsTo(one, index)).map(spanOf);
-  const steps = captions.map(({ from, title, text }, at) => {
+  const steps = captions.map(({ from, title, text, isWait }, at) => {
     const span = { from: Math.max(start, from), to: captions[at + 1]?.from ?? until };
-    // An outage can contain any number of failed PreVotes.
-    const isOutage = at === 0 && election.cause !== 'transfer';
-    return { title, text, timeAt: paced(span, isOutage ? [] : messages) };
+    return { title, text, timeAt: paced(span, isWait ? [] : messages) };
   });
   if (committedAt !== null) {
     // The result stays on the screen for as long as a message.
     const result = { from: committedAt, to: committedAt + instantMs };
     steps.push({
       title: 'First commit',
-      text: `${candidate} replicates an empty entry (no-op). Once a majority stores it, all earlier entries are committed too.`,
+      text: `${candidate} commits a no-op entry, and with it all earlier entries.`,
       timeAt: paced({ from: until, to: result.to }, [...messages, result]),
     });
   }

@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import type { History } from '../../../history/history.js';
-import { lastFailover } from '../../../history/timeline/failovers.js';
+import { failoverOf } from '../../../history/timeline/failovers.js';
 import { memberChanges } from '../../../history/timeline/memberships.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 
@@ -12,7 +12,7 @@ export function nextStep(history: History, view: ClusterView, hasReplayed: boole
   const hasKilled = processEvents.some(
     ({ what, node, t }) => what === 'killed' && leaderAt(t) === node,
   );
-  if (leader && hasKilled && !hasReplayed && lastFailover(history, view.at)) {
+  if (leader && hasKilled && !hasReplayed && failoverOf(history, view)) {
     return `replay the election to see how ${leader} won.`;
   }
   const down = view.nodes.find((node) => node.liveness === 'dead' && node.membership === 'voter');

@@ -1,5 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { ClusterPage, screens } from '../support/pages/cluster.js';
+import { watchReplayOfKill } from '../support/pages/replay.js';
 import { expect, test } from '../support/test.js';
 
 // Drawing the messages takes more processor time than all else. The journey through a lesson has animations.
@@ -12,7 +13,6 @@ test('a visitor watches the nodes, joins one, writes keys, kills the leader, rep
   const { page } = dashboard;
   const first = new ClusterPage(page);
   const suggestion = page.getByRole('complementary', { name: 'Suggestion' });
-  const replay = page.getByRole('region', { name: 'Replay' });
 
   async function expectInSight(...controls: Locator[]): Promise<void> {
     for (const part of [...controls, first.ring, first.logs]) {
@@ -59,18 +59,7 @@ test('a visitor watches the nodes, joins one, writes keys, kills the leader, rep
 
   await expect(suggestion).toContainText('replay the election');
   await clickInSight('Replay the election');
-  await replay.getByTitle('Pause at this step').filter({ hasText: 'Leader lost' }).click();
-  await expect(replay.getByRole('heading')).toContainText(`${leader} was killed`);
-  await expect(replay).toContainText(/PreVote.*RequestVote.*Majority.*First commit/);
-  await expect(replay).not.toContainText('not recorded');
-  await expect(first.node(next)).toHaveAccessibleName(/Follower|andidate/);
-  await replay.getByRole('button', { name: /\d ?Majority$/ }).click();
-  await expect(replay.getByRole('heading')).toContainText(
-    `3 of 4 votes are a majority, so ${next}`,
-  );
-  await expect(first.node(next)).toHaveAccessibleName(/Leader/);
-  await expectInSight(replay);
-  await first.button('Continue').click();
+  await watchReplayOfKill(page, leader, next);
   await expect(suggestion).toContainText(`start ${leader}`);
 
   await clickInSight(`Start ${leader}`);

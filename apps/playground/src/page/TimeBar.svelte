@@ -1,5 +1,6 @@
 <script lang="ts">
   import { Menu, TimeBar, usePlayhead } from '@quorate/dashboard/parts';
+  import { untrack } from 'svelte';
   import { startTime } from '../protocol.js';
   import { usePlayground } from './context.js';
   import ProblemLine from './ProblemLine.svelte';
@@ -19,12 +20,23 @@
   /** Each report of the worker has a new copy of the last step. */
   const stepKey = $derived(lastStep && JSON.stringify(lastStep));
 
+  /** A derived value, so that the effect below does not run again with every frame. */
+  const isLive = $derived(playhead.isLive);
+  let wasRunning = false;
+
   // The cluster waits while the visitor looks at its past.
-  $effect(() => {
-    if (playhead.isLive) return;
+  $effect(() => untrack(isLive ? resume : suspend));
+
+  function suspend(): void {
+    wasRunning = !playground.isPaused;
     playground.setSpeed(0);
-    playhead.speed = playground.speed;
-  });
+    // A replay has its own pace, and choosing a speed would end it.
+    if (!playhead.replay) playhead.speed = playground.speed;
+  }
+
+  function resume(): void {
+    if (wasRunning) playground.setSpeed(playground.speed);
+  }
 
   // The sentence of a new step replaces the note about the link.
   $effect(() => {

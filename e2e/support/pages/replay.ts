@@ -1,0 +1,28 @@
+import { expect, type Page } from '@playwright/test';
+import { ClusterPage } from './cluster.js';
+
+export const replayOn = (page: Page) => page.getByRole('region', { name: 'Replay' });
+
+/** Checks the steps of a running replay after the leader was killed, and plays it to its end. */
+export async function watchReplayOfKill(page: Page, killed: string, winner: string): Promise<void> {
+  const [replay, first] = [replayOn(page), new ClusterPage(page)];
+  const pauseAt = (title: RegExp) =>
+    replay.getByTitle('Pause at this step').filter({ hasText: title }).click();
+
+  await pauseAt(/Leader lost/);
+  await expect(replay.getByRole('heading')).toContainText(
+    `${killed} was killed. Its connections closed`,
+  );
+  await expect(replay).toContainText(/PreVote.*RequestVote.*Majority.*First commit/);
+  await expect(replay).not.toContainText('not recorded');
+  await expect(first.node(winner)).toHaveAccessibleName(/Follower|andidate/);
+
+  await pauseAt(/Majority/);
+  await expect(replay.getByRole('heading')).toContainText(`votes are a majority, so ${winner}`);
+  await expect(first.node(winner)).toHaveAccessibleName(/Leader/);
+  for (const part of [replay, first.ring, first.logs]) {
+    await expect(part).toBeInViewport({ ratio: 1 });
+  }
+  await first.button('Continue').click();
+  await expect(replay).toHaveCount(0);
+}

@@ -1,6 +1,7 @@
 import type { NodeProcess, NodeStatus } from '@quorate/contract';
 import type { KvStateMachine } from '@quorate/kv';
 import type { RaftNode, RaftNodeOptions } from '@quorate/raft';
+import type { RaftCore } from '@quorate/raft/internals';
 import type { SimMachine, Span, Timeline } from '@quorate/raft-sim/parts';
 import type { TraceService, WatchHub } from '@quorate/services';
 import {
@@ -20,6 +21,8 @@ export interface Setup {
   readonly seed: number;
   /** Name of a planted fault that all nodes have. Default none. */
   readonly fault?: string | null;
+  /** Changes each new core, with or without a fault. */
+  readonly adaptCore?: ((core: RaftCore) => RaftCore) | undefined;
   /** The number of nodes. n1 founds the cluster and is its first candidate. Default 3. */
   readonly founders?: number;
   /** How long a message travels. Default 10 to 15 ms. */

@@ -86,8 +86,10 @@ export async function openNode(parts: NodeParts, shared: SharedByNodes): Promise
     foundingWaitMs: 0,
     clock: lifetime.clock(startTime),
     random: () => random.next(),
-    createCore: (coreOptions) =>
-      safety.core(id, shared.createCore(withFixedTimeouts(coreOptions, parts))),
+    createCore: (coreOptions) => {
+      const core = shared.createCore(withFixedTimeouts(coreOptions, parts));
+      return safety.core(id, shared.setup.adaptCore?.(core) ?? core);
+    },
   };
   const raft = await RaftNode.open(options);
   const trace = new TraceService(raft, run, store);

@@ -1,6 +1,7 @@
 import { onlyObserves } from '../cluster/cluster-requests.js';
 import type { SentMessage } from '../cluster/links.js';
 import type { Machine } from '../cluster/machine.js';
+import { withFullRetries } from '../legacy/full-retries.js';
 import type { ClusterAnswer, ClusterRequest, Details } from '../protocol.js';
 import { ScriptedSimulation, type Script } from '../scripts/scripted-simulation.js';
 import { type Board, maxMoves, type Move, type NodeAction, type Turn } from './board.js';
@@ -24,6 +25,8 @@ function scriptOf({ nodes, without, batchSize, logs }: Game, hasRule: boolean): 
       founders: nodes,
       fault: hasRule ? null : (without?.fault ?? null),
       silentCrashes: true,
+      // A run of the lab has its own logs, and must match the unchanged cores of the checker.
+      adaptCore: logs ? undefined : withFullRetries,
       nodeOptions: {
         elections: { preVote: false },
         timing: { heartbeatMs: 300, electionMs: [350, neverMs] },

@@ -20,6 +20,8 @@ export default defineConfig({
     license: { fileName: 'NOTICES.md' },
     // Preloading needs a document, which the worker does not have.
     modulePreload: false,
+    // The lab with its editor is large, but is loaded only when it is opened.
+    chunkSizeWarningLimit: 600,
     // The first load has few scripts, because many small ones are larger when compressed.
     rolldownOptions: {
       transform,

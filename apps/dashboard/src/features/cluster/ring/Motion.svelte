@@ -60,7 +60,7 @@
     if (!hasMessages || (!moving && !isStopped)) return [];
     const all = simulation
       ? simulatedSprites(simulation.messages, time())
-      : tracedSprites(cluster.history.flights, time(), speed());
+      : tracedSprites(cluster.history.flights, time(), speed(), moving);
     return all.flatMap((sprite) => {
       const { from, to, message } = sprite;
       const kind = kindOf(message);

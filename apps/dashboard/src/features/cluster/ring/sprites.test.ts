@@ -22,7 +22,7 @@ test('a fast message is slowed down, and its answer leaves after it has arrived'
   expect(tracedAt(recorded, [175, 525])).toEqual(['n1 0.5', 'n2 0.5']);
 });
 
-test('a link shows one heartbeat at a time in each direction, and every write', () => {
+test('a moving ring shows one heartbeat at a time on a link, and every write; a stopped ring shows all', () => {
   const recorded = new Recorded();
   for (let sent = 0; sent < 3_000; sent += 100) {
     recorded.message({ ...beat, message: heartbeat(sent), sent, received: sent + 1 });
@@ -30,20 +30,21 @@ test('a link shows one heartbeat at a time in each direction, and every write', 
     recorded.message({ ...response, sent: sent + 1, received: sent + 2 });
     recorded.message({ ...beat, message: append(sent, sent), sent: sent + 5, received: sent + 6 });
   }
-  const countsOf = (type: string) =>
+  const countsOf = (type: string, isMoving = true) =>
     new Set(
       Array.from({ length: 80 }, (_, at) => recorded.t(1_010 + 20 * at))
-        .map((t) => tracedSprites(recorded.history.flights, t, 1))
+        .map((t) => tracedSprites(recorded.history.flights, t, 1, isMoving))
         .map((sprites) => sprites.filter(({ message }) => message.type === type).length),
     );
   expect(countsOf('heartbeat')).toEqual(new Set([0, 1]));
   expect(countsOf('heartbeat-response')).toEqual(new Set([0, 1]));
+  expect(countsOf('heartbeat', false)).toContain(4);
   expect(countsOf('append-request')).toEqual(new Set([3, 4]));
 });
 
 test('a message looks lost only if its loss was reported', () => {
   const recorded = new Recorded();
-  recorded.message({ ...beat, message: append(11, 11), sent: 0, received: null });
+  recorded.message({ ...beat, sent: 0, received: null });
   recorded.message({
     ...beat,
     sent: 0,

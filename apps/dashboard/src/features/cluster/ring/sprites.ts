@@ -21,12 +21,21 @@ export interface Sprite {
 /** A traced message is visible for at least this long on the screen, ms: a real one takes less than 1 ms. */
 const minVisibleMs = 350;
 
-/** The traced messages at a time, oldest first. A lost one travels half the way, and stays there for a moment. */
-export function tracedSprites(flights: FlightLog, t: number, speed: number): Sprite[] {
+/**
+ * The traced messages at a time, oldest first. A lost one travels half the way, and stays there for a moment.
+ * @param isMoving leaves most heartbeats out; a stopped ring has all, because the user steps through them
+ */
+export function tracedSprites(
+  flights: FlightLog,
+  t: number,
+  speed: number,
+  isMoving = false,
+): Sprite[] {
   const minMs = minVisibleMs * speed;
   const roundTripMs = 2 * minMs;
   const recent = flights.all.between(t - flights.longestMs - 2 * roundTripMs, t + minMs);
-  return withSparseHeartbeats(recent, roundTripMs).flatMap((flight) => {
+  const shown = isMoving ? withSparseHeartbeats(recent, roundTripMs) : recent;
+  return shown.flatMap((flight) => {
     const start = departure(flight, minMs);
     const share = (t - start) / (arrival(flight, minMs) - start);
     if (share < 0 || share > 1) return [];

@@ -60,6 +60,7 @@ test('a visitor watches the nodes, joins one, writes keys, kills the leader, rep
   await expect(suggestion).toContainText('replay the election');
   await clickInSight('Replay the election');
   await watchReplayOfKill(page, leader, next);
+  await expect(dashboard.keyForm.getByRole('textbox', { name: 'Key' })).toHaveValue('colour');
   await expect(suggestion).toContainText(`start ${leader}`);
 
   await clickInSight(`Start ${leader}`);

@@ -10,8 +10,7 @@ const loaders: Readonly<
   metrics: () => import('../features/metrics/Metrics.svelte'),
 };
 
-/** Loads a page when it is first opened. The first page is always there. */
-export async function loadPage(page: Page): Promise<Component> {
-  if (page === 'cluster') return Cluster;
-  return (await loaders[page]()).default;
+/** Loads a page when it is first opened. The first page needs no promise, for which `{#await}` would mount it again. */
+export function loadPage(page: Page): Component | Promise<Component> {
+  return page === 'cluster' ? Cluster : loaders[page]().then((loaded) => loaded.default);
 }

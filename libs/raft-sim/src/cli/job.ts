@@ -21,18 +21,20 @@ export type Job =
 
 /** @param spectator see `SimulationOptions` */
 export async function runJob(job: Job, spectator?: Spectator): Promise<SimulationReport> {
-  if (job.type === 'seed') {
-    const distant = job.distant && distantWeather(distanceOf(job.run.seed));
-    const weather = distant || (job.careless ? carelessWeather : job.planned && plannedWeather);
-    const kind = weather ? { weather } : job.store && storeRun();
-    return simulate({ ...kind, ...job.run, spectator });
-  }
+  if (job.type === 'seed') return simulate({ ...optionsOfMode(job), ...job.run, spectator });
   const planted = allPlanted.find(({ name }) => name === job.name);
   if (planted === undefined) throw new RangeError(`there is no planted fault named ${job.name}`);
   const { product = {}, store, nodes = 3 } = planted;
   const run = store && storeRun(store);
   const weather = { ...run?.weather, ...planted.weather };
   return simulate({ ...run, seed: job.seed, nodes, weather, product, spectator });
+}
+
+function optionsOfMode(job: Extract<Job, { type: 'seed' }>) {
+  if (job.distant) return { weather: distantWeather(distanceOf(job.run.seed)) };
+  if (job.careless) return { weather: carelessWeather };
+  if (job.planned) return { weather: plannedWeather };
+  return job.store ? storeRun() : {};
 }
 
 /** Runs one job at a time: in a worker thread, or in this thread. */

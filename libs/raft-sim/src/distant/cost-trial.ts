@@ -86,7 +86,8 @@ export class CostTrial {
       for (;;) {
         try {
           const { index, result } = await writer.raft.propose(write.data, { session });
-          return history.acknowledged(write, index, result);
+          history.acknowledged(write, index, result);
+          return;
         } catch (error) {
           if (!(error instanceof RaftError) || error.code !== 'deadline') throw error;
         }

@@ -19,8 +19,8 @@ export class Configurations {
 
   private truncated({ id, core: { log, configuration } }: Subject): void {
     const { index } = configuration;
-    if (index <= log.base.index || log.between(index, index).at(0)?.type === 'configuration')
-      return;
+    if (index <= log.base.index) return;
+    if (log.between(index, index).at(0)?.type === 'configuration') return;
     this.journal.violate(
       rules.lastConfiguration,
       `${id} uses the truncated configuration ${index}`,

@@ -24,3 +24,12 @@ it.each([
   }
   expect(((await after(0, placeOrder())) as Error).stack).toContain('placeOrder');
 });
+
+it('a call that times out after a node’s own timeout names the timeout of the caller', async () => {
+  const call = new Call({ timeoutMs: 7, signal: undefined });
+  call.sending('write');
+  const details = { status: 504, outcome: 'unknown' } as const;
+  call.attemptFailed(new QuorateError('deadline', 'No response within 5000 ms.', details));
+  await expect(call.result).rejects.toMatchObject({ code: 'deadline', outcome: 'unknown' });
+  await expect(call.result).rejects.toThrow('The call has waited 7 ms in all.');
+});

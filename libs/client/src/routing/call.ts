@@ -132,7 +132,10 @@ export class Call<T = unknown> {
       : `No response from ${url ?? 'any node'} within ${timeoutMs} ms.`;
     if (failure === null) {
       this.reject(new QuorateError('timeout', message, { retryable: true, url }));
-    } else if (failure.code === 'unreachable' && failure.status === null) {
+    } else if (
+      failure.code === 'deadline' ||
+      (failure.code === 'unreachable' && failure.status === null)
+    ) {
       // Its message names at most the time of one attempt.
       const total = `${failure.message} The call has waited ${timeoutMs} ms in all.${delay ?? ''}`;
       this.reject(new QuorateError(failure.code, total, failure));

@@ -10,7 +10,7 @@ import type { DistantLinks } from './distant-links.js';
 const mostTerms = 2;
 /** A rejected probe, a closed connection and a full disk can each waste one copy of the entries. */
 const mostBytesPerByte = 4;
-/** Longer than the 5 s of one attempt. A follower forwards the write in half of this time, before the leader sends it. */
+/** How long a link needs for the large write: longer than the 5 s of one attempt. */
 const largeWriteMs: Span = [6000, 8000];
 const fullDiskMs = 5000;
 const stepMs = 60_000;
@@ -76,8 +76,7 @@ export class CostTrial {
   private async writeLarge(writer: Process, leader: Process): Promise<void> {
     const { cluster, caller, random } = this.context;
     const { history } = cluster.world.oracles;
-    const sendMs = random.between(largeWriteMs) / (writer === leader ? 1 : 2);
-    const bytes = Math.round(sendMs * this.links.distance.bytesPerMs);
+    const bytes = Math.round(random.between(largeWriteMs) * this.links.distance.bytesPerMs);
     const write = history.beginWrite({ key: 1, type: 'set', bytes });
     const before = leader.core.lastIndex;
     const propose = async () => {

@@ -6,6 +6,10 @@ import type { Applied } from '../../replica/sessions/applied.js';
 import type { Consistency, ProposeOptions } from '../options.js';
 import type { Proposed } from '../../replica/proposed.js';
 
+const largeBytes = 16 * 1024;
+/** The lowest bandwidth for which a retry waits. */
+const slowestBytesPerMs = 10;
+
 /** The result of a call for its caller. Exactly one of these functions is called, once. */
 export interface Settle<T> {
   resolve(value: T): void;
@@ -89,6 +93,16 @@ export class Proposal<Result> extends BaseCall {
     this.retryKey = retryKey;
     this.placed = placed;
     this.commands = commands;
+  }
+
+  /**
+   * Until this time, a slow link may still carry this command to the leader, so a retry does not send it again. The request
+   * may also be lost, so the time follows from its size. A small command is cheap to repeat.
+   */
+  get mayArriveUntil(): number {
+    const { length } = this.command.data;
+    if (this.retryKey === undefined || length < largeBytes) return -Infinity;
+    return this.deadline - this.timeoutMs + length / slowestBytesPerMs;
   }
 }
 

@@ -19,6 +19,7 @@ interface ProposeOptions {
   readonly forward?: boolean;
   readonly bytes?: number;
   readonly repeatable?: boolean;
+  readonly retryKey?: string;
   readonly placed?: (index: number, term: number) => void;
 }
 
@@ -84,8 +85,10 @@ function setup(limits: Partial<Limits> = {}) {
     world,
     propose: (name: string, options: ProposeOptions = {}) => {
       const command = { type: 'command', data: new Uint8Array(options.bytes ?? 1) } as const;
-      const { repeatable = false, placed } = options;
-      calls.submit(new Proposal(command, terms(options), settle(name), { repeatable, placed }));
+      const { repeatable = false, retryKey, placed } = options;
+      calls.submit(
+        new Proposal(command, terms(options), settle(name), { repeatable, retryKey, placed }),
+      );
     },
     read: (
       name: string,
@@ -674,4 +677,44 @@ it.each([
   flush();
   refuse(asked[0], refusal);
   expect(ends).toEqual([`t: ${end}`]);
+});
+
+describe('the retry of a forwarded write whose first attempt has timed out without a response', () => {
+  function withRetry(bytes: number) {
+    const node = setup();
+    const options = { bytes, repeatable: true, retryKey: 'same' };
+    node.propose('first', options);
+    vi.advanceTimersByTime(5100);
+    node.propose('retry', { ...options, timeoutMs: 60_000 });
+    node.flush();
+    return node;
+  }
+
+  it('waits for that response and its entry, if the write is large', () => {
+    const { asked, appended, apply, ends } = withRetry(100_000);
+    vi.advanceTimersByTime(4000);
+    appended(asked[0], 7, 1);
+    apply(7, 1);
+    expect(ends).toEqual(['first: deadline unknown retry', 'retry: 7 result 7']);
+    expect(asked).toHaveLength(1);
+  });
+
+  it('is sent when even a slow link would have delivered the first attempt', () => {
+    const { asked } = withRetry(100_000);
+    vi.advanceTimersByTime(4800);
+    expect(asked).toHaveLength(1);
+    vi.advanceTimersByTime(200);
+    expect(asked).toHaveLength(2);
+  });
+
+  it('is sent when the connection of the first attempt has closed', () => {
+    const { calls, asked } = withRetry(100_000);
+    calls.connectionLost('n1');
+    vi.advanceTimersByTime(100);
+    expect(asked).toHaveLength(2);
+  });
+
+  it('is sent immediately, if the write is small', () => {
+    expect(withRetry(100).asked).toHaveLength(2);
+  });
 });

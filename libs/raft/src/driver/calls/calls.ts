@@ -51,6 +51,8 @@ export class Calls<Result> implements CallOwner<Result> {
   private readonly reads: Reads;
   private readonly placed: PendingProposals<Result>;
   private readonly appended = new AppendedCommands();
+  /** Retries that wait for the leader's response to an earlier attempt. */
+  private readonly held: Proposal<Result>[] = [];
   private flushing = false;
   private cancelSweep: (() => void) | null = null;
   private stopped: { readonly cause: unknown } | null = null;
@@ -109,6 +111,7 @@ export class Calls<Result> implements CallOwner<Result> {
       case 'appended':
         this.place(proposals.appended(id), answer);
         this.place(orders.answered(id), answer);
+        this.proposeHeld();
         return;
       case 'readable':
         reads.serveFrom(answer.index, reads.answered(id));
@@ -247,15 +250,22 @@ export class Calls<Result> implements CallOwner<Result> {
     if (signal.aborted) abort();
   }
 
-  /** A retry waits for the entry of an earlier attempt. Without a leader it does not, so that its error names that cause. */
+  /** A retry waits for an earlier attempt. Without a leader it does not, so that its error names that cause. */
   private propose(proposal: Proposal<Result>): void {
     const earlier = this.appended.find(proposal);
-    if (earlier === undefined || !this.driver.isLeaderReachable) {
+    const isRetry =
+      earlier !== undefined || this.proposals.isForwarding(proposal, this.clock.now());
+    if (!isRetry || !this.driver.isLeaderReachable) {
       this.proposals.add(proposal);
       return;
     }
     proposal.outcome = 'unknown';
-    this.place([proposal], earlier);
+    if (earlier === undefined) this.held.push(proposal);
+    else this.place([proposal], earlier);
+  }
+
+  private proposeHeld(): void {
+    for (const proposal of this.held.splice(0)) if (proposal.open) this.propose(proposal);
   }
 
   /** The writes have consecutive entries, from `index` on. */
@@ -307,8 +317,10 @@ export class Calls<Result> implements CallOwner<Result> {
   private sweep(): void {
     this.cancelSweep = null;
     if (this.driver.hasLeft) this.endAfterRemoval();
-    for (const call of this.open.overdue(this.clock.now())) this.fail(call, this.lateness(call));
-    for (const kind of [this.proposals, this.orders, this.reads]) kind.tidy();
+    const now = this.clock.now();
+    for (const call of this.open.overdue(now)) this.fail(call, this.lateness(call));
+    for (const kind of [this.proposals, this.orders, this.reads]) kind.tidy(now);
+    this.proposeHeld();
     this.placed.tidy(this.hasUnansweredWrites);
     if (this.driver.isLeaderReachable) this.retry();
     if (this.open.size > 0) this.cancelSweep = this.clock.setTimer(sweepMs, () => this.sweep());

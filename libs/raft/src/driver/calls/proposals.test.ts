@@ -129,7 +129,7 @@ describe('Proposals', () => {
     for (let i = 0; i < 2; i++) forgotten.propose();
     forgotten.refuse(0);
     forgotten.proposals[1]!.open = false;
-    forgotten.line.tidy();
+    forgotten.line.tidy(0);
     expect(forgotten.refused).toEqual(['0']);
   });
 
@@ -233,7 +233,7 @@ describe('Proposals', () => {
         else if (what === 'expire') {
           const waiting = world.proposals.filter(({ open }) => open);
           for (const proposal of waiting.slice(which, which + 1)) proposal.open = false;
-          world.line.tidy();
+          world.line.tidy(0);
         } else if (what === 'cut') {
           const peer = ids[which]!;
           sent = sent.filter(({ leader }) => leader !== peer);

@@ -47,6 +47,14 @@ export class Proposals<Result> {
     return this.handed.all.some((request) => request.leader === leader);
   }
 
+  /** Whether an earlier attempt of this proposal may still be on its way to the leader. */
+  isForwarding({ retryKey, mayArriveUntil }: Proposal<Result>, now: number): boolean {
+    if (mayArriveUntil <= now) return false;
+    return this.handed.all.some(({ calls }) =>
+      calls.some((earlier) => earlier.retryKey === retryKey && now < earlier.mayArriveUntil),
+    );
+  }
+
   add(proposal: Proposal<Result>): void {
     proposal.place = ++this.lastPlace;
     proposal.refusal = this.stalled;
@@ -118,9 +126,9 @@ export class Proposals<Result> {
     return this.takenFrom((batch) => batch.repeatable && batch.leader !== leader);
   }
 
-  /** Removes proposals that have already ended. They may be in the log nevertheless. */
-  tidy(): void {
-    this.takenFrom(({ calls }) => calls.every(({ open }) => !open));
+  /** Removes proposals that have already ended, and for which no retry would wait. They may be in the log nevertheless. */
+  tidy(now: number): void {
+    this.takenFrom(({ calls }) => calls.every((one) => !one.open && one.mayArriveUntil <= now));
     this.waiting = this.waiting.filter(({ open }) => open);
   }
 

@@ -45,3 +45,12 @@ export function addSynonymHints(program: Command): void {
       .action(() => program.error(`error: unknown command '${name}'\n${hint}`));
   }
 }
+
+/** The next step after one of Commander's errors: a whole line, or empty. */
+export function usageHint(error: string, args: readonly string[]): string {
+  if (/unknown option '--token['=]/.test(error)) {
+    return 'Pass the token with --token-file or QUORATE_TOKEN. Other users can read arguments.\n';
+  }
+  const hasSecondUrl = /--(url|connect)[= ]\S+ (https?:|\S+:\d)/.test(args.join(' '));
+  return hasSecondUrl ? 'Separate several URLs with commas, and without spaces.\n' : '';
+}

@@ -1,5 +1,5 @@
 import { type Fence, maxTtlMs } from '@quorate/contract';
-import { durationIn, unquoted } from '@quorate/http';
+import { durationIn, missingHostError, unquoted } from '@quorate/http';
 import { InvalidArgumentError } from 'commander';
 
 const maxDurationMs = 24 * 3_600_000;
@@ -9,6 +9,8 @@ export function urlsIn(list: string): readonly string[] {
   // An empty list is an error, because it may come from a shell variable that is not set.
   const items = unquoted(list).match(/[^\s,]+/g) ?? [''];
   return items.map(unquoted).map((item) => {
+    const problem = missingHostError(item);
+    if (problem !== null) throw new InvalidArgumentError(problem);
     const url = /^https?:\/\//i.test(item) ? item : `http://${item}`;
     // `URL` would read another or a mistyped protocol as a host, and allows `=` and `;` in one.
     const isMistyped = /^https?:\/\/(\w+:\/|https?\/\/|[^/@]*[=;][^/@]*(\/|$))/i.test(url);

@@ -10,7 +10,7 @@ import { withLostVoters } from './commands/diagnosis.js';
 import { addCompletionCommand } from './completion.js';
 import type { Context } from './context.js';
 import { CommandError, escaped, exitCodeOf, exitCodes, messageOf } from './errors.js';
-import { addSynonymHints, groupCommands } from './help.js';
+import { addSynonymHints, groupCommands, usageHint } from './help.js';
 import { addInitCommand } from './init/init-command.js';
 import { refuseUsedInput } from './input.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
@@ -65,6 +65,7 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
   const program = rootCommand().configureOutput({
     writeOut: (text) => (help += text),
     writeErr: (text) => io.printError(text),
+    outputError: (text, write) => write(text + usageHint(text, args)),
   });
   program.on('option:url', (list: string) => program.setOptionValue('lastUrls', urlsIn(list)));
   const warn = (text: string) => io.printError(`quorate: warning: ${text}\n`);

@@ -95,12 +95,19 @@ const tooLarge = 'x'.repeat(2 ** 20 + 1);
 const setAll = (value: string, count: number) =>
   db.txn({ then: Array.from({ length: count }, (_, n) => ({ type: 'set', key: `${n}`, value })) });
 const short = { timeoutMs: 2000 };
+const behindProxy = {
+  ...short,
+  fetch: () => Promise.resolve(new Response('<html>', { status: 404 })),
+};
 const noLeader = /^(?!.*No response).*is running, but knows no leader.*majority/;
 
 it.each<[string, () => Promise<unknown>, RegExp]>([
   ['no token', () => get(urls.token), /^(?!.*Bearer).*needs a token.*option token/],
   ['a wrong token', () => get(urls.token, { token: 'a' }), /not know this token.*option token/],
   ['no token in the CLI', () => cli(urls.token, 'get a'), /^(?!.*(Bearer|option)).*--token-file/],
+  ['Bearer in a token', async () => get(urls.token, { token: 'Bearer a' }), /Leave out "Bearer "/],
+  ['--token', () => cli(urls.token, 'get a --token a'), /^exit 2.*--token-file.*QUORATE_TOKEN/s],
+  ['--token first', () => cli(urls.token, '--token=a get a'), /^exit 2.*QUORATE_TOKEN/s],
   ['no token for health', () => cli(urls.token, 'health'), /^(?!.*quorum).*--token-file/],
 
   [
@@ -124,6 +131,14 @@ it.each<[string, () => Promise<unknown>, RegExp]>([
     'the path /kv',
     () => connect(`${urls.node}/kv`).set('b', '1'),
     /path \/kv.*Nothing was changed/,
+  ],
+  ["a proxy's prefix", () => get(`${urls.node}/quorate`), /proxy must strip/],
+  ['a hidden status', () => connect(urls.node, behindProxy).status(), /404.*path \/status/],
+  ['URLs with a semicolon', async () => get(`${urls.node};${urls.none}`), /commas/],
+  [
+    'URLs with a space',
+    () => cli(urls.node, `--url ${urls.node} ${urls.none} get a`),
+    /^exit 2.*commas/s,
   ],
   ['http to a TLS node', () => get(urls.tls), /If the node uses TLS, use https/],
   ['http to a TLS node for a write', () => connect(urls.tls).removePrefix('a'), /use https/],
@@ -150,6 +165,7 @@ it.each<[string, () => Promise<unknown>, RegExp]>([
   ["a Promise as a lock's lease", () => db.lock('a', () => 1, { lease: promise }), /await/],
   ['a Promise as an option', () => db.set('a', '1', { ifIndex: promise }), /await/],
   ['a Promise as a token', async () => get(urls.token, { token: promise }), /await/],
+  ['an update without return', () => db.update('a', () => undefined), /Return the new value/],
   ['a long key', () => db.get(tooLarge), /limit is 1024. Shorten it/],
   ['a large value', () => db.set('a', tooLarge), /limit is \d+. Split it/],
   ['a large transaction', () => setAll('x'.repeat(2 ** 20), 3), /Split it/],
@@ -158,4 +174,15 @@ it.each<[string, () => Promise<unknown>, RegExp]>([
 ])('the error for %s names the cause and a next step', async (_, mistake, message) => {
   await expect(mistake()).rejects.toThrow(message);
   expect(await db.count()).toBe(1);
+});
+
+it.each([
+  [['a=b'], '', true],
+  [['a=b'], 'c', false],
+  [['a=b', ''], '', false],
+  [['b'], '', false],
+])('set %j with the input %j succeeds, and warns: %s', async (args, input, warns) => {
+  const { code, errors } = await quorateAt(urls.node, ['set', ...args], input);
+  expect(await db.remove(args[0]!)).toMatchObject({ existed: true });
+  expect([code, /warning.*quorate set KEY VALUE/.test(errors)]).toEqual([0, warns]);
 });

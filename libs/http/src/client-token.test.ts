@@ -60,3 +60,8 @@ it('says that a link was copied without its file', () => {
   symlinkSync('/on/another/machine', link);
   expect(() => clientToken(link)).toThrow('is a link to /on/another/machine');
 });
+
+it('says to leave out Bearer', () => {
+  vi.stubEnv('QUORATE_TOKEN', 'Bearer abc');
+  expect(() => clientToken(undefined)).toThrow('without "Bearer "');
+});

@@ -37,7 +37,8 @@ export function clientToken(file: string | undefined): string | null {
   if (/^[\x21-\x7e]+$/.test(token)) return token;
   const source = file === undefined ? 'QUORATE_TOKEN' : `The file ${file}`;
   if (token === '') throw new Error(`${source} is empty. It must contain only a token.`);
-  throw new Error(`${source} must contain only a token, without its role and name.`);
+  const extra = /^Bearer\s/i.test(token) ? '"Bearer "' : 'its role and name';
+  throw new Error(`${source} must contain only a token, without ${extra}.`);
 }
 
 function contentOf(file: string): string {

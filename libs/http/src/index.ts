@@ -7,7 +7,14 @@ export { LineOutput } from './line-output.js';
 export { OpenConnections } from './open-connections.js';
 export { processStat } from './process-stat.js';
 export { retryWhileOpen } from './retry-while-open.js';
-export { expandHome, meantPath, plainValue, readSecretFile, unquoted } from './settings.js';
+export {
+  expandHome,
+  meantPath,
+  missingHostError,
+  plainValue,
+  readSecretFile,
+  unquoted,
+} from './settings.js';
 export { decodeText, readTextFile, refuseFolder } from './text-file.js';
 export { toHttpError } from './to-http-error.js';
 export { digestOf, digestOfAll, parseTokenLines, parseTokens } from './tokens/parse-tokens.js';

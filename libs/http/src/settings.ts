@@ -15,6 +15,12 @@ export function plainValue(value: string): string {
   return unquoted(value.replace(/\s#.*/g, ''));
 }
 
+/** The error message for an address that is only a port, or null. `URL` would read 31000 as the host 0.0.121.24. */
+export function missingHostError(address: string): string | null {
+  const port = /^(?:https?:\/\/)?([1-9]\d{0,4})(?:\/|$)/i.exec(address)?.[1];
+  return port ? `'${address}' is a port without a host. Add one, such as localhost:${port}.` : null;
+}
+
 /** Replaces `~` at the start by the home directory. */
 export function expandHome(path: string, home?: string): string {
   return /^~(\/|$)/.test(path) ? join(home ?? homedir(), path.slice(1)) : path;

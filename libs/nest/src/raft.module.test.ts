@@ -83,3 +83,19 @@ test('forTest works under fake timers', async () => {
   expect(await app.get(Counter).next()).toBe(1);
   await close();
 });
+
+test('the error for a URL in place of the options names the option url', async () => {
+  const imports = [RaftModule.forRoot('http://127.0.0.1:8000' as never)];
+  await expect(start({ imports })).rejects.toThrow('{ url }');
+});
+
+test('the option urls is ignored with a warning that names url', async () => {
+  const warn = vi.fn();
+  const options = { ...adder('n1'), urls: ['http://127.0.0.1:8000'] };
+  const { close } = await start(
+    { imports: [RaftModule.forRoot(options)] },
+    { log: vi.fn(), error: vi.fn(), warn },
+  );
+  await close();
+  expect(warn).toHaveBeenCalledWith(expect.stringMatching(/no option urls.*Use url\b/), 'Raft');
+});

@@ -1,4 +1,4 @@
-import { Module, type DynamicModule, type FactoryProvider } from '@nestjs/common';
+import { Logger, Module, type DynamicModule, type FactoryProvider } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import { Client } from '@quorate/client';
 import { checkPeers } from '@quorate/client/internals';
@@ -186,9 +186,18 @@ async function chooseHost(
   named: readonly StateClass[],
   onlyState?: InstanceType<StateClass>,
 ): Promise<Host> {
+  if (typeof options === 'string') {
+    throw new TypeError('RaftModule takes an object with options. Pass the URL as { url }.');
+  }
   const given: Partial<Record<string, unknown>> = { ...options };
   const { store = false, url } = given;
   if (store === false && !('url' in options)) {
+    if (given.urls !== undefined) {
+      // A process warning is printed in a later turn, so it would be lost if the start fails.
+      new Logger('Raft').warn(
+        'RaftModule has no option urls, and ignores it. Use url, which also takes a list.',
+      );
+    }
     const misplaced = ofStore.find((name) => given[name] !== undefined);
     if (misplaced !== undefined) throw new TypeError(`The option ${misplaced} needs store: true.`);
     return new MachineHost(options as MachineOptions, onlyState);

@@ -29,6 +29,11 @@ export async function set(
 ): Promise<void> {
   const body = value ?? (await readAll(context.input(), maxValueBytes, 'Store a smaller value.'));
   const answer = await context.client.set(key, body, { ...options, ttlMs: ttl });
+  if (value === undefined && body.length === 0 && key.includes('=')) {
+    context.printError(
+      `quorate: warning: The key ${jsonOf(key)} was set to an empty value. Separate key and value with a space: quorate set KEY VALUE\n`,
+    );
+  }
   await showChange(context, answer, `written by entry ${answer.index}`);
 }
 

@@ -50,6 +50,8 @@ it.each([
   [['--volumes', '3'], '--volumes'],
   [['three'], 'three'],
   [['--connect', 'http://'], '--connect'],
+  [['--connect', '31000'], 'localhost:31000'],
+  [['--connect', 'n1:8000;n2:8000'], 'commas'],
   [['--connect', 'n1:8000', '--fresh'], '--fresh'],
   [['--connect', 'n1:8000', '--container'], '--container'],
   [['--container', '--host', 'example'], '--host'],

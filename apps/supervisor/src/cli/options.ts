@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { type ClientToken, followedToken, meantPath } from '@quorate/http';
+import { type ClientToken, followedToken, meantPath, missingHostError } from '@quorate/http';
 import { maxNodes } from '../data/place.js';
 import { messageOf, SupervisorError } from '../errors.js';
 import { optionList } from './option-list.js';
@@ -48,9 +48,11 @@ function nodeUrls({
     throw new SupervisorError('usage', message);
   }
   return (connect.match(/[^\s,]+/g) ?? ['']).map((address) => {
+    const problem = missingHostError(address);
+    if (problem !== null) throw new SupervisorError('usage', `--connect: ${problem}`);
     const text = /^https?:\/\//i.test(address) ? address : `http://${address}`;
     if (URL.canParse(text)) return new URL(text);
-    const message = `--connect needs the HTTP address of a node, for example http://n1:8000, not '${address}'.`;
+    const message = `--connect needs the HTTP address of a node, for example http://n1:8000, not '${address}'. Separate several with commas.`;
     throw new SupervisorError('usage', message);
   });
 }

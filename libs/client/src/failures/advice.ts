@@ -15,7 +15,12 @@ export const unknownCaAdvice =
 export function wrongUrlAdvice(path: string): string {
   return path === ''
     ? `If this is the dashboard's port, use ${httpPort}.`
-    : `Check its path ${path}: the URL of a node has no path, except for the prefix of a proxy.`;
+    : `Check its path ${path}: the URL of a node has no path, except for a proxy's prefix, which the proxy must strip.`;
+}
+
+/** For a 404 that no node has sent. A proxy may forward some paths and hide others. */
+export function hiddenPathAdvice(path: string): string {
+  return ` If this is a proxy, check that it forwards the path ${path}.`;
 }
 
 /** For a URL at which no node has ever responded. Empty, or begins with a space. */

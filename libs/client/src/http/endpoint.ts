@@ -1,6 +1,6 @@
 import { acceptWithId, BatchFailure, requestIdHeader } from '@quorate/contract';
 import { QuorateError } from '../error.js';
-import { tokenAdvice, tokenSetting } from '../failures/advice.js';
+import { hiddenPathAdvice, tokenAdvice, tokenSetting } from '../failures/advice.js';
 import { isSizeStatus } from '../failures/failure-kind.js';
 import type { NodeOptions } from '../options.js';
 import { OneAttempt } from './dispatcher.js';
@@ -51,13 +51,13 @@ export class Endpoint {
     return this.read(await this.send(request, signal), schema);
   }
 
-  async read<T>(answer: Response, schema: Schema<T>): Promise<T> {
-    return this.checked(parsed(await this.receive(answer.text())), schema, answer.status);
+  async read<T>(answer: Response, schema: Schema<T>, advice?: string): Promise<T> {
+    return this.checked(parsed(await this.receive(answer.text())), schema, answer.status, advice);
   }
 
-  protected checked<T>(json: unknown, schema: Schema<T>, status: number): T {
+  protected checked<T>(json: unknown, schema: Schema<T>, status: number, advice?: string): T {
     const result = schema.safeParse(json);
-    if (!result.success) throw this.notANode(status);
+    if (!result.success) throw this.notANode(status, advice);
     return result.data;
   }
 
@@ -89,7 +89,8 @@ export class Endpoint {
     });
     checkRequestId(this.url, id, response);
     if (!response.ok) {
-      const error = await this.read(response, BatchFailure.shape.error);
+      const advice = response.status === 404 ? hiddenPathAdvice(path) : undefined;
+      const error = await this.read(response, BatchFailure.shape.error, advice);
       throw this.refusal({ status: response.status, error });
     }
     tokens.accepted();

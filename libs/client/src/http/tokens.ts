@@ -69,6 +69,7 @@ function checked(given: unknown): string {
   must(typeof text === 'string', `The token must be a string.${awaitAdvice(text)}`);
   // A token from a file often has a line break or a byte order mark.
   const token = text.trim();
+  must(!/^Bearer\s/i.test(token), 'Leave out "Bearer " before the token: the client adds it.');
   must(
     /^[\x21-\x7e]*$/.test(token),
     'The token may have only visible ASCII characters, and no spaces.',

@@ -19,7 +19,10 @@ function checkedUrl(text: string): string {
   // The message must not show a password.
   must(!/^(\w+:\/\/)?[^/]*@/.test(text), 'A URL cannot have a user or a password. Use a token.');
   const url = baseUrl(text);
-  must(url !== null, `'${text}' is not the URL of a node, such as http://localhost:8000.`);
+  must(
+    url !== null,
+    `'${text}' is not the URL of a node, such as http://localhost:8000. Separate several with commas.`,
+  );
   return url;
 }
 

@@ -62,6 +62,10 @@ export function readAndWrite<T>(
     const value = await inTime(changing, deadline.terms(signal), whyLate);
     // A write without time for its answer would leave the outcome unknown.
     if (deadline.leftMs === 0) throw whyLate();
+    must(
+      value !== undefined,
+      'The update function returned undefined. Nothing was changed. Return the new value.',
+    );
     const write = { ttlMs, lease, keepTtl, fence, ifIndex: entry?.index ?? null };
     try {
       await db.setJson(key, value, { ...write, ...deadline.terms(signal) });

@@ -1,6 +1,7 @@
 import { type Fence, maxTtlMs } from '@quorate/contract';
 import { durationIn, missingHostError, unquoted } from '@quorate/http';
 import { InvalidArgumentError } from 'commander';
+import { CommandError, exitCodes } from './errors.js';
 
 const maxDurationMs = 24 * 3_600_000;
 
@@ -9,8 +10,6 @@ export function urlsIn(list: string): readonly string[] {
   // An empty list is an error, because it may come from a shell variable that is not set.
   const items = unquoted(list).match(/[^\s,]+/g) ?? [''];
   return items.map(unquoted).map((item) => {
-    const problem = missingHostError(item);
-    if (problem !== null) throw new InvalidArgumentError(problem);
     const url = /^https?:\/\//i.test(item) ? item : `http://${item}`;
     // `URL` would read another or a mistyped protocol as a host, and allows `=` and `;` in one.
     const isMistyped = /^https?:\/\/(\w+:\/|https?\/\/|[^/@]*[=;][^/@]*(\/|$))/i.test(url);
@@ -19,6 +18,12 @@ export function urlsIn(list: string): readonly string[] {
       `'${item}' is not an address such as http://n1:8000. Separate several by commas.`,
     );
   });
+}
+
+/** Not part of `urlsIn`, because a wrong QUORATE_URL must not stop a command that contacts no node. */
+export function checkHosts(urls: readonly string[]): void {
+  const problem = urls.map(missingHostError).find(Boolean);
+  if (problem) throw new CommandError(exitCodes.usage, problem);
 }
 
 export function millisecondsIn(text: string): number {

@@ -14,7 +14,7 @@ import { addSynonymHints, groupCommands, usageHint } from './help.js';
 import { addInitCommand } from './init/init-command.js';
 import { refuseUsedInput } from './input.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
-import { millisecondsIn, urlsIn } from './option-values.js';
+import { checkHosts, millisecondsIn, urlsIn } from './option-values.js';
 import { hasSlowDns } from './slow-dns.js';
 
 /** Everything that the commands need from the process. Tests replace it. */
@@ -135,6 +135,7 @@ function withClientOf(program: Command, io: ProcessIo, warn: (text: string) => v
         timeout,
         json = false,
       } = program.opts<GlobalOptions>();
+      checkHosts([...url, ...lastUrls]);
       const token = followedToken(tokenFile);
       const urls = await urlsOfOneCluster(url, lastUrls, token, warn);
       // A short default is meant for the cluster's response, and a slow name server would use it up.

@@ -26,8 +26,8 @@ export function captionsOf(history: History, winner: Failover): Caption[] {
         : `starts term ${round.term}, votes for itself, and requests votes`;
       const text = [
         `${winner.candidate} ${request}.`,
-        ...responses(round, winner),
         ...rivals(history, winner, span),
+        ...responses(round, winner),
       ].join(' ');
       return { from: span.from, title: round.preVote ? 'PreVote' : 'RequestVote', text };
     }),
@@ -64,13 +64,10 @@ function votersWho(answer: 'yes' | 'no', round: Round | undefined, winner: Failo
     .flatMap(({ voter, refusal }) => ((refusal === null) === (answer === 'yes') ? voter : []));
 }
 
-const saying = (voters: readonly string[], answer: string) =>
-  `${list(voters)} ${verb(voters, 'says', 'say')} ${answer}.`;
-
 function responses(round: Round, winner: Failover): string[] {
   return (['yes', 'no'] as const).flatMap((answer) => {
     const voters = votersWho(answer, round, winner);
-    return voters.length === 0 ? [] : saying(voters, answer);
+    return voters.length === 0 ? [] : `${list(voters)} ${verb(voters, 'says', 'say')} ${answer}.`;
   });
 }
 
@@ -85,7 +82,7 @@ function rivals(history: History, winner: Failover, { from, to }: Span): string[
       .flatMap(({ voter, refusal, castAt }) => (refusal !== null && isWithin(castAt) ? voter : []));
     return opponents.length === 0
       ? []
-      : `${candidate} campaigns too, but ${saying(opponents, 'no')}`;
+      : `${list(opponents)} ${verb(opponents, 'rejects', 'reject')} the rival ${candidate}.`;
   });
 }
 

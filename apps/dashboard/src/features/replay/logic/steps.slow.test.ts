@@ -113,7 +113,7 @@ test.each<{
     cause: 'disconnected',
     steps: [
       /^Leader lost: .* connections closed/,
-      /^PreVote: n2 asks .* n3 campaigns too, but yields\.$/,
+      /^PreVote: n2 asks .* n3 campaigns too, but yields\. n3 says yes\.$/,
     ],
   },
   {
@@ -222,7 +222,7 @@ test('a caption explains the rejection of a rival', () => {
     .event('n2', -390, 'vote-received', { from: 'n3', term: 4, preVote: false, refusal: null })
     .event('n2', -390, 'election-won', { term: 4 });
   expect(captions(lastReplay(recorded.history))[1]).toMatch(
-    /n3 says yes\. n3 campaigns too, but n2 says no\.$/,
+    /n2 rejects the rival n3\. n3 says yes\.$/,
   );
 });
 

@@ -99,6 +99,7 @@ test('a node that was removed while down reads Removed, also after a reload', as
   const first = new ClusterPage(dashboard.page);
   await dashboard.expectHealthy();
   await first.addNode('n4');
+  await cluster.untilSeenAsMember('n4');
   await cluster.act('n4', 'kill');
   await dashboard.actAndConfirm('n4', 'Remove');
   await dashboard.goTo('cluster');

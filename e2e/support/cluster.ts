@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -110,6 +110,15 @@ export class Cluster {
   async startNode(): Promise<void> {
     const response = await fetch(`${this.url}/api/nodes`, { method: 'POST' });
     if (!response.ok) throw new Error(`could not start a node: ${await response.text()}`);
+  }
+
+  /** The supervisor polls the configuration, and reports a removal only for a node that it has seen as a member. */
+  async untilSeenAsMember(id: string): Promise<void> {
+    await this.until(`the supervisor to see the member ${id}`, async () => {
+      const stored = await readFile(join(this.dataDir, 'cluster.json'), 'utf8');
+      const { nodes } = JSON.parse(stored) as { nodes: { id: string; membership?: object }[] };
+      return nodes.find((node) => node.id === id)?.membership;
+    });
   }
 
   /** Removes a stopped node and its data from the supervisor. */

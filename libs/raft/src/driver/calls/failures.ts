@@ -142,7 +142,7 @@ export class Failures {
     return this.error('stopped', outcome, false, message, cause);
   }
 
-  /** The command was certainly not applied: the log has another leader's entry at its index. */
+  /** The command was certainly not applied: the log has a later leader's entry at or before its index. */
   leadershipLost(): RaftError {
     const message =
       'the leader was replaced before it had committed the request, and a new leader has overwritten ' +

@@ -39,9 +39,9 @@ describe('Applier', () => {
   it('yields to the event loop during a long backlog, and applies all entries', () => {
     const { applier, applied, yields } = setup({ costMs: 1 });
     applier.push(entries(1, 100));
-    expect(applied).toHaveLength(32);
+    expect(applied).toHaveLength(5);
     applier.push(entries(101, 101));
-    expect(applied).toHaveLength(32);
+    expect(applied).toHaveLength(5);
     let slices = 1;
     for (let next = yields.shift(); next !== undefined; next = yields.shift()) {
       next();
@@ -51,16 +51,22 @@ describe('Applier', () => {
     expect(applied).toEqual(entries(1, 101).map(({ index }) => index));
   });
 
+  it('yields after one slow command, however short its entry is', () => {
+    const { applier, applied } = setup({ costMs: 40 });
+    applier.push(entries(1, 100));
+    expect(applied).toEqual([1]);
+  });
+
   it('drops entries that a snapshot covers, and continues after it', () => {
     const { applier, applied, yields } = setup({ costMs: 1 });
     applier.push(entries(1, 100));
     applier.hold();
     yields.shift()?.();
     applier.push(entries(201, 202));
-    expect(applied).toHaveLength(32);
-    expect(applier.appliedIndex).toBe(32);
+    expect(applied).toHaveLength(5);
+    expect(applier.appliedIndex).toBe(5);
     applier.resumeAt(200);
-    expect(applied.slice(32)).toEqual([201, 202]);
+    expect(applied.slice(5)).toEqual([201, 202]);
     expect(applier.appliedIndex).toBe(202);
   });
 

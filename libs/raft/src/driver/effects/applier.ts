@@ -7,16 +7,11 @@ import {
   type NodeId,
 } from '../../core/entry.js';
 import type { Message } from '../../core/message.js';
-import { isTimeEntry } from '../../replica/sessions/session-entry.js';
 import type { Scheduler } from '../clock.js';
 import type { NodeContext } from '../context.js';
 
 /** Time to apply entries without a break, so that a long backlog does not delay heartbeats and votes. */
 const sliceMs = 5;
-/** Entries to apply between two checks of the time. */
-const entriesBetweenChecks = 32;
-/** A larger entry may hold many operations, and a time entry may end many deadlines. The time is checked after each such entry. */
-const smallEntryBytes = 1024;
 
 /** Passes committed entries to the state machine, in order and in short slices. */
 export class Applier {
@@ -80,14 +75,10 @@ export class Applier {
   private runSlice(): void {
     const { driver, clock } = this;
     const end = clock.now() + sliceMs;
-    let sinceCheck = 0;
     for (let entry = this.take(); entry !== undefined; entry = this.take()) {
       driver.apply(entry);
       if (this.stopped) return;
       this.applied = entry.index;
-      const isQuick = entry.data.length <= smallEntryBytes && !isTimeEntry(entry);
-      if (++sinceCheck < entriesBetweenChecks && isQuick) continue;
-      sinceCheck = 0;
       if (clock.now() < end) continue;
       this.pause();
       break;

@@ -52,11 +52,14 @@ export interface TornWrite {
   readonly bytes: number;
 }
 
-/** Stores a node's identity, term, vote and log durably. Only one node at a time can open a volume. */
+/**
+ * Stores a node's identity, term, vote and log durably. Only one node at a time can open a volume. Data is binary, and indexes need
+ * 48 bits. While the store is not open, calls reject with StorageError `failed` and the words "is not open".
+ */
 export interface LogStore {
   /**
    * Opens the volume, or creates it, and reads its content.
-   * @throws StorageError `in-use`, `foreign` (another node's volume), `corrupt` (file and offset named).
+   * @throws StorageError `in-use`, `foreign` (naming the volume's node, then `nodeId`), `corrupt` (file and offset named).
    */
   open(nodeId: string): Promise<StoredState>;
 
@@ -65,7 +68,7 @@ export interface LogStore {
    * a different id replaces the stored id. A store may reject that replacement. That matters when the node has voted for the node
    * that bootstrapped a cluster, and that node then loses its disk: with such a store, an operator has to empty this node's
    * volume.
-   * @throws StorageError `foreign` when the store has entries of another cluster
+   * @throws StorageError `foreign` when the store has entries of another cluster, naming "cluster OLD" and then "cluster NEW"
    */
   adopt(clusterId: string): Promise<void>;
 
@@ -79,6 +82,8 @@ export interface LogStore {
    * Appends the writes in order, with one sync for all of them. They are durable when it resolves. When it
    * rejects, none of them counts, and the caller may pass them again. One call at a time, unless
    * `takesBeside` allows more. Such calls settle in order, and when one rejects, all later ones reject too.
+   * Each part of each write counts: a vote or a base can come without entries, and a vote without a new term. An entry replaces
+   * the log from its index on, and a base discards all earlier writes' entries. Entries that would leave a gap reject the batch.
    * @param progressed may be called whenever a part of the work is on the disk. A leader steps down when its
    * disk reports no progress for `timing.stallMs`, so a store whose writes can take longer must call it.
    * @throws StorageError `full`, `failed`
@@ -115,6 +120,6 @@ export interface LogStore {
    */
   watchForLoss?(lost: (reason: string) => void): () => void;
 
-  /** Waits for calls in flight, then releases the volume. */
+  /** Waits for calls in flight, then releases the volume. May be called twice, and `open` may follow. */
   close(): Promise<void>;
 }

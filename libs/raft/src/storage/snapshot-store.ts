@@ -8,7 +8,11 @@ export interface DurableLog {
   readonly lastIndex: LogIndex;
 }
 
-/** Stores a node's snapshots. A snapshot is complete and checked, or it does not exist. */
+/**
+ * Stores a node's snapshots, each with all fields of its configuration. A snapshot is complete and checked, or it does not exist.
+ * The latest has the highest index, of up to 48 bits, even if an older `save` ends later. A snapshot that is being loaded or read is
+ * not removed. While the store is not open, calls reject with StorageError `failed` and the words "is not open".
+ */
 export interface SnapshotStore {
   /**
    * Opens the store of this volume and removes incomplete files that a crash left, except for a snapshot
@@ -16,7 +20,7 @@ export interface SnapshotStore {
    * @param log the state of the volume's log. A node that passes it promises that its term is durable before
    * it calls `receive`, and that all entries which a snapshot covers are durable before it calls `save`.
    * With that promise, the store can detect a log that is older than the latest snapshot.
-   * @throws StorageError `foreign` (another volume's), `corrupt` (file and offset named, or an older log)
+   * @throws StorageError `foreign` (of another node id or incarnation), `corrupt` (file and offset named, or an older log)
    */
   open(volume: VolumeIdentity, log?: DurableLog): Promise<SnapshotInfo | null>;
 
@@ -28,7 +32,7 @@ export interface SnapshotStore {
    */
   save(meta: SnapshotMeta, chunks: Iterable<Uint8Array>): Promise<SnapshotInfo>;
 
-  /** The chunks of a snapshot as they were saved. @throws StorageError `corrupt` */
+  /** The chunks of a snapshot as they were saved, also empty ones. @throws StorageError `corrupt`; `failed` if it was removed */
   load(snapshot: SnapshotInfo): AsyncIterable<Uint8Array>;
 
   /**
@@ -65,6 +69,6 @@ export interface SnapshotStore {
    */
   watchForLoss?(lost: (reason: string) => void): () => void;
 
-  /** Waits for calls in flight, then closes the files. */
+  /** Waits for calls in flight, then closes the files. May be called twice, and `open` may follow. */
   close(): Promise<void>;
 }

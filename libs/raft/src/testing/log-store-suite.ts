@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Entries, Entry } from '../core/entry.js';
 import type { LogStore, StoredState } from '../storage/log-store.js';
-import { type SuiteCase, rejects } from './suite.js';
+import { everyByte, highIndex, type SuiteCase, rejects } from './suite.js';
 import { entryOf, logWrite } from './writes.js';
 
 /**
@@ -87,6 +87,27 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
     },
   },
   {
+    name: "keeps a batch's last vote, also if its write has no entries and no new term",
+    run: async (blank) => {
+      const volume = await blank();
+      const votes = [null, 'n1'].map((votedFor) => logWrite({ hardState: { term: 1, votedFor } }));
+      await withLog(volume(), (log) => log.write([...votes, logWrite({ entries: [large(1)] })]));
+      assert.deepEqual((await stateOf(volume())).hardState, first);
+    },
+  },
+  {
+    name: 'keeps binary data, session entries, and indexes above 32 bits',
+    run: async (blank) => {
+      const volume = await blank();
+      const base = { index: highIndex, term: 1 };
+      const entries = [{ ...entryOf(highIndex + 1, 1, '', 'session'), data: everyByte }];
+      await withLog(volume(), (log) => log.write([logWrite({ base, commit: highIndex, entries })]));
+      const state = await stateOf(volume());
+      assert.deepEqual([state.base, state.commitIndex], [base, highIndex]);
+      assert.deepEqual(plain(state.entries), plain(entries));
+    },
+  },
+  {
     name: 'accepts concurrent writes when takesBeside allows them, and completes them in order',
     run: async (blank) => {
       const volume = await blank();
@@ -148,6 +169,17 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
       const { base, commitIndex, entries } = await stateOf(volume());
       assert.deepEqual({ base, commitIndex }, { base: { index: 10, term: 3 }, commitIndex: 10 });
       assert.deepEqual(plain(entries), plain([entryOf(11, 4, 'c'), entryOf(12, 4, 'd')]));
+    },
+  },
+  {
+    name: 'discards the entries above a new base too, also if its write has no entries',
+    run: async (blank) => {
+      const volume = await blank();
+      const base = { index: 2, term: 7 };
+      await withLog(volume(), (log) => log.write([logWrite({ entries: largeRange(1, 4) })]));
+      await withLog(volume(), (log) => log.write([logWrite({ base, commit: 2 })]));
+      const state = await stateOf(volume());
+      assert.deepEqual([state.base, plain(state.entries)], [base, []]);
     },
   },
   {

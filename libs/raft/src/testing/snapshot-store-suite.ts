@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { SnapshotInfo, SnapshotMeta } from '../core/snapshot.js';
 import type { VolumeIdentity } from '../storage/log-store.js';
 import type { SnapshotStore } from '../storage/snapshot-store.js';
-import { type SuiteCase, rejects } from './suite.js';
+import { highIndex, type SuiteCase, rejects } from './suite.js';
 
 /**
  * Creates an empty directory or its equivalent. The returned function makes a new store on it each time it is
@@ -29,8 +29,8 @@ export const snapshotStoreSuite: readonly SuiteCase<BlankSnapshots>[] = [
     run: async (blank) => {
       const place = await blank();
       const chunks = [bytes(0), bytes(1), bytes(70_000), bytes(0), bytes(3 * 1024 * 1024)];
-      const { store, snapshot } = await withSaved(place, 7, chunks);
-      assert.deepEqual(metaOf(snapshot), metaAt(7));
+      const { store, snapshot } = await withSaved(place, highIndex, chunks);
+      assert.deepEqual(metaOf(snapshot), metaAt(highIndex));
       assert.ok(snapshot.bytes > 3 * 1024 * 1024);
       await checkLoads(store, snapshot, chunks);
       await store.close();
@@ -97,6 +97,19 @@ export const snapshotStoreSuite: readonly SuiteCase<BlankSnapshots>[] = [
       }
       await checkLoads(store, snapshot, chunks);
       assert.equal(await store.receive(snapshot, 0, piece(0)), snapshot.bytes);
+      await store.close();
+      assert.deepEqual(await store.open(volume), snapshot);
+      await store.close();
+    },
+  },
+  {
+    name: 'keeps a received snapshot as the latest when an older one is saved afterwards',
+    run: async (blank) => {
+      const { snapshot, piece } = await sent(blank, 10, [bytes(10)]);
+      const { store } = await withSaved(await blank(), 5);
+      await receiveAll(store, snapshot, piece);
+      // The node tolerates a store that rejects the outdated snapshot.
+      await store.save(metaAt(9), [bytes(9)]).catch(() => undefined);
       await store.close();
       assert.deepEqual(await store.open(volume), snapshot);
       await store.close();
@@ -223,10 +236,11 @@ function bytes(length: number): Buffer {
   return Buffer.alloc(length).map((_, at) => (at * 7 + length) % 251) as Buffer;
 }
 
-function metaAt(index: number): SnapshotMeta {
+export function metaAt(index: number): SnapshotMeta {
   const member = { id: 'n1', address: 'a:1', incarnation: 'i1', role: 'voter' as const };
   const members = [{ ...member, promote: false, attributes: { http: 'ä' } }];
-  return { index, term: 3, configuration: { index: 1, members, outgoing: null } };
+  const configuration = { index: 1, members, outgoing: members, features: ['once'], replacedAt: 1 };
+  return { index, term: 3, configuration };
 }
 
 function metaOf({ index, term, configuration }: SnapshotMeta): SnapshotMeta {

@@ -12,6 +12,10 @@ export interface SuiteCase<Subject> {
   run(subject: Subject): Promise<void>;
 }
 
+/** A restored or recovered cluster continues at indexes above 32 bits. */
+export const highIndex = 2 ** 45;
+export const everyByte = Uint8Array.from({ length: 256 }, (_, byte) => byte);
+
 export function rejects(
   promise: Promise<unknown>,
   code: StorageErrorCode,

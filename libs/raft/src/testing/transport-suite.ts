@@ -5,7 +5,14 @@ import type { PeerAddress } from '../transport/transport.js';
 import { eventually } from './eventually.js';
 import type { SuiteCase } from './suite.js';
 import { type NewTransport, type NodeOptions, type Recorder, testCase } from './transport/group.js';
-import { append, heartbeat, inText, proposal, response } from './transport/messages.js';
+import {
+  append,
+  heartbeat,
+  inText,
+  otherRequests,
+  proposal,
+  response,
+} from './transport/messages.js';
 
 export type { NewTransport } from './transport/group.js';
 
@@ -16,17 +23,12 @@ const delivery = [
     async (group) => {
       const [n1, n2] = await group.startAll('n1', 'n2');
       await group.connect(n1, n2);
-      const sent = [
-        heartbeat,
-        append(1, 3),
-        proposal(1),
-        append(4, 2000),
-        { type: 'timeout-now', term: 3, lastIndex: 9 } as const,
-      ];
+      const sent = [heartbeat, append(1, 3), proposal(1), append(4, 2000), ...otherRequests];
       for (const message of sent) n1.transport.send('n2', message);
       await eventually(() => assert.equal(n2.messages.length, sent.length));
-      const texts = (messages: readonly Message[]) => messages.map(inText).sort();
-      assert.deepEqual(texts(n2.messages.map(({ message }) => message)), texts(sent));
+      const contents = (messages: readonly Message[]) =>
+        new Set(messages.map((message): unknown => JSON.parse(inText(message))));
+      assert.deepEqual(contents(n2.messages.map(({ message }) => message)), contents(sent));
       assert.deepEqual(senderOf(n2), { from: 'n1', incarnation: 'n1-a', clusterId: 'c1' });
     },
   ),
@@ -200,6 +202,15 @@ const handshakes = [
         assert.deepEqual([n2.messages, n2.disconnects], [[], []]);
       },
     ),
+  ),
+
+  testCase(
+    'reports a rejected dialer to `greeted`, with the node that it expects',
+    async (group) => {
+      const [n1, n2] = [await group.start('n1'), await group.start('n2', { clusterId: null })];
+      n1.transport.setPeers([n2.asPeer({ incarnation: 'lost' })]);
+      await eventually(() => assert.ok(n2.greetings.includes('n1 of c1 expects n2 lost')));
+    },
   ),
 
   testCase('does not let a blank node send requests', async (group) => {

@@ -85,6 +85,10 @@ export interface TransportHandler {
  * Carries messages between nodes. It may lose or delay messages, but must not change them. It must keep the
  * order of messages with entries, and of those with proposals. It must not deliver a message twice: a
  * repeated proposal would be appended twice. The tests in `@quorate/raft/testing` check an implementation.
+ *
+ * A handshake rejects a dialer without a cluster, a node of another cluster, and an unexpected id or incarnation. Both nodes report
+ * the reason: "ID belongs to no cluster", or one that names both values. A transport must call `greeted` even then, because that keeps
+ * a node that has lost its volume from bootstrapping. A peer's newer connection replaces its older one, without `disconnected`.
  */
 export interface Transport {
   /** Present if the transport counts. The values never decrease. */
@@ -92,7 +96,7 @@ export interface Transport {
 
   /**
    * Starts to listen. Resolves with the address at which peers reach this node, `host:port`.
-   * @throws RaftError `invalid-argument` if it cannot listen there
+   * @throws RaftError `invalid-argument` with the address, if it cannot listen there
    */
   listen(handler: TransportHandler): Promise<string>;
 
@@ -103,7 +107,7 @@ export interface Transport {
 
   /**
    * Sends the message, or drops it if there is no connection or the send buffer is full. Never throws or
-   * waits.
+   * waits, and delivers nothing before it returns. A response uses the connection that the peer has opened.
    * @param traceId a counter below 2^47 that is sent with the message
    */
   send(to: NodeId, message: Message, traceId?: number): void;
@@ -111,7 +115,7 @@ export interface Transport {
   /**
    * Asks which node responds at an address, for example before it is added as a member. Settles within 3
    * seconds, plus the time for the first lookup of a host name.
-   * @throws RaftError `peer-unreachable`; `peer-mismatch` if no compatible node responds; `invalid-argument`
+   * @throws RaftError `peer-unreachable` with the address; `peer-mismatch` if no compatible node responds; `invalid-argument`
    *   if the address is not `host:port`; `stopped`
    */
   probe(address: string): Promise<LocalIdentity>;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { NodeId } from '../../core/entry.js';
-import type { LocalIdentity } from '../../transport/hello-parts.js';
+import type { HelloTarget, LocalIdentity } from '../../transport/hello-parts.js';
 import type {
   PeerAddress,
   PeerState,
@@ -80,6 +80,7 @@ export class Recorder implements TransportHandler {
   readonly messages: Received[] = [];
   readonly disconnects: NodeId[] = [];
   readonly refusals: string[] = [];
+  readonly greetings: string[] = [];
   readonly states: (PeerState & { readonly peer: NodeId })[] = [];
   address = '';
   whenReceived: (() => void) | undefined;
@@ -97,6 +98,10 @@ export class Recorder implements TransportHandler {
   received(received: Received): void {
     this.messages.push(received);
     this.whenReceived?.();
+  }
+
+  greeted({ nodeId, clusterId }: LocalIdentity, to: HelloTarget | null): void {
+    if (to) this.greetings.push(`${nodeId} of ${clusterId} expects ${to.nodeId} ${to.incarnation}`);
   }
 
   disconnected(peer: NodeId): void {

@@ -1,4 +1,6 @@
 import type { AppendRequest, Message, ProposeRequest } from '../../core/message.js';
+import { metaAt } from '../snapshot-store-suite.js';
+import { everyByte, highIndex } from '../suite.js';
 
 export const heartbeat: Message = {
   type: 'heartbeat',
@@ -21,6 +23,14 @@ export const response: Message = {
   holdMs: 500,
   clock: 6,
 };
+
+const snapshot = { ...metaAt(highIndex), id: 's1', bytes: everyByte.length };
+export const otherRequests: readonly Message[] = [
+  { type: 'timeout-now', term: 3, lastIndex: highIndex },
+  { type: 'vote-request', term: 3, preVote: true, transfer: false, lastIndex: 9, lastTerm: 2 },
+  { type: 'snapshot-request', term: 3, session: 1, snapshot, offset: 0, data: everyByte },
+  { type: 'read-request', term: 3, id: 2 ** 40 },
+];
 
 export function append(from: number, count: number): AppendRequest {
   const entries = Array.from({ length: count }, (_, at) => ({

@@ -36,6 +36,10 @@ test('an application replicates its state through the service', async () => {
   await expect(node.propose(Uint8Array.of(1))).rejects.toBeInstanceOf(RaftError);
 });
 
+test('`ready` names app.init() while the node of a custom state machine is not open', async () => {
+  await expect(new RaftService(adder('n1')).ready()).rejects.toThrow('await app.init() first');
+});
+
 test('forRootAsync creates the options from other providers', async () => {
   const name = Symbol('name');
   @Module({ providers: [{ provide: name, useValue: 'n7' }], exports: [name] })

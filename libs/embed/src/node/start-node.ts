@@ -106,8 +106,9 @@ async function bootstrap(node: RaftNode<unknown>, log: Log): Promise<void> {
 }
 
 /**
- * Makes this node the first member of a new cluster, unless it belongs to one already.
- * @throws RaftError `already-bootstrapped` if this node has lost its volume and a cluster still has it as a member
+ * Makes this node the first member of a new cluster, unless it belongs to one already. Without `listenMs`, a member that has lost its
+ * volume can bootstrap a second cluster.
+ * @throws RaftError `already-bootstrapped` if this node is blank, and a cluster that lists it makes contact within `listenMs`
  */
 export async function bootstrapIfBlank(
   node: RaftNode<unknown>,

@@ -40,7 +40,9 @@ export class MachineHost extends Host {
 
   get node(): RaftNode<unknown> {
     if (this.#node === null) {
-      throw new Error('The Raft node is not open yet. Use it from onApplicationBootstrap on.');
+      throw new Error(
+        'The Raft node is not open yet. In main.ts, await app.init() first. In a provider, use the node from onApplicationBootstrap on.',
+      );
     }
     return this.#node;
   }

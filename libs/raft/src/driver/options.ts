@@ -132,7 +132,8 @@ export interface CallOptions {
 export interface BootstrapOptions extends CallOptions {
   /**
    * How long this node listens before it bootstraps a cluster, in milliseconds. Members of an existing cluster that know
-   * this node contact it every second. If one does, no second cluster is bootstrapped. Default 0.
+   * this node contact it every second. If one does, no second cluster is bootstrapped. The wait cannot detect members that are down
+   * or unreachable. It counts from the node's start, and towards `timeoutMs`. Default 0; use 2000 or more with a durable log.
    */
   readonly listenMs?: number;
 }

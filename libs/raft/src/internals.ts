@@ -33,6 +33,8 @@ export { type ItemsAfter, Ring } from './driver/observability/ring.js';
 export { AddressBook } from './cluster/address-book.js';
 export { exchangeDigests } from './node/exchange-digests.js';
 export { setElectionDeadline } from './node/election-deadline.js';
+export { type AsyncRestoration, isThenable } from './replica/async-methods.js';
+export { warnOnce } from './warn-once.js';
 export type { Applied } from './replica/sessions/applied.js';
 export type { NodeParts } from './node/node-parts.js';
 export { partsOf } from './node/raft-node.js';

@@ -1,5 +1,5 @@
 import type { Command, Restoration, StateMachine } from '@quorate/raft';
-import { applyWith } from '@quorate/raft/internals';
+import { applyWith, type AsyncRestoration, isThenable, warnOnce } from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
 import { rules } from '../oracles/rules.js';
 import {
@@ -24,6 +24,9 @@ export interface SharedByLedgers {
 
 /** Results are compared after each command. Whole states take longer, so they are compared at every eighth index. */
 const stateEvery = 8;
+
+const asyncRestoration = (method: string) =>
+  `The restoration's ${method} is async. A node waits for it, but the simulator cannot wait for real I/O, so its verdict may be wrong. Simulate with a synchronous restoration.`;
 
 /** The first chunk of a snapshot. */
 interface Head {
@@ -84,17 +87,18 @@ export class WorkloadLedger extends Ledger {
   }
 
   override restore(): Restoration {
-    const [ledger, machine] = [super.restore(), this.machine.restore?.()];
+    const ledger = super.restore();
+    const machine: AsyncRestoration | undefined = this.machine.restore?.();
     let head: Head | undefined;
     return {
       write: (chunk) => {
         if (head === undefined) head = JSON.parse(Buffer.from(chunk).toString()) as Head;
-        else machine?.write(chunk);
+        else if (isThenable(machine?.write(chunk))) warnOnce(asyncRestoration('write'));
       },
       finish: () => {
         for (const chunk of head?.ledger ?? []) ledger.write(Buffer.from(chunk));
         ledger.finish();
-        machine?.finish();
+        if (isThenable(machine?.finish())) warnOnce(asyncRestoration('finish'));
         this.isRestored = true;
         const [state, expected] = [this.state(), head?.state ?? ''];
         if (state === expected) return;

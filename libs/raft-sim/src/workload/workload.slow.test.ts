@@ -1,5 +1,5 @@
 import type { Command } from '@quorate/raft';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { rules } from '../oracles/rules.js';
 import { simulate } from '../simulate.js';
 
@@ -93,3 +93,12 @@ test.each([
     expect(await run(() => new Machine())).toEqual(report);
   },
 );
+
+test.each(['write', 'finish'] as const)("a restoration's async %s gets a warning", async (name) => {
+  using warned = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  class RestoresAsync extends Sum {
+    override restore = () => ({ ...super.restore(), [name]: () => Promise.resolve() });
+  }
+  await run(() => new RestoresAsync());
+  expect(warned.mock.lastCall?.[0]).toContain(`${name} is async`);
+});

@@ -150,7 +150,8 @@ export class RaftNode<Result> implements AsyncDisposable {
 
   /**
    * Makes this blank node the first voter of a new cluster. Resolves when the node leads and its first entry is committed.
-   * @throws RaftError `already-bootstrapped` if the node has a log, belongs to a cluster, or is a member that has lost its volume;
+   * A member that has lost its volume is blank too, so pass `listenMs`: without it, that member can bootstrap a second cluster.
+   * @throws RaftError `already-bootstrapped` if the node has a log, belongs to a cluster, or was contacted by a cluster that lists it;
    * `not-bootstrapped` if the node has `initialMembers`, because those members create the cluster automatically; `storage-fault`
    */
   bootstrap(options: BootstrapOptions = {}): Promise<void> {
@@ -261,7 +262,7 @@ export class RaftNode<Result> implements AsyncDisposable {
    * ```
    */
   read<T>(query: () => T, options: ReadOptions = {}): Promise<T> {
-    const { caller, core, driver } = this.parts;
+    const { caller, core, driver, replica } = this.parts;
     // One promise for each read, because there are many. It rejects with whatever is thrown here.
     return new Promise((resolve, reject) => {
       const terms = caller.begin(options);
@@ -278,7 +279,7 @@ export class RaftNode<Result> implements AsyncDisposable {
       ) {
         throw driver.failures.refused(core.isBlank ? 'not-bootstrapped' : 'removed');
       }
-      if (consistency === 'local' && minIndex <= driver.appliedIndex) {
+      if (consistency === 'local' && minIndex <= driver.appliedIndex && !replica.isBeingReplaced) {
         driver.meters.served('local');
         resolve(query());
       } else {

@@ -39,7 +39,7 @@ export interface StateMachine<Result> {
   /**
    * Applies one command and returns the result for its caller. It cannot be async. If the command is invalid, throw a
    * `RefusedCommandError` before you change anything. Any other error stops the node, because its state can no longer be
-   * trusted.
+   * trusted. It blocks heartbeats, so one command must take much less time than the election timeout.
    */
   apply(command: Command): Result;
 
@@ -100,7 +100,7 @@ export interface RaftExtensions<Result = unknown> {
    * again with the next entry.
    *
    * Like `StateMachine.apply`, the methods `expired`, `sessionEnded` and `clusterReplaced` are called at the same entry on every node,
-   * and may change the state. If one of these methods throws, the node stops.
+   * may change the state, and cannot be async. If one of these methods throws, the node stops.
    */
   expired?(names: Iterable<string>, at: LogPlace): void;
 
@@ -183,11 +183,15 @@ export interface RaftExtensions<Result = unknown> {
   readonly neverReplayUpTo?: LogIndex;
 }
 
-/** Receives the chunks of a snapshot in their order. If it throws, the node stops. */
+/**
+ * Receives the chunks of a snapshot in their order. Both methods may be async. Until their promise settles, the node applies no entry,
+ * and begins no snapshot or other restoration, so they must not wait for their own node. If one throws or rejects, the node stops.
+ * The node may drop a restoration before `finish`, without notice.
+ */
 export interface Restoration {
   /** Takes the next chunk. */
   write(chunk: Uint8Array): void;
-  /** All chunks were written. Replaces the state now, and not earlier. */
+  /** All chunks were written. Replaces the state now, and not earlier. Reads wait for it, but an earlier snapshot may still be open. */
   finish(): void;
 }
 

@@ -5,6 +5,7 @@ import type { Input } from '../../core/input.js';
 import type { Refusal } from '../../core/message.js';
 import { defaultLimits, defaultTiming, type Limits } from '../../core/options.js';
 import { RaftError } from '../../errors.js';
+import { Replica } from '../../replica/sessions/replica.js';
 import { schedulerOf, systemClock } from '../clock.js';
 import { Meters } from '../observability/meters.js';
 import { type CallTerms, Proposal, Read, type ReadNeeds, Single } from './call.js';
@@ -39,6 +40,7 @@ function setup(limits: Partial<Limits> = {}) {
   const driver = {
     tuning: { timing: defaultTiming, limits: { ...defaultLimits, ...limits } },
     failures: new Failures('n2', core, { awaited: () => null, conflict: () => null }),
+    replica: new Replica({ stateMachine: { apply: vi.fn() }, tell: vi.fn() }),
     meters: new Meters(),
     awaitsCluster: false,
     hasLeft: false,

@@ -28,6 +28,7 @@ const sweepMs = 50;
 type CallsDriver = Pick<
   NodeContext,
   | 'tuning'
+  | 'replica'
   | 'failures'
   | 'meters'
   | 'leaderId'
@@ -344,6 +345,7 @@ export class Calls<Result> implements CallOwner<Result> {
     }
     if (call.refusal !== null) return failures.refused(call.refusal, call.outcome);
     if (call.kind !== 'read') return failures.deadline(call);
+    if (this.driver.replica.isBeingReplaced) return failures.restoring(call);
     const { consistency, maxStaleMs, minIndex } = call.needs;
     const { appliedIndex } = this.reads;
     if (minIndex > appliedIndex) return failures.behind(call, minIndex, appliedIndex);

@@ -111,6 +111,12 @@ export class Failures {
     return this.error('deadline', 'not-applied', true, message);
   }
 
+  /** A read waited for an async `finish`. */
+  restoring({ timeoutMs }: FailedCall): RaftError {
+    const message = `${this.id} is restoring a snapshot, and did not finish within ${timeoutMs} ms. Try again, or read from another node.`;
+    return this.error('deadline', 'not-applied', true, message);
+  }
+
   aborted({ outcome }: FailedCall, reason: unknown): RaftError {
     const message = `the caller aborted the request: ${inWords(outcome)}`;
     return this.error('aborted', outcome, false, message, reason);

@@ -61,7 +61,7 @@ export class Reads extends RequestQueue<Read> {
 
   /** Call this when the state may have become more recent. Serves the bounded reads for which it is recent enough. */
   serveBounded(): void {
-    if (this.stale.length === 0) return;
+    if (this.stale.length === 0 || this.driver.replica.isBeingReplaced) return;
     const { stale: waiting } = this;
     const staleness = this.driver.staleness();
     this.stale = waiting.filter(({ needs }) => needs.maxStaleMs < staleness);
@@ -80,7 +80,8 @@ export class Reads extends RequestQueue<Read> {
   }
 
   private serveTogether(index: LogIndex, reads: readonly Read[]): void {
-    if (index > this.appliedIndex) this.unapplied.push({ index, reads });
+    const mustWait = index > this.appliedIndex || this.driver.replica.isBeingReplaced;
+    if (mustWait) this.unapplied.push({ index, reads });
     else for (const read of reads) this.serve(read);
   }
 

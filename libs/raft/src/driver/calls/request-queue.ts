@@ -64,7 +64,7 @@ export abstract class RequestQueue<C extends Read | Single> {
   constructor(
     protected readonly driver: Pick<
       NodeContext,
-      'leaderId' | 'isLeaderCutOff' | 'staleness' | 'step'
+      'leaderId' | 'isLeaderCutOff' | 'replica' | 'staleness' | 'step'
     >,
     protected readonly calls: Pick<CallOwner<unknown>, 'newId' | 'flushSoon' | 'refuse' | 'serve'>,
   ) {}

@@ -9,7 +9,7 @@ import type { NodeContext } from '../context.js';
 import type { Applier } from '../effects/applier.js';
 import type { LogWriter } from '../effects/log-writer.js';
 import type { SnapshotAttempt } from '../event.js';
-import type { Restoration } from '../../replica/state-machine.js';
+import { type AsyncRestoration, isThenable, restorationStep } from '../../replica/async-methods.js';
 import { RescueSnapshots } from './rescue-snapshots.js';
 import { pieceBytes } from './snapshot-stream.js';
 import { type SnapshotOptions, SnapshotTaker } from './snapshot-taker.js';
@@ -36,6 +36,9 @@ export class Snapshots {
   private isCompacting = false;
   /** Aborts the latest `restore`. */
   private restoring = new AbortController();
+  /** The last async `write` or `finish`. A newer restoration cannot cancel it, and waits for it. Never rejects. */
+  private asyncStep: Promise<void> | null = null;
+  private readonly stopped = new AbortController();
   /** The followers to which a snapshot's last piece was sent. */
   private readonly sentInFull = new WeakMap<SnapshotInfo, Set<NodeId>>();
 
@@ -81,6 +84,7 @@ export class Snapshots {
   stop(cause: unknown): void {
     this.taker.stop(cause);
     this.restoring.abort();
+    this.stopped.abort();
   }
 
   /** Call this after `stop`. Resolves when no task uses a store any more. */
@@ -151,13 +155,15 @@ export class Snapshots {
     const { driver } = this;
     // No entries are applied until `stateRestored`.
     this.applier.hold();
+    if (this.asyncStep !== null) await this.asyncStep;
     try {
       while (!signal.aborted) {
-        const state = this.options.machine.restore();
+        const state: AsyncRestoration = this.options.machine.restore();
         if (await this.load(snapshot, state, signal)) {
-          // No `await` from here on: the state and its applied index change together, and only if they are still wanted.
           signal.throwIfAborted();
-          state.finish();
+          const finished = state.finish();
+          // After a synchronous `finish`, the state and its applied index must change in the same turn.
+          if (isThenable(finished)) await this.waitFor(finished, signal);
           this.stateRestored(snapshot);
           return;
         }
@@ -174,7 +180,7 @@ export class Snapshots {
    */
   private async load(
     snapshot: SnapshotInfo,
-    state: Restoration,
+    state: AsyncRestoration,
     signal: AbortSignal,
   ): Promise<boolean> {
     let isInStateMachine = false;
@@ -182,7 +188,8 @@ export class Snapshots {
       for await (const chunk of this.options.store.load(snapshot)) {
         signal.throwIfAborted();
         isInStateMachine = true;
-        state.write(chunk);
+        const written = state.write(chunk);
+        if (isThenable(written)) await this.waitFor(written, signal);
         isInStateMachine = false;
         await new Promise<void>((resolve) => this.driver.clock.soon(resolve));
         signal.throwIfAborted();
@@ -193,6 +200,15 @@ export class Snapshots {
       this.driver.tell({ type: 'snapshot-failed', attempt: 'restore', error: messageOf(error) });
       return false;
     }
+  }
+
+  /** A rejection stops the node like a throw, even if a newer snapshot has arrived. @throws if `signal` has aborted meanwhile */
+  private async waitFor(result: PromiseLike<unknown>, signal: AbortSignal): Promise<void> {
+    this.asyncStep = restorationStep(result, this.stopped.signal).catch((cause: unknown) =>
+      this.driver.fail('the snapshot of a leader', cause),
+    );
+    await this.asyncStep;
+    signal.throwIfAborted();
   }
 
   // --- on every node -------------------------------------------------------------------------------

@@ -3,6 +3,7 @@ import type { Entry, NodeId, Term } from '../../core/entry.js';
 import { RaftLog } from '../../core/log.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { RaftError } from '../../errors.js';
+import { type AsyncRestoration, restorationStep } from '../../replica/async-methods.js';
 import { Replica } from '../../replica/sessions/replica.js';
 import type { LogStore, StoredState } from '../../storage/log-store.js';
 import { reconcile } from '../../storage/reconcile.js';
@@ -50,9 +51,9 @@ export async function restoreState(
   store: SnapshotStore,
   snapshot: SnapshotInfo,
 ): Promise<void> {
-  const state = machine.restore();
-  for await (const chunk of store.load(snapshot)) state.write(chunk);
-  state.finish();
+  const state: AsyncRestoration = machine.restore();
+  for await (const chunk of store.load(snapshot)) await restorationStep(state.write(chunk));
+  await restorationStep(state.finish());
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { SnapshotInfo } from '../../core/snapshot.js';
+import { type AsyncRestoration, restorationStep } from '../../replica/async-methods.js';
 import { ImageReader } from '../../replica/sessions/session-snapshot.js';
 import type { Restoration } from '../../replica/state-machine.js';
 import { readExport } from '../../driver/snapshots/snapshot-stream.js';
@@ -16,10 +17,11 @@ export async function readBackup(
 ): Promise<SnapshotInfo> {
   // Only the application can decode the results that sessions keep.
   const sessions = new ImageReader<null>({ encode: () => new Uint8Array(), decode: () => null });
+  const machine: AsyncRestoration = state;
   const snapshot = await readExport(source, name, (chunk) =>
-    (sessions.wantsMore ? sessions : state).write(chunk),
+    sessions.wantsMore ? sessions.write(chunk) : restorationStep(machine.write(chunk)),
   );
   sessions.finish();
-  state.finish();
+  await restorationStep(machine.finish());
   return snapshot;
 }

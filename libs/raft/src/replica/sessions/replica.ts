@@ -4,16 +4,11 @@ import { decodeConfiguration, type Configuration } from '../../core/configuratio
 import type { Entry } from '../../core/entry.js';
 import { CannotApplyError, RefusedCommandError } from '../../errors.js';
 import { warnOnce } from '../../warn-once.js';
+import { type AsyncRestoration, callSynchronous, isThenable } from '../async-methods.js';
 import type { FailureOptions } from '../failure-options.js';
 import type { Proposed } from '../proposed.js';
 import { StartedChunks } from '../started-chunks.js';
-import type {
-  Command,
-  RaftExtensions,
-  Restoration,
-  SnapshotMachine,
-  StateMachine,
-} from '../state-machine.js';
+import type { Command, RaftExtensions, SnapshotMachine, StateMachine } from '../state-machine.js';
 import { copy } from '../../values/copy.js';
 import { isScalar, type Fields } from '../../values/kinds.js';
 import { Deadlines } from '../time/deadlines.js';
@@ -24,9 +19,6 @@ import type { SessionEvent } from './session-event.js';
 import { encodeImage, ImageReader } from './session-snapshot.js';
 import type { SessionRules } from './session-rules.js';
 import { SessionTable, type SessionTablePorts } from './session-table.js';
-
-const asyncApply =
-  'stateMachine.apply is async. The node does not wait for it, so commands overlap and the states of members can differ. Make it synchronous.';
 
 const rejectedError =
   "stateMachine.apply threw, and the node continues because of failedCommands: 'reject'. If only this machine had the error, its state now differs. Remove the option, and throw RefusedCommandError to reject a command.";
@@ -46,6 +38,8 @@ export class Replica<Result> {
   readonly sessions: SessionTable<Result | CommandFailure>;
   readonly deadlines: Deadlines;
   readonly extensions: RaftExtensions<Result>;
+  /** From the call of an async `finish` until `restored`. The state then matches no log index, so reads must wait. */
+  isBeingReplaced = false;
   private readonly perform: (command: Command) => Result | CommandFailure;
   private readonly results: ResultCodec<Result>;
 
@@ -65,7 +59,9 @@ export class Replica<Result> {
           : detached(answer as Proposed<Result>, this.results),
       tell: (event) => options.tell(event),
       timePassed: (at) =>
-        this.deadlines.advance(at.clusterTimeMs, (names) => extensions.expired?.(names, at)),
+        this.deadlines.advance(at.clusterTimeMs, (names) =>
+          callSynchronous('raftExtensions.expired', () => extensions.expired?.(names, at)),
+        ),
       resultBytes: (result) =>
         result instanceof CommandFailure ? 0 : (extensions.resultBytes?.(result) ?? 0),
       droppedResult,
@@ -100,7 +96,9 @@ export class Replica<Result> {
         mustSupport('this node', this.extensions, configuration);
         this.extensions.configurationApplied?.(configuration);
         if (configuration.replacedAt === index) {
-          this.extensions.clusterReplaced?.({ index, term, clusterTimeMs });
+          callSynchronous('raftExtensions.clusterReplaced', () =>
+            this.extensions.clusterReplaced?.({ index, term, clusterTimeMs }),
+          );
         }
         return { index, term, result: undefined };
       }
@@ -111,6 +109,7 @@ export class Replica<Result> {
 
   /** Call this with the configuration of a snapshot, after the state was restored from it. */
   restored(configuration: Configuration): void {
+    this.isBeingReplaced = false;
     this.extensions.configurationApplied?.(configuration);
     this.extensions.keptResultsCounted?.(this.sessions.keptBytes);
   }
@@ -127,7 +126,7 @@ export class Replica<Result> {
     };
   }
 
-  private restoration(state: Restoration): Restoration {
+  private restoration(state: AsyncRestoration): AsyncRestoration {
     const deadlines = this.deadlines.restore();
     const image = new ImageReader<Result>(this.results, (deadline) => deadlines.add(deadline));
     return {
@@ -135,8 +134,10 @@ export class Replica<Result> {
       finish: () => {
         const sessions = image.finish();
         deadlines.finish(sessions.clusterTime);
-        state.finish();
+        const finished = state.finish();
         this.sessions.replaceBy(sessions);
+        this.isBeingReplaced = isThenable(finished);
+        return finished;
       },
     };
   }
@@ -172,9 +173,7 @@ export function applyWith<Result>(
       return new CommandFailure('SkippedCommand', 'the operators of this cluster skip it');
     }
     try {
-      const result = machine.apply(command);
-      if (result instanceof Promise) warnOnce(asyncApply);
-      return result;
+      return callSynchronous('stateMachine.apply', () => machine.apply(command));
     } catch (error) {
       if (isFromThisMachine(error)) throw error;
       if (error instanceof RefusedCommandError) {

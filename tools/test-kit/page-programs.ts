@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { Program, samplesOf } from './index.mjs';
+import { freePorts, Program, samplesOf } from './index.mjs';
 
 /** The samples of a page that are in no example. Together they form one program. */
 export interface PageProgram {
@@ -23,8 +23,8 @@ export function pageProgramsIn(root: string): PageProgram[] {
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith(extension) && !/^api\/|node_modules/.test(name))
       .map((name) => `${folder}/${name}`);
-  const examples = [...filesIn('examples', '.ts'), streamPage].map((file) =>
-    withoutIndent(readFileSync(join(root, file), 'utf8')),
+  const examples = [...filesIn('examples', '.ts'), ...filesIn('examples', '.mjs'), streamPage].map(
+    (file) => withoutIndent(readFileSync(join(root, file), 'utf8')),
   );
   // A sample may leave out what an example has between its paragraphs, such as the lines after the imports.
   const isInExample = (sample: string) =>
@@ -54,12 +54,12 @@ export async function expectPrintedComments(
 ): Promise<void> {
   let script = '';
   let expected = '';
+  const peerPort = await freePorts(1);
   for (const { page, code } of programs) {
     const file = `${page.replaceAll('/', '-')}.mjs`;
-    const source = code.replaceAll(
-      /http:\/\/localhost:800(\d)/g,
-      (_, i: string) => urls[Number(i)]!,
-    );
+    const source = code
+      .replaceAll(/\b9301\b/g, `${peerPort}`)
+      .replaceAll(/http:\/\/localhost:800(\d)/g, (_, i: string) => urls[Number(i)]!);
     writeFileSync(join(folder, file), source);
     script += `console.log('${page}'); await import('./${file}');`;
     expected += `${page}\n${source.match(/(?<=; \/\/ ).*\n/g)?.join('') ?? ''}`;

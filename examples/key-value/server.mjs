@@ -1,0 +1,75 @@
+import { createServer } from 'node:http';
+import { parseArgs } from 'node:util';
+import { fileLog, fileSnapshots, RaftError, RaftNode, tcpTransport } from 'quorate/raft';
+import { encode, Store } from './store.mjs';
+
+const args = parseArgs({ options: { bootstrap: { type: 'boolean' } }, allowPositionals: true });
+const [id, httpPort, raftPort] = args.positionals;
+if (!id || !Number(httpPort) || !Number(raftPort) || args.positionals.length > 3) {
+  throw new Error('Usage: node server.mjs ID HTTP_PORT RAFT_PORT [--bootstrap]');
+}
+
+const dir = `key-value-data/${id}`;
+const store = new Store();
+const node = await RaftNode.open({
+  id,
+  stateMachine: store,
+  log: fileLog({ dir }),
+  snapshots: fileSnapshots({ dir: `${dir}/snapshots` }),
+  transport: tcpTransport({ listen: { host: '127.0.0.1', port: Number(raftPort) } }),
+});
+
+if (args.values.bootstrap && node.status.lastIndex === 0) {
+  // A member that has lost its volume is blank too. Its cluster contacts it within `listenMs`.
+  await node.bootstrap({ listenMs: 3000, timeoutMs: 30_000 }).catch((error) => {
+    if (error.code !== 'already-bootstrapped') throw error;
+    console.warn(error.message);
+  });
+}
+
+/** @param {import('./store.mjs').Change} change */
+const write = async (change) => (await node.propose(encode(change))).result;
+
+/** @type {Record<string, (param: (name: string) => string) => unknown>} */
+const routes = {
+  'PUT /join': (param) => node.membership.add({ id: param('id'), address: param('address') }),
+  'PUT /set': (param) => write({ type: 'set', key: param('key'), value: param('value') }),
+  'GET /get': (param) => node.read(() => ({ value: store.get(param('key')) })),
+  'DELETE /remove': (param) => write({ type: 'remove', key: param('key') }),
+  'PUT /snapshot': () => node.snapshot(),
+  'GET /status': () => ({ role: node.status.role, unreadiness: node.unreadiness }),
+};
+
+/** @type {(message: string) => never} */
+const invalid = (message) => {
+  throw new RaftError('invalid-argument', message, { outcome: 'not-applied', retryable: false });
+};
+
+const server = createServer(async ({ method, url }, response) => {
+  response.setHeader('content-type', 'application/json');
+  try {
+    const { pathname, searchParams } = new URL(`http://localhost${url}`);
+    const route = routes[`${method} ${pathname}`];
+    if (!route) invalid(`Use one of these routes: ${Object.keys(routes).join(', ')}.`);
+    const body = await route((name) => searchParams.get(name) ?? invalid(`${name} is missing.`));
+    response.end(`${JSON.stringify(body)}\n`);
+  } catch (error) {
+    const {
+      code,
+      message,
+      retryable,
+      outcome = 'unknown',
+    } = /** @type {Partial<RaftError>} */ (error);
+    response.statusCode = retryable || outcome === 'unknown' ? 503 : 400;
+    response.end(`${JSON.stringify({ code, message, outcome })}\n`);
+  }
+});
+server.listen(Number(httpPort), '127.0.0.1', () => console.log(`listening, pid ${process.pid}`));
+
+// `close` transfers the leadership, settles the open calls, and ends the events.
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => node.close());
+for await (const event of node.events({ since: 1 })) {
+  if (event.type === 'leader-changed') console.log(`term ${event.term}: leader ${event.leader}`);
+  else if ('error' in event) console.warn(JSON.stringify(event));
+}
+server.close().closeAllConnections();

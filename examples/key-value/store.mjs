@@ -1,0 +1,43 @@
+/** @typedef {{ type: 'set', key: string, value: string } | { type: 'remove', key: string }} Change */
+
+export const encode = (/** @type {unknown} */ value) => Buffer.from(JSON.stringify(value));
+const decode = (/** @type {Uint8Array} */ data) => JSON.parse(new TextDecoder().decode(data));
+
+/** The state machine. Every node applies the same changes in the same order. */
+export class Store {
+  /** @type {Map<string, string>} */
+  #values = new Map();
+
+  /** @param {string} key */
+  get(key) {
+    return this.#values.get(key) ?? null;
+  }
+
+  /** @param {import('quorate/raft').Command} command */
+  apply({ data }) {
+    const change = /** @type {Change} */ (decode(data));
+    const previous = this.get(change.key);
+    if (change.type === 'set') this.#values.set(change.key, change.value);
+    else if (change.type === 'remove') this.#values.delete(change.key);
+    // Newer nodes may apply this change, so skipping it would make the states diverge.
+    else throw new Error('Unknown change type. Upgrade this node.');
+    return { previous };
+  }
+
+  *snapshot() {
+    // Copy before the first `yield`: after it, `apply` runs again.
+    const entries = [...this.#values];
+    for (let at = 0; at < entries.length; at += 100) yield encode(entries.slice(at, at + 100));
+  }
+
+  /** @returns {import('quorate/raft').Restoration} */
+  restore() {
+    const values = new Map();
+    return {
+      write: (chunk) => {
+        for (const [key, value] of decode(chunk)) values.set(key, value);
+      },
+      finish: () => (this.#values = values),
+    };
+  }
+}

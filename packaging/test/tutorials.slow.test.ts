@@ -20,6 +20,7 @@ const tutorials = [
   { name: 'the tutorial of 0.5', page: join(await releasedCheckout('cc114777'), tutorialPage) },
   { name: 'the tutorial of 0.6', page: join(await releasedCheckout('f7614ea0'), tutorialPage) },
   { name: 'the tutorial of 0.7', page: join(await releasedCheckout('cee4e340'), tutorialPage) },
+  { name: 'the tutorial of 0.8', page: join(await releasedCheckout('7c77d63b'), tutorialPage) },
 ];
 
 /** The package has no dependencies, so npm needs no registry. */

@@ -16,6 +16,7 @@ const releases = [
   { version: '0.5', commit: 'cc114777' },
   { version: '0.6', commit: 'f7614ea0' },
   { version: '0.7', commit: 'cee4e340' },
+  { version: '0.8', commit: '7c77d63b' },
 ];
 
 it.each(releases)(

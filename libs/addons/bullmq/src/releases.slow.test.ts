@@ -14,6 +14,7 @@ const released = {
   '0.5': await releasedEntries<typeof present>('cc114777', entries),
   '0.6': await releasedEntries<typeof present>('f7614ea0', entries),
   '0.7': await releasedEntries<typeof present>('cee4e340', entries),
+  '0.8': await releasedEntries<typeof present>('7c77d63b', entries),
 };
 
 let url: string;
@@ -64,11 +65,11 @@ it.each(['app/bullmq/', 'app/bullmq/v1/queues/bull:q/'])(
   },
 );
 
-it('workers of releases 0.5 to 0.7 and a new one run each job once, within a limiter and a global concurrency', async () => {
-  const all = [released['0.5'], released['0.6'], released['0.7'], present].map((release) =>
-    processOf(release, 'turns/'),
+it('workers of releases 0.5 to 0.8 and a new one run each job once, within a limiter and a global concurrency', async () => {
+  const all = [released['0.5'], released['0.6'], released['0.7'], released['0.8'], present].map(
+    (release) => processOf(release, 'turns/'),
   );
-  await all[0]!.queue.setGlobalConcurrency(10);
+  await all[0]!.queue.setGlobalConcurrency(13);
   const runs: unknown[] = [];
   const ranIn = new Set<number>();
   let [active, mostActive] = [0, 0];
@@ -84,10 +85,10 @@ it('workers of releases 0.5 to 0.7 and a new one run each job once, within a lim
       { concurrency: 3, limiter: { max: 200, duration: 3_600_000 } },
     );
   }
-  await Promise.all(all.map(({ queue }) => queue.addBulk(jobs(53))));
-  await all[0]!.hasCounts({ completed: 200, active: 0, waiting: 12 });
+  await Promise.all(all.map(({ queue }) => queue.addBulk(jobs(43))));
+  await all[0]!.hasCounts({ completed: 200, active: 0, waiting: 15 });
   expect([runs.length, new Set(runs).size]).toEqual([200, 200]);
-  expect(mostActive).toBeLessThanOrEqual(10);
+  expect(mostActive).toBeLessThanOrEqual(13);
   expect(all.flatMap(({ errors }) => errors)).toEqual([]);
 });
 

@@ -16,6 +16,7 @@ const release04 = await releasedEntries<typeof present>('7766f20a', entries);
 const release05 = await releasedEntries<typeof present>('cc114777', entries);
 const release06 = await releasedEntries<typeof present>('f7614ea0', entries);
 const release07 = await releasedEntries<typeof present>('cee4e340', entries);
+const release08 = await releasedEntries<typeof present>('7c77d63b', entries);
 
 let url: string;
 beforeAll(async () => {
@@ -49,6 +50,8 @@ describe.each([
   ['a rollback to release 0.6', present, release06],
   ['a deploy from release 0.7', release07, present],
   ['a rollback to release 0.7', present, release07],
+  ['a deploy from release 0.8', release08, present],
+  ['a rollback to release 0.8', present, release08],
 ])('during %s', (_, first, second) => {
   async function both(topic: string) {
     const [a, b] = [await start(first, topic), await start(second, topic)];
@@ -98,6 +101,7 @@ it.for([
   ['0.5', release05],
   ['0.6', release06],
   ['0.7', release07],
+  ['0.8', release08],
 ] as const)(
   'servers of release %s and of this release exchange events and answers above 1 MiB',
   async ([, release], { task }) => {

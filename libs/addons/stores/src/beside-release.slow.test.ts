@@ -13,6 +13,7 @@ const storesOf = async (commit: string) =>
 const [release04, release05] = [await storesOf('7766f20a'), await storesOf('cc114777')];
 const release06 = await storesOf('f7614ea0');
 const release07 = await storesOf('cee4e340');
+const release08 = await storesOf('7c77d63b');
 const newClient = oneNode();
 
 describe.each([
@@ -24,6 +25,8 @@ describe.each([
   ['0.6 writes second', current, release06],
   ['0.7 writes first', release07, current],
   ['0.7 writes second', current, release07],
+  ['0.8 writes first', release08, current],
+  ['0.8 writes second', current, release08],
 ])('replicas of two releases share their keys if %s', (_, first, second) => {
   it.each(['short', 'long'.repeat(100)])('for Keyv, logins and both limiters (%#)', async (key) => {
     const db = newClient();

@@ -38,7 +38,7 @@ class ExampleNode {
 
   async start(): Promise<void> {
     const program = Program.node(this.command.split(' ').slice(1), { cwd: project });
-    onTestFinished(async () => void (await program.end('SIGKILL')));
+    onTestFinished(() => program.signal('SIGKILL'));
     this.program = program;
     await program.printed('listening');
   }
@@ -64,7 +64,7 @@ const examples = [
     blocks: tutorial,
     printed: { joined: '{"value":"hello"}', killed: '{"previous":"hello"}\n' },
     write: (key: string) => `/set?key=${key}&value=7`,
-    read: (key: string) => [`/get?key=${key}`, { value: '7' }] as const,
+    read: (key: string): [string, object] => [`/get?key=${key}`, { value: '7' }],
     invalid: ['/set?key=a', '/sett'],
   },
   {
@@ -73,7 +73,7 @@ const examples = [
     blocks: samplesOf('examples/sqlite/README.md', 'shell'),
     printed: { joined: '{"name":"shop","balance":30}', killed: '' },
     write: (key: string) => `/account?name=${key}&balance=7`,
-    read: (key: string) => [`/account?name=${key}`, { balance: 7 }] as const,
+    read: (key: string): [string, object] => [`/account?name=${key}`, { balance: 7 }],
     invalid: [
       '/account?name=a&balance=random()',
       '/transfer?id=t1&from=wallet&to=shop&amount=1&memo=repeated',

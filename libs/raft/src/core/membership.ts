@@ -11,6 +11,7 @@ import {
 } from './configuration.js';
 import type { NodeId } from './entry.js';
 import type { Refusal } from './message.js';
+import type { Progress } from './progress.js';
 import { unconfirmedVoters } from './quorum-check.js';
 import type { RaftState } from './raft-state.js';
 import { restartProgress, trackPeers } from './progress-tracker.js';
@@ -186,11 +187,21 @@ export function promoteCaughtUp(raft: RaftState): void {
   const ready = raft.configuration.members.find(({ id, role, promote }) => {
     const progress = raft.leadership?.progress.get(id);
     if (role !== 'learner' || !promote || progress === undefined) return false;
-    return progress.state === 'replicate' && progress.match >= progress.catchUpTarget;
+    if (progress.state !== 'replicate') return false;
+    return progress.match >= progress.catchUpTarget || keepsUp(raft, progress);
   });
   if (ready === undefined) return;
   const changes = [{ type: 'promote', id: ready.id }] as const;
   changeMembership(raft, { changes, expectedIndex: null });
+}
+
+/**
+ * Under load, a learner that is further away than the quorum never has the latest commit. A lag of less than an election
+ * timeout is small enough, unless the learner has stopped storing entries, or lacks this configuration or term.
+ */
+function keepsUp(raft: RaftState, { match, caughtUpAt, cannotStore }: Progress): boolean {
+  const needed = Math.max(raft.configuration.index, raft.leadership?.termStart ?? Infinity);
+  return match >= needed && !cannotStore && raft.now - caughtUpAt < raft.timing.electionMs[0];
 }
 
 /** Whether the removal of this leader from the voters is committed: it then steps down (thesis §4.2.2, §4.3). */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { voteRequest, voteResponse } from '../cluster/messages.js';
+import { appendResponse, voteRequest, voteResponse } from '../cluster/messages.js';
 import { joining, Network, roles, withLeader } from '../cluster/network.js';
 import { member } from '../cluster/server.js';
 
@@ -179,6 +179,61 @@ describe('thesis §4.2.1 catching up new servers', () => {
     net.settle();
     const moved = net.status('S2').configuration.members.find(({ id }) => id === 'S3');
     expect(moved).toMatchObject({ role: 'voter', address: 'elsewhere:9000' });
+  });
+});
+
+describe('thesis §4.2.1 a learner that never has the latest commit', () => {
+  /** The learner S4 has had all entries at a heartbeat `lagMs` ago, which the leader learns only now. */
+  function withLag(lagMs: number, meanwhile: (net: Network) => void = () => undefined): Network {
+    const net = withLeader({ members: ['S1', 'S2', 'S3', member('S4', 'learner')] });
+    net.slowDisk('S4');
+    net.change('S1', joining('S4'));
+    net.elapse(100);
+    net.propose('S1', 'x');
+    meanwhile(net);
+    net.elapse(lagMs - 100);
+    net.persist('S4', 1);
+    return net;
+  }
+
+  test.each([
+    [400, 'voter'],
+    [500, 'learner'],
+  ])('with a lag of %i ms is a %s', (lagMs, role) => {
+    const net = withLag(lagMs);
+    net.elapse(1000);
+    expect(roles(net, 'S1')).toMatchObject({ S4: role });
+  });
+
+  test('is not promoted while it reports a storage fault', () => {
+    const net = withLag(200);
+    const acknowledgements = net.take();
+    net.failWrite('S4');
+    net.elapse(100);
+    for (const late of acknowledgements) net.hand(late);
+    net.elapse(1000);
+    expect(roles(net, 'S1')).toMatchObject({ S4: 'learner' });
+  });
+
+  test('is not promoted without the current configuration', () => {
+    const net = withLag(200, (early) => early.change('S1', joining('S5')));
+    net.elapse(1000);
+    expect(roles(net, 'S1')).toMatchObject({ S4: 'learner' });
+  });
+
+  test('is not promoted without an entry of the current term', () => {
+    const net = new Network({
+      members: ['S1', 'S2', 'S3', { ...member('S4', 'learner'), promote: true }],
+    });
+    net.isolate('S4');
+    net.expire('S1');
+    while (net.status('S1').role !== 'leader') net.deliver();
+    net.expire('S1');
+    net.elapse(100);
+    net.receive('S1', 'S4', appendResponse({ term: 2, session: 3, match: 1 }));
+    net.elapse(1000);
+    expect(net.status('S1').peers.at(-1)).toMatchObject({ state: 'replicate', match: 1 });
+    expect(roles(net, 'S1')).toMatchObject({ S4: 'learner' });
   });
 });
 

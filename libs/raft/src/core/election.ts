@@ -278,7 +278,7 @@ function stepDown(raft: RaftState, reason: StepDownReason): void {
   raft.setLeader(null);
   raft.resetElectionDeadline();
   const { transfer } = leadership;
-  const handedOver = transfer?.sent === true && reason === 'higher-term';
+  const handedOver = transfer !== null && transfer.asked.length > 0 && reason === 'higher-term';
   raft.emit({
     type: 'stepped-down',
     term: raft.term,

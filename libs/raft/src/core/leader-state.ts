@@ -9,11 +9,13 @@ import { Reads } from './read-index-queue.js';
 export interface Transfer {
   /** Id of the caller's request. */
   readonly id: number;
-  readonly to: NodeId;
+  to: NodeId;
+  /** Whether the caller has chosen the target, so that the leader must not choose another. */
+  readonly isNamed: boolean;
   /** The transfer fails at this time. */
   readonly deadline: number;
-  /** Whether TimeoutNow was sent to the target. */
-  sent: boolean;
+  /** The targets to which TimeoutNow was sent. Each of them may win. */
+  readonly asked: NodeId[];
 }
 
 /** The no-op that a quorum must store before a change of voters. See `quorum-check.ts`. */

@@ -1,6 +1,7 @@
 import { voters } from './configuration.js';
 import { campaign } from './election.js';
 import type { NodeId } from './entry.js';
+import type { Transfer } from './leader-state.js';
 import type { TimeoutNow } from './message.js';
 import type { Progress } from './progress.js';
 import type { RaftState } from './raft-state.js';
@@ -25,7 +26,8 @@ export function startTransfer(raft: RaftState, id: number, wanted: NodeId | null
     raft.refuse(id, 'transfer-target-unfit');
     return;
   }
-  leadership.transfer = { id, to, deadline: raft.now + raft.timing.electionMs[1], sent: false };
+  const deadline = raft.now + raft.timing.electionMs[1];
+  leadership.transfer = { id, to, isNamed: wanted !== null, deadline, asked: [] };
   raft.emit({ type: 'transfer-started', to });
 }
 
@@ -44,25 +46,39 @@ function canTakeOver(raft: RaftState, id: NodeId): boolean {
 }
 
 /** The voter of the new configuration with the most up-to-date log; recently heard ones are preferred. */
-export function mostUpToDateVoter(raft: RaftState): NodeId | null {
+export function mostUpToDateVoter(
+  raft: RaftState,
+  isFit: (id: NodeId) => boolean = () => true,
+): NodeId | null {
   const candidates = voters(raft.configuration).flatMap(
     ({ id }) => raft.leadership?.progress.get(id) ?? [],
   );
   const recentSince = raft.now - raft.timing.electionMs[0];
   const isRecent = ({ lastContact }: Progress) => Number(lastContact >= recentSince);
   candidates.sort((a, b) => isRecent(b) - isRecent(a) || b.match - a.match);
-  return candidates[0]?.id ?? null;
+  return candidates.find(({ id }) => isFit(id))?.id ?? null;
 }
 
 /** Sends TimeoutNow once the target has the whole log. With an older log it could not win. */
 export function continueTransfer(raft: RaftState): void {
   const { leadership } = raft;
   const transfer = leadership?.transfer ?? null;
-  if (leadership === null || transfer === null || transfer.sent) return;
+  if (leadership === null || transfer === null) return;
+  replaceLostTarget(raft, transfer);
+  if (transfer.asked.includes(transfer.to)) return;
   if (leadership.progress.get(transfer.to)?.match !== raft.log.lastIndex) return;
-  transfer.sent = true;
+  transfer.asked.push(transfer.to);
   leadership.sentTimeoutNow = true;
   raft.send(transfer.to, { type: 'timeout-now', term: raft.term, lastIndex: raft.log.lastIndex });
+}
+
+/** A target whose connection has closed may have stopped, so the rest of the time goes to a connected voter. */
+function replaceLostTarget(raft: RaftState, transfer: Transfer): void {
+  if (transfer.isNamed || !raft.disconnected.has(transfer.to)) return;
+  const to = mostUpToDateVoter(raft, (id) => !raft.disconnected.has(id) && canTakeOver(raft, id));
+  if (to === null) return;
+  transfer.to = to;
+  raft.emit({ type: 'transfer-started', to });
 }
 
 /** Ends a transfer whose target was not elected in time. A node that still leads accepts proposals again. */
@@ -80,8 +96,8 @@ export function finishHandover(raft: RaftState): void {
   const { handover, leader } = raft;
   if (handover === null || leader === null) return;
   raft.handover = null;
-  const succeeded = leader === handover.to;
-  raft.emit({ type: 'transfer-ended', to: handover.to, succeeded });
+  const succeeded = handover.asked.includes(leader);
+  raft.emit({ type: 'transfer-ended', to: succeeded ? leader : handover.to, succeeded });
   if (succeeded) raft.answer({ type: 'done', id: handover.id });
   else raft.refuse(handover.id, 'transfer-timed-out');
 }

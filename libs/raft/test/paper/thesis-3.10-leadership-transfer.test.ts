@@ -232,3 +232,55 @@ test('a transfer times out if the leader has stepped down and hears from no succ
   net.elapse(1000);
   expect(net.answer('S1', request)).toMatchObject({ refusal: 'transfer-timed-out' });
 });
+
+describe('when the connection to the target closes', () => {
+  function withUnansweredTransfer(to: string | null = null) {
+    const net = withLeader({ members: ['S1', 'S2', 'S3', 'S4', 'S5'], leaseReads: true });
+    const request = net.transfer('S1', to);
+    const [toS2] = net.take({ to: 'S2', type: 'timeout-now' });
+    const close = (peer: string) =>
+      net.step('S1', { type: 'connection-changed', peer, connected: false });
+    return { net, close, toS2: toS2!, answer: () => net.answer('S1', request) };
+  }
+
+  test('the leader immediately tries a connected voter that can take over', () => {
+    const { net, close, answer } = withUnansweredTransfer();
+    net.step('S1', { type: 'peer-rolled-back', peer: 'S4' });
+    for (const id of ['S2', 'S3']) {
+      net.crash(id);
+      close(id);
+    }
+    net.settle();
+    expect(net.events('S1', 'transfer-ended')).toMatchObject([{ to: 'S5', succeeded: true }]);
+    expect(answer()).toMatchObject({ type: 'done' });
+  });
+
+  test('the original deadline holds, and the leader uses no lease for the rest of its term', () => {
+    const { net, close, answer } = withUnansweredTransfer();
+    net.lose({ type: 'timeout-now' });
+    net.elapse(900);
+    close('S2');
+    expect(net.status('S1').transferTo).toBe('S3');
+    net.elapse(100);
+    expect(answer()).toMatchObject({ refusal: 'transfer-timed-out' });
+    expect(net.answer('S1', net.leaseRead('S1'))).toBeUndefined();
+  });
+
+  test('the transfer succeeds if the first target wins nevertheless', () => {
+    const { net, close, toS2, answer } = withUnansweredTransfer();
+    close('S2');
+    expect(net.take({ type: 'timeout-now' })).toMatchObject([{ to: 'S3' }]);
+    net.hand(toS2);
+    net.settle();
+    expect(net.events('S1', 'transfer-ended')).toMatchObject([{ to: 'S2', succeeded: true }]);
+    expect(answer()).toMatchObject({ type: 'done' });
+  });
+
+  test('the leader keeps a target that the caller has named', () => {
+    const { net, close, answer } = withUnansweredTransfer('S2');
+    close('S2');
+    net.elapse(1000);
+    expect(answer()).toMatchObject({ refusal: 'transfer-timed-out' });
+    expect(net.status('S1').role).toBe('leader');
+  });
+});

@@ -255,3 +255,17 @@ describe('a pause of the leader’s own process', () => {
     expect(net.events('S1', 'replication-stalled')).toHaveLength(1);
   });
 });
+
+test('slow disks after an earlier interruption raise no stall', () => {
+  const net = withLeader();
+  stall(net, ['S2', 'S3']);
+  net.heal();
+  net.elapse(2000);
+  expect(net.status('S1')).toMatchObject({ role: 'leader', term: 2, commitIndex: 3 });
+  expect(net.events('S1', 'replication-stalled')).toHaveLength(1);
+  net.slowDisk('S2');
+  net.slowDisk('S3');
+  net.propose('S1', 'slow');
+  net.elapse(3000);
+  expect(net.events('S1', 'replication-stalled')).toHaveLength(1);
+});

@@ -372,7 +372,10 @@ export class NodeParts<Result> {
       slowLookup: (host) => {
         if (slowHosts.isNew(host)) this.ring.push({ type: 'slow-lookup', host });
       },
-      lost: (lost) => this.tapping.lost(lost),
+      lost: (lost) => {
+        if (lost.direction === 'out') this.driver.calls.dropped(lost.message);
+        this.tapping.lost(lost);
+      },
       fault: (event) => this.ring.push(event),
     });
   }

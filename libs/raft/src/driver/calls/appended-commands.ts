@@ -12,7 +12,7 @@ export function retryKeyOf(entry: SessionEntry): string | undefined {
 }
 
 /**
- * The entries that a leader has appended for this node, until they are applied. They outlive their calls, so that the retry
+ * The entries that a leader has appended for this node, until they are applied or lost. They outlive their calls, so that the retry
  * of a slow write waits for its entry instead of appending a copy, which would make it slower still.
  */
 export class AppendedCommands {
@@ -29,9 +29,10 @@ export class AppendedCommands {
     return isSame ? earlier : undefined;
   }
 
-  forgetUpTo(appliedIndex: LogIndex): void {
-    for (const [retryKey, { index }] of this.byRetryKey) {
-      if (index > appliedIndex) return;
+  /** An entry of an earlier term that is not applied yet is lost, because terms never decrease in a log. */
+  forgetUpTo(appliedIndex: LogIndex, appliedTerm: Term): void {
+    for (const [retryKey, { index, term }] of this.byRetryKey) {
+      if (index > appliedIndex && term >= appliedTerm) return;
       this.byRetryKey.delete(retryKey);
     }
   }

@@ -720,3 +720,34 @@ describe('the retry of a forwarded write whose first attempt has timed out witho
     expect(withRetry(100).asked).toHaveLength(2);
   });
 });
+
+describe('a write whose entry lies beyond the log of a later term', () => {
+  it('is sent again when a snapshot of that term is restored', () => {
+    const { calls, propose, flush, appended, asked } = setup();
+    propose('lost', { repeatable: true });
+    flush();
+    appended(asked[0], 400, 1);
+    calls.restored(5, 1);
+    flush();
+    expect(asked).toHaveLength(1);
+    calls.restored(6, 2);
+    flush();
+    expect(asked).toHaveLength(2);
+  });
+
+  it('is forgotten, and keeps no later command in memory', () => {
+    const { calls, propose, flush, appended, apply, asked } = setup();
+    for (const [retryKey, index, term] of [
+      ['lost', 400, 1],
+      ['applied', 5, 2],
+      ['open', 6, 2],
+    ] as const) {
+      propose(retryKey, { retryKey });
+      flush();
+      appended(asked.at(-1), index, term);
+    }
+    apply(5, 2);
+    const memory = calls as unknown as { appended: { byRetryKey: Map<string, unknown> } };
+    expect([...memory.appended.byRetryKey.keys()]).toEqual(['open']);
+  });
+});

@@ -1,6 +1,6 @@
 import type { Answer } from '../../core/effects.js';
-import type { Entry, LogIndex, NodeId } from '../../core/entry.js';
-import type { Refusal } from '../../core/message.js';
+import type { Entry, LogIndex, NodeId, Term } from '../../core/entry.js';
+import type { Message, Refusal } from '../../core/message.js';
 import { RaftError } from '../../errors.js';
 import { AppliedList, type Applied } from '../../replica/sessions/applied.js';
 import { CommandFailure } from '../../replica/sessions/command-failure.js';
@@ -139,14 +139,14 @@ export class Calls<Result> implements CallOwner<Result> {
     if (entry.type === 'noop') this.adminRequests.retry();
   }
 
-  /** The state was replaced by a snapshot that covers all entries up to `index`. */
-  restored(index: LogIndex): void {
-    this.pendingProposals.restored(index);
+  /** The state was replaced by a snapshot that covers all entries up to `index`, which is of `term`. */
+  restored(index: LogIndex, term: Term): void {
+    this.pendingProposals.restored(index, term);
   }
 
   /** The state machine has applied all entries up to `appliedIndex`. */
   advanced(appliedIndex: LogIndex): void {
-    this.appended.forgetUpTo(appliedIndex);
+    this.appended.forgetUpTo(appliedIndex, this.pendingProposals.appliedTerm);
     this.reads.advanced(appliedIndex);
   }
 
@@ -182,6 +182,11 @@ export class Calls<Result> implements CallOwner<Result> {
     for (const write of [...this.proposals.lost(peer), ...this.adminRequests.takeLost(isLost)]) {
       this.lose(write, this.driver.failures.leaderGone(peer));
     }
+  }
+
+  /** This node's transport has not sent this message. */
+  dropped(message: Message): void {
+    if (message.type === 'propose-request') this.proposals.dropped(message.id);
   }
 
   // --- from the kinds of calls ---------------------------------------------------------------------

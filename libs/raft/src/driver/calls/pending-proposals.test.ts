@@ -66,7 +66,7 @@ describe('PendingProposals', () => {
     writes.place(proposal(), 4, 1);
     writes.place(proposal(), 4, 2);
     writes.place(proposal(), 6, 1);
-    writes.restored(5);
+    writes.restored(5, 1);
     expect(told).toEqual(['leadership-lost unknown', 'leadership-lost unknown']);
     writes.place(proposal(), 5, 1);
     applied(command(6), 'six', false);
@@ -85,7 +85,7 @@ describe('PendingProposals', () => {
     expect(told).toEqual([]);
     applied(command(1), 'one', false);
     applied(command(2), 'two', false);
-    writes.restored(5);
+    writes.restored(5, 1);
     writes.place(proposal(), 4, 0);
     expect(told).toEqual(['2 two', '3 ', '4 ']);
   });

@@ -48,7 +48,7 @@ export class PendingProposals<Result> {
   /** The index of the latest joint configuration that was applied. */
   private lastJoint: LogIndex = 0;
   private appliedIndex: LogIndex = 0;
-  private appliedTerm: Term = 0;
+  appliedTerm: Term = 0;
 
   constructor(
     private readonly driver: Pick<NodeContext, 'tuning' | 'failures'>,
@@ -83,14 +83,11 @@ export class PendingProposals<Result> {
     if (entry.type === 'configuration') this.configured(entry, past);
     if (keep) this.remember(past);
     for (const wait of waits) this.settle(wait.write, wait.term, past);
-    if (term === this.appliedTerm) return;
-    this.appliedTerm = term;
-    const later = this.takeUpTo(Number.MAX_SAFE_INTEGER);
-    for (const wait of later) this.place(wait.write, wait.index, wait.term);
+    this.reachTerm(term);
   }
 
   /** The state was replaced by a snapshot that covers all entries up to `index`. */
-  restored(index: LogIndex): void {
+  restored(index: LogIndex, lastTerm: Term): void {
     this.appliedIndex = index;
     this.forgetRecent();
     this.lastConfiguration = null;
@@ -100,6 +97,7 @@ export class PendingProposals<Result> {
       if (term === committed) this.calls.settle(write, committedAt(at));
       else this.cover(write);
     }
+    this.reachTerm(lastTerm);
   }
 
   /** Removes writes that have already ended. Without `keep`, removes the results of applied entries too. */
@@ -108,6 +106,14 @@ export class PendingProposals<Result> {
     this.joint = this.joint.filter(({ open }) => open);
     this.waits = this.waits.slice(this.taken).filter(({ write }) => write.open);
     this.taken = 0;
+  }
+
+  /** The writes of earlier terms that still wait are lost. */
+  private reachTerm(term: Term): void {
+    if (term === this.appliedTerm) return;
+    this.appliedTerm = term;
+    const later = this.takeUpTo(Number.MAX_SAFE_INTEGER);
+    for (const wait of later) this.place(wait.write, wait.index, wait.term);
   }
 
   /** Inserts the write in the order of the indexes. That is almost always at the end. */

@@ -10,6 +10,8 @@ interface HandedBatch<Result> extends SubmittedCalls<Proposal<Result>> {
   /** The `place` of its last proposal. */
   readonly last: number;
   readonly repeatable: boolean;
+  /** This node's transport has dropped the request, so no retry waits for it. */
+  isDropped?: true;
 }
 
 /**
@@ -50,8 +52,10 @@ export class Proposals<Result> {
   /** Whether an earlier attempt of this proposal may still be on its way to the leader. */
   isForwarding({ retryKey, mayArriveUntil }: Proposal<Result>, now: number): boolean {
     if (mayArriveUntil <= now) return false;
-    return this.handed.all.some(({ calls }) =>
-      calls.some((earlier) => earlier.retryKey === retryKey && now < earlier.mayArriveUntil),
+    return this.handed.all.some(
+      ({ calls, isDropped }) =>
+        !isDropped &&
+        calls.some((earlier) => earlier.retryKey === retryKey && now < earlier.mayArriveUntil),
     );
   }
 
@@ -121,6 +125,12 @@ export class Proposals<Result> {
     return this.takenFrom(({ leader }) => leader === peer);
   }
 
+  /** The batch is not sent again immediately, because a full connection would drop it again. */
+  dropped(id: number): void {
+    const batch = this.handed.all.find((handed) => handed.id === id);
+    if (batch !== undefined) batch.isDropped = true;
+  }
+
   /** `leader` leads now. Returns the repeatable proposals that an earlier leader has not answered. */
   abandoned(leader: NodeId): readonly Proposal<Result>[] {
     return this.takenFrom((batch) => batch.repeatable && batch.leader !== leader);
@@ -128,7 +138,9 @@ export class Proposals<Result> {
 
   /** Removes proposals that have already ended, and for which no retry would wait. They may be in the log nevertheless. */
   tidy(now: number): void {
-    this.takenFrom(({ calls }) => calls.every((one) => !one.open && one.mayArriveUntil <= now));
+    this.takenFrom(({ calls, isDropped = false }) =>
+      calls.every((one) => !one.open && (isDropped || one.mayArriveUntil <= now)),
+    );
     this.waiting = this.waiting.filter(({ open }) => open);
   }
 

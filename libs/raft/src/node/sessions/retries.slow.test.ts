@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { CallOptions } from '../../driver/options.js';
 import { listsFeature } from '../../replica/sessions/command-list.js';
 import type { RaftNode } from '../raft-node.js';
@@ -78,4 +78,23 @@ it('a retry is proposed again when the log of a new leader lacks its entry, even
   cluster.network.heal();
   expect(await retry).toMatchObject({ result: 1 });
   expect(n1.words.list).toEqual(['a']);
+});
+
+it('a large retry does not wait for a forwarded request that its own transport has dropped', async () => {
+  await using cluster = new TestCluster(timing);
+  const [n1] = await cluster.form(1);
+  const transport = cluster.network.transport('n2:1');
+  const listen = vi.spyOn(transport, 'listen');
+  const n2 = await cluster.join(await cluster.open('n2', { transport }), n1);
+  await n2.node.barrier(patient);
+  const send = transport.send.bind(transport);
+  transport.send = (peer, message, traceId) => {
+    if (message.type !== 'propose-request') return send(peer, message, traceId);
+    transport.send = send;
+    listen.mock.lastCall![0].lost!({ peer, direction: 'out', message, traceId, reason: 'full' });
+  };
+  const write = () => n2.node.propose(new Uint8Array(900_000), { ...patient, key: 'k' });
+  void write().catch(() => undefined);
+  await until(n2, () => transport.send === send);
+  expect(await write()).toMatchObject({ result: 1 });
 });

@@ -384,7 +384,7 @@ export class Driver<Result = unknown> implements NodeContext {
   private stateRestored(snapshot: SnapshotInfo): void {
     const { index, configuration } = snapshot;
     this.replica.restored(configuration);
-    this.calls.restored(index);
+    this.calls.restored(index, snapshot.term);
     this.clusterClock.restart();
     this.applier.resumeAt(index);
     this.tell({ type: 'snapshot-restored', index });

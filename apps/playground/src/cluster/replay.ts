@@ -1,3 +1,4 @@
+import { withEarlierRepairs } from '../legacy/earlier-repairs.js';
 import type { Moment } from '../protocol.js';
 import type { Attempt } from '../puzzles/board.js';
 import type { Run } from './run.js';
@@ -5,7 +6,7 @@ import { Simulation } from './simulation.js';
 
 /** @param settled see `Timeline` */
 export async function createRun(
-  { seed, fault, job, script, puzzle: attempt, lab }: Moment,
+  { seed, fault, job, script, puzzle: attempt, lab, hasEarlierRepairs }: Moment,
   settled?: () => Promise<void>,
 ): Promise<Run> {
   if (lab !== undefined) {
@@ -18,13 +19,16 @@ export async function createRun(
     const puzzle = findPuzzle(attempt.id);
     if (puzzle !== undefined) return new PuzzleSimulation(puzzle, attempt.hasRule, settled);
   }
+  const legacy = hasEarlierRepairs && { adaptCore: withEarlierRepairs };
   if (script !== undefined) {
     const { findLesson } = await import('../lessons/catalogue.js');
     const { ScriptedSimulation } = await import('../scripts/scripted-simulation.js');
     const lesson = findLesson(script);
-    if (lesson !== undefined) return new ScriptedSimulation(lesson, settled);
+    if (lesson !== undefined) {
+      return new ScriptedSimulation({ ...lesson, setup: { ...lesson.setup, ...legacy } }, settled);
+    }
   }
-  if (job === null) return new Simulation({ seed, fault }, settled);
+  if (job === null) return new Simulation({ seed, fault, ...legacy }, settled);
   // Most visitors never need the simulator.
   const { SimulatorRun } = await import('./simulator-run.js');
   return new SimulatorRun(job, settled);

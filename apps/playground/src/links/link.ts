@@ -1,4 +1,5 @@
 import { jobIn, queryOf } from '@quorate/raft-sim/job-address';
+import { earlierRepairsVersion } from '../legacy/earlier-repairs.js';
 import { faultNames, type Moment } from '../protocol.js';
 import { maxMoves } from '../puzzles/board.js';
 import { findPuzzle } from '../puzzles/catalogue.js';
@@ -44,6 +45,7 @@ const Link = z.object({
   ...common,
   script: z.exactOptional(z.string()),
   puzzle: z.exactOptional(Attempt),
+  hasEarlierRepairs: z.exactOptional(z.boolean()),
   actions: z.array(Action),
 });
 /** Version 0.1.0 recorded only requests, and had no checksum. */
@@ -65,6 +67,9 @@ export async function readLink(query: URLSearchParams): Promise<ReadLink> {
   const { version, ...moment } = parsed;
   const name = unknownFault(moment);
   if (name !== null) return { type: 'unknown-fault', name };
+  if (version === earlierRepairsVersion && moment.job === null) {
+    return { type: 'exact', moment: { ...moment, hasEarlierRepairs: true } };
+  }
   return { type: version === replays.version ? 'exact' : 'other-version', moment };
 }
 

@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import replays from '@quorate/raft-sim/replay-version.json' with { type: 'json' };
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { isDeep } from '@quorate/test-kit/properties';
 import { replayed } from '../../test/replayed.js';
-import { sampleRuns, visits } from '../../test/sample-runs.js';
+import { repairs, sampleRuns, visits } from '../../test/sample-runs.js';
 import type { Run } from '../cluster/run.js';
 import { linkQuery, readLink } from './link.js';
 import recorded from './recorded-links.json' with { type: 'json' };
@@ -67,6 +67,20 @@ test.runIf(isRecording)(
     }
     write('@quorate/raft-sim/replay-version.json', { version });
     write('./recorded-links.json', links);
+  },
+);
+
+// The fingerprints are those of 0.8, so never record them again.
+test.each([
+  ['promotion', 'a3fe64bb30bc26d2'],
+  ['transfer', '5b112a02659a7e78'],
+] as const)(
+  'a link of 0.8 with a %s replays as it did, also when it is copied',
+  async (name, fingerprint) => {
+    const link = await readLink(new URLSearchParams(await linkQuery(repairs[name], '11')));
+    assert(link.type === 'exact');
+    expect(await fingerprintOf(await linkQuery(link.moment))).toBe(fingerprint);
+    expect(await fingerprintOf(await linkQuery(repairs[name]))).not.toBe(fingerprint);
   },
 );
 

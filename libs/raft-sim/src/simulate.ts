@@ -3,6 +3,7 @@ import { isQuorum } from '@quorate/raft/internals';
 import { RollbackTrial, tryCopiedVolume, tryToFoundAgain } from './trials.js';
 import { CostTrial } from './distant/cost-trial.js';
 import { DistantLinks } from './distant/distant-links.js';
+import { PromotionTrial } from './distant/promotion-trial.js';
 import { Faults } from './faults/faults.js';
 import { Journal } from './journal.js';
 import { Administrator } from './load/administrator.js';
@@ -114,7 +115,10 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   timeline.after(config.faultsFromMs, () => faults.start());
   await timeline.runUntil(durationMs, () => isBroken() || journal.counts.steps >= steps);
   const loadMs = timeline.now;
-  if (links instanceof DistantLinks && !isBroken()) await new CostTrial(context, links).run();
+  if (links instanceof DistantLinks) {
+    if (!isBroken()) await new CostTrial(context, links).run();
+    if (!isBroken()) await new PromotionTrial(context, links).run(load);
+  }
 
   releases?.stop();
   faults.heal();

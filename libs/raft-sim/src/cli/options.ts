@@ -17,7 +17,7 @@ the rules of Raft after each step. The same seed always leads to the same run.
   --careless     a minority fails permanently, an operator changes members and leaders at random, and the
                  cluster must remain available
   --distant      links have a delay of up to 120 ms and little bandwidth: limits the terms of a failover, the bytes
-                 sent to a lagging follower, and the log entries of a retried write
+                 sent to a lagging follower, the log entries of a retried write, and the time to a promotion
   --seed N       one seed only
   --trace        with --seed: prints all events of the run, one line each
   --planted      tests the simulator: builds each known bug into the library and searches for a seed that finds it

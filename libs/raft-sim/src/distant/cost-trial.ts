@@ -1,30 +1,23 @@
 import { type LogIndex, RaftError } from '@quorate/raft';
-import type { FaultContext } from '../faults/fault.js';
-import { type Rule, rules } from '../oracles/rules.js';
+import { rules } from '../oracles/rules.js';
 import type { Span } from '../time/random.js';
 import type { SimNode } from '../world/sim-node.js';
 import type { Process } from '../world/world.js';
-import type { DistantLinks } from './distant-links.js';
+import { DistantTrial, stepMs } from './distant-trial.js';
 
-/** Unequal delays can split one vote, because a rival's pre-vote request arrives too late. */
-const mostTerms = 2;
+/** Unequal delays can split one vote, because a rival's pre-vote request arrives too late. Many rivals can split two. */
+const mostTerms = (voters: number) => (voters > 5 ? 3 : 2);
 /** A rejected probe, a closed connection and a full disk can each waste one copy of the entries. */
 const mostBytesPerByte = 4;
 /** How long a link needs for the large write: longer than the 5 s of one attempt. */
 const largeWriteMs: Span = [6000, 8000];
 const fullDiskMs = 5000;
-const stepMs = 60_000;
 
 /**
  * While the clients continue, the leader crashes, and its successor commits a large write. The crashed node is down or has
  * a full disk meanwhile, and then catches up. None of this may cost more terms, log entries or bytes than it must.
  */
-export class CostTrial {
-  constructor(
-    private readonly context: FaultContext,
-    private readonly links: DistantLinks,
-  ) {}
-
+export class CostTrial extends DistantTrial {
   async run(): Promise<void> {
     const { cluster, random } = this.context;
     const crashed = cluster.node(cluster.leader()?.id ?? '');
@@ -68,7 +61,8 @@ export class CostTrial {
       return core !== undefined && core.log.termAt(core.commitIndex) === core.term;
     });
     const next = cluster.leader();
-    if (next) this.limit(rules.fewTerms, 'terms of the failover', next.core.term - term, mostTerms);
+    const most = mostTerms(cluster.nodes.length);
+    if (next) this.limit(rules.fewTerms, 'terms of the failover', next.core.term - term, most);
     return next;
   }
 
@@ -101,19 +95,6 @@ export class CostTrial {
     const hasCopy = () => entriesAfter(leader, before).size > 2 * bytes;
     await this.until('the large write is committed', () => isCommitted || hasCopy());
     this.limit(rules.oneEntry, 'entries of the large write', copies().length, 1);
-  }
-
-  private async until(what: string, holds: () => boolean): Promise<void> {
-    const { cluster } = this.context;
-    await cluster.wait(stepMs, holds);
-    if (!holds()) cluster.world.journal.violate(rules.liveness, `not within ${stepMs} ms: ${what}`);
-  }
-
-  private limit(rule: Rule, what: string, cost: number, most: number): void {
-    const { journal } = this.context.cluster.world;
-    const detail = `${what}: ${Number(cost.toFixed(2))}`;
-    journal.log('COST', () => detail);
-    if (cost > most) journal.violate(rule, `${detail}, but at most ${most} are allowed`);
   }
 }
 

@@ -11,10 +11,15 @@ export interface Distance {
   readonly bytesPerMs: number;
 }
 
+/** Enough that each acknowledgement of the remote node arrives more than a heartbeat interval after the commit. */
+const remoteExtraMs = 100;
+
 /** Links with a fixed delay and a limited bandwidth. Control messages have their own connection, so no data delays them. */
 export class DistantLinks extends LinkConditions {
   /** The bytes of all data messages so far, by receiver. */
   readonly bytesTo = new Map<NodeId, number>();
+  /** A node that is further away than all others. It receives at any bandwidth, so that only the delay holds it back. */
+  remote: NodeId | null = null;
   private readonly delays = new Map<string, number>();
   /** When each connection will have transmitted the data that waits. */
   private readonly idleAt = new WeakMap<Lane, number>();
@@ -28,7 +33,9 @@ export class DistantLinks extends LinkConditions {
   }
 
   override carry(from: NodeId, to: NodeId, lane: Lane, arrive: () => void, message: Message): void {
-    if (laneOf(message.type) === 'control') return this.travel(from, to, lane, arrive);
+    if (laneOf(message.type) === 'control' || to === this.remote) {
+      return this.travel(from, to, lane, arrive);
+    }
     const { timeline, distance } = this;
     const { length } = messageFrame(message);
     this.bytesTo.set(to, (this.bytesTo.get(to) ?? 0) + length);
@@ -42,6 +49,8 @@ export class DistantLinks extends LinkConditions {
     const pair = [from, to].sort().join();
     const delayMs = this.delays.get(pair) ?? this.random.between(this.distance.delayMs);
     this.delays.set(pair, delayMs);
-    this.timeline.after(delayMs, () => super.travel(from, to, lane, arrive));
+    const isRemote = from === this.remote || to === this.remote;
+    const travelMs = isRemote ? this.distance.delayMs[1] + remoteExtraMs : delayMs;
+    this.timeline.after(travelMs, () => super.travel(from, to, lane, arrive));
   }
 }

@@ -94,6 +94,7 @@ export const rules = {
     'a write that is retried at one node is appended once',
     'driver/calls/appended-commands.ts',
   ),
+  promotion: rule('a distant learner is promoted while clients read and write', 'thesis §4.2.1'),
   liveness: rule('a cluster works again after all faults are healed', 'paper §5.6'),
 } as const;
 

@@ -38,4 +38,20 @@ export const costFaults: readonly Planted[] = [
     breaks: ['oneEntry'],
     weather,
   },
+  {
+    name: 'promotes-only-without-lag',
+    what: 'promotes a learner only when it has all that was committed at the latest heartbeat',
+    product: beforeStep(({ leadership }) => {
+      for (const progress of leadership?.progress.values() ?? []) {
+        Object.defineProperty(progress, 'caughtUpAt', {
+          get: () => -Infinity,
+          set: () => {
+            // The lag stays unknown.
+          },
+        });
+      }
+    }),
+    breaks: ['promotion'],
+    weather,
+  },
 ];

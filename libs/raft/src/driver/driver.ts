@@ -161,7 +161,9 @@ export class Driver<Result = unknown> implements NodeContext {
     const { calls, core, clock } = this;
     const deadline = clock.now() + finishMs;
     while (calls.size > 0 && core.leader !== null && clock.now() < deadline) {
-      await sleep(clock, finishCheckMs);
+      // The leader may hand over to this node meanwhile. If it left as a candidate, its voters would wait an election timeout.
+      do await sleep(clock, finishCheckMs);
+      while (core.role === 'candidate' && clock.now() < deadline);
     }
   }
 

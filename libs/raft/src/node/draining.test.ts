@@ -1,5 +1,14 @@
 import { expect, it, vi } from 'vitest';
-import { eventsOf, TestCluster, type TestNode, until, word } from './test/cluster.js';
+import {
+  eventsOf,
+  holdWrites,
+  TestCluster,
+  type TestNode,
+  until,
+  untilEvent,
+  word,
+} from './test/cluster.js';
+import { FakeClock } from './test/fake-clock.js';
 
 /** Writes in several loops until the change has ended. Returns how many writes succeeded, and the errors of the others. */
 async function writeDuring({ node }: TestNode, change: Promise<unknown>) {
@@ -71,4 +80,25 @@ it('a leader that closes hands over although it has reached its limit of open ca
   n1.node.reconfigure({ limits: { maxWaiting: 1 } });
   await Promise.allSettled([n1.node.read(() => 0), n1.node.close()]);
   expect(eventsOf(n1, 'transfer-ended')).toMatchObject([{ succeeded: true }]);
+});
+
+it('a closing follower finishes the election that its leader has asked for', async () => {
+  await using cluster = new TestCluster();
+  const clock = new FakeClock();
+  const [n1] = await cluster.form(1);
+  const n2 = await cluster.open('n2', { clock });
+  await n1.node.membership.add({ id: 'n2', address: 'n2:1' });
+  await n1.node.membership.change({ promote: ['n2'] });
+  await n2.node.barrier();
+  const releaseVote = holdWrites(n1.log);
+  const ended = Promise.allSettled([
+    n2.node.read(() => 0, { minIndex: 1e9 }),
+    n2.node.close(),
+    n1.node.transferLeadership(),
+  ]);
+  await untilEvent(n2, 'election-timeout');
+  await clock.pass(20);
+  releaseVote();
+  await clock.meanwhile(ended);
+  expect(eventsOf(n2, 'election-won')).toHaveLength(1);
 });

@@ -1,4 +1,5 @@
 import { METHODS, type IncomingMessage } from 'node:http';
+import { promisify } from 'node:util';
 import { inTurn } from '@quorate/embed/internals';
 import {
   badRequest,
@@ -8,7 +9,7 @@ import {
   queryOf,
   type RawQuery,
 } from '@quorate/http';
-import type { RequestMemory } from '@quorate/services';
+import { type RequestMemory, TINY_REQUEST_BYTES } from '@quorate/services';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import { ParsesBody } from './body.guard.js';
@@ -69,6 +70,18 @@ async function parseBody<T>(
   return inTurn(() => parse((request.rawBody = body.take())));
 }
 
+/** Reads a body that the reservation of its connection covers, so also on an overloaded node. Discards a larger one. */
+export async function readTinyBody({ raw }: FastifyRequest): Promise<Buffer> {
+  const body = Buffer.alloc(TINY_REQUEST_BYTES);
+  let bytes = 0;
+  raw.on('data', (piece: Buffer) => {
+    piece.copy(body, bytes);
+    bytes += piece.length;
+  });
+  await promisify(whenComplete)(raw);
+  return body.subarray(0, bytes > body.length ? 0 : bytes);
+}
+
 function receive<T>(
   request: FastifyRequest,
   limit: number,
@@ -99,7 +112,7 @@ export function unsupportedType(message: string): HttpError {
   return new HttpError(415, errorBody('unsupported-media-type', message));
 }
 
-function hasBody({ headers }: FastifyRequest): boolean {
+export function hasBody({ headers }: FastifyRequest): boolean {
   return headers['content-length'] !== undefined || headers['transfer-encoding'] !== undefined;
 }
 
@@ -183,7 +196,7 @@ const SPACE = 0x20;
 const AMPERSAND = 0x26;
 
 /** Refuses numbers with a fraction, because the original text is lost: 1.50 would be stored as 1.5. */
-const JsonFields = z.record(
+export const JsonFields = z.record(
   z.string(),
   z.union([z.string().refine(isText), z.int(), z.boolean()]).transform(String),
 );

@@ -8,11 +8,12 @@ import { AuditInterceptor } from '../access/audit.js';
 import { isChanging, NeedsRole } from './access.guard.js';
 import { jsonBody } from './bodies.js';
 import { lastingGuard } from './connection-limit.js';
+import { fenceInBody } from './fence-in-body.js';
 import type { RouteSettings } from './route-settings.js';
 
 /** What only HTTP needs to know about a route. */
 interface HttpDetails {
-  /** How the body is read. Default: `jsonBody()` if the route has a schema for it. Otherwise a body is discarded. */
+  /** How the body is read. Default: `jsonBody()` if the route has a schema for it. Otherwise all but a fence is discarded. */
   readonly body?: MethodDecorator;
   /** Describes the answer of a route that has no schema for it, for example `content('text/plain')`. */
   readonly answer?: z.ZodType | MethodDecorator;
@@ -40,9 +41,10 @@ export function Endpoint(
   const { permission, status = 200 } = route;
   const { role, limited } = permission;
   const { body = route.body && jsonBody(), answer = route.answer, errors = [] } = details;
+  const bodyReader = body ?? fenceInBody(route);
   const settings: RouteSettings = {
     changesState: isChanging(permission),
-    takesBody: body !== undefined,
+    takesBody: bodyReader !== undefined,
     isAudited: role === 'operator',
   };
   const decorators: MethodDecorator[] = [
@@ -64,7 +66,8 @@ export function Endpoint(
   if (limited !== undefined) decorators.push(ApiExtension('x-limited', limited));
   if (details.lasts === true) decorators.push(UseGuards(lastingGuard));
   if (settings.isAudited) decorators.push(UseInterceptors(AuditInterceptor));
-  if (body !== undefined) decorators.push(body, ApiErrors(413, 415));
+  if (bodyReader !== undefined) decorators.push(bodyReader);
+  if (body !== undefined) decorators.push(ApiErrors(413, 415));
   return applyDecorators(...decorators);
 }
 

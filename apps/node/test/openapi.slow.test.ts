@@ -81,12 +81,17 @@ it('a route without a role is refused, also on a node without tokens', async () 
   expect((await failure(forgetful.fetch('/version'), 403)).message).toContain('no role');
 });
 
-it('every route checks its parameters against a schema that refuses unknown ones', () => {
-  // Each such schema has the parameter `_`.
-  const unchecked = operations.filter(
-    ({ parameters }) => !parameters.some(({ name }) => name === '_'),
-  );
-  expect(unchecked).toEqual([]);
+// An error describes only the first mistake of a request.
+const validParameters: Record<string, string> = { question: '0'.repeat(64), size: '1%25' };
+
+it('every route rejects an unknown parameter, and accepts `_`', async () => {
+  for (const { method, path, parameters } of operations) {
+    const required = parameters.filter((one) => one.required && one.in === 'query');
+    const query = required.map(({ name }) => `&${name}=${validParameters[name] ?? 9000}`).join('');
+    const line = `${method} ${path}?_=1&unknown=1${query}`;
+    const { message } = await failure(send(node, line, method === 'POST' ? {} : null), 400);
+    expect(message, line).toContain("no parameter 'unknown'");
+  }
 });
 
 it('each operation has its own id, and each reference has its schema', () => {
@@ -99,17 +104,13 @@ it('each operation has its own id, and each reference has its schema', () => {
   );
 });
 
-it('the first section of /docs has set, get, remove and join', () => {
+it('the first section of /docs has set, get and remove, and links to join', () => {
   const first = operations.filter(({ tags }) => tags.includes(document.tags![0]!.name));
-  expect([...new Set(first.map(({ route }) => route))]).toEqual([
-    '/set',
-    '/get',
-    '/remove',
-    '/join',
-  ]);
+  expect([...new Set(first.map(({ route }) => route))]).toEqual(['/set', '/get', '/remove']);
+  expect(document.tags![0]!.description).toContain('(#/members/join)');
 });
 
-it('join keeps `members` as its first tag, after which generated clients name its module', () => {
+it('join keeps `members` as its tag, after which generated clients name its module', () => {
   const joins = operations.filter(({ route }) => route === '/join');
   expect(joins.map(({ tags }) => tags[0])).toEqual(['members', 'members']);
 });

@@ -39,7 +39,6 @@ export class MembershipController {
   }
 
   @Post('join')
-  @ApiTags('short forms')
   @Endpoint(routes.join, 'Join a node to the cluster', { body: formBody(), errors })
   join(
     @Query({ schema: routes.join.query }) query: JoinQuery,
@@ -49,7 +48,6 @@ export class MembershipController {
   }
 
   @Get('join')
-  @ApiTags('short forms')
   @Endpoint(routes.joinByGet, 'Join a node to the cluster', { body: formBody(), errors })
   joinByGet(
     @Query({ schema: routes.joinByGet.query }) query: JoinQuery,

@@ -26,7 +26,7 @@ export function createDocument(app: INestApplication): OpenAPIObject {
     .addBearerAuth({ type: 'http', bearerFormat: 'token' })
     .addTag(
       'short forms',
-      'Start here: set, get, remove and join. They accept parameters in the query string, or in a form or JSON body.',
+      'Start here: set, get, remove and [join](#/members/join). They accept parameters in the query string, or in a form or JSON body.',
     )
     .addTag('keys', 'Read, write, list and watch keys.')
     .build();
@@ -89,7 +89,9 @@ function convertSchema(schema: z.ZodType): {
 } {
   const json = JSON.stringify(
     z.toJSONSchema(schema, { target: 'openapi-3.0', io: 'input', metadata: new NamedSchemas() }),
-    (_name, value: SchemaObject | null | undefined) => value && portable(value),
+    // Generators cannot make an identifier from the parameter `_`.
+    (name, value: SchemaObject | null | undefined) =>
+      name === '_' ? undefined : value && portable(value),
   );
   const { definitions = {}, ...converted } = JSON.parse(
     json.replaceAll('#/definitions/', '#/components/schemas/'),
@@ -97,8 +99,10 @@ function convertSchema(schema: z.ZodType): {
   return { schema: converted, components: definitions };
 }
 
-/** Rewrites what zod writes for OpenAPI 3.0, where validators of JSON Schema would refuse it or read it differently. */
+/** Rewrites what zod writes for OpenAPI 3.0, where validators or client generators would reject it or read it differently. */
 function portable(schema: SchemaObject): SchemaObject {
+  // Without a format, generated clients use 32 bits.
+  if (schema.type === 'integer' && (schema.maximum ?? Infinity) >= 2 ** 31) schema.format = 'int64';
   const { exclusiveMinimum, ...inclusive } = schema;
   // JSON Schema expects a number in `exclusiveMinimum`, and OpenAPI 3.0 a boolean.
   if (exclusiveMinimum === true) return { ...inclusive, not: { enum: [schema.minimum] } };
@@ -107,5 +111,9 @@ function portable(schema: SchemaObject): SchemaObject {
   if (nullable !== true) return schema;
   if (allOf) return { ...others, anyOf: [...allOf, { type: 'object', nullable, enum: [null] }] };
   const values = schema.enum as unknown[] | undefined;
+  // Generators turn a string that can only be null into an enum without members, which does not compile.
+  if (schema.type === 'string' && values?.every((value) => value === null)) {
+    return { type: 'string', nullable };
+  }
   return values ? { ...schema, enum: [...new Set([...values, null])] } : schema;
 }

@@ -1,0 +1,44 @@
+import type { OpenAPIObject, SchemaObject } from '@nestjs/swagger';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { beforeAll, expect, it } from 'vitest';
+import { type Operation, operationsIn } from './operations.js';
+
+// What openapi-generator needs of the document. generated-clients.long.test.ts runs its clients.
+
+let operations: Operation[];
+const schemas: SchemaObject[] = [];
+
+beforeAll(async () => {
+  await using cluster = await Cluster.prepare(HostedNode, 1);
+  const node = cluster.nodes[0]!;
+  await node.start();
+  const document = await success<OpenAPIObject>(node.fetch('/openapi.json'));
+  operations = operationsIn(document);
+  JSON.stringify(document, (_name, value: SchemaObject | null) => {
+    if (typeof value?.type === 'string') schemas.push(value);
+    return value;
+  });
+});
+
+it('each integer that can exceed 32 bits has the format int64', () => {
+  const large = schemas.filter(
+    ({ type, maximum = Infinity }) => type === 'integer' && maximum >= 2 ** 31,
+  );
+  expect(new Set(large.map(({ format }) => format))).toEqual(new Set(['int64']));
+});
+
+it('each parameter name has a letter, from which a generator makes an identifier', () => {
+  const names = new Set(operations.flatMap(({ parameters }) => parameters.map(({ name }) => name)));
+  expect([...names].filter((name) => !/[a-z]/i.test(name))).toEqual([]);
+});
+
+it('each string enum has a value other than null', () => {
+  const strings = schemas.filter(({ type }) => type === 'string');
+  expect(strings.filter((one) => one.enum?.every((value) => value === null))).toEqual([]);
+});
+
+it('each operation has one tag, so that a client declares it once', () => {
+  expect(operations.filter(({ tags }) => tags.length !== 1).map(({ route }) => route)).toEqual([]);
+});

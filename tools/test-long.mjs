@@ -46,9 +46,14 @@ const parts = {
   node: [
     12,
     deep('apps/node', "--exclude '**/*upgrade.*'"),
-    long('apps/node', "--exclude '**/{*-faults,catching-up,expiry,full-*,budget,*upgrade}.*'"),
+    long(
+      'apps/node',
+      "--exclude '**/{*-faults,catching-up,expiry,full-*,budget,*upgrade,generated-clients}.*'",
+    ),
   ],
   'node-faults': [11, long('apps/node', 'faults catching-up expiry')],
+  // It needs a JDK, Maven and Go, which GitHub's Ubuntu runners include.
+  'generated-clients': [4, long('apps/node', 'generated-clients')],
   addons: [
     6,
     deep('libs/addons/queue', "--exclude '**/jobs-and-messages.*'"),

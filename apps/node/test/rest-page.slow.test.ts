@@ -42,7 +42,9 @@ it('docs/reference/rest.md names the path of each route', () => {
 });
 
 it('each curl sample in docs/reference/rest.md gets the answer that the page describes', async () => {
-  const samples = samplesOf('docs/reference/rest.md', 'shell');
+  const samples = samplesOf('docs/reference/rest.md', 'shell').filter((sample) =>
+    sample.includes('curl'),
+  );
   expect(samples).toHaveLength(outputs.length);
 
   await using cluster = await Cluster.prepare(HostedNode, 3, { QUORATE_CHAOS: 'on' });

@@ -1,5 +1,6 @@
 import { nodeProcess } from '../runtime.js';
 import { Deadline } from '../time/deadline.js';
+import { isAnyLookupPending } from './lookup-queue.js';
 
 const checkMs = 250;
 /** The application's own lookups may never cease. `fetch` abandons a connection after the same time. */
@@ -19,7 +20,7 @@ export const acceptHeaders = new WeakMap<AbortSignal, string>();
 export class RequestDeadline {
   #deadline: Deadline;
   #isSent = false;
-  readonly #check: ReturnType<typeof setInterval> | undefined;
+  #check: ReturnType<typeof setInterval> | undefined;
   readonly #diagnostics = nodeProcess()?.getBuiltinModule?.('diagnostics_channel');
 
   /**
@@ -38,13 +39,17 @@ export class RequestDeadline {
     this.#diagnostics?.subscribe(requestWritten, this.#onWrite);
     let extensionMs = checkMs;
     this.#check = setInterval(() => {
-      const isPending = !this.#isSent && isAnyLookupPending();
+      const isPending = this.mayBeResolving;
       onCheck(isPending);
       if (!isPending) return this.#stopChecking();
       if ((extensionMs += checkMs) > maxExtensionMs) return;
       this.#deadline.stop();
       this.#deadline = new Deadline(ms + checkMs, onEnd);
     }, checkMs);
+  }
+
+  get mayBeResolving(): boolean {
+    return this.#check !== undefined && !this.#isSent && isAnyLookupPending();
   }
 
   stop(): void {
@@ -54,6 +59,7 @@ export class RequestDeadline {
 
   #stopChecking(): void {
     clearInterval(this.#check);
+    this.#check = undefined;
     this.#diagnostics?.unsubscribe(requestWritten, this.#onWrite);
   }
 
@@ -66,8 +72,4 @@ export class RequestDeadline {
 
 function hasHostName(url: string): boolean {
   return /^https?:\/\/(?!\[|[\d.]+(:|\/|$))/.test(url);
-}
-
-function isAnyLookupPending(): boolean {
-  return nodeProcess()?.getActiveResourcesInfo?.().includes('GetAddrInfoReqWrap') === true;
 }

@@ -3,6 +3,7 @@ import { asQuorateError, hasCode, QuorateError } from '../error.js';
 import { Channels } from '../http/channel.js';
 import { noticeClosedConnections } from '../http/closed-connections.js';
 import { type Connection, Endpoint, type HttpRequest, type Schema } from '../http/endpoint.js';
+import { untilLookupQueueIsShort } from '../http/lookup-queue.js';
 import { isConnectTimeout } from '../http/network-error.js';
 import { RequestDeadline } from '../http/request-deadline.js';
 import { queryText } from '../http/urls.js';
@@ -38,6 +39,8 @@ export class KnownNode extends Endpoint {
   readonly urlCheck = new UrlCheck(this.url);
   /** null if the user's own `fetch` has to get every request. */
   readonly #channels: Channels | null;
+  readonly #closed = new AbortController();
+  #probeDeadline: RequestDeadline | undefined;
   #lacksBatchUntil = -Infinity;
   #probe: { readonly ended: Promise<void>; readonly control: AbortController } | null = null;
 
@@ -147,13 +150,15 @@ export class KnownNode extends Endpoint {
     return this.#probe.ended;
   }
 
-  closeChannel(): void {
+  close(): void {
+    this.#closed.abort();
     this.#channels?.close();
   }
 
   /** A lookup cannot be cancelled, and the next call would have to repeat it. */
   cancelProbe(): void {
-    if (!this.isResolving) this.#probe?.control.abort('cancelled');
+    if (this.isResolving || this.#probeDeadline?.mayBeResolving) return;
+    this.#probe?.control.abort('cancelled');
   }
 
   /** A browser cannot send the header to an older node, which does not allow it. */
@@ -173,6 +178,7 @@ export class KnownNode extends Endpoint {
     // It stays set until the probe ends, so that attempts wait for this connection instead of opening another.
     const onCheck = (isPending: boolean) => (this.isResolving ||= isPending);
     const deadline = new RequestDeadline(this.url, control.signal, probeTimeoutMs, giveUp, onCheck);
+    this.#probeDeadline = deadline;
     try {
       this.report = await this.json({ path: '/status' }, Report, control.signal);
       this.clusterId = this.report.clusterId ?? this.clusterId;
@@ -194,6 +200,8 @@ export class KnownNode extends Endpoint {
       this.failure = this.urlCheck.error ?? failure;
     } finally {
       deadline.stop();
+      // The lookup stays queued after `fetch` has given up, and each further probe would add one.
+      if (this.isResolving) await untilLookupQueueIsShort(this.#closed.signal);
       this.#probe = null;
     }
   }

@@ -1,6 +1,6 @@
 import type { NodeStatus } from '@quorate/contract';
 import { faultTable } from '@quorate/test-kit/fault-table';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { health } from '../src/commands/health.js';
 import { quorumOf } from '../src/commands/quorum.js';
 import type { Context } from '../src/context.js';
@@ -71,6 +71,16 @@ describe('`health --writes` behind a proxy, where one member responds at a time,
 
   it('succeeds once the leader has committed its pending entries', async () => {
     expect(await checkWrites(60_000, stuck, behind, behind, recovered)).toBe('');
+  });
+
+  it('leaves time to see the entries of a busy follower commit', async () => {
+    let now = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 50));
+    onTestFinished(() => clock.mockRestore());
+    const busy = Array.from({ length: 99 }, (_, n) => [
+      { ...follower!, commitIndex: n, lastIndex: n + 1 },
+    ]);
+    expect(await checkWrites(1000, ...busy)).toContain('Writes could not be confirmed');
   });
 
   it('succeeds with a warning if only followers respond', async () => {

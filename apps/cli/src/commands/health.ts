@@ -68,7 +68,8 @@ async function reportsWithLeader(client: Client, deadline: number) {
     throw new CommandError(exitCodes.failed, messageOf(cause), { cause });
   });
   if (newestStatus(reports)?.role === 'leader') return reports;
-  const end = Math.min(performance.now() + leaderSearchMs, deadline);
+  // The other half is left to see the pending entries commit.
+  const end = performance.now() + Math.min(leaderSearchMs, (deadline - performance.now()) / 2);
   for (let now = performance.now(); now < end; now = performance.now()) {
     const status = await contactedStatus(client, Math.ceil(end - now));
     if (status?.role === 'leader') return [...reports, { status }];

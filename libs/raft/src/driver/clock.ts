@@ -1,4 +1,4 @@
-import { soon } from '../platform.js';
+import { realTime, soon } from '../platform.js';
 import type { Clock, SteadyClock } from './options.js';
 
 /** The clock of the parts of a node. No callback runs before the call that set it has returned. */
@@ -17,6 +17,11 @@ export const systemClock: Clock = {
     return () => clearTimeout(timer);
   },
 };
+
+/** false under the fake timers of a test runner, where a delay says nothing about the process or its disk. */
+export function hasRealTimers(): boolean {
+  return setTimeout === realTime.setTimeout && performance === realTime.performance;
+}
 
 /** A clock together with the event loop of this process, unless the clock has its own. */
 export function schedulerOf(clock: Clock): Scheduler {

@@ -15,7 +15,7 @@ import type { LogStore } from '../storage/log-store.js';
 import type { Received } from '../transport/transport.js';
 import { Calls } from './calls/calls.js';
 import { Failures, type ServingObstacles } from './calls/failures.js';
-import { sleep, type Scheduler } from './clock.js';
+import { hasRealTimers, sleep, type Scheduler } from './clock.js';
 import type { NodeContext } from './context.js';
 import { Applier, ApplyBrake } from './effects/applier.js';
 import { LogWriter } from './effects/log-writer.js';
@@ -273,17 +273,19 @@ export class Driver<Result = unknown> implements NodeContext {
     this.cancelTimer?.();
     this.timerAt = deadline;
     const delayMs = Math.max(0, deadline - clock.now());
+    const dueAt = hasRealTimers() ? clock.now() + delayMs : Infinity;
     this.cancelTimer = clock.setTimer(delayMs, () => {
       // After a pause of the process, messages that have arrived meanwhile are read before the core gets the new time.
-      clock.soon(() => this.tick());
+      clock.soon(() => this.tick(dueAt));
     });
   }
 
-  private tick(): void {
+  private tick(dueAt: number): void {
     const { core, clock } = this;
     this.cancelTimer?.();
     this.timerAt = Infinity;
     if (!this.running) return;
+    this.meters.ticked(clock.now() - dueAt, this.tuning.timing);
     if (core.nextDeadline() <= clock.now()) this.step({ type: 'tick' });
     else this.setTimer();
   }

@@ -3,8 +3,10 @@ import { EntryBatch } from '../../core/entry-batch.js';
 import type { Entries, Entry, NodeId } from '../../core/entry.js';
 import type { CoreEvent, StepDownReason } from '../../core/event.js';
 import type { MessageType } from '../../core/message.js';
+import type { Timing } from '../../core/options.js';
 import { RaftError, type RaftErrorCode } from '../../errors.js';
 import type { Call } from '../calls/call.js';
+import { hasRealTimers } from '../clock.js';
 import type { RunnerEvent, SnapshotAttempt } from '../event.js';
 import type { Consistency } from '../options.js';
 import type { HistogramData, PeerTraffic, RaftMetrics } from './metrics.js';
@@ -64,6 +66,22 @@ export class Meters {
     stalls: 0,
     stallDuration: new Histogram(durationBounds),
   };
+  readonly pauses = new Histogram(durationBounds);
+  private longest = { pauseMs: 0, writeMs: 0 };
+
+  /** Counts a pause of the process if a heartbeat that is this late could miss an election timeout. */
+  ticked(lateMs: number, { electionMs, heartbeatMs }: Timing): void {
+    if (lateMs + heartbeatMs < electionMs[0] || !hasRealTimers()) return;
+    this.pauses.observe(lateMs);
+    this.longest.pauseMs = Math.max(this.longest.pauseMs, lateMs);
+  }
+
+  /** The longest pause and disk write since the last call. */
+  takeLongest(): { pauseMs: number; writeMs: number } {
+    const { longest } = this;
+    this.longest = { pauseMs: 0, writeMs: 0 };
+    return longest;
+  }
 
   // --- calls -----------------------------------------------------------------------------------------
 
@@ -114,6 +132,7 @@ export class Meters {
     }
     log.writes++;
     log.writeDuration.observe(durationMs);
+    if (durationMs > this.longest.writeMs && hasRealTimers()) this.longest.writeMs = durationMs;
     log.batch.observe(entries);
   }
 

@@ -1,5 +1,6 @@
 import type { NodeId } from '../core/entry.js';
 import type { Failures } from '../driver/calls/failures.js';
+import type { Meters } from '../driver/observability/meters.js';
 
 /** All that typed state and an embedded node use of a `RaftNode` besides its public members. */
 export interface NodeInternals {
@@ -12,6 +13,7 @@ export interface NodeInternals {
     Failures,
     'aborted' | 'commandFailed' | 'deadline' | 'refusedBySessions' | 'stopped'
   >;
+  readonly meters: Pick<Meters, 'pauses' | 'takeLongest'>;
   isConnected(peer: NodeId): boolean;
   /** Followers that hear the leader, but cannot connect to it. A follower reports itself, and a leader its followers. */
   cutOff(): NodeId[];

@@ -1,5 +1,7 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { quantile } from '../driver/observability/metrics.js';
+import { memoryLog } from '../storage/memory-log.js';
+import { FakeClock } from './test/fake-clock.js';
 import { KeptWords, TestSnapshots } from './test/snapshots.js';
 import { hasApplied, TestCluster, until, word } from './test/cluster.js';
 
@@ -106,6 +108,30 @@ describe('metrics', () => {
     const { snapshots: installed } = second.node.metrics();
     expect(installed).toMatchObject({ sent: 0, installed: 1, installDuration: { count: 1 } });
     expect(installed.failed).toEqual({});
+  });
+
+  it.each([
+    { ms: 300, timers: 'real', pauses: 0, writeMs: 300 },
+    { ms: 6000, timers: 'real', pauses: 1, writeMs: 6000 },
+    { ms: 6000, timers: 'fake', pauses: 0, writeMs: 0 },
+  ])('count $pauses pauses if a write blocks for $ms ms under $timers timers', async (row) => {
+    const [clock, log] = [new FakeClock(), memoryLog()];
+    const { node } = await cluster.open('n1', { clock, log, timing: {} });
+    await clock.meanwhile(node.bootstrap());
+    await clock.pass(1000);
+    const { meters } = node.internals;
+    meters.takeLongest();
+    vi.spyOn(log, 'write').mockImplementationOnce(() =>
+      Promise.resolve().then(() => clock.sleep(row.ms)),
+    );
+    if (row.timers === 'fake') vi.useFakeTimers({ toFake: ['setTimeout'] });
+    await node.propose(word('a'));
+    await clock.pass(100);
+    vi.useRealTimers();
+    expect([meters.pauses.read().count, meters.takeLongest().writeMs]).toEqual([
+      row.pauses,
+      row.writeMs,
+    ]);
   });
 
   it('are returned as a copy that does not change later', async () => {

@@ -95,6 +95,7 @@ export class RaftNode<Result> implements AsyncDisposable {
       closing: parts.closing.signal,
       onClosing: (stop) => void parts.onClosing.push(stop),
       failures: parts.driver.failures,
+      meters: parts.driver.meters,
       isConnected: (peer) => parts.peers.isConnected(peer),
       cutOff: () => parts.cutOff,
       replicaUnreadiness: () => parts.replicaUnreadiness,

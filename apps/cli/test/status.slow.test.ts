@@ -45,6 +45,20 @@ it('`status` prints its table without a leader, too, and names the silent member
   });
 });
 
+it('`status` names priority 0 if a majority runs without a leader, and its advice works', async () => {
+  await using cluster = await Cluster.start(HostedNode, 2);
+  const [n1, n2] = cluster.nodes as [HostedNode, HostedNode];
+  await Promise.all([n1.stop(), n2.stop()]);
+  await Promise.all(cluster.nodes.map((node) => node.start({ RAFT_PRIORITY: '0' })));
+  await eventually(async () => {
+    const { errors } = await quorateAt(n1.url, ['status']);
+    expect(errors).toMatch(new RegExp(`priority is 0.*POST \\S+:${n1.httpPort}/election`));
+    expect(errors).not.toContain('must run');
+  });
+  await n1.fetch('/election', { method: 'POST' });
+  await cluster.settled();
+});
+
 it('a difference of tokens is named once, and an unknown result not at all', () => {
   const differs = (id: string) => ({ id, tokens: 'different' }) as const;
   const advice = tokenAdvice([

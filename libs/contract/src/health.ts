@@ -1,5 +1,6 @@
+import { isSameNode } from './member-identity.js';
 import type { NodeStatus } from './node.js';
-import { electorateOf, toleranceOf } from './quorum.js';
+import { electorateOf, spareVoters, toleranceOf } from './quorum.js';
 
 /** The threshold of the alert `QuorateDiskAlmostFull`. */
 const lowDiskShare = 0.1;
@@ -58,5 +59,19 @@ export function healthWarnings(status: NodeStatus): string[] {
           `The disk of ${id} has less than ${100 * lowDiskShare} % of free space. A node with a full disk accepts no writes. Free some space, or enlarge the disk.`,
         ]
       : []),
+  ];
+}
+
+/** Names a voter that reaches a majority without a leader, and has priority 0. No other healthy voter lacks an election timer. */
+export function priorityWarnings(status: NodeStatus): string[] {
+  const { id, leader, electionInMs, storageFault, rolledBack, removed } = status;
+  if (leader || electionInMs !== null || storageFault || rolledBack.includes(id)) return [];
+  const own = status.members.find((member) => isSameNode(member, status));
+  const electorate = electorateOf(status);
+  const reached = electorate.flat().filter((voter) => hasContact(status, voter));
+  if (removed || own?.role !== 'voter' || spareVoters(electorate, reached) < 0) return [];
+  const request = own.url ? `POST ${own.url}/election` : `node.campaign() in its process`;
+  return [
+    `${id} reaches a majority and knows no leader, but starts no election, because its priority is 0. If it has the newest log, the others cannot win its vote. Start its election with ${request}, or restart it with RAFT_PRIORITY=1.`,
   ];
 }

@@ -2,6 +2,7 @@ import {
   healthWarnings,
   isImpaired,
   isSameNode,
+  priorityWarnings,
   sizeText,
   type Member,
   type NodeStatus,
@@ -112,7 +113,9 @@ function whyNoLeader(statuses: readonly NodeStatus[], reports: readonly Report[]
     .filter((report) => 'error' in report && !report.inOtherCluster)
     .map(({ member }) => member.id);
   return [
-    'No member that has responded knows a leader. A majority of the voters must run and reach each other.',
+    'No member that has responded knows a leader.',
+    statuses.flatMap(priorityWarnings).join(' ') ||
+      'A majority of the voters must run and reach each other.',
     ...(silent.length > 0 ? [`No response from ${silent.join(', ')}.`] : []),
     ...statuses.flatMap(({ unreadiness }) => unreadiness ?? []),
     ...statuses.flatMap((one) => {

@@ -36,7 +36,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The leader changed more than five times in 15 minutes.
-          description: Look for slow disks, paused processes or lost connections. RAFT_ELECTION_MS may be too short.
+          description: Look for slow disks, paused processes (count and sum of quorate_process_pause_duration_seconds) or lost connections. RAFT_ELECTION_MS may be too short.
       - alert: QuorateSlowDisk
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(quorate_log_write_duration_seconds_bucket{job="quorate"}[5m]))) > 0.25
         for: 5m

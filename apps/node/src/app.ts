@@ -31,6 +31,7 @@ export async function createApp(
   );
   const access = app.get(AccessGuard);
   const http = app.getHttpAdapter().getInstance();
+  http.connections.warnings = open.warnings;
   app.useWebSocketAdapter(
     new GuardedIoAdapter(app, origins, access, tokens, http, config.channels),
   );

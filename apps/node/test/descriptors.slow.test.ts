@@ -2,11 +2,12 @@ import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
+import { eventually } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it, onTestFinished } from 'vitest';
 
-it('a node with more idle clients than file descriptors still writes, takes a snapshot, reports metrics, and stops cleanly at SIGTERM', async () => {
+it('a node with more idle clients than file descriptors still writes, takes a snapshot, reports its limit, and stops cleanly at SIGTERM', async () => {
   await using cluster = await Cluster.prepare(NodeProcess, 1);
   const node = cluster.nodes[0]!;
   node.launcher = ['sh', '-c', 'ulimit -n 128 && exec "$@"', 'sh'];
@@ -28,6 +29,7 @@ it('a node with more idle clients than file descriptors still writes, takes a sn
   await ask('PUT', '/kv/a');
   await ask('POST', '/snapshot');
   expect(await ask('GET', '/metrics')).toContain('connections_limit 64\n');
+  await eventually(() => expect(node.output).toMatch(/WARN .* 64 client connections.*ulimit -n/));
   // If a connection delayed the stop, the exit code would be 1.
   expect(await node.end('SIGTERM')).toEqual({ code: 0, signal: null });
   expect(node.output).toContain('stopped');

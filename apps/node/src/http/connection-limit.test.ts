@@ -96,6 +96,17 @@ it('streams leave connections to other requests', async () => {
   expect(statuses).toEqual([200, 200, 200, 429, 200]);
 });
 
+it.each([
+  ['/quick', 4],
+  ['/watch', 3],
+])('the limit is reported only when %s has more than %i connections', async (path, allowed) => {
+  const { open, connections } = await serverForFour();
+  const reports: unknown[] = [];
+  connections.warnings = { report: (_, { detail }) => void reports.push(detail) };
+  for (let i = 0; i <= allowed; i++) await statusOf(await open(), get(path));
+  expect(reports).toEqual([expect.stringMatching(/allows 4 client connections.*more memory/)]);
+});
+
 it('pipelined requests without room end the connection with 429, after the answers to those before', async () => {
   const { open, budget } = await serverForFour();
   const answers = await allOf((await open()).end(get('/quick').repeat(32)));

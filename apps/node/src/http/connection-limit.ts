@@ -3,6 +3,7 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { Server as TlsServer } from 'node:tls';
 import type { CanActivate } from '@nestjs/common';
+import type { OpenNode } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
 import type { NodeBudget, Reservation } from '@quorate/services';
 import type { FastifyReply } from 'fastify';
@@ -42,6 +43,8 @@ interface Client {
  * the oldest idle connection. It is refused only if no connection is idle.
  */
 export class ConnectionLimit {
+  /** Unset while the node loads. */
+  warnings: Pick<OpenNode['warnings'], 'report'> | undefined;
   /** The clients by their TCP socket. The next client to check for idleness comes first. */
   readonly #clients = new Map<Socket, Client>();
   /** The clients in a TLS handshake, by remote address. No other public property links a TLS socket to its TCP socket. */
@@ -89,7 +92,12 @@ export class ConnectionLimit {
   /** Lets a connection be busy without end, until `release`. Returns false if too many are. */
   hold(holder: Holder): boolean {
     if (this.#refusedSockets.has(holder)) return false;
-    if (this.#lasting.size >= LASTING_SHARE * this.limit) return false;
+    if (this.#lasting.size >= LASTING_SHARE * this.limit) {
+      this.#warn(
+        `watches, lock waits and streams may use ${100 * LASTING_SHARE} % of them, so new ones are rejected`,
+      );
+      return false;
+    }
     this.#lasting.add(holder);
     return true;
   }
@@ -102,7 +110,17 @@ export class ConnectionLimit {
     return this.#isSecure ? TLS_BYTES : PLAIN_BYTES;
   }
 
+  #warn(effect: string): void {
+    const advice =
+      this.limit === this.descriptors.forClients
+        ? 'more file descriptors (ulimit -n, or LimitNOFILE with systemd)'
+        : 'more memory and a larger heap (--max-old-space-size)';
+    const detail = `: this node allows ${this.limit} client connections, and ${effect}. To raise the limit, give the process ${advice}.`;
+    this.warnings?.report('the connection limit is reached', { detail, kind: 'recurring' });
+  }
+
   #accept(tcp: Socket): void {
+    if (this.size >= this.limit) this.#warn('closes idle ones or rejects new ones');
     const client: Client = { socket: null, memory: this.#makeRoom() };
     (client.memory === null ? this.#refused : this.#clients).set(tcp, client);
     for (const [oldest, refused] of this.#refused) {

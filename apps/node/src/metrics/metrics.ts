@@ -350,6 +350,11 @@ export function metricsOf(sources: Sources): Metric[] {
     counter('process_cpu_seconds_total', 'CPU time.', (cpu.user + cpu.system) / 1e6),
     gauge('process_resident_memory_bytes', 'Resident memory (RSS).', process.memoryUsage.rss()),
     gauge('process_start_time_seconds', 'Unix time of the process start, in seconds.', startedAt),
+    durations(
+      'quorate_process_pause_duration_seconds',
+      'Process pauses and event loop delays that were long enough to cause an election.',
+      node.internals.meters.pauses.read(),
+    ),
     gauge('quorate_volume_free_bytes', 'Free space on the disk of the volume.', disk?.freeBytes),
     gauge('quorate_volume_size_bytes', 'Size of the disk of the volume.', disk?.sizeBytes),
 

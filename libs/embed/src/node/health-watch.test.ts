@@ -4,6 +4,7 @@ import type { RaftNode } from '@quorate/raft';
 import { eventually } from '@quorate/test-kit';
 import { faultTable } from '@quorate/test-kit/fault-table';
 import { expect, it, vi } from 'vitest';
+import { LastingWarnings } from '../log/lasting-warnings.js';
 import { HealthWatch } from './health-watch.js';
 
 const [leader] = faultTable[0]!.statuses;
@@ -15,20 +16,25 @@ const node = {
 /** Looks once a second, for ten seconds, at a leader with 100 entries, whose follower n2 has this progress. */
 function watch(progressAt: (second: number) => Partial<Progress>) {
   const warn = vi.fn();
-  const health = new HealthWatch(node, null, { warn });
+  const warnings = new LastingWarnings({ warn });
+  const health = new HealthWatch(node, null, warnings);
   const stalledAt = Array.from({ length: 10 }, (_, second) => second).filter((second) => {
     const peers = [{ ...leader.peers[0]!, ...progressAt(second) }];
     const status: NodeStatus = { ...leader, lastIndex: 100, peers };
     health.look(second * 1000, status);
+    warnings.tick();
     return health.status.stalled?.includes('n2');
   });
   return { stalledAt, warnings: warn.mock.calls.flat() };
 }
 
-it('a follower that responds but stores nothing is stalled until it stores again, and is logged once', () => {
+it('a follower that responds but stores nothing is stalled until it stores again, and both changes are logged', () => {
   expect(watch((second) => ({ match: second < 8 ? 10 : 11 }))).toEqual({
     stalledAt: [4, 5, 6, 7],
-    warnings: [expect.stringMatching(/^n2 responds .* but stores no entries/)],
+    warnings: [
+      expect.stringMatching(/^n2 responds .* but stores no entries/),
+      expect.stringMatching(/^warning cleared: n2/),
+    ],
   });
 });
 
@@ -45,12 +51,16 @@ it('a link that is still connecting at one check is not logged, but one that sta
   const warningsAfter = (checks: readonly string[][]) => {
     const warn = vi.fn<(text: string) => void>();
     const cutOff = vi.fn();
-    const health = new HealthWatch({ status: node.status, internals: { cutOff } } as never, null, {
-      warn,
-    });
+    const warnings = new LastingWarnings({ warn });
+    const health = new HealthWatch(
+      { status: node.status, internals: { cutOff } } as never,
+      null,
+      warnings,
+    );
     for (const ids of checks) {
       cutOff.mockReturnValue(ids);
       health.look(0, leader);
+      warnings.tick();
     }
     return warn.mock.calls.flat();
   };
@@ -59,6 +69,6 @@ it('a link that is still connecting at one check is not logged, but one that sta
 });
 
 it("the status has the space of the volume's disk", async () => {
-  const health = new HealthWatch(node, tmpdir(), { warn: vi.fn() });
+  const health = new HealthWatch(node, tmpdir(), new LastingWarnings({ warn: vi.fn() }));
   await eventually(() => expect(health.status.disk?.sizeBytes).toBeGreaterThan(0));
 });

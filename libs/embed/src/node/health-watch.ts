@@ -1,23 +1,24 @@
 import { statfs } from 'node:fs/promises';
-import { healthWarnings, type NodeStatus } from '@quorate/contract';
+import { hasContact, healthWarnings, type NodeStatus, priorityWarnings } from '@quorate/contract';
 import type { RaftNode } from '@quorate/raft';
-import type { Log } from '../log/log.js';
+import type { LastingWarnings } from '../log/lasting-warnings.js';
 
-/** Finds the partial failures that no single status shows, adds them to the status, and logs each that lasts for two checks. */
+/** A restart or an election normally takes less time. */
+const outageSeconds = 10;
+
+/** Finds the partial failures that no single status shows, adds them to the status, and reports the failures in it. */
 export class HealthWatch {
   /** The followers that respond and lack entries, with what they have stored, and since when. */
   #waiting = new Map<string, { readonly stored: string; readonly since: number }>();
   #stalled: string[] = [];
   #disk: NodeStatus['disk'];
   #isReadingDisk = false;
-  #lastWarnings: readonly string[] = [];
-  #logged: readonly string[] = [];
 
   /** @param volumeDir null for a node in memory */
   constructor(
     private readonly node: RaftNode<unknown>,
     private readonly volumeDir: string | null,
-    private readonly log: Pick<Log, 'warn'>,
+    private readonly warnings: LastingWarnings,
   ) {
     void this.#readDisk();
   }
@@ -34,13 +35,26 @@ export class HealthWatch {
   /** Call this regularly. */
   look(now: number, status: NodeStatus): void {
     this.#findStalled(now, status);
-    const warnings = healthWarnings({ ...status, ...this.status });
-    // A distant node that is still connecting looks cut off for a moment.
-    const lasting = warnings.filter((text) => this.#lastWarnings.includes(text));
-    for (const text of lasting) if (!this.#logged.includes(text)) this.log.warn(text);
-    this.#lastWarnings = warnings;
-    this.#logged = lasting;
+    for (const text of healthWarnings({ ...status, ...this.status })) {
+      // A distant node that is still connecting looks cut off for a moment.
+      this.warnings.report(text, { afterSeconds: 1 });
+    }
+    const afterSeconds = outageSeconds + status.timing.electionMs[1] / 1000;
+    for (const text of priorityWarnings(status)) this.warnings.report(text, { afterSeconds });
+    if (!status.removed) this.#reportUnreachable(status);
     void this.#readDisk();
+  }
+
+  #reportUnreachable(status: NodeStatus): void {
+    for (const { id, address } of [...status.members, ...(status.outgoing ?? [])]) {
+      if (hasContact(status, id)) continue;
+      const error = status.connections.find((peer) => peer.id === id)?.error ?? 'no response';
+      this.warnings.report(`${status.id} cannot reach ${id} at ${address}`, {
+        detail: `: ${error.replace(`${address}: `, '')}. Check that ${id} runs and does not hang, and that DNS, firewalls and TLS settings allow this connection.`,
+        afterSeconds: outageSeconds,
+        variant: error,
+      });
+    }
   }
 
   /** A follower gets the time that a disk may take for a write, and an election timeout for the network. */

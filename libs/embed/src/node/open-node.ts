@@ -4,8 +4,8 @@ import { sizeText } from '@quorate/contract';
 import type { KvResult, KvStateMachine } from '@quorate/kv';
 import { type LocalIdentity, type Marks, RaftError, RaftNode } from '@quorate/raft';
 import type { Config } from '../config/config.js';
+import { LastingWarnings } from '../log/lasting-warnings.js';
 import { logEvents } from '../log/log-events.js';
-import { logWarnings } from '../log/log-warnings.js';
 import type { Log } from '../log/log.js';
 import { RoomWarnings } from '../log/room-warnings.js';
 import type { EmbedOptions } from '../options.js';
@@ -13,6 +13,7 @@ import * as realTimers from '../real-timers.js';
 import type { NodeMachine } from '../states/node-machine.js';
 import type { Certificates } from '../tls/certificate.js';
 import { warnOfEmptyCluster, withRepairSteps } from './corrupt-volume.js';
+import { DelayWatch } from './delay-watch.js';
 import { skipAdvice } from './failures.js';
 import { HealthWatch } from './health-watch.js';
 import { HeapQuota, type Reading, watchHeap } from './heap-quota.js';
@@ -35,6 +36,7 @@ export interface NodeEnvironment {
 
 export interface OpenNode extends RunningServices {
   readonly machine: NodeMachine;
+  readonly warnings: LastingWarnings;
 }
 
 /** Opens the Raft node, which takes long with a large volume, and builds its services. */
@@ -59,11 +61,10 @@ export async function openNode(
   machine.attach(node, { clock: placement.clock, timeoutMs });
   // Only a list that the user has set needs advice.
   const listed = config.isSupervised ? [] : config.initialMembers;
-  const health = new HealthWatch(
-    node,
-    config.placement === 'memory' ? null : config.volumeDir,
-    log,
-  );
+  const volumeDir = config.placement === 'memory' ? null : config.volumeDir;
+  const warnings = new LastingWarnings(log);
+  const health = new HealthWatch(node, volumeDir, warnings);
+  const delays = new DelayWatch(node, volumeDir, warnings);
   const services = startServices(node, machine.store, config, {
     faults,
     states: machine,
@@ -90,11 +91,23 @@ export async function openNode(
       clientBytes: services.budget.usedBytes,
     });
   const rooms = new RoomWarnings(machine.store, services.usage, log);
+  let settings: string[] = [];
+  let shortages: string[] = [];
   const lookAtAll = () => {
     look();
-    health.look(realTimers.now(), services.status());
-    // A node that is catching up passes through the states of the past.
+    const status = services.status();
+    health.look(realTimers.now(), status);
+    delays.look(realTimers.now(), status);
+    // A node that is catching up passes through the states and members of the past.
     if (node.unreadiness === null) void rooms.look();
+    if (node.unreadiness === null || status.members.length === 0) {
+      const { memberAdvice: advice = [], heldFeatures: held = [] } = status;
+      settings = [...advice, ...machine.warnings, ...held.map(holdWarning)];
+      shortages = shortage.warnings;
+    }
+    for (const text of settings) warnings.report(text, { kind: 'setting' });
+    for (const text of shortages) warnings.report(text, {});
+    warnings.tick();
   };
   const timer = realTimers.setInterval(lookAtAll, lookIntervalMs).unref();
   node.internals.onClosing(() => realTimers.clearInterval(timer));
@@ -103,15 +116,7 @@ export async function openNode(
     logQuota(quota.bytes, reading, config, log);
   };
   watchHeap(quota, () => machine.store.quota.usedBytes, changed, ended);
-  const warnings = () => [
-    ...memberAdvice(listed, node.status),
-    ...skipAdvice(config),
-    ...shortage.warnings,
-    ...machine.warnings,
-    ...(config.holdFeatures ? heldFeatures(node).map(holdWarning) : []),
-  ];
-  logWarnings(node, warnings, log, ended);
-  return { ...services, machine };
+  return { ...services, machine, warnings };
 }
 
 /** A node without a committed configuration does not know yet which features are enabled. */

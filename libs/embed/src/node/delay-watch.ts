@@ -1,0 +1,46 @@
+import { electorateOf, type NodeStatus } from '@quorate/contract';
+import type { RaftNode } from '@quorate/raft';
+import type { LastingWarnings } from '../log/lasting-warnings.js';
+
+/** A longer time between two checks shows that this process was paused. */
+const punctualMs = 1100;
+/** Loading a program blocks its event loop. So pauses are logged once the node has been ready, or after this time. */
+const startMs = 10_000;
+
+/** A short delay must not hide a much longer one. */
+const magnitude = (ms: number) => Math.floor(Math.log2(ms));
+
+/** Reports the pauses of this process and its slow disk writes. */
+export class DelayWatch {
+  #startEndsAt = Infinity;
+  #lookedAt = Infinity;
+  #wasLate = false;
+
+  constructor(
+    private readonly node: RaftNode<unknown>,
+    private readonly volumeDir: string | null,
+    private readonly warnings: LastingWarnings,
+  ) {}
+
+  /** Call this once a second. */
+  look(now: number, status: NodeStatus): void {
+    const { node, volumeDir, warnings } = this;
+    const { pauseMs, writeMs } = node.internals.meters.takeLongest();
+    const voters = new Set(electorateOf(status).flat());
+    if (pauseMs > 0 && now > this.#startEndsAt && voters.has(status.id) && voters.size > 1) {
+      const detail = ` for at least ${Math.round(pauseMs)} ms, which can cause an election. Move long synchronous work to a worker thread, and check for CPU limits, swapping or a suspended machine. If such pauses are expected, raise RAFT_ELECTION_MS on all nodes.`;
+      const fact = `this process (${status.id}) was paused or its event loop was blocked`;
+      warnings.report(fact, { detail, kind: 'recurring', variant: magnitude(pauseMs) });
+    }
+    // A pause also delays the result of a write, which may arrive just after the late check.
+    const isLate = now - this.#lookedAt > punctualMs;
+    if (writeMs > 1000 && volumeDir !== null && !isLate && !this.#wasLate) {
+      const detail = `: a write to the volume ${volumeDir} took ${Math.round(writeMs)} ms. Reduce other load on that disk, or move the volume to a faster one.`;
+      const fact = `the disk of ${status.id} is slow`;
+      warnings.report(fact, { detail, kind: 'recurring', variant: magnitude(writeMs) });
+    }
+    this.#startEndsAt = Math.min(this.#startEndsAt, node.unreadiness ? now + startMs : now);
+    this.#lookedAt = now;
+    this.#wasLate = isLate;
+  }
+}

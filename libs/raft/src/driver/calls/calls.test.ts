@@ -721,6 +721,12 @@ describe('the retry of a forwarded write whose first attempt has timed out witho
   });
 });
 
+it('a new member that cannot forward yet says that it waits for data from its leader', () => {
+  const core = { configuration: noConfiguration, storageFault: null, leader: 'n1' };
+  const failures = new Failures('n2', core, { awaited: () => null, conflict: () => null });
+  expect(failures.refused('no-leader').message).toContain('has not yet received the log');
+});
+
 describe('a write whose entry lies beyond the log of a later term', () => {
   it('is sent again when a snapshot of that term is restored', () => {
     const { calls, propose, flush, appended, asked } = setup();

@@ -187,6 +187,9 @@ export class Failures {
       case 'not-leader':
         return `${this.id} is not a leader: ${elsewhere}. ${leader === null ? 'Try again.' : 'Send the request there, or let this node forward it.'}`;
       case 'no-leader':
+        if (leader !== null && this.core.configuration.index === 0) {
+          return `${this.id} has not yet received the log or snapshot of the leader ${leader.id}. Try again, or use another node.`;
+        }
         return leader === null
           ? `${this.id} knows no leader: ${this.node.refusal?.() ?? 'an election is in progress, or a majority of the voters cannot be reached. Try again.'}`
           : `${this.id} has no connection to the leader ${leader.id}. Try again.`;

@@ -57,13 +57,8 @@ const server = createServer(async ({ method, url }, response) => {
     const body = await route((name) => searchParams.get(name) ?? invalid(`${name} is missing.`));
     response.end(`${JSON.stringify(body)}\n`);
   } catch (error) {
-    const {
-      code,
-      message,
-      retryable,
-      outcome = 'unknown',
-    } = /** @type {Partial<RaftError>} */ (error);
-    response.statusCode = retryable || outcome === 'unknown' ? 503 : 400;
+    const { code, message, outcome = 'unknown' } = /** @type {Partial<RaftError>} */ (error);
+    response.statusCode = code === 'invalid-argument' || code === 'command-failed' ? 400 : 503;
     response.end(`${JSON.stringify({ code, message, outcome })}\n`);
   }
 });

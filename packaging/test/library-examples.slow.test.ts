@@ -122,7 +122,10 @@ it.for(examples)(
     await rm(join(project, `${name}-data/n1`), { recursive: true });
     await n1.start();
     await n1.program.printed('does not bootstrap a new one');
-    expect(await n1.call('PUT', write('lost'))).toMatchObject({ outcome: 'not-applied' });
+    expect(await n1.call('PUT', write('lost'))).toMatchObject({
+      status: 503,
+      outcome: 'not-applied',
+    });
     await put(n2, `/join?id=n1&address=127.0.0.1:${n1.ports[1]}`);
     await n1.ready();
     await hasAllWrites(n1);

@@ -2,10 +2,11 @@
   import { Consistency } from '@quorate/contract';
   import { elementIds } from '../../actions/element-ids.js';
   import { problemOf } from '../../api/failure.js';
+  import type { Address } from '../../api/node-stream.js';
   import { useActions, useCluster } from '../../state/context.js';
   import Menu from '../../ui/Menu.svelte';
   import { chooseNode } from './logic/choose-node.js';
-  import type { Found } from './logic/kv-request.js';
+  import type { Found, Shown } from './logic/kv-request.js';
   import { textOf } from './logic/value-text.js';
   import { useDrafts } from './state/drafts.js';
   import { KeyWrite } from './state/key-write.svelte.js';
@@ -60,23 +61,34 @@
     reading = shown;
   }
 
-  function write(): void {
-    if (address === null || !canChange) return;
+  /** The fields may change while a change waits, so it gets their present contents. */
+  function enqueue(change: typeof write): void {
+    const [at, name, draft] = [address, key, value];
+    if (at && canChange) void writes.inOrder(at, name, (shown) => change(at, name, shown, draft));
+  }
+
+  async function write(at: Address, name: string, shown: Shown | null, draft: string) {
     reading = null;
-    latest = new KeyWrite(key, writes.shown(key), writes);
-    latest.draft = value;
-    void latest.save(address);
+    latest = new KeyWrite(name, shown, writes);
+    latest.draft = draft;
+    await latest.save(at);
+  }
+
+  function overwrite(isForced: boolean): void {
+    const [at, mine] = [address, latest];
+    if (at && mine) void writes.inOrder(at, mine.key, () => mine.save(at, isForced));
   }
 
   /** Reads the key first, for Undo. A key that has changed since the user saw it is not deleted. */
-  async function remove(): Promise<void> {
-    const [at, name, shown] = [address, key, writes.shown(key)];
-    if (at === null) return;
+  async function remove(at: Address, name: string, shown: Shown | null) {
     const answer = readKey({ address: at, consistency: 'linearizable' }, name);
     show(name, answer);
-    const found = await answer.catch(() => null);
-    if (found === null) return;
-    reading = null;
+    const found = await answer.catch(() => undefined);
+    const [last] = writes.all;
+    // A repeated Delete must not hide the Undo of the first.
+    const isRepeated = last?.operation.key === name && last.canUndo && last.result === null;
+    if (found || (found === null && isRepeated)) reading = null;
+    if (!found) return;
     const replaced = shown && shown.index !== found.index ? shown : found;
     await writes.perform(at, { verb: 'remove', key: name }, replaced);
   }
@@ -89,7 +101,7 @@
   function writeOnEnter(event: KeyboardEvent): void {
     if (event.key !== 'Enter' || event.shiftKey || event.isComposing) return;
     event.preventDefault();
-    write();
+    if (!event.repeat) enqueue(write);
   }
 </script>
 
@@ -115,12 +127,18 @@
         class="button primary"
         disabled={!canChange}
         title={whyNot}
-        onclick={write}
+        onclick={() => enqueue(write)}
       >
         Write
       </button>
       <button class="button" disabled={!canRead}>Read</button>
-      <button type="button" class="button" disabled={!canChange} title={whyNot} onclick={remove}>
+      <button
+        type="button"
+        class="button"
+        disabled={!canChange}
+        title={whyNot}
+        onclick={() => enqueue(remove)}
+      >
         Delete
       </button>
       <Menu label={choices.length > 0 ? `Options: ${choices.join(', ')}` : 'Options'}>
@@ -157,8 +175,8 @@
           write={latest}
           {theirs}
           isBusy={whyNot !== null}
-          overwrite={(isForced: boolean) => address && latest?.save(address, isForced)}
-          takeTheirs={() => show(key, Promise.resolve(theirs))}
+          {overwrite}
+          takeTheirs={() => latest && show(latest.key, Promise.resolve(theirs))}
         />
       {:catch}
         <p data-field="problem">The key changed in the meantime. Nothing was written.</p>

@@ -86,3 +86,94 @@ test('Delete says that a key does not exist, and the key of a queue has a warnin
   await fireEvent.click(screen.getByText('Delete'));
   await screen.findByText('There is no such key.');
 });
+
+/** Holds back all requests to the first node that gets one, until the returned function is called. */
+function delayFirstNode(store: FakeStore): () => void {
+  let release!: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  let slow: string | undefined;
+  vi.stubGlobal('fetch', async (url: string, init: RequestInit) => {
+    const [node] = url.split('/kv');
+    if (node === (slow ??= node)) await released;
+    return store.fetch(url, init);
+  });
+  return release;
+}
+
+const click = async (label: string) => fireEvent.click(await screen.findByText(label));
+const writesTo = (store: FakeStore) => store.asked.filter((one) => one === 'PUT k').length;
+
+test.each([
+  ['a write', () => write('first'), { lease: '7' }],
+  ['Delete', () => click('Delete'), {}],
+  ['Undo', () => click('Undo'), { lease: '7' }],
+])('a write that is entered while %s is pending applies after it', async (_, change, lifetime) => {
+  const store = await form();
+  await read();
+  await write('mine');
+  await screen.findByText('Undo');
+  const release = delayFirstNode(store);
+  await change();
+  await write('last');
+  release();
+  await screen.findByText('Committed at index 4.');
+  expect([store.get('k'), store.lifetimeOf('k')]).toEqual(['last', lifetime]);
+});
+
+test('a write that is entered while Overwrite is pending applies after it', async () => {
+  const store = await form();
+  await write('first');
+  await eventually(() => screen.getByText('Overwrite'));
+  const release = delayFirstNode(store);
+  await click('Overwrite');
+  await write('last');
+  release();
+  await eventually(() => expect(store.get('k')).toBe('last'));
+});
+
+test('a second Delete keeps the Undo of the first', async () => {
+  const store = await form();
+  const release = delayFirstNode(store);
+  await click('Delete');
+  await click('Delete');
+  release();
+  await eventually(() => expect(store.asked).toEqual(['GET k', 'DELETE k', 'GET k']));
+  await click('Undo');
+  await eventually(() => expect(store.get('k')).toBe('old'));
+});
+
+test("a waiting write does not replace another client's value that Delete has read", async () => {
+  const store = await form();
+  await read();
+  const release = delayFirstNode(store);
+  await click('Delete');
+  await write('mine');
+  store.set('k', 'theirs');
+  release();
+  await eventually(() => screen.getByText('Overwrite'));
+  expect(store.get('k')).toBe('theirs');
+});
+
+test('a write at another node neither waits for those at an isolated leader, nor is replaced by them', async () => {
+  const store = await form();
+  await read();
+  const release = delayFirstNode(store);
+  await write('first');
+  await write('second');
+  await fireEvent.change(screen.getByLabelText('Send to'), { target: { value: 'n2' } });
+  await write('elsewhere');
+  await screen.findByText('Committed at index 2.');
+  release();
+  await eventually(() => expect(writesTo(store)).toBe(3));
+  expect(store.get('k')).toBe('elsewhere');
+});
+
+test('a held Enter key writes once', async () => {
+  const store = await form();
+  await read();
+  await write('first');
+  await fireEvent.keyDown(screen.getByLabelText('Value'), { key: 'Enter', repeat: true });
+  await write('last');
+  await eventually(() => expect(store.get('k')).toBe('last'));
+  expect(writesTo(store)).toBe(2);
+});

@@ -43,6 +43,9 @@ export class Writes {
   /** The latest values that the Cluster page has read, and that this page has written. */
   #shown: readonly { readonly key: string; readonly value: Shown | null }[] = [];
 
+  /** For each key and node with pending changes: the last of them, and the value that the next one replaces. */
+  readonly #queues = new Map<string, { last: Promise<unknown>; base: Shown | null }>();
+
   /** Newest first. */
   get all(): readonly Write[] {
     return this.#all;
@@ -55,6 +58,19 @@ export class Writes {
 
   show(key: string, value: Shown | null): void {
     this.#shown = [{ key, value }, ...this.#shown].slice(0, remembered);
+  }
+
+  /**
+   * Runs a change after the pending ones of its key at the same node. Another node may be isolated, so it delays nothing.
+   * @param change never rejects. It gets what those changes have left, and no value that was only read while it waited
+   */
+  inOrder<T>(at: Address, key: string, change: (base: Shown | null) => Promise<T>): Promise<T> {
+    const id = queueId(at, key);
+    const queue = this.#queues.get(id) ?? { last: Promise.resolve(), base: this.shown(key) };
+    this.#queues.set(id, queue);
+    const done = queue.last.then(() => change(queue.base));
+    queue.last = done;
+    return done.finally(() => queue.last === done && this.#queues.delete(id));
   }
 
   /**
@@ -73,6 +89,8 @@ export class Writes {
       write.index = (await writeKey(address, operation, before)).index;
       write.canUndo = before !== 'any';
       this.show(operation.key, write.result);
+      const queue = this.#queues.get(queueId(address, operation.key));
+      if (queue) queue.base = write.result;
     } catch (error) {
       write.problem = problemOf(error, 'change');
     }
@@ -89,10 +107,13 @@ export class Writes {
       ? { ...before, verb: 'set', key, keepTtl }
       : { verb: 'remove', key };
     write.canUndo = false;
-    const problem = await this.perform(address, inverse, write.result, true);
+    const send = () => this.perform(address, inverse, write.result, true);
+    const problem = await this.inOrder(address, key, send);
     write.canUndo = problem !== null && !isConflict(problem);
   }
 }
+
+const queueId = ({ id }: Address, key: string) => JSON.stringify([id, key]);
 
 /** Whether nothing was written because another client had changed the key. */
 export const isConflict = (problem: Problem | null) => problem?.code === 'condition-failed';

@@ -26,7 +26,7 @@ test('if the first attempt fails after the network is back, the next one follows
   expect(attempt).toHaveBeenCalledTimes(2);
 });
 
-/** Returns the cause that a stream reports after five seconds in which each connection attempt fails. */
+/** Returns the cause that a stream reports after seven seconds in which each connection attempt fails. */
 async function causeOf(
   statusOf: (url: string, init: RequestInit) => number,
   failure: 'error' | 'timeout' = 'error',
@@ -45,7 +45,7 @@ async function causeOf(
   vi.spyOn(realBackend, 'socket').mockReturnValue(socket);
   const onLink = vi.fn();
   stream = openStream('http://localhost', '/health/live', onLink);
-  await vi.advanceTimersByTimeAsync(5_000);
+  await vi.advanceTimersByTimeAsync(7_000);
   expect(onLink.mock.lastCall?.[0]).toBe('closed');
   return onLink.mock.lastCall?.[2];
 }
@@ -57,8 +57,15 @@ test.each([
   expect(await causeOf((url) => (url.endsWith('/health/live') ? 200 : status))).toBe(refusal);
 });
 
-test('a proxy that leaves WebSockets unanswered is named within five seconds', async () => {
+test('a proxy that leaves WebSockets unanswered is named within seven seconds', async () => {
   expect(await causeOf(() => 200, 'timeout')).toBe('websocket');
+});
+
+test('attempts that began before a node was ready do not count against a proxy', async () => {
+  const readyAt = Date.now() + 3_000;
+  const statusOf = (url: string) =>
+    url.endsWith('/health/live') || Date.now() > readyAt ? 200 : 503;
+  expect(await causeOf(statusOf, 'timeout')).toBeUndefined();
 });
 
 test("a supervisor that rejects the page's origin is not taken for a proxy without WebSockets", async () => {

@@ -36,14 +36,16 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let closed = false;
   let wasOpen = false;
-  let timeouts = 0;
+  /** Consecutive failed sockets at a server that is ready for them. */
+  let failures = 0;
   let rejection: string | null = null;
 
   async function attempt(): Promise<void> {
     const problem = await whyUnreachable(`${url}${probe}`);
     if (closed) return;
-    if (problem === null) socket.connect();
-    else lost(problem);
+    if (problem === null) return void socket.connect();
+    failures = 0;
+    lost(problem);
   }
   function lost(problem: string, refusal?: Refusal): void {
     if (closed) return;
@@ -57,11 +59,12 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
     const isTimeout = type === undefined && data === undefined;
     // The settings of a server that has accepted this page are right: it is stopping, or busy.
     if (wasOpen) return undefined;
-    // A single timeout is usually a busy machine.
-    if (isTimeout && ++timeouts < 2) return undefined;
-    const cause = !isTimeout && (await rejectsOrigin(`${url}${probe}`)) ? 'origin' : 'websocket';
+    const isOrigin = !isTimeout && (await rejectsOrigin(`${url}${probe}`));
     // A node answers the probe long before it accepts sockets.
-    return (await whyUnreachable(`${url}/socket.io/`)) ? undefined : cause;
+    failures = (await whyUnreachable(`${url}/socket.io/`)) ? 0 : failures + 1;
+    if (isOrigin && failures > 0) return 'origin';
+    // The first attempt may have begun before the node was ready, and one more can fail on a busy machine.
+    return failures > 2 ? 'websocket' : undefined;
   }
   function again(): void {
     clearTimeout(timer);

@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { fakeFleet, startAll } from '../test/fixtures.js';
 import type { NodeProcess } from './fleet/node-process.js';
 import { form } from './formation.js';
@@ -80,7 +80,35 @@ it('asks for another election if the first one elects no leader', async () => {
     return Promise.resolve();
   };
   vi.spyOn(node.client, 'campaign')
-    .mockImplementationOnce(endsAs('pre-candidate'))
+    .mockImplementationOnce(endsAs('follower'))
     .mockImplementationOnce(endsAs('leader'));
   expect((await form({ fleet, ...init })).id).toBe('n1');
 });
+
+it.each(['collects pre-votes', 'is too busy to report'])(
+  'asks for no other election for ten seconds while its candidate %s',
+  async (state) => {
+    const { fleet, init } = await fleetOf(2);
+    await startAll(fleet);
+    const leading = await form({ fleet, ...init });
+    vi.useFakeTimers({ toFake: ['Date'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const askedAt: number[] = [];
+    const waiting = { ...leading, role: 'follower', leader: null } as const;
+    const running =
+      state === 'collects pre-votes' ? ({ ...waiting, role: 'pre-candidate' } as const) : null;
+    for (const { id, client } of fleet.nodes) {
+      vi.spyOn(client, 'campaign').mockImplementation(() => {
+        askedAt.push(Date.now());
+        return Promise.resolve();
+      });
+      vi.spyOn(client, 'status').mockImplementation(() => {
+        vi.advanceTimersByTime(1_000);
+        if (askedAt.length > 1) return Promise.resolve(leading);
+        return Promise.resolve(id === 'n1' && askedAt.length > 0 ? running : waiting);
+      });
+    }
+    await form({ fleet, ...init });
+    expect(askedAt[1]! - askedAt[0]!).toBe(10_000);
+  },
+);

@@ -18,8 +18,9 @@ const pollMs = 50;
 const silentWaitMs = 15_000;
 /** Milliseconds during which a change is repeated when a node refuses it for a temporary reason. */
 const retryForMs = 30_000;
-/** Milliseconds that a requested election gets before the next request. */
+/** Milliseconds that a requested election gets before the next request, and while it may still be running. */
 const electionMs = 1000;
+const runningElectionMs = 10_000;
 
 interface Answer {
   node: NodeProcess;
@@ -38,7 +39,7 @@ class Formation {
   readonly #fleet: Fleet;
   readonly #say: (line: string) => void;
   readonly #signal: AbortSignal;
-  #nextElectionAt = 0;
+  #askedAt = 0;
 
   constructor({ fleet, say, signal }: FormationInit) {
     this.#fleet = fleet;
@@ -160,7 +161,10 @@ class Formation {
    * because a node that has missed the request for its status may have a newer log.
    */
   async #askForElection(answers: readonly Answer[]): Promise<void> {
-    if (Date.now() < this.#nextElectionAt) return;
+    const mayBeRunning =
+      answers.some(({ status }) => status.role === 'pre-candidate') ||
+      answers.length < this.#fleet.nodes.filter(({ state }) => state === 'running').length;
+    if (Date.now() < this.#askedAt + (mayBeRunning ? runningElectionMs : electionMs)) return;
     if (answers.some(({ status }) => status.leader !== null || status.role === 'candidate')) return;
     if (answers.every(({ status }) => status.lastIndex === 0)) return;
     const candidate = answers.find(
@@ -169,7 +173,7 @@ class Formation {
         !answers.some((other) => hasNewerLog(other.status, status)),
     );
     if (!candidate) return;
-    this.#nextElectionAt = Date.now() + electionMs;
+    this.#askedAt = Date.now();
     await candidate.node.client.campaign().catch(() => undefined);
   }
 

@@ -85,6 +85,7 @@ const statusTypes = [
   'role-changed',
   'leader-changed',
   'vote-cast',
+  'configuration-changed',
   'fault-injected',
   'fault-healed',
 ] as const;
@@ -100,6 +101,7 @@ function withEvent(
     if (event.type === 'fault-injected') faults.push({ ...event, leftMs: event.ttlMs + afterMs });
     return { ...status, faults };
   }
+  if (event.type === 'configuration-changed') return withConfiguration(status, event);
   const { term } = event;
   if (term < status.term) return status;
   const next = { ...status, term, votedFor: term > status.term ? null : status.votedFor };
@@ -114,4 +116,13 @@ function withEvent(
     ...next,
     leader: event.leader === null ? null : { id: event.leader, address: '', url: null },
   };
+}
+
+/** The event has no addresses, so a joint configuration, or one with a new member, waits for the next status. */
+function withConfiguration(status: NodeStatus, event: EventOf<'configuration-changed'>) {
+  const { members: roles, outgoing } = event.configuration;
+  const members = roles.flatMap(({ id, role }) =>
+    status.members.flatMap((known) => (known.id === id ? { ...known, role } : [])),
+  );
+  return outgoing || members.length < roles.length ? status : { ...status, members, outgoing };
 }

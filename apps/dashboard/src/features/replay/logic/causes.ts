@@ -5,6 +5,7 @@ import type { Election } from '../../../history/timeline/elections.js';
 import type { Failover } from '../../../history/timeline/failovers.js';
 import { lastMajority } from '../../../history/timeline/last-majority.js';
 import type { ProcessEvent } from '../../../history/timeline/process-events.js';
+import { eventsOfType } from '../../../history/timeline/reported-event.js';
 import type { Tenure } from '../../../history/timeline/tenures.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 import { latency } from '../../../text/notation.js';
@@ -48,7 +49,8 @@ export function causeOf(history: History, winner: Failover): Caption {
       const sent = history.flights
         .between(old?.from ?? justBefore, t)
         .findLast(({ message }) => message.type === 'timeout-now');
-      const text = `The leader ${leader} tells ${candidate} to start an election immediately.`;
+      const reason = old && whyTransferred(history, old, t);
+      const text = `The leader ${leader} ${reason ? `${reason}, so it ` : ''}tells ${candidate} to start an election immediately.`;
       return { from: sent?.t ?? justBefore, title: 'Leadership transfer', text };
     }
     case 'asked': {
@@ -64,6 +66,16 @@ export function causeOf(history: History, winner: Failover): Caption {
       cause satisfies null;
       return { from: justBefore, title: 'Election', text: `${candidate} starts an election.` };
   }
+}
+
+/** null if the leader has recorded no reason, as for a transfer that an operator requests. */
+function whyTransferred(history: History, { node, from }: Tenure, t: number): string | null {
+  const entries = history.events.of(node).entries.between(from, t);
+  if (eventsOfType(entries, ['stopping']).length > 0) return 'is shutting down';
+  const change = eventsOfType(entries, ['configuration-changed']).at(-1);
+  const role = change?.event.configuration.members.find(({ id }) => id === node)?.role;
+  if (!change || role === 'voter') return null;
+  return role === 'learner' ? 'was demoted' : 'was removed';
 }
 
 /** What happened to the old leader between a time and a campaign. */

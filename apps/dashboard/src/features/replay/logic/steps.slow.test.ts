@@ -153,6 +153,16 @@ test.each<{
   },
 );
 
+test.each<[string, number, Scenario]>([
+  ['is shutting down', 3, ({ leader }) => void leader.close()],
+  ['was demoted', 2, ({ leader }) => void leader.membership.change({ demote: ['n1'] })],
+  ['was removed', 2, ({ leader }) => void leader.membership.change({ remove: ['n1'] })],
+])('the replay says that the leader %s, and counts %i voters', async (reason, voters, scenario) => {
+  const all = captions(lastReplay(await historyAfter(scenario)));
+  expect.soft(all[0]).toContain(`The leader n1 ${reason}, so it tells`);
+  expect(all.at(-2)).toContain(`2 of ${voters} votes`);
+});
+
 test('the replay of a partition includes the election timeout, and counts only the votes of one side', async () => {
   const replay = lastReplay(
     await historyAfter((cluster) => cluster.isolate('n1', 'n2'), { voters: 5 }),

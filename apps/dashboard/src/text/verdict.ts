@@ -90,7 +90,7 @@ const reasons: Sentences<Reason> = {
   campaign: ({ node, term, preVote }) =>
     preVote ? `${node} has started a PreVote.` : `${node} requests votes in term ${term}.`,
   behind: ({ node, entries }) => `${node} is ${count(entries, 'entry', 'entries')} behind.`,
-  learner: ({ node }) => `${node} is a learner: it becomes a voter once caught up.`,
+  learner: ({ node }) => `${node} is a learner: it gets the log, but does not vote.`,
   'heard-by-peers-only': ({ node }) => `${node} works, but does not report to this page.`,
   'let-in': ({ refusal }) => letIn[refusal](),
   'allow-proxy': () => `Start the dashboard with ${originSetting()} in its environment.`,

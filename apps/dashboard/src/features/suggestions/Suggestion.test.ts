@@ -52,6 +52,18 @@ test('the suggestions follow what the visitor has done: write, kill, replay, res
   expect(next(healthy.history, now, true)).toBeNull();
 });
 
+test('the suggestion moves on after a write, also if the key is removed again', () => {
+  const recorded = new Recorded();
+  const { history } = recorded;
+  for (const { frames } of history.nodes.values()) frames.last!.frame.status.keys = 0;
+  recorded.trace('n1', -500, {
+    kind: 'mark',
+    ...{ last: 10, durable: 10, commit: 10, applied: 10 },
+    effects: [{ type: 'set', names: { first: ['greeting'], more: 0 } }],
+  });
+  expect(nextStep(history, history.viewAt(now), false)).toMatch(/^kill the leader/);
+});
+
 test('a dismissed suggestion is a stored setting', async () => {
   const { preferences } = show(new Recorded().history);
   await fireEvent.click(screen.getByRole('button', { name: 'Hide suggestions' }));

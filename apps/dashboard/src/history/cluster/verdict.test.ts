@@ -201,7 +201,7 @@ test('a learner is no voter', () => {
   const { availability } = view;
   const verdict = verdictSaid(view);
   expect(availability).toMatchObject({ voters: ['n1', 'n2'], quorum: 2 });
-  expect(verdict.reasons).toContain('n3 is a learner: it becomes a voter once caught up.');
+  expect(verdict.reasons).toContain('n3 is a learner: it gets the log, but does not vote.');
 });
 
 test('a cluster that is being founded waits for its election, and has not lost its quorum', () => {

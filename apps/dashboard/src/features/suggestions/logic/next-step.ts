@@ -3,6 +3,7 @@ import type { History } from '../../../history/history.js';
 import { failoverOf } from '../../../history/timeline/failovers.js';
 import { memberChanges } from '../../../history/timeline/memberships.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
+import { effectsOf } from '../../events/logic/store-effects.js';
 
 /** What a visitor of a local cluster can try next; null if nothing fits. Steps may be done in any order. */
 export function nextStep(history: History, view: ClusterView, hasReplayed: boolean): string | null {
@@ -19,9 +20,10 @@ export function nextStep(history: History, view: ClusterView, hasReplayed: boole
   if (down) return `start ${down.id} again, and watch its log catch up.`;
   // With another fault, a kill could end the quorum.
   if (view.verdict.health !== 'healthy') return null;
-  if (!hasKilled && view.nodes.every(({ status }) => !status?.keys)) {
-    return 'write a key, and watch it reach every log.';
-  }
+  const hasWritten = view.nodes.some(
+    ({ id, status }) => !!status?.keys || effectsOf(history.of(id), -Infinity, view.at).length > 0,
+  );
+  if (!hasKilled && !hasWritten) return 'write a key, and watch it reach every log.';
   if (!hasKilled && view.verdict.tolerance) {
     return `kill the leader ${leader}, and see who takes over.`;
   }

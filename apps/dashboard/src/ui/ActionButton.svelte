@@ -22,7 +22,7 @@
     // In a menu, another action is now at the place of this one.
     button.closest<HTMLElement>('[popover]')?.hidePopover();
     // The button may disappear after the action, so keep the focus in the panel.
-    button.closest<HTMLElement>('[data-node]')?.focus({ preventScroll: true });
+    button.closest<HTMLElement>('[data-node], section[tabindex]')?.focus({ preventScroll: true });
   }
 </script>
 

@@ -48,7 +48,7 @@
 </script>
 
 {#snippet verdict()}
-  <section aria-labelledby="verdict" data-testid="verdict" data-health={health}>
+  <section aria-labelledby="verdict" data-testid="verdict" data-health={health} tabindex="-1">
     <div>
       <h1 id="verdict" data-field="headline">{embedding.alarm ?? headlineText(headline)}</h1>
       {#if !embedding.alarm && tolerance !== null && health !== 'quorum-lost'}

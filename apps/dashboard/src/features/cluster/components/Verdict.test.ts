@@ -1,5 +1,5 @@
-import { screen } from '@testing-library/svelte';
-import { expect, test } from 'vitest';
+import { fireEvent, screen } from '@testing-library/svelte';
+import { expect, test, vi } from 'vitest';
 import { blank, killed, leading, process, status } from '../../../../test/fixtures.js';
 import { renderWith, servicesSeeing } from '../../../../test/services.js';
 import { Story } from '../../../../test/story.js';
@@ -23,4 +23,12 @@ test('the advice about a full store and the state of Raft have a paragraph each'
     expect.stringMatching(/^Writes that add data are rejected.*QUORATE_QUOTA\.$/),
     'n1 leads term 3. 3 of 3 voters are in contact; a write needs 2.',
   ]);
+});
+
+test('the focus stays in the verdict after Start, whose button disappears', async () => {
+  const services = servicesSeeing(new Story().process(50, process('n2', killed)).view);
+  vi.spyOn(services.nodeCommands, 'perform').mockResolvedValue();
+  renderWith(services, Verdict, {});
+  await fireEvent.click(screen.getByRole('button', { name: 'Start n2' }));
+  expect(document.activeElement).toBe(screen.getByTestId('verdict'));
 });

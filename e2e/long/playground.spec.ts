@@ -253,3 +253,13 @@ test('a seed of the simulator runs in the page until it breaks a rule', async ({
   await expect(rules.getByText('Violated at')).toContainText('Leader Completeness');
   await expect(button(page, 'Run')).toBeVisible();
 });
+
+test('the logs of six nodes have words where they fit, and signs on a phone', async ({ page }) => {
+  await page.goto(server.url);
+  const cluster = new ClusterPage(page);
+  for (const id of ['n4', 'n5', 'n6']) await cluster.addNode(id);
+  await expect(cluster.logs).toContainText(/term \d+⚙ config/);
+  await shot(page, 'six-nodes');
+  await page.setViewportSize(screens.phone);
+  await expect(cluster.logs).not.toContainText('config');
+});

@@ -26,8 +26,8 @@
     end: number;
     /** The index that the keyboard is at. */
     cursor: number | null;
-    /** Whether a square has room for words beside its term and sign. */
-    hasWords: boolean;
+    /** How many characters fit into a square. A longer text is shortened to a number and a sign. */
+    characters: number;
     hasOnlyTerms: boolean;
     /** Whether missing entries are one square with their number. */
     showsLag: boolean;
@@ -44,7 +44,7 @@
     columns,
     end,
     cursor,
-    hasWords,
+    characters,
     hasOnlyTerms,
     showsLag,
     lookOf,
@@ -63,7 +63,7 @@
 
   function labelOf(entries: number, mark: EntryMark, content: LogEntry | null): string {
     if (entries > 1) return `${marks.session.sign} ×${integer(entries)}`;
-    if (mark) return hasWords ? marks[mark].label : marks[mark].sign;
+    if (mark) return marks[mark].label;
     return content ? summaryOf(content) : '';
   }
 </script>
@@ -83,6 +83,8 @@
   {const refused = $derived(
     withoutEffect(index <= log.commit && index === column.from ? content : null),
   )}
+  {const label = $derived(labelOf(index - column.from + 1, mark, content))}
+  {const hasWords = $derived(`term ${term} ${label}`.length <= characters)}
   {const look = $derived(lookOf?.(log.id, index, content))}
   {const outline = $derived(contains(column, cursor) ? 'var(--ink)' : look?.outline)}
   {const colour = $derived(term === null ? undefined : termStyle(term))}
@@ -111,7 +113,8 @@
         note={notes[refused] ?? (hasWords && term !== null ? `term ${term}` : term)}
         isVoid={refused === 'all'}
         colour={look?.colour ?? colour}
-        value={look?.value ?? labelOf(index - column.from + 1, mark, content)}
+        value={look?.value ??
+          (mark && !hasWords && index === column.from ? marks[mark].sign : label)}
         {outline}
       />
     {/if}

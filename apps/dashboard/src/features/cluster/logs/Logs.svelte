@@ -37,8 +37,8 @@
   const router = useRouter();
   const contents = new EntryContents();
 
-  /** Widths in px: of the nodes' names, and of a square with and without its key. */
-  const widths = { name: 40, square: 110, narrowSquare: 52 };
+  /** Widths in px: of the nodes' names, of a square with and without its key, and of a character in it. */
+  const widths = { name: 40, square: 110, narrowSquare: 52, character: 6.5 };
   /** The entries before a fold are read in pages of this size, because they are likely to extend it. */
   const foldPage = 200;
   const reads = new Throttle(500, () => void read());
@@ -211,7 +211,7 @@
         {leader}
         {columns}
         {end}
-        hasWords={isLarge}
+        characters={isLarge ? Infinity : (width - widths.name) / count / widths.character}
         {hasOnlyTerms}
         showsLag={detail === 'all'}
         {lookOf}

@@ -102,7 +102,9 @@ test('matchIndex loses a write with its starting code, then with a reply of an o
   await board(page).getByRole('button', { name: 'End' }).click();
   await expect(page.getByTestId('damage')).toContainText('“red” is lost');
   await check(page, 'const matchIndex = (node, request) => request.prevLogIndex.no.field');
-  await expect(verdict(page).getByTestId('call')).toContainText(/nextIndex[^]*entries[^]*success/);
+  await expect(verdict(page).getByTestId('call')).toContainText(
+    /node\.nextIndex[^]*request\.term[^]*reply\.term/,
+  );
   await check(page, withoutTerms.replace('success', 'success && reply.term === node.currentTerm'));
   await expect(verdict(page)).toContainText('Agrees with figure 2');
 });

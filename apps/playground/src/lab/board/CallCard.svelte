@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { rules } from '../exercises/catalogue.js';
   import type { ShownCall } from '../sandbox/outcome.js';
   import { differingFields } from './difference.js';
   import Value from './Value.svelte';
@@ -8,6 +9,7 @@
   const hasAnswer = $derived(call.answer !== undefined);
   const isHarmful = $derived(!hasAnswer || call.isHarmful);
   const marked = $derived(call.differs ? differingFields(call) : []);
+  const rule = $derived(rules.find(({ id }) => id === call.decision));
 </script>
 
 <details
@@ -19,7 +21,9 @@
     {call.node} calls <b class="mono">{call.decision}</b>
     {#if isHarmful}<mark>{hasAnswer ? 'harmful' : 'fails'}</mark>{/if}
   </summary>
-  {#each call.args as value, at (at)}<div class="mono"><Value {value} /></div>{/each}
+  {#each Object.keys(rule?.parameters ?? {}) as name, at (name)}
+    <div class="mono"><Value value={call.args[at]} prefix="{name}." /></div>
+  {/each}
   {#if hasAnswer}
     <div class="mono answer">
       <!-- The answer of persist includes the defaults of the fields that were not saved. -->

@@ -3,7 +3,8 @@
   import * as z from 'zod/mini';
 
   /** An argument or an answer. A list of entries is drawn as a log, and the `marked` fields are highlighted. */
-  const { value, marked = [] }: { value: unknown; marked?: string[] } = $props();
+  const { value, marked, prefix }: { value: unknown; marked?: string[]; prefix?: string } =
+    $props();
 
   const Entries = z.array(z.object({ index: z.int(), term: z.int() })).check(z.minLength(1));
   const isObject = $derived(typeof value === 'object' && !Array.isArray(value));
@@ -37,7 +38,7 @@
   <dl>
     {#each Object.entries(value) as [name, field] (name)}
       <dt>
-        {#if marked.includes(name)}<mark>{name}</mark>{:else}{name}{/if}
+        {#if marked?.includes(name)}<mark>{name}</mark>{:else}{prefix}{name}{/if}
       </dt>
       <dd>{@render plain(field)}</dd>
     {/each}
@@ -49,7 +50,7 @@
 <style>
   dl {
     display: grid;
-    grid-template-columns: 12ch minmax(0, 1fr);
+    grid-template-columns: minmax(12ch, max-content) minmax(0, 1fr);
     align-items: last baseline;
     gap: 1px var(--space-2);
   }

@@ -1,6 +1,7 @@
 import { mount, unmount } from 'svelte';
 import { type Backend, useBackend } from './api/backend.js';
 import App from './app/App.svelte';
+import { ignoreRepeatedPresses } from './app/repeated-presses.js';
 import { type Embedding, embeddingKey } from './embedding.js';
 import './styles/tokens.css';
 import './styles/base.css';
@@ -12,6 +13,7 @@ export function openPage(
   embedding: Embedding = {},
 ): () => Promise<void> {
   useBackend(backend);
+  ignoreRepeatedPresses();
   const app = mount(App, { target, context: new Map([[embeddingKey, embedding]]) });
   return () => unmount(app);
 }

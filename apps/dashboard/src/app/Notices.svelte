@@ -26,6 +26,7 @@
         type="button"
         class="button icon"
         aria-label="Dismiss"
+        data-repeats
         onclick={() => notices.dismiss(id)}
       >
         <Icon name="close" size={14} />

@@ -38,7 +38,13 @@
 </script>
 
 {#snippet button(move: Move, label: string, name: string)}
-  <button type="button" class="button" aria-label={name} onclick={() => session.move(move)}>
+  <button
+    type="button"
+    class="button"
+    aria-label={name}
+    data-repeats
+    onclick={() => session.move(move)}
+  >
     {label}
   </button>
 {/snippet}

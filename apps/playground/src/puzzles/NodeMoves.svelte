@@ -32,6 +32,7 @@
       type="button"
       class="button"
       aria-label="{node.id}: {label}"
+      data-repeats
       onclick={() => session.move(move)}
     >
       {label}

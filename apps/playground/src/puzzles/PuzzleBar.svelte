@@ -63,6 +63,7 @@
       type="button"
       class="button"
       aria-disabled={turnCount === 0}
+      data-repeats
       onclick={() => session.undo()}
       {@attach keepFocus}
     >

@@ -43,6 +43,7 @@
       aria-keyshortcuts={action.key}
       title={action.name}
       disabled={action.unavailable !== null}
+      data-repeats={name === 'back' || name === 'step' || undefined}
       onclick={action.run}
     >
       <Icon {name} size={16} />

@@ -37,6 +37,7 @@
     class={['button', { icon }]}
     aria-label={label}
     aria-disabled={to < 0 || to > last || to === step}
+    data-repeats
     onclick={() => show(to)}
   >
     {#if icon}<Icon name={icon} size={16} />{:else}{label}{/if}

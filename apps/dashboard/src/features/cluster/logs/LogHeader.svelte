@@ -22,7 +22,13 @@
   {/if}
   {#if showEarlier ?? showLatest}
     <p>
-      <button type="button" class="button" disabled={!showEarlier} onclick={showEarlier}>
+      <button
+        type="button"
+        class="button"
+        disabled={!showEarlier}
+        data-repeats
+        onclick={showEarlier}
+      >
         Earlier
       </button>
       <button type="button" class="button" disabled={!showLatest} onclick={showLatest}>

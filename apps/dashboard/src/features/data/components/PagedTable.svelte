@@ -54,13 +54,20 @@
 {/if}
 {#if after !== '' || next !== after}
   <div class="buttons">
-    <button type="button" class="button" disabled={after === ''} onclick={() => cursors.pop()}>
+    <button
+      type="button"
+      class="button"
+      disabled={after === ''}
+      data-repeats
+      onclick={() => cursors.pop()}
+    >
       Previous
     </button>
     <button
       type="button"
       class="button"
       disabled={next === after}
+      data-repeats
       onclick={() => cursors.push(next)}
     >
       Next

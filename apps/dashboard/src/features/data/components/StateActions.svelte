@@ -46,7 +46,9 @@
   <div class="buttons">
     {#if from}<button type="button" class="button" onclick={() => (from = '')}>Latest</button>{/if}
     {#if page.next !== null}
-      <button type="button" class="button" onclick={() => (from = String(page.next))}>Older</button>
+      <button type="button" class="button" data-repeats onclick={() => (from = String(page.next))}>
+        Older
+      </button>
     {/if}
   </div>
 {:else}

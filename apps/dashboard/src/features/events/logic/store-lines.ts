@@ -3,7 +3,7 @@ import type { History } from '../../../history/history.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 import { list, verb } from '../../../text/phrases.js';
 import { burstsOf, type FeedLine, lineOf } from './line.js';
-import { type Effect, effectsOf, merged } from './store-effects.js';
+import { type Effect, effectsOf, merged } from '../../../history/store-effects.js';
 
 /** Effects of one type that follow each other within this time have one line, ms. */
 const burstMs = 1_500;

@@ -3,7 +3,7 @@ import type { History } from '../../../history/history.js';
 import { failoverOf } from '../../../history/timeline/failovers.js';
 import { memberChanges } from '../../../history/timeline/memberships.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
-import { effectsOf } from '../../events/logic/store-effects.js';
+import { effectsOf } from '../../../history/store-effects.js';
 
 /** What a visitor of a local cluster can try next; null if nothing fits. Steps may be done in any order. */
 export function nextStep(history: History, view: ClusterView, hasReplayed: boolean): string | null {

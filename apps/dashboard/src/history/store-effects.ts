@@ -1,6 +1,6 @@
 import { mergedEffect, type NameSample, nameSample, type StoreEffect } from '@quorate/contract';
-import type { NodeHistory } from '../../../history/node-history.js';
-import { Series } from '../../../history/series.js';
+import type { NodeHistory } from './node-history.js';
+import { Series } from './series.js';
 
 /** An effect on the store, or actions of typed states. */
 export type Effect = StoreEffect | { readonly type: 'action'; readonly names: NameSample };

@@ -72,6 +72,6 @@ export function priorityWarnings(status: NodeStatus): string[] {
   if (removed || own?.role !== 'voter' || spareVoters(electorate, reached) < 0) return [];
   const request = own.url ? `POST ${own.url}/election` : `node.campaign() in its process`;
   return [
-    `${id} reaches a majority and knows no leader, but starts no election, because its priority is 0. If it has the newest log, the others cannot win its vote. Start its election with ${request}, or restart it with RAFT_PRIORITY=1.`,
+    `${id} reaches a majority and knows no leader, but starts no election, because its priority is 0. If another node leads, check that it can connect to ${id}. Otherwise ${id} may have the newest log, so that the others cannot win its vote: start its election with ${request}, or restart it with RAFT_PRIORITY=1.`,
   ];
 }

@@ -13,7 +13,7 @@ export async function logEvents(node: RaftNode<unknown>, log: Log): Promise<void
 
   const attempts = new ElectionAttempts((count) => {
     log.warn(
-      `${count} election attempts without a new leader: from now on, one attempt per minute is logged`,
+      `${count} election attempts in the cluster without a new leader: from now on, one attempt per minute is logged`,
     );
   });
   for await (const event of node.events({ since: 1 })) {

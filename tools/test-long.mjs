@@ -25,7 +25,7 @@ const parts = {
   seeds: [8, `${sim} --seeds 1500 --nodes 1..7`],
   'more-seeds': [8, `${sim} --seeds 1500 --from 1501 --nodes 1..7`],
   careless: [8, `${sim} --careless --seeds 2000`],
-  distant: [4, `${sim} --distant --seeds 1000 --nodes 3..5`],
+  distant: [8, `${sim} --distant --seeds 1000 --nodes 3..5`],
   'store-seeds': [13, `${sim} --store --seeds 1500 --nodes 1..5`],
   'more-store-seeds': [13, `${sim} --store --seeds 1500 --from 1501 --nodes 1..5`],
   planted: [

@@ -150,7 +150,8 @@ export class KnownNode extends Endpoint {
     return this.#probe.ended;
   }
 
-  close(): void {
+  /** Also ends the wait for queued DNS lookups. */
+  closeChannel(): void {
     this.#closed.abort();
     this.#channels?.close();
   }

@@ -111,7 +111,7 @@ export class Nodes {
   /** Open calls can still use the nodes. */
   close(): void {
     this.isClosed = true;
-    for (const node of this.all) node.close();
+    for (const node of this.all) node.closeChannel();
   }
 
   /** Whether the client can use no other nodes than these. */

@@ -57,6 +57,16 @@ describe('Applier', () => {
     expect(applied).toEqual([1]);
   });
 
+  it("applies a new cluster's configuration and no-op together, even if the process pauses", () => {
+    const { applier, applied, yields } = setup({ costMs: 40 });
+    const [first, second] = entries(1, 2);
+    applier.push([
+      { ...first!, type: 'configuration' },
+      { ...second!, type: 'noop' },
+    ]);
+    expect([applied, yields]).toEqual([[1, 2], []]);
+  });
+
   it('drops entries that a snapshot covers, and continues after it', () => {
     const { applier, applied, yields } = setup({ costMs: 1 });
     applier.push(entries(1, 100));

@@ -79,7 +79,8 @@ export class Applier {
       driver.apply(entry);
       if (this.stopped) return;
       this.applied = entry.index;
-      if (clock.now() < end) continue;
+      // Only a command ends a slice, so a node has applied its no-op, and is ready, when `bootstrap()` resolves.
+      if (entry.type === 'configuration' || entry.type === 'noop' || clock.now() < end) continue;
       this.pause();
       break;
     }

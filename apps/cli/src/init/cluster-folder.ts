@@ -21,6 +21,7 @@ import {
   linkTokens,
   updateCertificate,
   updateSettings,
+  withConfiguredPort,
   type PlanUpdate,
 } from './node-folder.js';
 import { clientSettings, powerShellClientSettings } from './settings.js';
@@ -121,8 +122,6 @@ async function finish(
   const warnings = [...earlierWarnings];
   const wasInterrupted = existsSync(draft.pathOf(unfinishedFile));
   draft.write(planFile, textOf(after));
-  draft.write('client.sh', clientSettings(draft.dir, after));
-  if (isWindows()) draft.write('client.ps1', powerShellClientSettings(after));
   tokenLinesIn(draft, 'tokens', (doubt) => warnings.push(`In tokens, ${doubt}.`));
   const newTokens = updateTokenFiles(draft);
 
@@ -140,6 +139,9 @@ async function finish(
       (file === 'tokens' && draft.isChanged(file));
     files.set(id, filesOf(id).filter(isNeeded));
   }
+  const nodes = after.nodes.map((node) => withConfiguredPort(draft, node));
+  draft.write('client.sh', clientSettings(draft.dir, nodes));
+  if (isWindows()) draft.write('client.ps1', powerShellClientSettings(nodes));
   if (hasCopies && !isWindows()) {
     warnings.push(
       "The nodes' folders have copies of tokens, which miss your later changes. `quorate init --update` turns them into links. With Compose, first take the compose.yaml of this version.",

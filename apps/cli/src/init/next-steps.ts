@@ -1,7 +1,8 @@
 import { join } from 'node:path';
-import { isWindows, shellWord } from '@quorate/contract';
+import { isWindows, shellWord, withVariables } from '@quorate/contract';
 import type { FolderChanges, Outcome } from './cluster-folder.js';
 import { findNode, peerAddressOf, type PlannedNode } from './plan.js';
+import { loopback } from './settings.js';
 
 /** Without `--dir`, the command could change the folder of another cluster. */
 const initCommand = (dir: string, change: string) =>
@@ -16,7 +17,7 @@ const afterAuthorityStep = (dir: string): Readonly<Record<string, string>> => ({
 export function stepsAfterCreation(dir: string, nodes: readonly PlannedNode[]): string[] {
   return [
     `Wrote ${dir}. Keep it secret: it has the tokens and the private key of the certificate authority (CA).`,
-    ...startSteps(nodes),
+    ...startSteps(dir, nodes),
     'When all nodes run:',
     `  . ${shellWord(join(dir, isWindows() ? 'client.ps1' : 'client.sh'))}`,
     '  quorate status',
@@ -36,8 +37,8 @@ export function stepsAfterChange(dir: string, outcome: Outcome, changes: FolderC
   const retired = before.nodes.filter(({ id }) => findNode(after, id) === undefined);
   const steps = [
     ...(changes.clusterIsGone
-      ? restoreSteps(after.nodes)
-      : [...startSteps(added), ...memberSteps(added, retired), ...copySteps(outcome)]),
+      ? restoreSteps(dir, after.nodes)
+      : [...startSteps(dir, added), ...memberSteps(added, retired), ...copySteps(outcome)]),
     ...section('These old tokens stop working on each node that gets the file tokens:', withdrawn),
     ...section(
       `When all nodes have the file tokens, give the clients these new tokens. Then run: ${initCommand(dir, '--withdraw-tokens')}`,
@@ -56,21 +57,43 @@ export function stepsAfterChange(dir: string, outcome: Outcome, changes: FolderC
     : [`No node needs new files from ${dir}.`];
 }
 
-function startSteps(nodes: readonly PlannedNode[]): string[] {
+function startSteps(
+  dir: string,
+  nodes: readonly PlannedNode[],
+  localCommand = firstStartCommand,
+): string[] {
   const aboutLink = isWindows() ? '' : ' (tokens is a link: use scp -r, cp -rL or rsync -rL)';
-  return section(
-    `Copy each node's folder to its machine${aboutLink}, and start it:`,
-    nodes.flatMap(({ id, host }) => [`On ${host}:`, `  quorate node --config ${id}/node.env`]),
-  );
+  const local = nodes.filter(({ host }) => loopback.test(host));
+  const remote = nodes.filter((node) => !local.includes(node));
+  return [
+    ...section(
+      `Copy each node's folder to its machine${aboutLink}, and start it:`,
+      remote.flatMap(({ id, host }) => [`On ${host}:`, `  quorate node --config ${id}/node.env`]),
+    ),
+    ...section(
+      'Start each local node in its own terminal. Use the same command for a restart:',
+      local.map(({ id }) => localCommand(join(dir, id))),
+    ),
+  ];
 }
 
-function restoreSteps(nodes: readonly PlannedNode[]): string[] {
+function startCommand(folder: string): string {
+  return `quorate node --config ${shellWord(join(folder, 'node.env'))}`;
+}
+
+/** Except on Windows, `node.env` names a volume in /var/lib, which only root can create. */
+function firstStartCommand(folder: string): string {
+  const variables = isWindows() ? {} : { RAFT_VOLUME_DIR: join(folder, 'volume') };
+  return withVariables(variables, startCommand(folder));
+}
+
+function restoreSteps(dir: string, nodes: readonly PlannedNode[]): string[] {
   return [
     'Make sure that no node of the old cluster runs, or ever starts again with its volume.',
     'Keep a copy of each remaining volume, which may have newer data than your backup.',
     'Unless you have restored already, empty all volumes and run this on one node before you start any. Otherwise they bootstrap an empty cluster:',
     '  quorate restore --config NODE/node.env BACKUP',
-    ...startSteps(nodes),
+    ...startSteps(dir, nodes, startCommand),
   ];
 }
 

@@ -1,7 +1,7 @@
 import { lstatSync, readlinkSync } from 'node:fs';
 import { authorityIn, isIssuedBy, issue } from './authority.js';
 import type { Draft } from './draft.js';
-import { findNode, hostsOf, type Plan, type PlannedNode } from './plan.js';
+import { findNode, hostsOf, type Plan, type PlannedNode, Port } from './plan.js';
 import {
   followingVariables,
   memberList,
@@ -76,6 +76,12 @@ export function updateSettings(
   }
   draft.write(file, text);
   return warnings;
+}
+
+/** The node as clients reach it. Its `node.env` decides, because the user may have changed the port there. */
+export function withConfiguredPort(draft: Draft, node: PlannedNode): PlannedNode {
+  const port = variableIn(draft.read(`${node.id}/node.env`), 'HTTP_SERVER_PORT');
+  return { ...node, httpPort: Port.safeParse(Number(port)).data ?? node.httpPort };
 }
 
 /** Makes the node's `tokens` a link to the cluster's `tokens`. */

@@ -19,7 +19,9 @@ const Host = z
       !['0.0.0.0', '::'].includes(host),
     'the host must be a name or an IP address at which others reach the node',
   );
-const Port = z.number().refine((port) => port >= 1 && port <= 65_535, 'a port is 1 to 65535');
+export const Port = z
+  .number()
+  .refine((port) => port >= 1 && port <= 65_535, 'a port is 1 to 65535');
 
 const PlannedNode = z.object({
   id: z

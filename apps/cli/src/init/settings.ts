@@ -4,7 +4,7 @@ import { parseEnv } from 'node:util';
 import { isWindows, posixWord, powerShellString } from '@quorate/contract';
 import { addressOf, firstHttpPort, peerAddressOf, type Plan, type PlannedNode } from './plan.js';
 
-const loopback = /^(localhost|::1|127\.[\d.]+)$/;
+export const loopback = /^(localhost|::1|127\.[\d.]+)$/;
 
 /** The file for `quorate node --config`. A node takes its own host from the list. */
 export function nodeSettings(node: PlannedNode, plan: Plan): string {
@@ -70,27 +70,27 @@ function linesOf(name: string): RegExp {
 }
 
 /** A script that lets `quorate` commands in a shell use the cluster as its operator. */
-export function clientSettings(dir: string, plan: Plan): string {
+export function clientSettings(dir: string, nodes: readonly PlannedNode[]): string {
   const warning = `quorate: warning: This folder still uses the files of ${dir}. Run quorate init --update for it.`;
   // Only bash and zsh name the script that they load.
   return `case "\${BASH_SOURCE:-$0}" in client.sh | */client.sh)
   [ "\${BASH_SOURCE:-$0}" -ef ${posixWord(resolve(dir, 'client.sh'))} ] || echo ${posixWord(warning)} >&2
 esac
-export QUORATE_URL=${posixWord(urlsOf(plan))}
+export QUORATE_URL=${posixWord(urlsOf(nodes))}
 export QUORATE_TOKEN="$(cat ${posixWord(resolve(dir, 'operator.token'))})"
 export NODE_EXTRA_CA_CERTS=${posixWord(resolve(dir, 'ca.pem'))}
 `;
 }
 
 /** The same for PowerShell. It names no folder, because Windows PowerShell does not read a script as UTF-8. */
-export function powerShellClientSettings(plan: Plan): string {
-  return `$env:QUORATE_URL = ${powerShellString(urlsOf(plan))}
+export function powerShellClientSettings(nodes: readonly PlannedNode[]): string {
+  return `$env:QUORATE_URL = ${powerShellString(urlsOf(nodes))}
 $env:QUORATE_TOKEN = Get-Content -LiteralPath "$PSScriptRoot/operator.token"
 $env:NODE_EXTRA_CA_CERTS = "$PSScriptRoot/ca.pem"
 `;
 }
 
-function urlsOf({ nodes }: Plan): string {
+function urlsOf(nodes: readonly PlannedNode[]): string {
   return nodes.map(({ host, httpPort }) => `https://${addressOf(host, httpPort)}`).join(',');
 }
 

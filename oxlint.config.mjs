@@ -71,7 +71,7 @@ export default defineConfig({
         'typescript/consistent-generic-constructors': 'error',
         'typescript/consistent-indexed-object-style': 'error',
         'typescript/consistent-type-assertions': 'error',
-        'typescript/dot-notation': 'error',
+        'typescript/dot-notation': ['error', { allowPrivateClassPropertyAccess: true }],
         'typescript/no-confusing-non-null-assertion': 'error',
         'typescript/no-confusing-void-expression': [
           'error',

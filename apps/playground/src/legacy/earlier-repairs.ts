@@ -5,7 +5,7 @@ export const earlierRepairsVersion = '11';
 
 /** As in 0.8, a leader promotes no learner that lags, and keeps the first target of a transfer. */
 export function withEarlierRepairs(core: RaftCore): RaftCore {
-  const { state } = core as unknown as { readonly state: RaftState };
+  const state = core['state'] as RaftState;
   const step = core.step.bind(core);
   let isStepping = false;
   core.step = (...input) => {

@@ -1,11 +1,11 @@
 import { onlyObserves } from '../cluster/cluster-requests.js';
 import type { SentMessage } from '../cluster/links.js';
 import type { Machine } from '../cluster/machine.js';
-import { withFullRetries } from '../legacy/full-retries.js';
 import type { ClusterAnswer, ClusterRequest, Details } from '../protocol.js';
 import { ScriptedSimulation, type Script } from '../scripts/scripted-simulation.js';
 import { type Board, maxMoves, type Move, type NodeAction, type Turn } from './board.js';
 import { Clients } from './clients.js';
+import { withFullRetries } from './full-retries.js';
 import { type HeldMessage, Mailbox } from './mailbox.js';
 import type { Game } from './puzzle.js';
 import { type Cause, labelOf, type Snapshot, snapshotOf, type Step, storyOf } from './story.js';

@@ -66,7 +66,7 @@ class PaperNode {
     private readonly requests: Requests,
   ) {
     this.core = new RaftCore(options);
-    const raft = (this.core as unknown as { readonly state: RaftState }).state;
+    const raft = this.core['state'] as RaftState;
     this.#raft = raft;
     // Only the decisions commit.
     this.#commitTo = raft.commitTo.bind(raft);

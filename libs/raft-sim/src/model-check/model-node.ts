@@ -62,7 +62,7 @@ export class ModelNode {
 
   /** The core's private state. */
   get raft(): RaftState {
-    return (this.core as unknown as { readonly state: RaftState }).state;
+    return this.core['state'] as RaftState;
   }
 
   get fingerprint(): string {

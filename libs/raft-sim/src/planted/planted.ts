@@ -61,7 +61,7 @@ export function withCore(
   return {
     core: (options) => {
       const core = new RaftCore(options);
-      breakIt((core as unknown as { readonly state: RaftState }).state, core);
+      breakIt(core['state'] as RaftState, core);
       return core;
     },
   };

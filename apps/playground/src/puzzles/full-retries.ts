@@ -5,14 +5,14 @@ import type { RaftCore, RaftState } from '@quorate/raft/internals';
  * two more messages, so the moves in a released link to a puzzle would lead elsewhere.
  */
 export function withFullRetries(core: RaftCore): RaftCore {
-  const { state } = core as unknown as { readonly state: RaftState };
+  const state = core['state'] as RaftState;
   const step = core.step.bind(core);
   core.step = (...input) => {
     for (const progress of state.leadership?.progress.values() ?? []) {
       if (Object.hasOwn(progress, 'heartbeatAnswered')) continue;
       const answered = progress.heartbeatAnswered.bind(progress);
       progress.heartbeatAnswered = (now) => {
-        Object.assign(progress, { probing: false });
+        progress['probing'] = false;
         answered(now, 0);
       };
     }

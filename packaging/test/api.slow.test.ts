@@ -14,11 +14,19 @@ interface Report {
   readonly libraries: readonly string[];
   /** Whether the report also has the base classes and types that an export names, but that no entry exports. */
   readonly includeForgottenExports: boolean;
+  /** Types from the library's internals, whose fields a public type inherits. */
+  readonly baseTypes: readonly string[];
 }
 
 const reports: Report[] = [
-  // The library exports each type that its public signatures name.
-  { name: 'library', entries: /^raft/, libraries: ['raft'], includeForgottenExports: false },
+  // The library exports each type that its public signatures name. Its other types would double the report.
+  {
+    name: 'library',
+    entries: /^raft/,
+    libraries: ['raft'],
+    includeForgottenExports: false,
+    baseTypes: ['CoreStatus'],
+  },
   {
     name: 'applications',
     entries: /^(?!raft)/,
@@ -29,16 +37,30 @@ const reports: Report[] = [
       ...readdirSync(pathOf('libs/addons')).map((name) => `addons/${name}`),
     ],
     includeForgottenExports: true,
+    baseTypes: [],
   },
 ];
 
 it.each(reports)('the public API is the one in the report $name', async (report) => {
   const hint = 'The public API has changed. If you intend that, run `npm run api`';
-  await expect(textOf(report), hint).toMatchFileSnapshot(`../api/${report.name}.txt`);
+  const text = textOf(report);
+  expect(missingBaseTypes(text), 'Add these to `baseTypes`').toEqual([]);
+  await expect(text, hint).toMatchFileSnapshot(`../api/${report.name}.txt`);
 });
 
-function textOf({ name, entries, libraries, includeForgottenExports }: Report): string {
-  const file = writeModuleOf(entries);
+/** The bases of interfaces that a report neither declares nor imports. A change of their fields would go unnoticed. */
+function missingBaseTypes(text: string): string[] {
+  const bases = text.matchAll(
+    /^interface \w+(?:<.*>)? extends (?:(?:Omit|Pick|Partial|Required)<)*(\w+)/gm,
+  );
+  return [...bases]
+    .map(([, name]) => name!)
+    .filter((name) => !/Iterable|Disposable/.test(name))
+    .filter((name) => !new RegExp(`(interface|class|type|import.*) ${name}\\b`).test(text));
+}
+
+function textOf({ name, entries, libraries, includeForgottenExports, baseTypes }: Report): string {
+  const file = writeModuleOf(entries, baseTypes);
   const paths = Object.fromEntries(
     libraries.flatMap((library) => [
       [`@quorate/${basename(library)}`, [pathOf(`libs/${library}/dist/index.d.ts`)]],
@@ -76,7 +98,7 @@ function textOf({ name, entries, libraries, includeForgottenExports }: Report): 
 }
 
 /** API Extractor reads one module, so this writes one that has each entry as a namespace. */
-function writeModuleOf(entries: RegExp): string {
+function writeModuleOf(entries: RegExp, baseTypes: readonly string[]): string {
   const lines = Object.entries(entriesWithBrowser)
     .filter(([entry]) => entries.test(entry))
     .map(([entry, { types }]) => {
@@ -84,6 +106,7 @@ function writeModuleOf(entries: RegExp): string {
       const path = relative(dir, types).replace(/d\.ts$/, 'js');
       return `import * as ${name} from '${path}'; export { ${name} };`;
     });
+  lines.push(...baseTypes.map((name) => `export { ${name} } from '@quorate/raft/internals';`));
   const file = join(dir, 'entries.d.ts');
   mkdirSync(dir, { recursive: true });
   writeFileSync(file, lines.join('\n'));

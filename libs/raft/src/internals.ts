@@ -26,6 +26,7 @@ export {
 export { isQuorum, majority, reachedByMajority, reachedByQuorum } from './core/quorum.js';
 export { RaftCore } from './core/raft-core.js';
 export type { RaftState } from './core/raft-state.js';
+export type { CoreStatus } from './core/status.js';
 export { handleAppendResponse } from './core/replication.js';
 export type { ReadNeeds } from './driver/calls/call.js';
 export { systemClock } from './driver/clock.js';

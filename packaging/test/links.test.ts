@@ -1,10 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryFolder } from '@quorate/test-kit';
+import { repositoryFiles, temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
 import { pathOf } from '../entries.js';
 import { brokenLinks } from './links.js';
-import { repositoryFiles } from './repository-files.js';
 
 it('each link of each Markdown page in the repository leads to a file or a heading', () => {
   const files = repositoryFiles();

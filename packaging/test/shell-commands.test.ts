@@ -1,9 +1,9 @@
 // Interactive zsh, the default shell on macOS, passes `# comment` to a command as arguments, and fails on a glob without a match.
 import { readFileSync } from 'node:fs';
+import { repositoryFiles } from '@quorate/test-kit';
 import { marked } from 'marked';
 import { expect, it } from 'vitest';
 import { pathOf } from '../entries.js';
-import { repositoryFiles } from './repository-files.js';
 
 const files = repositoryFiles();
 const textOf = (file: string) => readFileSync(pathOf(file), 'utf8');

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
+import { repositoryFiles } from '../test-kit/repository-files.mjs';
 import { outdatedCopies } from './version-copies.mjs';
 import { root } from './workspace.mjs';
 
@@ -12,15 +14,9 @@ test("each copy of the version equals the one in the root's package.json", () =>
 });
 
 test('a new version reaches each manifest that has one, and each file that names the image', () => {
-  const search = [
-    'grep',
-    '-lE',
-    '^  "version": "|quorate-node:[0-9]',
-    '--',
-    '*/package.json',
-    'deploy',
-    'docs',
-  ];
-  const files = execFileSync('git', search, { cwd: root, encoding: 'utf8' }).trim().split('\n');
+  const copy = /^ {2}"version": "|quorate-node:\d/m;
+  const files = repositoryFiles()
+    .filter((file) => /\/package\.json$|^(deploy|docs)\//.test(file))
+    .filter((file) => copy.test(readFileSync(join(root, file), 'utf8')));
   assert.deepEqual(filesOf(outdatedCopies('99.0.0')), files.sort());
 });

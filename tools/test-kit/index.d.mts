@@ -5,6 +5,9 @@ import type { Server } from 'node:net';
 /** The folder of the repository. */
 export const root: string;
 
+/** The relative paths of all files that `.gitignore` permits. It needs no Git, so it works in a downloaded archive. */
+export function repositoryFiles(dir?: string): string[];
+
 /** Returns the first of `count` consecutive free ports, which no other process gets from this function. */
 export function freePorts(count: number): Promise<number>;
 

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
-import { eventually, Program, until } from './index.mjs';
+import { eventually, Program, repositoryFiles, temporaryFolder, until } from './index.mjs';
 
 const soon = { withinMs: 0 };
 
@@ -37,4 +39,12 @@ test('a wait times out and names its step if its condition never settles', async
     until('a response', () => new Promise(() => undefined), soon),
     /for this: a response\nThe condition is still pending/,
   );
+});
+
+test('repositoryFiles lists a folder that is no Git repository, without its ignored files', (t) => {
+  const dir = temporaryFolder((remove) => t.after(remove));
+  mkdirSync(join(dir, 'a/dist'), { recursive: true });
+  for (const file of ['tokens', 'a/tokens', 'a/dist/b.js']) writeFileSync(join(dir, file), '');
+  writeFileSync(join(dir, '.gitignore'), 'dist/\n/tokens\n');
+  assert.deepEqual(repositoryFiles(dir), ['.gitignore', 'a/tokens']);
 });

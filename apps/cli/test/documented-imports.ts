@@ -1,14 +1,12 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { lastBackupKey } from '@quorate/contract';
+import { repositoryFiles } from '@quorate/test-kit';
 
 /** What the Markdown pages import from Quorate: their import statements, and one for each entry that their text names. */
 export function documentedImports(root: string): string[] {
-  const pages = execFileSync('git', ['ls-files', '*.md'], { cwd: root, encoding: 'utf8' });
-  const text = pages
-    .trim()
-    .split('\n')
+  const text = repositoryFiles(root)
+    .filter((file) => file.endsWith('.md'))
     .map((page) => readFileSync(join(root, page), 'utf8'))
     .join('\n');
   const statements = text.match(/^import [^;']*'@?quorate[^']*';/gm) ?? [];

@@ -34,8 +34,9 @@ export default defineConfig({
     { name: 'long', testDir: 'long', use: desktop },
     { name: 'desktop', testDir: 'pages', use: desktop },
     { name: 'phone', testDir: 'pages', use: phone },
-    { name: 'soak', testDir: 'soak', use: desktop },
-    { name: 'screenshots', testDir: 'screenshots', use: desktop },
-    { name: 'recordings', testDir: 'recordings', use: desktop },
+    // These run only with `--project`: the soak takes long, and the others overwrite tracked files.
+    { name: 'soak', testDir: 'soak', use: desktop, default: false },
+    { name: 'screenshots', testDir: 'screenshots', use: desktop, default: false },
+    { name: 'recordings', testDir: 'recordings', use: desktop, default: false },
   ],
 });

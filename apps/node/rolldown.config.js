@@ -1,4 +1,4 @@
-import { program } from '../../tools/rolldown/program.js';
+import { librarySourceMaps, program } from '../../tools/rolldown/program.js';
 import { lean } from './rolldown.lean.js';
 
 /** Packages that NestJS and Fastify only import for features that a node does not use. */
@@ -50,6 +50,7 @@ export default [
   // The same program as `quorate node` runs it. V8 needs much memory to compile one large file, and the process keeps it.
   {
     ...node,
+    plugins: [librarySourceMaps, ...lean.plugins],
     output: {
       ...program.output,
       dir: 'dist/split',

@@ -16,6 +16,11 @@ export default {
   external: /^node:/,
   input: inputOf([...entries, ...platforms, ...apart], (name) => `src/${name}.ts`),
   plugins: [...program.plugins, bundledTypes(inputOf(entries, (name) => `built/${name}.d.ts`))],
-  // The sources are not in the package, so a source map would lead nowhere.
-  output: { ...program.output, chunkFileNames: 'shared/[name].js', sourcemap: false },
+  // The package has neither the sources nor the maps, so no file may refer to its map.
+  output: {
+    ...program.output,
+
+    chunkFileNames: 'shared/[name].js',
+    sourcemap: 'hidden',
+  },
 };

@@ -85,24 +85,17 @@ it.each([
 ])('after the line %j in node.env, client.sh gets the port %i', async (line, port) => {
   await init('--members', 'n1=a,n2=b');
   appendFileSync(join(dir, 'n1/node.env'), `${line}\n`);
-  await init('--update');
+  const { errors } = await init('--update');
+  expect(errors.includes('is not a port')).toBe(port === 8000);
   expect(textOf('client.sh')).toContain(`https://a:${port},https://b:8000\n`);
 });
 
-it("a local node's start command works in any folder, and needs no access to /var/lib", async () => {
+it("a local node's start command finds its settings from any folder", async () => {
   const { output } = await init('--members', 'n1=localhost,n2=b.example');
   expect(output).toContain('On b.example:\n    quorate node --config n2/node.env');
   const [command] = /.*quorate node .*n1.*/.exec(output)!;
-  const script = `quorate() { echo "$3"; echo "$RAFT_VOLUME_DIR"; }; ${command}`;
-  const [file, RAFT_VOLUME_DIR] = String(execFileSync('sh', ['-c', script])).split('\n');
-  expect(readNodeConfig(file!, { RAFT_VOLUME_DIR }, false).volumeDir).toBe(join(dir, 'n1/volume'));
-});
-
-it('after a restore, a local node starts with the volume that the restore command has filled', async () => {
-  await init('--members', 'n1=a');
-  const { output } = await init('--move', 'n1=localhost', '--cluster-is-gone');
-  expect(output).toContain(`  quorate node --config ${shellWord(join(dir, 'n1/node.env'))}`);
-  expect(output).not.toContain('RAFT_VOLUME_DIR');
+  const script = `quorate() { cat "$3"; }; ${command}`;
+  expect(execFileSync('sh', ['-c', script], { encoding: 'utf8' })).toBe(textOf('n1/node.env'));
 });
 
 it('renews nothing with a key that does not belong to the authority', async () => {

@@ -139,7 +139,9 @@ async function finish(
       (file === 'tokens' && draft.isChanged(file));
     files.set(id, filesOf(id).filter(isNeeded));
   }
-  const nodes = after.nodes.map((node) => withConfiguredPort(draft, node));
+  const nodes = after.nodes.map((node) =>
+    withConfiguredPort(draft, node, (text) => warnings.push(text)),
+  );
   draft.write('client.sh', clientSettings(draft.dir, nodes));
   if (isWindows()) draft.write('client.ps1', powerShellClientSettings(nodes));
   if (hasCopies && !isWindows()) {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { isWindows, shellWord, withVariables } from '@quorate/contract';
+import { isWindows, shellWord } from '@quorate/contract';
 import type { FolderChanges, Outcome } from './cluster-folder.js';
 import { findNode, peerAddressOf, type PlannedNode } from './plan.js';
 import { loopback } from './settings.js';
@@ -57,11 +57,7 @@ export function stepsAfterChange(dir: string, outcome: Outcome, changes: FolderC
     : [`No node needs new files from ${dir}.`];
 }
 
-function startSteps(
-  dir: string,
-  nodes: readonly PlannedNode[],
-  localCommand = firstStartCommand,
-): string[] {
+function startSteps(dir: string, nodes: readonly PlannedNode[]): string[] {
   const aboutLink = isWindows() ? '' : ' (tokens is a link: use scp -r, cp -rL or rsync -rL)';
   const local = nodes.filter(({ host }) => loopback.test(host));
   const remote = nodes.filter((node) => !local.includes(node));
@@ -71,20 +67,10 @@ function startSteps(
       remote.flatMap(({ id, host }) => [`On ${host}:`, `  quorate node --config ${id}/node.env`]),
     ),
     ...section(
-      'Start each local node in its own terminal. Use the same command for a restart:',
-      local.map(({ id }) => localCommand(join(dir, id))),
+      'Start each local node in its own terminal. RAFT_VOLUME_DIR in its node.env must be a separate folder that you can write to:',
+      local.map(({ id }) => `quorate node --config ${shellWord(join(dir, id, 'node.env'))}`),
     ),
   ];
-}
-
-function startCommand(folder: string): string {
-  return `quorate node --config ${shellWord(join(folder, 'node.env'))}`;
-}
-
-/** Except on Windows, `node.env` names a volume in /var/lib, which only root can create. */
-function firstStartCommand(folder: string): string {
-  const variables = isWindows() ? {} : { RAFT_VOLUME_DIR: join(folder, 'volume') };
-  return withVariables(variables, startCommand(folder));
 }
 
 function restoreSteps(dir: string, nodes: readonly PlannedNode[]): string[] {
@@ -93,7 +79,7 @@ function restoreSteps(dir: string, nodes: readonly PlannedNode[]): string[] {
     'Keep a copy of each remaining volume, which may have newer data than your backup.',
     'Unless you have restored already, empty all volumes and run this on one node before you start any. Otherwise they bootstrap an empty cluster:',
     '  quorate restore --config NODE/node.env BACKUP',
-    ...startSteps(dir, nodes, startCommand),
+    ...startSteps(dir, nodes),
   ];
 }
 

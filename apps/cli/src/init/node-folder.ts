@@ -79,9 +79,17 @@ export function updateSettings(
 }
 
 /** The node as clients reach it. Its `node.env` decides, because the user may have changed the port there. */
-export function withConfiguredPort(draft: Draft, node: PlannedNode): PlannedNode {
-  const port = variableIn(draft.read(`${node.id}/node.env`), 'HTTP_SERVER_PORT');
-  return { ...node, httpPort: Port.safeParse(Number(port)).data ?? node.httpPort };
+export function withConfiguredPort(
+  draft: Draft,
+  node: PlannedNode,
+  warn: (text: string) => void,
+): PlannedNode {
+  const file = `${node.id}/node.env`;
+  const typed = variableIn(draft.read(file), 'HTTP_SERVER_PORT') ?? node.httpPort;
+  const { data: httpPort } = Port.int().safeParse(Number(typed));
+  if (httpPort !== undefined) return { ...node, httpPort };
+  warn(`In ${file}, HTTP_SERVER_PORT='${typed}' is not a port, so client.sh has ${node.httpPort}.`);
+  return node;
 }
 
 /** Makes the node's `tokens` a link to the cluster's `tokens`. */

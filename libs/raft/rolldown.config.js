@@ -17,10 +17,5 @@ export default {
   input: inputOf([...entries, ...platforms, ...apart], (name) => `src/${name}.ts`),
   plugins: [...program.plugins, bundledTypes(inputOf(entries, (name) => `built/${name}.d.ts`))],
   // The package has neither the sources nor the maps, so no file may refer to its map.
-  output: {
-    ...program.output,
-
-    chunkFileNames: 'shared/[name].js',
-    sourcemap: 'hidden',
-  },
+  output: { ...program.output, chunkFileNames: 'shared/[name].js', sourcemap: 'hidden' },
 };

@@ -161,7 +161,7 @@ describe('a node with a snapshot store', () => {
     await write(first.node, 5);
     await Promise.all([first.node.close(), second.node.close()]);
     const again = await open('n1', { log });
-    expect(again.words.list.length).toBeGreaterThanOrEqual(4);
+    await until(again, () => again.words.list.length >= 4);
     expect(again.node.status).toMatchObject({ leader: null });
   });
 

@@ -1,6 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { repositoryFiles, root, userEnvironment } from '@quorate/test-kit';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+
+// On a busy machine, Playwright needs more than a minute to compile all test files.
+vi.setConfig({ testTimeout: 600_000 });
 
 const env = { ...userEnvironment, TESTS: undefined, FORCE_COLOR: undefined, NO_COLOR: '1' };
 const npx = (command: string) =>

@@ -17,12 +17,17 @@ const rootFiles = [
 ];
 const ignored = new Set(['node_modules', 'built', 'coverage', 'test', '.svelte-check']);
 
+/** Whether `build` has ever completed in this checkout. */
+export function wasEverBuilt() {
+  return existsSync(stampFile);
+}
+
 /**
  * Whether no source or output file has changed since the last build. Nx could answer this too, but takes more
  * than a second, which would delay every `npm start`.
  */
 export function isBuilt() {
-  return existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp();
+  return wasEverBuilt() && readFileSync(stampFile, 'utf8') === stamp();
 }
 
 export async function build() {

@@ -1,7 +1,7 @@
-import { existsSync } from 'node:fs';
-import { build } from './build.mjs';
+import { build, wasEverBuilt } from './build.mjs';
+import { exclusively } from './exclusively.mjs';
 
 /** A test runner's global setup. It does not rebuild, which would delay each test of a changed file. */
 export default async function firstBuild() {
-  if (!existsSync(new URL('../../apps/cli/dist', import.meta.url))) await build();
+  if (!wasEverBuilt()) await exclusively(build);
 }

@@ -13,6 +13,7 @@ export * from './kv.js';
 export * from './leases.js';
 export * from './locks.js';
 export * from './log.js';
+export * from './loopback.js';
 export * from './member-identity.js';
 export * from './members.js';
 export * from './metrics.js';

@@ -1,8 +1,7 @@
 import { join } from 'node:path';
-import { isWindows, shellWord } from '@quorate/contract';
+import { isLoopback, isWindows, shellWord } from '@quorate/contract';
 import type { FolderChanges, Outcome } from './cluster-folder.js';
 import { findNode, peerAddressOf, type PlannedNode } from './plan.js';
-import { loopback } from './settings.js';
 
 /** Without `--dir`, the command could change the folder of another cluster. */
 const initCommand = (dir: string, change: string) =>
@@ -59,7 +58,7 @@ export function stepsAfterChange(dir: string, outcome: Outcome, changes: FolderC
 
 function startSteps(dir: string, nodes: readonly PlannedNode[]): string[] {
   const aboutLink = isWindows() ? '' : ' (tokens is a link: use scp -r, cp -rL or rsync -rL)';
-  const local = nodes.filter(({ host }) => loopback.test(host));
+  const local = nodes.filter(({ host }) => isLoopback(host));
   const remote = nodes.filter((node) => !local.includes(node));
   return [
     ...section(

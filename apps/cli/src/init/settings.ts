@@ -1,10 +1,8 @@
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import { isWindows, posixWord, powerShellString } from '@quorate/contract';
+import { isLoopback, isWindows, posixWord, powerShellString } from '@quorate/contract';
 import { addressOf, firstHttpPort, peerAddressOf, type Plan, type PlannedNode } from './plan.js';
-
-export const loopback = /^(localhost|::1|127\.[\d.]+)$/;
 
 /** The file for `quorate node --config`. A node takes its own host from the list. */
 export function nodeSettings(node: PlannedNode, plan: Plan): string {
@@ -31,7 +29,7 @@ QUORATE_TOKENS_FILE=tokens
 
 /** A node on another host runs on Linux, also if its files are written on Windows. */
 function volumeDirOf({ id, host, httpPort }: PlannedNode): string {
-  if (isWindows() && loopback.test(host)) return 'volume';
+  if (isWindows() && isLoopback(host)) return 'volume';
   return `/var/lib/quorate${httpPort === firstHttpPort ? '' : `-${id}`}`;
 }
 
@@ -95,6 +93,6 @@ function urlsOf(nodes: readonly PlannedNode[]): string {
 }
 
 function listenHost(host: string, { ipv6 = false }: Plan): string {
-  if (loopback.test(host)) return host;
+  if (isLoopback(host)) return host;
   return ipv6 || isIP(host) === 6 ? '::' : '0.0.0.0';
 }

@@ -1,12 +1,11 @@
 import { join } from 'node:path';
-import type { LimitSize } from '@quorate/contract';
+import { isLoopback, type LimitSize } from '@quorate/contract';
 import { plainValue, withoutFinalDot } from '@quorate/http';
 import type { AutopilotOptions, FailedEntry, InitialMember } from '@quorate/raft';
 import {
   type Endpoint,
   hostOf,
   httpEndpoint,
-  isLoopback,
   isWildcard,
   listedHost,
   type PeerEndpoint,

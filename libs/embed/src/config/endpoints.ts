@@ -71,11 +71,6 @@ export function isWildcard(host: string): boolean {
   return host === '0.0.0.0' || host === '::';
 }
 
-/** Whether only programs on the same machine can connect to the host. */
-export function isLoopback(host: string): boolean {
-  return host === 'localhost' || host === '::1' || /^127\.[\d.]+$/.test(host);
-}
-
 function listedAddress({ RAFT_INITIAL_MEMBERS: members, RAFT_NODE_ID: own }: Environment) {
   return members.find(({ id }) => id === own)?.address;
 }

@@ -1,5 +1,5 @@
+import { isLoopback } from '@quorate/contract';
 import type { Config } from '../config/config.js';
-import { isLoopback } from '../config/endpoints.js';
 import type { Log } from '../log/log.js';
 import { onFileChange } from '../on-file-change.js';
 import { Chain, type Each, type PemFile, readPems } from './pem-files.js';

@@ -60,6 +60,11 @@ export function processOutput(): Output {
   };
 }
 
+/** Resolves when all that this process has printed is written, or cannot be written. */
+export async function flushOutput(): Promise<void> {
+  await Promise.allSettled([process.stdout, process.stderr].map((stream) => write(stream, '')));
+}
+
 function write(stream: NodeJS.WriteStream, text: string | Uint8Array): Promise<void> {
   return new Promise((resolve, reject) => {
     stream.write(text, (error) => (error ? reject(error) : resolve()));

@@ -1,9 +1,12 @@
 import { createServer } from 'node:https';
+import { connect, QuorateError } from '@quorate/client';
 import { eventually } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
-import { expect, it } from 'vitest';
-import { tokenAdvice } from '../src/commands/cluster.js';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { status, tokenAdvice } from '../src/commands/cluster.js';
+import { processInput } from '../src/input.js';
+import { processOutput } from '../src/output.js';
 import { containing, listening, serving } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 
@@ -42,6 +45,26 @@ it('`status` prints its table without a leader, too, and names the silent member
     code: 0,
     output: containing('no response'),
     errors: containing('No response from n2. n1 knows no leader.'),
+  });
+});
+
+it('`status` shows the leader that was elected while it waited for a hanging member', async () => {
+  await using cluster = await Cluster.start(HostedNode, 3);
+  const leader = await cluster.settled();
+  const client = connect(cluster.nodes.map(({ url }) => url));
+  onTestFinished(() => client.close());
+  const error = new QuorateError('timeout', 'No response.', { outcome: 'not-applied' });
+  const before = (await client.memberStatuses()).map((one) =>
+    one.member.id === leader.id ? { member: one.member, error } : one,
+  );
+  await leader.stop();
+  const print = vi.fn();
+  const context = { ...processOutput(), print, printError: vi.fn(), input: processInput };
+
+  await eventually(async () => {
+    vi.spyOn(client, 'memberStatuses').mockResolvedValueOnce(before);
+    await status({ ...context, client, json: false });
+    expect(print).toHaveBeenLastCalledWith(expect.stringMatching(/^n\d +leader /m));
   });
 });
 

@@ -30,14 +30,15 @@ export async function status(context: Context): Promise<void> {
   if (listed.length === 0) {
     throw new CommandError(exitCodes.failed, whyWaiting(await client.status()));
   }
-  // While this command waited for a hanging member, the leader may have noticed its silence too.
+  // While this command waited for a hanging member, the others may have noticed its silence, or elected a leader.
   const later = listed.some((one) => 'error' in one && one.error.code === 'timeout')
     ? await client.memberStatuses(diagnosisOptions(client)).catch(() => [])
     : [];
+  const newestFirst = [...later.filter((one) => 'status' in one), ...listed];
   // The contacted node has listed the members, but it may have missed membership changes.
-  const newest = newestStatus([...later, ...listed]) ?? (await client.status());
+  const newest = newestStatus(newestFirst) ?? (await client.status());
   const reports = newest.members.map((member): Report => {
-    const report = listed.find((one) => isSameNode(one.member, member));
+    const report = newestFirst.find((one) => isSameNode(one.member, member));
     if (report === undefined) {
       return {
         member,

@@ -148,6 +148,11 @@ it.each<[string, () => Promise<unknown>, RegExp]>([
   ['the peer port with https', () => cli(https(urls.peer), 'get a'), /HTTP port.*peer port/],
   ['an unknown CA', () => get(https(urls.tls)), /NODE_EXTRA_CA_CERTS.*before Node.js starts/],
   ['no cluster', () => cli(urls.none, 'get a'), /npx quorate start/],
+  [
+    'no TLS cluster',
+    () => cli(https(urls.none), 'get a'),
+    /^(?!.*quorate start).*node is running/s,
+  ],
   ['no cluster for health', () => cli(urls.none, 'health'), /^(?!.*quorum).*npx quorate start/],
 
   ['no majority for a read', () => get(urls.alone, short), noLeader],

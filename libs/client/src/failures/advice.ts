@@ -27,7 +27,10 @@ export function hiddenPathAdvice(path: string): string {
 export function firstContactAdvice({ url, cause }: QuorateError): string {
   const { code, address = '' } = reasonOf(cause);
   if (code === 'ECONNREFUSED' && /^(127\.|::1$)/.test(address)) {
-    return ' Check the port, or start a local cluster with `npx quorate start`.';
+    // The cluster of `quorate start` has no TLS.
+    return url?.startsWith('https:')
+      ? ' Check the port, and that the node is running.'
+      : ' Check the port, or start a local cluster with `npx quorate start`.';
   }
   if (code !== 'UND_ERR_SOCKET' && code !== 'ECONNRESET') return '';
   // A TLS server and a peer port both close a connection that begins with plain HTTP.

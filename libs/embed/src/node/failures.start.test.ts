@@ -44,3 +44,9 @@ it('the message for a storage error names the volume and its variable', () => {
     "RAFT_VOLUME_DIR='/data/n1': another process holds the lock file.",
   );
 });
+
+it('the message for a volume without permission says what to do', () => {
+  const denied = Object.assign(new Error('permission denied'), { code: 'EACCES' });
+  const error = new StorageError('failed', 'cannot open volume', denied);
+  expect(describeStartFailure(error, readConfig({}, false))).toMatch(/Give this user write access/);
+});

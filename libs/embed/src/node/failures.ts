@@ -15,8 +15,16 @@ export function describeStartFailure(error: unknown, config: Config): string {
   if (error instanceof RaftError) return describeStop(error);
   const message = isError(error) ? error.message : String(error);
   if (!(error instanceof StorageError)) return message;
-  const remedy = error.code === 'full' ? ' Then start this node again.' : '';
-  return `RAFT_VOLUME_DIR='${config.volumeDir}': ${message}${remedy}`;
+  return `RAFT_VOLUME_DIR='${config.volumeDir}': ${message}${storageRemedy(error)}`;
+}
+
+function storageRemedy({ code, cause }: StorageError): string {
+  if (code === 'full') return ' Then start this node again.';
+  const isDenied = isError(cause) && 'code' in cause && cause.code === 'EACCES';
+  // A node that has run would lose its data in another directory.
+  return isDenied
+    ? '. Give this user write access to the directory and its files. If the node has never run, you can set RAFT_VOLUME_DIR to a new directory instead.'
+    : '';
 }
 
 function describeListenError({ code, port }: ListenError, config: Config): string {

@@ -90,6 +90,20 @@ it.each([
   expect(textOf('client.sh')).toContain(`https://a:${port},https://b:8000\n`);
 });
 
+it('says to load client.sh again only if it has changed', async () => {
+  await init('--members', 'n1=a');
+  appendFileSync(join(dir, 'n1/node.env'), 'HTTP_SERVER_PORT=8100\n');
+  expect((await init('--update')).output).toContain(`  . ${shellWord(join(dir, 'client.sh'))}`);
+  expect((await init('--update')).output).not.toContain('client.sh');
+});
+
+it('warns if two nodes on one host have the same HTTP port', async () => {
+  await init('--members', 'n1=a,n2=b');
+  appendFileSync(join(dir, 'n1/node.env'), 'HTTP_SERVER_PORT=8001\n');
+  expect((await init('--add', 'n3=c')).errors).toBe('');
+  expect((await init('--add', 'n4=a')).errors).toMatch(/n1 and n4 .* 8001 .* n4\/node.env/);
+});
+
 it("a local node's start command finds its settings from any folder", async () => {
   const { output } = await init('--members', 'n1=localhost,n2=b.example');
   expect(output).toContain('On b.example:\n    quorate node --config n2/node.env');

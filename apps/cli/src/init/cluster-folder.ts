@@ -19,6 +19,7 @@ import {
 import {
   filesOf,
   linkTokens,
+  sharedPortWarnings,
   updateCertificate,
   updateSettings,
   withConfiguredPort,
@@ -52,6 +53,7 @@ export interface Outcome extends PlanUpdate {
   readonly newTokens: readonly string[];
   /** The names whose old tokens this run has removed. */
   readonly withdrawn?: readonly string[];
+  readonly hasNewClientSettings: boolean;
   readonly warnings: readonly string[];
 }
 
@@ -142,6 +144,7 @@ async function finish(
   const nodes = after.nodes.map((node) =>
     withConfiguredPort(draft, node, (text) => warnings.push(text)),
   );
+  warnings.push(...sharedPortWarnings(nodes));
   draft.write('client.sh', clientSettings(draft.dir, nodes));
   if (isWindows()) draft.write('client.ps1', powerShellClientSettings(nodes));
   if (hasCopies && !isWindows()) {
@@ -154,7 +157,8 @@ async function finish(
   }
   draft.remove(unfinishedFile);
   draft.commit();
-  return { ...change, files, newTokens, warnings };
+  const hasNewClientSettings = wasInterrupted || draft.isChanged('client.sh');
+  return { ...change, files, newTokens, hasNewClientSettings, warnings };
 }
 
 function planIn(draft: Draft, name: string): Plan | null {

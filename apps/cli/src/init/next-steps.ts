@@ -7,6 +7,9 @@ import { findNode, peerAddressOf, type PlannedNode } from './plan.js';
 const initCommand = (dir: string, change: string) =>
   `quorate init ${change} --dir ${shellWord(dir)}`;
 
+const loadCommand = (dir: string) =>
+  `. ${shellWord(join(dir, isWindows() ? 'client.ps1' : 'client.sh'))}`;
+
 const afterAuthorityStep = (dir: string): Readonly<Record<string, string>> => ({
   1: `Give the new ca.pem to all clients. When they and all nodes have it: ${initCommand(dir, '--replace-authority 2')}`,
   2: `When all nodes have their new certificates: ${initCommand(dir, '--replace-authority 3')}`,
@@ -18,7 +21,7 @@ export function stepsAfterCreation(dir: string, nodes: readonly PlannedNode[]): 
     `Wrote ${dir}. Keep it secret: it has the tokens and the private key of the certificate authority (CA).`,
     ...startSteps(dir, nodes),
     'When all nodes run:',
-    `  . ${shellWord(join(dir, isWindows() ? 'client.ps1' : 'client.sh'))}`,
+    `  ${loadCommand(dir)}`,
     '  quorate status',
   ];
 }
@@ -49,6 +52,10 @@ export function stepsAfterChange(dir: string, outcome: Outcome, changes: FolderC
       retired.length > 0
         ? [initCommand(dir, '--replace-tokens all'), initCommand(dir, '--replace-authority 1')]
         : [],
+    ),
+    ...section(
+      'Load the new client settings in each shell that uses them:',
+      outcome.hasNewClientSettings ? [loadCommand(dir)] : [],
     ),
   ];
   return steps.length > 0

@@ -92,6 +92,16 @@ export function withConfiguredPort(
   return node;
 }
 
+/** Only warns, because the nodes may be in containers, or listen on different addresses. */
+export function sharedPortWarnings(nodes: readonly PlannedNode[]): string[] {
+  return nodes.flatMap(({ id, host, httpPort }, at) => {
+    const other = nodes.slice(0, at).find((one) => one.host === host && one.httpPort === httpPort);
+    return other === undefined
+      ? []
+      : `${other.id} and ${id} both use the HTTP port ${httpPort} of ${host}. Change HTTP_SERVER_PORT in ${id}/node.env, and run quorate init --update.`;
+  });
+}
+
 /** Makes the node's `tokens` a link to the cluster's `tokens`. */
 export function linkTokens(draft: Draft, id: string): void {
   const name = `${id}/tokens`;

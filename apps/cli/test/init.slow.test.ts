@@ -101,7 +101,9 @@ it('warns if two nodes on one host have the same HTTP port', async () => {
   await init('--members', 'n1=a,n2=b');
   appendFileSync(join(dir, 'n1/node.env'), 'HTTP_SERVER_PORT=8001\n');
   expect((await init('--add', 'n3=c')).errors).toBe('');
-  expect((await init('--add', 'n4=a')).errors).toMatch(/n1 and n4 .* 8001 .* n4\/node.env/);
+  const { errors } = await init('--add', 'n4=a');
+  expect(errors).toMatch(/n1 and n4 .* 8001 .* n4\/node.env/);
+  expect(errors).toContain(`quorate init --update --dir ${shellWord(dir)}\n`);
 });
 
 it("a local node's start command finds its settings from any folder", async () => {

@@ -5,8 +5,6 @@ import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { status, tokenAdvice } from '../src/commands/cluster.js';
-import { processInput } from '../src/input.js';
-import { processOutput } from '../src/output.js';
 import { containing, listening, serving } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 
@@ -59,7 +57,13 @@ it('`status` shows the leader that was elected while it waited for a hanging mem
   );
   await leader.stop();
   const print = vi.fn();
-  const context = { ...processOutput(), print, printError: vi.fn(), input: processInput };
+  const context = {
+    print,
+    printError: vi.fn(),
+    progress: vi.fn(),
+    input: vi.fn(),
+    isTerminal: false,
+  };
 
   await eventually(async () => {
     vi.spyOn(client, 'memberStatuses').mockResolvedValueOnce(before);

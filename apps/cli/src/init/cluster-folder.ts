@@ -144,7 +144,7 @@ async function finish(
   const nodes = after.nodes.map((node) =>
     withConfiguredPort(draft, node, (text) => warnings.push(text)),
   );
-  warnings.push(...sharedPortWarnings(nodes));
+  warnings.push(...sharedPortWarnings(draft.dir, nodes));
   draft.write('client.sh', clientSettings(draft.dir, nodes));
   if (isWindows()) draft.write('client.ps1', powerShellClientSettings(nodes));
   if (hasCopies && !isWindows()) {

@@ -2,13 +2,7 @@ import { join } from 'node:path';
 import { isLoopback, isWindows, shellWord } from '@quorate/contract';
 import type { FolderChanges, Outcome } from './cluster-folder.js';
 import { findNode, peerAddressOf, type PlannedNode } from './plan.js';
-
-/** Without `--dir`, the command could change the folder of another cluster. */
-const initCommand = (dir: string, change: string) =>
-  `quorate init ${change} --dir ${shellWord(dir)}`;
-
-const loadCommand = (dir: string) =>
-  `. ${shellWord(join(dir, isWindows() ? 'client.ps1' : 'client.sh'))}`;
+import { initCommand, loadCommand } from './printed-commands.js';
 
 const afterAuthorityStep = (dir: string): Readonly<Record<string, string>> => ({
   1: `Give the new ca.pem to all clients. When they and all nodes have it: ${initCommand(dir, '--replace-authority 2')}`,

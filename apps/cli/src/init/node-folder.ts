@@ -2,6 +2,7 @@ import { lstatSync, readlinkSync } from 'node:fs';
 import { authorityIn, isIssuedBy, issue } from './authority.js';
 import type { Draft } from './draft.js';
 import { findNode, hostsOf, type Plan, type PlannedNode, Port } from './plan.js';
+import { initCommand } from './printed-commands.js';
 import {
   followingVariables,
   memberList,
@@ -93,12 +94,12 @@ export function withConfiguredPort(
 }
 
 /** Only warns, because the nodes may be in containers, or listen on different addresses. */
-export function sharedPortWarnings(nodes: readonly PlannedNode[]): string[] {
+export function sharedPortWarnings(dir: string, nodes: readonly PlannedNode[]): string[] {
   return nodes.flatMap(({ id, host, httpPort }, at) => {
     const other = nodes.slice(0, at).find((one) => one.host === host && one.httpPort === httpPort);
     return other === undefined
       ? []
-      : `${other.id} and ${id} both use the HTTP port ${httpPort} of ${host}. Change HTTP_SERVER_PORT in ${id}/node.env, and run quorate init --update.`;
+      : `${other.id} and ${id} both use the HTTP port ${httpPort} of ${host}. Change HTTP_SERVER_PORT in ${id}/node.env, and run: ${initCommand(dir, '--update')}`;
   });
 }
 

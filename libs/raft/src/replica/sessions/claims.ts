@@ -1,4 +1,5 @@
 import { randomUUID } from '../../platform.js';
+import { FifoMap } from './fifo-map.js';
 import { fingerprintOf } from './kept-result.js';
 import type { SessionRules } from './session-rules.js';
 
@@ -19,10 +20,10 @@ export function newClaimant(): number {
 
 /** The keys of `once` and of runs, oldest first. They are apart from idempotency keys, which could push them out. */
 export class OnceClaims {
-  private readonly byKey: Map<string, Claim>;
+  private readonly byKey: FifoMap<string, Claim>;
 
   constructor(claims: readonly Claim[] = []) {
-    this.byKey = new Map(claims.map((claim) => [claim.key, claim]));
+    this.byKey = new FifoMap(claims.map((claim) => [claim.key, claim]));
   }
 
   get size(): number {
@@ -41,7 +42,7 @@ export class OnceClaims {
   }
 
   forget(clusterTime: number, { maxKeys, keyTtlMs }: SessionRules): void {
-    for (const { key, since } of this.byKey.values()) {
+    for (const [key, { since }] of this.byKey.oldest()) {
       if (this.size <= maxKeys && clusterTime - since < keyTtlMs) return;
       this.byKey.delete(key);
     }

@@ -1,3 +1,4 @@
+import { FifoMap } from './fifo-map.js';
 import type { SessionRules } from './session-rules.js';
 
 /** Older programs would skip the claim of a run, so such claims wait for this feature. */
@@ -22,10 +23,10 @@ export function runKey(job: string, start: number): string {
 
 /** What has to last longer than a claim, for each job. The job that ran last comes last. */
 export class Jobs {
-  private readonly byName: Map<string, Job>;
+  private readonly byName: FifoMap<string, Job>;
 
   constructor(jobs: readonly Job[] = []) {
-    this.byName = new Map(jobs.map((job) => [job.name, job]));
+    this.byName = new FifoMap(jobs.map((job) => [job.name, job]));
   }
 
   get(name: string): Job {
@@ -37,7 +38,7 @@ export class Jobs {
     const starts = [...before.starts, start].slice(-keptStarts);
     this.byName.delete(name);
     this.byName.set(name, { name, starts, session: session === 0 ? before.session : session });
-    for (const oldest of this.byName.keys()) {
+    for (const [oldest] of this.byName.oldest()) {
       if (this.byName.size <= maxKeys) return;
       this.byName.delete(oldest);
     }

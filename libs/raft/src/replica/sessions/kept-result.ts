@@ -1,6 +1,7 @@
 import { messageOf } from '../../any-error.js';
 import type { Proposed } from '../proposed.js';
 import { sha256 } from '../../platform.js';
+import { FifoMap } from './fifo-map.js';
 
 /** The first result of a command that may be sent again, and a fingerprint of that command. */
 export interface KeptResult<Result> {
@@ -60,7 +61,7 @@ type ResultId = string | Proposed<unknown>;
 
 /** Counts the bytes of kept results, and names the oldest results when there are too many. */
 export class LargeResults {
-  private readonly byId = new Map<ResultId, LargeResult>();
+  private readonly byId = new FifoMap<ResultId, LargeResult>();
   bytes = 0;
 
   /** Call this in the order of the log. */
@@ -78,7 +79,7 @@ export class LargeResults {
 
   /** Removes and yields the oldest results, until the others fit. */
   *takeBeyond(maxBytes: number): Generator<LargeResult> {
-    for (const [id, result] of this.byId) {
+    for (const [id, result] of this.byId.oldest()) {
       if (this.bytes <= maxBytes) return;
       this.release(id);
       yield result;

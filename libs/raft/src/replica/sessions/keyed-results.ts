@@ -1,5 +1,6 @@
 import type { Proposed } from '../proposed.js';
 import type { CommandFailure } from './command-failure.js';
+import { FifoMap } from './fifo-map.js';
 import { withResult, type KeptResult, type LargeResults } from './kept-result.js';
 
 /** The feature that keyed entries with an owner need. */
@@ -28,9 +29,9 @@ export interface KeyStore<Result> {
 
 /** The results of commands with an idempotency key, oldest first. */
 export class KeyedResults<Result> {
-  private readonly byKey = new Map<string, KeyedResult<Result>>();
+  private readonly byKey = new FifoMap<string, KeyedResult<Result>>();
   /** The keys of each owner, oldest first. Those without an owner are under ''. */
-  private readonly byOwner = new Map<string, Set<string>>();
+  private readonly byOwner = new Map<string, FifoMap<string, null>>();
   bytes = 0;
 
   constructor(results: readonly KeyedResult<Result>[] = []) {
@@ -57,7 +58,7 @@ export class KeyedResults<Result> {
 
   /** Removes the keys from this cluster time or earlier. Cluster time never decreases, so the oldest come first. */
   expire(upTo: number, large: LargeResults): void {
-    for (const { key, since } of this.byKey.values()) {
+    for (const [key, { since }] of this.byKey.oldest()) {
       if (since > upTo) return;
       this.remove(key, large);
     }
@@ -65,14 +66,14 @@ export class KeyedResults<Result> {
 
   /** Removes the oldest key of the owner that has the most keys. */
   evict(large: LargeResults): void {
-    let largest = { owner: '', keys: new Set<string>() };
-    for (const [owner, keys] of this.byOwner) {
+    let largest = { owner: '', size: 0 };
+    for (const [owner, { size }] of this.byOwner) {
       // The name decides a tie, because the order of the owners is different after a snapshot is restored.
-      const lead = keys.size - largest.keys.size;
-      if (lead > 0 || (lead === 0 && owner < largest.owner)) largest = { owner, keys };
+      const lead = size - largest.size;
+      if (lead > 0 || (lead === 0 && owner < largest.owner)) largest = { owner, size };
     }
-    const [oldest] = largest.keys;
-    if (oldest !== undefined) this.remove(oldest, large);
+    const [oldest] = this.byOwner.get(largest.owner)?.oldest() ?? [];
+    if (oldest !== undefined) this.remove(oldest[0], large);
   }
 
   all(): readonly KeyedResult<Result>[] {
@@ -82,7 +83,8 @@ export class KeyedResults<Result> {
   private add(result: KeyedResult<Result>): void {
     const { key, owner = '' } = result;
     this.byKey.set(key, result);
-    this.byOwner.set(owner, (this.byOwner.get(owner) ?? new Set<string>()).add(key));
+    const keys = this.byOwner.get(owner) ?? new FifoMap<string, null>();
+    this.byOwner.set(owner, keys.set(key, null));
     this.bytes += keyOverheadBytes + key.length;
   }
 

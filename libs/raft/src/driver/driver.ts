@@ -152,7 +152,9 @@ export class Driver<Result = unknown> implements NodeContext {
     this.stopWatchingLog = this.log.watchForLoss?.((reason) => this.volumeLost(reason));
     this.snapshots?.taker.watchStore();
     if (restored !== null) this.stateRestored(restored);
+    this.applier.isStarting = true;
     this.step({ type: 'tick' });
+    this.applier.isStarting = false;
     this.brake.started();
   }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Entry } from '../../core/entry.js';
+import { encodeSessionEntry } from '../../replica/sessions/session-entry.js';
 import { Applier } from './applier.js';
 
 function entries(from: number, to: number): Entry[] {
@@ -66,6 +67,26 @@ describe('Applier', () => {
     ]);
     expect([applied, yields]).toEqual([[1, 2], []]);
   });
+
+  it.each<[number, string, Partial<Entry>]>([
+    [32, 'small', {}],
+    [3, 'large', { data: new Uint8Array(1025) }],
+    [
+      3,
+      'a time entry',
+      { type: 'session', data: encodeSessionEntry({ type: 'time', elapsedMs: 1 }) },
+    ],
+  ])(
+    'applies %i slow entries at the start without a break if the third is %s',
+    (count, _, third) => {
+      const { applier, applied } = setup({ costMs: 40 });
+      applier.isStarting = true;
+      applier.push(
+        entries(1, 100).map((entry) => (entry.index === 3 ? { ...entry, ...third } : entry)),
+      );
+      expect(applied).toHaveLength(count);
+    },
+  );
 
   it('drops entries that a snapshot covers, and continues after it', () => {
     const { applier, applied, yields } = setup({ costMs: 1 });

@@ -7,11 +7,17 @@ import {
   type NodeId,
 } from '../../core/entry.js';
 import type { Message } from '../../core/message.js';
+import { isTimeEntry } from '../../replica/sessions/session-entry.js';
 import type { Scheduler } from '../clock.js';
 import type { NodeContext } from '../context.js';
 
 /** Time to apply entries without a break, so that a long backlog does not delay heartbeats and votes. */
 const sliceMs = 5;
+/** Code runs slowly at first, so a starting node applies this many small entries however long they take. */
+const shortLogEntries = 32;
+
+/** A larger entry may hold many operations, and a time entry may end many deadlines. */
+const isSmall = (entry: Entry) => entry.data.length <= 1024 && !isTimeEntry(entry);
 
 /** Passes committed entries to the state machine, in order and in short slices. */
 export class Applier {
@@ -19,6 +25,8 @@ export class Applier {
   waitingBytes = 0;
   /** Whether the state is being replaced by a snapshot. */
   isHeld = false;
+  /** Set during the node's first step, so that a short log is applied when `open()` resolves. */
+  isStarting = false;
   private backlog: Entries[] = [];
   /** The position of the next entry in `backlog[0]`. */
   private position = 0;
@@ -75,10 +83,12 @@ export class Applier {
   private runSlice(): void {
     const { driver, clock } = this;
     const end = clock.now() + sliceMs;
+    const unbrokenUpTo = this.isStarting ? this.applied + shortLogEntries : 0;
     for (let entry = this.take(); entry !== undefined; entry = this.take()) {
       driver.apply(entry);
       if (this.stopped) return;
       this.applied = entry.index;
+      if (entry.index < unbrokenUpTo && isSmall(entry)) continue;
       // Only a command ends a slice, so a node has applied its no-op, and is ready, when `bootstrap()` resolves.
       if (entry.type === 'configuration' || entry.type === 'noop' || clock.now() < end) continue;
       this.pause();

@@ -1,0 +1,88 @@
+import {
+  constants,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  statSync,
+} from 'node:fs';
+import { type FileHandle, open, readlink } from 'node:fs/promises';
+import { join, relative } from 'node:path';
+import { temporaryFolder } from '@quorate/test-kit';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { noConfiguration } from '../core/configuration.js';
+import { fileLog, fileSnapshots } from './disk-stores.js';
+
+const meta = { index: 1, term: 1, configuration: noConfiguration };
+
+/** Real stores. `synced` has what each sync has covered: the size of a file, or the names in a directory. */
+async function watchedVolume() {
+  const root = realpathSync(temporaryFolder(onTestFinished));
+  await using handle = await open(root);
+  const prototype = Object.getPrototypeOf(handle) as FileHandle;
+  const synced: [path: string, content: number | string[]][] = [];
+  const watch = (name: 'sync' | 'datasync') => {
+    const original = prototype[name];
+    const spy = vi.spyOn(prototype, name).mockImplementation(async function (this: FileHandle) {
+      const path = readlinkSync(`/proc/self/fd/${this.fd}`);
+      const stats = statSync(path);
+      const content = stats.isDirectory() ? readdirSync(path) : stats.size;
+      await original.call(this);
+      synced.push([relative(root, path), content]);
+    });
+    onTestFinished(() => spy.mockRestore());
+    return spy;
+  };
+  const spies = { sync: watch('sync'), datasync: watch('datasync') };
+  const log = fileLog({ dir: join(root, 'data/n1') });
+  const snapshots = fileSnapshots({ dir: join(root, 'snapshots') });
+  await snapshots.open((await log.open('n1')).identity);
+  onTestFinished(async () => void (await Promise.all([log.close(), snapshots.close()])));
+  return { root, log, snapshots, synced, spies };
+}
+
+// The crash tests use simulated files. These tests show that real files make the system calls on which that model relies.
+describe.runIf(process.platform === 'linux')('on a real disk', () => {
+  test('a log segment is open only with O_DSYNC', async () => {
+    const { root } = await watchedVolume();
+    const flags = new Set<number>();
+    for (const fd of readdirSync('/proc/self/fd')) {
+      const path = await readlink(`/proc/self/fd/${fd}`).catch(() => '');
+      if (!path.startsWith(root) || !path.endsWith('.log')) continue;
+      const [, octal] = /flags:\s*(\d+)/.exec(readFileSync(`/proc/self/fdinfo/${fd}`, 'utf8'))!;
+      flags.add(Number.parseInt(octal!, 8) & constants.O_DSYNC);
+    }
+    expect([...flags]).toEqual([constants.O_DSYNC]);
+  });
+
+  test('each directory on the path to a new segment is synced', async () => {
+    const { synced } = await watchedVolume();
+    const path = ['data', 'n1', 'log', '00000001.log'];
+    for (const [depth, name] of path.entries()) {
+      expect(synced).toContainEqual([
+        path.slice(0, depth).join('/'),
+        expect.arrayContaining([name]),
+      ]);
+    }
+  });
+
+  test('a whole snapshot is synced before its rename, and its directory afterwards', async () => {
+    const { root, snapshots, synced } = await watchedVolume();
+    const { bytes } = await snapshots.save(meta, [Buffer.alloc(1000)]);
+    const dir = join(root, 'snapshots');
+    const name = readdirSync(dir).find((one) => statSync(join(dir, one)).size === bytes)!;
+    const at = synced.findIndex(([, size]) => size === bytes);
+    expect(synced[at]).toEqual([expect.not.stringMatching(`${name}$`), bytes]);
+    expect(synced.slice(at)).toContainEqual(['snapshots', expect.arrayContaining([name])]);
+  });
+
+  test.each(['sync', 'datasync'] as const)(
+    'a failed %s fails a snapshot and an identity change',
+    async (name) => {
+      const { log, snapshots, spies } = await watchedVolume();
+      spies[name].mockRejectedValue(new Error('EIO'));
+      await expect(snapshots.save(meta, [Buffer.alloc(1)])).rejects.toThrow('EIO');
+      await expect(log.adopt('c1')).rejects.toThrow('EIO');
+    },
+  );
+});

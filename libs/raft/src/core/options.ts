@@ -58,7 +58,7 @@ export interface Limits {
   /**
    * Lets the log on disk grow beyond `snapshotEntries` and `snapshotBytes`, up to this percentage of the last snapshot's size (thesis
    * §5.1.2). `snapshotEntries` and `snapshotBytes` then limit the applied entries that stay in memory. The members also take their
-   * snapshots in turns, starting when the log has reached half of its limit.
+   * snapshots in turns, starting when the log has reached half of its limit. Beyond 48 MiB, the log's size includes a sector for each write.
    * 0 disables both the additional growth and the turns. Default 100, but 0 if `snapshotEntries` or `snapshotBytes` is given.
    */
   readonly snapshotPercent?: number;

@@ -24,6 +24,8 @@ interface Batch {
  * batches are retried until they succeed, because the core already relies on them.
  */
 export class LogWriter {
+  /** The number of batches that have become durable since the start. */
+  durableBatches = 0;
   private readonly watch: StallWatch;
   private queue: LogWrite[] = [];
   private queuedBytes = 0;
@@ -136,6 +138,7 @@ export class LogWriter {
 
   private succeeded({ writes, leftAt }: Batch): void {
     this.driver.meters.written(writes, this.clock.now() - leftAt);
+    this.durableBatches++;
     this.retryMs = firstRetryMs;
     // Start the next write first, so that the disk works while the core processes the result.
     this.writeNext();

@@ -3,8 +3,11 @@ import type { Entry } from '../../core/entry.js';
 import type { Limits } from '../../core/options.js';
 import { heldSnapshots, settle, snapshotAt } from '../test/held-snapshots.js';
 
-function setup(limits: Partial<Limits> = {}) {
-  const { snapshots, state, saves, told, inputs, ask, done, fail } = heldSnapshots(limits);
+function setup(limits: Partial<Limits> = {}, lastIndex = 0) {
+  const { snapshots, state, saves, told, inputs, ask, done, fail, writer } = heldSnapshots(
+    limits,
+    lastIndex,
+  );
   const { taker } = snapshots;
   const apply = async (count: number, bytes = 0) => {
     for (let i = 0; i < count; i++) {
@@ -20,7 +23,7 @@ function setup(limits: Partial<Limits> = {}) {
     await settle();
     await done(snapshotAt(saves.at(-1)!.index));
   };
-  return { taker, state, told, inputs, apply, ask, begun, finish, fail };
+  return { taker, state, told, inputs, apply, ask, begun, finish, fail, writer };
 }
 
 beforeEach(() => vi.useFakeTimers());
@@ -55,6 +58,29 @@ describe('SnapshotTaker', () => {
     expect(begun()).toEqual([]);
     await apply(55, 1000);
     expect(begun()).toEqual([100]);
+  });
+
+  it.each([
+    { writes: 100_000, snapshots: 1 },
+    { writes: 1000, snapshots: 0 },
+  ])(
+    'takes $snapshots snapshots of a large state for 100,000 small entries in $writes writes',
+    async ({ writes, snapshots }) => {
+      const { taker, apply, begun, writer } = setup({ snapshotPercent: 100 });
+      taker.restored({ ...snapshotAt(0), bytes: 40e6 });
+      for (let step = 0; step < 100; step++) {
+        writer.durableBatches += writes / 100;
+        await apply(1000, 8);
+      }
+      expect(begun()).toHaveLength(snapshots);
+    },
+  );
+
+  it('compacts a long log of small entries with one snapshot at the end of its replay', async () => {
+    const { taker, apply, begun } = setup({ snapshotPercent: 100 }, 300_000);
+    taker.restored({ ...snapshotAt(0), bytes: 40e6 });
+    for (let step = 0; step < 3; step++) await apply(100_000, 8);
+    expect(begun()).toEqual([300_000]);
   });
 
   it('takes one snapshot at a time, and counts entries applied meanwhile for the next one', async () => {

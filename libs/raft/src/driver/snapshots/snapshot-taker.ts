@@ -3,6 +3,7 @@ import { firstClusterOf } from '../../core/configuration.js';
 import { type Entry, entrySize, type LogIndex } from '../../core/entry.js';
 import type { Limits } from '../../core/options.js';
 import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
+import { sectorBytes } from '../../storage/segments/sectors.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
 import type { Settle } from '../calls/call.js';
 import type { NodeContext } from '../context.js';
@@ -15,6 +16,8 @@ const firstRetryMs = 1000;
 const lastRetryMs = 60_000;
 /** Entries are evicted from memory whenever this share of the snapshot limits was applied. */
 const evictedShare = 1 / 8;
+/** The padding of writes causes no snapshot in a smaller log, because the disk frees only whole segments. */
+const minDiskBytes = 48 * 1024 * 1024;
 
 /** What a node needs for snapshots. */
 export interface SnapshotOptions {
@@ -30,6 +33,9 @@ export interface SnapshotOptions {
 export class SnapshotTaker {
   private sinceSnapshot = new LogGrowth();
   private sinceEviction = new LogGrowth();
+  private countedBatches = 0;
+  /** The end of the log at the start. */
+  private readonly lastReplayed: LogIndex;
   private droppedUpTo: LogIndex = 0;
   private latest: SnapshotInfo | null = null;
   /** Requests that wait for the snapshot that is being saved. null if no snapshot is being saved. */
@@ -44,9 +50,11 @@ export class SnapshotTaker {
   constructor(
     private readonly options: SnapshotOptions,
     private readonly driver: NodeContext,
-    private readonly writer: Pick<LogWriter, 'whenDurable'>,
+    private readonly writer: Pick<LogWriter, 'whenDurable' | 'durableBatches'>,
     private readonly applier: Pick<Applier, 'appliedIndex' | 'isHeld'>,
-  ) {}
+  ) {
+    this.lastReplayed = driver.core.lastIndex;
+  }
 
   /** Replaces the latest snapshot whenever it is deleted, because the log may lack the entries that it covered. */
   watchStore(): void {
@@ -69,10 +77,14 @@ export class SnapshotTaker {
   applied(entry: Entry): void {
     this.sinceSnapshot.add(entry);
     this.sinceEviction.add(entry);
+    // Each replayed entry may have been written alone. They count only at the end, so that no snapshot slows the replay.
+    if (entry.index === this.lastReplayed) this.sinceSnapshot.writes += this.sinceSnapshot.entries;
   }
 
   /** Call this after entries were applied. */
   advanced(): void {
+    this.sinceSnapshot.writes += this.writer.durableBatches - this.countedBatches;
+    this.countedBatches = this.writer.durableBatches;
     this.takeIfWanted();
     this.dropUnrepeatableEntries();
     // While snapshots fail, a follower can only catch up from the entries in memory.
@@ -240,6 +252,8 @@ export function withFirstCluster(meta: SnapshotMeta, clusterId: string | null): 
 export class LogGrowth {
   entries = 0;
   bytes = 0;
+  /** Each disk write is padded to whole sectors, so a small entry that is written alone occupies many times its size. */
+  writes = 0;
   lastIndex: LogIndex = 0;
 
   add(entry: Entry): void {
@@ -267,7 +281,9 @@ export function isSnapshotDue(
   if (growth.entries === 0) return false;
   if (!limits.snapshotPercent) return growth.shareOf(limits) >= 1;
   const allowedBytes = (lastBytes * limits.snapshotPercent) / 100;
-  const share = Math.min(growth.shareOf(limits), growth.bytes / allowedBytes);
+  const diskBytes = growth.bytes + growth.writes * sectorBytes;
+  const diskShare = diskBytes / Math.max(allowedBytes, minDiskBytes);
+  const share = Math.min(growth.shareOf(limits), Math.max(growth.bytes / allowedBytes, diskShare));
   // The indexes are divided into rounds, in which each member has its turn. A round fits into half of the log's limit.
   // Its length is a power of two, so that members with similar counts get the same one without any message.
   const half = growth.entries / share / 2;

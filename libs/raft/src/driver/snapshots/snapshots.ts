@@ -45,7 +45,7 @@ export class Snapshots {
   constructor(
     private readonly options: SnapshotOptions,
     private readonly driver: NodeContext,
-    private readonly writer: Pick<LogWriter, 'whenDurable'>,
+    private readonly writer: Pick<LogWriter, 'whenDurable' | 'durableBatches'>,
     private readonly log: Pick<LogStore, 'compact' | 'readEntries'>,
     private readonly applier: Pick<Applier, 'appliedIndex' | 'isHeld' | 'hold'>,
     private readonly stateRestored: (snapshot: SnapshotInfo) => void,

@@ -22,7 +22,7 @@ export async function settle(): Promise<void> {
 }
 
 /** Snapshots with stores whose operations wait until the test completes them. */
-export function heldSnapshots(limits: Partial<Limits> = {}) {
+export function heldSnapshots(limits: Partial<Limits> = {}, lastIndex = 0) {
   const state = { applied: 0, isHeld: false, chunks: [] as number[], finished: 0, refuses: false };
   const told: string[] = [];
   const inputs: Input[] = [];
@@ -68,10 +68,11 @@ export function heldSnapshots(limits: Partial<Limits> = {}) {
   store.read = (_snapshot, offset) => begin(`read ${offset}`);
   store.receive = (_snapshot, offset) => begin(`receive ${offset}`);
   const log = { compact: (upTo: number) => begin<undefined>(`compact ${upTo}`) };
-  const writer = { whenDurable: () => Promise.resolve(true) };
+  const writer = { whenDurable: () => Promise.resolve(true), durableBatches: 0 };
 
   const core: Partial<RaftCore> = {
     configuration: snapshotAt(0).configuration,
+    lastIndex,
     snapshotMeta: snapshotAt,
   };
   const driver: Partial<NodeContext> = {

@@ -5,18 +5,24 @@ import type { FreeFiles, StoredSegment } from './free-files.js';
 import { type LogPlace, readEntries } from './read-entries.js';
 
 const minFreeFiles = 4;
+/** A log that is found at the start may have grown under other limits. Only this much of it predicts the next log. */
+const predictiveBytes = 64 * 1024 * 1024;
 
 /** The segments that make up the log, from the first to the one that is being written. */
 export class LiveSegments {
   /** Removed segments that followers still need, oldest first. A start deletes their files without reading them. */
   private kept: { readonly segment: StoredSegment; readonly lastIndex: LogIndex }[] = [];
+  /** The segments up to this number do not count for the files that are kept for reuse. */
+  private readonly lastSurplus: number;
 
   constructor(
-    private readonly place: LogPlace,
+    private readonly place: LogPlace & { readonly segmentBytes: number },
     private segments: readonly StoredSegment[],
     private readonly free: FreeFiles,
     readonly index: FrameIndex,
-  ) {}
+  ) {
+    this.lastSurplus = this.last - predictiveBytes / place.segmentBytes;
+  }
 
   /** Number of the last segment, 0 if there is none. */
   get last(): number {
@@ -37,7 +43,8 @@ export class LiveSegments {
    */
   async compact(upTo: LogIndex, keepAfter: LogIndex): Promise<void> {
     // Until the next snapshot, the log will need about as many files as it has now.
-    const needed = Math.max(minFreeFiles, this.segments.length);
+    const counted = this.segments.filter(({ number }) => number > this.lastSurplus);
+    const needed = Math.max(minFreeFiles, counted.length);
     for (;;) {
       const [first, second] = this.segments;
       // `second.before.last` is the last entry of the first segment.

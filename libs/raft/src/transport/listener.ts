@@ -145,6 +145,7 @@ export class Listener {
   constructor(
     private readonly settings: TcpSettings,
     private readonly handler: TransportHandler,
+    private readonly onAccepted: (dialer: Dialer) => void,
   ) {
     const { maxConnections } = settings.limits;
     this.server = createServer((socket) => this.take(socket));
@@ -217,6 +218,7 @@ export class Listener {
       accepted: (caller) => {
         identified();
         peers.accept(caller, connection);
+        this.onAccepted(caller.dialer);
       },
       refused: (reason) => this.refused(remote, reason),
       disconnected: (caller, reason, broken) => {

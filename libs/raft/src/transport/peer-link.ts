@@ -45,6 +45,11 @@ export class PeerLink {
     return this[laneOf(message.type)].send(frame);
   }
 
+  /** A node with the peer's id has connected to this node. With another volume, it would reject this link. */
+  peerConnected(incarnation: string): void {
+    if (incarnation === this.address.incarnation) this.control.skipBackoff();
+  }
+
   keepAlive(): void {
     this.control.keepAlive();
     this.bulk.keepAlive();
@@ -122,6 +127,7 @@ class DialledLane {
   private dialTimer: NodeJS.Timeout | undefined;
   private connection: OutboundConnection | null = null;
   private connectedSince = 0;
+  private skippedAt = -Infinity;
   private isOpen = false;
   /** The protocol version of the connection; null while there is none. */
   protocol: number | null = null;
@@ -163,6 +169,15 @@ class DialledLane {
 
   keepAlive(): void {
     this.connection?.keepAlive();
+  }
+
+  /** Rate-limited, because two nodes whose connections break immediately would otherwise dial each other in a tight loop. */
+  skipBackoff(): void {
+    const now = performance.now();
+    if (this.connection !== null || now - this.skippedAt < LONGEST_MS) return;
+    this.skippedAt = now;
+    clearTimeout(this.dialTimer);
+    this.dialIn(0);
   }
 
   private dialIn(delayMs: number): void {

@@ -102,7 +102,9 @@ export class TcpTransport implements Transport {
     checkAdvertised(listen.host, advertise);
     checkIdentity(handler.identity());
 
-    const listener = new Listener(this.settings, handler);
+    const listener = new Listener(this.settings, handler, ({ nodeId, incarnation }) =>
+      this.links.get(nodeId)?.peerConnected(incarnation),
+    );
     const port = await listener.listen(listen);
     if (this.isClosed()) {
       await listener.close();

@@ -3,6 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { encodeCommand, type KvCommand } from './kv-command.js';
 import { KvSnapshotError } from './kv-snapshot.js';
 import { KvStateMachine } from './kv-state-machine.js';
+import { KeyIndex } from './memory/key-index.js';
 import { bytesOf } from './stored-bytes.js';
 import { withVisitCount } from './test/machine.js';
 
@@ -108,6 +109,20 @@ describe('a snapshot', () => {
       expect(bytes(a).equals(bytes(b))).toBe(true);
     },
   );
+
+  it('is restored without a search for each key, and all its keys are found afterwards', () => {
+    const { machine, apply } = store();
+    const writes = full.map((write, n) => ({
+      ...write,
+      key: `${['a', 'é', '\uffff', '😀'][n % 4]}${n}`,
+    }));
+    apply(writes);
+    using insert = vi.spyOn(KeyIndex.prototype, 'set');
+    const { keys } = restored(machine.snapshot(SMALL_CHUNK));
+    expect(insert).not.toHaveBeenCalled();
+    expect(keys.size).toBe(KEYS);
+    expect(writes.map(({ key }) => keys.get(key)?.index)).toEqual(writes.map((_, n) => n + 1));
+  });
 
   it('has chunks of about 512 KiB, and a larger one for a large value', () => {
     const { machine, apply } = store();

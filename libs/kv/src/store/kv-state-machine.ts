@@ -193,9 +193,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
     this.#loading = store;
     const reader = new SnapshotReader((record) => store.load(record));
     return {
-      write: (chunk) => {
-        for (const record of reader.read(chunk)) store.keys.load(record);
-      },
+      write: (chunk) => store.keys.load(reader.read(chunk)),
       finish: () => {
         reader.finish();
         this.#store = store;

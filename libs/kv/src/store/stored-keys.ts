@@ -186,11 +186,14 @@ export class StoredKeys extends KeysView {
     return stored;
   }
 
-  /** Stores a copy of one of `records()`. Its key must be new. */
-  load(record: Buffer): void {
-    const address = this.#allocate(record.length);
-    this.buffers.at(address).set(record, offsetOf(address));
-    this.index.set(readSortKey(record, 0), address);
+  /** Stores copies of another store's `records()`. Their keys must ascend, and follow all present keys. */
+  load(records: Iterable<Buffer>): void {
+    const addresses = Array.from(records, (record) => {
+      const address = this.#allocate(record.length);
+      this.buffers.at(address).set(record, offsetOf(address));
+      return address;
+    });
+    this.index.append(addresses);
   }
 
   /** Returns whether the key existed. */

@@ -11,6 +11,7 @@ const HASHES = 1024;
  */
 type Pointer = number;
 
+const pointerTo = (address: Address, key: SortKey): Pointer => address * HASHES + hashOf(key);
 const addressIn = (pointer: Pointer): Address => Math.floor(pointer / HASHES);
 
 /** FNV-1a. If keys have equal hashes, a search reads at most the records of one page. */
@@ -85,7 +86,7 @@ export class KeyIndex {
   /** Returns the former address of the key. The record at the new address may be written afterwards. */
   set(key: SortKey, address: Address): Address | undefined {
     const page = this.#writablePageOf(key);
-    const pointer = address * HASHES + hashOf(key);
+    const pointer = pointerTo(address, key);
     const at = this.#positionOf(page, key);
     if (at !== -1) {
       const former = addressIn(page.pointers[at] ?? NaN);
@@ -99,6 +100,18 @@ export class KeyIndex {
     page.pointers.splice(this.#countBelow(page, key), 0, pointer);
     this.size++;
     return undefined;
+  }
+
+  /** Adds written records without a search. Their keys must ascend, and follow all present keys. */
+  append(addresses: readonly Address[]): void {
+    let { pointers } = this.#writablePageOf(this.pages.maxKey() ?? '');
+    for (const address of addresses) {
+      const key = this.#keyAt(address);
+      // Half full, as after a split, so that the next writes do not split every page.
+      if (pointers.length >= MAX_PAGE_KEYS / 2) ({ pointers } = this.#setPage(key, []));
+      pointers.push(pointerTo(address, key));
+    }
+    this.size += addresses.length;
   }
 
   /** Returns the former address of the key. */
@@ -149,11 +162,15 @@ export class KeyIndex {
     return compareWithKey(this.buffers.at(address), offsetOf(address), key);
   }
 
+  #keyAt(address: Address): SortKey {
+    return readSortKey(this.buffers.at(address), offsetOf(address));
+  }
+
   #split({ start, pointers }: Page): void {
     const half = MAX_PAGE_KEYS / 2;
     const middle = addressIn(pointers[half] ?? NaN);
     this.#setPage(start, pointers.slice(0, half));
-    this.#setPage(readSortKey(this.buffers.at(middle), offsetOf(middle)), pointers.slice(half));
+    this.#setPage(this.#keyAt(middle), pointers.slice(half));
   }
 
   #joinWithPrevious({ start, pointers }: Page): void {

@@ -84,7 +84,12 @@ it.each<[string, Timeline, Record<number, string>]>([
   [
     'slow disk writes',
     at({ 5: { writeMs: 1500 }, 30: { writeMs: 1600 } }),
-    { 5: 'volume /data took 1500 ms', 90: ended },
+    { 5: 'volume /data took 1500 ms.*thread pool', 90: ended },
+  ],
+  [
+    'a write that a pause before the first check has delayed',
+    at({ 0: { writeMs: 1500 }, 1: { writeMs: 1500 } }),
+    {},
   ],
   [
     'no leader at priority 0',

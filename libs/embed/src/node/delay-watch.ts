@@ -13,7 +13,8 @@ const magnitude = (ms: number) => Math.floor(Math.log2(ms));
 /** Reports the pauses of this process and its slow disk writes. */
 export class DelayWatch {
   #startEndsAt = Infinity;
-  #lookedAt = Infinity;
+  /** The first check counts as late, because nothing has measured the pauses before it. */
+  #lookedAt = -Infinity;
   #wasLate = false;
 
   constructor(
@@ -35,8 +36,8 @@ export class DelayWatch {
     // A pause also delays the result of a write, which may arrive just after the late check.
     const isLate = now - this.#lookedAt > punctualMs;
     if (writeMs > 1000 && volumeDir !== null && !isLate && !this.#wasLate) {
-      const detail = `: a write to the volume ${volumeDir} took ${Math.round(writeMs)} ms. Reduce other load on that disk, or move the volume to a faster one.`;
-      const fact = `the disk of ${status.id} is slow`;
+      const detail = `: a write to the volume ${volumeDir} took ${Math.round(writeMs)} ms. Reduce other load on that disk, or move the volume to a faster one. If the disk is idle, the write may have waited for Node.js's thread pool: raise UV_THREADPOOL_SIZE, or limit concurrent hashing and compression.`;
+      const fact = `the disk writes of ${status.id} are slow`;
       warnings.report(fact, { detail, kind: 'recurring', variant: magnitude(writeMs) });
     }
     this.#startEndsAt = Math.min(this.#startEndsAt, node.unreadiness ? now + startMs : now);

@@ -169,3 +169,8 @@ it.each<DescribedEvent>([
 ])('$type is no warning in a healthy start or restart', (event) => {
   expect(describeEvent(event).level).toBe('info');
 });
+
+it('a leader that cannot write names the thread pool as a possible cause beside the disk', () => {
+  const { text } = describeEvent({ type: 'stepped-down', term: 2, reason: 'storage-fault' });
+  expect(text).toMatch(/disk.*thread pool/);
+});

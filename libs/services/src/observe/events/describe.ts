@@ -271,7 +271,8 @@ const stepDownReasons: Readonly<Record<Of<'stepped-down'>['reason'], string>> = 
   'higher-term': 'another node reached a higher term',
   'lost-quorum': 'no majority of the voters has responded in time',
   removed: 'this node is no longer a voter',
-  'storage-fault': 'the disk of this node does not work',
+  'storage-fault':
+    "this node cannot write its log: check the disk, and whether other work fills Node.js's thread pool",
   transferred: 'leadership was transferred',
 };
 

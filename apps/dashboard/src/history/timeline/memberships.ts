@@ -30,8 +30,8 @@ export function membershipsOf(events: readonly ReportedEvent[]): MembershipChang
     const members = configuration.members.map(({ id, role }) => ({ id, role }));
     // An uncommitted configuration may have been replaced at the same index.
     const name = `${index}: ${members.map(({ id, role }) => `${id} ${role}`).join()}`;
-    // A node that catches up reports configurations of the past.
-    if (index < committedIndex) continue;
+    // A node that catches up reports configurations of the past. That of a restored backup has no members.
+    if (index < committedIndex || members.length === 0) continue;
     if (event.committed) committedIndex = Math.max(committedIndex, index);
     const joint = configuration.outgoing !== null;
     if (!all.has(name)) all.set(name, { key, t, node, index, members, joint });

@@ -463,7 +463,7 @@ describe('a client with a limited token', () => {
   });
 });
 
-it('a narrowed token stops waiting for a lock beyond its limits, and can neither keep nor remove what it has there', async () => {
+it('a token that is narrowed to reading stops waiting for a lock, and can neither keep nor remove what it has there', async () => {
   const [holding, waiting] = [await leaseOf('former'), await leaseOf('former')];
   await occupy('former', 'jobs/leader', holding, 'own');
   const wait = send('former', `POST /locks/jobs/leader?lease=${waiting}`);
@@ -472,7 +472,7 @@ it('a narrowed token stops waiting for a lock beyond its limits, and can neither
     return waiters === 1;
   });
 
-  writeTokens({ former: 'writer:team-a/' });
+  writeTokens({ former: 'writer:team-a/ reader:jobs/' });
   await failure(wait, 409, 'lock-waiting');
   await failure(send('former', `POST /leases/${holding}/renew`), 403, 'outside-limits');
   await failure(send('former', `DELETE /leases/${holding}`), 403, 'outside-limits');

@@ -35,6 +35,7 @@ const parts = {
   ],
   'model-check': [5, 'node libs/raft-sim/dist/cli/model-check.js --long'],
   library: [10, deep('libs/raft')],
+  age: [8, long('libs/raft')],
   store: [3, deep('libs/kv'), long('libs/kv'), deep('libs/services')],
   clients: [
     3,
@@ -76,7 +77,16 @@ const parts = {
   upgrades: [8, long('apps/node', 'upgrade')],
   'nest-upgrades': [10, long('apps/cli', 'nest/releases')],
   nest: [8, long('apps/cli', "test/nest --exclude '**/releases.*'")],
-  compatibility: [15, 'npm run --silent prepare', deep('packaging', 'test/released')],
+  compatibility: [
+    14,
+    'npm run --silent prepare',
+    deep('packaging', "test/released --exclude '**/actions*'"),
+  ],
+  'more-compatibility': [
+    14,
+    'npm run --silent prepare',
+    deep('packaging', 'test/released/actions'),
+  ],
   package: [
     10,
     'npm run --silent prepare',

@@ -76,4 +76,11 @@ test('the warning about an almost full store names the largest folder, on both p
   await expect(folder).toHaveText('Largest folder: uploads/ (850.1 KiB)');
   await db.remove('uploads/a');
   await expect(folder).toBeHidden();
+
+  await db.set('large', kibibytes(810));
+  await db.set('uploads/a', kibibytes(100));
+  await expect(folder).toContainText('uploads/');
+  await db.set('uploads/a', kibibytes(40));
+  await expect(folder).toBeHidden();
+  await db.remove('large');
 });

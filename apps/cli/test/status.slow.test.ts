@@ -1,6 +1,7 @@
+import { execFileSync } from 'node:child_process';
 import { createServer } from 'node:https';
 import { connect, QuorateError } from '@quorate/client';
-import { eventually } from '@quorate/test-kit';
+import { eventually, temporaryFolder } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -137,4 +138,38 @@ it('`status` names the largest folder of an almost full store, also without a qu
   expect((await quorateAt(n1.url, ['status', '--timeout=1s'])).errors).toContain(
     "of 9.8 KiB. Its largest folder is 'jobs/', with 7.9 KiB.",
   );
+});
+
+it('neither `status` nor the log blames a small folder for a full store', async () => {
+  await using cluster = await Cluster.start(HostedNode, 1, { QUORATE_QUOTA: '10kB' });
+  const [n1] = cluster.nodes as [HostedNode];
+  await quorateAt(n1.url, ['set', 'logins/a', 'x'.repeat(700)]);
+  await quorateAt(n1.url, ['set', 'large', 'x'.repeat(8000)]);
+  expect((await quorateAt(n1.url, ['status'])).errors).toContain('of 9.8 KiB. A full store');
+  await eventually(() => expect(n1.output).toContain('of 9.8 KiB. Remove keys'));
+});
+
+it('`status` reports a dead member without the outcome of a write', async () => {
+  await using cluster = await Cluster.start(HostedNode, 3);
+  await cluster.nodes[2]!.stop();
+  const { errors } = await quorateAt(cluster.nodes[0]!.url, ['status', '--timeout=1s']);
+  expect(errors).toMatch(/n3: .* It may be down/);
+  expect(errors).not.toContain('Nothing was changed');
+});
+
+it("`status` succeeds and shows the log's one warning about a certificate that expires", async () => {
+  const cwd = temporaryFolder(onTestFinished);
+  const request =
+    'req -x509 -newkey ed25519 -nodes -days 3 -subj /CN=n1 -addext subjectAltName=DNS:n1 -keyout key -out cert';
+  execFileSync('openssl', request.split(' '), { cwd, stdio: 'ignore' });
+  await using cluster = await Cluster.start(HostedNode, 1, {
+    RAFT_TLS_CA_FILE: `${cwd}/cert`,
+    RAFT_TLS_CERT_FILE: `${cwd}/cert`,
+    RAFT_TLS_KEY_FILE: `${cwd}/key`,
+  });
+  const [n1] = cluster.nodes as [HostedNode];
+  const outcome = await quorateAt(n1.url, ['status']);
+  const logged = () => n1.output.match(/RAFT_TLS_CERT_FILE=.* expires in 2 days.*/g);
+  await eventually(() => expect(logged()).toHaveLength(1));
+  expect(outcome).toMatchObject({ code: 0, errors: containing(`n1: ${logged()![0]}`) });
 });

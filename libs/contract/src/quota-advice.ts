@@ -1,7 +1,7 @@
 import type { QuotaCause, QuotaStatus } from './node.js';
 import { shellWord } from './shell.js';
 import { sizeText } from './size-text.js';
-import type { Folder } from './usage.js';
+import type { Folder, Usage } from './usage.js';
 
 /** The share of the quota or of a limit from which a store or a prefix counts as almost full. */
 export const almostFullFrom = 0.8;
@@ -9,6 +9,13 @@ export const almostFullFrom = 0.8;
 /** The used share of the quota or of a limit. Infinity if there are keys under a limit of 0. */
 export function usedShare({ usedBytes, limitBytes }: QuotaStatus): number {
   return limitBytes === null || usedBytes === 0 ? 0 : usedBytes / limitBytes;
+}
+
+/** The largest folder of the store, if it holds at least a tenth of the used space. A smaller one does not explain a full store. */
+export function dominantFolder(usage: Partial<Usage> | null | undefined): Folder | undefined {
+  return usage?.largestFolders?.find(
+    ({ usedBytes }) => usedBytes * 10 >= (usage.quota?.usedBytes ?? 0),
+  );
 }
 
 /** Follows a warning about the store. */

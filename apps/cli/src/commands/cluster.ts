@@ -64,6 +64,9 @@ export async function status(context: Context): Promise<void> {
     ...(await memoryAdvice(client, statuses)),
     ...(await prefixWarnings(client)),
     ...tokenAdvice(statuses),
+    ...statuses.flatMap(({ id, certificateWarnings = [] }) =>
+      certificateWarnings.map((text) => `${id}: ${text}`),
+    ),
     ...holdAdvice(statuses),
     ...(statuses.every(({ leader }) => leader === null)
       ? [whyNoLeader(statuses, reports)]
@@ -138,8 +141,10 @@ function adviceOn(report: Report): readonly string[] {
     return members.length === 0 ? [whyWaiting(report.status)] : memberAdvice;
   }
   if (report.inOtherCluster) return [report.error];
+  // The client states the outcome of every call, which tells nothing about a status request.
+  const cause = report.error.replace(' Nothing was changed.', '');
   return [
-    `${report.member.id}: ${report.error} It may be down, or only out of reach from here. ` +
+    `${report.member.id}: ${cause} It may be down, or only out of reach from here. ` +
       'Behind a proxy or mapped ports, name a URL for each member in --url.',
   ];
 }

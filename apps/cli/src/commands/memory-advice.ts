@@ -1,6 +1,7 @@
 import type { Client } from '@quorate/client';
 import {
   almostFullFrom,
+  dominantFolder,
   largestFolderText,
   quotaAdvice,
   shortMemberAdvice,
@@ -31,7 +32,7 @@ export async function memoryAdvice(
 /** Names no folder if the token is limited or the node is too old. */
 async function storeWarning(client: Client, quota: QuotaStatus): Promise<string> {
   const options = { limit: 1, ...warningRead(client) };
-  const folder = (await client.usage('', options).catch(() => null))?.largestFolders[0];
+  const folder = dominantFolder(await client.usage('', options).catch(() => null));
   return [
     `The store uses ${sizeText(quota.usedBytes)} of ${sizeText(quota.limitBytes ?? 0)}.`,
     ...(folder ? [largestFolderText(folder)] : []),

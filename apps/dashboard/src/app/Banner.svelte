@@ -36,6 +36,11 @@
       : [];
   const unprotected = $derived(nodesWith('isUnprotected'));
   const openToPeers = $derived(nodesWith('isPeerPortOpen'));
+  const expiring = $derived(
+    cluster.recording === null
+      ? view.nodes.filter(({ status }) => status?.certificateWarnings?.length)
+      : [],
+  );
   const age = $derived.by(() => {
     const ages = view.nodes.flatMap(({ ageMs }) => (ageMs === null ? [] : [ageMs]));
     return ages.length === 0 ? null : Math.min(...ages);
@@ -84,6 +89,15 @@
       </p>
     </div>
   {/if}
+  {#if expiring[0]}
+    {const { id, status } = $derived(expiring[0])}
+    <div class="warn">
+      <p>
+        <b>Renew the certificates of {list(expiring.map((node) => node.id))}.</b>
+        {id}: {status?.certificateWarnings?.[0]}
+      </p>
+    </div>
+  {/if}
   {#if skews.length > 0}
     <div class="warn">
       <p>{skews.join(' ')}</p>
@@ -117,6 +131,7 @@
   .warn {
     background: var(--warn-wash);
     color: var(--warn);
+    overflow-wrap: anywhere;
   }
 
   b {

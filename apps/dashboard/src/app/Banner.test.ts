@@ -55,3 +55,18 @@ test('the banner names the nodes whose peer port is on the network without TLS',
   renderWith(servicesSeeing({ ...view, nodes }), Banner, {});
   expect(screen.getByText(/^The peer port of n2 has no TLS/)).toBeTruthy();
 });
+
+test('the banner names the nodes whose certificates expire, and quotes the first warning', () => {
+  const view = observed();
+  const nodes = view.nodes.map((node) => ({
+    ...node,
+    status: node.status && {
+      ...node.status,
+      certificateWarnings: node.id === 'n1' ? [] : ['it expires in 3 days'],
+    },
+  }));
+  renderWith(servicesSeeing({ ...view, nodes }), Banner, {});
+  expect(document.body.textContent).toMatch(
+    /certificates of n2 and n3.\s+n2: it expires in 3 days/,
+  );
+});

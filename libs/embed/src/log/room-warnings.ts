@@ -1,5 +1,6 @@
 import {
   almostFullFrom,
+  dominantFolder,
   largestFolderText,
   prefixAdvice,
   quotaAdvice,
@@ -47,10 +48,10 @@ export class RoomWarnings {
     }
   }
 
-  /** Empty if there is no folder, or if the node cannot read now. */
+  /** Empty if there is no large folder, or if the node cannot read now. */
   async #largestFolder(): Promise<string> {
     const query = { limit: 1, consistency: 'local', forward: false } as const;
-    const folder = (await this.usage.usage(query).catch(() => null))?.largestFolders[0];
+    const folder = dominantFolder(await this.usage.usage(query).catch(() => null));
     return folder === undefined ? '' : `${largestFolderText(folder)} `;
   }
 }

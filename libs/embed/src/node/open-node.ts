@@ -76,6 +76,7 @@ export async function openNode(
       isUnprotected: config.isUnprotected,
       isPeerPortOpen: config.isPeerPortOpen,
       memberAdvice: [...memberAdvice(listed, node.status), ...skipAdvice(config)],
+      certificateWarnings: certificates.expiryWarnings,
       awaited: node.status.awaited,
       ...health.status,
       ...(config.holdFeatures && { heldFeatures: heldFeatures(node) }),

@@ -58,6 +58,14 @@ export class Certificate<Name extends string = 'key'> {
     return this.#chain.firstToExpire.expiresAt;
   }
 
+  /** null until the last 30 days. */
+  get expiryWarning(): string | null {
+    const days = Math.floor((this.expiresAt.getTime() - Date.now()) / DAY_MS);
+    if (days >= WARN_DAYS) return null;
+    const state = days < 0 ? 'has expired' : `expires in ${days} days`;
+    return `${this.#chain.expiring} ${state}, ${this.expiresAt.toISOString()}. Replace the file. The node does not need a restart. The steps are in docs/operations/secure.md#renewing-certificates.`;
+  }
+
   /** Calls the listener with the new files after each change. */
   onRenewal(listener: (pem: Each<Name, string>) => void): void {
     this.#listeners.push(listener);
@@ -95,13 +103,8 @@ export class Certificate<Name extends string = 'key'> {
   }
 
   #warnBeforeExpiry(): void {
-    const days = Math.floor((this.expiresAt.getTime() - Date.now()) / DAY_MS);
-    if (days >= WARN_DAYS) return;
-    const state = days < 0 ? 'has expired' : `expires in ${days} days`;
-    this.log.warn(
-      `${this.#chain.expiring} ${state}, ${this.expiresAt.toISOString()}. ` +
-        'Replace the file. The node does not need a restart.',
-    );
+    const { expiryWarning } = this;
+    if (expiryWarning !== null) this.log.warn(expiryWarning);
   }
 }
 
@@ -135,5 +138,9 @@ export class Certificates {
       forClients &&
       new Certificate<'key'>(forClients, httpsProof(hosts, forPeers?.ca ?? null), log, ended);
     this.peers = forPeers && new Certificate<'ca'>(forPeers, peerProof(id), log, ended);
+  }
+
+  get expiryWarnings(): string[] {
+    return [this.https, this.peers].flatMap((certificate) => certificate?.expiryWarning ?? []);
   }
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { sizeText } from '@quorate/contract';
+  import { dominantFolder, sizeText } from '@quorate/contract';
   import { useAccess } from '../../state/context.js';
   import { href } from '../../state/route.js';
   import { readUsage, restMsAfterVisiting } from './state/listings.js';
@@ -15,7 +15,7 @@
     async (source) => (mayReadAll ? readUsage(source, '') : null),
     (_tookMs, usage) => restMsAfterVisiting(usage?.keys ?? 0),
   );
-  const folder = $derived(read.problem ? undefined : read.answer?.value?.largestFolders?.[0]);
+  const folder = $derived(read.problem ? undefined : dominantFolder(read.answer?.value));
 </script>
 
 {#if folder}

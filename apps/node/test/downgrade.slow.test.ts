@@ -37,6 +37,7 @@ async function restart(node: NodeProcess, program: string, env: NodeJS.ProcessEn
 it.each([
   { version: '0.7', commit: 'cee4e340', env: {} },
   { version: '0.8', commit: '7c77d63b', env: {} },
+  { version: '0.9', commit: '2b31ed1b', env: {} },
   { version: '0.6', commit: 'f7614ea0', env: {} },
   { version: '0.5', commit: 'cc114777', env: {} },
   { version: '0.4', commit: '7766f20a', env: hold },

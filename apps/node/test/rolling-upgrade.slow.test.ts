@@ -17,6 +17,7 @@ const releases = [
   { version: '0.6', commit: 'f7614ea0' },
   { version: '0.7', commit: 'cee4e340' },
   { version: '0.8', commit: '7c77d63b' },
+  { version: '0.9', commit: '2b31ed1b' },
 ];
 
 it.each(releases)(

@@ -15,6 +15,7 @@ const [release03, release04] = [await programOf('a8feca17'), await programOf('77
 const [release05, release06] = [await programOf('cc114777'), await programOf('f7614ea0')];
 const release07 = await programOf('cee4e340');
 const release08 = await programOf('7c77d63b');
+const release09 = await programOf('2b31ed1b');
 
 async function programOf(commit: string) {
   const built = join(await releasedCheckout(commit), 'built');
@@ -56,6 +57,8 @@ it.each([
   ['a rollback to 0.7', undefined, release07],
   ['an upgrade from 0.8', release08, undefined],
   ['a rollback to 0.8', undefined, release08],
+  ['an upgrade from 0.9', release09, undefined],
+  ['a rollback to 0.9', undefined, release09],
 ])('keeps the jobs in every state through %s', async (name, first, second) => {
   const [from, to] = [open(name, first), open(name, second)];
   const fail = () => Promise.reject(new Error('no route'));
@@ -86,8 +89,17 @@ it.each([
   ]);
 });
 
-it('runs beside workers of 0.3 to 0.8, and loses and doubles no job when one of each ends', async () => {
-  const releases = [release03, release04, release05, release06, release07, release08, undefined];
+it('runs beside workers of 0.3 to 0.9, and loses and doubles no job when one of each ends', async () => {
+  const releases = [
+    release03,
+    release04,
+    release05,
+    release06,
+    release07,
+    release08,
+    release09,
+    undefined,
+  ];
   const programs = [...releases, ...releases].map((one) => open('mixed', one));
   const { db } = open('mixed');
   const start = gate();

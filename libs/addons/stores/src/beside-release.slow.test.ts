@@ -14,6 +14,7 @@ const [release04, release05] = [await storesOf('7766f20a'), await storesOf('cc11
 const release06 = await storesOf('f7614ea0');
 const release07 = await storesOf('cee4e340');
 const release08 = await storesOf('7c77d63b');
+const release09 = await storesOf('2b31ed1b');
 const newClient = oneNode();
 
 describe.each([
@@ -27,6 +28,8 @@ describe.each([
   ['0.7 writes second', current, release07],
   ['0.8 writes first', release08, current],
   ['0.8 writes second', current, release08],
+  ['0.9 writes first', release09, current],
+  ['0.9 writes second', current, release09],
 ])('replicas of two releases share their keys if %s', (_, first, second) => {
   it.each(['short', 'long'.repeat(100)])('for Keyv, logins and both limiters (%#)', async (key) => {
     const db = newClient();

@@ -10,13 +10,13 @@ test('the first compaction after a start frees the disk space of an overgrown lo
   const log = fileLog({ dir });
   onTestFinished(() => log.close());
   await log.open('n1');
-  const data = Buffer.alloc(9 * 2 ** 20);
-  for (let index = 1; index <= 8; index++) {
+  const data = Buffer.alloc(2 ** 20);
+  for (let index = 1; index <= 120; index++) {
     await log.write([logWrite({ entries: [{ index, term: 1, type: 'command', data }] })]);
   }
   await log.close();
 
   await log.open('n1');
-  await log.compact(8);
+  await log.compact(120);
   expect(readdirSync(join(dir, 'log')).filter((name) => name.endsWith('.free'))).toHaveLength(4);
 });

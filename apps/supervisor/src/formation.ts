@@ -28,8 +28,9 @@ interface Answer {
 }
 
 /**
- * Forms one cluster from nodes that are starting, and returns its leader's status. The remaining steps follow from the
- * status of the nodes, so an interrupted formation continues at the next start.
+ * Forms one cluster from nodes that are starting, and returns the status of its leader, or of a follower if a joined
+ * member leads. The remaining steps follow from the status of the nodes, so an interrupted formation continues at
+ * the next start.
  */
 export function form(init: FormationInit): Promise<Status> {
   return new Formation(init).run();
@@ -143,7 +144,7 @@ class Formation {
     let reportAt = Date.now() + silentWaitMs;
     for (;;) {
       const answers = await this.#ask();
-      const leader = leaderAmong(answers);
+      const leader = leaderAmong(answers, this.#fleet.nodes);
       if (leader) return leader;
       await this.#askForElection(answers);
       if (Date.now() > reportAt) {
@@ -190,9 +191,14 @@ class Formation {
   }
 }
 
-/** The node that leads in the highest term. An older leader may not know yet that it was replaced. */
-function leaderAmong(answers: readonly Answer[]): Answer | null {
-  const leaders = answers.filter(({ status }) => status.role === 'leader');
+/**
+ * The node that leads in the highest term. An older leader may not know yet that it was replaced. A leader that is
+ * not a local node is represented by one of its followers, which forwards requests to it.
+ */
+function leaderAmong(answers: readonly Answer[], local: readonly NodeProcess[]): Answer | null {
+  const followsJoined = ({ leader, members }: Status) =>
+    leader !== null && members.length > 0 && !local.some(({ id }) => id === leader.id);
+  const leaders = answers.filter(({ status }) => status.role === 'leader' || followsJoined(status));
   return leaders.sort((a, b) => b.status.term - a.status.term)[0] ?? null;
 }
 

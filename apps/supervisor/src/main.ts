@@ -112,6 +112,7 @@ async function run(options: Options, data: DataDirectory, pids: PidFile): Promis
     dashboardPort,
     token,
     crashed,
+    warn: sayError,
   });
   const info = supervisorInfo(data.path, dashboardPort, token);
   const stop = stopRequest(() => {
@@ -151,11 +152,11 @@ async function runUntilStopped(
 ): Promise<void> {
   const following = followMembership(fleet, stop.signal).catch(failed);
   try {
-    const leader = await form({ fleet, say, signal: stop.signal });
+    const status = await form({ fleet, say, signal: stop.signal });
     // A node may be removed before the first poll has seen it as a member.
-    fleet.setConfiguration(leader);
+    fleet.setConfiguration(status);
     const needsToken = token !== null;
-    say(readyText({ nodes: fleet.nodes, leader, dashboardUrl, needsToken, isProxied: container }));
+    say(readyText({ nodes: fleet.nodes, status, dashboardUrl, needsToken, isProxied: container }));
   } catch (error) {
     if (!stop.signal.aborted) throw error;
   }
@@ -218,7 +219,7 @@ function wantedPorts(port: number, places: readonly Place[]): WantedPort[] {
   return [
     { port, purpose: 'the dashboard' },
     ...places.flatMap(({ id, httpPort, raftPort }) => [
-      { port: httpPort, purpose: `HTTP of ${id}` },
+      { port: httpPort, purpose: `HTTP of ${id}`, isNodeHttp: true },
       { port: raftPort, purpose: `peers of ${id}` },
     ]),
   ];

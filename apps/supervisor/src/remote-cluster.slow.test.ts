@@ -43,6 +43,23 @@ it('finds all members through one node, and continues to follow them when that n
   await eventually(() => expect(cluster.targetOf('n3').url.host).toBe('n3.example:8000'));
 });
 
+it('follows the members after its first node was removed, and then a new cluster at that address', async () => {
+  const member = (id: string, url: string) => ({ id, url, address: 'a:1', role: 'voter' });
+  let status: object = { id: 'n1', members: [] };
+  const first = await answering(() => status);
+  const third = await answering(() => ({}));
+  const second = await answering(() => ({ id: 'n2', members: [member('n3', third.url)] }));
+  const cluster = clusterAt(first.url);
+  await cluster.start();
+
+  status = { id: 'n1', removed: true, members: [member('n2', second.url)] };
+  await eventually(() => expect(cluster.targetOf('n3').url.origin).toBe(third.url));
+  status = { id: 'new', members: [member('new', first.url)] };
+  await eventually(() =>
+    expect(cluster.report().elsewhere).toEqual([{ id: 'new', url: first.url }]),
+  );
+});
+
 it('starts with the next address if the first does not answer, and fails if none does', async () => {
   const stopped = await answering(() => ({}));
   const running = await answering(() => ({ id: 'n2', members: [] }));

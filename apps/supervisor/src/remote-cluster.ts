@@ -5,9 +5,11 @@ import type { ClientToken } from '@quorate/http';
 import { SupervisorError } from './errors.js';
 import type { FleetListener, Target } from './fleet/fleet.js';
 
-const Status = NodeStatus.pick({ id: true, members: true, clusterId: true }).partial({
-  clusterId: true,
-});
+const Status = NodeStatus.pick({ id: true, members: true, clusterId: true, removed: true }).partial(
+  {
+    clusterId: true,
+  },
+);
 
 /** Milliseconds between two questions for the members. */
 const refreshMs = 2000;
@@ -16,7 +18,7 @@ const loopback = /^(localhost|127(\.\d{1,3}){3}|\[::1\])$/;
 
 /**
  * The nodes of a cluster that runs elsewhere. Asks the node at one address for the members, and the others if it does
- * not answer.
+ * not answer or was removed.
  */
 export class RemoteCluster {
   #nodes: readonly NodeAddress[] = [];
@@ -94,14 +96,17 @@ export class RemoteCluster {
   }
 
   async #refresh(): Promise<void> {
-    for (const url of new Set([baseOf(this.first), ...this.#nodes.map((node) => node.url)])) {
+    const urls = new Set([baseOf(this.first), ...this.#nodes.map((node) => node.url)]);
+    for (const url of urls) {
       const status = await statusAt(url, this.token).catch(() => null);
       if (status === null) continue;
       if (url === baseOf(this.first) && status.id !== this.#nodeAtFirstAddress) {
         this.#nodeAtFirstAddress = null;
       }
       const nodes = this.#addresses(status.members);
-      if (nodes.length === 0) continue;
+      // A removed node learns of no later changes, but its last members do.
+      for (const node of nodes) urls.add(node.url);
+      if (nodes.length === 0 || status.removed) continue;
       const hasChanged = JSON.stringify(nodes) !== JSON.stringify(this.#nodes);
       this.#nodes = nodes;
       if (hasChanged) for (const listener of this.#listeners) listener('state');

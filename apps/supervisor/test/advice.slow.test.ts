@@ -61,9 +61,19 @@ it('starts with the options that it suggests when a port of an existing node is 
   const advice = await failureOf(startSupervisor(args, dataDir));
   const { args: others } = await ownPlace(join(dataDir, 'other'));
   const suggested = advice
-    .match(/--[\w-]+/g)!
+    .match(/--(?!connect)[\w-]+/g)!
     .flatMap((name) => [name, others[others.indexOf(name) + 1]!]);
   await ready([...args, '--nodes=1', ...suggested]);
+});
+
+it('shows a cluster that already runs with the --connect option that it suggests', async () => {
+  await ready([...args, '--nodes=1']);
+  const freePort = `--port=${port + 5}`;
+  const beside = [...args, freePort, '--data-dir', join(dataDir, 'other')];
+  const advice = await failureOf(startSupervisor(beside, dataDir));
+  expect(advice).toContain('--connect');
+  const suggested = /--connect \S+/.exec(advice)![0].split(' ');
+  await startSupervisor([...suggested, freePort], dataDir).printed('The dashboard of n1');
 });
 
 it("suggests only --port when the dashboard's port is in use with --connect", async () => {

@@ -23,6 +23,7 @@ export async function fakeFleet(nodes: number, atEnd: AtEnd = onTestFinished) {
   data.save(places);
   const pids = await PidFile.acquire(data.path, 1);
   const crashes: string[] = [];
+  const warnings: string[] = [];
   const fleet = new Fleet({
     data,
     pids,
@@ -32,9 +33,10 @@ export async function fakeFleet(nodes: number, atEnd: AtEnd = onTestFinished) {
     dashboardPort: 1,
     token: null,
     crashed: ({ id }) => crashes.push(id),
+    warn: (text) => warnings.push(text),
   });
   atEnd(() => fleet.kill());
-  return { fleet, data, crashes };
+  return { fleet, data, crashes, warnings };
 }
 
 /** The status of a leader whose committed configuration at this index has these members. */

@@ -29,8 +29,9 @@ async function localCluster(nodes: number, env: NodeJS.ProcessEnv = {}) {
   return { dataDir, port, url, start, list, change, supervisor: await start(`--nodes=${nodes}`) };
 }
 
-it('proxies a node that has only the four variables for as long as it is a member', async () => {
-  const { port, url, list, change } = await localCluster(1);
+async function clusterWithGuest() {
+  const cluster = await localCluster(1);
+  const { port, change } = cluster;
   const env = {
     HTTP_SERVER_PORT: String(port + 5),
     RAFT_SERVER_PORT: String(port + 15),
@@ -40,7 +41,30 @@ it('proxies a node that has only the four variables for as long as it is a membe
   const guest = Program.node([nodeScript], { env });
   onTestFinished(() => guest[Symbol.asyncDispose]());
   await change('POST', `/nodes/n1/join?nodeId=guest&raftPort=${port + 15}`);
+  return cluster;
+}
 
+it('prints the leader and the URLs when a joined node leads', async () => {
+  const { port, url, start, change, supervisor } = await clusterWithGuest();
+  // As the only voter, the guest keeps leading while n1 is down.
+  await eventually(async () => {
+    const { ok } = await fetch(`${url}/nodes/n1/members/changes`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ changes: [{ type: 'demote', id: 'n1' }] }),
+    });
+    expect(ok).toBe(true);
+  });
+  await change('GET', '/nodes/guest/set?key=a&value=1');
+  await supervisor.end('SIGTERM');
+
+  const { output } = await start();
+  expect(output).toContain('The cluster has a leader: guest.');
+  expect(output).toContain(`:${port + 1}/kv/greeting`);
+});
+
+it('proxies a node that has only the four variables for as long as it is a member', async () => {
+  const { url, list, change } = await clusterWithGuest();
   await eventually(async () => expect((await list()).joined).toMatchObject([{ id: 'guest' }]));
   expect((await list()).elsewhere).toBeUndefined();
   expect(await (await fetch(`${url}/nodes/guest/status`)).json()).toMatchObject({ id: 'guest' });

@@ -88,9 +88,11 @@ export async function proxyNodes(
 
   const sockets = new Set<Duplex>();
   app.server.on('upgrade', (incoming: IncomingMessage, socket: Duplex, head: Buffer) => {
-    const [, id, path] = proxiedPath.exec(incoming.url ?? '') ?? [];
-    // All others belong to the supervisor's own socket.io.
-    if (id === undefined || path === undefined) return;
+    // Node.js removes its own error listener before this event.
+    socket.on('error', () => socket.destroy());
+    // The supervisor's own socket.io serves this path.
+    if (incoming.url?.startsWith('/socket.io/')) return;
+    const [, id = '', path = ''] = proxiedPath.exec(incoming.url ?? '') ?? [];
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
     if (guard.refusal(incoming, true) !== null) {

@@ -475,3 +475,19 @@ it('passes WebSockets on to a node, until the supervisor closes', async () => {
   await close();
   await ended;
 });
+
+it.each([
+  ['/nodes/n9/socket.io/', 'http://localhost', 404],
+  ['/nodes/n1/socket.io/', 'https://other.example', 403],
+  ['/channel', 'http://localhost', 404],
+])(
+  'rejects a WebSocket for %s from %s with %d, and survives its reset',
+  async (path, origin, status) => {
+    const socket = connect({ port: shared.port, host: '127.0.0.1', allowHalfOpen: true });
+    const headers = `host: localhost\r\norigin: ${origin}\r\nconnection: upgrade\r\nupgrade: websocket`;
+    socket.write(`GET ${path} HTTP/1.1\r\n${headers}\r\n\r\n`);
+    expect(String(await once(socket, 'data'))).toContain(`HTTP/1.1 ${status}`);
+    await once(socket.resetAndDestroy(), 'close');
+    expect(await statusWith(shared.port, {})).toBe(200);
+  },
+);

@@ -3,10 +3,10 @@ import type { Status } from '../fleet/node-client.js';
 import { readyText } from './ready-text.js';
 
 test('the start-up output has the URL of the lab', () => {
-  const leader = { id: 'n1' } as Status;
+  const status = { id: 'n1' } as Status;
   const text = readyText({
     nodes: [],
-    leader,
+    status,
     dashboardUrl: 'http://localhost:8080',
     needsToken: false,
   });
@@ -16,8 +16,8 @@ test('the start-up output has the URL of the lab', () => {
 test('on Windows, the start-up output has commands for PowerShell', () => {
   const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
   onTestFinished(() => platform.mockRestore());
-  const leader = { id: 'n1' } as Status;
-  const text = readyText({ nodes: [], leader, dashboardUrl: '', needsToken: true });
+  const status = { id: 'n1' } as Status;
+  const text = readyText({ nodes: [], status, dashboardUrl: '', needsToken: true });
   expect(text).toContain('curl.exe -H "Authorization: Bearer $env:QUORATE_TOKEN" -X PUT');
   expect(text).not.toContain('curl ');
 });

@@ -4,7 +4,8 @@ import type { NodeProcess } from '../fleet/node-process.js';
 
 interface ReadyCluster {
   nodes: readonly NodeProcess[];
-  leader: Status;
+  /** Of the leader, or of one of its followers. */
+  status: Status;
   dashboardUrl: string;
   needsToken: boolean;
   /** Whether users reach the nodes only through the dashboard's port. */
@@ -14,14 +15,14 @@ interface ReadyCluster {
 /** The text that is printed when the cluster has a leader: addresses and first commands. */
 export function readyText({
   nodes,
-  leader,
+  status,
   dashboardUrl,
   needsToken,
   isProxied,
 }: ReadyCluster): string {
   const problemOf = ({ id, state, removed }: NodeProcess) => {
     if (state !== 'running' && !removed) return ` (${state})`;
-    return leader.members.some((member) => member.id === id) ? '' : ' (not a member)';
+    return status.members.some((member) => member.id === id) ? '' : ' (not a member)';
   };
   const urlOf = ({ id, client }: NodeProcess) =>
     isProxied ? `${dashboardUrl}/nodes/${id}` : client.url;
@@ -36,7 +37,7 @@ export function readyText({
     ...nodes.map((node) => [`Node ${node.id}`, urlOf(node) + problemOf(node)]),
   ];
   return `
-The cluster has a leader: ${leader.id}.
+The cluster has a leader: ${status.leader?.id ?? status.id}.
 
 ${rows.map(([name = '', url = '']) => `  ${name.padEnd(11)} ${url}`).join('\n')}
 

@@ -1,8 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '@quorate/test-kit';
 import { expect, it } from 'vitest';
-import { fakeFleet, startAll } from '../../test/fixtures.js';
+import { configuration, fakeFleet, startAll } from '../../test/fixtures.js';
 import { listen } from '../../test/held-port.js';
 
 it('starts each node with its own settings, and records its pid', async () => {
@@ -83,4 +83,32 @@ it('stops all nodes when it closes, also paused nodes, and refuses to start a no
 it('refuses an action on an unknown node, and lists the known nodes', async () => {
   const { fleet } = await fakeFleet(1);
   await expect(fleet.perform('n9', 'kill')).rejects.toThrow("no node 'n9' here; there are n1");
+});
+
+it('follows processes and members while it cannot save them, warns once for each file, and saves them later', async () => {
+  const { fleet, data, crashes, warnings } = await fakeFleet(2);
+  await startAll(fleet);
+  // Writes fail as on a full disk, also for root.
+  const obstacles = ['processes.json.new', 'cluster.json.new'].map((name) => join(data.path, name));
+  for (const path of obstacles) mkdirSync(path);
+
+  expect(await fleet.perform('n1', 'kill')).toMatchObject({ state: 'exited' });
+  process.kill(fleet.nodes[1]!.pid!, 'SIGKILL');
+  await eventually(() => expect(crashes).toEqual(['n2']));
+  const latest = configuration(7, ['n1', 'guest'], 'http://localhost:1');
+  for (const status of [configuration(5, ['n1', 'n2']), latest]) fleet.setConfiguration(status);
+  await expect(fleet.add()).rejects.toThrow('cluster.json');
+  expect(fleet.report()).toMatchObject({
+    processes: [{ id: 'n1' }, { removed: true }],
+    joined: [{ id: 'guest' }],
+  });
+  expect(warnings).toEqual([
+    expect.stringContaining('processes.json'),
+    expect.stringContaining('cluster.json'),
+  ]);
+
+  for (const path of obstacles) rmdirSync(path);
+  fleet.setConfiguration(latest);
+  expect(data.load()[1]?.membership?.removed).toBe(true);
+  expect(readFileSync(join(data.path, 'processes.json'), 'utf8')).toContain('"nodes": []');
 });

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type {
+  Member,
   NodeAddress,
   NodeLog,
   NodeProcess as Description,
@@ -10,8 +11,8 @@ import { type ClientToken, plainValue } from '@quorate/http';
 import { maxNodes, overlap, type Place, placeAt } from '../data/place.js';
 import type { DataDirectory } from '../data/data-directory.js';
 import type { PidFile } from '../data/pid-file.js';
-import { SupervisorError } from '../errors.js';
-import { addressesIn, membershipOf } from './membership.js';
+import { messageOf, SupervisorError } from '../errors.js';
+import { addressesIn, membersIn, membershipOf } from './membership.js';
 import type { Status } from './node-client.js';
 import { NodeProcess } from './node-process.js';
 import { dashboardOrigins, isFree, loopback } from './ports.js';
@@ -31,6 +32,7 @@ export interface FleetInit {
   token: ClientToken;
   /** Called when a node has ended without a request to stop it. */
   crashed: (node: NodeProcess) => void;
+  warn: (text: string) => void;
 }
 
 /** Called after each change: of a process's state, or only of its log. */
@@ -49,11 +51,14 @@ export type Nodes = Pick<
   'report' | 'onChange' | 'targetOf' | 'add' | 'perform' | 'forget' | 'logOf'
 >;
 
+type SavedList = 'nodes' | 'processes';
+
 /** The node processes of this machine. */
 export class Fleet {
   readonly #init: FleetInit;
   #nodes: readonly NodeProcess[];
-  #members: readonly NodeAddress[] = [];
+  #members: readonly Member[] = [];
+  readonly #unsaved = new Set<SavedList>();
   readonly #listeners = new Set<FleetListener>();
   #closing = false;
 
@@ -81,12 +86,13 @@ export class Fleet {
 
   /**
    * Starts one more blank node, which belongs to no cluster until it is joined.
-   * @param id default: n1, n2, … after its ports
+   * @param id default: n1, n2, … after its ports, but never the id of a member
    */
   async add(id?: string): Promise<Description> {
     const node = this.#nodeAt(await this.#freePlace(id));
+    // This write must succeed, or a later node with this id would start with the unlisted volume.
+    this.#init.data.save([...this.#nodes, node].map(({ place }) => place));
     this.#nodes = [...this.#nodes, node];
-    this.#save();
     await node.start();
     return node.describe();
   }
@@ -126,14 +132,14 @@ export class Fleet {
     // Otherwise the next node with this id would start with the old data.
     this.#init.data.emptyVolume(id);
     this.#nodes = this.#nodes.filter((other) => other !== node);
-    this.#save();
+    this.#save('nodes');
     this.#tell('state');
   }
 
   /** Stores which nodes still have to join the cluster. */
   setToJoin(ids: ReadonlySet<string>): void {
     for (const { place } of this.#nodes) place.toJoin = ids.has(place.id);
-    this.#save();
+    this.#save('nodes');
   }
 
   /** The statuses of the running nodes that respond. */
@@ -144,16 +150,17 @@ export class Fleet {
   }
 
   /**
-   * Updates the joined members, and stores which nodes are removed.
+   * Updates the joined members, and stores which nodes are removed. Retries the writes that have failed.
    * @param reports what the nodes say about themselves
    */
   setConfiguration(status: Status, reports: readonly Status[] = []): void {
-    const known = () => [this.#members, this.#nodes.map(({ place }) => place.membership)];
+    for (const list of this.#unsaved) this.#save(list);
+    const known = () => this.#nodes.map(({ place }) => place.membership);
     const shown = () => [this.#joined, this.#nodes.map(({ removed }) => removed)];
     const [wasKnown, wasShown] = [known(), shown()];
-    this.#members = addressesIn(status);
+    this.#members = membersIn(status);
     for (const { place } of this.#nodes) place.membership = membershipOf(place, status, reports);
-    if (!isDeepStrictEqual(wasKnown, known())) this.#save();
+    if (!isDeepStrictEqual(wasKnown, known())) this.#save('nodes');
     if (!isDeepStrictEqual(wasShown, shown())) this.#tell('state');
   }
 
@@ -179,12 +186,14 @@ export class Fleet {
     if (!node.removed) return;
     // An empty node has no past, and can be joined like a new one.
     node.place.membership = undefined;
-    this.#save();
+    this.#save('nodes');
     this.#tell('state');
   }
 
   get #joined(): NodeAddress[] {
-    return this.#members.filter(({ id }) => !this.#nodes.some((node) => node.id === id));
+    return addressesIn(this.#members).filter(
+      ({ id }) => !this.#nodes.some((node) => node.id === id),
+    );
   }
 
   #get(id: string): NodeProcess {
@@ -196,14 +205,16 @@ export class Fleet {
 
   /** The next free ports. Skips ports that another program uses. */
   async #freePlace(id: string | undefined): Promise<Place> {
+    const statuses = await this.statuses();
+    // A blank node that joins under a member's id would replace that member.
+    const members = [...this.#members, ...statuses.flatMap(membersIn)];
     // A removed node keeps dialing its last members. A new node at such an address would report a replaced volume.
-    const dialed = (await this.statuses()).flatMap(({ removed, members }) =>
-      removed ? members : [],
-    );
+    const dialed = statuses.flatMap(({ removed, members }) => (removed ? members : []));
     const first = this.#nodes[0]?.place;
     for (let n = 0; first && n < 2 * maxNodes; n++) {
       const next = placeAt(n, first);
       if (dialed.some(({ address }) => address.endsWith(`:${next.raftPort}`))) continue;
+      if (id === undefined && members.some((member) => member.id === next.id)) continue;
       const place = { ...next, id: id ?? next.id, toJoin: false };
       const free = (await isFree(place.httpPort)) && (await isFree(place.raftPort));
       this.#refuseMore(id);
@@ -245,9 +256,7 @@ export class Fleet {
   }
 
   #stateChanged(node: NodeProcess): void {
-    this.#init.pids.record(
-      this.#nodes.flatMap(({ id, pid }) => (pid === null ? [] : [{ id, pid }])),
-    );
+    this.#save('processes');
     if (node.crashed) this.#init.crashed(node);
   }
 
@@ -279,7 +288,20 @@ export class Fleet {
     return this.#init.places.map(({ id, raftPort }) => `${id}=${loopback}:${raftPort}`).join();
   }
 
-  #save(): void {
-    this.#init.data.save(this.#nodes.map((node) => node.place));
+  /** Only the next start reads these lists, so a full disk must not disturb the running nodes. */
+  #save(list: SavedList): void {
+    const { data, pids, warn } = this.#init;
+    try {
+      if (list === 'nodes') data.save(this.#nodes.map((node) => node.place));
+      else pids.record(this.#nodes.flatMap(({ id, pid }) => (pid === null ? [] : [{ id, pid }])));
+      this.#unsaved.delete(list);
+    } catch (error) {
+      if (this.#unsaved.has(list)) return;
+      this.#unsaved.add(list);
+      warn(
+        `Warning: cannot save the list of ${list} in ${data.path} (${messageOf(error)}). ` +
+          'The supervisor continues, and will retry. Check the free space and permissions there.',
+      );
+    }
   }
 }

@@ -58,3 +58,13 @@ it('gives a new node no address that a removed node still dials', async () => {
   report(fleet, [without, { ...both, members, removed: true }]);
   expect(await fleet.add()).toMatchObject({ id: 'n4' });
 });
+
+it.each<[string, (fleet: Fleet) => void]>([
+  ['that has just joined', (fleet) => report(fleet, [both])],
+  ['that is leaving', (fleet) => report(fleet, [{ ...without, outgoing: both.members }])],
+  ['while no local node runs', (fleet) => fleet.setConfiguration(both)],
+])('skips the id of a member without an HTTP address %s', async (_, join) => {
+  const { fleet } = await fakeFleet(1);
+  join(fleet);
+  expect(await fleet.add()).toMatchObject({ id: 'n3' });
+});

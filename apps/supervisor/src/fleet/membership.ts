@@ -1,4 +1,4 @@
-import type { NodeAddress } from '@quorate/contract';
+import type { Member, NodeAddress } from '@quorate/contract';
 import type { Place } from '../data/place.js';
 import type { Status } from './node-client.js';
 
@@ -12,10 +12,10 @@ export function membershipOf(
   status: Status,
   reports: readonly Status[],
 ): Place['membership'] {
-  const { clusterId, configurationIndex: index, members, outgoing } = status;
+  const { clusterId, configurationIndex: index } = status;
   const isOwnCluster = membership?.clusterId === clusterId;
   if (clusterId === null || (isOwnCluster && index <= membership.index)) return membership;
-  if ([...members, ...(outgoing ?? [])].some((member) => member.id === id)) {
+  if (membersIn(status).some((member) => member.id === id)) {
     return { clusterId, index, removed: false };
   }
   const reportsRemoval = reports.some(
@@ -26,9 +26,14 @@ export function membershipOf(
     : membership;
 }
 
+/** Includes both halves of a joint configuration, the newer one last. */
+export function membersIn({ members, outgoing }: Status): Member[] {
+  return [...(outgoing ?? []), ...members];
+}
+
 /** The members that publish an HTTP address. */
-export function addressesIn({ members, outgoing }: Status): NodeAddress[] {
-  const urls = new Map([...(outgoing ?? []), ...members].map(({ id, url }) => [id, url ?? '']));
+export function addressesIn(members: readonly Member[]): NodeAddress[] {
+  const urls = new Map(members.map(({ id, url }) => [id, url ?? '']));
   return [...urls]
     .filter(([, url]) => /^https?:/.test(url) && URL.canParse(url))
     .map(([id, url]) => ({ id, url: new URL(url).origin }));

@@ -14,6 +14,8 @@ export interface WantedPort {
   port: number;
   /** For error messages, for example `HTTP of n2`. */
   purpose: string;
+  /** If this port is in use, a node that was started by hand may serve on it. */
+  isNodeHttp?: boolean;
 }
 
 /**
@@ -26,15 +28,20 @@ export async function checkPorts(
   alternative: string,
 ): Promise<void> {
   refuseDuplicates(wanted, alternative);
-  const problems = (await Promise.all(wanted.map(problemWith))).filter((line) => line !== null);
+  const errors = await Promise.all(wanted.map(({ port }) => listenError(port)));
+  const problems = wanted.flatMap((each, at) => (errors[at] ? problemWith(each, errors[at]) : []));
   if (problems.length === 0) return;
+  const node = wanted.find(({ isNodeHttp }, at) => isNodeHttp && errors[at]?.code === 'EADDRINUSE');
+  const connectAdvice = node
+    ? `\nIf a cluster already runs there, --connect ${loopback}:${node.port} shows it in the dashboard.`
+    : '';
   const finder = isWindows() ? "'netstat -ano'" : "'lsof -i :PORT' or 'ss -ltnp'";
   throw new SupervisorError(
     'port-in-use',
     [
       ...problems,
       `Nothing was started. Stop the program that uses it (${finder} shows it), or`,
-      `${alternative}.`,
+      `${alternative}.${connectAdvice}`,
     ].join('\n'),
     { retryable: true },
   );
@@ -75,9 +82,7 @@ function refuseDuplicates(wanted: readonly WantedPort[], alternative: string): v
   }
 }
 
-async function problemWith({ port, purpose }: WantedPort): Promise<string | null> {
-  const error = await listenError(port);
-  if (error === null) return null;
+function problemWith({ port, purpose }: WantedPort, error: NodeJS.ErrnoException): string {
   if (error.code === 'EADDRINUSE') return `Port ${port} (${purpose}) is in use.`;
   if (error.code === 'EACCES') return `Port ${port} (${purpose}) may not be opened by this user.`;
   return `Port ${port} (${purpose}) cannot be opened: ${error.message}.`;

@@ -1,13 +1,13 @@
 import { hash, randomUUID } from 'node:crypto';
 import { createReadStream, renameSync, statSync } from 'node:fs';
-import { lstat, mkdir, open, readdir, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, readdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { isWindows } from '@quorate/contract';
 import { removeFile, retryWhileOpen } from '@quorate/http';
 import { SnapshotReader } from '@quorate/kv';
 import { readBackup } from '@quorate/raft';
 import { checkStates } from '@quorate/raft/internals';
 import { hasCode, messageOf } from './errors.js';
+import { syncDirectory } from './sync-directory.js';
 
 const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const partialPattern = /^\.quorate-[\da-f-]{36}\.partial$/;
@@ -65,19 +65,6 @@ async function removeAbandoned(folder: string): Promise<void> {
     if (Math.abs(Date.now() - mtimeMs) > abandonedMs) removeFile(join(folder, name));
   };
   await Promise.allSettled(names.filter((name) => partialPattern.test(name)).map(removeIfOld));
-}
-
-/** Makes a new name durable. Some network file systems cannot, which is no reason to refuse a backup. */
-async function syncDirectory(path: string): Promise<void> {
-  // Windows syncs a directory only with write access. Its network drives then fail with EISDIR.
-  const directory = await open(path, isWindows() ? 'r+' : 'r').catch(() => null);
-  try {
-    await directory?.sync();
-  } catch (error) {
-    if (!['EINVAL', 'EISDIR', 'ENOTSUP', 'EPERM'].some((code) => hasCode(error, code))) throw error;
-  } finally {
-    await directory?.close();
-  }
 }
 
 /**

@@ -156,7 +156,7 @@ async function finish(
     for (const file of filesOf(id)) draft.remove(`${id}/${file}`);
   }
   draft.remove(unfinishedFile);
-  draft.commit();
+  await draft.commit();
   const hasNewClientSettings = wasInterrupted || draft.isChanged('client.sh');
   return { ...change, files, newTokens, hasNewClientSettings, warnings };
 }

@@ -16,12 +16,14 @@ import { basename, dirname, join } from 'node:path';
 import { isWindows } from '@quorate/contract';
 import { readTextFile, removeFile, retryWhileOpen } from '@quorate/http';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
+import { syncDirectory } from '../sync-directory.js';
 
 /** Changes of a folder. They are collected first, so that a refusal changes nothing. */
 export class Draft {
   /** null: the file is removed. */
   readonly #texts = new Map<string, string | null>();
-  readonly #steps: (() => void)[] = [];
+  /** Each step returns the path that it has changed. */
+  readonly #steps: (() => string)[] = [];
 
   constructor(readonly dir: string) {}
 
@@ -71,6 +73,7 @@ export class Draft {
         writeFileSync(partial, text, { mode: 0o600, flush: true });
       }
       renameSync(partial, path);
+      return path;
     });
   }
 
@@ -79,16 +82,21 @@ export class Draft {
     const path = this.pathOf(name);
     this.#texts.set(name, null);
     this.#steps.push(() => {
-      if (lstatSync(path, { throwIfNoEntry: false }) === undefined) return;
+      if (lstatSync(path, { throwIfNoEntry: false }) === undefined) return path;
       removeFile(path);
       if (readdirSync(dirname(path)).length === 0) retryWhileOpen(() => rmdirSync(dirname(path)));
+      return path;
     });
   }
 
-  /** Makes the changes in their order. Each file has its old or its new text at every moment. */
-  commit(): void {
+  /** Makes the changes durable in their order. Each file has its old or its new text at every moment. */
+  async commit(): Promise<void> {
     try {
-      for (const step of this.#steps) step();
+      for (const step of this.#steps) {
+        const folder = dirname(step());
+        // The step may also have created or removed the folder itself.
+        await Promise.all([folder, dirname(folder)].map(syncDirectory));
+      }
     } catch (cause) {
       const message = `${messageOf(cause)}. ${this.dir} may have only some of the new files. Fix the cause, and run the command again.`;
       throw new CommandError(exitCodes.unknownOutcome, message, { cause });
@@ -97,7 +105,7 @@ export class Draft {
 }
 
 /** An existing file keeps the owner and the mode that the user has given it. */
-function replace(path: string, text: string): void {
+function replace(path: string, text: string): string {
   const old = statSync(path, { throwIfNoEntry: false });
   const target = old === undefined ? path : realpathSync(path);
   const partial = partialOf(target);
@@ -109,6 +117,7 @@ function replace(path: string, text: string): void {
     chmodSync(partial, old.mode);
   }
   retryWhileOpen(() => renameSync(partial, target));
+  return target;
 }
 
 /** Prepares a free name beside the file. */

@@ -33,7 +33,7 @@ export interface Entry {
   readonly data: Uint8Array;
 }
 
-/** Entries in order: an array, or a more compact collection. */
+/** Entries in order: an array, or a more compact collection. To serialize or clone them, use `[...entries]`. */
 export interface Entries extends Iterable<Entry> {
   readonly length: number;
   /** The entry at `position`, counted from 0; undefined after the last one. */

@@ -84,6 +84,7 @@ export interface LogStore {
    * `takesBeside` allows more. Such calls settle in order, and when one rejects, all later ones reject too.
    * Each part of each write counts: a vote or a base can come without entries, and a vote without a new term. An entry replaces
    * the log from its index on, and a base discards all earlier writes' entries. Entries that would leave a gap reject the batch.
+   * A write's `entries` need not be an array, so serialize `[...entries]`.
    * @param progressed may be called whenever a part of the work is on the disk. A leader steps down when its
    * disk reports no progress for `timing.stallMs`, so a store whose writes can take longer must call it.
    * @throws StorageError `full`, `failed`

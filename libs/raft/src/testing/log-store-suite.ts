@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import type { LogWrite } from '../core/effects.js';
+import { EntryBatch } from '../core/entry-batch.js';
 import type { Entries, Entry } from '../core/entry.js';
 import type { LogStore, StoredState } from '../storage/log-store.js';
 import { everyByte, highIndex, type SuiteCase, rejects } from './suite.js';
@@ -20,7 +22,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
       const { identity, entries, ...rest } = await stateOf((await blank())());
       assert.equal(identity.nodeId, 'n1');
       assert.equal(identity.clusterId, null);
-      assert.ok(identity.incarnation.length > 0);
+      assert.ok(identity.incarnation.length > 0, 'expected a non-empty incarnation');
       assert.deepEqual(rest, {
         hardState: { term: 0, votedFor: null },
         base: { index: 0, term: 0 },
@@ -63,9 +65,9 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
         entryOf(3, 2, 'a\0b'),
       ];
       await withLog(volume(), async (log) => {
-        await log.write([logWrite({ hardState: first, entries: entries.slice(0, 2) })]);
+        await log.write([writeOf({ hardState: first, entries: entries.slice(0, 2) })]);
         const hardState = { term: 2, votedFor: null };
-        await log.write([logWrite({ hardState, commit: 2, entries: entries.slice(2) })]);
+        await log.write([writeOf({ hardState, commit: 2, entries: entries.slice(2) })]);
       });
       const state = await stateOf(volume());
       assert.deepEqual(state.hardState, { term: 2, votedFor: null });
@@ -78,9 +80,9 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
     run: async (blank) => {
       const volume = await blank();
       await withLog(volume(), async (log) => {
-        await log.write([logWrite({ hardState: first, entries: [entryOf(1, 1, '')] })]);
-        await log.write([logWrite({ commit: 1, entries: [entryOf(2, 1, '')] })]);
-        await log.write([logWrite({ commit: 1, entries: [entryOf(3, 1, '')] })]);
+        await log.write([writeOf({ hardState: first, entries: [entryOf(1, 1, '')] })]);
+        await log.write([writeOf({ commit: 1, entries: [entryOf(2, 1, '')] })]);
+        await log.write([writeOf({ commit: 1, entries: [entryOf(3, 1, '')] })]);
       });
       const { hardState, commitIndex } = await stateOf(volume());
       assert.deepEqual({ hardState, commitIndex }, { hardState: first, commitIndex: 1 });
@@ -90,8 +92,8 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
     name: "keeps a batch's last vote, also if its write has no entries and no new term",
     run: async (blank) => {
       const volume = await blank();
-      const votes = [null, 'n1'].map((votedFor) => logWrite({ hardState: { term: 1, votedFor } }));
-      await withLog(volume(), (log) => log.write([...votes, logWrite({ entries: [large(1)] })]));
+      const votes = [null, 'n1'].map((votedFor) => writeOf({ hardState: { term: 1, votedFor } }));
+      await withLog(volume(), (log) => log.write([...votes, writeOf({ entries: [large(1)] })]));
       assert.deepEqual((await stateOf(volume())).hardState, first);
     },
   },
@@ -101,7 +103,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
       const volume = await blank();
       const base = { index: highIndex, term: 1 };
       const entries = [{ ...entryOf(highIndex + 1, 1, '', 'session'), data: everyByte }];
-      await withLog(volume(), (log) => log.write([logWrite({ base, commit: highIndex, entries })]));
+      await withLog(volume(), (log) => log.write([writeOf({ base, commit: highIndex, entries })]));
       const state = await stateOf(volume());
       assert.deepEqual([state.base, state.commitIndex], [base, highIndex]);
       assert.deepEqual(plain(state.entries), plain(entries));
@@ -119,7 +121,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
         const inFlight: Promise<unknown>[] = [];
         for (const entry of entries) {
           if (!log.takesBeside(entry.data.length)) await Promise.all(inFlight);
-          const write = log.write([logWrite({ entries: [entry] })]);
+          const write = log.write([writeOf({ entries: [entry] })]);
           inFlight.push(write.then(() => ended.push(entry.index)));
         }
         await Promise.all(inFlight);
@@ -134,8 +136,8 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
       const volume = await blank();
       await withLog(volume(), async (log) => {
         const old = [1, 2, 3, 4].map((index) => entryOf(index, 1, `old ${index}`));
-        await log.write([logWrite({ entries: old })]);
-        await log.write([logWrite({ entries: [entryOf(2, 2, 'new')] })]);
+        await log.write([writeOf({ entries: old })]);
+        await log.write([writeOf({ entries: [entryOf(2, 2, 'new')] })]);
       });
       const { entries } = await stateOf(volume());
       assert.deepEqual(plain(entries), plain([entryOf(1, 1, 'old 1'), entryOf(2, 2, 'new')]));
@@ -147,8 +149,8 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
       const volume = await blank();
       await withLog(volume(), async (log) => {
         const gap = [entryOf(1, 1, ''), entryOf(3, 1, '')];
-        await assert.rejects(log.write([logWrite({ hardState: first, entries: gap })]));
-        await log.write([logWrite({ entries: [entryOf(1, 1, 'good')] })]);
+        await assert.rejects(log.write([writeOf({ hardState: first, entries: gap })]));
+        await log.write([writeOf({ entries: [entryOf(1, 1, 'good')] })]);
       });
       const state = await stateOf(volume());
       assert.equal(state.hardState.term, 0);
@@ -160,11 +162,11 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
     run: async (blank) => {
       const volume = await blank();
       await withLog(volume(), async (log) => {
-        await log.write([logWrite({ entries: [entryOf(1, 1, 'a'), entryOf(2, 1, 'b')] })]);
+        await log.write([writeOf({ entries: [entryOf(1, 1, 'a'), entryOf(2, 1, 'b')] })]);
         const base = { index: 10, term: 3 };
-        await log.write([logWrite({ base, commit: 10, entries: [entryOf(11, 4, 'c')] })]);
-        await assert.rejects(log.write([logWrite({ entries: [entryOf(13, 4, 'gap')] })]));
-        await log.write([logWrite({ entries: [entryOf(12, 4, 'd')] })]);
+        await log.write([writeOf({ base, commit: 10, entries: [entryOf(11, 4, 'c')] })]);
+        await assert.rejects(log.write([writeOf({ entries: [entryOf(13, 4, 'gap')] })]));
+        await log.write([writeOf({ entries: [entryOf(12, 4, 'd')] })]);
       });
       const { base, commitIndex, entries } = await stateOf(volume());
       assert.deepEqual({ base, commitIndex }, { base: { index: 10, term: 3 }, commitIndex: 10 });
@@ -176,8 +178,8 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
     run: async (blank) => {
       const volume = await blank();
       const base = { index: 2, term: 7 };
-      await withLog(volume(), (log) => log.write([logWrite({ entries: largeRange(1, 4) })]));
-      await withLog(volume(), (log) => log.write([logWrite({ base, commit: 2 })]));
+      await withLog(volume(), (log) => log.write([writeOf({ entries: largeRange(1, 4) })]));
+      await withLog(volume(), (log) => log.write([writeOf({ base, commit: 2 })]));
       const state = await stateOf(volume());
       assert.deepEqual([state.base, plain(state.entries)], [base, []]);
     },
@@ -190,7 +192,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
       await withLog(volume(), (log) => log.compact(40));
       await withLog(volume(), async (log) => {
         await log.compact(20);
-        await log.write([logWrite({ entries: [large(61)] })]);
+        await log.write([writeOf({ entries: [large(61)] })]);
       });
       checkHolds(await stateOf(volume()), { compacted: 40, last: 61 });
     },
@@ -203,7 +205,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
         await fill(log, 40);
         const compactions = [log.compact(10), log.compact(30), log.compact(20)];
         for (let index = 41; index <= 60; index += 1) {
-          await log.write([logWrite({ commit: index - 1, entries: [large(index)] })]);
+          await log.write([writeOf({ commit: index - 1, entries: [large(index)] })]);
         }
         await Promise.all(compactions);
       });
@@ -215,11 +217,11 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
     run: async (blank) => {
       const volume = await blank();
       await withLog(volume(), async (log) => {
-        await log.write([logWrite({ hardState: first, entries: [large(1)] })]);
+        await log.write([writeOf({ hardState: first, entries: [large(1)] })]);
         for (let index = 2; index <= 60; index += 1) {
-          await log.write([logWrite({ commit: 1, entries: [large(index)] })]);
+          await log.write([writeOf({ commit: 1, entries: [large(index)] })]);
         }
-        await log.write([logWrite({ commit: 60, entries: [large(61)] })]);
+        await log.write([writeOf({ commit: 60, entries: [large(61)] })]);
         await log.compact(60);
       });
       const { hardState, commitIndex } = await stateOf(volume());
@@ -278,10 +280,10 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
       await withLog((await blank())(), async (log) => {
         const [lost, kept] = [entryOf(21, 50, 'lost'), entryOf(20, 60, 'kept')];
         await fill(log, 40);
-        await log.write([logWrite({ entries: [lost] }), logWrite({ entries: [kept] })]);
+        await log.write([writeOf({ entries: [lost] }), writeOf({ entries: [kept] })]);
         await checkReads(log, [...largeRange(1, 19), kept]);
         const next = entryOf(11, 70, 'after a snapshot');
-        await log.write([logWrite({ base: { index: 10, term: 70 }, entries: [next] })]);
+        await log.write([writeOf({ base: { index: 10, term: 70 }, entries: [next] })]);
         await checkReads(log, [next]);
         if (log.readEntries !== undefined) await rejects(log.readEntries(10, 1), 'failed');
       });
@@ -295,7 +297,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
         await fill(log, 60);
         await log.compact(55, 5);
         const reading = log.readEntries?.(6, 1);
-        for (const entry of largeRange(61, 100)) await log.write([logWrite({ entries: [entry] })]);
+        for (const entry of largeRange(61, 100)) await log.write([writeOf({ entries: [entry] })]);
         await reading;
         await checkReads(log, largeRange(6, 100));
         await log.compact(90, 50);
@@ -315,6 +317,11 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
     },
   },
 ];
+
+/** As in a node's writes, the entries are not an array. */
+function writeOf(parts: Partial<LogWrite>): LogWrite {
+  return logWrite({ ...parts, entries: EntryBatch.of(parts.entries ?? []) });
+}
 
 async function withLog(log: LogStore, act: (log: LogStore) => Promise<void>): Promise<void> {
   await log.open('n1');
@@ -350,7 +357,7 @@ async function checkReads(log: LogStore, expected: readonly Entry[]): Promise<vo
 
 async function fill(log: LogStore, last: number): Promise<void> {
   for (let index = 1; index <= last; index += 1) {
-    await log.write([logWrite({ commit: index - 1, entries: [large(index)] })]);
+    await log.write([writeOf({ commit: index - 1, entries: [large(index)] })]);
   }
 }
 

@@ -31,7 +31,7 @@ export const snapshotStoreSuite: readonly SuiteCase<BlankSnapshots>[] = [
       const chunks = [bytes(0), bytes(1), bytes(70_000), bytes(0), bytes(3 * 1024 * 1024)];
       const { store, snapshot } = await withSaved(place, highIndex, chunks);
       assert.deepEqual(metaOf(snapshot), metaAt(highIndex));
-      assert.ok(snapshot.bytes > 3 * 1024 * 1024);
+      assert.ok(snapshot.bytes > 3 * 1024 * 1024, 'expected `bytes` to cover all chunks');
       await checkLoads(store, snapshot, chunks);
       await store.close();
       const again = place();
@@ -63,10 +63,10 @@ export const snapshotStoreSuite: readonly SuiteCase<BlankSnapshots>[] = [
       for (const index of [2, 3, 4]) await store.save(metaAt(index), [bytes(index)]);
       await checkLoads(store, snapshot, [bytes(10), bytes(11)]);
       assert.deepEqual(plain((await loading.next()).value as Uint8Array), plain(bytes(11)));
-      assert.equal((await loading.next()).done, true);
+      assert.equal((await loading.next()).done, true, 'expected no chunk after the last');
       const sent = await store.save(metaAt(5), [bytes(5000)]);
       for (let offset = 0; offset < sent.bytes; offset += pieceBytes) {
-        assert.ok((await store.read(sent, offset, pieceBytes)).length > 0);
+        assert.ok((await store.read(sent, offset, pieceBytes)).length > 0, 'expected data');
         await store.save(metaAt(100 + offset), [bytes(1)]);
       }
       await store.close();
@@ -198,7 +198,7 @@ export const snapshotStoreSuite: readonly SuiteCase<BlankSnapshots>[] = [
         }
       })();
       await assert.rejects(store.save(metaAt(8), broken), { message: 'no more' });
-      assert.ok(ended);
+      assert.ok(ended, 'expected the iterator of the chunks to be closed');
       await store.close();
       assert.deepEqual(await store.open(volume), snapshot);
       await store.save(metaAt(8), [bytes(1)]);

@@ -3,7 +3,7 @@ import type { Message } from '../core/message.js';
 import type { RaftError } from '../errors.js';
 import type { PeerAddress } from '../transport/transport.js';
 import { eventually } from './eventually.js';
-import type { SuiteCase } from './suite.js';
+import { highIndex, type SuiteCase } from './suite.js';
 import { type NewTransport, type NodeOptions, type Recorder, testCase } from './transport/group.js';
 import {
   append,
@@ -25,7 +25,7 @@ const delivery = [
       await group.connect(n1, n2);
       const sent = [heartbeat, append(1, 3), proposal(1), append(4, 2000), ...otherRequests];
       for (const message of sent) n1.transport.send('n2', message);
-      await eventually(() => assert.equal(n2.messages.length, sent.length));
+      await n2.receives(sent.length);
       const contents = (messages: readonly Message[]) =>
         new Set(messages.map((message): unknown => JSON.parse(inText(message))));
       assert.deepEqual(contents(n2.messages.map(({ message }) => message)), contents(sent));
@@ -40,7 +40,7 @@ const delivery = [
       n1.transport.send('n2', append(at, at % 2 === 0 ? 1 : 100));
       n1.transport.send('n2', proposal(at));
     }
-    await eventually(() => assert.equal(n2.messages.length, 100));
+    await n2.receives(100);
     const upwards = Array.from({ length: 50 }, (_, at) => at + 1);
     const sent = n2.messages.map(({ message }) => message);
     const appends = sent.filter((message) => message.type === 'append-request');
@@ -59,9 +59,9 @@ const delivery = [
     const [n1, n2] = [await group.start('n1'), await group.start('n2', { clusterId: null })];
     await group.connect(n1, n2);
     n1.transport.send('n2', heartbeat);
-    await eventually(() => assert.equal(n2.messages.length, 1));
+    await n2.receives(1);
     n2.transport.send('n1', response);
-    await eventually(() => assert.equal(n1.messages.length, 1));
+    await n1.receives(1);
     assert.deepEqual(
       n1.messages.map(({ message }) => inText(message)),
       [inText(response)],
@@ -73,7 +73,7 @@ const delivery = [
     const [n1, n2] = await group.startAll('n1', 'n2');
     await group.connect(n1, n2);
     n1.transport.send('n2', append(1, 1));
-    await eventually(() => assert.equal(n2.messages.length, 1));
+    await n2.receives(1);
     const match = { match: 1, rejectedIndex: 0, conflictIndex: 0, conflictTerm: 0 };
     const answers: Message[] = [
       { type: 'append-response', term: 3, session: 1, ...match },
@@ -94,11 +94,11 @@ const delivery = [
       const [n1, n2] = await group.startAll('n1', 'n2');
       await group.connect(n1, n2);
       n1.transport.send('n2', heartbeat);
-      await eventually(() => assert.equal(n2.messages.length, 1));
+      await n2.receives(1);
       const { protocol } = n1.stateOf('n2');
-      assert.ok(protocol !== null && protocol >= 1);
+      assert.ok(protocol !== null && protocol >= 1, 'expected a protocol version of at least 1');
       n2.transport.send('n1', response);
-      await eventually(() => assert.equal(n1.messages.length, 1));
+      await n1.receives(1);
       assert.deepEqual([n1.messages[0]?.protocol, n2.messages[0]?.protocol], [protocol, protocol]);
     },
   ),
@@ -110,7 +110,7 @@ const delivery = [
       await group.connect(n1, n2);
       const ids = [7, undefined, 2 ** 40];
       for (const [at, id] of ids.entries()) n1.transport.send('n2', proposal(at + 1), id);
-      await eventually(() => assert.equal(n2.messages.length, 3));
+      await n2.receives(3);
       for (const [at, { message, traceId }] of n2.messages.entries()) {
         assert.equal(inText(message), inText(proposal(at + 1)));
         if (traceId !== undefined) assert.equal(traceId, ids[at]);
@@ -140,7 +140,7 @@ const delivery = [
 
 /** The identity of the sender in the first message. */
 function senderOf({ messages: [first] }: Recorder) {
-  assert.ok(first !== undefined);
+  assert.ok(first !== undefined, 'expected a message');
   const { from, incarnation, clusterId } = first;
   return { from, incarnation, clusterId };
 }
@@ -178,6 +178,27 @@ const handshakes = [
     },
   ),
 
+  testCase('passes on the optional fields of an identity, in both directions', async (group) => {
+    const [n1, n2] = [await group.start('n1'), await group.start('n2', { clusterId: null })];
+    const acknowledged = [{ nodeId: 'n3', incarnation: 'a', term: 3, index: 7, entryTerm: 2 }];
+    const flags = { isRolledBack: true, hasLeader: true, holdFeatures: true };
+    n1.self = {
+      ...n1.self,
+      ...flags,
+      address: n1.address,
+      run: 'r',
+      features: ['f'],
+      acknowledged,
+    };
+    const initialMembers = [{ id: 'n2', address: n2.address }];
+    const restored = { backup: 'b', index: highIndex };
+    n2.self = { ...n2.self, founding: { initialMembers, contactedBy: 'c1', restored } };
+    assert.deepEqual(await n1.transport.probe(n2.address), n2.self);
+    assert.deepEqual(await n2.transport.probe(n1.address), n1.self);
+    await group.connect(n1, n2);
+    await eventually(() => assert.deepEqual(n2.dialer, n1.self));
+  }),
+
   testCase('names the address when no node answers there', async (group) => {
     const [n1, n2] = await group.startAll('n1', 'n2');
     await n2.transport.close();
@@ -198,7 +219,7 @@ const handshakes = [
         await eventually(() => assert.match(n1.stateOf(peer.id).error ?? '', error));
         await eventually(() => assert.match(n2.refusals[0] ?? '', error));
         n1.transport.send(peer.id, heartbeat);
-        assert.equal(n1.isConnectedTo(peer.id), false);
+        assert.ok(!n1.stateOf(peer.id).connected, 'expected no connection to a rejected peer');
         assert.deepEqual([n2.messages, n2.disconnects], [[], []]);
       },
     ),
@@ -209,7 +230,7 @@ const handshakes = [
     async (group) => {
       const [n1, n2] = [await group.start('n1'), await group.start('n2', { clusterId: null })];
       n1.transport.setPeers([n2.asPeer({ incarnation: 'lost' })]);
-      await eventually(() => assert.ok(n2.greetings.includes('n1 of c1 expects n2 lost')));
+      await eventually(() => assert.match(n2.greetings.join(), /n1 of c1 expects n2 lost/));
     },
   ),
 
@@ -224,10 +245,10 @@ const handshakes = [
     async (group) => {
       const [n1, n2] = [await group.start('n1'), await group.start('n2', { clusterId: 'c2' })];
       n1.transport.setPeers([n2.asPeer()]);
-      await eventually(() => assert.ok(n2.refusals.length > 2));
+      await eventually(() => assert.ok(n2.refusals.length > 2, 'expected n1 to dial again'));
       n2.self = { ...n2.self, clusterId: 'c1' };
-      await eventually(() => assert.ok(n1.isConnectedTo('n2')));
-      assert.equal(n1.states.length, 2);
+      await n1.reports('n2', 'connected');
+      assert.equal(n1.states.length, 2, 'expected one `peerState` for the error, and one after it');
     },
   ),
 
@@ -248,7 +269,7 @@ const connections = [
     await group.connect(n2, n1);
     await n1.transport.close();
     await eventually(() => assert.deepEqual(n2.disconnects, ['n1']));
-    await eventually(() => assert.equal(n2.isConnectedTo('n1'), false));
+    await n2.reports('n1', 'disconnected');
     assert.deepEqual([n1.disconnects, n2.disconnects], [[], ['n1']]);
   }),
 
@@ -256,23 +277,23 @@ const connections = [
     const [n1, before] = await group.startAll('n1', 'n2');
     await group.connect(n1, before);
     await before.transport.close();
-    await eventually(() => assert.equal(n1.isConnectedTo('n2'), false));
+    await n1.reports('n2', 'disconnected');
     const after = await group.start('n2', { address: before.address });
-    await eventually(() => assert.ok(n1.isConnectedTo('n2')));
+    await n1.reports('n2', 'connected');
     n1.transport.send('n2', heartbeat);
-    await eventually(() => assert.equal(after.messages.length, 1));
+    await after.receives(1);
     assert.deepEqual(before.messages, []);
   }),
 
   testCase('closes the connection to a removed peer, and keeps the others', async (group) => {
     const [n1, n2, n3] = await group.startAll('n1', 'n2', 'n3');
     n1.transport.setPeers([n2.asPeer(), n3.asPeer()]);
-    await eventually(() => assert.ok(n1.isConnectedTo('n2') && n1.isConnectedTo('n3')));
+    await Promise.all(['n2', 'n3'].map((peer) => n1.reports(peer, 'connected')));
     n1.transport.setPeers([n3.asPeer()]);
     await eventually(() => assert.deepEqual(n2.disconnects, ['n1']));
     n1.transport.send('n2', heartbeat);
     n1.transport.send('n3', heartbeat);
-    await eventually(() => assert.equal(n3.messages.length, 1));
+    await n3.receives(1);
     assert.deepEqual([n2.messages, n3.disconnects], [[], []]);
   }),
 
@@ -283,9 +304,9 @@ const connections = [
       const [n1, n3] = [await group.start('n1'), await group.start('n3', { clusterId: 'c3' })];
       n1.whenDown = () => n1.transport.setPeers([]);
       n1.transport.setPeers([n2.asPeer()]);
-      await eventually(() => assert.equal(n2.refusals.length, 1));
+      await eventually(() => assert.equal(n2.refusals.length, 1, 'expected one rejection'));
       n3.transport.setPeers([n2.asPeer()]);
-      await eventually(() => assert.equal(n2.refusals.length, 5));
+      await eventually(() => assert.equal(n2.refusals.length, 5, 'expected n3 to dial again'));
       assert.equal(n2.refusals.filter((reason) => reason.includes('c1')).length, 1);
     },
   ),
@@ -298,7 +319,7 @@ const connections = [
     await eventually(() => assert.deepEqual(before.disconnects, ['n1']));
     await eventually(() => {
       n1.transport.send('n2', heartbeat);
-      assert.ok(after.messages.length > 0);
+      assert.ok(after.messages.length > 0, 'expected a message at the new address');
     });
   }),
 
@@ -311,7 +332,7 @@ const connections = [
       before.whenDown = () => before.transport.setPeers([]);
       const after = await group.start('n2', { incarnation: 'n2-b' });
       await group.connect(after, n1);
-      await eventually(() => assert.equal(before.isConnectedTo('n1'), false));
+      await before.reports('n1', 'disconnected');
       after.transport.send('n1', heartbeat);
       await eventually(() => assert.equal(n1.messages[0]?.incarnation, 'n2-b'));
       assert.deepEqual(n1.disconnects, []);
@@ -328,10 +349,10 @@ const connections = [
         closing ??= n2.transport.close();
       };
       for (let count = 0; count < 3; count++) n1.transport.send('n2', heartbeat);
-      await eventually(() => assert.notEqual(closing, undefined));
+      await eventually(() => assert.notEqual(closing, undefined, 'expected a message'));
       await closing;
-      await eventually(() => assert.equal(n1.isConnectedTo('n2'), false));
-      assert.equal(n2.messages.length, 1);
+      await n1.reports('n2', 'disconnected');
+      assert.equal(n2.messages.length, 1, 'expected no message after `close`');
     },
   ),
 
@@ -347,7 +368,7 @@ const connections = [
       n1.transport.send('n2', heartbeat);
       n1.transport.setPeers([n2.asPeer()]);
       await assert.rejects(n1.transport.probe(n2.address), { code: 'stopped' });
-      await eventually(() => assert.equal(n2.isConnectedTo('n1'), false));
+      await n2.reports('n1', 'disconnected');
       assert.deepEqual([n1.messages.length, n1.states.length, n1.disconnects.length], before);
       assert.deepEqual(n2.messages, []);
       await n1.transport.close();

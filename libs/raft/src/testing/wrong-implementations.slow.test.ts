@@ -1,3 +1,4 @@
+import { deserialize, serialize } from 'node:v8';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { LogWrite } from '../core/effects.js';
 import type { Entry } from '../core/entry.js';
@@ -7,6 +8,7 @@ import type { LogStore } from '../storage/log-store.js';
 import { memoryLog } from '../storage/memory-log.js';
 import type { SnapshotStore } from '../storage/snapshot-store.js';
 import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
+import type { LocalIdentity } from '../transport/hello-parts.js';
 import { memoryNetwork } from '../transport/memory-transport.js';
 import type { Transport, TransportHandler } from '../transport/transport.js';
 import { logStoreSuite } from './log-store-suite.js';
@@ -43,8 +45,13 @@ function testSuite<T, Subject>(
     for (const each of suite) await each.run(subjectWith(bug));
   };
   test('passes a correct implementation', () => expect(run(() => ({}))).resolves.toBeUndefined());
-  test.each(Object.entries(bugs))('fails an implementation that %s', (_, bug) =>
-    expect(run(bug)).rejects.toThrow(),
+  test.each(Object.entries(bugs))(
+    'fails an implementation that %s, and says why',
+    async (_, bug) => {
+      const running = run(bug);
+      await expect(running).rejects.toThrow();
+      await expect(running).rejects.not.toThrow(/falsy value|(true|false) [!=]==? (true|false)/);
+    },
   );
 }
 
@@ -91,6 +98,9 @@ describe('logStoreSuite', () => {
       })(log);
     },
     'stores data as UTF-8 text': changesEntries(({ data }) => ({ data: asText(data) })),
+    'serializes entries as if they were an array': changesWrites(({ entries }) => ({
+      entries: Array.from(deserialize(serialize(entries)) as Entry[]).filter(Boolean),
+    })),
     'lacks an entry type': changesEntries(({ type }) =>
       type === 'session' ? { type: 'command' } : {},
     ),
@@ -168,6 +178,12 @@ describe('transportSuite', () => {
     (transport) => ({
       listen: (handler) => transport.listen(withBug(handler, () => ({ [callback]: vi.fn() }))),
     });
+  const identifies =
+    (change: (identity: LocalIdentity) => LocalIdentity): Bug<Transport> =>
+    (transport) => ({
+      listen: (handler) =>
+        transport.listen(withBug(handler, () => ({ identity: () => change(handler.identity()) }))),
+    });
   const transportsWith = (bug: Bug<Transport>) => {
     const network = memoryNetwork();
     let hosts = 0;
@@ -188,6 +204,30 @@ describe('transportSuite', () => {
     'has 32-bit indexes': sends((message) => [
       'lastIndex' in message ? { ...message, lastIndex: message.lastIndex >>> 0 } : message,
     ]),
+    'copies messages with structuredClone': (transport) => ({
+      listen: (handler) =>
+        transport.listen(
+          withBug(handler, () => ({
+            received: (received) => handler.received(structuredClone(received)),
+          })),
+        ),
+    }),
+    'takes entries for an array': sends((message) => [
+      'entries' in message && !Array.isArray(message.entries)
+        ? { ...message, entries: [] }
+        : message,
+    ]),
+    "drops an identity's founding claim": identifies(({ founding: _, ...rest }) => rest),
+    "drops an identity's features": identifies(({ features: _, ...rest }) => rest),
+    "drops a dialer's optional fields": (transport) => ({
+      listen: (handler) =>
+        transport.listen(
+          withBug(handler, () => ({
+            greeted: ({ acknowledged: _, ...rest }, to) => handler.greeted?.(rest, to),
+          })),
+        ),
+    }),
+    'reports no peer state': omits('peerState'),
     'reports no closed connection': omits('disconnected'),
     'reports no dialer': omits('greeted'),
   });

@@ -85,6 +85,7 @@ export interface TransportHandler {
  * Carries messages between nodes. It may lose or delay messages, but must not change them. It must keep the
  * order of messages with entries, and of those with proposals. It must not deliver a message twice: a
  * repeated proposal would be appended twice. The tests in `@quorate/raft/testing` check an implementation.
+ * A message's `entries` need not be an array, so serialize `[...entries]`. An identity must arrive with all its fields, also unknown ones.
  *
  * A handshake rejects a dialer without a cluster, a node of another cluster, and an unexpected id or incarnation. Both nodes report
  * the reason: "ID belongs to no cluster", or one that names both values. A transport must call `greeted` even then, because that keeps

@@ -49,7 +49,7 @@ class Group {
 
   async connect(from: Recorder, to: Recorder): Promise<void> {
     from.transport.setPeers([to.asPeer()]);
-    await eventually(() => assert.ok(from.isConnectedTo(to.self.nodeId)));
+    await from.reports(to.self.nodeId, 'connected');
   }
 
   async close(): Promise<void> {
@@ -82,6 +82,7 @@ export class Recorder implements TransportHandler {
   readonly refusals: string[] = [];
   readonly greetings: string[] = [];
   readonly states: (PeerState & { readonly peer: NodeId })[] = [];
+  dialer: LocalIdentity | undefined;
   address = '';
   whenReceived: (() => void) | undefined;
   whenDown: (() => void) | undefined;
@@ -100,7 +101,8 @@ export class Recorder implements TransportHandler {
     this.whenReceived?.();
   }
 
-  greeted({ nodeId, clusterId }: LocalIdentity, to: HelloTarget | null): void {
+  greeted(from: LocalIdentity, to: HelloTarget | null): void {
+    const { nodeId, clusterId } = (this.dialer = from);
     if (to) this.greetings.push(`${nodeId} of ${clusterId} expects ${to.nodeId} ${to.incarnation}`);
   }
 
@@ -127,7 +129,16 @@ export class Recorder implements TransportHandler {
     return this.states.findLast((state) => state.peer === peer) ?? unknown;
   }
 
-  isConnectedTo(peer: NodeId): boolean {
-    return this.stateOf(peer).connected;
+  reports(peer: NodeId, state: 'connected' | 'disconnected'): Promise<void> {
+    const text = `expected ${this.self.nodeId} to report ${peer} as ${state} to \`peerState\``;
+    return eventually(() =>
+      assert.ok(this.stateOf(peer).connected === (state === 'connected'), text),
+    );
+  }
+
+  receives(count: number): Promise<void> {
+    const { self, messages } = this;
+    const text = `expected ${self.nodeId} to receive ${count} message(s), but got`;
+    return eventually(() => assert.ok(messages.length === count, `${text} ${messages.length}`));
   }
 }

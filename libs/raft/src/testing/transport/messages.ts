@@ -1,3 +1,4 @@
+import { EntryBatch } from '../../core/entry-batch.js';
 import type { AppendRequest, Message, ProposeRequest } from '../../core/message.js';
 import { metaAt } from '../snapshot-store-suite.js';
 import { everyByte, highIndex } from '../suite.js';
@@ -45,7 +46,7 @@ export function append(from: number, count: number): AppendRequest {
     session: 1,
     prevIndex: from - 1,
     prevTerm: 2,
-    entries,
+    entries: EntryBatch.of(entries),
     commit: 0,
   };
 }

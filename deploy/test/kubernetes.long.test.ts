@@ -125,7 +125,9 @@ it('the pods form a cluster under each name of the service, take a fourth node, 
   await Promise.all(pods.map((pod) => pod.stop()));
   await Promise.all(pods.map((pod) => pod.run('find /data -mindepth 1 -delete')));
   const steps = readme.with('kubernetes-restore.yaml');
-  const [, file = '', target = '', command = ''] = /cp (\S+) \S+:(\S+)\n.* -- (.*)/.exec(steps)!;
+  const [, file = '', target = '', command = ''] = /cp (\S+) \S+:(\S+) &&\n.* -- (.*) &&/.exec(
+    steps,
+  )!;
   const options = optionsOf(restorePod, 'quorate-restore');
   admin.copy(file, first, target);
   await first.run(`chown ${options.user} ${target}`);

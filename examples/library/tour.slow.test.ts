@@ -1,9 +1,11 @@
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { memoryLog, memorySnapshots, RaftNode, tcpTransport } from '@quorate/raft';
 import { freePorts, temporaryFolder } from '@quorate/test-kit';
-import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { Authority } from '../../libs/raft/src/transport/test/certificates.js';
 import * as tour from './tour.js';
 
@@ -99,6 +101,20 @@ test('the examples for backup and restore create a new cluster with the data', a
   const restored = await tour.open('n1', join(dir, 'new'), 0);
   opened.push(restored.node);
   expect(await restored.node.read(() => restored.words.count('quorum'))).toBe(1);
+});
+
+test('the example for backup keeps the previous backup when it fails', async () => {
+  const { node } = await open('n1');
+  await node.bootstrap();
+  const path = join(dir, 'backup');
+  await tour.backUp(node, path);
+  const previous = readFileSync(path);
+  vi.spyOn(node, 'exportSnapshot').mockImplementation(async function* () {
+    yield previous.subarray(0, 1);
+    await stat(join(dir, 'missing'));
+  });
+  await expect(tour.backUp(node, path)).rejects.toThrow('ENOENT');
+  expect(readFileSync(path)).toEqual(previous);
 });
 
 test('the example for a lost quorum recovers one of two members with its data', async () => {

@@ -1,7 +1,7 @@
 // The samples of docs/library/state-machine.md and docs/library/raft-node.md.
-import { createReadStream, createWriteStream } from 'node:fs';
+import { createReadStream } from 'node:fs';
+import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { pipeline } from 'node:stream/promises';
 import {
   type Command,
   fileLog,
@@ -132,7 +132,8 @@ export async function change(node: Node) {
 
 export async function backUp(node: Node, path: string) {
   await node.snapshot();
-  await pipeline(node.exportSnapshot(), createWriteStream(path));
+  await writeFile(`${path}.partial`, node.exportSnapshot(), { mode: 0o600, flush: true });
+  await rename(`${path}.partial`, path);
 }
 
 export async function restore(path: string, dir: string, address: string) {

@@ -352,7 +352,8 @@ export class RaftNode<Result> implements AsyncDisposable {
    * @example
    * ```ts
    * await node.snapshot(); // Otherwise the backup lacks the writes since the latest snapshot.
-   * await pipeline(node.exportSnapshot(), createWriteStream('backup.snapshot'));
+   * await writeFile('backup.partial', node.exportSnapshot(), { mode: 0o600, flush: true });
+   * await rename('backup.partial', 'backup.snapshot');
    * ```
    */
   exportSnapshot(options: ExportOptions = {}): AsyncGenerator<Uint8Array> {

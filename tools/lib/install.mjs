@@ -34,7 +34,7 @@ export function isInstalled(folder = root) {
 /** Call this before a build. It also repairs an installation that another Node.js or another system has made. */
 export async function install() {
   if (isInstalled() && bundlerError() === null) return;
-  say('Installing the dependencies (npm ci); this takes about half a minute.');
+  say('Installing the dependencies (npm ci).');
   if ((await run('npm', ['ci', ...options])) !== 0) {
     throw new ToolError(
       'The dependencies could not be installed. The reason is in the output of npm above.',

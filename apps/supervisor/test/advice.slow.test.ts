@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { Program, temporaryFolder } from '@quorate/test-kit';
+import { hasIpv6 } from '@quorate/test-kit/dual-localhost';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { DataDirectory } from '../src/data/data-directory.js';
 import { placeAt } from '../src/data/place.js';
@@ -14,10 +14,6 @@ import {
   ownPlace,
   startSupervisor,
 } from './supervisor-process.js';
-
-const hasIpv6 = Object.values(networkInterfaces())
-  .flat()
-  .some((each) => each?.address === '::1');
 
 let dataDir: string;
 let port: number;

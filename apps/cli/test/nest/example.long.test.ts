@@ -35,6 +35,7 @@ describe.each([
     const alias = {
       '@quorate/raft': 'quorate/raft',
       '@quorate/queue': 'quorate/queue',
+      '@quorate/test-kit/dual-localhost': join(root, 'tools/test-kit/dual-localhost.ts'),
       '@quorate/test-kit/warnings': join(root, 'tools/test-kit/warnings.ts'),
       '@quorate/test-kit': join(root, 'tools/test-kit/index.mjs'),
     };

@@ -1,4 +1,4 @@
-import type { Server, ServerResponse } from 'node:http';
+import type { Server } from 'node:http';
 import {
   Inject,
   Injectable,
@@ -21,6 +21,7 @@ import { ClusterJobs } from '../jobs/cluster-jobs.js';
 import { QueueWorkers } from '../jobs/queue-workers.js';
 import { RAFT_OPTIONS, type Options } from '../options.js';
 import { orderHooks, type HookOrder, type PlacedModules } from './hook-order.js';
+import { OpenRequests } from './open-requests.js';
 import { giveBackMs, StopLimit } from './stop-limit.js';
 
 const PLACED_MODULES = Symbol('PlacedModules');
@@ -143,31 +144,4 @@ export function lifecycleParts(): Required<Pick<DynamicModule, 'imports' | 'prov
       },
     ],
   };
-}
-
-/** The requests that an HTTP server has not responded to yet. */
-class OpenRequests {
-  readonly #responses = new Set<ServerResponse>();
-  #drained: (() => void) | null = null;
-
-  constructor(private readonly server: Server) {
-    server.prependListener('request', (_request, response) => {
-      this.#responses.add(response);
-      if (this.#drained !== null) response.shouldKeepAlive = false;
-      response.once('close', () => {
-        this.#responses.delete(response);
-        if (this.#responses.size === 0) this.#drained?.();
-      });
-    });
-  }
-
-  /** Accepts no more connections, ends each connection after its response, and resolves when no request is open. */
-  drain(): Promise<void> {
-    if (this.server.listening) this.server.close();
-    for (const response of this.#responses) response.shouldKeepAlive = false;
-    return new Promise((resolve) => {
-      this.#drained = resolve;
-      if (this.#responses.size === 0) resolve();
-    });
-  }
 }

@@ -44,6 +44,7 @@ import { MembershipController } from './controllers/membership.controller.js';
 import { MetricsController } from './controllers/metrics.controller.js';
 import { NoRouteController } from './controllers/no-route.controller.js';
 import { OpenApiController } from './controllers/openapi.controller.js';
+import { ProcessController } from './controllers/process.controller.js';
 import { SetGetRemoveController } from './controllers/set-get-remove.controller.js';
 import { SnapshotsController } from './controllers/snapshots.controller.js';
 import { StatesController } from './controllers/states.controller.js';
@@ -57,11 +58,12 @@ import { AccessGuard } from './http/access.guard.js';
 import { AllowedMethods } from './http/allowed-methods.js';
 import { ErrorFilter } from './http/error-filter.js';
 import { LargeResponses } from './http/large-responses.js';
-import { CONFIG, READ_STATUS, RUN_ID, STOP_SIGNAL } from './injection-tokens.js';
+import { CONFIG, OWN_PROCESS, READ_STATUS, RUN_ID, STOP_SIGNAL } from './injection-tokens.js';
 import { TokenComparisonController } from './legacy/token-comparison.controller.js';
 import { MetricsService } from './metrics/metrics.service.js';
 import { RequestCounter } from './metrics/request-counter.js';
 import { ApiDocument } from './openapi/api-document.js';
+import { type OwnProcess, ProcessService } from './process/process.service.js';
 
 /** The HTTP and WebSocket interfaces of one member of a cluster. */
 @Module({
@@ -84,6 +86,7 @@ import { ApiDocument } from './openapi/api-document.js';
     MembershipController,
     LeadershipController,
     FaultsController,
+    ProcessController,
     LogController,
     SnapshotsController,
     StatesController,
@@ -111,6 +114,7 @@ import { ApiDocument } from './openapi/api-document.js';
     LargeResponses,
     MetricsService,
     NodeGateway,
+    ProcessService,
     RequestCounter,
     TokenChecks,
   ],
@@ -122,6 +126,7 @@ export class AppModule {
     open: OpenNode,
     tokens: Tokens | null,
     origins: OriginGuard,
+    own: OwnProcess | null,
   ): DynamicModule {
     return {
       module: AppModule,
@@ -132,6 +137,7 @@ export class AppModule {
         { provide: Certificates, useValue: certificates },
         { provide: Tokens, useValue: tokens },
         { provide: OriginGuard, useValue: origins },
+        { provide: OWN_PROCESS, useValue: own },
         { provide: RUN_ID, useValue: open.run },
         { provide: READ_STATUS, useValue: open.status },
         { provide: STOP_SIGNAL, useValue: open.stopped },

@@ -9,17 +9,19 @@ import { AccessGuard } from './http/access.guard.js';
 import { createAdapter } from './http/adapter.js';
 import { NestLogger } from './log/nest-logger.js';
 import { ApiDocument } from './openapi/api-document.js';
+import type { OwnProcess } from './process/process.service.js';
 
 /** Creates the Nest application of an open node, with its HTTP and WebSocket adapters. */
 export async function createApp(
   environment: NodeEnvironment,
   open: OpenNode,
   tokens: Tokens | null,
+  own: OwnProcess | null,
 ): Promise<NestFastifyApplication> {
   const { config, log, certificates } = environment;
   const origins = originGuardOf(config);
   const app = await NestFactory.create<NestFastifyApplication>(
-    AppModule.forRoot(environment, open, tokens, origins),
+    AppModule.forRoot(environment, open, tokens, origins, own),
     createAdapter(origins, certificates.https, { budget: open.budget }),
     {
       logger: new NestLogger(log),

@@ -6,3 +6,5 @@ export const RUN_ID = Symbol('RunId');
 export const READ_STATUS = Symbol('ReadStatus');
 /** Provides an `AbortSignal` that aborts when the services stop, which may be before the Raft node closes. */
 export const STOP_SIGNAL = Symbol('StopSignal');
+/** Provides the `OwnProcess`; null in an embedded node. */
+export const OWN_PROCESS = Symbol('OwnProcess');

@@ -4,7 +4,6 @@ import {
   describeStartFailure,
   describeStop,
   Log,
-  startNode,
   toLines,
 } from '@quorate/embed/internals';
 import { LineOutput } from '@quorate/http';
@@ -13,8 +12,7 @@ import { readNodeConfig, splitConfigOption } from './config/config-file.js';
 import { help } from './config/help.js';
 import { offlineCommand, type OfflineCommand } from './offline/command.js';
 import { keepingOwner } from './offline/volume-owner.js';
-import { serve } from './server.js';
-import { stopOnRequest } from './stop-on-request.js';
+import { runNode } from './process/run-node.js';
 
 /**
  * Runs the program with the arguments of its command line. Resolves when the node accepts requests, or a command
@@ -54,20 +52,10 @@ async function run(config: Config): Promise<void> {
     else log.failure('stopping because of an uncaught error', error);
     process.exit(1);
   });
-  const starting = startNode(config, log, { server: serve() });
-  stopOnRequest(async () => (await starting).close(), log);
-  try {
-    await starting;
-    // Informs a parent process with an IPC channel, such as the supervisor. Without a callback, a parent that has
-    // ended would cause an uncaught error.
-    process.send?.('ready', undefined, undefined, () => undefined);
-  } catch (error) {
-    const cause = describeStartFailure(error, config);
-    log.error(`not started: ${cause}`);
-    // Only for the supervisor. Another parent may take any message as the sign that the node is ready.
-    if (process.env.QUORATE_SUPERVISED === 'on') process.send?.({ startFailure: cause });
-    process.exit(1);
-  }
+  await runNode(config, log);
+  // Informs a parent process with an IPC channel, such as the supervisor. Without a callback, a parent that has
+  // ended would cause an uncaught error.
+  process.send?.('ready', undefined, undefined, () => undefined);
 }
 
 async function perform(offline: OfflineCommand, config: Config): Promise<void> {

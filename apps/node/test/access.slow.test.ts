@@ -108,6 +108,8 @@ const neededRoles: Readonly<Record<string, Methods>> = {
   '/backup': { GET: 'reader' },
   '/snapshot': { GET: 'reader', POST: 'operator' },
   '/faults': { GET: 'reader', POST: 'operator', DELETE: 'operator' },
+  '/process/kill': { POST: 'operator' },
+  '/process/restart': { POST: 'operator' },
   '/faults/:id': { DELETE: 'operator' },
 };
 

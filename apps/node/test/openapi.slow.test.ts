@@ -37,7 +37,7 @@ async function changedNode(change: (app: NestFastifyApplication) => void): Promi
   const config = readConfig(changed.environment(), false);
   const log = new Log(() => undefined);
   const start = async (starting: StartingNode) => {
-    const app = await createApp(starting, await starting.open(), null);
+    const app = await createApp(starting, await starting.open(), null, null);
     change(app);
     await app.listen(config.http.port, config.http.host);
     return app;

@@ -42,8 +42,9 @@ it('docs/reference/rest.md names the path of each route', () => {
 });
 
 it('each curl sample in docs/reference/rest.md gets the answer that the page describes', async () => {
-  const samples = samplesOf('docs/reference/rest.md', 'shell').filter((sample) =>
-    sample.includes('curl'),
+  // process.slow.test.ts runs the samples that need a real process.
+  const samples = samplesOf('docs/reference/rest.md', 'shell').filter(
+    (sample) => sample.includes('curl') && !sample.includes('/process/'),
   );
   expect(samples).toHaveLength(outputs.length);
 

@@ -19,6 +19,7 @@ export * from './members.js';
 export * from './metrics.js';
 export * from './node.js';
 export * from './prefix-limits.js';
+export * from './process-control.js';
 export * from './queries.js';
 export * from './quorum.js';
 export * from './quota-advice.js';

@@ -173,6 +173,8 @@ export const NodeStatus = z.object({
   isTokensFileInvalid: z.boolean().optional(),
   /** The numbers of the first lines in its tokens file that give no access, because of a slip. Missing likewise. */
   ignoredTokenLines: z.array(z.number().int()).optional(),
+  /** `offered` if the node kills or restarts itself on request; otherwise a code for the reason. Missing likewise. */
+  processControl: z.string().optional(),
   /** The new features that this node keeps disabled. Only present with `RAFT_HOLD_FEATURES`. */
   heldFeatures: z.array(z.string()).optional(),
   /** The version of Quorate that this node runs. Missing in the status of an older node. */
@@ -210,6 +212,10 @@ export type Healthy = z.infer<typeof Healthy>;
 /** Answer of `POST /election`: the term of the election. The node's events report whether it wins. */
 export const ElectionStarted = z.object({ term: Term });
 export type ElectionStarted = z.infer<typeof ElectionStarted>;
+
+/** Response of `POST /process/kill` and `POST /process/restart`. The node acts after it has sent this. */
+export const ProcessAccepted = z.object({ accepted: z.boolean() });
+export type ProcessAccepted = z.infer<typeof ProcessAccepted>;
 
 /** An event of a node. `seq` increases by one with each event, so a client can detect missing events. */
 export const NodeEvent = z.looseObject({

@@ -329,6 +329,12 @@ export const TransferQuery = parameters({
 });
 export type TransferQuery = z.infer<typeof TransferQuery>;
 
+/** `POST /process/kill` and `POST /process/restart` */
+export const ProcessQuery = parameters({
+  id: text().exactOptional().describe('The intended node. Any other node rejects the request.'),
+});
+export type ProcessQuery = z.infer<typeof ProcessQuery>;
+
 /** `GET /log` */
 export const LogQuery = parameters({
   from: wholeNumber(0).exactOptional().describe('The first index. Default: the latest entries.'),

@@ -4,6 +4,7 @@ import type { Config } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import { CONFIG, READ_STATUS, STOP_SIGNAL } from '../injection-tokens.js';
+import { ProcessService } from '../process/process.service.js';
 import { versions } from '../version.js';
 import { TokenChecks } from './token-checks.js';
 
@@ -16,10 +17,11 @@ export class ClusterService {
     @Inject(STOP_SIGNAL) private readonly stopped: AbortSignal,
     @Inject(CONFIG) private readonly config: Config,
     private readonly tokenChecks: TokenChecks,
+    private readonly processes: ProcessService,
   ) {}
 
   get status(): NodeStatus {
-    const status = this.readStatus();
+    const status = { ...this.readStatus(), processControl: this.processes.control };
     const { unreadiness } = this.raft;
     return { ...status, version: versions.version, unreadiness, ...this.tokenChecks.of(status) };
   }

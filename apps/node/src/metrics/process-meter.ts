@@ -7,6 +7,8 @@ const RESOLUTION_MS = 50;
 
 /** Measures the memory, processor time and event loop delay of this process between two readings. */
 export class ProcessMeter {
+  /** The uptime is that of the node, which can restart within its process. */
+  readonly #startedAt = performance.now();
   #delay: IntervalHistogram | null = null;
   #cpu = process.cpuUsage();
 
@@ -26,7 +28,7 @@ export class ProcessMeter {
     return {
       pid: process.pid,
       version: versions.version,
-      uptimeMs: process.uptime() * 1000,
+      uptimeMs: performance.now() - this.#startedAt,
       rssBytes: rss,
       heapBytes: heapUsed,
       cpu: (user + system) / 1000 / overMs,

@@ -11,7 +11,7 @@ it('says what everybody in the network can do to a node without tokens', () => {
   );
   expect(networkWarning(config)).not.toContain('break the connections');
   const withFaults = readConfig({ ...network, QUORATE_CHAOS: 'on' }, false);
-  expect(networkWarning(withFaults)).toContain('break the connections');
+  expect(networkWarning(withFaults)).toMatch(/break the connections.*kill or restart/);
 });
 
 it.each([

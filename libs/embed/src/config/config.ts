@@ -63,7 +63,7 @@ export interface Config {
   readonly isUnprotected: boolean;
   /** Whether everybody in the network can act as a member, although the node is not meant to be open to all. */
   readonly isPeerPortOpen: boolean;
-  /** Whether faults between this node and its peers may be injected. */
+  /** Whether faults may be injected: between this node and its peers, and by a kill or restart. */
   readonly chaos: boolean;
   readonly allowedOrigins: readonly string[];
   readonly allowedHosts: readonly string[];
@@ -287,7 +287,9 @@ function hostInItem(item: string): string {
 /** What everybody in the network can do to this node; null if it is protected, or the user has confirmed it. */
 export function networkWarning({ http, chaos, isUnprotected }: Config): string | null {
   if (!isUnprotected) return null;
-  const faults = chaos ? ', and break the connections between the nodes' : '';
+  const faults = chaos
+    ? ', break the connections between the nodes, and kill or restart a standalone node'
+    : '';
   return (
     `HTTP_HOST=${http.host}: everybody who can reach port ${http.port} can read, change and delete all keys, add and ` +
     `remove members${faults}. To prevent this, set QUORATE_TOKENS_FILE. If it is intended, set QUORATE_INSECURE=on.`

@@ -206,7 +206,7 @@ export const Environment = z.object({
     "Storage quota, such as 512MiB. Writes that would exceed it are rejected. The smallest value of all members applies. Default: derived from this node's memory.",
   ),
   QUORATE_CHAOS: Switch.prefault('off').describe(
-    'Enables fault injection, so that operators can break connections between nodes. Without access tokens, every client can. Use it only for tests.',
+    'Enables fault injection, so that operators can break connections between nodes, and kill or restart a node. Without access tokens, every client can. Use it only for tests.',
   ),
   QUORATE_TLS_CERT_FILE: File.optional().describe(
     'Certificate (PEM) for HTTPS, issued for the host name. Set both QUORATE_TLS files or none.',

@@ -25,6 +25,8 @@ const unlimitedReaders = { role: 'reader', limited: 'refused' } as const;
 const writers = { role: 'writer', limited: 'checked' } as const;
 const operators = { role: 'operator' } as const;
 
+const onProcess = { query: api.ProcessQuery, answer: api.ProcessAccepted, status: 202 };
+
 /** All routes of a node, for its controllers and for the router. Each has the name of its controller's method. */
 export const routes = {
   // Keys
@@ -341,6 +343,8 @@ export const routes = {
   },
   healFault: { at: 'DELETE /faults/:id', permission: operators, answer: api.FaultList },
   healAllFaults: { at: 'DELETE /faults', permission: operators, answer: api.FaultList },
+  killNode: { at: 'POST /process/kill', permission: operators, ...onProcess },
+  restartNode: { at: 'POST /process/restart', permission: operators, ...onProcess },
 
   // Snapshots
   takeSnapshot: { at: 'POST /snapshot', permission: operators, answer: api.SnapshotTaken },

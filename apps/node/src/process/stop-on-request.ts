@@ -19,7 +19,7 @@ export function stopOnRequest(stop: () => Promise<void>, log: Log): void {
     }
     stopping = true;
     log.info(`${reason}: stopping`);
-    void stopAndExit(stop, log);
+    void stop().then(() => process.exit(0));
   };
 
   process.on('SIGTERM', () => request('SIGTERM'));
@@ -45,15 +45,16 @@ export function stopOnRequest(stop: () => Promise<void>, log: Log): void {
   else supervisorGone();
 }
 
-async function stopAndExit(stop: () => Promise<void>, log: Log): Promise<void> {
-  setTimeout(() => {
+/** Ends the process with code 1 if the stop fails or takes too long. */
+export async function stopOrExit(stop: () => Promise<void>, log: Log): Promise<void> {
+  const limit = setTimeout(() => {
     log.error(`the clean stop took longer than ${STOP_LIMIT_MS} ms: exiting`);
     process.exit(1);
   }, STOP_LIMIT_MS).unref();
   try {
     await stop();
+    clearTimeout(limit);
     log.info('stopped');
-    process.exit(0);
   } catch (error) {
     log.failure('the clean stop failed', error);
     process.exit(1);

@@ -1,0 +1,41 @@
+import { finished } from 'node:stream';
+import { Controller, Post, Query, Res } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { ProcessAccepted, ProcessQuery } from '@quorate/contract';
+import { routes } from '@quorate/services/routes';
+import type { FastifyReply } from 'fastify';
+import { formBody } from '../http/bodies.js';
+import { Endpoint } from '../http/endpoint.js';
+import { ProcessService } from '../process/process.service.js';
+
+const details = { body: formBody(), errors: [404, 409] } as const;
+
+@ApiTags('faults')
+@Controller('process')
+export class ProcessController {
+  constructor(private readonly processes: ProcessService) {}
+
+  @Post('kill')
+  @Endpoint(routes.killNode, 'Crash this node, without a leadership transfer', details)
+  killNode(
+    @Query({ schema: routes.killNode.query }) { id }: ProcessQuery,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): ProcessAccepted {
+    return accept(reply, this.processes.processOf(id).kill);
+  }
+
+  @Post('restart')
+  @Endpoint(routes.restartNode, 'Stop this node cleanly, and start it from its volume', details)
+  restartNode(
+    @Query({ schema: routes.restartNode.query }) { id }: ProcessQuery,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): ProcessAccepted {
+    return accept(reply, this.processes.processOf(id).restart);
+  }
+}
+
+/** Acts when the response is sent or its client has left. If it has left already, the audit line still needs this turn. */
+function accept(reply: FastifyReply, act: () => void): ProcessAccepted {
+  finished(reply.raw, () => setImmediate(act));
+  return { accepted: true };
+}

@@ -1,0 +1,19 @@
+const obstacles = {
+  embedded:
+    'is embedded, and never ends or restarts its application. Use the service manager of that application.',
+  supervised: "runs under a supervisor. Kill or restart it in that supervisor's dashboard.",
+  'volume-lost':
+    'has lost its volume, so its memory may hold the only copy of the data. Its log says how to save the data.',
+  'chaos-off':
+    'has fault injection disabled. To kill or restart it, start it with QUORATE_CHAOS=on.',
+};
+
+/** The values of `NodeStatus.processControl` in this version. */
+export type ProcessControl = 'offered' | keyof typeof obstacles;
+
+/** Why a node does not kill or restart itself; null if it does. `control` may come from an older or a newer node. */
+export function processControlObstacle(id: string, control: string | undefined): string | null {
+  if (control === 'offered') return null;
+  const known = Object.entries(obstacles).find(([name]) => name === control)?.[1];
+  return `${id} ${known ?? 'runs another version, and offers no kill or restart. Use its service manager.'}`;
+}

@@ -2,6 +2,7 @@ import type { StartingNode } from '@quorate/embed/internals';
 import { Tokens } from './access/tokens.js';
 import { createApp, originGuardOf } from './app.js';
 import { createAdapter } from './http/adapter.js';
+import { listen } from './http/listen.js';
 import { answerWhileLoading } from './loading/answer-while-loading.js';
 import type { OwnProcess } from './process/process.service.js';
 
@@ -15,7 +16,7 @@ export async function startServer(starting: StartingNode, own: OwnProcess | null
   try {
     await answerWhileLoading(loading, createServer, config.http);
     const app = await loading;
-    await app.listen({ host: config.http.host, port: config.http.port });
+    await listen(app.getHttpAdapter().getInstance(), config.http);
     return app;
   } catch (error) {
     await (await creating).close();

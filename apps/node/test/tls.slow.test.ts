@@ -11,6 +11,7 @@ import { temporaryFolder, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
+import { hasIpv6, useDualLocalhost } from '@quorate/test-kit/dual-localhost';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 const certificates = temporaryFolder(afterAll);
@@ -82,14 +83,31 @@ it('HTTPS answers a client that closes its sending side, and ends a connection t
 
 describe('a renewed certificate', () => {
   /** The name in the certificate that a new connection to this port gets. */
-  async function servedAt(port: number): Promise<string | undefined> {
+  async function servedAt(port: number, host = '127.0.0.1'): Promise<string | undefined> {
     // The test compares certificates, and does not trust them.
-    const socket = connect({ port, host: '127.0.0.1', rejectUnauthorized: false });
+    const socket = connect({ port, host, rejectUnauthorized: false });
     await once(socket, 'secureConnect');
     const { subject } = socket.getPeerX509Certificate()!;
     socket.destroy();
     return subject;
   }
+
+  it.runIf(hasIpv6)('is used on both addresses of localhost', async () => {
+    useDualLocalhost();
+    const issue = (name: string) =>
+      openssl(`req -x509 ${newKey} -subj /CN=${name} -keyout local.key -out local.pem`);
+    issue('old');
+    await using cluster = await Cluster.prepare(HostedNode, 1);
+    const [node] = cluster.nodes as [HostedNode];
+    await node.start({
+      HTTP_HOST: 'localhost',
+      QUORATE_TLS_CERT_FILE: join(certificates, 'local.pem'),
+      QUORATE_TLS_KEY_FILE: join(certificates, 'local.key'),
+    });
+    issue('new');
+    await until('it is renewed', async () => (await servedAt(node.httpPort)) === 'CN=new');
+    expect(await servedAt(node.httpPort, '::1')).toBe('CN=new');
+  });
 
   it('is used for HTTPS and between nodes without a restart, unless it is wrong', async () => {
     openssl(`req -x509 ${newKey} -days 12 -subj /CN=old -keyout web.key -out web.pem`);

@@ -5,6 +5,7 @@ import { errorBody, HttpError, OpenConnections } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
 import { sendError } from '../http/error-filter.js';
 import { answerEventSource } from '../http/event-stream.js';
+import { listen } from '../http/listen.js';
 
 /** After a shorter start, the first answer on the port comes from a node that serves. */
 const DELAY_MS = 1000;
@@ -18,7 +19,7 @@ const LAST_ANSWERS_MS = 50;
 export async function answerWhileLoading(
   loading: Promise<unknown>,
   createServer: () => FastifyInstance,
-  { host, port }: Pick<Endpoint, 'host' | 'port'>,
+  endpoint: Pick<Endpoint, 'host' | 'port'>,
 ): Promise<void> {
   const isSlow = await Promise.race([
     loading.then(() => false),
@@ -40,7 +41,7 @@ export async function answerWhileLoading(
   });
   server.setNotFoundHandler((_request, reply) => sendError(reply, notReady));
   // If the port is not free, the application reports that when it listens.
-  await Promise.allSettled([server.listen({ host, port }), loading]);
+  await Promise.allSettled([listen(server, endpoint), loading]);
   connections.endAfter(LAST_ANSWERS_MS);
   await Promise.race([server.close(), sleep(LAST_ANSWERS_MS)]);
   await loading;

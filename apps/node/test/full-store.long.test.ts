@@ -127,3 +127,28 @@ it('three nodes with 512 MiB refuse writes when full, restart, take members back
     expect((await leader.status()).quota?.usedBytes).toBe(0);
   }
 }, 1_800_000);
+
+it.each(fillings)(
+  'a node with 512 MiB and a full store of $name values keeps its quota and stays within its memory through three restarts in its process',
+  async (filling) => {
+    await using cluster = await Cluster.prepare(NodeProcess, 1, { QUORATE_CHAOS: 'on' });
+    const [node] = cluster.nodes as [NodeProcess];
+    const launcher = withMemoryLimit(memory);
+    node.launcher = launcher ?? [];
+    await node.start(launcher ? {} : likeContainer);
+    await cluster.form();
+    await fill(node, filling);
+    const { keys, quota } = await node.status();
+    const peaks = [await node.residentBytes('VmHWM')];
+    for (const starts of [2, 3, 4]) {
+      await send(node, 'POST /process/restart');
+      await until('it listens again', () => node.output.match(/listening:/g)?.length === starts);
+      await eventually(async () => expect(await node.status()).toMatchObject({ keys, quota }));
+      peaks.push(await node.residentBytes('VmHWM'));
+    }
+    console.info(`${filling.name}: ${keys} keys, peaks of ${peaks.map(sizeText).join(', ')}`);
+    expect(Math.max(...peaks)).toBeLessThan(memory);
+    expect(quota?.limitBytes).toBe(64 * MIB);
+  },
+  600_000,
+);

@@ -21,7 +21,8 @@ export async function runNode(config: Config, log: Log): Promise<void> {
       if (stopping !== undefined) return;
       log.info('restart requested: stopping');
       await stop();
-      if (!isEnding) await run();
+      // Waiting here would keep the old store alive while the new one loads.
+      if (!isEnding) void run();
     };
     const start = (node: StartingNode) =>
       startServer(node, { kill, restart: () => void restart() });

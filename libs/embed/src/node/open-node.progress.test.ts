@@ -29,3 +29,12 @@ test('a slow start logs each of its steps, and nothing once the entries of the v
     ),
   );
 });
+
+test('a stop leaves no timer that keeps the store alive', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const end = new AbortController();
+  logProgress(new Promise(() => undefined), { loadedKeys: null }, { info: vi.fn() }, end.signal);
+  end.abort();
+  expect(vi.getTimerCount()).toBe(0);
+});

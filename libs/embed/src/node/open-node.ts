@@ -155,6 +155,8 @@ export function logProgress(
     if (text === null) clearInterval(timer);
     else log.info(`loading the volume: ${text}`);
   }, progressIntervalMs).unref();
+  // The timer would keep this store alive while a restart loads the next one.
+  ended.addEventListener('abort', () => clearInterval(timer));
   opening.then(
     (node) => {
       const { commit } = node.marks;

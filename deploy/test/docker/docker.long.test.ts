@@ -282,6 +282,24 @@ describe('Compose', () => {
     expect(order).toEqual(order.toSorted((a, b) => a - b));
   });
 
+  it('restarts a node within its container and kills it on request, but only with fault injection', async () => {
+    const ask = (action: string) =>
+      sh(
+        statusOf(
+          `-X POST --cacert quorate-cluster/ca.pem -H "Authorization: Bearer $(cat quorate-cluster/operator.token)" 'https://localhost:8001/process/${action}?id=n2'`,
+        ),
+      );
+    expect(await ask('kill')).toBe('404');
+    await sh(`echo QUORATE_CHAOS=on >> quorate-cluster/n2/node.env
+      docker compose up --wait --no-deps --force-recreate n2`);
+    for (const [crashes, action] of ['restart', 'kill'].entries()) {
+      expect(await ask(action)).toBe('202');
+      await prints('docker compose logs n2 | grep -c listening:', String(2 + crashes));
+      await prints(`curl -s ${pageKey}`, 'hello');
+      expect(await sh(inspect(of('n2'), '.RestartCount'))).toBe(String(crashes));
+    }
+  });
+
   it('restores a backup', async () => {
     await operate(checkout.documented('quorate snapshot'));
     await operate('quorate set greeting later');

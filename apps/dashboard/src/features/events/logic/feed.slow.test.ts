@@ -142,9 +142,23 @@ test('closed connections have a line, unless a process event explains them', () 
       .happens(9_000, node, 'peer-connected', { peer: 'n3' })
       .happens(5_000, node, 'peer-disconnected', { peer: 'n3' });
   }
-  expect(textsOf(story.history, now - 6_000)).toContain('Connections lost: n1, n2 | n3');
+  expect(textsOf(story.history, now - 6_000)).toContain('n1 and n2 lost their connections to n3');
   story.process(4_900, process('n3', killed));
   expect(textsOf(story.history).filter((text) => text.includes('n3'))).toEqual(['n3 was killed']);
+});
+
+test.each([
+  ['n2-n1 n3-n1', 'n2 and n3 restored their connections to n1'],
+  ['n1-n3 n1-n4 n2-n3 n2-n4', 'Connections restored: n1, n2 | n3, n4'],
+  ['n1-n2', 'Connections restored: n1'],
+])('a line names a node only if it alone is part of all changed links: %s', (links, text) => {
+  const story = new Story();
+  for (const [step, type] of ['peer-connected', 'peer-disconnected', 'peer-connected'].entries()) {
+    for (const [node, peer] of links.split(' ').map((link) => link.split('-'))) {
+      story.happens(9_000 - step * 3_000, node!, type, { peer });
+    }
+  }
+  expect(textsOf(story.history).join()).toContain(text);
 });
 
 test('warnings that take turns have one line each, and missing events have one', () => {

@@ -6,7 +6,7 @@ import { byId } from '../../../history/node-order.js';
 import { eventsOfType } from '../../../history/timeline/reported-event.js';
 import type { Timeline } from '../../../history/timeline/timeline.js';
 import { effectInWords, linksInWords } from '../../../text/faults-in-words.js';
-import { groupList } from '../../../text/phrases.js';
+import { groupList, list } from '../../../text/phrases.js';
 import { burstsOf, type FeedLine, lineOf } from './line.js';
 
 interface LinkChange {
@@ -15,6 +15,8 @@ interface LinkChange {
   readonly node: string;
   readonly links: readonly LinkDirection[];
   readonly what: string;
+  /** What the other nodes did to their connections; missing for an injected fault. */
+  readonly verb?: 'lost' | 'restored';
   readonly isFailure: boolean;
   readonly owner?: string | null;
 }
@@ -32,9 +34,11 @@ export function networkLines(
     .filter(({ t }) => t <= until)
     .sort((one, other) => one.t - other.t);
   return burstsOf(changes, burstMs, ({ what, owner }) => `${what} ${owner}`).map((burst) => {
-    const [{ what, isFailure, owner }] = burst;
+    const [{ what, verb, isFailure, owner }] = burst;
     const links = burst.flatMap((change) => change.links);
-    const text = `${what}: ${inWords(links)}${owner ? ` (by ${owner})` : ''}`;
+    const text =
+      (verb && aroundOneNode(links, verb)) ??
+      `${what}: ${inWords(links)}${owner ? ` (by ${owner})` : ''}`;
     return lineOf(burst, 'network', text, isFailure ? endsOf(links) : []);
   });
 }
@@ -76,12 +80,18 @@ function connectionChanges(
     const change = { key, t, node, links: linksOf(node, { peer: event.peer, direction: 'both' }) };
     if (event.type === 'peer-connected') {
       if (states.get(link) === 'lost') {
-        changes.push({ ...change, what: 'Connections restored', isFailure: false });
+        changes.push({
+          ...change,
+          what: 'Connections restored',
+          verb: 'restored',
+          isFailure: false,
+        });
       }
       states.set(link, 'connected');
     } else if (states.get(link) === 'connected') {
       const isLost = !isExplained(node, t) && !isExplained(event.peer, t);
-      if (isLost) changes.push({ ...change, what: 'Connections lost', isFailure: true });
+      if (isLost)
+        changes.push({ ...change, what: 'Connections lost', verb: 'lost', isFailure: true });
       states.set(link, isLost ? 'lost' : 'explained');
     }
   }
@@ -90,6 +100,14 @@ function connectionChanges(
 
 const endsOf = (links: readonly LinkDirection[]): string[] =>
   [...new Set(links.flatMap(({ from, to }) => [from, to]))].sort(byId);
+
+/** null unless exactly one node is an end of all the links. */
+function aroundOneNode(links: readonly LinkDirection[], verb: string): string | null {
+  const nodes = endsOf(links);
+  const shared = nodes.filter((id) => links.every(({ from, to }) => from === id || to === id));
+  const others = nodes.filter((id) => id !== shared[0]);
+  return shared.length === 1 ? `${list(others)} ${verb} their connections to ${shared[0]}` : null;
+}
 
 /** `n1, n2 | n3, n4` if exactly these links run between groups of nodes; otherwise each link. */
 function inWords(links: readonly LinkDirection[]): string {

@@ -4,7 +4,8 @@ import type { ClusterView } from '../src/history/cluster/cluster-view.js';
 import { frame, leading, process, status } from './fixtures.js';
 
 export interface Seen {
-  readonly process?: NodeProcess;
+  /** null for a node that the supervisor has not started. */
+  readonly process?: NodeProcess | null;
   /** Its latest status; null without one. */
   readonly words?: NodeStatus | null;
   /** Age of the status, ms. */
@@ -24,7 +25,9 @@ export function observedHistory(seen: Record<string, Seen> = {}): History {
   const history = new History();
   const t = now - 10_000;
   history.take({ t, kind: 'supervisor', link: 'open' });
-  const processes = Object.entries(all).map(([id, one]) => one.process ?? process(id));
+  const processes = Object.entries(all).flatMap(([id, one]) =>
+    one.process === null ? [] : (one.process ?? process(id)),
+  );
   history.take({ t, kind: 'processes', list: { processes } });
   for (const [node, { words = status(node), ageMs = 100 }] of Object.entries(all)) {
     if (words === null) continue;

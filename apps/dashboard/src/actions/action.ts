@@ -34,6 +34,8 @@ export interface Action {
   readonly busy: string | null;
   /** Why it is not available now; null if it is. */
   readonly unavailable: string | null;
+  /** Whether only the node's menu and the palette list it. */
+  readonly menuOnly: boolean;
   /** Whether it is available while the page shows the past. It still changes the present cluster. */
   readonly inPast: boolean;
   /** Whether it deletes data, removes a member, or cuts the links of the quorum. */
@@ -70,6 +72,7 @@ export function action(simple: Simple): Action {
     confirm: null,
     busy: null,
     unavailable: null,
+    menuOnly: false,
     inPast: false,
     loses: false,
   };
@@ -94,8 +97,9 @@ const remoteKinds = ['snapshot', 'transfer'];
 
 /** Chooses, from the actions on one node, those that get a button. */
 export function mainActionsOf(actions: readonly Action[]): Action[] {
+  const candidates = actions.filter(({ menuOnly }) => !menuOnly);
   const ofKinds = (kinds: readonly string[]) =>
-    kinds.flatMap((kind) => actions.filter(({ id }) => id.startsWith(`${kind}:`)));
+    kinds.flatMap((kind) => candidates.filter(({ id }) => id.startsWith(`${kind}:`)));
   const hasProcess = ofKinds(['start', 'kill']).length > 0;
   return ofKinds([...addingKinds, ...(hasProcess ? processKinds : remoteKinds)]).slice(0, 4);
 }

@@ -45,6 +45,10 @@ export const transferLeadership = (member: Address, to: string) =>
 export const forceElection = (node: Address) =>
   request(node, { method: 'POST', path: '/election' }, anyAnswer);
 
+/** The id keeps another node behind the same address from acting. */
+export const actOnItself = (node: Address, action: 'kill' | 'restart') =>
+  request(node, { method: 'POST', path: `/process/${action}`, query: { id: node.id } }, anyAnswer);
+
 /** Answers once the snapshot is durable. */
 export const takeSnapshot = (node: Address) =>
   request(node, { method: 'POST', path: '/snapshot' }, SnapshotTaken, slowMs);

@@ -53,7 +53,10 @@ export function createServices(
   const router = new Router(window);
   const playhead: Playhead = new Playhead(() => cluster.bounds);
   const range = new TimeRange(playhead);
-  const nodeCommands = new NodeCommands((id) => cluster.addressOf(id));
+  const nodeCommands = new NodeCommands(
+    (id) => cluster.addressOf(id),
+    (id) => cluster.present.nodes.some((node) => node.id === id && node.process !== null),
+  );
   const cluster: Cluster = new Cluster(window.location, playhead, {
     announce: (news) => {
       announcer.say(news.map(announcementText));

@@ -1,6 +1,6 @@
 import type { ProcessAction } from '@quorate/contract';
 import type { MachineCommand } from '../api/backend.js';
-import { forceElection, takeSnapshot } from '../api/node-api.js';
+import { actOnItself, forceElection, takeSnapshot } from '../api/node-api.js';
 import type { Address } from '../api/node-stream.js';
 import { actOn, forgetNode } from '../api/supervisor-api.js';
 import { noAddress, type Problem, problemOf } from '../api/failure.js';
@@ -13,7 +13,10 @@ export class NodeCommands {
   #pending = $state.raw<Readonly<Record<string, NodeCommand>>>({});
   #problems = $state.raw<Readonly<Record<string, Problem>>>({});
 
-  constructor(readonly addressOf: (id: string) => Address | null) {}
+  constructor(
+    readonly addressOf: (id: string) => Address | null,
+    private readonly isSupervised: (id: string) => boolean,
+  ) {}
 
   pending(id: string): NodeCommand | null {
     return this.#pending[id] ?? null;
@@ -48,12 +51,18 @@ export class NodeCommands {
     }
   }
 
-  async #ask(id: string, command: NodeCommand): Promise<void> {
+  async #ask(id: string, command: NodeCommand): Promise<unknown> {
     if (command === 'forget') return forgetNode(id);
-    if (command !== 'election' && command !== 'snapshot') return actOn(id, command);
+    if (command === 'election') return forceElection(this.#address(id));
+    if (command === 'snapshot') return takeSnapshot(this.#address(id));
+    const isOwn = (command === 'kill' || command === 'restart') && !this.isSupervised(id);
+    return isOwn ? actOnItself(this.#address(id), command) : actOn(id, command);
+  }
+
+  #address(id: string): Address {
     const node = this.addressOf(id);
     if (!node) throw noAddress(id);
-    await (command === 'election' ? forceElection(node) : takeSnapshot(node));
+    return node;
   }
 }
 

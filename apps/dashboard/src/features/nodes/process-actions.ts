@@ -1,4 +1,4 @@
-import type { ProcessAction } from '@quorate/contract';
+import { type ProcessAction, processControlObstacle } from '@quorate/contract';
 import { impactOf, type Disruption } from '../../actions/what-if/impact.js';
 import type { NodeView } from '../../history/cluster/node-view.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
@@ -21,13 +21,15 @@ const commands: Record<ProcessAction, { label: string; doing: string; key: strin
   wipe: { label: 'Wipe', doing: 'Wiping', key: null },
 };
 
+const startAdvice = 'its service manager can start it, or you can run its command again.';
+
 const disruptions: readonly ProcessAction[] = ['kill', 'stop', 'pause', 'restart', 'wipe'];
 
-/** Actions of the supervisor on node processes. */
+/** Actions on node processes. The supervisor performs them for its own nodes, and any other node for itself. */
 export function processActions(deps: Dependencies): Action[] {
   return deps.cluster.present.nodes.flatMap((node) => [
     ...possible(node).map((command) => processAction(command, node, deps)),
-    ...(isForgettable(node) ? [forgetting(node.id, deps)] : []),
+    ...(isForgettable(node) ? [forgetting(node, deps)] : []),
   ]);
 }
 
@@ -44,26 +46,38 @@ function possible({ process }: NodeView): readonly ProcessAction[] {
     case 'exited':
       return ['start', 'wipe'];
     case undefined:
-      return [];
+      return ['restart', 'kill'];
   }
 }
 
 function processAction(command: ProcessAction, node: NodeView, deps: Dependencies): Action {
   const { label, doing, key } = commands[command];
-  const { supervisor } = deps.cluster.present;
+  const unavailable = whyUnavailable(node, deps);
+  const menuOnly = !node.process && unavailable !== null;
   return action({
     id: `${command}:${node.id}`,
     group: 'node',
     node: node.id,
     label,
     name: `${label} ${node.id}`,
-    key,
+    key: menuOnly ? null : key,
+    menuOnly,
     loses: command === 'wipe',
     confirm: isDisruption(command) ? confirmation(command, node, deps) : null,
     busy: deps.nodeCommands.pending(node.id) === command ? `${doing} ${node.id}…` : null,
-    unavailable: supervisor === 'open' ? null : 'The supervisor is not responding.',
+    unavailable,
     run: () => void deps.nodeCommands.perform(node.id, command),
   });
+}
+
+function whyUnavailable(
+  { id, process, liveness, status }: NodeView,
+  deps: Dependencies,
+): string | null {
+  const { supervisor } = deps.cluster.present;
+  if (process) return supervisor === 'open' ? null : 'The supervisor is not responding.';
+  if (liveness === 'live') return processControlObstacle(id, status?.processControl);
+  return `${id} does not report to this page. If it is down, ${startAdvice}`;
 }
 
 /** Only a stopped node that is not a member can be forgotten. */
@@ -72,7 +86,8 @@ function isForgettable({ process, membership }: NodeView): boolean {
 }
 
 /** Also deletes the node's data. */
-function forgetting(id: string, deps: Dependencies): Action {
+function forgetting(node: NodeView, deps: Dependencies): Action {
+  const { id } = node;
   return action({
     id: `forget:${id}`,
     group: 'node',
@@ -88,20 +103,21 @@ function forgetting(id: string, deps: Dependencies): Action {
       word: id,
     },
     busy: deps.nodeCommands.pending(id) === 'forget' ? `Deleting ${id}…` : null,
-    unavailable:
-      deps.cluster.present.supervisor === 'open' ? null : 'The supervisor is not responding.',
+    unavailable: whyUnavailable(node, deps),
     run: () => void deps.nodeCommands.perform(id, 'forget'),
   });
 }
 
-/** One click starts or resumes the node again, so only the loss of the quorum or of data needs a confirmation. */
+/** One click starts or resumes a supervisor's node again, so there only the loss of the quorum or of data needs a confirmation. */
 function confirmation(command: Disruption, node: NodeView, deps: Dependencies): Confirm | null {
   const impact = impactOf(command, node, deps.cluster.present, deps.nodeCommands.busyNodes);
-  if (command !== 'wipe' && impact.whatIf.after.tolerance >= 0) return null;
+  if (node.process && command !== 'wipe' && impact.whatIf.after.tolerance >= 0) return null;
+  const staysDown = !node.process && command === 'kill';
+  const warning = staysDown ? ` This page cannot start ${node.id} again: ${startAdvice}` : '';
   return {
-    grade: impact.grade,
+    grade: staysDown && impact.grade === 'click' ? 'dialog' : impact.grade,
     name: `Confirm ${command} ${node.id}`,
-    impact: impactText(impact),
+    impact: impactText(impact) + warning,
     whatIf: null,
     word: node.id,
   };

@@ -1,7 +1,7 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
 import { killed, leading, process } from '../../../test/fixtures.js';
-import { now } from '../../../test/observed.js';
+import { now, observedHistory } from '../../../test/observed.js';
 import { recordedElection } from '../../../test/recorded-election.js';
 import { Recorded } from '../../../test/recorded.js';
 import { renderWith, servicesAt } from '../../../test/services.js';
@@ -62,6 +62,11 @@ test('the suggestion moves on after a write, also if the key is removed again', 
     effects: [{ type: 'set', names: { first: ['greeting'], more: 0 } }],
   });
   expect(nextStep(history, history.viewAt(now), false)).toMatch(/^kill the leader/);
+});
+
+test('no suggestion kills a leader that the supervisor could not start again', () => {
+  const history = observedHistory({ n1: { words: leading('n1', { keys: 1 }), process: null } });
+  expect(nextStep(history, history.viewAt(now), false)).toMatch(/^join a node/);
 });
 
 test('a dismissed suggestion is a stored setting', async () => {

@@ -3,10 +3,11 @@
   import { useCluster } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import CopyButton from '../../../ui/CopyButton.svelte';
+  import NodeEvents from './NodeEvents.svelte';
   import NodeTable from './NodeTable.svelte';
   import ProcessLog from './ProcessLog.svelte';
 
-  /** One node: its row, its broken connections, and the output of its process. */
+  /** One node: its row, its broken connections, and the output of its process or else its events. */
   const { id }: { id: string } = $props();
 
   const cluster = useCluster();
@@ -36,7 +37,9 @@
     {#if node.membership === 'removed'}<p>
         The cluster has removed it. It is inactive until it joins again.
       </p>{/if}
-    {#if !process}<p>Started elsewhere: it cannot be stopped or started here.</p>{/if}
+    {#if !process}<p>
+        Started elsewhere: only its service manager or its command can start it.
+      </p>{/if}
     {#if node.liveness === 'live'}
       {#each status?.connections.filter(({ connected }) => !connected) ?? [] as peer (peer.id)}
         <p class="warning">
@@ -46,7 +49,7 @@
     {:else if problem}
       <p class="warning">Connection: {problem}</p>
     {/if}
-    {#if process && !backend().isSimulated}<ProcessLog {process} />{/if}
+    {#if !process}<NodeEvents {id} />{:else if !backend().isSimulated}<ProcessLog {process} />{/if}
   {:else}
     <p>There is no node {id}.</p>
   {/if}

@@ -1,6 +1,6 @@
 import { fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { renderWith, servicesSeeing } from '../../../../test/services.js';
+import { renderWith, servicesAt, servicesSeeing } from '../../../../test/services.js';
 import {
   blank,
   killed,
@@ -11,6 +11,7 @@ import {
   three,
 } from '../../../../test/fixtures.js';
 import { now, observed } from '../../../../test/observed.js';
+import { Story } from '../../../../test/story.js';
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
 import { settleMs } from '../../../state/confirmation.svelte.js';
 import type { Services } from '../../../app/services.js';
@@ -78,7 +79,19 @@ test('a node that this supervisor did not start cannot be stopped here', () => {
   const view = observed({ n1: { words: leading('n1', { members }) } });
   show('n7', view);
   expect(screen.getByText(/Started elsewhere/)).toBeTruthy();
-  expect(screen.queryByRole('button', { name: /Kill/ })).toBeNull();
+  expect(screen.queryByRole('button', { name: /^(Start|Stop|Pause)/ })).toBeNull();
+});
+
+test('a node without a supervisor shows its own events up to the playhead, newest first', () => {
+  const { history } = new Story()
+    .happens(900, 'n2', 'started', { text: 'first' })
+    .happens(800, 'n2', 'started', { text: 'second' })
+    .happens(700, 'n3', 'started', { text: 'foreign' })
+    .happens(100, 'n2', 'started', { text: 'later' });
+  history.take({ t: now - 600, kind: 'processes', list: { processes: [process('n1')] } });
+  renderWith(servicesAt(history, now - 500), NodePage, { id: 'n2' });
+  const events = screen.getByRole('region', { name: 'Latest events' });
+  expect(words(events)).toMatch(/^Latest events [\d:.]+ second ?[\d:.]+ first$/);
 });
 
 test('a blank node can be joined, through the leader', async () => {

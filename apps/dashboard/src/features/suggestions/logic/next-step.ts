@@ -24,7 +24,8 @@ export function nextStep(history: History, view: ClusterView, hasReplayed: boole
     ({ id, status }) => !!status?.keys || effectsOf(history.of(id), -Infinity, view.at).length > 0,
   );
   if (!hasKilled && !hasWritten) return 'write a key, and watch it reach every log.';
-  if (!hasKilled && view.verdict.tolerance) {
+  const canStartAgain = view.nodes.some(({ id, process }) => id === leader && process !== null);
+  if (!hasKilled && view.verdict.tolerance && canStartAgain) {
     return `kill the leader ${leader}, and see who takes over.`;
   }
   const [first, last] = [memberships[0], memberships.at(-1)];

@@ -74,19 +74,38 @@ it.each(tutorials)(
   },
 );
 
-it('three nodes in three terminals answer /join, /set, /get and /remove', async () => {
-  const [starts, calls] = await withFreePorts(samplesOf('docs/operations/by-hand.md', 'shell'));
-  await Promise.all(
-    starts!.match(/.+/g)!.map((line) => {
+/** Starts the dashboard with a documented command, and sends the requests of its buttons. */
+async function restartAndKillIn(command: string, nodes: readonly Program[]): Promise<void> {
+  const port = await freePorts(1);
+  const dashboard = terminalWith(`${command.trim()} --port ${port}`);
+  for (const [at, node] of nodes.entries()) {
+    const url = `http://127.0.0.1:${port}/nodes/n${at + 1}`;
+    await dashboard.until('it reaches the node', async () => (await fetch(`${url}/status`)).ok);
+    const action = node === nodes.at(-1) ? 'kill' : 'restart';
+    expect((await fetch(`${url}/process/${action}`, { method: 'POST' })).status).toBe(202);
+    if (action === 'kill') await node.exit;
+    else await node.until('it listens again', () => /stopped.*listening/s.test(node.output));
+  }
+}
+
+it('three nodes in three terminals answer /join, /set, /get and /remove, and the dashboard restarts and kills them', async () => {
+  const [starts, calls, dashboard] = await withFreePorts(
+    samplesOf('docs/operations/by-hand.md', 'shell'),
+  );
+  const nodes = await Promise.all(
+    starts!.match(/.+/g)!.map(async (line) => {
       const status = `http://127.0.0.1:${/HTTP_SERVER_PORT=(\d+)/.exec(line)![1]}/status`;
-      return terminalWith(line).until('the node answers', async () => (await fetch(status)).ok);
+      const node = terminalWith(line);
+      await node.until('the node answers', async () => (await fetch(status)).ok);
+      return node;
     }),
   );
   const output = await outputOf(terminalWith(calls!.replaceAll('curl', 'curl --fail-with-body')));
   expect(output).toMatch(/\}hello\{.*"existed":true\}$/);
+  await restartAndKillIn(dashboard!, nodes);
 });
 
-it('examples/join forms a cluster from the installed package, and pump.sh writes 1,000 keys', async () => {
+it('examples/join forms a cluster from the installed package, pump.sh writes 1,000 keys, and the dashboard restarts and kills nodes', async () => {
   const examples = 'node_modules/quorate/examples';
   const page = join(project, examples, 'join/README.md');
   const scripts = ['join/startn1', 'join/startn2', 'join/startn3', 'three-terminals/pump'];
@@ -97,10 +116,12 @@ it('examples/join forms a cluster from the installed package, and pump.sh writes
   const [starts, ...calls] = samplesOf(page, 'shell').map((block) =>
     block.replaceAll('examples', examples).replaceAll('curl', 'curl --fail-with-body'),
   );
+  const dashboard = calls.pop()!;
   const nodes = starts!.match(/.+/g)!.map(terminalWith);
   await Promise.all(nodes.map((node) => node.printed('listening')));
   expect(await outputOf(terminalWith(calls.join('')))).toMatch(/1000 keys are written\n1000$/);
   for (const line of samplesOf(page, 'output').join('').match(/.+/g)!) {
     await nodes[0]!.printed(line);
   }
+  await restartAndKillIn(dashboard, nodes);
 }, 300_000);

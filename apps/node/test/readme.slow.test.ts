@@ -12,7 +12,7 @@ async function outputOf(script: string): Promise<string> {
   return shell.stdout;
 }
 
-it('the commands of the README set, get and remove a key, and join and remove a fourth node', async () => {
+it('the commands of the README set, get and remove a key, and join, restart and remove a fourth node', async () => {
   await using cluster = await Cluster.start(HostedNode, 3);
   const port = await freePorts(2);
   const volume = temporaryFolder(onTestFinished);
@@ -29,6 +29,9 @@ it('the commands of the README set, get and remove a key, and join and remove a 
   await extra.until('it listens', answers('/status'));
   await outputOf(join!);
   await extra.until('it is a ready member', answers('/health/ready'));
+  await outputOf(`curl -X POST 127.0.0.1:${port}/process/restart`);
+  await extra.printed('stopped');
+  await extra.until('it is ready again', answers('/health/ready'));
 
   await outputOf(remove!);
   const leader = await cluster.settled();

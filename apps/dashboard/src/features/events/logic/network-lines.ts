@@ -58,6 +58,9 @@ function faultChanges({ faults }: Timeline): LinkChange[] {
   });
 }
 
+const lost = { what: 'Connections lost', verb: 'lost', isFailure: true } as const;
+const restored = { what: 'Connections restored', verb: 'restored', isFailure: false } as const;
+
 /** Connections that closed although no process is known to have stopped: a real partition, or a node that runs elsewhere. */
 function connectionChanges(
   { processEvents }: Timeline,
@@ -79,19 +82,11 @@ function connectionChanges(
     const link = [node, event.peer].sort().join();
     const change = { key, t, node, links: linksOf(node, { peer: event.peer, direction: 'both' }) };
     if (event.type === 'peer-connected') {
-      if (states.get(link) === 'lost') {
-        changes.push({
-          ...change,
-          what: 'Connections restored',
-          verb: 'restored',
-          isFailure: false,
-        });
-      }
+      if (states.get(link) === 'lost') changes.push({ ...change, ...restored });
       states.set(link, 'connected');
     } else if (states.get(link) === 'connected') {
       const isLost = !isExplained(node, t) && !isExplained(event.peer, t);
-      if (isLost)
-        changes.push({ ...change, what: 'Connections lost', verb: 'lost', isFailure: true });
+      if (isLost) changes.push({ ...change, ...lost });
       states.set(link, isLost ? 'lost' : 'explained');
     }
   }

@@ -47,7 +47,7 @@ test(
         stateMachine: largeCounter(),
       });
     const nodes = await Promise.all(places.map(open));
-    onTestFinished(async () => void (await Promise.all(nodes.map((node) => node.close()))));
+    for (const n of places) onTestFinished(() => nodes[n]!.close());
     const readyLeader = () =>
       until(
         'a ready cluster',

@@ -1,16 +1,18 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { systemClock } from '../driver/clock.js';
-import { inMemory } from '../placement/in-memory.js';
+import { memoryLog } from '../storage/memory-log.js';
+import { memoryNetwork } from '../transport/memory-transport.js';
 import { RaftNode } from './raft-node.js';
 
 test('a short log is applied when `open()` resolves, even if its commands are slow', async () => {
-  const { log } = inMemory();
+  const log = memoryLog();
   let applied = 0;
   const open = () =>
     RaftNode.open({
-      ...inMemory(),
+      id: 'n1',
+      initialMembers: [{ id: 'n1', address: 'n1:9000' }],
+      transport: memoryNetwork().transport('n1:9000'),
       log,
-      snapshots: undefined,
       clock: { ...systemClock, now: () => systemClock.now() + applied * 10 },
       stateMachine: { apply: () => ++applied },
     });

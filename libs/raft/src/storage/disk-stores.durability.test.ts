@@ -37,7 +37,7 @@ async function watchedVolume() {
   const log = fileLog({ dir: join(root, 'data/n1') });
   const snapshots = fileSnapshots({ dir: join(root, 'snapshots') });
   await snapshots.open((await log.open('n1')).identity);
-  onTestFinished(async () => void (await Promise.all([log.close(), snapshots.close()])));
+  for (const store of [log, snapshots]) onTestFinished(() => store.close());
   return { root, log, snapshots, synced, spies };
 }
 

@@ -9,7 +9,7 @@ test('the empty configuration of a restored backup is no membership change', () 
     { index: 0, members: [], outgoing: null },
   ].map((configuration, t) => {
     const event = { type: 'configuration-changed', configuration, committed: false };
-    return { key: `${t}`, t, node: 'n2', run: 'a', event } as ReportedEvent;
+    return { key: `${t}`, t, node: 'n2', run: 'a', event } as unknown as ReportedEvent;
   });
   expect(membershipsOf(events).map(({ index }) => index)).toEqual([900]);
 });

@@ -204,10 +204,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
       await withLog(volume(), async (log) => {
         await fill(log, 40);
         const compactions = [log.compact(10), log.compact(30), log.compact(20)];
-        for (let index = 41; index <= 60; index += 1) {
-          await log.write([writeOf({ commit: index - 1, entries: [large(index)] })]);
-        }
-        await Promise.all(compactions);
+        await Promise.all([...compactions, fill(log, 60, 41)]);
       });
       checkHolds(await stateOf(volume()), { compacted: 30, last: 60 });
     },
@@ -296,9 +293,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
       await withLog(volume(), async (log) => {
         await fill(log, 60);
         await log.compact(55, 5);
-        const reading = log.readEntries?.(6, 1);
-        for (const entry of largeRange(61, 100)) await log.write([writeOf({ entries: [entry] })]);
-        await reading;
+        await Promise.all([log.readEntries?.(6, 1), fill(log, 100, 61)]);
         await checkReads(log, largeRange(6, 100));
         await log.compact(90, 50);
         await checkReads(log, largeRange(51, 100));
@@ -355,8 +350,8 @@ async function checkReads(log: LogStore, expected: readonly Entry[]): Promise<vo
   await rejects(log.readEntries((expected.at(-1)?.index ?? 0) + 1, 1), 'failed');
 }
 
-async function fill(log: LogStore, last: number): Promise<void> {
-  for (let index = 1; index <= last; index += 1) {
+async function fill(log: LogStore, last: number, from = 1): Promise<void> {
+  for (let index = from; index <= last; index += 1) {
     await log.write([writeOf({ commit: index - 1, entries: [large(index)] })]);
   }
 }

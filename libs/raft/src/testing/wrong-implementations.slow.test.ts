@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { deserialize, serialize } from 'node:v8';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { LogWrite } from '../core/effects.js';
@@ -58,6 +59,27 @@ function testSuite<T, Subject>(
 const asText = (data: Uint8Array) => Buffer.from(Buffer.from(data).toString());
 
 describe('logStoreSuite', () => {
+  test.each(['compact', 'readEntries'])(
+    'leaves no unhandled rejection if `%s` fails during a write',
+    async (method) => {
+      vi.useRealTimers();
+      const bug: Bug<LogStore> = (log) => ({
+        write: (batch) => setImmediate().then(() => log.write(batch)),
+        [method]: () => Promise.reject(new Error('broken')),
+      });
+      const runs = logStoreSuite.map((each) => {
+        return each.run(() => {
+          const log = withBug(memoryLog(), bug);
+          return Promise.resolve(() => log);
+        });
+      });
+      expect(await Promise.allSettled(runs)).toContainEqual({
+        status: 'rejected',
+        reason: new Error('broken'),
+      });
+    },
+  );
+
   const changesWrites =
     (change: (write: LogWrite, batch: readonly LogWrite[]) => Partial<LogWrite>): Bug<LogStore> =>
     (log) => ({

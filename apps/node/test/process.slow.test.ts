@@ -173,12 +173,27 @@ describe('both are rejected, with the reason,', () => {
     await expectRejected(node, 'volume-lost', 'the only copy');
   });
 
+  it.each(['', '/log/00000001.log', '/snapshots'])(
+    'immediately after the deletion of VOLUME%s',
+    async (path) => {
+      const node = await started();
+      for (const step of ['/bootstrap', '/snapshot'])
+        await success(node.fetch(step, { method: 'POST' }));
+      await rm(node.volumeDir + path, { recursive: true, maxRetries: 5 });
+      for (const action of ['restart', 'kill']) {
+        expect((await failure(ask(node, action), 409, 'conflict')).message).toContain(
+          'the only copy',
+        );
+      }
+    },
+  );
+
   it('if the query or a form names another node', async () => {
     const node = await started();
     const form = { body: new URLSearchParams({ id: 'n2' }) };
     for (const action of ['kill', 'restart']) {
       for (const response of [await ask(node, `${action}?id=n2`), await ask(node, action, form)]) {
-        expect((await failure(response, 409, 'conflict')).message).toContain('is n1, not n2');
+        expect((await failure(response, 409, 'conflict')).message).toContain("is n1, not 'n2'");
       }
     }
     expect((await node.status()).processControl).toBe('offered');

@@ -17,20 +17,20 @@ export class ProcessController {
 
   @Post('kill')
   @Endpoint(routes.killNode, 'Crash this node, without a leadership transfer', details)
-  killNode(
+  async killNode(
     @Query({ schema: routes.killNode.query }) { id }: ProcessQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
-  ): ProcessAccepted {
-    return accept(reply, this.processes.processOf(id).kill);
+  ): Promise<ProcessAccepted> {
+    return accept(reply, (await this.processes.processOf(id)).kill);
   }
 
   @Post('restart')
   @Endpoint(routes.restartNode, 'Stop this node cleanly, and start it from its volume', details)
-  restartNode(
+  async restartNode(
     @Query({ schema: routes.restartNode.query }) { id }: ProcessQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
-  ): ProcessAccepted {
-    return accept(reply, this.processes.processOf(id).restart);
+  ): Promise<ProcessAccepted> {
+    return accept(reply, (await this.processes.processOf(id)).restart);
   }
 }
 

@@ -1,4 +1,4 @@
-import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { type ProcessControl, processControlObstacle } from '@quorate/contract';
 import type { Config } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
@@ -13,43 +13,36 @@ export interface OwnProcess {
 
 /** Decides whether a request may kill or restart this node. As with all fault injection, the quorum is not checked. */
 @Injectable()
-export class ProcessService implements OnModuleInit {
-  #isVolumeLost = false;
-
+export class ProcessService {
   constructor(
     private readonly raft: RaftService,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(OWN_PROCESS) private readonly own: OwnProcess | null,
   ) {}
 
-  onModuleInit(): void {
-    void this.#watchVolume();
-  }
-
   /** `chaos-off` comes last, because its advice is useless or harmful in the other cases. */
   get control(): ProcessControl {
     if (this.own === null) return 'embedded';
-    if (this.#isVolumeLost) return 'volume-lost';
+    if (this.raft.node.internals.isVolumeLost()) return 'volume-lost';
     if (this.config.isSupervised) return 'supervised';
     return this.config.chaos ? 'offered' : 'chaos-off';
   }
 
   /** @throws HttpError 404, 409 unless this is the intended node, and it offers control of its process */
-  processOf(intendedId = this.config.id): OwnProcess {
-    const { control, own, config } = this;
+  async processOf(intendedId = this.config.id): Promise<OwnProcess> {
+    const { own, config } = this;
     if (intendedId !== config.id) {
-      const message = `This node is ${config.id}, not ${intendedId}. Send the request to that node's own address. Nothing was changed.`;
+      const message = `This node is ${config.id}, not '${intendedId}'. Send the request to that node's own address. Nothing was changed.`;
       throw new HttpError(409, errorBody('conflict', message));
+    }
+    let { control } = this;
+    // The node notices a loss only after a grace period.
+    if (control === 'offered' && !(await this.raft.node.internals.isVolumeInPlace())) {
+      control = 'volume-lost';
     }
     if (own !== null && control === 'offered') return own;
     const message = `${processControlObstacle(config.id, control)} Nothing was changed.`;
     if (control === 'chaos-off') throw new HttpError(404, errorBody(control, message));
     throw new HttpError(409, errorBody('conflict', message));
-  }
-
-  async #watchVolume(): Promise<void> {
-    for await (const { type } of this.raft.node.events({ since: 1 })) {
-      this.#isVolumeLost ||= type === 'volume-lost';
-    }
   }
 }

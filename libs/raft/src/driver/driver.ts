@@ -195,6 +195,13 @@ export class Driver<Result = unknown> implements NodeContext {
     this.step({ type: 'reconfigure', timing: tuning.timing, limits: tuning.limits });
   }
 
+  async isVolumeInPlace(): Promise<boolean> {
+    for (const store of [this.log, this.snapshots?.options.store]) {
+      if ((await store?.isInPlace?.()) === false) return false;
+    }
+    return true;
+  }
+
   private volumeLost(reason: string): void {
     this.isVolumeLost = true;
     this.writer.failPermanently();

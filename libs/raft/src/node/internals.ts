@@ -14,6 +14,10 @@ export interface NodeInternals {
     'aborted' | 'commandFailed' | 'deadline' | 'refusedBySessions' | 'stopped'
   >;
   readonly meters: Pick<Meters, 'pauses' | 'takeLongest'>;
+  /** Whether the node has reported `volume-lost`, which takes a few seconds. */
+  isVolumeLost(): boolean;
+  /** Whether a start at this moment would find the log and the latest snapshot. */
+  isVolumeInPlace(): Promise<boolean>;
   isConnected(peer: NodeId): boolean;
   /** Followers that hear the leader, but cannot connect to it. A follower reports itself, and a leader its followers. */
   cutOff(): NodeId[];

@@ -96,6 +96,8 @@ export class RaftNode<Result> implements AsyncDisposable {
       onClosing: (stop) => void parts.onClosing.push(stop),
       failures: parts.driver.failures,
       meters: parts.driver.meters,
+      isVolumeLost: () => parts.driver.isVolumeLost,
+      isVolumeInPlace: () => parts.driver.isVolumeInPlace(),
       isConnected: (peer) => parts.peers.isConnected(peer),
       cutOff: () => parts.cutOff,
       replicaUnreadiness: () => parts.replicaUnreadiness,

@@ -30,6 +30,7 @@ export function fileLog(options: FileLogOptions): LogStore {
     ...logParts(dir, watch.files),
     lock: () => lockVolume(diskFiles, dir),
     watchForLoss: (lost) => watch.start(lost),
+    isInPlace: async () => (await watch.findLoss()) === null,
   });
 }
 

@@ -85,6 +85,10 @@ export class FileLog implements LogStore {
     return this.parts.watchForLoss?.(lost) ?? (() => undefined);
   }
 
+  async isInPlace(): Promise<boolean> {
+    return this.parts.isInPlace?.() ?? true;
+  }
+
   async close(): Promise<void> {
     const opened = this.opened;
     if (opened === null) return;

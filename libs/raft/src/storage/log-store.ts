@@ -121,6 +121,12 @@ export interface LogStore {
    */
   watchForLoss?(lost: (reason: string) => void): () => void;
 
+  /**
+   * Makes the check of `watchForLoss` now, without a grace period.
+   * @internal
+   */
+  isInPlace?(): Promise<boolean>;
+
   /** Waits for calls in flight, then releases the volume. May be called twice, and `open` may follow. */
   close(): Promise<void>;
 }

@@ -69,6 +69,12 @@ export interface SnapshotStore {
    */
   watchForLoss?(lost: (reason: string) => void): () => void;
 
+  /**
+   * Makes the check of `watchForLoss` now, without a grace period.
+   * @internal
+   */
+  isInPlace?(): Promise<boolean>;
+
   /** Waits for calls in flight, then closes the files. May be called twice, and `open` may follow. */
   close(): Promise<void>;
 }

@@ -43,7 +43,7 @@ export class Snapshots {
   private readonly sentInFull = new WeakMap<SnapshotInfo, Set<NodeId>>();
 
   constructor(
-    private readonly options: SnapshotOptions,
+    readonly options: SnapshotOptions,
     private readonly driver: NodeContext,
     private readonly writer: Pick<LogWriter, 'whenDurable' | 'durableBatches'>,
     private readonly log: Pick<LogStore, 'compact' | 'readEntries'>,

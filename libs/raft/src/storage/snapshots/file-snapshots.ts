@@ -119,6 +119,10 @@ export class FileSnapshots implements SnapshotStore {
     return this.place.poll?.(() => directory.findLostPath(), report) ?? (() => undefined);
   }
 
+  async isInPlace(): Promise<boolean> {
+    return !(await this.opened?.directory.findLostPath());
+  }
+
   /** A save in flight stops after its current chunk, and rejects. */
   async close(): Promise<void> {
     const { opened } = this;

@@ -44,6 +44,7 @@ export interface VolumeParts {
   readonly lock: (files: VolumeFiles, dir: string) => Promise<VolumeLock>;
   /** Absent on simulated disks, which no other process can change. */
   readonly watchForLoss?: LogStore['watchForLoss'];
+  readonly isInPlace?: () => Promise<boolean>;
 }
 
 export interface Volume {

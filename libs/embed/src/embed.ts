@@ -81,8 +81,8 @@ export class StartError extends Error {
 
 /**
  * Starts a whole node in this process, with the environment variables of `quorate node`. Without them, it is a single-node cluster.
- * Resolves when its volume is loaded, and does not wait for other nodes. A long log is still being applied then, and only
- * a linearizable read waits for that.
+ * Resolves when its volume is loaded, and does not wait for other nodes. Beyond its first 32 small entries, the log may
+ * still be replaying then. Only a linearizable read waits for the rest.
  * @throws StartError; you can then call it again with the same states
  * @example
  * ```ts

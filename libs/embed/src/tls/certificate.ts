@@ -63,7 +63,7 @@ export class Certificate<Name extends string = 'key'> {
     const days = Math.floor((this.expiresAt.getTime() - Date.now()) / DAY_MS);
     if (days >= WARN_DAYS) return null;
     const state = days < 0 ? 'has expired' : `expires in ${days} days`;
-    return `${this.#chain.expiring} ${state}, ${this.expiresAt.toISOString()}. Replace the file. The node does not need a restart. The steps are in docs/operations/secure.md#renewing-certificates.`;
+    return `${this.#chain.expiring} ${state}, ${this.expiresAt.toISOString()}. Replace the file. The node does not need a restart. For 'quorate init --renew' and CA rotation, see docs/operations/secure.md.`;
   }
 
   /** Calls the listener with the new files after each change. */

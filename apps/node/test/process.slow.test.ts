@@ -177,8 +177,9 @@ describe('both are rejected, with the reason,', () => {
     'immediately after the deletion of VOLUME%s',
     async (path) => {
       const node = await started();
-      for (const step of ['/bootstrap', '/snapshot'])
+      for (const step of ['/bootstrap', '/snapshot']) {
         await success(node.fetch(step, { method: 'POST' }));
+      }
       await rm(node.volumeDir + path, { recursive: true, maxRetries: 5 });
       for (const action of ['restart', 'kill']) {
         expect((await failure(ask(node, action), 409, 'conflict')).message).toContain(

@@ -112,7 +112,9 @@ describe.each(releases.filter(({ version }) => version !== '0.2'))(
       const placeOf = (error: string) => /.*?TS\d+/.exec(error)![0];
       const isNew = (error: string) => !known.map(placeOf).includes(placeOf(error));
       expect((await typeErrorsIn(project, 'mjs')).filter(isNew)).toEqual([]);
-      expect(known.filter((error) => !/^(pages|tutorial)\/.*\.mjs/.test(error))).toEqual([]);
+      // The types of Node.js 20 lack node:sqlite.
+      const expected = /^(pages|tutorial)\/.*\.mjs|Cannot find name 'node:sqlite'/;
+      expect(known.filter((error) => !expected.test(error))).toEqual([]);
     });
 
     it('run against a cluster, and print what their comments say', async () => {

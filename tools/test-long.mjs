@@ -78,11 +78,16 @@ const parts = {
   'nest-upgrades': [10, long('apps/cli', 'nest/releases')],
   nest: [8, long('apps/cli', "test/nest --exclude '**/releases.*'")],
   compatibility: [
+    5,
+    'npm run --silent prepare',
+    deep('packaging', "test/released --exclude '**/{client,actions}*'"),
+  ],
+  'client-compatibility': [
     14,
     'npm run --silent prepare',
-    deep('packaging', "test/released --exclude '**/actions*'"),
+    deep('packaging', 'test/released/client'),
   ],
-  'more-compatibility': [
+  'action-compatibility': [
     14,
     'npm run --silent prepare',
     deep('packaging', 'test/released/actions'),

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import type { LogWrite } from '../core/effects.js';
 import { EntryBatch } from '../core/entry-batch.js';
 import type { Entries, Entry } from '../core/entry.js';
+import { sha256 } from '../platform.js';
 import type { LogStore, StoredState } from '../storage/log-store.js';
 import { everyByte, highIndex, type SuiteCase, rejects } from './suite.js';
 import { entryOf, logWrite } from './writes.js';
@@ -71,7 +72,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
       });
       const state = await stateOf(volume());
       assert.deepEqual(state.hardState, { term: 2, votedFor: null });
-      assert.equal(state.commitIndex, 2);
+      assert.deepEqual({ commitIndex: state.commitIndex }, { commitIndex: 2 });
       assert.deepEqual(plain(state.entries), plain(entries));
     },
   },
@@ -153,7 +154,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
         await log.write([writeOf({ entries: [entryOf(1, 1, 'good')] })]);
       });
       const state = await stateOf(volume());
-      assert.equal(state.hardState.term, 0);
+      assert.equal(state.hardState.term, 0, 'expected a rejected write to leave the term at 0');
       assert.deepEqual(plain(state.entries), plain([entryOf(1, 1, 'good')]));
     },
   },
@@ -166,7 +167,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
         const base = { index: 10, term: 3 };
         await log.write([writeOf({ base, commit: 10, entries: [entryOf(11, 4, 'c')] })]);
         await assert.rejects(log.write([writeOf({ entries: [entryOf(13, 4, 'gap')] })]));
-        await log.write([writeOf({ entries: [entryOf(12, 4, 'd')] })]);
+        await log.write([writeOf({ commit: 10, entries: [entryOf(12, 4, 'd')] })]);
       });
       const { base, commitIndex, entries } = await stateOf(volume());
       assert.deepEqual({ base, commitIndex }, { base: { index: 10, term: 3 }, commitIndex: 10 });
@@ -192,7 +193,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
       await withLog(volume(), (log) => log.compact(40));
       await withLog(volume(), async (log) => {
         await log.compact(20);
-        await log.write([writeOf({ entries: [large(61)] })]);
+        await log.write([writeOf({ commit: 60, entries: [large(61)] })]);
       });
       checkHolds(await stateOf(volume()), { compacted: 40, last: 61 });
     },
@@ -233,7 +234,7 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
         await log.adopt('c1');
         await log.adopt('c1');
         await fill(log, 1);
-        await rejects(log.adopt('c2'), 'foreign', /cluster c1 .* cluster c2/);
+        await rejects(log.adopt('c2'), 'foreign', /cluster c1.*cluster c2/);
       });
       assert.equal((await stateOf(volume())).identity.clusterId, 'c1');
     },
@@ -362,14 +363,15 @@ function checkHolds(state: StoredState, { compacted, last }: { compacted: number
     base.index <= compacted,
     `entry ${base.index} was discarded, but only entries up to ${compacted} may be`,
   );
-  assert.equal(base.term, base.index);
+  assert.equal(base.term, base.index, `expected base.term ${base.index}, but got ${base.term}`);
   assert.deepEqual(plain(entries), plain(largeRange(base.index + 1, last)));
 }
 
-/** Entries in a form that is equal for every type of byte array. */
+/** Entries in a form that is equal for every type of byte array, and short enough for a diff. */
 function plain(entries: Entries) {
-  return [...entries].map((entry) => ({
-    ...entry,
-    data: Buffer.from(entry.data).toString('latin1'),
-  }));
+  return [...entries].map(({ data, ...rest }) => {
+    assert.ok(ArrayBuffer.isView(data), `expected a Uint8Array as the data of entry ${rest.index}`);
+    const text = Buffer.from(data).toString('latin1', 0, 32);
+    return { ...rest, data: `${data.length} bytes: ${text}`, sha256: sha256(data).toString('hex') };
+  });
 }

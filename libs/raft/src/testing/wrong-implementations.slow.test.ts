@@ -5,7 +5,8 @@ import type { LogWrite } from '../core/effects.js';
 import type { Entry } from '../core/entry.js';
 import type { Message } from '../core/message.js';
 import type { SnapshotInfo, SnapshotMeta } from '../core/snapshot.js';
-import type { LogStore } from '../storage/log-store.js';
+import { StorageError } from '../errors.js';
+import type { LogStore, StoredState } from '../storage/log-store.js';
 import { memoryLog } from '../storage/memory-log.js';
 import type { SnapshotStore } from '../storage/snapshot-store.js';
 import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
@@ -130,6 +131,46 @@ describe('logStoreSuite', () => {
       base: base && { ...base, index: base.index >>> 0 },
     })),
     'compacts one entry too many': (log) => ({ compact: (upTo) => log.compact(upTo + 1) }),
+  });
+
+  const changesState =
+    (change: (state: StoredState) => object): Bug<LogStore> =>
+    (log) => ({ open: (id) => log.open(id).then((state) => ({ ...state, ...change(state) })) });
+  const run = async (variant: Bug<LogStore>) => {
+    for (const each of logStoreSuite) await each.run(blank(memoryLog, variant));
+  };
+
+  test.each<[string, Bug<LogStore>]>([
+    ['commitIndex', changesWrites(() => ({ commit: 0 }))],
+    ['65536 bytes', changesEntries(({ data }) => ({ data: data.subarray(0, 65_536) }))],
+    [
+      'Uint8Array as the data of entry 1',
+      changesState(({ entries }) => ({
+        entries: [...entries].map((entry) => ({ ...entry, data: {} })),
+      })),
+    ],
+  ])('names what is wrong: %s', (text, bug) => expect(run(bug)).rejects.toThrow(text));
+
+  test('passes a store that returns the commit index of its last write', async () => {
+    const running = run((log) => {
+      let commitIndex = 0;
+      return {
+        ...changesState(() => ({ commitIndex }))(log),
+        async write(batch) {
+          await log.write(batch);
+          commitIndex = batch.at(-1)!.commit;
+        },
+      };
+    });
+    await expect(running).resolves.toBeUndefined();
+  });
+
+  test('passes a store that names both clusters in its own words', async () => {
+    const foreign = new StorageError('foreign', 'cluster c1, not cluster c2');
+    const running = run((log) => ({
+      adopt: (id) => (id === 'c2' ? Promise.reject(foreign) : log.adopt(id)),
+    }));
+    await expect(running).resolves.toBeUndefined();
   });
 });
 

@@ -3,7 +3,7 @@ const obstacles = {
     'is embedded, and never ends or restarts its application. Use the service manager of that application.',
   supervised: "runs under a supervisor. Kill or restart it in that supervisor's dashboard.",
   'volume-lost':
-    'has lost its volume, so its memory may hold the only copy of the data. Its log says how to save the data.',
+    'has lost its volume, so its memory may hold the only copy of the data. Within seconds of the loss, its log says how to save the data.',
   'chaos-off':
     'has fault injection disabled. To kill or restart it, start it with QUORATE_CHAOS=on.',
 };

@@ -19,6 +19,7 @@ test('films a write, a kill, the replay of the election and a restart for the RE
   await dashboard.expectHealthy();
   const leader = await dashboard.leader();
   await expect(first.logs).toContainText('no-op');
+  await first.settled();
 
   const gif = await animationOf(page, async () => {
     await type('Key', 'city');

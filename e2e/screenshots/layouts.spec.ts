@@ -16,8 +16,7 @@ test('saves each page in each size and theme to test-results, for a review of it
         await page.setViewportSize(size);
         for (const colorScheme of ['light', 'dark'] as const) {
           await page.emulateMedia({ colorScheme });
-          // Waits until the nodes have stopped moving.
-          if (address === 'cluster') await first.node('n2').hover({ trial: true });
+          if (address === 'cluster') await first.settled();
           const name = [state, address.replace(/\W.*?(\w+)=.*/, '-$1'), screen, colorScheme].join(
             '-',
           );

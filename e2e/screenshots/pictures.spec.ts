@@ -28,6 +28,7 @@ test('takes the screenshots of the documentation on a cluster with several failu
     await page.getByRole('textbox', { name: 'Value' }).fill('Lima');
     await first.button('Write').click();
     await expect(first.logs.getByTitle(/and applied/).filter({ hasText: 'Lima' })).toHaveCount(5);
+    await first.settled();
     await picture(page, 'dashboard');
   });
 
@@ -37,6 +38,7 @@ test('takes the screenshots of the documentation on a cluster with several failu
     await cluster.set(await dashboard.leaderAfter(leader), 'colour', 'green');
     await expect(first.logs.getByTitle(/and applied/).filter({ hasText: 'green' })).toHaveCount(3);
     await expect(first.node(leader)).toHaveAccessibleName(/Pre-candidate/);
+    await first.settled();
     await picture(page, 'partition');
     await first.healAll();
     await dashboard.expectHealthy();
@@ -55,6 +57,7 @@ test('takes the screenshots of the documentation on a cluster with several failu
     await dashboard.goTo('nodes');
     await picture(page, 'nodes');
     await dashboard.goTo('cluster?lanes=open');
+    await first.settled();
     await picture(page, 'lanes');
     await dashboard.goTo('metrics');
     const writer = new Writer(cluster, ['n1', 'n2', 'n3'], { pauseMs: 20 });

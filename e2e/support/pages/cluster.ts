@@ -46,6 +46,12 @@ export class ClusterPage {
     return this.ring.getByRole('button', { name });
   }
 
+  /** Waits until the nodes have stopped moving. They move whenever the ring's height changes. */
+  async settled(): Promise<void> {
+    await this.node('n3').hover({ trial: true });
+    await this.page.mouse.move(0, 0);
+  }
+
   async addNode(id: string): Promise<void> {
     await this.button('Join a node').click();
     await this.button('Join').press('Enter');

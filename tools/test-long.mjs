@@ -83,12 +83,12 @@ const parts = {
     deep('packaging', "test/released --exclude '**/{client,actions}*'"),
   ],
   'client-compatibility': [
-    14,
+    10,
     'npm run --silent prepare',
     deep('packaging', 'test/released/client'),
   ],
   'action-compatibility': [
-    14,
+    9,
     'npm run --silent prepare',
     deep('packaging', 'test/released/actions'),
   ],

@@ -78,7 +78,7 @@ const parts = {
   'nest-upgrades': [10, long('apps/cli', 'nest/releases')],
   nest: [8, long('apps/cli', "test/nest --exclude '**/releases.*'")],
   compatibility: [
-    5,
+    3,
     'npm run --silent prepare',
     deep('packaging', "test/released --exclude '**/{client,actions}*'"),
   ],

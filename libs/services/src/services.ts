@@ -9,7 +9,7 @@ import type { NodeBudget } from './budget/budget.js';
 import { LeaseService } from './coordination/lease-service.js';
 import { LockService } from './coordination/lock-service.js';
 import type { TraceService } from './observe/trace/trace-service.js';
-import { KvService } from './requests/kv-service.js';
+import { type InTurn, KvService } from './requests/kv-service.js';
 import { LimitService } from './usage/limit-service.js';
 import { UsageService } from './usage/usage-service.js';
 
@@ -22,7 +22,7 @@ interface Host {
   /** Default: no limit. */
   readonly budget?: NodeBudget;
   /** See `KvService`. */
-  readonly inTurn?: <T>(query: () => T) => T | Promise<T>;
+  readonly inTurn?: InTurn;
   /** See `MembershipService`. */
   readonly findPeer?: ((address: string) => Promise<LocalIdentity>) | undefined;
   /** Writes a warning to the node's log. */

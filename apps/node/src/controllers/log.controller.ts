@@ -25,6 +25,6 @@ export class LogController {
     @Req() request: FastifyRequest,
   ): Promise<LogPage> {
     const page = () => logPage(this.raft.node, this.machine.store, query, describeStateCommand);
-    return inTurn(() => kept(memoryOf(request), page()));
+    return inTurn(() => kept(memoryOf(request), page()), 'scans');
   }
 }

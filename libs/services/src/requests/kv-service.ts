@@ -73,6 +73,8 @@ interface WriteTracer {
   traceWrite<T>(name: string, write: (placed: ProposeOptions['placed']) => Promise<T>): Promise<T>;
 }
 
+export type InTurn = <T>(query: () => T, queue?: 'scans') => T | Promise<T>;
+
 /** Reads and writes of the key-value store, with the checks and errors of the REST interface. */
 export class KvService {
   readonly owners: Owners;
@@ -83,7 +85,7 @@ export class KvService {
     private readonly machine: KvStateMachine,
     private readonly trace: WriteTracer,
     private readonly timing: Pick<Timing, 'heartbeatMs'>,
-    private readonly inTurn = <T>(query: () => T): T | Promise<T> => query(),
+    private readonly inTurn: InTurn = (query) => query(),
   ) {
     this.owners = new Owners(node, machine);
   }
@@ -243,7 +245,7 @@ export class KvService {
       return { items: items.map((item) => store.withLifetime(item.key, item)), more };
     };
     const listing = () => kept(query.memory, { found: list(), headers: this.#readHeaders() });
-    return this.#readUnreserved(() => this.inTurn(listing), query);
+    return this.#readUnreserved(() => this.inTurn(listing, 'scans'), query);
   }
 
   /** Call this inside a read. A watch that starts after this index misses no change. */

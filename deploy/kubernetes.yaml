@@ -115,17 +115,21 @@ spec:
             - { name: http, containerPort: 8000 }
             - { name: raft, containerPort: 9000 }
           # A node that loads its data is live, but not ready.
+          # With the default timeout of 1 s, Kubernetes would take a busy node for a dead one.
           startupProbe:
             httpGet: { path: /health/live, port: http, scheme: HTTPS }
             periodSeconds: 2
+            timeoutSeconds: 10
             failureThreshold: 300
           livenessProbe:
             httpGet: { path: /health/live, port: http, scheme: HTTPS }
             periodSeconds: 10
+            timeoutSeconds: 10
             failureThreshold: 6
           readinessProbe:
             httpGet: { path: /health/ready, port: http, scheme: HTTPS }
             periodSeconds: 2
+            timeoutSeconds: 3
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -48,6 +48,8 @@ export const RenewalList = z.object({
       requests: z.array(z.int()),
     }),
   ),
+  /** As in the status. While it and the term stay the same, a client need not look for new members. Absent at an older node. */
+  configurationIndex: z.int().optional(),
 });
 export type RenewalList = z.infer<typeof RenewalList>;
 

@@ -23,6 +23,7 @@ export {
   TINY_REQUEST_BYTES,
 } from './budget/budget.js';
 export { LeaseService } from './coordination/lease-service.js';
+export { RenewalGroups } from './coordination/renewal-groups.js';
 export { LockService } from './coordination/lock-service.js';
 export type { EndingOptions } from './coordination/write-ending.js';
 export { describeMembers } from './observe/events/describe-members.js';

@@ -3,13 +3,14 @@ import { Inject, type OnModuleDestroy } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import { type OnGatewayConnection, WebSocketGateway, WebSocketServer } from '@nestjs/websockets';
 import { type ChannelAnswer, channelPath, type ChannelRequest, isCarried } from '@quorate/contract';
-import { Log } from '@quorate/embed/internals';
+import { Log, pause } from '@quorate/embed/internals';
 import { HttpError, parseQuery, type Token } from '@quorate/http';
 import {
   hasWritten,
   NodeBudget,
   noRoom,
   type Outcome,
+  RenewalGroups,
   type RequestMemory,
   type Sender,
   SMALL_REQUEST_BYTES,
@@ -33,6 +34,7 @@ const tooLarge = new HttpError(noRoom.status, noRoom.error);
 @WebSocketGateway({ path: channelPath })
 export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
   @WebSocketServer() private readonly server!: Server;
+  readonly #renewalGroups = new RenewalGroups(pause);
 
   constructor(
     private readonly router: RouterService,
@@ -77,6 +79,7 @@ export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
       caller: token,
       memory: method === 'GET' ? { take: takeForRead } : memory,
       checkWriter,
+      renewalGroups: this.#renewalGroups,
       isAbandoned: (lock) => channel.isClosed || this.tokens?.mayStillLock(token, lock) === false,
       onEnded: (owner) => noteEnding(request, owner),
       afterBatch: (operations, outcomes) => {

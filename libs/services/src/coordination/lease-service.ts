@@ -15,21 +15,25 @@ import {
   type Lease,
   type LeaseExtended,
 } from '@quorate/kv';
-import { RaftError } from '@quorate/raft';
+import { RaftError, type RaftNode } from '@quorate/raft';
 import { Budget, overloaded } from '../budget/budget.js';
 import { mayRead } from '../requests/principal.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
 import { checkOwner, mayUse } from '../requests/owners.js';
 import { refusalError } from '../requests/refusals.js';
 import type { RequestOptions, WriteOptions } from '../requests/request-options.js';
+import type { RenewalGroups } from './renewal-groups.js';
 import { writeEnding, type EndingOptions } from './write-ending.js';
 
 /** A renewal that waits for the cluster. */
 const RENEWAL_BYTES = 2048;
+/** A lease with less time left is renewed without waiting for a group. */
+const MIN_GROUPED_MS = 5000;
 
 /** Leases, with the errors of the REST interface. */
 export class LeaseService {
   constructor(
+    private readonly node: Pick<RaftNode<unknown>, 'status'>,
     private readonly kv: Pick<KvService, 'read' | 'write' | 'owners'>,
     private readonly machine: KvStateMachine,
     /** The whole budget: renewals may use the part that other requests must leave. */
@@ -54,13 +58,19 @@ export class LeaseService {
     return this.kv.write<LeaseExtended>({ type: 'renew-lease', lease }, { forward, caller });
   }
 
-  /** Also names the open requests for locks, so that one request keeps all locks of a client and checks them. */
+  /**
+   * Also names the open requests for locks, so that one request keeps all locks of a client and checks them.
+   * @param groups lets the renewals wait for those of other clients
+   */
   async renewAll(
     ids: readonly number[],
     { forward, caller }: RequestOptions,
+    groups?: RenewalGroups,
   ): Promise<RenewalList> {
     const memory = this.budget.reserve(RENEWAL_BYTES * ids.length);
     if (memory === null) throw overloaded;
+    const hasTime = (id: number) => this.machine.store.leases.remainingMs(id) >= MIN_GROUPED_MS;
+    if (groups !== undefined && ids.every(hasTime)) await groups.join();
     const renewals = await Promise.all(
       ids.map((id) => this.renew(id, { forward, caller }).catch(unlessLost)),
     ).finally(() => memory.release());
@@ -71,7 +81,11 @@ export class LeaseService {
       requests: this.machine.store.locks.requestsOf(renewal.id).map(({ request }) => request),
     });
     const options = { forward, consistency: 'local', minIndex } as const;
-    return this.kv.read(() => ({ items: renewed.map(withRequests) }), options);
+    const list = () => ({
+      items: renewed.map(withRequests),
+      configurationIndex: this.node.status.configuration.index,
+    });
+    return this.kv.read(list, options);
   }
 
   /** Succeeds even if the lease has ended. */

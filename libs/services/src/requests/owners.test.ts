@@ -55,7 +55,7 @@ it('a grant that is repeated at a node that learns of the feature late gets its 
   const reused = new RaftError('key-reused', '', { outcome: 'not-applied', retryable: false });
   features.has.mockReturnValueOnce(false).mockReturnValue(true);
   const write = vi.fn().mockRejectedValueOnce(reused).mockResolvedValue({ id: 1 });
-  const leases = new LeaseService({ owners, write, read: vi.fn() }, store.machine);
+  const leases = new LeaseService({} as never, { owners, write, read: vi.fn() }, store.machine);
   const repeat = { forward: true, key: 'once', caller: { ...ann, limits: null } };
   expect(await leases.grant(1000, repeat)).toEqual({ id: 1 });
   expect(write).toHaveBeenLastCalledWith(grant('ann'), repeat);

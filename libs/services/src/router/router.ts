@@ -10,6 +10,7 @@ import type { RaftError } from '@quorate/raft';
 import type { z } from 'zod';
 import { batchAnswer, type Outcome } from '../batch/batch-answer.js';
 import { kept, type MemoryAllowance } from '../budget/budget.js';
+import type { RenewalGroups } from '../coordination/renewal-groups.js';
 import { logPage } from '../observe/status/log-page.js';
 import { type Principal, checkRole, checkPermission } from '../requests/principal.js';
 import type { RequestHeaders } from '../requests/entity-tags.js';
@@ -52,6 +53,8 @@ export interface Sender {
     operations: BatchRequest['operations'],
     outcomes: readonly Outcome[],
   ) => readonly Outcome[];
+  /** Delays renewals, so only a sender that renews in the background has it. */
+  readonly renewalGroups?: RenewalGroups;
   /** Passes a leadership transfer on to the leader that the error names. */
   readonly askLeader?: (refusal: RaftError, query: TransferQuery) => Promise<NodeStatus>;
 }
@@ -158,7 +161,8 @@ const handlers: { readonly [Name in keyof Routes]?: Handler<Routes[Name]> } = {
   listLeases: ({ leases }, { query }) => leases.list(query),
   getLease: ({ leases }, { params, query }) => leases.get(params.id, query),
   renewLease: ({ leases }, { params, query }) => leases.renew(params.id, query),
-  renewLeases: ({ leases }, { body, query }) => leases.renewAll(body.ids, query),
+  renewLeases: ({ leases }, { body, query, sender }) =>
+    leases.renewAll(body.ids, query, sender.renewalGroups),
   revokeLease: ({ leases }, { params, query }) => leases.revoke(params.id, query),
 
   listLocks: ({ locks }, { query }) => locks.list(query),

@@ -19,6 +19,10 @@ const stopMs = 1000;
 
 const renewalsPerTtl = 4;
 
+/** In the last part of a lease, a renewal is as urgent as a user's call. This time suffices to find and leave a silent node. */
+const urgentMs = 3000;
+const maxPaceMs = 800;
+
 /** The live leases of a client. */
 export class Leases {
   readonly #byTtl = new Map<number, Renewals>();
@@ -90,8 +94,10 @@ function stopInTime(working: readonly LeasedRequest[]): Promise<boolean> {
   });
 }
 
-/** An older node does not name the requests for locks. */
-type Renewal = LeaseGranted & { readonly requests?: readonly number[] };
+interface Renewed extends Omit<RenewalList, 'items'> {
+  /** An older node does not name the requests for locks. */
+  readonly items: (LeaseGranted & { readonly requests?: readonly number[] })[];
+}
 
 /** Renews the leases with one TTL together. The same request finds the locks that were taken from them. */
 class Renewals {
@@ -108,6 +114,7 @@ class Renewals {
     private readonly onEnd: () => void,
   ) {
     this.#intervalMs = Math.min(ttlMs, maxTimeoutMs) / renewalsPerTtl;
+    requests.router.keepProbes?.(this.#ended.signal);
   }
 
   add(lease: RenewedLease, sentAt: Instant): void {
@@ -148,8 +155,10 @@ class Renewals {
     const send = (each: CallTerms) => this.#send(leases, each);
     const sent = await retry(send, { ...terms, mayRepeat: isTemporary }).catch(() => null);
     if (sent === null) return;
+    const { items, configurationIndex } = sent.answer;
+    this.requests.router.compareVersion?.({ term: items[0]?.term ?? 0, configurationIndex });
     for (const { lease, held } of checks) {
-      const renewal = sent.answer.find(({ id }) => id === lease.id);
+      const renewal = items.find(({ id }) => id === lease.id);
       if (renewal === undefined) {
         lease.end(lostInCluster);
         continue;
@@ -166,26 +175,36 @@ class Renewals {
   }
 
   #send(leases: readonly RenewedLease[], terms: CallTerms) {
-    return this.requests.call('read', terms, async (node, signal) => {
-      // A lease that the client has given up must expire.
-      const ids = leases.filter((lease) => !lease.signal.aborted).map(({ id }) => id);
-      try {
-        return await renewAt(node, ids, signal);
-      } catch (error) {
-        for (const lease of leases) lease.lastFailure = error as QuorateError;
-        throw error;
-      }
-    });
+    return this.requests.call(
+      'read',
+      { ...terms, paceMs: () => paceOf(leases) },
+      async (node, signal) => {
+        // A lease that the client has given up must expire.
+        const ids = leases.filter((lease) => !lease.signal.aborted).map(({ id }) => id);
+        try {
+          return await renewAt(node, ids, signal);
+        } catch (error) {
+          for (const lease of leases) lease.lastFailure = error as QuorateError;
+          throw error;
+        }
+      },
+    );
   }
 }
 
+/** Half of the time until the first of these leases is urgent, so that no pause reaches into that part. */
+function paceOf(leases: readonly RenewedLease[]): number {
+  const spareMs = Math.min(...leases.map(({ trustedMs }) => trustedMs)) - urgentMs;
+  return Math.min(Math.max(spareMs / 2, 0), maxPaceMs);
+}
+
 /** Resolves with the leases that have not ended. */
-async function renewAt(node: KnownNode, ids: number[], signal: AbortSignal): Promise<Renewal[]> {
-  if (ids.length === 0) return [];
+async function renewAt(node: KnownNode, ids: number[], signal: AbortSignal): Promise<Renewed> {
+  if (ids.length === 0) return { items: [] };
   const all = { method: 'POST', path: '/leases/renew', json: { ids } } as const;
-  return newOrOlder<Renewal[]>(
+  return newOrOlder<Renewed>(
     node,
-    async () => (await node.json(all, RenewalList, signal)).items,
-    () => renewEach(node, ids, signal),
+    () => node.json(all, RenewalList, signal),
+    async () => ({ items: await renewEach(node, ids, signal) }),
   );
 }

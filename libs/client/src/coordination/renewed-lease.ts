@@ -69,7 +69,7 @@ export class RenewedLease implements Lease {
 
   /** Aborts the signal if it is due. After a pause of the process, other code may run before the timer does. */
   checkClock(): void {
-    if (this.#trustedMs > 0) return;
+    if (this.trustedMs > 0) return;
     const reason = this.lastFailure ? ` (${this.lastFailure.code})` : '';
     this.end(`could not be renewed in time${reason}.`, this.lastFailure);
   }
@@ -98,14 +98,14 @@ export class RenewedLease implements Lease {
   }
 
   /** How much longer the client can rely on the lease. */
-  get #trustedMs(): number {
+  get trustedMs(): number {
     return Math.min(this.ttlMs, maxTimeoutMs) * trustedShare - msSince(this.#renewedAt);
   }
 
   #watchClock(): void {
     this.checkClock();
     if (this.signal.aborted) return;
-    const ms = Math.min(this.#trustedMs, clockCheckMs);
+    const ms = Math.min(this.trustedMs, clockCheckMs);
     this.#clockCheck = setTimeout(() => this.#watchClock(), ms);
   }
 }

@@ -6,6 +6,11 @@ import { onAbort } from '../time/on-abort.js';
 export interface CallTerms extends Terms {
   /** How long a healthy node may delay its response. Default 0. */
   readonly waitMs?: number;
+  /**
+   * The current pace of background work: the minimum time between its retries, and between the probes that it causes.
+   * Without a pace, a fleet of clients would keep a slow node slow. Default 0.
+   */
+  readonly paceMs?: () => number;
 }
 
 /** What a request does if it arrives twice: a `read` changes nothing, and an `idempotent-write` does no harm. */
@@ -25,6 +30,7 @@ export interface KnowsOutage extends KnowsDelay {
 export class Call<T = unknown> {
   readonly result: Promise<T>;
   readonly waitMs: number;
+  readonly paceMs: CallTerms['paceMs'];
   isOpen = true;
   isResolved = false;
   /** A failed attempt may have been applied, or still may be. */
@@ -42,8 +48,9 @@ export class Call<T = unknown> {
   readonly #deadline: Deadline;
   readonly #stopListening: (() => void) | undefined;
 
-  constructor({ timeoutMs, signal, waitMs = 0 }: CallTerms) {
+  constructor({ timeoutMs, signal, waitMs = 0, paceMs }: CallTerms) {
     this.waitMs = waitMs;
+    this.paceMs = paceMs;
     this.result = new Promise((resolve, reject) => {
       this.#settle = { resolve: resolve as (value: unknown) => void, reject };
     });

@@ -1,14 +1,17 @@
 import { hasCode, QuorateError } from '../error.js';
 import { firstContactAdvice } from '../failures/advice.js';
 import { backoffMs } from '../failures/retry.js';
+import { onAbort } from '../time/on-abort.js';
 import { pause, waitAtMost } from '../time/pause.js';
 import type { Call } from './call.js';
 import { type KnownNode, probeTimeoutMs } from './known-node.js';
-import { needsLeader, type Nodes, type Target } from './nodes.js';
+import { type ClusterVersion, needsLeader, type Nodes, type Target } from './nodes.js';
 import type { Attempt, Router } from './router.js';
 
 /** How old the knowledge of the nodes may be while calls succeed. */
 const surveyMs = 2000;
+/** The same for background work, while renewals show that the leader and the members are unchanged. */
+const quietSurveyMs = 15_000;
 /** A call that finds the knowledge too old gets this lead, so that the probes do not slow it down. */
 const surveyDelayMs = 10;
 /** How old that knowledge may be while calls fail or are late. */
@@ -51,7 +54,10 @@ export class ClusterRouter implements Router {
   readonly #outage: Outage;
   /** The nodes that left an attempt without a response. Their probes outlive the calls, or short calls would never find a silent node. */
   readonly #suspects = new Set<KnownNode>();
-  #attempts = 0;
+  /** The number of attempts, lease renewal loops and watch streams. No probe is cancelled while there is one. */
+  #users = 0;
+  /** The cluster's version at the latest renewal; null before the first. */
+  #version: ClusterVersion | null = null;
   #probeWatch: ReturnType<typeof setTimeout> | null = null;
   #isSurveyPlanned = false;
 
@@ -82,8 +88,10 @@ export class ClusterRouter implements Router {
     };
     this.#deliveries.add(delivery);
     for (const call of calls) call.sentBy = nodes;
-    if (this.#hasReport && !this.#outage.isLong) this.#surveySoon();
-    else {
+    if (this.#hasReport && !this.#outage.isLong) {
+      const isQuiet = this.#paceMs(calls) > 0 && nodes.knows(this.#version);
+      this.#surveySoon(isQuiet ? quietSurveyMs : surveyMs);
+    } else {
       const survey = this.#survey(surveyMs);
       // With a choice of nodes, it pays to wait for the first report: a write without a session has only one attempt.
       if (target !== 'first' && nodes.given.length > 1 && !this.#hasReport) {
@@ -110,11 +118,41 @@ export class ClusterRouter implements Router {
       const hasBetter = calls.some(isOpen) && nodes.hasBetter(node, target, delivery.avoided);
       this.#endHopeless(calls.filter(isOpen), node, delivery, hasBetter);
       if (!calls.some(isOpen) || hasBetter) continue;
+      void this.#survey(Math.max(urgentSurveyMs, this.#paceMs(calls)));
+      await this.#backOff(node, delivery, failures);
       delivery.avoided.clear();
-      void this.#survey(urgentSurveyMs);
-      await pause(backoffMs(failures, backoff));
     }
     this.#deliveries.delete(delivery);
+  }
+
+  keepProbes(until: AbortSignal): void {
+    this.#users++;
+    onAbort(until, () => this.#users--);
+  }
+
+  compareVersion(version: ClusterVersion): void {
+    const hasChanged = this.nodes.knows(this.#version) && !this.nodes.knows(version);
+    this.#version = version;
+    if (hasChanged) void this.#survey(urgentSurveyMs);
+  }
+
+  /** An embedded client has no pace, because its node serves no fleet of them. */
+  #paceMs([first]: readonly Call[]): number {
+    return first?.paceMs !== undefined && this.nodes.isRemote ? first.paceMs() : 0;
+  }
+
+  /** Pauses before a retry. Background work also waits for its pace, unless it ends or a probe finds a better node. */
+  async #backOff(
+    failed: KnownNode,
+    { calls, target, avoided }: Delivery,
+    failures: number,
+  ): Promise<void> {
+    const pauseMs = backoffMs(failures, backoff);
+    await pause(pauseMs);
+    for (let waitedMs = pauseMs; waitedMs < this.#paceMs(calls); waitedMs += checkMs) {
+      if (!calls.some(isOpen) || this.nodes.hasBetter(failed, target, avoided)) return;
+      await pause(checkMs);
+    }
   }
 
   get #hasReport(): boolean {
@@ -139,9 +177,12 @@ export class ClusterRouter implements Router {
       waitedMs += checkMs;
       const open = calls.filter(isOpen);
       if (open.length === 0) return control.abort('no call waits for it');
-      if (waitedMs < lateMs) return;
+      const paceMs = this.#paceMs(calls);
+      if (waitedMs < Math.max(lateMs, paceMs)) return;
       if (waitedMs >= dueMs + lateMs && !this.nodes.canServe(target)) this.#metOutage(null);
-      void this.#survey(waitedMs < dueMs ? surveyMs : Math.min(waitedMs / 20, surveyMs));
+      void this.#survey(
+        waitedMs < dueMs ? surveyMs : Math.min(Math.max(waitedMs / 20, paceMs), surveyMs),
+      );
       const hasBetter = this.nodes.hasBetter(node, target, avoided);
       const isOver = open.every(({ isRepeatable }) => isRepeatable)
         ? hasBetter || waitedMs >= dueMs + limitMs
@@ -149,7 +190,7 @@ export class ClusterRouter implements Router {
       if (isOver) control.abort(`silent for ${waitedMs} ms`);
     }, checkMs);
     for (const call of calls) call.url = node.url;
-    this.#attempts++;
+    this.#users++;
     try {
       if (node.urlCheck.isNeeded) await this.nodes.checkUrl(node, control.signal);
       // An attempt waits for the probe's slow lookup, because its own lookup would only queue behind it.
@@ -163,7 +204,7 @@ export class ClusterRouter implements Router {
       control.abort('failed');
     } finally {
       clearInterval(check);
-      this.#attempts--;
+      this.#users--;
     }
     const isLost = waitedMs >= dueMs + limitMs;
     if (isLost) delivery.limitMs *= 2;
@@ -234,8 +275,8 @@ export class ClusterRouter implements Router {
     }
   }
 
-  #surveySoon(): void {
-    if (this.#isSurveyPlanned || this.nodes.hasSurvey(surveyMs)) return;
+  #surveySoon(maxAgeMs: number): void {
+    if (this.#isSurveyPlanned || this.nodes.hasSurvey(maxAgeMs)) return;
     this.#isSurveyPlanned = true;
     setTimeout(() => {
       this.#isSurveyPlanned = false;
@@ -251,7 +292,7 @@ export class ClusterRouter implements Router {
     await survey;
   }
 
-  /** Cancels the probes once no call needs them, so that a silent node does not keep the process alive. */
+  /** Cancels the probes once the client is idle, so that a silent node does not keep the process alive. That closes their connections. */
   #watchProbes(): void {
     if (this.#probeWatch !== null) return;
     if (!this.#outage.isLong && !this.nodes.all.some(({ isProbed }) => isProbed)) return;
@@ -259,7 +300,7 @@ export class ClusterRouter implements Router {
       this.#probeWatch = null;
       if (this.nodes.isClosed) this.#suspects.clear();
       const isInUse =
-        this.#attempts > 0 || [...this.#deliveries].some(({ calls }) => calls.some(isOpen));
+        this.#users > 0 || [...this.#deliveries].some(({ calls }) => calls.some(isOpen));
       for (const node of this.nodes.all) {
         if (!isInUse && !this.#suspects.has(node)) node.cancelProbe();
       }

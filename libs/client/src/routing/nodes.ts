@@ -19,6 +19,12 @@ export function needsLeader(target: Target): boolean {
   return target === 'leader' || target === 'spread';
 }
 
+/** Changes with each new leader and each membership change. An older node does not send the index. */
+export interface ClusterVersion {
+  readonly term: number;
+  readonly configurationIndex: number | undefined;
+}
+
 type Settings = Connection & Pick<ConnectOptions, 'discover'>;
 
 /** How long a report is proof of the cluster of its node. A client in use asks more often. */
@@ -32,6 +38,8 @@ export class Nodes {
   isClosed = false;
   /** The members that no given URL leads to, at the URLs that they publish. */
   #published: readonly KnownNode[] = [];
+  /** The index of the configuration that `#published` comes from. */
+  #configurationIndex: number | undefined;
   #surveyedAt = -Infinity;
   #survey: Promise<void> = Promise.resolve();
   /** It starts at random, so that clients with one watch each use all nodes. */
@@ -132,6 +140,15 @@ export class Nodes {
     if (node.urlCheck.error !== null) throw node.urlCheck.error;
   }
 
+  /** Whether the surveys have found the leader and the members of this version. */
+  knows(version: ClusterVersion | null): boolean {
+    if (version?.configurationIndex === undefined) return false;
+    const { term, configurationIndex } = version;
+    return (
+      configurationIndex === this.#configurationIndex && term <= this.best('leader').leaderTerm
+    );
+  }
+
   hasSurvey(maxAgeMs: number): boolean {
     return performance.now() - this.#surveyedAt < maxAgeMs;
   }
@@ -199,6 +216,7 @@ export class Nodes {
     const best = this.best('leader');
     const members = best.report?.members ?? [];
     if (members.length === 0 || best.isOfOtherCluster) return;
+    this.#configurationIndex = best.report?.configurationIndex;
     this.#published = members.flatMap(({ id, url }) => {
       const published = this.publishedAt(url);
       const leadsThere = (node: KnownNode) =>

@@ -76,6 +76,7 @@ export const Report = NodeStatus.pick({
   term: true,
   leader: true,
   members: true,
-});
+  configurationIndex: true,
+}).partial({ configurationIndex: true });
 
-export type Report = Pick<NodeStatus, keyof typeof Report.shape>;
+export type Report = ReturnType<typeof Report.parse>;

@@ -3,7 +3,7 @@ import { noticeClosedConnections } from '../http/closed-connections.js';
 import { RequestDeadline } from '../http/request-deadline.js';
 import { Call, type CallTerms, type Effect, type KnowsOutage } from './call.js';
 import type { KnownNode } from './known-node.js';
-import type { Target } from './nodes.js';
+import type { ClusterVersion, Target } from './nodes.js';
 
 /**
  * Sends open calls to a node, and resolves each or records its failure. A rejection is the failure of all of them.
@@ -18,6 +18,10 @@ export type Attempt<C> = (
 export interface Router extends KnowsOutage {
   /** Resolves when all calls have ended. Never rejects. */
   deliver<C extends Call>(calls: readonly C[], target: Target, attempt: Attempt<C>): Promise<void>;
+  /** Cancels no probe until the signal aborts. For a lease or a watch, which keeps the process alive anyway. */
+  keepProbes?(until: AbortSignal): void;
+  /** Takes the cluster's version from a renewal, and probes the nodes if it has changed. */
+  compareVersion?(version: ClusterVersion): void;
 }
 
 /** Makes a call that travels alone. */

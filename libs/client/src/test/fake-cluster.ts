@@ -34,9 +34,11 @@ export function refusal(status: number, code: string, more?: Partial<ErrorBody>)
 /** Three nodes behind a `fetch`, in fake time. They store no keys: each write succeeds, and each value is its key. */
 export class FakeCluster {
   readonly received: Received[] = [];
-  readonly locks = new FakeLocks();
+  readonly locks: FakeLocks = new FakeLocks(this);
   leader = 'n2';
   term = 1;
+  members = ['n1', 'n2', 'n3'];
+  configurationIndex = 1;
   published = (id: string) => `http://${id}`;
   intercept: (request: Received) => FakeReply = () => undefined;
   #sessions = 0;
@@ -79,7 +81,8 @@ export class FakeCluster {
       role: id === this.leader ? 'leader' : 'follower',
       term: this.term,
       leader: member(this.leader),
-      members: ['n1', 'n2', 'n3'].map(member),
+      members: this.members.map(member),
+      configurationIndex: this.configurationIndex,
       ...more,
     });
   }

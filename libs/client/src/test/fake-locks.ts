@@ -19,6 +19,8 @@ export class FakeLocks {
   #lastLease = 0;
   #index = 6;
 
+  constructor(private readonly cluster: { term: number; configurationIndex: number }) {}
+
   /** Takes the lock from its first holder, as an operator does. */
   evict(name: string): void {
     const [holder] = this.holders.splice(
@@ -48,7 +50,7 @@ export class FakeLocks {
             ...this.#renew(one),
             requests: this.#heldBy(one).map((holder) => holder.request),
           }));
-        return { items };
+        return { items, configurationIndex: this.cluster.configurationIndex };
       }
       case 'GET /locks': {
         const holder = this.holders.find((one) => one.name === given.get('prefix'));
@@ -84,7 +86,7 @@ export class FakeLocks {
 
   #renew(id: number): object {
     const { ttlMs } = this.leases.get(id)!;
-    return { index: this.#index, term: 1, id, ttlMs, ...this.#evictionsOf(id) };
+    return { index: this.#index, term: this.cluster.term, id, ttlMs, ...this.#evictionsOf(id) };
   }
 
   #revoke(id: number): object {

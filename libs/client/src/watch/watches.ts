@@ -13,6 +13,8 @@ import { fitsOneStream, maxQueryLength, selectionOf, unionOf } from './selection
 import { Subscription } from './subscription.js';
 
 const backoff = { firstMs: 24, maxMs: 750 };
+/** The pace of a reconnection. A watch's first connection has none, because its user waits for it. */
+const reconnectPaceMs = 300;
 
 /** Also uses a real timer, because a user's test may never advance a fake one. No later watch of the client would start then. */
 function inNextTurn(task: () => void): void {
@@ -166,6 +168,7 @@ class SharedStream implements EventListener {
     public clusterId: string | null = null,
   ) {
     this.subscriptions = new Set(subscriptions);
+    owner.router.keepProbes?.(this.#closed.signal);
     void this.#run();
   }
 
@@ -195,10 +198,11 @@ class SharedStream implements EventListener {
     const after = all.map(({ cursor }) => cursor).reduce(lower);
     const query = { ...unionOf(all), after: after === null ? undefined : cursorText(after) };
     const way = { target: 'spread', effect: 'read' } as const;
+    const paceMs = () => (all.every(({ wasConnected }) => wasConnected) ? reconnectPaceMs : 0);
     const [node, events] = await callAlone(
       router,
       way,
-      { timeoutMs, signal },
+      { timeoutMs, signal, paceMs },
       async (to, attempt) => {
         const { status, headers, body } = await to.ifUpgraded(
           to.send({ path: '/watch', query }, attempt),

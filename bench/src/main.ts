@@ -13,6 +13,7 @@ import { delay } from './parts/delay.js';
 import { failover } from './parts/failover.js';
 import { fanout } from './parts/fanout.js';
 import { first } from './parts/first.js';
+import { fleet } from './parts/fleet.js';
 import { http } from './parts/http.js';
 import { idle } from './parts/idle.js';
 import { large } from './parts/large.js';
@@ -42,6 +43,7 @@ const parts: Record<string, Part> = {
   failover,
   fanout,
   locks,
+  fleet,
   queue,
   bullmq,
   'bullmq-bursts': bullmqBursts,

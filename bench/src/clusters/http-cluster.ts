@@ -89,6 +89,15 @@ export abstract class HttpCluster extends Cluster<HttpMember> {
     });
   }
 
+  /** Restarts a member, and resolves when it can read the key of `writeOnce`. Under load, `restartKilled` may never see equal logs. */
+  async restart(member: HttpMember): Promise<void> {
+    if (member.program.isRunning) await member.program.end('SIGTERM');
+    member.program = member.relaunch();
+    await until(`${member.url} to serve again`, async () => {
+      return (await send(member.url, this.read, 'once', AbortSignal.timeout(5000))).ok;
+    });
+  }
+
   /** The node that reports to be leader in the highest known term. */
   protected leader(): Promise<HttpMember> {
     return until(`a leader of ${this.name}`, async () => {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Row } from '../part.js';
 import { distantRows, failoverRow } from './failover.js';
+import { fleetRows } from './fleet.js';
 import { type HttpFigure, httpRows, type Setup } from './http.js';
 import { limitRows } from './limits.js';
 import { lockRows } from './locks.js';
@@ -114,4 +115,13 @@ test('limits may cost 5 % of the rate without limits in the same round', () => {
   const unlimited = [1000, 4000, 2000];
   const at = (limited: number[]) => passed(limitRows({ unlimited, limited }));
   expect([at([950, 3800, 100]), at([949, 3796, 2000])]).toEqual([[true], [false]]);
+});
+
+test("a fleet may use three times etcd's CPU, and may lose no lease", () => {
+  const rest = { connections: 1, lostWhileQuiet: 0, lostInKill: 1, lostInRestart: 0 };
+  const etcd = { ...rest, system: 'etcd', cpuPercent: 10 };
+  const at = (cpuPercent: number) =>
+    passed(fleetRows(100, [{ ...rest, system: 'quorate', cpuPercent }, etcd]));
+  expect(at(30)).toEqual([true, true, false, true]);
+  expect(at(31)).toEqual([false, true, false, true]);
 });

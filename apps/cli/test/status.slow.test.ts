@@ -1,9 +1,10 @@
-import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import { connect, QuorateError } from '@quorate/client';
 import { eventually, temporaryFolder } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { expiringCertificate } from '@quorate/test-kit/expiring-certificate';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { status, tokenAdvice } from '../src/commands/cluster.js';
 import { containing, listening, serving } from './fixtures.js';
@@ -157,19 +158,40 @@ it('`status` reports a dead member without the outcome of a write', async () => 
   expect(errors).not.toContain('Nothing was changed');
 });
 
-it("`status` succeeds and shows the log's one warning about a certificate that expires", async () => {
-  const cwd = temporaryFolder(onTestFinished);
-  const request =
-    'req -x509 -newkey ed25519 -nodes -days 3 -subj /CN=n1 -addext subjectAltName=DNS:n1 -keyout key -out cert';
-  execFileSync('openssl', request.split(' '), { cwd, stdio: 'ignore' });
-  await using cluster = await Cluster.start(HostedNode, 1, {
-    RAFT_TLS_CA_FILE: `${cwd}/cert`,
-    RAFT_TLS_CERT_FILE: `${cwd}/cert`,
-    RAFT_TLS_KEY_FILE: `${cwd}/key`,
+const startWith = ({ cert, key }: { cert: string; key: string }) =>
+  Cluster.start(HostedNode, 1, {
+    RAFT_TLS_CA_FILE: cert,
+    RAFT_TLS_CERT_FILE: cert,
+    RAFT_TLS_KEY_FILE: key,
   });
+
+it("`status` succeeds and shows the log's one warning about a certificate that expires", async () => {
+  const files = expiringCertificate(temporaryFolder(onTestFinished), 'n1', 3);
+  await using cluster = await startWith(files);
   const [n1] = cluster.nodes as [HostedNode];
   const outcome = await quorateAt(n1.url, ['status']);
   const logged = () => n1.output.match(/RAFT_TLS_CERT_FILE=.* expires in 2 days.*/g);
   await eventually(() => expect(logged()).toHaveLength(1));
   expect(outcome).toMatchObject({ code: 0, errors: containing(`n1: ${logged()![0]}`) });
+});
+
+it('`status` names a key that does not fit its certificate, until the file is right again', async () => {
+  const dir = temporaryFolder(onTestFinished);
+  const files = expiringCertificate(dir, 'n1', 99);
+  const [right, wrong] = [files, expiringCertificate(dir, 'n1', 99)].map(({ key }) =>
+    readFileSync(key),
+  );
+  await using cluster = await startWith(files);
+  const [n1] = cluster.nodes as [HostedNode];
+  for (const [key, isInvalid] of [
+    [wrong!, true],
+    [right!, false],
+  ] as const) {
+    writeFileSync(files.key, key);
+    await eventually(async () =>
+      expect((await n1.status()).isCertificateFileInvalid).toBe(isInvalid),
+    );
+    const { errors } = await quorateAt(n1.url, ['status']);
+    expect(/n1: RAFT_TLS_KEY_FILE=.* does not belong.* restart/.test(errors)).toBe(isInvalid);
+  }
 });

@@ -12,6 +12,7 @@ import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { hasIpv6, useDualLocalhost } from '@quorate/test-kit/dual-localhost';
+import { expiringCertificate } from '@quorate/test-kit/expiring-certificate';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 const certificates = temporaryFolder(afterAll);
@@ -110,7 +111,9 @@ describe('a renewed certificate', () => {
   });
 
   it('is used for HTTPS and between nodes without a restart, unless it is wrong', async () => {
-    openssl(`req -x509 ${newKey} -days 12 -subj /CN=old -keyout web.key -out web.pem`);
+    const old = expiringCertificate(certificates, 'old', 12);
+    copyFileSync(old.cert, join(certificates, 'web.pem'));
+    copyFileSync(old.key, join(certificates, 'web.key'));
     for (const kind of ['pem', 'key']) {
       copyFileSync(join(certificates, `n1.${kind}`), join(certificates, `peer.${kind}`));
     }

@@ -161,8 +161,10 @@ export const NodeStatus = z.object({
   isPeerPortOpen: z.boolean().optional(),
   /** What to do if this node's `RAFT_INITIAL_MEMBERS` differs from the members, or it has `RAFT_SKIP_COMMANDS`. Missing likewise. */
   memberAdvice: z.array(z.string()).optional(),
-  /** A warning for each certificate of this node that expires within 30 days. Missing likewise. */
+  /** A warning for each certificate of this node that expires soon, or whose changed files it rejects. Missing likewise. */
   certificateWarnings: z.array(z.string()).optional(),
+  /** The node cannot use a changed certificate, key or CA file, and keeps its previous certificate. Missing likewise. */
+  isCertificateFileInvalid: z.boolean().optional(),
   /** What this node waits for to found its cluster; null if it has a cluster, or no initial members. Missing likewise. */
   awaited: z.string().nullable().optional(),
   /** Why this node is not ready, as `GET /health/ready` says it; null if it is ready. Missing likewise. */

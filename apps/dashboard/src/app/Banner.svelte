@@ -93,7 +93,7 @@
     {const { id, status } = $derived(expiring[0])}
     <div class="warn">
       <p>
-        <b>Renew the certificates of {list(expiring.map((node) => node.id))}.</b>
+        <b>Check the certificates of {list(expiring.map((node) => node.id))}.</b>
         {id}: {status?.certificateWarnings?.[0]}
       </p>
     </div>

@@ -3,8 +3,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { readConfig } from '../config/config.js';
 import { Log, toLines } from '../log/log.js';
-import { Certificate } from './certificate.js';
+import { Certificate, Certificates } from './certificate.js';
 import { readPems } from './pem-files.js';
 import { httpsProof, peerProof } from './self-test.js';
 
@@ -45,6 +46,7 @@ beforeAll(() => {
   issue('old-ca', { to: 'old-ca', by: 'old-ca', days: 5, extension });
   issue('middle', { to: 'middle', days: 20, extension });
   issue('right', {});
+  issue('week', { days: 7 });
   issue('of-old-ca', { by: 'old-ca' });
   issue('of-middle', { by: 'middle' });
   issue('server-only', { extension: 'extendedKeyUsage=serverAuth' });
@@ -178,14 +180,35 @@ it('a node starts with a doubtful certificate, and logs the cause', async () => 
 });
 
 it.each([
-  ['right', 365, ''],
-  ['chain', 20, "/chain': the certificate authority CN=middle expires in 19 days"],
-  ['of-old-ca', 5, "/both-cas': the certificate authority CN=old-ca expires in 4 days"],
+  ['right', 365, "/right': the certificate expires in 0 days"],
+  ['chain', 20, "/chain': the certificate authority CN=middle expires in 0 days"],
+  ['of-old-ca', 5, "/both-cas': the certificate authority CN=old-ca expires in 0 days"],
 ])(
   'the certificate %s expires with the first of its chain, in %i days',
   async (cert, days, warning) => {
+    moveClock(days - 0.5);
     const { certificate, logged } = follow(cert, 'both-cas');
-    expect((certificate.expiresAt.getTime() - Date.now()) / DAY_MS).toBeCloseTo(days, 1);
+    expect((certificate.expiresAt.getTime() - Date.now()) / DAY_MS).toBeCloseTo(0.5, 1);
     await logged(warning);
+  },
+);
+
+it.each([
+  ['week', 0, 0],
+  ['week', 5, 0],
+  ['week', 5.5, 1],
+  ['week', 8, 1],
+  ['right', 334, 0],
+  ['right', 336, 1],
+])(
+  'the certificate %s on both ports has, after %d days, %i expiry warnings',
+  (cert, days, count) => {
+    moveClock(days);
+    const tls = { cert: join(dir, cert), key: join(dir, 'n1.key'), ca: join(dir, 'ca') };
+    const config = { ...readConfig({}, false), tls, https: tls };
+    const ended = new AbortController();
+    onTestFinished(() => ended.abort());
+    const { warnings } = new Certificates(config, new Log(() => undefined), ended.signal);
+    expect(warnings).toHaveLength(count);
   },
 );

@@ -14,7 +14,6 @@ const RETRY_MS = 10_000;
 export class Certificate<Name extends string = 'key'> {
   #pem: Each<Name, string>;
   #chain: Chain;
-  /** Why the files on disk are not in use; null if they are. */
   #refusal: string | null = null;
   /** Proofs run one after another, so that older files never replace newer ones. */
   #proving: Promise<void>;
@@ -25,7 +24,7 @@ export class Certificate<Name extends string = 'key'> {
    * @throws Error that names the wrong file. Files that only fail the proof are used, because there are no others
    */
   constructor(
-    private readonly files: Each<Name, PemFile>,
+    readonly files: Each<Name, PemFile>,
     private readonly prove: Proof<Name>,
     private readonly log: Log,
     ended: AbortSignal,
@@ -58,10 +57,17 @@ export class Certificate<Name extends string = 'key'> {
     return this.#chain.firstToExpire.expiresAt;
   }
 
-  /** null until the last 30 days. */
+  /** Why the changed files are not in use; null if they are. */
+  get refusal(): string | null {
+    return this.#refusal;
+  }
+
+  /** null until the last 30 days and the last quarter of the lifetime: automatic renewals usually come before that quarter. */
   get expiryWarning(): string | null {
-    const days = Math.floor((this.expiresAt.getTime() - Date.now()) / DAY_MS);
-    if (days >= WARN_DAYS) return null;
+    const end = this.expiresAt.getTime();
+    const lifetimeMs = end - Date.parse(this.#chain.firstToExpire.certificate.validFrom);
+    const days = Math.floor((end - Date.now()) / DAY_MS);
+    if (days >= WARN_DAYS || end - Date.now() > lifetimeMs / 4) return null;
     const state = days < 0 ? 'has expired' : `expires in ${days} days`;
     return `${this.#chain.expiring} ${state}, ${this.expiresAt.toISOString()}. Replace the file. The node does not need a restart. For 'quorate init --renew' and CA rotation, see docs/operations/secure.md.`;
   }
@@ -76,11 +82,8 @@ export class Certificate<Name extends string = 'key'> {
     this.#proving = this.#proving
       .then(() => this.#renew())
       .catch((error: unknown) => {
-        this.#refusal = (error as Error).message;
-        if (this.#refusal === logged) return;
-        this.log.error(
-          `${this.#refusal}. The previous certificate stays in use until the node restarts.`,
-        );
+        this.#refusal = `${(error as Error).message}. The previous certificate stays in use until the node restarts. Fix the file before then.`;
+        if (this.#refusal !== logged) this.log.error(this.#refusal);
       });
   }
 
@@ -140,7 +143,16 @@ export class Certificates {
     this.peers = forPeers && new Certificate<'ca'>(forPeers, peerProof(id), log, ended);
   }
 
-  get expiryWarnings(): string[] {
-    return [this.https, this.peers].flatMap((certificate) => certificate?.expiryWarning ?? []);
+  get isFileInvalid(): boolean {
+    return Boolean(this.https?.refusal ?? this.peers?.refusal);
+  }
+
+  /** A file that serves both ports gets one warning of each kind. The peers' warning is preferred, because it covers the CA. */
+  get warnings(): string[] {
+    const { https, peers } = this;
+    const fileCount = https?.files.cert.path === peers?.files.cert.path ? 1 : 2;
+    return (['refusal', 'expiryWarning'] as const).flatMap((kind) =>
+      [peers, https].flatMap((certificate) => certificate?.[kind] ?? []).slice(0, fileCount),
+    );
   }
 }

@@ -43,7 +43,7 @@ export type Risk =
   | { readonly kind: 'behind'; readonly node: string; readonly entries: number }
   | { readonly kind: 'few-voters'; readonly voters: number }
   | { readonly kind: 'other-tokens'; readonly nodes: readonly string[]; readonly than: string }
-  | { readonly kind: 'tokens-file-refused'; readonly node: string }
+  | { readonly kind: 'tokens-file-refused' | 'tls-files-refused'; readonly node: string }
   | {
       readonly kind: 'token-lines-ignored';
       readonly node: string;
@@ -159,6 +159,11 @@ export function wrongTokensFiles({ nodes }: Situation): Risk[] {
     return lines.length > 0 ? [{ kind: 'token-lines-ignored', node, lines }] : [];
   });
 }
+
+export const wrongTlsFiles = ({ nodes }: Situation): Risk[] =>
+  nodes
+    .filter(({ liveness, status }) => liveness === 'live' && status?.isCertificateFileInvalid)
+    .map(({ id }) => ({ kind: 'tls-files-refused', node: id }));
 
 export function campaigns({ nodes }: Situation): Reason[] {
   return nodes.flatMap(({ id, liveness, status }): Reason[] => {

@@ -285,6 +285,13 @@ test.each([
   expect(verdict.reasons).toContain('Correct the tokens file. The log of the node has the reason.');
 });
 
+test('a rejected certificate file puts the cluster at risk, and the node is named', () => {
+  const words = status('n2', { isCertificateFileInvalid: true });
+  expect(verdictSaid(observed({ n2: { words } })).headline).toMatch(
+    /^At risk: .*TLS files of n2 were rejected/,
+  );
+});
+
 test('the advice for a full store names the members that set the quota', () => {
   const cause = { kind: 'heap' as const, members: ['n2', 'n3'] };
   const words = { ...leading(), quota: { usedBytes: 100, limitBytes: 100, cause } };

@@ -12,6 +12,7 @@ import {
   networkRisks,
   notes,
   otherTokens,
+  wrongTlsFiles,
   wrongTokensFiles,
   type Reason,
   type Risk,
@@ -268,6 +269,7 @@ function working(situation: Situation): Finding {
     ...laggingVoters(situation),
     ...files,
     ...tokens,
+    ...wrongTlsFiles(situation),
   ];
   const reasons = [
     ...others,

@@ -337,6 +337,27 @@ it('a line whose token looks like a prefix gives no access, and the log, status 
   await expect.poll(ignoredLines, { timeout: 20_000 }).toEqual([]);
 });
 
+it('requests are counted for each name in the tokens file, but no secret is shown, and a scoped token sees no name', async () => {
+  const secret = '3f9c'.repeat(8);
+  const counts = async (token = 'operator-token') => {
+    const text = await (await node.fetch('/metrics', { headers: as(token) })).text();
+    expect(text).toContain('quorate_keys');
+    expect(text).not.toContain(secret);
+    const samples = text.matchAll(/^quorate_token_requests_total\{name="(.*)"\} (\d+)/gm);
+    return Object.fromEntries([...samples].map(([, name = '', count]) => [name, Number(count)]));
+  };
+  const shop = `reader ${secret}0 shop\nreader ${secret}1 shop\n`;
+  writeFileSync(file, `${everyone}${shop}reader:a/ swapped ${secret}\n`);
+  await until('a new name starts at 0', async () => (await counts())['shop'] === 0);
+  for (const token of [`${secret}0`, `${secret}1`]) await counts(token);
+  expect(await counts('swapped')).toEqual({});
+  expect(await counts()).toMatchObject({ shop: 2, 'line 6': 1 });
+
+  writeFileSync(file, everyone + shop);
+  await until('a revoked name is gone', async () => !('line 6' in (await counts())));
+  expect(await counts()).toMatchObject({ shop: 2 });
+});
+
 describe('a socket', () => {
   it.each(['websocket', 'polling'])(
     'needs a token for any event over %s, from the page or from a proxy',

@@ -59,6 +59,7 @@ describe('GET /metrics', () => {
     expect(grown('quorate_messages_sent_total{type="append-request"}')).toBeGreaterThan(0);
     expect(grown('quorate_peer_sent_bytes_total')).toBeGreaterThan(0);
     expect(after.get('quorate_role{role="leader"}')).toBe(1);
+    expect(after.get('quorate_ready')).toBe(1);
     expect(after.get('quorate_keys')).toBe(1);
     expect(after.get('quorate_storage_fault{fault="full"}')).toBe(0);
     expect(grown('quorate_http_requests_total{route="/set",status="2xx"}')).toBe(1);

@@ -152,6 +152,14 @@ describe('a client', () => {
     expect(proxy.channels).toHaveLength(1);
   });
 
+  it("has its requests on a channel counted under its token's name", async () => {
+    const { db, proxy } = await withChannel();
+    const before = await metric('token_requests_total{name="app"}');
+    await db.get('a');
+    expect(proxy.requests).toEqual([]);
+    expect(await metric('token_requests_total{name="app"}')).toBeGreaterThan(before);
+  });
+
   it('uses HTTP for a large request or answer, and keeps its channel', async () => {
     const { db, proxy } = await withChannel();
     const large = 'x'.repeat(300_000);

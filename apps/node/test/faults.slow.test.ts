@@ -105,6 +105,7 @@ describe('a leader that is cut off', () => {
     const early = [leader.fetch('/set?key=lost&value=1'), leader.fetch('/get?key=lost')];
     await until('the old leader steps down', async () => (await leader.status()).role !== 'leader');
     await failure(leader.fetch('/health/ready'), 503, 'not-ready');
+    expect(await (await leader.fetch('/metrics')).text()).toContain('\nquorate_ready 0\n');
     // It has stepped down, so this write is certainly not applied.
     const late = failure(leader.fetch('/set?key=late&value=1'), 503, 'no-leader');
     const ahead = failure(leader.fetch('/kv/a?consistency=local&minIndex=999999'), 504, 'deadline');

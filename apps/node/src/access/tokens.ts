@@ -39,6 +39,10 @@ export class Tokens {
     return this.#digest;
   }
 
+  get names(): string[] {
+    return this.#tokens.map(({ name }) => name);
+  }
+
   /** The numbers of the first lines that give no access, because of a slip. */
   get ignoredLines(): number[] {
     return this.#ignoredLines.slice(0, MAX_IGNORED_LINES);

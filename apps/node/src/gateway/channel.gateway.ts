@@ -101,7 +101,7 @@ export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
       if (status === 500) this.log.failure('a request failed unexpectedly', error);
       answer = { status, json };
     }
-    this.counter.count(path.replace(/\d+$/, ':id'), answer.status);
+    this.counter.count(path.replace(/\d+$/, ':id'), answer.status, token);
     return { id, status: answer.status, json: answer.json };
   }
 }

@@ -78,7 +78,7 @@ interface Sources {
   readonly certificates: Certificates;
   readonly requests: RequestCounter;
   readonly connections: ConnectionLimit;
-  /** A scoped token must not see the prefixes outside its scope. */
+  /** A scoped token must not see the prefixes outside its scope, or the names of other tokens. */
   readonly caller: Principal | undefined;
 }
 
@@ -116,6 +116,7 @@ export function metricsOf(sources: Sources): Metric[] {
       '1 while this node knows a leader.',
       Number(status.leader !== null),
     ),
+    gauge('quorate_ready', '1 while /health/ready succeeds.', Number(own.unreadiness === null)),
     gauge('quorate_last_index', 'Index of the last entry.', status.lastIndex),
     gauge('quorate_commit_index', 'Index of the last committed entry.', status.commitIndex),
     gauge('quorate_applied_index', 'Index of the last applied entry.', status.appliedIndex),
@@ -363,6 +364,11 @@ export function metricsOf(sources: Sources): Metric[] {
       'quorate_http_requests_total',
       'Completed requests, over HTTP and on channels.',
       requests.samples,
+    ),
+    counter(
+      'quorate_token_requests_total',
+      'Completed requests, by the name of their access token.',
+      sources.caller?.limits ? undefined : requests.tokenSamples,
     ),
     gauge('quorate_watch_streams', 'Open watch streams.', watches.streams),
     counter(

@@ -348,7 +348,7 @@ it('requests are counted for each name in the tokens file, but no secret is show
   };
   const shop = `reader ${secret}0 shop\nreader ${secret}1 shop\n`;
   writeFileSync(file, `${everyone}${shop}reader:a/ swapped ${secret}\n`);
-  await until('a new name starts at 0', async () => (await counts())['shop'] === 0);
+  await until('a new name starts at 0', async () => (await counts()).shop === 0);
   for (const token of [`${secret}0`, `${secret}1`]) await counts(token);
   expect(await counts('swapped')).toEqual({});
   expect(await counts()).toMatchObject({ shop: 2, 'line 6': 1 });

@@ -195,6 +195,7 @@ describe('in a cluster of three', () => {
       const { status } = await leader.fetch('/health/ready');
       return status === 503;
     });
+    expect(await (await leader.fetch('/metrics')).text()).toContain('\nquorate_ready 0\n');
     const refusal = { retryable: true, outcome: 'not-applied' };
     expect(await failure(send(leader, 'PUT /kv/a'), 503, 'stopped')).toMatchObject(refusal);
     await follower.stop();

@@ -36,9 +36,14 @@ export class ClusterService {
     };
   }
 
+  /** Why this node cannot serve requests; null if it can. */
+  get unreadiness(): string | null {
+    return this.stopped.aborted ? `${this.config.id} is stopping.` : this.raft.unreadiness;
+  }
+
   /** @throws HttpError 503 with the reason if this node cannot serve requests. */
   checkReady(): void {
-    const reason = this.stopped.aborted ? `${this.config.id} is stopping.` : this.raft.unreadiness;
+    const reason = this.unreadiness;
     if (reason === null) return;
     throw new HttpError(503, errorBody('not-ready', reason, { retryable: true }));
   }

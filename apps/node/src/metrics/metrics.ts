@@ -116,7 +116,7 @@ export function metricsOf(sources: Sources): Metric[] {
       '1 while this node knows a leader.',
       Number(status.leader !== null),
     ),
-    gauge('quorate_ready', '1 while /health/ready succeeds.', Number(own.unreadiness === null)),
+    gauge('quorate_ready', '1 while /health/ready succeeds.', Number(cluster.unreadiness === null)),
     gauge('quorate_last_index', 'Index of the last entry.', status.lastIndex),
     gauge('quorate_commit_index', 'Index of the last committed entry.', status.commitIndex),
     gauge('quorate_applied_index', 'Index of the last applied entry.', status.appliedIndex),
@@ -397,6 +397,11 @@ export function metricsOf(sources: Sources): Metric[] {
       'quorate_certificate_expiry_seconds',
       'Unix time at which a certificate of this node expires, in seconds.',
       by('certificate', expirySeconds(certificates)),
+    ),
+    gauge(
+      'quorate_certificate_file_invalid',
+      '1 while this node cannot use its changed certificate files, and keeps its previous certificate.',
+      Number(certificates.isFileInvalid),
     ),
     gauge(
       'quorate_peer_tokens_differ',

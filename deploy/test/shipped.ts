@@ -6,6 +6,22 @@ import { samplesOf } from '@quorate/test-kit';
 export const pathOf = (name: string) => fileURLToPath(new URL(`../${name}`, import.meta.url));
 export const textOf = (name: string) => readFileSync(pathOf(name), 'utf8');
 
+/** The YAML blocks of a Markdown page. */
+export const yamlIn = (page: string): string[] => textOf(page).match(/(?<=```yaml\n)[^`]+/g) ?? [];
+
+interface Panel {
+  readonly type: string;
+  readonly title: string;
+  readonly targets: readonly { expr: string; legendFormat: string; instant?: boolean }[];
+  readonly options?: { colorMode: string; textMode: string };
+  readonly fieldConfig: { defaults: { thresholds?: { steps: readonly { color: string }[] } } };
+}
+
+export const grafana = JSON.parse(textOf('grafana.json')) as {
+  readonly panels: readonly Panel[];
+  readonly templating: { list: readonly { name: string }[] };
+};
+
 /** The shell blocks of Markdown pages. */
 export class Commands {
   readonly #blocks: readonly string[];

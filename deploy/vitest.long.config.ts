@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 /**
  * These tests run the shipped files and the commands of docs/operations with the packed package, on hosts that each have a
  * network namespace and a root directory. They need Linux, root, and the Debian packages iproute2, curl, openssl,
- * prometheus (for promtool), systemd-container, debootstrap and debian-archive-keyring. The first run downloads a small
+ * prometheus, systemd-container, debootstrap and debian-archive-keyring. The first run downloads a small
  * Debian, and keeps it in ~/.cache/quorate.
  */
 export default defineConfig({

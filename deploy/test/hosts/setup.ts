@@ -16,7 +16,7 @@ const needs = {
   'ip (iproute2)': 'ip -V',
   curl: 'curl --version',
   openssl: 'openssl version',
-  'promtool (prometheus)': 'promtool --version',
+  prometheus: 'prometheus --version && promtool --version',
   'systemd-nspawn (systemd-container)': 'systemd-nspawn --version',
   debootstrap: 'debootstrap --version',
   'debian-archive-keyring': 'test -e /usr/share/keyrings/debian-archive-keyring.gpg',

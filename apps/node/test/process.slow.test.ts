@@ -1,13 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { rm, writeFile } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import type { MetricsSample } from '@quorate/contract';
-import { eventually, Program, samplesOf, until } from '@quorate/test-kit';
+import { eventually, Program, samplesOf, temporaryFolder, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import type { ClusterNode } from '@quorate/test-kit/clusters/cluster-node';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
+import { expiringCertificate } from '@quorate/test-kit/expiring-certificate';
 import { io } from 'socket.io-client';
 import { describe, expect, it, onTestFinished } from 'vitest';
 
@@ -91,7 +92,7 @@ describe('a restart', () => {
   }
 
   it('resets the uptime but not the process start time, and outlives the timeout of its stop', async () => {
-    const node = await started();
+    const node = await started({ RAFT_ELECTION_MS: '500-1000' });
     const startTime = async () =>
       /^process_start_time_seconds.*/m.exec(await (await node.fetch('/metrics')).text())![0];
     const before = await startTime();
@@ -99,7 +100,7 @@ describe('a restart', () => {
     await ask(node, 'restart');
     await logs(node, 'listening:', 2);
     const uptimes = uptimesOf(node);
-    await until('the node has run for longer than a stop may take', () => uptimes.at(-1)! > 4000);
+    await until('the node has run for longer than a stop may take', () => uptimes.at(-1)! > 5000);
     expect(uptimes.at(-1)).toBeLessThan(performance.now() - askedAt);
     expect(await startTime()).toBe(before);
   });
@@ -125,20 +126,73 @@ describe('a restart', () => {
   });
 
   it('exits with 1 if its stop times out', async () => {
-    const node = await started(heldStop);
+    // The Raft node's own timeout for closing, 5 s, must not come first.
+    const node = await started({ ...heldStop, RAFT_ELECTION_MS: '400-800' });
     await ask(node, 'restart');
     expect((await node.exit).code).toBe(1);
     expect(node.output).toContain('the clean stop took longer');
   });
 
-  it('reads the tokens again, and exits with 1 if it cannot start', async () => {
+  it('does not extend the timeout of SIGTERM', async () => {
+    const node = await started({ ...heldStop, RAFT_ELECTION_MS: '10000-20000' });
+    await ask(node, 'restart');
+    await logs(node, 'restart requested');
+    expect((await node.end('SIGTERM')).code).toBe(1);
+    expect(node.output).toContain('took longer than 4000 ms');
+  });
+
+  it('outlasts the failed handover of a leader that is cut off', async () => {
+    await using cluster = await Cluster.start(NodeProcess, 2, {
+      ...chaos,
+      RAFT_ELECTION_MS: '4500-6000',
+    });
+    const [n1] = cluster.nodes as [NodeProcess];
+    const cut = {
+      peer: 'n2',
+      direction: 'both',
+      effect: { type: 'cut' },
+      owner: 'test',
+      ttlMs: 60_000,
+    };
+    const headers = { 'content-type': 'application/json' };
+    expect(
+      (await n1.fetch('/faults', { method: 'POST', headers, body: JSON.stringify(cut) })).ok,
+    ).toBe(true);
+    await ask(n1, 'restart');
+    await logs(n1, 'listening:', 2);
+  });
+
+  it('is rejected exactly while a file would fail the start, unlike a kill', async () => {
+    const node = await prepared();
+    const dir = temporaryFolder(onTestFinished);
+    const { cert, key } = expiringCertificate(dir, 'n1', 99);
+    const [tokens, token] = [`${dir}/tokens`, '3f9c'.repeat(12)];
+    await writeFile(tokens, `operator ${token} admin\n`);
+    const files = { QUORATE_TOKENS_FILE: tokens, RAFT_TLS_CERT_FILE: cert, RAFT_TLS_KEY_FILE: key };
+    await node.start({ ...files, RAFT_TLS_CA_FILE: cert });
+    const operator = { headers: { authorization: `Bearer ${token}` } };
+    for (const [variable, file] of Object.entries(files)) {
+      const valid = await readFile(file);
+      await writeFile(file, '');
+      const { message } = await failure(ask(node, 'restart', operator), 409, 'conflict');
+      expect(message).toContain(`${variable}='${file}'`);
+      await writeFile(file, valid);
+    }
+    await ask(node, 'restart', operator);
+    await logs(node, 'listening:', 2);
+    await rm(tokens);
+    await ask(node, 'kill', operator);
+    expect((await node.exit).signal).toBe('SIGKILL');
+  });
+
+  it('exits with 1 if a file is lost during its stop', async () => {
     const node = await prepared();
     const [file, token] = [`${node.volumeDir}.tokens`, '3f9c'.repeat(12)];
     await writeFile(file, `operator ${token} admin\n`);
-    await node.start({ QUORATE_TOKENS_FILE: file });
-    await rm(file);
+    await node.start({ ...heldStop, QUORATE_TOKENS_FILE: file });
     await ask(node, 'restart', { headers: { authorization: `Bearer ${token}` } });
-    expect((await node.exit).code).toBe(1);
+    await rm(file);
+    expect((await node.end('SIGUSR2')).code).toBe(1);
     expect(node.output).toMatch(/not started: .*QUORATE_TOKENS_FILE/);
   });
 });

@@ -100,18 +100,24 @@ export class Tokens {
   }
 
   #read(): void {
-    const file = `QUORATE_TOKENS_FILE='${this.path}'`;
     this.#ignoredLines = [];
-    const text = decodeText(readSecretFile('QUORATE_TOKENS_FILE', this.path));
-    try {
-      this.#tokens = parseTokens(text, (doubt, ignoredLine) => {
-        this.log.warn(`${file}: ${doubt}.`);
-        if (ignoredLine !== undefined) this.#ignoredLines.push(ignoredLine);
-      });
-    } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause);
-      throw new Error(`${file}: ${reason}`, { cause });
-    }
+    this.#tokens = readTokens(this.path, (doubt, ignoredLine) => {
+      this.log.warn(`QUORATE_TOKENS_FILE='${this.path}': ${doubt}.`);
+      if (ignoredLine !== undefined) this.#ignoredLines.push(ignoredLine);
+    });
     this.#digest = digestOfAll(this.#tokens);
+  }
+}
+
+/** @throws Error that names the file, and says what is wrong with it */
+export function readTokens(
+  path: string,
+  warn?: Parameters<typeof parseTokens>[1],
+): readonly Token[] {
+  const text = decodeText(readSecretFile('QUORATE_TOKENS_FILE', path));
+  try {
+    return parseTokens(text, warn);
+  } catch (cause) {
+    throw new Error(`QUORATE_TOKENS_FILE='${path}': ${(cause as Error).message}`, { cause });
   }
 }

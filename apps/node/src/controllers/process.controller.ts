@@ -30,7 +30,9 @@ export class ProcessController {
     @Query({ schema: routes.restartNode.query }) { id }: ProcessQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<ProcessAccepted> {
-    return accept(reply, (await this.processes.processOf(id)).restart);
+    const { restart } = await this.processes.processOf(id);
+    this.processes.checkStartFiles();
+    return accept(reply, restart);
   }
 }
 

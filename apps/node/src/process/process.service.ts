@@ -1,8 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { type ProcessControl, processControlObstacle } from '@quorate/contract';
-import type { Config } from '@quorate/embed/internals';
+import { Certificates, type Config, readPems } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
+import { readTokens } from '../access/tokens.js';
 import { CONFIG, OWN_PROCESS } from '../injection-tokens.js';
 
 /** Only the node program supplies this: the process of an embedded node belongs to its application. */
@@ -18,6 +19,7 @@ export class ProcessService {
     private readonly raft: RaftService,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(OWN_PROCESS) private readonly own: OwnProcess | null,
+    private readonly certificates: Certificates,
   ) {}
 
   /** `chaos-off` comes last, because its advice is useless or harmful in the other cases. */
@@ -44,5 +46,18 @@ export class ProcessService {
     const message = `${processControlObstacle(config.id, control)} Nothing was changed.`;
     if (control === 'chaos-off') throw new HttpError(404, errorBody(control, message));
     throw new HttpError(409, errorBody('conflict', message));
+  }
+
+  /** @throws HttpError 409 if a start would fail on a file. Only a running node has valid earlier contents to keep */
+  checkStartFiles(): void {
+    const { config, certificates } = this;
+    try {
+      if (config.tokensFile !== null) readTokens(config.tokensFile);
+      for (const each of [certificates.https, certificates.peers])
+        if (each) readPems<'key'>(each.files);
+    } catch (error) {
+      const message = `${config.id} could not start again: ${(error as Error).message}. Fix the file first. Nothing was changed.`;
+      throw new HttpError(409, errorBody('conflict', message));
+    }
   }
 }

@@ -6,7 +6,7 @@ import {
   startNode,
 } from '@quorate/embed/internals';
 import { startServer } from '../start-server.js';
-import { stopOnRequest, stopOrExit } from './stop-on-request.js';
+import { limitStop, stopOnRequest, stopOrExit } from './stop-on-request.js';
 
 /** Runs the node, through all its restarts, until the process ends. Resolves when the node first accepts requests. */
 export async function runNode(config: Config, log: Log): Promise<void> {
@@ -20,7 +20,10 @@ export async function runNode(config: Config, log: Log): Promise<void> {
       await starting;
       if (stopping !== undefined) return;
       log.info('restart requested: stopping');
+      // A handover that fails takes an election timeout.
+      const limit = limitStop(log, config.timing.electionMs[1]);
       await stop();
+      clearTimeout(limit);
       // Waiting here would keep the old store alive while the new one loads.
       if (!isEnding) void run();
     };

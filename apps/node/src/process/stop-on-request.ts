@@ -19,6 +19,7 @@ export function stopOnRequest(stop: () => Promise<void>, log: Log): void {
     }
     stopping = true;
     log.info(`${reason}: stopping`);
+    limitStop(log);
     void stop().then(() => process.exit(0));
   };
 
@@ -45,15 +46,18 @@ export function stopOnRequest(stop: () => Promise<void>, log: Log): void {
   else supervisorGone();
 }
 
-/** Ends the process with code 1 if the stop fails or takes too long. */
-export async function stopOrExit(stop: () => Promise<void>, log: Log): Promise<void> {
-  const limit = setTimeout(() => {
-    log.error(`the clean stop took longer than ${STOP_LIMIT_MS} ms: exiting`);
+/** Ends the process with code 1, unless the returned timer is cleared in time. */
+export function limitStop(log: Log, extraMs = 0): NodeJS.Timeout {
+  return setTimeout(() => {
+    log.error(`the clean stop took longer than ${STOP_LIMIT_MS + extraMs} ms: exiting`);
     process.exit(1);
-  }, STOP_LIMIT_MS).unref();
+  }, STOP_LIMIT_MS + extraMs).unref();
+}
+
+/** Ends the process with code 1 if the stop fails. */
+export async function stopOrExit(stop: () => Promise<void>, log: Log): Promise<void> {
   try {
     await stop();
-    clearTimeout(limit);
     log.info('stopped');
   } catch (error) {
     log.failure('the clean stop failed', error);

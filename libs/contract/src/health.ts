@@ -44,7 +44,7 @@ export function hasContact(status: NodeStatus, id: string): boolean {
 
 /** The partial failures that a node sees. A sentence stays the same while its failure lasts, so that it is reported once. */
 export function healthWarnings(status: NodeStatus): string[] {
-  const { id, leader, stalled = [], cutOff = [], disk } = status;
+  const { id, leader, stalled = [], cutOff = [] } = status;
   return [
     ...stalled.map(
       (peer) =>
@@ -54,11 +54,14 @@ export function healthWarnings(status: NodeStatus): string[] {
       (peer) =>
         `${peer} hears the leader ${leader?.id ?? ''}, but cannot connect to its peer address ${leader?.address ?? ''}, so reads and writes at ${peer} fail. Check the firewall, the routes and the DNS name.`,
     ),
-    ...(disk && disk.freeBytes < lowDiskShare * disk.sizeBytes
-      ? [
-          `The disk of ${id} has less than ${100 * lowDiskShare} % of free space. A node with a full disk accepts no writes. Free some space, or enlarge the disk.`,
-        ]
-      : []),
+    ...diskWarnings(status),
+  ];
+}
+
+export function diskWarnings({ id, disk }: NodeStatus): string[] {
+  if (!disk || disk.freeBytes >= lowDiskShare * disk.sizeBytes) return [];
+  return [
+    `The disk of ${id} has less than ${100 * lowDiskShare} % of free space. A node with a full disk accepts no writes. Free some space, or enlarge the disk.`,
   ];
 }
 

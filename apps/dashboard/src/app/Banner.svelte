@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { diskWarnings, type NodeStatus } from '@quorate/contract';
   import { duration } from '../text/notation.js';
   import { list, verb } from '../text/phrases.js';
   import { useAccess, useCluster } from '../state/context.js';
@@ -36,16 +37,26 @@
       : [];
   const unprotected = $derived(nodesWith('isUnprotected'));
   const openToPeers = $derived(nodesWith('isPeerPortOpen'));
-  const expiring = $derived(
-    cluster.recording === null
-      ? view.nodes.filter(({ status }) => status?.certificateWarnings?.length)
-      : [],
-  );
   const age = $derived.by(() => {
     const ages = view.nodes.flatMap(({ ageMs }) => (ageMs === null ? [] : [ageMs]));
     return ages.length === 0 ? null : Math.min(...ages);
   });
 </script>
+
+<!-- Names all nodes that have such warnings, and quotes the first. -->
+{#snippet check(subject: string, warningsOf: (status: NodeStatus) => string[])}
+  {const warned = $derived(
+    view.nodes.flatMap(({ status }) => (status && warningsOf(status).length > 0 ? status : [])),
+  )}
+  {#if warned[0] && cluster.recording === null}
+    <div class="warn">
+      <p>
+        <b>Check the {subject} of {list(warned.map(({ id }) => id))}.</b>
+        {warningsOf(warned[0])[0]}
+      </p>
+    </div>
+  {/if}
+{/snippet}
 
 <section aria-label="Warnings">
   {#if view.verdict.health === 'disconnected'}
@@ -89,15 +100,10 @@
       </p>
     </div>
   {/if}
-  {#if expiring[0]}
-    {const { id, status } = $derived(expiring[0])}
-    <div class="warn">
-      <p>
-        <b>Check the certificates of {list(expiring.map((node) => node.id))}.</b>
-        {id}: {status?.certificateWarnings?.[0]}
-      </p>
-    </div>
-  {/if}
+  {@render check('certificates', ({ id, certificateWarnings = [] }) =>
+    certificateWarnings.map((text) => `${id}: ${text}`),
+  )}
+  {@render check('disk space', diskWarnings)}
   {#if skews.length > 0}
     <div class="warn">
       <p>{skews.join(' ')}</p>

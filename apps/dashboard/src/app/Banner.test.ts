@@ -1,5 +1,6 @@
 import { screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
+import { status } from '../../test/fixtures.js';
 import { renderWith, servicesSeeing } from '../../test/services.js';
 import { now, observed, observedHistory } from '../../test/observed.js';
 import Banner from './Banner.svelte';
@@ -69,4 +70,16 @@ test('the banner names the nodes whose certificates expire, and quotes the first
   expect(document.body.textContent).toMatch(
     /certificates of n2 and n3.\s+n2: it expires in 3 days/,
   );
+});
+
+test('the banner warns of an almost full disk, and the cluster stays healthy', () => {
+  const withFree = (id: string, freeBytes: number) => ({
+    words: status(id, { disk: { freeBytes, sizeBytes: 100 } }),
+  });
+  const view = observed({ n2: withFree('n2', 10), n3: withFree('n3', 5) });
+  renderWith(servicesSeeing(view), Banner, {});
+  expect(document.body.textContent).toMatch(
+    /disk space of n3.\s+The disk of n3 has less than 10 %/,
+  );
+  expect(view.verdict.health).toBe('healthy');
 });

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { freePorts, type Program, root } from '@quorate/test-kit';
@@ -6,7 +6,7 @@ import { Dashboard } from '../support/dashboard.js';
 import { ownPrograms } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
 import { ClusterPage } from '../support/pages/cluster.js';
-import { replayOn } from '../support/pages/replay.js';
+import { pauseAt, replayOn } from '../support/pages/replay.js';
 
 const { newFolder, start } = ownPrograms();
 const quorate = join(root, 'apps/cli/bin/quorate.js');
@@ -79,7 +79,22 @@ test('nodes that were started by hand are bootstrapped, joined, restarted and ki
   await expect(dashboard.main).toContainText('n2 and n3 lost their connections to n1');
 
   await cluster.button('Replay the election').click();
+  // Each step changes the status, so that no check passes on the previous step's view.
+  for (const [step, health] of [
+    ['Leader lost', 'No leader'],
+    ['Majority', 'At risk'],
+    ['PreVote', 'No leader'],
+    ['First commit', 'At risk'],
+    ['RequestVote', 'No leader'],
+    ['Majority', 'At risk'],
+  ] as const) {
+    await pauseAt(page, step);
+    await expect(dashboard.banner).toContainText(health);
+    await expect(cluster.node('n1')).toHaveAccessibleName(/^n1, Unreachable/);
+  }
   await expect(replayOn(page)).toContainText(`votes are a majority, so ${winner}`);
+  await expect(replayOn(page)).not.toContainText('does not know');
+  await cluster.button('Continue').click();
   await expect(replayOn(page)).toHaveCount(0);
   await expect(await dashboard.get('greeting')).toContainText('hello');
 
@@ -119,6 +134,14 @@ test('with TLS and tokens, a reader can neither kill nor restart a node, and an 
   await page.getByLabel('Token', { exact: true }).fill(tokenOf('operator'));
   await button('Use this token').click();
   await expect(button('Kill n2')).toBeEnabled();
+  const key = join(dir, 'n2', 'n2.key');
+  renameSync(key, `${key}.away`);
+  await expect(dashboard.banner).toContainText('At risk');
+  await expect(page.getByRole('region', { name: 'Warnings' })).toContainText('n2.key');
+  await dashboard.actAndConfirm('n2', 'Restart');
+  await expect(page.getByText(/n2 could not start again: .*n2\.key/).first()).toBeVisible();
+  renameSync(`${key}.away`, key);
+  await dashboard.expectHealthy();
   await dashboard.actAndConfirm('n2', 'Restart');
   await restarted(nodes.n2!);
   await expect(button('Kill n2')).toBeEnabled();

@@ -3,13 +3,19 @@ import { ClusterPage } from './cluster.js';
 
 export const replayOn = (page: Page) => page.getByRole('region', { name: 'Replay' });
 
+export async function pauseAt(page: Page, title: string): Promise<void> {
+  const step = replayOn(page)
+    .getByRole('listitem')
+    .filter({ has: page.getByText(title, { exact: true }) });
+  await step.getByRole('button').click();
+  await expect(step).toHaveAttribute('aria-current', 'step');
+}
+
 /** Checks the steps of a running replay after the leader was killed, and plays it to its end. */
 export async function watchReplayOfKill(page: Page, killed: string, winner: string): Promise<void> {
   const [replay, first] = [replayOn(page), new ClusterPage(page)];
-  const pauseAt = (title: RegExp) =>
-    replay.getByTitle('Pause at this step').filter({ hasText: title }).click();
 
-  await pauseAt(/Leader lost/);
+  await pauseAt(page, 'Leader lost');
   await expect(replay.getByRole('heading')).toContainText(
     `${killed} was killed. Its connections closed`,
   );
@@ -17,7 +23,7 @@ export async function watchReplayOfKill(page: Page, killed: string, winner: stri
   await expect(replay).not.toContainText('not recorded');
   await expect(first.node(winner)).toHaveAccessibleName(/Follower|andidate/);
 
-  await pauseAt(/Majority/);
+  await pauseAt(page, 'Majority');
   await expect(replay.getByRole('heading')).toContainText(`votes are a majority, so ${winner}`);
   await expect(first.node(winner)).toHaveAccessibleName(/Leader/);
   for (const part of [replay, first.ring, first.logs]) {

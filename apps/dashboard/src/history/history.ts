@@ -10,6 +10,7 @@ import type { Observation } from './cluster/observation.js';
 import { FlightLog } from './flights/flight-log.js';
 import { Clocks } from './clocks.js';
 import { EventLog } from './event-log.js';
+import { wasLost } from './lost-node.js';
 import { NodeHistory, type TimedLink } from './node-history.js';
 import { byId } from './node-order.js';
 import type { Received } from './received.js';
@@ -138,7 +139,9 @@ export class History implements Received {
   viewAt(t: number): ClusterView {
     const observations = this.#observationsAt(t).map((observation) => ({
       ...observation,
-      ...(this.#runsUnseen(observation.id, t) && { link: 'open' as const, lastHeardAt: t }),
+      ...(this.#runsUnseen(observation.id, t)
+        ? { link: 'open' as const, lastHeardAt: t }
+        : { isLost: observation.process === null && wasLost(this, observation.id, t) }),
       process: this.#unreportedExit(observation.id, t) ?? observation.process,
       status: statusAt(this, observation.id, t),
       isReconnecting: this.#isReconnecting(observation.id, t),

@@ -13,4 +13,5 @@ export interface Received {
   readonly nodes: ReadonlyMap<string, NodeHistory>;
   /** The history of one node. Created on first use. */
   of(id: string): NodeHistory;
+  readonly span: { readonly from: number; readonly to: number } | null;
 }

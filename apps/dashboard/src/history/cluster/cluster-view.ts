@@ -38,7 +38,7 @@ export function viewOf(observed: Observed): ClusterView {
   const live = seen.filter((node) => node.liveness === 'live');
   const recent = statuses(live.map((node) => node.observation));
   const silent = seen
-    .filter(({ liveness }) => mayBeRunning(liveness))
+    .filter(({ liveness, observation }) => mayBeRunning(liveness) && !observation.isLost)
     .map(({ observation }) => observation.id);
   const configuration = configurationOf(
     leaderReport(recent, silent) ??

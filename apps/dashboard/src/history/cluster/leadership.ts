@@ -74,7 +74,7 @@ export const isConnected = ({ connections }: NodeStatus, peer: string): boolean 
   connections.some(({ id, connected }) => id === peer && connected);
 
 /** How long ago a leader heard from this follower, or a follower from this leader, ms; null if unknown. */
-function contactMs(status: NodeStatus, peer: string): number | null {
+export function contactMs(status: NodeStatus, peer: string): number | null {
   if (status.leader?.id === peer) return status.leaderContactMs;
   return status.peers.find(({ id }) => id === peer)?.lastContactMs ?? null;
 }

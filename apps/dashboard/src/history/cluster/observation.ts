@@ -28,6 +28,8 @@ export interface Observation {
   readonly lastHeardAt: number | null;
   /** Whether it has just started or resumed, so that its peers may not have connected yet. */
   readonly isReconnecting: boolean;
+  /** Whether later records show that it was gone, although its peers' last statuses may still count it. */
+  readonly isLost?: boolean;
   readonly link: Link;
   /** Why the socket is not open, or why its messages cannot be read. */
   readonly problem: string | null;
@@ -58,6 +60,7 @@ export function livenessOf(seen: Observation, supervisor: Link, now: number): Li
   if (state === 'exited') return 'dead';
   if (state === 'paused') return 'paused';
   if (state === 'stopping') return 'stopping';
+  if (seen.isLost) return 'unreachable';
   if (seen.link === 'open' && seen.lastHeardAt !== null) {
     return now - seen.lastHeardAt <= staleAfterMs ? 'live' : 'silent';
   }

@@ -43,7 +43,8 @@ export type Risk =
   | { readonly kind: 'behind'; readonly node: string; readonly entries: number }
   | { readonly kind: 'few-voters'; readonly voters: number }
   | { readonly kind: 'other-tokens'; readonly nodes: readonly string[]; readonly than: string }
-  | { readonly kind: 'tokens-file-refused' | 'tls-files-refused'; readonly node: string }
+  | { readonly kind: 'tokens-file-refused'; readonly node: string }
+  | { readonly kind: 'tls-files-refused'; readonly node: string }
   | {
       readonly kind: 'token-lines-ignored';
       readonly node: string;

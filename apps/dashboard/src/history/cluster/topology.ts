@@ -87,7 +87,7 @@ function isUsable(node: NodeView, { nodes, configuration, leadership }: Reports)
     return isFounding && liveness === 'live' && configuration.voters.includes(id);
   }
   if (membership !== 'voter' && membership !== 'learner' && !node.leads) return false;
-  if (isStalled(id, nodes)) return false;
+  if (node.isLost || isStalled(id, nodes)) return false;
   if (liveness === 'live') return !status?.storageFault && !status?.rolledBack.includes(id);
   if (leadership.confirmed) return leadership.heardByPeers.includes(id);
   // Reports are late on a busy machine. Peers close their connections to a node that has really stopped.

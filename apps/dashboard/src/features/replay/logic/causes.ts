@@ -30,7 +30,12 @@ export function causeOf(history: History, winner: Failover): Caption {
   switch (cause) {
     case 'disconnected': {
       const effect = ' Its connections closed, so the followers shorten their election timers.';
-      return lost(Math.min(lostAt ?? t, justBefore), effect);
+      const from = Math.min(lostAt ?? t, justBefore);
+      // Without a supervisor, that is the leader's last report, when its connections were still open.
+      const closed = eventsOfType(history.events.between(from, justBefore), ['peer-lost']).find(
+        (one) => history.viewAt(one.t).nodes.some(({ id, isLost }) => id === leader && isLost),
+      );
+      return { ...lost(from, effect), from: closed?.t ?? from };
     }
     case 'timeout': {
       if (!old && leader === null) {

@@ -53,8 +53,9 @@ export class ProcessService {
     const { config, certificates } = this;
     try {
       if (config.tokensFile !== null) readTokens(config.tokensFile);
-      for (const each of [certificates.https, certificates.peers])
+      for (const each of [certificates.https, certificates.peers]) {
         if (each) readPems<'key'>(each.files);
+      }
     } catch (error) {
       const message = `${config.id} could not start again: ${(error as Error).message}. Fix the file first. Nothing was changed.`;
       throw new HttpError(409, errorBody('conflict', message));

@@ -18,6 +18,7 @@ const releases = [
   { version: '0.7', commit: 'cee4e340' },
   { version: '0.8', commit: '7c77d63b' },
   { version: '0.9', commit: '2b31ed1b' },
+  { version: '0.10', commit: 'bc58a902' },
 ];
 
 it.each(releases)(

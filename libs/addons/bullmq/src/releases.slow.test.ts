@@ -16,6 +16,7 @@ const released = {
   '0.7': await releasedEntries<typeof present>('cee4e340', entries),
   '0.8': await releasedEntries<typeof present>('7c77d63b', entries),
   '0.9': await releasedEntries<typeof present>('2b31ed1b', entries),
+  '0.10': await releasedEntries<typeof present>('bc58a902', entries),
 };
 
 let url: string;
@@ -66,16 +67,17 @@ it.each(['app/bullmq/', 'app/bullmq/v1/queues/bull:q/'])(
   },
 );
 
-it('workers of releases 0.5 to 0.9 and a new one run each job once, within a limiter and a global concurrency', async () => {
+it('workers of releases 0.5 to 0.10 and a new one run each job once, within a limiter and a global concurrency', async () => {
   const all = [
     released['0.5'],
     released['0.6'],
     released['0.7'],
     released['0.8'],
     released['0.9'],
+    released['0.10'],
     present,
   ].map((release) => processOf(release, 'turns/'));
-  await all[0]!.queue.setGlobalConcurrency(16);
+  await all[0]!.queue.setGlobalConcurrency(19);
   const runs: unknown[] = [];
   const ranIn = new Set<number>();
   let [active, mostActive] = [0, 0];
@@ -91,10 +93,10 @@ it('workers of releases 0.5 to 0.9 and a new one run each job once, within a lim
       { concurrency: 3, limiter: { max: 200, duration: 3_600_000 } },
     );
   }
-  await Promise.all(all.map(({ queue }) => queue.addBulk(jobs(36))));
-  await all[0]!.hasCounts({ completed: 200, active: 0, waiting: 16 });
+  await Promise.all(all.map(({ queue }) => queue.addBulk(jobs(31))));
+  await all[0]!.hasCounts({ completed: 200, active: 0, waiting: 17 });
   expect([runs.length, new Set(runs).size]).toEqual([200, 200]);
-  expect(mostActive).toBeLessThanOrEqual(16);
+  expect(mostActive).toBeLessThanOrEqual(19);
   expect(all.flatMap(({ errors }) => errors)).toEqual([]);
 });
 

@@ -15,6 +15,7 @@ const release06 = await storesOf('f7614ea0');
 const release07 = await storesOf('cee4e340');
 const release08 = await storesOf('7c77d63b');
 const release09 = await storesOf('2b31ed1b');
+const release010 = await storesOf('bc58a902');
 const newClient = oneNode();
 
 describe.each([
@@ -30,6 +31,8 @@ describe.each([
   ['0.8 writes second', current, release08],
   ['0.9 writes first', release09, current],
   ['0.9 writes second', current, release09],
+  ['0.10 writes first', release010, current],
+  ['0.10 writes second', current, release010],
 ])('replicas of two releases share their keys if %s', (_, first, second) => {
   it.each(['short', 'long'.repeat(100)])('for Keyv, logins and both limiters (%#)', async (key) => {
     const db = newClient();

@@ -3,19 +3,21 @@ import type { Server, ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 
 const requestStarts = 'http.server.request.start';
+const localhost = ['127.0.0.1', '::1'];
 
 /** The requests that an HTTP server has not responded to yet. */
 export class OpenRequests {
   readonly #responses = new Set<ServerResponse>();
   #drained: (() => void) | null = null;
-  #port: number | undefined;
+  /** The address of `localhost` on which the server itself does not listen. */
+  #other: { address?: string | undefined; port?: number } = {};
 
   constructor(private readonly server: Server) {
     server.prependListener('request', (_request, response) => this.#add(response));
     server.once('listening', () => {
       const { address, port } = server.address() as AddressInfo;
-      this.#port = port;
-      if (['127.0.0.1', '::1'].includes(address)) subscribe(requestStarts, this.#addIfOnSamePort);
+      this.#other = { address: localhost.find((each) => each !== address), port };
+      if (localhost.includes(address)) subscribe(requestStarts, this.#addIfToOtherAddress);
     });
   }
 
@@ -27,17 +29,17 @@ export class OpenRequests {
       this.#drained = resolve;
       if (this.#responses.size === 0) resolve();
     });
-    unsubscribe(requestStarts, this.#addIfOnSamePort);
+    unsubscribe(requestStarts, this.#addIfToOtherAddress);
   }
 
   /** On `localhost`, Fastify opens a second server, and does not expose it. A hook would miss requests in Nest's middleware. */
-  readonly #addIfOnSamePort = (message: unknown): void => {
+  readonly #addIfToOtherAddress = (message: unknown): void => {
     const { socket, response } = message as { socket: Socket; response: ServerResponse };
-    if (socket.localPort === this.#port) this.#add(response);
+    const { address, port } = this.#other;
+    if (socket.localAddress === address && socket.localPort === port) this.#add(response);
   };
 
   #add(response: ServerResponse): void {
-    if (this.#responses.has(response)) return;
     this.#responses.add(response);
     if (this.#drained !== null) response.shouldKeepAlive = false;
     response.once('close', () => {

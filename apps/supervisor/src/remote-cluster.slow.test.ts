@@ -153,3 +153,35 @@ it('does not send its token to a published http address if it was given an https
   cluster.stop();
   expect(cluster.targetOf('n2').url.protocol).toBe('https:');
 });
+
+/** The hosts at which the dashboard reaches nodes that publish these hosts. */
+async function reachedHosts(first: string, published: readonly string[]): Promise<string[]> {
+  const members = published.map((host, n) => ({
+    id: `n${n}`,
+    url: `http://${host}:8000`,
+    address: 'a:1',
+    role: 'voter',
+  }));
+  const send = vi
+    .spyOn(globalThis, 'fetch')
+    .mockImplementation(() => Promise.resolve(Response.json({ id: 'n0', members })));
+  onTestFinished(() => send.mockRestore());
+  const cluster = clusterAt(`http://${first}:8000`);
+  await cluster.start();
+  return members.map(({ id }) => cluster.targetOf(id).url.hostname);
+}
+
+it.each([
+  ['127.0.0.11', ['127.0.0.11', '127.0.0.12', '127.0.0.13']],
+  ['127.0.0.2', ['127.0.0.2', '127.0.0.1']],
+  ['localhost', ['127.0.0.1', '127.0.0.2']],
+])('through %s, reaches each local node at its own address among %j', async (first, published) => {
+  expect(await reachedHosts(first, published)).toEqual(published);
+});
+
+it.each([
+  ['n0.example', ['127.0.0.11', '127.0.0.12']],
+  ['127.0.0.5', ['127.0.0.1', 'localhost']],
+])('uses the machine or tunnel %s for nodes that publish %j', async (first, published) => {
+  expect(await reachedHosts(first, published)).toEqual([first, first]);
+});

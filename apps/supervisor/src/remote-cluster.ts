@@ -56,7 +56,7 @@ export class RemoteCluster {
     const first = baseOf(this.first);
     const { id, clusterId, members } = await statusAt(first, this.token);
     const published = members.find((member) => member.id === id)?.url ?? null;
-    const direct = published === null ? first : this.#reachable(published);
+    const direct = published === null ? first : this.#reachable(published, members);
     const there = direct === first ? null : await statusAt(direct, this.token).catch(() => null);
     this.#nodeAtFirstAddress = there?.id === id && there.clusterId === clusterId ? null : id;
     this.#nodes = this.#addresses(members);
@@ -121,17 +121,18 @@ export class RemoteCluster {
     );
     for (const member of members) {
       if (member.url === null || found.has(member.id)) continue;
-      found.set(member.id, this.#reachable(member.url));
+      found.set(member.id, this.#reachable(member.url, members));
     }
     return [...found]
       .map(([node, address]) => ({ id: node, url: address }))
       .sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
   }
 
-  /** A node that names `localhost` runs on the machine of the first address. */
-  #reachable(reported: string): string {
+  /** A node that names `localhost` runs on the machine of the first address. On this machine, distinct addresses are kept. */
+  #reachable(reported: string, members: readonly Member[]): string {
     const url = new URL(reported);
-    if (loopback.test(url.hostname)) url.hostname = this.first.hostname;
+    const isExact = loopback.test(this.first.hostname) && loopbackAddressesOf(members).size > 1;
+    if (loopback.test(url.hostname) && !isExact) url.hostname = this.first.hostname;
     // The token must not travel without encryption if the user has asked for it.
     if (this.first.protocol === 'https:' && this.token !== null) url.protocol = 'https:';
     return baseOf(url);
@@ -143,6 +144,12 @@ async function notHere(): Promise<never> {
   const message =
     'This dashboard shows a cluster that runs elsewhere. Start and stop its nodes on their own machines.';
   throw new SupervisorError('conflict', message);
+}
+
+function loopbackAddressesOf(members: readonly Member[]): Set<string> {
+  const hosts = members.flatMap(({ url }) => (url === null ? [] : new URL(url).hostname));
+  const local = hosts.filter((host) => loopback.test(host));
+  return new Set(local.map((host) => (host === 'localhost' ? '127.0.0.1' : host)));
 }
 
 /** Keeps the path, because a reverse proxy may serve another cluster at `/`. */

@@ -93,7 +93,7 @@ const parts = {
     deep('packaging', 'test/released/actions'),
   ],
   package: [
-    10,
+    14,
     'npm run --silent prepare',
     deep('packaging', "--exclude 'test/released/**'"),
     long('packaging', "--exclude 'test/{shared-store,scaling}/**'"),

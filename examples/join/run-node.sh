@@ -5,6 +5,5 @@ root=$(dirname "$0")/../..
 
 if [[ -f $root/tools/prepare.mjs ]]; then
   node "$root/tools/prepare.mjs"
-  exec node "$root/apps/cli/bin/quorate.js" node "$@"
 fi
-exec node "$root/built/cli/bin/quorate.js" node "$@"
+exec node "$root/tools/quorate.mjs" node "$@"

@@ -1,5 +1,5 @@
 import { connectNode } from '@quorate/client';
-import { Program, samplesOf, until } from '@quorate/test-kit';
+import { Program, root, samplesOf, until, userEnvironment } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { isDeep } from '@quorate/test-kit/properties';
@@ -204,16 +204,10 @@ it('a holder that is paused beyond its TTL can no longer write', async () => {
 });
 
 it.runIf(isDeep)('the commands in docs/applications/coordination.md succeed', async () => {
-  const commands = samplesOf('docs/applications/coordination.md', 'shell')
-    .join('')
-    .replaceAll('npx quorate ', '"$NODE" "$CLI" ');
-  const env = {
-    PATH: process.env.PATH,
-    QUORATE_URL: node.url,
-    NODE: process.execPath,
-    CLI: script,
-  };
+  const commands = samplesOf('docs/applications/coordination.md', 'shell').join('');
+  const env = { ...userEnvironment, QUORATE_URL: node.url, npm_config_loglevel: 'error' };
   await using shell = new Program('sh', ['-ec', commands], {
+    cwd: root,
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
   });

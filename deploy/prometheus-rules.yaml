@@ -182,7 +182,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: '{{ $labels.instance }} cannot use its changed certificate files, and the next start will fail.'
+          summary: '{{ $labels.instance }} cannot use its changed certificate files, and the next start may fail.'
           description: '`quorate status` gives the reason. Correct the files. The node reads them without a restart.'
           runbook: docs/operations/secure.md#renewing-certificates
       - alert: QuorateCertificateExpires

@@ -110,7 +110,7 @@ const parts = {
   // It needs Docker, or root for a private engine: see deploy/test/docker/engine.ts.
   docker: [10, long('deploy', 'test/docker')],
   // Last, because it fails without root and some programs: see deploy/vitest.long.config.ts.
-  deploy: [8, vitest('deploy', '--config vitest.long.config.ts')],
+  deploy: [12, vitest('deploy', '--config vitest.long.config.ts')],
 };
 
 const titleOf = (name) => `${name}, about ${parts[name][0]} min`;

@@ -38,6 +38,20 @@ describe('a client that only renews a lease', () => {
     expect(cluster.to(probe)).toHaveLength(3 * 4);
   });
 
+  it('sends no probe beside a renewal that takes 1.5 s, because it would need another connection', async () => {
+    const { cluster } = await withLease();
+    let isRenewing = false;
+    const isProbeBeside: boolean[] = [];
+    cluster.intercept = (request) => {
+      if (request.route === probe) return void isProbeBeside.push(isRenewing);
+      isRenewing = true;
+      const response = Response.json(cluster.locks.answer(request));
+      return later(1500, response).finally(() => (isRenewing = false));
+    };
+    await pass(40_000);
+    expect(isProbeBeside).toEqual(Array(6).fill(false));
+  });
+
   it('probes with each renewal if the response lacks the configuration index', async () => {
     const { cluster } = await withLease();
     const items = [{ id: 1, ttlMs: 10_000, index: 1, term: 1, requests: [] }];
@@ -180,4 +194,18 @@ describe('a watch whose nodes are all down', () => {
       expect(next.response.body?.locked).toBe(true);
     },
   );
+});
+
+it('a watch that reconnects to a silent leader moves to the next leader within 750 ms', async () => {
+  const { cluster, stream } = await withWatch();
+  const next = new Stream(new URLSearchParams());
+  Object.assign(cluster, { leader: 'n3', term: 2 });
+  cluster.intercept = ({ node, route }) => {
+    if (node !== cluster.leader) return 'silence';
+    return route === probe ? undefined : next.response;
+  };
+  stream.end();
+  await pass(750);
+  expect(cluster.to('GET /watch')).toHaveLength(2);
+  expect(next.response.body?.locked).toBe(true);
 });

@@ -89,8 +89,7 @@ export class ClusterRouter implements Router {
     this.#deliveries.add(delivery);
     for (const call of calls) call.sentBy = nodes;
     if (this.#hasReport && !this.#outage.isLong) {
-      const isQuiet = this.#paceMs(calls) > 0 && nodes.knows(this.#version);
-      this.#surveySoon(isQuiet ? quietSurveyMs : surveyMs);
+      if (this.#paceMs(calls) === 0 || !nodes.knows(this.#version)) this.#surveySoon(surveyMs);
     } else {
       const survey = this.#survey(surveyMs);
       // With a choice of nodes, it pays to wait for the first report: a write without a session has only one attempt.
@@ -133,7 +132,8 @@ export class ClusterRouter implements Router {
   compareVersion(version: ClusterVersion): void {
     const hasChanged = this.nodes.knows(this.#version) && !this.nodes.knows(version);
     this.#version = version;
-    if (hasChanged) void this.#survey(urgentSurveyMs);
+    // A probe that follows the renewal can reuse its connection.
+    this.#surveySoon(hasChanged ? 0 : quietSurveyMs);
   }
 
   /** An embedded client has no pace, because its node serves no fleet of them. */
@@ -178,7 +178,8 @@ export class ClusterRouter implements Router {
       const open = calls.filter(isOpen);
       if (open.length === 0) return control.abort('no call waits for it');
       const paceMs = this.#paceMs(calls);
-      if (waitedMs < Math.max(lateMs, paceMs)) return;
+      // Background work waits longer here than between retries, because a probe beside it needs another connection.
+      if (waitedMs < Math.max(lateMs, 2 * paceMs)) return;
       if (waitedMs >= dueMs + lateMs && !this.nodes.canServe(target)) this.#metOutage(null);
       void this.#survey(
         waitedMs < dueMs ? surveyMs : Math.min(Math.max(waitedMs / 20, paceMs), surveyMs),
@@ -280,7 +281,7 @@ export class ClusterRouter implements Router {
     this.#isSurveyPlanned = true;
     setTimeout(() => {
       this.#isSurveyPlanned = false;
-      void this.#survey(surveyMs);
+      void this.#survey(maxAgeMs);
     }, surveyDelayMs);
   }
 

@@ -78,7 +78,11 @@ async function measure(
   const lostInKill = (await lostLeases(hosts, size)) - lostWhileQuiet;
 
   const killed = cluster.members.filter(({ program }) => !program.isRunning);
-  for (const member of new Set([...killed, ...cluster.members])) await cluster.restart(member);
+  const leader = await cluster.leaderUrl();
+  // As in the manual, the leader is last.
+  const followers = cluster.members.filter(({ url }) => url !== leader);
+  for (const member of new Set([...killed, ...followers, ...cluster.members]))
+    await cluster.restart(member);
   await sleep(settleMs);
   const lostInRestart = (await lostLeases(hosts, size)) - lostInKill - lostWhileQuiet;
   return {

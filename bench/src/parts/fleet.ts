@@ -81,8 +81,8 @@ async function measure(
   const leader = await cluster.leaderUrl();
   // As in the manual, the leader is last.
   const followers = cluster.members.filter(({ url }) => url !== leader);
-  for (const member of new Set([...killed, ...followers, ...cluster.members]))
-    await cluster.restart(member);
+  const inOrder = new Set([...killed, ...followers, ...cluster.members]);
+  for (const member of inOrder) await cluster.restart(member);
   await sleep(settleMs);
   const lostInRestart = (await lostLeases(hosts, size)) - lostInKill - lostWhileQuiet;
   return {

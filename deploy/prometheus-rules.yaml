@@ -159,7 +159,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The nodes have had different versions for a day.
-          description: Complete the upgrade.
+          description: Complete the upgrade. quorate_build_info has the version of each node.
           runbook: docs/operations/upgrade.md#rolling-upgrade
       - alert: QuorateTokensDiffer
         expr: max by (cluster, namespace) (quorate_peer_tokens_differ{job="quorate"}) == 1

@@ -477,7 +477,8 @@ it('a token that is narrowed to reading stops waiting for a lock, and can neithe
   await failure(send('former', `POST /leases/${holding}/renew`), 403, 'outside-limits');
   await failure(send('former', `DELETE /leases/${holding}`), 403, 'outside-limits');
   const renewals = send('former', 'POST /leases/renew', { ids: [holding, waiting] });
-  expect(await success(renewals)).toMatchObject({ items: [] });
+  const configurationIndex: unknown = expect.any(Number);
+  expect(await success(renewals)).toEqual({ items: [], configurationIndex });
 
   await success(send('former', `DELETE /locks/jobs/leader?lease=${waiting}`));
   await success(send('former', `POST /leases/${waiting}/renew`));

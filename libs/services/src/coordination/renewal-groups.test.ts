@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { RenewalGroups } from './renewal-groups.js';
 
-it('the first renewal after a quiet time goes at once, and those that follow go together', async () => {
+it('the first renewal after a quiet time is released immediately, and later ones as a group', async () => {
   const pauses: (() => void)[] = [];
   const groups = new RenewalGroups(() => new Promise((end) => void pauses.push(end)));
   const released: string[] = [];

@@ -65,7 +65,7 @@ const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV a
 
   npm run bench                 all parts; more than an hour
   npm run bench -- --quick      the main parts with less accuracy; about 3 minutes
-  npm run bench -- --only http  the comparison with the other systems, and the README's table; about 10 minutes
+  npm run bench -- --only http  the comparison with the other systems, and the README's table; about 15 minutes
   npm run bench -- --only delay the same for one caller, with 1 ms of delay on each link
   npm run bench -- --rounds 10  ten rounds instead of three, and ten failovers instead of five
   npm run bench -- --dir /mnt/disk     volumes on another disk (default: ${tmpdir()})
@@ -73,6 +73,19 @@ const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV a
   npm run bench -- --json figures.json
 
 Parts: ${partNames.join(', ')}.
+bench/README.md describes those with published figures. The others measure:
+
+  library        the throughput of propose
+  log            the log store, compared with a plain file
+  typed          actions on typed state; replicas take turns, so at low concurrency the round-trip time dominates
+  ttl            how late keys and leases expire, and the pauses while many keys with a TTL are rewritten
+  idle           the memory of 10,000 idle watches; each has a connection, so ulimit -Hn must be above 10,100
+  streams        the time until many streams have caught up
+  restart        the startup time of a node with a long log
+  large          writes to a store of 2,000,000 keys, compared with etcd
+  bullmq-stores  BullMQ, compared with a default Redis and PostgreSQL
+  bullmq-size    a BullMQ queue with 500,000 jobs
+
 Single HTTP requests are sent by wrk (apt-get install wrk). The parts queue, bullmq and sockets compare with Redis (apt-get install redis-server).
 The part bullmq-stores also compares with PostgreSQL (apt-get install postgresql).
 To build etcd, its Go client, NATS and the service, once: npm run bench:peers, which needs Go. Without Go: apt-get install etcd-server.

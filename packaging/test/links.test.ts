@@ -16,8 +16,6 @@ it('the check of links reports missing files, images and headings, and nothing e
   const page = [
     "# The `node's` *log*",
     '[a](#the-nodes-log) [b](a.md#the-nodes-log) [c](images/) [d](https://example.com) `[e](code)`',
-    '<a id="old-heading"></a>',
-    '[i](#old-heading)',
     '[f](b.md) ![g](images/b.png) [h](a.md#log) <img src="c.png">',
   ];
   writeFileSync(join(dir, 'a.md'), page.join('\n\n'));

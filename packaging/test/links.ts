@@ -36,7 +36,6 @@ function read(page: string): { links: string[]; anchors: string[] } {
   void marked.walkTokens(marked.lexer(readFileSync(page, 'utf8')), (token) => {
     if (token.type === 'link' || token.type === 'image') links.push(token.href as string);
     if (token.type === 'html') links.push(...(token.raw.match(/(?<=(href|src)=")[^"]+/g) ?? []));
-    if (token.type === 'html') anchors.push(...(token.raw.match(/(?<=<a id=")[^"]+/g) ?? []));
     if (token.type === 'heading') anchors.push(slugger.slug(textOf(token)));
   });
   return { links: links.filter((link) => !URL.canParse(link)), anchors };

@@ -18,7 +18,7 @@ beforeAll(async () => {
   return () => cluster[Symbol.asyncDispose]();
 });
 
-const [settingsOfManual] = samplesOf('docs/operations/secure.md', 'nginx');
+const [settingsOfManual] = samplesOf('docs/operations/reverse-proxy.md', 'nginx');
 
 it.runIf(hasNginx)(
   "with the manual's settings, nginx passes on channels, large bodies, watches and the stream",

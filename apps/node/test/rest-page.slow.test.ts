@@ -22,8 +22,14 @@ class Stock extends Replicated(empty, {
   add: (state, sku: string, n: number) => (state[sku] = (state[sku] ?? 0) + n),
 }) {}
 
+/** The responses that the page shows for join, set, get and remove, with any index and term. */
+const shown = samplesOf('docs/reference/rest.md', 'output').map(
+  (text) => new RegExp(`^${text.trim().replaceAll(/\W/g, '\\$&').replaceAll(/\d+/g, '\\d+')}$`),
+);
+
 /** What each sample prints, in the order of the page. */
 const outputs = [
+  ...shown,
   /^\{"index":\d+,"term":\d+\}hello$/,
   /^\{"index":\d+,"term":\d+\}$/,
   /"key":"greeting".*"value":"hello".*"next":null/,
@@ -53,15 +59,15 @@ it('each curl sample in docs/reference/rest.md gets the answer that the page des
   const stock = new Stock();
   nodes[0]!.states = { stock };
   await Promise.all(nodes.map((node) => node.start()));
-  // A sample adds the third node.
-  await cluster.form(nodes.slice(0, 2));
+  // The samples add the other two nodes.
+  await cluster.form(nodes.slice(0, 1));
   await stock.add('tea', 5);
   const lease = await newLease(nodes[0]!);
 
   for (const [at, sample] of samples.entries()) {
     const script = sample
       .replaceAll(/localhost:800(\d)/g, (_, i) => nodes[Number(i)]!.url)
-      .replaceAll(/:900(\d)\b/g, (_, i) => `:${nodes[Number(i)]!.raftPort}`)
+      .replaceAll(/(?<=[:=])900(\d)\b/g, (_, i) => `${nodes[Number(i)]!.raftPort}`)
       .replaceAll('lease=7', `lease=${lease}`);
     // The sample of a watch runs until its node stops.
     const shell = spawn('sh', ['-c', script], { env: { PATH: process.env.PATH } });
@@ -69,5 +75,6 @@ it('each curl sample in docs/reference/rest.md gets the answer that the page des
     let output = '';
     shell.stdout.on('data', (piece) => (output += String(piece)));
     await expect.poll(() => output, { message: sample, timeout: 120_000 }).toMatch(outputs[at]!);
+    if (sample.includes('/join')) await cluster.settled(nodes.slice(0, 2));
   }
 });

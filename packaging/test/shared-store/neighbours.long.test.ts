@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
@@ -57,9 +57,15 @@ async function startNodes(cluster: Cluster<NodeProcess>): Promise<void> {
   await cluster.form();
 }
 
-async function runCommandsOf(page: string, urls: string): Promise<void> {
+/** Runs the page's commands, and sets each prefix limit in its table. */
+async function setLimitsOf(page: string, urls: string): Promise<void> {
+  const text = readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8');
+  const limits = [...text.matchAll(/`(\S+\/)` (\d+%)/g)].map(
+    ([, prefix, size]) => `quorate limit set ${prefix} ${size}`,
+  );
+  expect(limits).toHaveLength(12);
   const quorate = 'quorate() { node node_modules/quorate/built/cli/bin/quorate.js "$@"; }';
-  const script = [`export QUORATE_URL=${urls}`, quorate, ...samplesOf(page, 'shell')];
+  const script = [`export QUORATE_URL=${urls}`, quorate, ...samplesOf(page, 'shell'), ...limits];
   await run(project, 'bash', '-ec', script.join('\n'));
 }
 
@@ -76,7 +82,7 @@ async function startApp(urls: string): Promise<string> {
 async function setUp(cluster: Cluster<NodeProcess>): Promise<string[]> {
   await startNodes(cluster);
   const urls = cluster.nodes.map(({ url }) => url).join();
-  await runCommandsOf('docs/applications/coming-from-redis.md', urls);
+  await setLimitsOf('docs/applications/coming-from-redis.md', urls);
   return [await startApp(urls), await startApp(urls)];
 }
 

@@ -22,7 +22,8 @@ test('docs/testing.md names every kind of fault', () => {
   expect(faultKinds.filter((kind) => !testingPage.includes(`\`${kind}\``))).toEqual([]);
 });
 
-test('docs/testing.md describes every bound of the model checker', () => {
+test('libs/raft-sim/README.md describes every bound of the model checker', () => {
+  const page = read('libs/raft-sim/README.md');
   const names = [...quickBounds, ...longBounds].map(({ name }) => name);
-  expect(names.filter((name) => !testingPage.includes(`| \`${name}\``))).toEqual([]);
+  expect(names.filter((name) => !page.includes(`| \`${name}\``))).toEqual([]);
 });

@@ -56,7 +56,9 @@ describe.each(Object.entries(faults))('when %s for long', (_, fault) => {
       await vi.advanceTimersByTimeAsync(20_000);
       cluster.received.length = 0;
       await vi.advanceTimersByTimeAsync(20_000);
-      expect(cluster.received.length / 20 / nodes).toBeLessThan(1.2);
+      // An attempt whose call times out causes an extra probe, however many nodes there are.
+      const extraProbes = 6;
+      expect((cluster.received.length - extraProbes) / 20 / nodes).toBeLessThan(1.1);
       expect(cluster.received.length / 20 / nodes).toBeGreaterThan(0.3);
 
       writes.done = 0;

@@ -23,6 +23,7 @@ const tutorials = [
   { name: 'the tutorial of 0.8', page: join(await releasedCheckout('7c77d63b'), tutorialPage) },
   { name: 'the tutorial of 0.9', page: join(await releasedCheckout('2b31ed1b'), tutorialPage) },
   { name: 'the tutorial of 0.10', page: join(await releasedCheckout('bc58a902'), tutorialPage) },
+  { name: 'the tutorial of 0.11', page: join(await releasedCheckout('75ee1fb6'), tutorialPage) },
 ];
 
 /** The package has no dependencies, so npm needs no registry. */

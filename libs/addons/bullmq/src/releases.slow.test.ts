@@ -17,6 +17,7 @@ const released = {
   '0.8': await releasedEntries<typeof present>('7c77d63b', entries),
   '0.9': await releasedEntries<typeof present>('2b31ed1b', entries),
   '0.10': await releasedEntries<typeof present>('bc58a902', entries),
+  '0.11': await releasedEntries<typeof present>('75ee1fb6', entries),
 };
 
 let url: string;
@@ -67,7 +68,7 @@ it.each(['app/bullmq/', 'app/bullmq/v1/queues/bull:q/'])(
   },
 );
 
-it('workers of releases 0.5 to 0.10 and a new one run each job once, within a limiter and a global concurrency', async () => {
+it('workers of releases 0.5 to 0.11 and a new one run each job once, within a limiter and a global concurrency', async () => {
   const all = [
     released['0.5'],
     released['0.6'],
@@ -75,9 +76,10 @@ it('workers of releases 0.5 to 0.10 and a new one run each job once, within a li
     released['0.8'],
     released['0.9'],
     released['0.10'],
+    released['0.11'],
     present,
   ].map((release) => processOf(release, 'turns/'));
-  await all[0]!.queue.setGlobalConcurrency(19);
+  await all[0]!.queue.setGlobalConcurrency(22);
   const runs: unknown[] = [];
   const ranIn = new Set<number>();
   let [active, mostActive] = [0, 0];
@@ -93,10 +95,10 @@ it('workers of releases 0.5 to 0.10 and a new one run each job once, within a li
       { concurrency: 3, limiter: { max: 200, duration: 3_600_000 } },
     );
   }
-  await Promise.all(all.map(({ queue }) => queue.addBulk(jobs(31))));
-  await all[0]!.hasCounts({ completed: 200, active: 0, waiting: 17 });
+  await Promise.all(all.map(({ queue }) => queue.addBulk(jobs(27))));
+  await all[0]!.hasCounts({ completed: 200, active: 0, waiting: 16 });
   expect([runs.length, new Set(runs).size]).toEqual([200, 200]);
-  expect(mostActive).toBeLessThanOrEqual(19);
+  expect(mostActive).toBeLessThanOrEqual(22);
   expect(all.flatMap(({ errors }) => errors)).toEqual([]);
 });
 

@@ -17,6 +17,7 @@ const release07 = await programOf('cee4e340');
 const release08 = await programOf('7c77d63b');
 const release09 = await programOf('2b31ed1b');
 const release010 = await programOf('bc58a902');
+const release011 = await programOf('75ee1fb6');
 
 async function programOf(commit: string) {
   const built = join(await releasedCheckout(commit), 'built');
@@ -62,6 +63,8 @@ it.each([
   ['a rollback to 0.9', undefined, release09],
   ['an upgrade from 0.10', release010, undefined],
   ['a rollback to 0.10', undefined, release010],
+  ['an upgrade from 0.11', release011, undefined],
+  ['a rollback to 0.11', undefined, release011],
 ])('keeps the jobs in every state through %s', async (name, first, second) => {
   const [from, to] = [open(name, first), open(name, second)];
   const fail = () => Promise.reject(new Error('no route'));
@@ -92,7 +95,7 @@ it.each([
   ]);
 });
 
-it('runs beside workers of 0.3 to 0.10, and loses and doubles no job when one of each ends', async () => {
+it('runs beside workers of 0.3 to 0.11, and loses and doubles no job when one of each ends', async () => {
   const releases = [
     release03,
     release04,
@@ -102,6 +105,7 @@ it('runs beside workers of 0.3 to 0.10, and loses and doubles no job when one of
     release08,
     release09,
     release010,
+    release011,
     undefined,
   ];
   const programs = [...releases, ...releases].map((one) => open('mixed', one));

@@ -19,6 +19,7 @@ const release07 = await releasedEntries<typeof present>('cee4e340', entries);
 const release08 = await releasedEntries<typeof present>('7c77d63b', entries);
 const release09 = await releasedEntries<typeof present>('2b31ed1b', entries);
 const release010 = await releasedEntries<typeof present>('bc58a902', entries);
+const release011 = await releasedEntries<typeof present>('75ee1fb6', entries);
 
 let url: string;
 beforeAll(async () => {
@@ -58,6 +59,8 @@ describe.each([
   ['a rollback to release 0.9', present, release09],
   ['a deploy from release 0.10', release010, present],
   ['a rollback to release 0.10', present, release010],
+  ['a deploy from release 0.11', release011, present],
+  ['a rollback to release 0.11', present, release011],
 ])('during %s', (_, first, second) => {
   async function both(topic: string) {
     const [a, b] = [await start(first, topic), await start(second, topic)];
@@ -110,6 +113,7 @@ it.for([
   ['0.8', release08],
   ['0.9', release09],
   ['0.10', release010],
+  ['0.11', release011],
 ] as const)(
   'servers of release %s and of this release exchange events and answers above 1 MiB',
   async ([, release], { task }) => {

@@ -16,6 +16,7 @@ const release07 = await storesOf('cee4e340');
 const release08 = await storesOf('7c77d63b');
 const release09 = await storesOf('2b31ed1b');
 const release010 = await storesOf('bc58a902');
+const release011 = await storesOf('75ee1fb6');
 const newClient = oneNode();
 
 describe.each([
@@ -33,6 +34,8 @@ describe.each([
   ['0.9 writes second', current, release09],
   ['0.10 writes first', release010, current],
   ['0.10 writes second', current, release010],
+  ['0.11 writes first', release011, current],
+  ['0.11 writes second', current, release011],
 ])('replicas of two releases share their keys if %s', (_, first, second) => {
   it.each(['short', 'long'.repeat(100)])('for Keyv, logins and both limiters (%#)', async (key) => {
     const db = newClient();

@@ -23,6 +23,7 @@ const release07 = await releasedEntries<{ topic: typeof topic }>('cee4e340', ['q
 const release08 = await releasedEntries<{ topic: typeof topic }>('7c77d63b', ['quorate/topic']);
 const release09 = await releasedEntries<{ topic: typeof topic }>('2b31ed1b', ['quorate/topic']);
 const release010 = await releasedEntries<{ topic: typeof topic }>('bc58a902', ['quorate/topic']);
+const release011 = await releasedEntries<{ topic: typeof topic }>('75ee1fb6', ['quorate/topic']);
 const parts = 'topics/news/v1/parts/';
 const usedBy = async (db: Client) => (await db.usage('topics/news/')).usedBytes;
 
@@ -258,6 +259,8 @@ it.each([
   ['subscriber of release 0.9', topic, release09.topic],
   ['publisher of release 0.10', release010.topic, topic],
   ['subscriber of release 0.10', topic, release010.topic],
+  ['publisher of release 0.11', release011.topic, topic],
+  ['subscriber of release 0.11', topic, release011.topic],
 ])('a %s exchanges each kind of message with this release', async (_, from, to) => {
   const db = newClient();
   const start = await from(db, 'news').cursor();

@@ -31,3 +31,15 @@ test('a fault is shown from its injection until it is healed, also between two s
     activeFaults(record.history.viewAt(record.t(ms))).map(({ leftMs }) => leftMs);
   expect([-1, 100, 200].map(leftAt)).toEqual([[], [400], []]);
 });
+
+test('a former leader gets no commit index from a later term, even if the events of that term are dated too late', () => {
+  const later = { term: 4, lastTerm: 4, lastIndex: 11, commitIndex: 11 };
+  const record = new Recorded()
+    .event('n3', -500, 'leader-changed', { leader: 'n1', term: 3 })
+    .frame('n3', 0, status('n3', later))
+    .event('n3', 5_000, 'leader-changed', { leader: 'n2', term: 4 });
+  expect(statusAt(record.history, 'n1', record.t(1))).toMatchObject({
+    commitIndex: 10,
+    lastIndex: 10,
+  });
+});

@@ -38,8 +38,16 @@ function whileFollowing(
   const { knownLeaders } = timelineOf(history);
   const changes = knownLeaders.filter((change) => change.node === id && change.t <= t);
   const from = changes.find(({ term }) => term === leader.term)?.t ?? -Infinity;
-  const next = changes.find((change) => change.t > from && change.term > leader.term);
-  const last = reportedStatus(history, id, next ? next.t - instantMs : t);
+  const isLater = (status: NodeStatus | null) =>
+    status !== null && Math.max(status.term, status.lastTerm) > leader.term;
+  let last = reportedStatus(history, id, t);
+  if (isLater(last)) {
+    const events = eventsOfType(history.events.of(id).entries.between(from, t), statusTypes);
+    const next = events.find(({ event }) => isLater(withEvent(leader, event, 0)));
+    last = next ? reportedStatus(history, id, next.t - instantMs) : null;
+  }
+  // The terms decide, because the times may be wrong.
+  if (isLater(last)) return [];
   // The event with which it began to follow may no longer be kept.
   if (from === -Infinity) {
     return last?.term === leader.term && last.leader?.id === leader.id ? [null, last] : [];

@@ -82,6 +82,8 @@ export const SupervisorInfo = z.object({
   version: z.string(),
   /** Wall clock, milliseconds since 1970. */
   startedAt: z.number(),
+  /** Wall clock when a socket sent this, milliseconds since 1970. Missing over HTTP, and in older versions. */
+  time: z.number().optional(),
   /** Directory of the volumes and `cluster.json`. */
   dataDir: z.string(),
   /** Maximum number of nodes. */

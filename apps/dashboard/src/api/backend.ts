@@ -39,6 +39,8 @@ export interface Backend {
   socket(url: string, options: SocketOptions): BackendSocket;
   /** Milliseconds since 1970. Never goes back. */
   now(): number;
+  /** How far `now` has jumped forward in all, because the browser's machine slept or its clock was set, ms. */
+  jumpedMs?(): number;
   /** How fast `now` runs; 1 is real time. */
   readonly speed: number;
   /** How late both ends of each message are known, ms of `now`. */

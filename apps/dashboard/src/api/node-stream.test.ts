@@ -19,6 +19,11 @@ async function fakeNode(run: string, port?: number): Promise<FakeNode> {
   return node;
 }
 
+async function sendFirstFrame(node: FakeNode): Promise<void> {
+  await eventually(() => expect(node.resumes).toHaveLength(1));
+  node.emit('status', frame(status('n1')));
+}
+
 /** Listens, and keeps what came. */
 function listen(url: string) {
   const log = new EventLog();
@@ -51,12 +56,13 @@ test('events from before and after the connection arrive, and every frame', asyn
   const node = await fakeNode('a');
   node.happen('first');
   const { heard, texts } = listen(node.url);
+  await sendFirstFrame(node);
   await eventually(() => expect(texts()).toEqual(['first']));
   node.happen('second');
   node.emit('status', frame(status('n1')));
   await eventually(() => {
     expect(texts()).toEqual(['first', 'second']);
-    expect(heard.frames.map(({ status: words }) => words.id)).toEqual(['n1']);
+    expect(heard.frames.map(({ status: words }) => words.id)).toEqual(['n1', 'n1']);
   });
   expect(heard.links).toEqual(['connecting', 'open']);
 });
@@ -66,12 +72,14 @@ test('the page reconnects to a restarted node within about a second', async () =
   const { port } = node;
   node.happen('before');
   const { heard, texts } = listen(node.url);
+  await sendFirstFrame(node);
   await eventually(() => expect(texts()).toEqual(['before']));
   await node.stop();
   await eventually(() => expect(heard.links.at(-1)).toBe('closed'));
 
   const again = await fakeNode('b', port);
   again.happen('after');
+  await sendFirstFrame(again);
   await eventually(() => expect(texts()).toEqual(['before', 'after']));
   expect(heard.links.at(-1)).toBe('open');
   expect(again.resumes).toEqual([{ run: 'a', seq: 1, pastMetrics: true }]);
@@ -93,4 +101,24 @@ test("a status of another node at a node's address is not taken for its own", as
   node.emit('status', frame(status('n2')));
   await eventually(() => expect(heard.links.at(-1)).toBe('closed'));
   expect(heard.frames).toEqual([]);
+});
+
+test('events wait for the first frame of a connection, which aligns their clock', async () => {
+  const node = await fakeNode('a');
+  node.happen('first');
+  const { heard, texts } = listen(node.url);
+  await eventually(() => expect(node.resumes).toHaveLength(1));
+  node.emit('status', { run: 'a' } as StatusFrame);
+  await eventually(() => expect(heard.garbage).toHaveLength(1));
+  expect(texts()).toEqual([]);
+  node.emit('status', frame(status('n1')));
+  await eventually(() => expect(texts()).toEqual(['first']));
+});
+
+test('at most 100 messages wait for the first frame', async () => {
+  const node = await fakeNode('a');
+  const { texts } = listen(node.url);
+  await eventually(() => expect(node.resumes).toHaveLength(1));
+  for (let count = 0; count < 100; count++) node.happen('again');
+  await eventually(() => expect(texts()).toHaveLength(100));
 });

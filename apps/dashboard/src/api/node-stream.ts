@@ -7,6 +7,7 @@ import {
   StatusFrame,
   TraceBatch,
 } from '@quorate/contract';
+import { backend } from './backend.js';
 import { openStream, type OnLink } from './stream.js';
 
 export interface Address {
@@ -22,9 +23,10 @@ interface Schema<T> {
 
 export interface NodeListener {
   onLink: OnLink;
-  onFrame: (frame: StatusFrame) => void;
+  /** @param sentAfter page time. It is exact to the link's delay for the first frame of a connection, and -Infinity afterwards */
+  onFrame: (frame: StatusFrame, sentAfter: number) => void;
   onEvents: (batch: EventBatch) => void;
-  onMetrics: (sample: MetricsSample, ageMs: number) => void;
+  onMetrics: (sample: MetricsSample) => void;
   onTrace: (batch: TraceBatch) => void;
   /** A message did not match the contract. */
   onGarbage: (problem: string) => void;
@@ -36,14 +38,20 @@ export interface NodeStream {
   readonly close: () => void;
 }
 
+/** Messages that may wait for a connection's first frame. */
+const maxWaiting = 100;
+
 /** Receives the stream of one node and reconnects until it is closed. */
 export function listenToNode({ id, url }: Address, listener: NodeListener): NodeStream {
   /** Behind a load balancer, another node may answer. Its messages are not about the node `id`. */
   let isOtherNode = false;
+  /** Until the first frame, which aligns the node's clock: when `resume` was sent, the node's time of its response, and what came since. */
+  let opening: { askedAt: number; respondedAt?: number; waiting: (() => void)[] } | null = null;
   const { socket, close } = openStream(url, '/health/live', (link, problem, refusal) => {
     isOtherNode = false;
     // The node starts streaming after it has received the last known event.
     if (link === 'open') {
+      opening = { askedAt: backend().now(), waiting: [] };
       socket.emit('resume', { ...listener.cursor(), pastMetrics: true });
       socket.emit('trace', true);
     }
@@ -57,16 +65,30 @@ export function listenToNode({ id, url }: Address, listener: NodeListener): Node
       else listener.onGarbage(`it uses another protocol version: ${name} cannot be read`);
     });
   }
+  function whenAligned(take: () => void): void {
+    if (!opening) take();
+    else if (opening.waiting.push(take) >= maxWaiting) endOpening();
+  }
+  function endOpening(): void {
+    for (const take of opening?.waiting ?? []) if (opening) take();
+    opening = null;
+  }
   hear('status', StatusFrame, (frame) => {
     isOtherNode = frame.status.id !== id;
-    if (isOtherNode) listener.onLink('closed', `another node responds at ${url}`, 'other-node');
-    else listener.onFrame(frame);
+    if (isOtherNode)
+      return listener.onLink('closed', `another node responds at ${url}`, 'other-node');
+    const { askedAt = -Infinity, respondedAt = frame.at } = opening ?? {};
+    listener.onFrame(frame, askedAt + frame.at - respondedAt);
+    endOpening();
   });
-  hear('events', EventBatch, listener.onEvents);
-  hear('metrics', MetricsSample, (sample) => listener.onMetrics(sample, 0));
+  hear('events', EventBatch, (batch) => whenAligned(() => listener.onEvents(batch)));
+  hear('metrics', MetricsSample, (sample) => whenAligned(() => listener.onMetrics(sample)));
   hear('past-metrics', PastMetrics, ({ at, samples }) => {
-    for (const sample of samples) listener.onMetrics(sample, at - sample.at);
+    if (opening) opening.respondedAt = at;
+    whenAligned(() => samples.forEach(listener.onMetrics));
   });
-  hear('trace', TraceBatch, listener.onTrace);
+  hear('trace', TraceBatch, (batch) => whenAligned(() => listener.onTrace(batch)));
+  // The listener may close the stream while it takes a message.
+  socket.on('disconnect', () => (opening = null));
   return { close };
 }

@@ -1,6 +1,7 @@
 import { ownPageHeader } from '@quorate/contract';
 import { io } from 'socket.io-client';
 import type { Backend } from './backend.js';
+import { browserClock } from './browser-clock.js';
 
 /** Processes on this or other machines, in real time. */
 export const realBackend: Backend = {
@@ -24,7 +25,7 @@ export const realBackend: Backend = {
       },
     });
   },
-  now: () => performance.timeOrigin + performance.now(),
+  ...browserClock(),
   speed: 1,
   lagMs: 250,
   isSimulated: false,

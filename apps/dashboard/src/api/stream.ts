@@ -16,6 +16,8 @@ const lastWaitMs = 800;
 
 export interface Stream {
   readonly socket: BackendSocket;
+  /** The page time of the latest handshake, to which a server responds with its first messages. */
+  readonly askedAt: () => number;
   readonly close: () => void;
 }
 
@@ -31,7 +33,14 @@ export interface Stream {
 export function openStream(url: string, probe: string, onLink: OnLink): Stream {
   /** Sent with the present attempt. */
   let token: string | null = null;
-  const socket = backend().socket(url, { timeoutMs, token: () => (token = nodeToken.value) });
+  let askedAt = -Infinity;
+  const socket = backend().socket(url, {
+    timeoutMs,
+    token: () => {
+      askedAt = backend().now();
+      return (token = nodeToken.value);
+    },
+  });
   let waitMs = firstWaitMs;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let closed = false;
@@ -106,6 +115,7 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
 
   return {
     socket,
+    askedAt: () => askedAt,
     close: () => {
       closed = true;
       clearTimeout(timer);

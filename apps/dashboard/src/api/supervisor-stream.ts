@@ -20,7 +20,7 @@ export interface SupervisorListener {
   onLink: OnLink;
   onProcesses: (list: ProcessList) => void;
   /** Called for every connection, before `onProcesses`. */
-  onInfo: (info: SupervisorInfo) => void;
+  onInfo: (info: SupervisorInfo, sentAfter: number) => void;
   /** Called for every connection, before `onProcesses`. */
   onPast: (past: PastProcesses) => void;
   /** Called for every connection and every unreadable message; null if the versions are equal. */
@@ -29,12 +29,12 @@ export interface SupervisorListener {
 
 /** Receives the supervisor's stream until the returned function is called. */
 export function listenToSupervisor(url: string, listener: SupervisorListener): () => void {
-  const { socket, close } = openStream(url, '/', listener.onLink);
+  const { socket, askedAt, close } = openStream(url, '/', listener.onLink);
   const on = (event: keyof SupervisorToClient, hear: (message: unknown) => void) =>
     socket.on(event, hear);
   on('supervisor', (message) => {
     const info = SupervisorInfo.safeParse(message);
-    if (info.success) listener.onInfo(info.data);
+    if (info.success) listener.onInfo(info.data, askedAt());
     listener.onSkew(info.success ? skewFrom(info.data.version) : { kind: 'unreadable' });
   });
   on('past-processes', (message) => listener.onPast(PastProcesses.safeParse(message).data ?? []));

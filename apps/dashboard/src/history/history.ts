@@ -8,7 +8,7 @@ import type {
 import { type ClusterView, viewOf } from './cluster/cluster-view.js';
 import type { Observation } from './cluster/observation.js';
 import { FlightLog } from './flights/flight-log.js';
-import { Clocks } from './clocks.js';
+import { Clocks } from './clocks/clocks.js';
 import { EventLog } from './event-log.js';
 import { wasLost } from './lost-node.js';
 import { NodeHistory, type TimedLink } from './node-history.js';
@@ -63,6 +63,7 @@ export class History implements Received {
       }
       case 'frame': {
         this.clocks.note(record.frame);
+        if (record.sentAfter !== undefined) this.clocks.align(record.frame, record.sentAfter, t);
         const { frames } = this.of(record.node);
         const before = frames.last?.frame;
         const frame = withSharedParts(before, record.frame);
@@ -73,10 +74,9 @@ export class History implements Received {
       }
       case 'events': {
         const { node, batch } = record;
-        const exact = this.clocks.knows(batch.run);
         const taken = this.events
           .of(node)
-          .accept(batch, ({ at, time }) => (exact ? this.clocks.timeOf(batch.run, at) : time));
+          .accept(batch, (one) => this.clocks.dateOf(batch.run, one));
         return taken > 0 ? 'event' : 'none';
       }
       case 'trace':

@@ -1,5 +1,6 @@
 import type { ProcessList } from '@quorate/contract';
-import { type Clocks } from './clocks.js';
+import { type Clocks } from './clocks/clocks.js';
+import { staleAfterMs } from './cluster/observation.js';
 import { type EventLog } from './event-log.js';
 import { type NodeHistory } from './node-history.js';
 import { type Series } from './series.js';
@@ -15,3 +16,9 @@ export interface Received {
   of(id: string): NodeHistory;
   readonly span: { readonly from: number; readonly to: number } | null;
 }
+
+/** Whether any node was reporting to the page at a time. None does while the browser sleeps. */
+export const wasWatching = ({ nodes }: Received, t: number): boolean =>
+  [...nodes.values()]
+    .flatMap(({ frames }) => frames.at(t) ?? [])
+    .some((heard) => t - (heard.until ?? heard.t) <= staleAfterMs);

@@ -19,6 +19,8 @@ export type HistoryRecord = { readonly t: number } & (
       readonly frame: StatusFrame;
       /** The time of the last removed frame that followed this one. */
       readonly until?: number;
+      /** The earliest page time at which it can have been sent. Missing in a recording or a simulation, whose times are final. */
+      readonly sentAfter?: number;
     }
   | { readonly kind: 'events'; readonly node: string; readonly batch: EventBatch }
   | { readonly kind: 'trace'; readonly node: string; readonly batch: TraceBatch }

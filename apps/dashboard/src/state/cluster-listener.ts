@@ -1,4 +1,5 @@
 import type { EventBatch, NodeStatus, PastProcesses, ProcessList, Resume } from '@quorate/contract';
+import { backend } from '../api/backend.js';
 import {
   listenToNode,
   type Address,
@@ -6,6 +7,7 @@ import {
   type NodeStream,
 } from '../api/node-stream.js';
 import { listenToSupervisor, type SupervisorSkew } from '../api/supervisor-stream.js';
+import { skewOf } from '../history/clocks/skew.js';
 import { History } from '../history/history.js';
 import type { HistoryRecord, RecordEffect } from '../history/record.js';
 import { NodeRoutes, type PageAddress } from './node-routes.js';
@@ -23,6 +25,9 @@ export class ClusterListener {
   #lost = new LostLinks();
   #clusters = new ShownClusters(this.history);
   #stopSupervisor: (() => void) | null = null;
+  /** Page time minus the supervisor's wall clock, on this connection and when the last list arrived. */
+  #skew = { now: 0, listed: 0 };
+  #jumpedMs: number | undefined;
 
   /**
    * @param page the address of this page
@@ -43,19 +48,27 @@ export class ClusterListener {
 
   /** Connects to the supervisor and all nodes, and continues after the last event received. */
   start(): void {
+    this.#jumpedMs = backend().jumpedMs?.();
     this.#stopSupervisor ??= listenToSupervisor(this.routes.folder, {
       onLink: (link, _problem, refusal) => {
+        // Replacing a socket is no loss of contact, unless the new one fails.
+        if (link === 'connecting' && this.history.supervisor.last?.link === 'open') return;
         this.#take({ t: pageTime(), kind: 'supervisor', link, refusal });
         this.#followAddresses();
       },
       onProcesses: (list) => {
         this.routes.listed(list);
+        this.#skew.listed = this.#skew.now;
         this.#take({ t: pageTime(), kind: 'processes', list });
         this.#noteEnds(list);
         this.#followAddresses();
       },
       onPast: (past) => this.#takeMissed(past),
-      onInfo: (info) => {
+      onInfo: (info, sentAfter) => {
+        if (info.time !== undefined) {
+          const low = sentAfter - info.time;
+          this.#skew.now = skewOf({ low, high: pageTime() - info.time, estimate: low });
+        }
         this.routes.supervisorIs(info);
         this.isOnWindows = /^[a-z]:\\/i.test(info.dataDir);
       },
@@ -70,6 +83,17 @@ export class ClusterListener {
     this.#streams.follow([]);
   }
 
+  /** After a sleep, sockets may be dead or hold old messages. New sockets also measure the clocks again. */
+  reconnectIfSlept(): void {
+    if (!this.#stopSupervisor || !this.#hasSlept) return;
+    this.stop();
+    this.start();
+  }
+
+  get #hasSlept(): boolean {
+    return this.#jumpedMs !== backend().jumpedMs?.();
+  }
+
   /** The nodes send their events again to a new socket. */
   #startOver(): void {
     this.stop();
@@ -81,15 +105,19 @@ export class ClusterListener {
   }
 
   #take(record: HistoryRecord): void {
-    this.callbacks.changed(this.history.take(record));
+    if (this.#hasSlept) queueMicrotask(() => this.reconnectIfSlept());
+    else this.callbacks.changed(this.history.take(record));
   }
 
   #takeMissed(past: PastProcesses): void {
     const knownUntil = this.history.processes.last?.t ?? -Infinity;
-    for (const { time, list } of past.filter((one) => one.time > knownUntil)) {
+    const { now, listed } = this.#skew;
+    for (const { time, list } of past) {
+      // Either clock may have been set since the last list.
+      if (time + Math.min(now, listed) <= knownUntil) continue;
       this.routes.listed(list);
       // The supervisor's clock may be ahead, and the current list must come last.
-      this.history.take({ t: Math.min(time, pageTime()), kind: 'processes', list });
+      this.history.take({ t: Math.min(time + now, pageTime()), kind: 'processes', list });
     }
   }
 
@@ -116,8 +144,9 @@ export class ClusterListener {
       },
       onGarbage: (problem) =>
         this.#take({ t: pageTime(), kind: 'link', node, link: 'open', problem }),
-      onFrame: (frame) => {
-        this.#take({ t: pageTime(), kind: 'frame', node, frame });
+      onFrame: (frame, sentAfter) => {
+        const live = backend().isSimulated ? {} : { sentAfter };
+        this.#take({ t: pageTime(), kind: 'frame', node, frame, ...live });
         if (this.#clusters.areReplacedBy(frame.status, pageTime())) this.#startOver();
         else this.#followAddresses();
       },
@@ -126,8 +155,10 @@ export class ClusterListener {
         if (returned) this.callbacks.notice(returned);
         this.#take({ t: pageTime(), kind: 'events', node, batch });
       },
-      onMetrics: (sample, ageMs) =>
-        this.#take({ t: pageTime() - ageMs, kind: 'metrics', node, sample }),
+      onMetrics: (sample) => {
+        const t = this.history.clocks.dateOf(sample.run, sample);
+        this.#take({ t, kind: 'metrics', node, sample });
+      },
       onTrace: (batch) => this.#take({ t: pageTime(), kind: 'trace', node, batch }),
     };
   }

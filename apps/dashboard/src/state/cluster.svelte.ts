@@ -188,6 +188,7 @@ export class Cluster {
     if (backend().isSimulated || isReplaying) this.attention.wake();
     else this.attention.update();
     const isRecent = pageTime() - this.#present.at < restingTickMs;
+    this.#listener.reconnectIfSlept();
     if (this.attention.level !== 'resting' || !isRecent) this.#refresh();
   }
 

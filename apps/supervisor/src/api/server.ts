@@ -217,7 +217,7 @@ class Publisher {
     this.#fleet = fleet;
     this.#record();
     server.on('connection', (reader) => {
-      reader.emit('supervisor', info);
+      reader.emit('supervisor', { ...info, time: Date.now() });
       reader.emit('past-processes', this.#past);
       reader.on('disconnect', () => this.#behind.delete(reader));
       this.#behind.add(reader);

@@ -1,5 +1,5 @@
 import type { NodeClock } from '@quorate/contract';
-import type { KnownClocks } from '../clocks.js';
+import type { KnownClocks } from '../clocks/clocks.js';
 import { isNumber, isObject, isText } from '../shape.js';
 
 /** Files of a later version are refused; kinds of records that a reader does not know are skipped. */
@@ -49,9 +49,15 @@ function isClocks(value: unknown): boolean {
     isObject(value.offsets) &&
     Object.values(value.offsets).every(isNumber) &&
     isObject(value.runs) &&
-    Object.values(value.runs).every(isClock)
+    Object.values(value.runs).every(isClock) &&
+    (value.corrections === undefined ||
+      (isObject(value.corrections) && Object.values(value.corrections).every(areCorrections)))
   );
 }
+
+const areCorrections = (list: unknown) =>
+  Array.isArray(list) &&
+  list.every((one) => Array.isArray(one) && one.length === 3 && one.every(isNumber));
 
 function isClock(value: unknown): value is NodeClock {
   return isObject(value) && isText(value.machine) && isNumber(value.origin);

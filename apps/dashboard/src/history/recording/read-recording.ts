@@ -1,5 +1,5 @@
 import { MetricsSample, NodeEvent, ProcessList, StatusFrame, TraceRecord } from '@quorate/contract';
-import { Clocks } from '../clocks.js';
+import { Clocks } from '../clocks/clocks.js';
 import { refusals } from '../cluster/observation.js';
 import { History } from '../history.js';
 import { isNumber, isObject, isText, type Fields } from '../shape.js';

@@ -1,5 +1,6 @@
 import type { ClusterView } from '../cluster/cluster-view.js';
 import type { History } from '../history.js';
+import { wasWatching } from '../received.js';
 import type { Election } from './elections.js';
 import { timelineOf } from './timeline.js';
 
@@ -11,9 +12,9 @@ export interface Failover extends Election {
 export const isFailover = (election: Election): election is Failover =>
   election.outcome === 'won' && (election.rounds.at(-1)?.votesNeeded ?? 0) > 1;
 
-/** Nodes also report elections from before the page was opened, but not their states and messages at that time. */
+/** Nodes also report elections from before the page was opened or while it slept, but not their states and messages at that time. */
 export const isRecorded = (history: History, { t, candidate }: Election): boolean =>
-  history.nodes.get(candidate)?.frames.at(t) !== undefined;
+  history.nodes.get(candidate)?.frames.at(t) !== undefined && wasWatching(history, t);
 
 /** The failover by which the working leader of a view was elected, if the page has recorded it. */
 export function failoverOf(history: History, { at, availability }: ClusterView): Failover | null {

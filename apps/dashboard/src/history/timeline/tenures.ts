@@ -1,4 +1,4 @@
-import type { Received } from '../received.js';
+import { type Received, wasWatching } from '../received.js';
 import { isExit, type ProcessEvent } from './process-events.js';
 import type { ReportedEvent } from './reported-event.js';
 
@@ -34,8 +34,15 @@ export function tenuresOf(
     // No supervisor has reported its exit, so its last status counts.
     const { frames, links } = history.of(node);
     const goneBy = end?.t ?? (links.last?.link === 'closed' ? all[at + 1]?.from : undefined);
-    const to = goneBy === undefined ? null : (frames.at(goneBy)?.t ?? goneBy);
-    return { ...beginning, to, end: null };
+    if (goneBy === undefined) return { ...beginning, to: null, end: null };
+    // A last status from before the browser's sleep does not show when the node ended.
+    const replacedAt = Math.min(goneBy, all[at + 1]?.from ?? goneBy);
+    const hasSlept = links.at(replacedAt)?.link === 'open' && !wasWatching(history, replacedAt);
+    return {
+      ...beginning,
+      to: hasSlept ? replacedAt : (frames.at(goneBy)?.t ?? goneBy),
+      end: null,
+    };
   });
 }
 

@@ -1,0 +1,100 @@
+import { History } from '../src/history/history.js';
+import type { HistoryRecord } from '../src/history/record.js';
+import { frame, status } from './fixtures.js';
+
+export interface Machine {
+  readonly name: string;
+  /** How far its wall clock is ahead of the browser's. */
+  errorMs: number;
+  /** The least delay in each direction. */
+  linkMs: number;
+  /** Page time minus its monotonic clock. */
+  offset: number;
+}
+
+const reportEveryMs = 250;
+const jitterMs = 30;
+
+/** Machines with clocks of their own. Each has two nodes, which report a status and an event to a page at intervals. */
+export class Machines {
+  readonly history = new History();
+  readonly machines: Machine[];
+  #now = 1_800_000_000_000;
+  #inFlight: HistoryRecord[] = [];
+  /** The last arrival on each open socket. A socket keeps its order. */
+  readonly #sockets = new Map<string, number>();
+  /** The true page time of each event, by its sequence number. */
+  readonly #happened: number[] = [];
+
+  constructor(
+    machines: readonly Partial<Machine>[],
+    private seed = 1,
+  ) {
+    const usual = { errorMs: 0, linkMs: 2, offset: this.#now - 50_000 };
+    this.machines = machines.map((one, at) => ({ name: `m${at}`, ...usual, ...one }));
+  }
+
+  /** A busy page takes all reports at the end. The first node of a paused machine sends its last report at the end. */
+  run(ms: number, { isBusy, paused }: { isBusy?: boolean; paused?: Machine } = {}): this {
+    const [start, end] = [this.#now, this.#now + ms];
+    for (; this.#now < end; this.#now += reportEveryMs) {
+      for (const machine of this.machines) {
+        if (machine !== paused) this.#report(machine, 'a', 0);
+        else if (this.#now === start) this.#report(machine, 'a', 0, end);
+        this.#report(machine, 'b', 1);
+      }
+    }
+    const arrived = this.#inFlight.filter(({ t }) => t <= this.#now).sort((a, b) => a.t - b.t);
+    this.#inFlight = this.#inFlight.filter(({ t }) => t > this.#now);
+    for (const record of arrived) this.history.take(isBusy ? { ...record, t: this.#now } : record);
+    return this;
+  }
+
+  /** Time passes, but not on the monotonic clocks of these machines. */
+  suspend(ms: number, machines: readonly Machine[]): this {
+    this.#now += ms;
+    for (const machine of machines) machine.offset += ms;
+    return this;
+  }
+
+  /** The browser sleeps with these machines, and then reconnects. */
+  sleep(ms: number, machines: readonly Machine[]): this {
+    this.#sockets.clear();
+    return this.suspend(ms, machines);
+  }
+
+  setBrowserClock(aheadMs: number): this {
+    for (const machine of this.machines) machine.errorMs -= aheadMs;
+    return this.sleep(aheadMs, this.machines);
+  }
+
+  /** The stored events of a machine in their true order, each with the error of its page time. */
+  eventsOf({ name }: Machine) {
+    return this.history.events
+      .between(-Infinity, Infinity)
+      .flatMap((entry) => (entry.kind === 'event' && entry.node.startsWith(name) ? entry : []))
+      .sort((one, other) => one.event.seq - other.event.seq)
+      .map((entry) => ({ ...entry, errorMs: entry.t - this.#happened[entry.event.seq - 1]! }));
+  }
+
+  get lastErrors(): number[] {
+    return this.machines.map((machine) => this.eventsOf(machine).at(-1)!.errorMs);
+  }
+
+  #report(machine: Machine, letter: string, afterMs: number, notBefore = 0): void {
+    const { name, errorMs, linkMs, offset } = machine;
+    const [node, sentAt, origin] = [name + letter, this.#now + afterMs, afterMs * 7_000];
+    const times = { at: sentAt - offset - origin, time: sentAt + errorMs };
+    const before = this.#sockets.get(node);
+    this.seed = (this.seed * 48_271 + 1) % 2_147_483_647;
+    const t = Math.max(sentAt + linkMs + (this.seed % jitterMs), before ?? 0, notBefore);
+    this.#sockets.set(node, t);
+    const sent = { ...frame(status(node), node), ...times, clock: { machine: name, origin } };
+    const sentAfter = before === undefined ? sentAt - linkMs : -Infinity;
+    const events = [{ seq: this.#happened.push(sentAt), ...times, type: 'x', text: '' }];
+    this.#inFlight.push(
+      { t, kind: 'frame', node, frame: sent, sentAfter },
+      { t, kind: 'events', node, batch: { run: node, dropped: 0, events } },
+    );
+  }
+}

@@ -95,6 +95,10 @@ function inWordsOfPage(
     return reworded(code, `${name} cannot be reached at ${origin}.`);
   }
   if (code !== 'not-a-node') return error;
+  // A browser reports a redirect as status 0, and a node never redirects.
+  if (status === 0 || status === 401) {
+    return reworded('login', 'A proxy asks for a login: reload the page to sign in.');
+  }
   return status !== null && status >= 300
     ? reworded(`http-${status}`, `${name} responded with status ${status}.`)
     : reworded(

@@ -26,13 +26,19 @@ test('if the first attempt fails after the network is back, the next one follows
   expect(attempt).toHaveBeenCalledTimes(2);
 });
 
+/** A browser hides the status of a redirect. */
+const responseWith = (status: number) =>
+  status === 302
+    ? { type: 'opaqueredirect', status: 0, headers: new Headers() }
+    : new Response(null, { status });
+
 /** Returns the cause that a stream reports after seven seconds in which each connection attempt fails. */
 async function causeOf(
   statusOf: (url: string, init: RequestInit) => number,
   failure: 'error' | 'timeout' = 'error',
 ): Promise<unknown> {
   vi.stubGlobal('fetch', (url: string, init: RequestInit) =>
-    Promise.resolve(new Response(null, { status: statusOf(url, init) })),
+    Promise.resolve(responseWith(statusOf(url, init))),
   );
   const events = new EventEmitter();
   const error = Object.assign(
@@ -85,4 +91,13 @@ test("a disconnect is reported with the node's reason for rejecting the connecti
   socket.emit('connect');
   socket.emit('disconnect', 'ping timeout');
   expect(onLink.mock.lastCall?.[1]).toMatch(/ping timeout$/);
+});
+
+test.each([
+  ['a 401 of a proxy asks for a login', 401, 'login'],
+  ['a redirect of a proxy asks for a login', 302, 'login'],
+  ['a stopped server behind a proxy asks for no login', 502, undefined],
+])('%s', async (_name, status, refusal) => {
+  vi.stubGlobal('window', Object.assign(new EventTarget(), { origin: 'http://localhost' }));
+  expect(await causeOf(() => status)).toBe(refusal);
 });

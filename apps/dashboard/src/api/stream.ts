@@ -65,6 +65,7 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
   /** A browser does not say why a WebSocket has failed. */
   async function refusalOf({ type, data }: ConnectError): Promise<Refusal | undefined> {
     if (data?.code === 'unauthorized') return token === null ? 'no-token' : 'token';
+    if (await needsLogin(`${url}${probe}`)) return 'login';
     const isTimeout = type === undefined && data === undefined;
     // The settings of a server that has accepted this page are right: it is stopping, or busy.
     if (wasOpen) return undefined;
@@ -135,15 +136,28 @@ async function rejectsOrigin(url: string): Promise<boolean> {
   return response?.status === 403;
 }
 
+/** No server of ours redirects a probe, or wants a token for it. */
+async function needsLogin(url: string): Promise<boolean> {
+  const response = await head(url).catch(() => null);
+  return response?.type === 'opaqueredirect' || response?.status === 401;
+}
+
+function head(url: string, mode: RequestMode = 'no-cors'): Promise<Response> {
+  const signal = AbortSignal.timeout(timeoutMs);
+  // Only the supervisor reads the header.
+  const own: RequestInit = {
+    mode: 'same-origin',
+    redirect: 'manual',
+    headers: { [probeHeader]: 'on' },
+  };
+  const how = new URL(url).origin === window.origin ? own : { mode };
+  return backend().fetch(url, { method: 'HEAD', cache: 'no-store', signal, ...how });
+}
+
 /** Any answer is enough. With `cors`, a server of another origin must also allow this page to read it. */
-async function whyUnreachable(url: string, mode: RequestMode = 'no-cors'): Promise<string | null> {
+async function whyUnreachable(url: string, mode?: RequestMode): Promise<string | null> {
   try {
-    const signal = AbortSignal.timeout(timeoutMs);
-    // Only the supervisor reads the header.
-    const own = { mode: 'same-origin', headers: { [probeHeader]: 'on' } } as const;
-    const how = new URL(url).origin === window.origin ? own : { mode };
-    const options = { method: 'HEAD', cache: 'no-store', signal, ...how } as const;
-    const answer = await backend().fetch(url, options);
+    const answer = await head(url, mode);
     const isDown = notServing.includes(answer.status) || answer.headers.has(probeHeader);
     return isDown ? `${url} is not responding` : null;
   } catch (error) {

@@ -37,6 +37,7 @@ const refused: Record<Refusal, (who: string) => string> = {
   origin: (who) => `this page may not connect to ${who}`,
   websocket: (who) => `no WebSocket reaches ${who}`,
   'other-node': (who) => `another node responds in place of ${who}`,
+  login: () => 'a proxy asks for a login',
 };
 
 const originSetting = () => `QUORATE_ALLOWED_ORIGINS=${window.origin}`;
@@ -48,6 +49,7 @@ const letIn: Record<Refusal, () => string> = {
   websocket: () => 'HTTP requests succeed, but WebSockets fail. Let your proxy forward them.',
   'other-node': () =>
     'Each node needs an address of its own, not that of a load balancer: see HTTP_ADVERTISE_HOST.',
+  login: () => 'Reload the page to sign in.',
 };
 
 const reasons: Sentences<Reason> = {

@@ -9,8 +9,16 @@ export type Link = 'connecting' | 'open' | 'closed';
  * - `origin`: it does not allow the address of this page
  * - `websocket`: something else, usually a proxy that passes no WebSockets on
  * - `other-node`: another node answers at its address
+ * - `login`: a proxy wants the user to sign in
  */
-export const refusals = ['token', 'no-token', 'origin', 'websocket', 'other-node'] as const;
+export const refusals = [
+  'token',
+  'no-token',
+  'origin',
+  'websocket',
+  'other-node',
+  'login',
+] as const;
 export type Refusal = (typeof refusals)[number];
 
 /** What this page knows about one node, from the node itself and from the supervisor. */

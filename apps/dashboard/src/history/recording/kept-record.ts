@@ -1,4 +1,5 @@
 import type { NodeEvent, TraceRecord } from '@quorate/contract';
+import type { Refusal } from '../cluster/observation.js';
 import { type History, laggingAfterMs } from '../history.js';
 import type { HistoryRecord } from '../record.js';
 import type { Series, Timed } from '../series.js';
@@ -85,7 +86,10 @@ export function restore(history: History, record: KeptRecord): void {
 
 function sourcesOf(history: History, span: Span): Source[] {
   return [
-    source(atItsBeginning(history.supervisor, span), (item) => ({ kind: 'supervisor', ...item })),
+    source(atItsBeginning(history.supervisor, span), (item) => ({
+      kind: 'supervisor',
+      ...withoutLogin(item),
+    })),
     // Earlier exits explain earlier events.
     source(history.processes.between(-Infinity, span.to), (item) => {
       const record = { kind: 'processes', ...item } as const;
@@ -95,7 +99,7 @@ function sourcesOf(history: History, span: Span): Source[] {
     }),
     ...[...history.nodes.values()].flatMap((node): Source[] => [
       source(atItsBeginning(node.links, span), (item) => {
-        return { kind: 'link', node: node.id, ...item };
+        return { kind: 'link', node: node.id, ...withoutLogin(item) };
       }),
       source(
         atItsBeginning(node.frames, { ...span, from: span.from - laggingAfterMs }),
@@ -124,6 +128,10 @@ function sourcesOf(history: History, span: Span): Source[] {
     }),
   ];
 }
+
+/** Releases before 0.12 reject a recording with this refusal. */
+const withoutLogin = <T extends { readonly refusal?: Refusal | undefined }>(link: T): T =>
+  link.refusal === 'login' ? { ...link, refusal: undefined } : link;
 
 export function withoutOutput(record: KeptRecord): KeptRecord {
   if (record.kind !== 'processes') return record;

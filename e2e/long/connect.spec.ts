@@ -146,6 +146,6 @@ test('behind a proxy that passes no WebSockets, the verdict is unknown and names
 
   proxy.refusedSockets = /./;
   await page.reload();
-  await expect(verdict).toContainText('Unknown: no WebSocket reaches the supervisor.');
+  await expect(verdict).toContainText('Unknown: no WebSocket reaches the dashboard server.');
   await proxy.stop();
 });

@@ -16,11 +16,11 @@
   const skews = $derived.by(() => {
     const skew = cluster.supervisorSkew;
     const unreadable = skewed.map(({ id }) => id);
-    if (skew?.kind === 'unreadable') unreadable.unshift('The supervisor');
+    if (skew?.kind === 'unreadable') unreadable.unshift('The dashboard server');
     const sentences =
       skew?.kind === 'version'
         ? [
-            `The supervisor has version ${skew.supervisor}, this page ${skew.page}. Some features may be missing.`,
+            `The dashboard server has version ${skew.supervisor}, this page ${skew.page}. Some features may be missing.`,
           ]
         : [];
     if (unreadable.length === 0) return sentences;

@@ -28,7 +28,7 @@ test('the banner names a supervisor with another version, with both versions', (
   const skew = { kind: 'version', supervisor: '9.9.9', page: '0.1.0' } as const;
   Object.defineProperty(services.cluster, 'supervisorSkew', { get: () => skew });
   renderWith(services, Banner, {});
-  expect(screen.getByText(/^The supervisor has version 9.9.9, this page 0.1.0/)).toBeTruthy();
+  expect(screen.getByText(/^The dashboard server has version 9.9.9, this page 0.1.0/)).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Reload the page' })).toBeTruthy();
 });
 

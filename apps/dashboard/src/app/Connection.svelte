@@ -16,13 +16,11 @@
   {:else if supervisor === 'open'}
     <i aria-hidden="true"></i>
     <span class="words" title="{heard} of {count(nodes.length, 'node')} connected">
-      <span class="hidden-text">Supervisor connected. </span>Live
+      <span class="hidden-text">Connected. </span>Live
     </span>
   {:else if cluster.view.verdict.health !== 'disconnected'}
     {const problem = $derived(
-      supervisor === 'connecting'
-        ? 'Connecting to the supervisor'
-        : 'Supervisor unreachable, trying again',
+      supervisor === 'connecting' ? 'Connecting to the server' : 'Server unreachable, trying again',
     )}
     <span title={problem}>{problem}</span>
   {/if}

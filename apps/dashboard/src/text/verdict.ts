@@ -72,7 +72,7 @@ const reasons: Sentences<Reason> = {
   joint: () =>
     'The configuration is joint: each decision needs a majority of the old and of the new voters.',
   'links-needed': ({ quorum }) => `Nothing can be written until ${quorum} voters reach each other.`,
-  'waiting-for-list': () => 'Waiting for the supervisor to list the nodes.',
+  'waiting-for-list': () => 'Waiting for the dashboard server to list the nodes.',
   'waiting-for': ({ nodes }) => `Waiting for ${list(nodes)} to respond.`,
   'last-attempt': ({ problem }) => `Last attempt: ${problem}.`,
   old: () => 'The page shows the last known state and reconnects automatically.',
@@ -129,13 +129,13 @@ const outages: Sentences<Outage> = {
 const headlines: Sentences<Headline> = {
   connecting: () => 'Connecting…',
   starting: () => 'The nodes are starting…',
-  disconnected: () => 'Disconnected: neither the supervisor nor any node responds.',
+  disconnected: () => 'Disconnected: neither the dashboard server nor any node responds.',
   'no-nodes': () => 'No nodes.',
   'none-up': () => 'No node is up.',
   'no-cluster': () => 'No cluster yet.',
   late: () => 'No recent reports from the nodes.',
   unknown: ({ refusal, nodes }) => {
-    const who = nodes ? list(nodes) : 'the supervisor';
+    const who = nodes ? list(nodes) : 'the dashboard server';
     return `Unknown: ${refusal ? refused[refusal](who) : `no response from ${who}`}.`;
   },
   'no-quorum-seen': ({ seen, lost }) =>

@@ -10,11 +10,11 @@
     {#each Object.entries(rule.parameters) as [parameter, fields] (parameter)}
       {#each Object.entries(fields) as [field, text] (field)}
         <dt class="mono">{parameter}.<b>{field}</b></dt>
-        <dd>{text}</dd>
+        <dd translate="yes">{text}</dd>
       {/each}
     {/each}
     <dt><b>Returns</b></dt>
-    <dd>{rule.result}</dd>
+    <dd translate="yes">{rule.result}</dd>
   </dl>
 </section>
 

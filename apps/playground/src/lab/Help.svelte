@@ -33,7 +33,7 @@
       {steps[shownHints] ?? 'Hide the help'}
     </button>
   </div>
-  <small>
+  <small translate="yes">
     Write plain JavaScript. All nodes and runs share variables outside your function. <code>
       console.log
     </code> output appears on each call’s card.

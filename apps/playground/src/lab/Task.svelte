@@ -42,8 +42,10 @@
 
 <section class="card" aria-label="Exercise">
   {#if lab.problem}<p class="notice" role="alert">{lab.problem}</p>{/if}
-  <h2 tabindex="-1" {@attach focusTitle}>{exercises.indexOf(exercise) + 1}. {exercise.title}</h2>
-  <p class="question">{exercise.question}</p>
+  <h2 translate="yes" tabindex="-1" {@attach focusTitle}>
+    {exercises.indexOf(exercise) + 1}. {exercise.title}
+  </h2>
+  <p class="question" translate="yes">{exercise.question}</p>
   {#if link}
     <p class="notice">
       This code is from a link. It runs only when you click Check, and does not replace your own.
@@ -52,7 +54,7 @@
       </button>
     </p>
   {:else if editors.length === 1}
-    <p>
+    <p translate="yes">
       <b>The starting code contains at least one bug.</b> Click Check to test it against figure 2 of the
       Raft paper, and then fix it.
     </p>

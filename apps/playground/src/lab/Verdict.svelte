@@ -41,8 +41,10 @@
 {#if outcome}
   {#key outcome}
     <div class={['box', outcome.verdict]} data-testid="verdict" tabindex="-1" {@attach placeFocus}>
-      <h3>{outcome.hasNotStarted ? 'The check could not start' : titles[outcome.verdict]}</h3>
-      <p>{explanation(outcome)}</p>
+      <h3 translate="yes">
+        {outcome.hasNotStarted ? 'The check could not start' : titles[outcome.verdict]}
+      </h3>
+      <p translate="yes">{explanation(outcome)}</p>
       {#each new Set(outcome.warnings) as warning (warning)}<p><b>{warning}</b></p>{/each}
       {#if bench.hasJudgedOuterVariable}
         <p>
@@ -50,7 +52,7 @@
         </p>
       {/if}
       {#if outcome.call}<CallCard call={outcome.call} isOpen />{/if}
-      {#if outcome.call?.reason}<p>{outcome.call.reason}</p>{/if}
+      {#if outcome.call?.reason}<p translate="yes">{outcome.call.reason}</p>{/if}
       {#if outcome.verdict === 'differs'}
         <p>
           <button

@@ -14,7 +14,7 @@
 
 {#if playground.lesson}<p role="alert">There is no lesson “{playground.lesson}”.</p>{/if}
 <div class="intro">
-  <p>Each takes about two minutes. Predict what Raft will do.</p>
+  <p translate="yes">Each takes about two minutes. Predict what Raft will do.</p>
   {#if next}
     <button type="button" class="button primary" onclick={() => playground.openLesson(next.id)}>
       Start lesson {course.indexOf(next) + 1}
@@ -23,7 +23,7 @@
 </div>
 <div>
   {#each Object.entries(chapters) as [heading, lessons] (heading)}
-    <h3>{heading}</h3>
+    <h3 translate="yes">{heading}</h3>
     <ol>
       {#each lessons as lesson (lesson.id)}
         <li>

@@ -5,6 +5,7 @@
   import { rulesId, rulesTitle } from './figure-2.js';
   import LessonList from './LessonList.svelte';
   import LessonView from './LessonView.svelte';
+  import Prose from './Prose.svelte';
   import Rules from './Rules.svelte';
   import StepMarks from './StepMarks.svelte';
 
@@ -17,7 +18,11 @@
 
 <section aria-label="Lessons">
   <header>
-    <h2>{number ? `${number}. ` : ''}{lesson?.title ?? (showsRules ? rulesTitle : 'Lessons')}</h2>
+    <h2>
+      {number ? `${number}. ` : ''}<Prose
+        text={lesson?.title ?? (showsRules ? rulesTitle : 'Lessons')}
+      />
+    </h2>
     <button
       type="button"
       class="button icon"

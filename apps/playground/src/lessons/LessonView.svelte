@@ -97,7 +97,7 @@
 <svelte:window onkeydown={isWaiting ? null : presenterKeys({ forward, back })} />
 
 {#snippet primary(label: string, onclick: () => unknown)}
-  <button type="button" class="button primary" {onclick}>{label}</button>
+  <button type="button" class="button primary" {onclick}><Prose text={label} /></button>
 {/snippet}
 
 <div
@@ -115,20 +115,22 @@
     </p>
     {@render primary('Back to the lesson', () => playground.openLesson(lesson.id, progress.step))}
   {:else if !isAtStop}
-    {#if lesson.isBreakRaft}<p>{start.seen}</p>
+    {#if lesson.isBreakRaft}<p><Prose text={start.seen} /></p>
     {:else if step}<p class="prompt">
-        {'question' in step ? step.question : step.button}
+        <Prose text={'question' in step ? step.question : step.button} />
       </p>{/if}
-    {#if prediction}<p>Your prediction: {prediction}</p>{/if}
+    {#if prediction}<p>Your prediction: <Prose text={prediction} /></p>{/if}
     <button type="button" class="button" onclick={skip}>Skip to the result</button>
   {:else}
     <p>
       {#if asked}
         <span class="asked">
-          {asked.question}
-          <strong>{asked.right}.</strong>
-          {#if prediction === asked.right}<span class="right">You were right.</span>
-          {:else if prediction}<span class="wrong">You said: {prediction}.</span>{/if}
+          <Prose text={asked.question} />
+          <strong><Prose text={asked.right} />.</strong>
+          {#if prediction === asked.right}<span class="right" translate="yes">You were right.</span>
+          {:else if prediction}<span class="wrong">
+              You said: <Prose text={prediction} />.
+            </span>{/if}
         </span>
       {/if}
       <Prose text={stop.seen} />
@@ -172,11 +174,11 @@
         {/each}
       {/if}
     {:else if 'question' in next}
-      <p class="prompt" id="lesson-question">{next.question}</p>
+      <p class="prompt" id="lesson-question"><Prose text={next.question} /></p>
       <div class="answers" role="group" aria-labelledby="lesson-question">
         {#each next.answers as answer (answer)}
           <button type="button" class="button" onclick={() => predict(next, answer)}>
-            {answer}
+            <Prose text={answer} />
           </button>
         {/each}
       </div>

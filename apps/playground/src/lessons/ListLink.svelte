@@ -1,4 +1,6 @@
 <script lang="ts">
+  import Prose from './Prose.svelte';
+
   interface Props {
     href: string;
     /** Opens the address without loading the page anew. */
@@ -21,7 +23,7 @@
 
 <a {href} {onclick}>
   <span>{number}</span>
-  {title}
+  <Prose text={title} />
   {#if isFinished}<b role="img" aria-label="finished">✓</b>{/if}
 </a>
 

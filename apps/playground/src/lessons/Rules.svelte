@@ -18,7 +18,7 @@
 <div class="rules">
   {#each Object.entries(rules) as [heading, byLesson] (heading)}
     <div>
-      <h3>{heading}</h3>
+      <h3 translate="yes">{heading}</h3>
       {#each Object.entries(byLesson) as [id, text] (id)}
         <p>
           <Prose {text} />

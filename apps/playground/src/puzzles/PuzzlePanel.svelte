@@ -2,6 +2,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { exerciseLink } from '../lab/exercises/related.js';
   import { markFinished } from '../lessons/finished.js';
+  import Prose from '../lessons/Prose.svelte';
   import { usePlayground } from '../page/context.js';
   import { type Call, maxMoves } from './board.js';
   import { drawId, listedPuzzle, puzzles } from './catalogue.js';
@@ -48,13 +49,15 @@
 {/snippet}
 
 <section aria-label="Puzzle" aria-busy={playground.replaying}>
-  <h2 tabindex="-1" {@attach focusTitle}>Puzzle {position + 1}: {puzzle.title}</h2>
+  <h2 tabindex="-1" {@attach focusTitle}>Puzzle {position + 1}: <Prose text={puzzle.title} /></h2>
   <p hidden={isFolded}>
-    {attempt?.hasRule
-      ? `The rule is on again, so no moves reach the goal. ${puzzle.without?.rule ?? ''}`
-      : puzzle.situation}
+    <Prose
+      text={attempt?.hasRule
+        ? `The rule is on again, so no moves reach the goal. ${puzzle.without?.rule ?? ''}`
+        : puzzle.situation}
+    />
   </p>
-  <p class={['goal', { small: isFolded }]}>Goal: {puzzle.goal}</p>
+  <p class={['goal', { small: isFolded }]}><Prose text="Goal: {puzzle.goal}" /></p>
   {#if board}
     <p class="row soft">
       <span data-testid="count">Moves: {board.count}. {best}</span>
@@ -75,17 +78,17 @@
     {/if}
     <div class="hints" aria-live="polite">
       {#each board.isWon ? [] : puzzle.hints.slice(0, shownHints) as hint (hint)}
-        <p class="box">{hint}</p>
+        <p class="box"><Prose text={hint} /></p>
       {/each}
     </div>
     {#if board.isWon || decision}
       <div class="box result" tabindex="-1" {@attach (result) => result.focus()}>
         {#if decision}
           <p><strong>Here the rule decides.</strong> Now no moves reach the goal.</p>
-          <p>Without it: {decision.withoutRule.story}</p>
-          <p>With it: {decision.withRule.story}</p>
+          <p>Without it: <Prose text={decision.withoutRule.story} /></p>
+          <p>With it: <Prose text={decision.withRule.story} /></p>
         {:else}
-          <p><strong>Solved in {board.count} moves.</strong> {puzzle.remember}</p>
+          <p><strong>Solved in {board.count} moves.</strong> <Prose text={puzzle.remember} /></p>
           {#if puzzle.without}
             {@render button('Replay with the rule on', () => session.replayWithRule())}
           {/if}
@@ -108,7 +111,7 @@
     {#if board.turns.length > 0}
       <details class="soft">
         <summary>Move history</summary>
-        <p hidden={!isFolded}>At the start: {puzzle.situation}</p>
+        <p hidden={!isFolded}>At the start: <Prose text={puzzle.situation} /></p>
         <ol>
           {#each board.turns as { story }, at (at)}<li>{story}</li>{/each}
         </ol>

@@ -10,6 +10,8 @@ const challenge = 'Basic realm="proxy"';
 export class ReverseProxy {
   /** Paths for which it passes no WebSockets on. */
   refusedSockets: RegExp | null = null;
+  /** Its response to everything once the login has expired. */
+  expiredLogin: 302 | 401 | null = null;
 
   readonly #sockets: Duplex[] = [];
 
@@ -27,6 +29,10 @@ export class ReverseProxy {
       login !== undefined && headers.authorization !== `Basic ${btoa(login)}`;
     const pathOf = ({ url = '' }: IncomingMessage) => url.replace(folder, '');
     const server = createServer((incoming, response) => {
+      if (proxy.expiredLogin) {
+        response.writeHead(proxy.expiredLogin, { location: '/login' }).end();
+        return;
+      }
       if (isRefused(incoming)) {
         response.writeHead(401, { 'www-authenticate': challenge }).end();
         return;
@@ -53,7 +59,7 @@ export class ReverseProxy {
         socket.end(`HTTP/1.1 401 Unauthorized\r\nwww-authenticate: ${challenge}\r\n\r\n`);
         return;
       }
-      if (proxy.refusedSockets?.test(pathOf(incoming))) {
+      if (proxy.expiredLogin || proxy.refusedSockets?.test(pathOf(incoming))) {
         socket.end('HTTP/1.1 400 Bad Request\r\n\r\n');
         return;
       }
@@ -73,10 +79,14 @@ export class ReverseProxy {
     return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/quorate/`;
   }
 
+  closeSockets(): void {
+    for (const socket of this.#sockets.splice(0)) socket.destroy();
+  }
+
   async stop(): Promise<void> {
     this.server.closeAllConnections();
     this.server.close();
-    for (const socket of this.#sockets) socket.destroy();
+    this.closeSockets();
     await once(this.server, 'close');
   }
 }

@@ -1,0 +1,30 @@
+import { Dashboard } from '../support/dashboard.js';
+import { ReverseProxy } from '../support/reverse-proxy.js';
+import { expect, test } from '../support/test.js';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+for (const status of [302, 401] as const) {
+  test(`after a proxy's ${status}, the error and the status advise signing in, unlike after a stop`, async ({
+    page,
+    cluster,
+  }) => {
+    const advice = /reload the page to sign in/i;
+    const proxy = await ReverseProxy.start(Number(new URL(cluster.url).port));
+    const dashboard = new Dashboard(page, proxy.url);
+    try {
+      await dashboard.open();
+      await dashboard.expectHealthy();
+      await dashboard.set('colour', 'blue');
+      proxy.expiredLogin = status;
+      await dashboard.get('colour');
+      await expect(dashboard.keyForm).toContainText(advice);
+      proxy.closeSockets();
+      await expect(page.getByTestId('verdict')).toContainText(advice);
+    } finally {
+      await proxy.stop();
+    }
+    await dashboard.expectHealth('disconnected');
+    await expect(page.getByTestId('verdict')).not.toContainText(advice);
+  });
+}

@@ -21,10 +21,13 @@ for (const status of [302, 401] as const) {
       await expect(dashboard.keyForm).toContainText(advice);
       proxy.closeSockets();
       await expect(page.getByTestId('verdict')).toContainText(advice);
+      await expect(page.getByRole('region', { name: 'Warnings' })).toContainText(
+        'last known state',
+      );
     } finally {
       await proxy.stop();
     }
-    await dashboard.expectHealth('disconnected');
+    await expect(page.getByTestId('verdict')).toContainText('If you stopped Quorate');
     await expect(page.getByTestId('verdict')).not.toContainText(advice);
   });
 }

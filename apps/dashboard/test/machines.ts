@@ -13,7 +13,7 @@ export interface Machine {
 }
 
 const reportEveryMs = 250;
-const jitterMs = 30;
+export const jitterMs = 30;
 
 /** Machines with clocks of their own. Each has two nodes, which report a status and an event to a page at intervals. */
 export class Machines {

@@ -75,8 +75,9 @@ export function listenToNode({ id, url }: Address, listener: NodeListener): Node
   }
   hear('status', StatusFrame, (frame) => {
     isOtherNode = frame.status.id !== id;
-    if (isOtherNode)
+    if (isOtherNode) {
       return listener.onLink('closed', `another node responds at ${url}`, 'other-node');
+    }
     const { askedAt = -Infinity, respondedAt = frame.at } = opening ?? {};
     listener.onFrame(frame, askedAt + frame.at - respondedAt);
     endOpening();

@@ -130,6 +130,7 @@ const headlines: Sentences<Headline> = {
   connecting: () => 'Connecting…',
   starting: () => 'The nodes are starting…',
   disconnected: () => 'Disconnected: neither the dashboard server nor any node responds.',
+  login: () => 'Disconnected: a proxy asks for a login.',
   'no-nodes': () => 'No nodes.',
   'none-up': () => 'No node is up.',
   'no-cluster': () => 'No cluster yet.',

@@ -1,11 +1,12 @@
 import { fc, runs, test } from '@quorate/test-kit/properties';
 import { assert, expect } from 'vitest';
-import { type Machine, Machines } from '../../../test/machines.js';
+import { jitterMs, type Machine, Machines } from '../../../test/machines.js';
 import { readRecording } from '../recording/read-recording.js';
 import { writeRecording } from '../recording/write-recording.js';
 import { maxCorrections } from './clocks.js';
 
 const hour = 3_600_000;
+const toleranceMs = 25;
 const between = (min: number, max: number) => fc.integer({ min, max });
 
 const faults = {
@@ -43,7 +44,10 @@ test.prop([fc.tuple(machine, machine, machine), fc.array(fault, { maxLength: 5 }
       let before = -Infinity;
       for (const { t, errorMs, run, event } of world.eventsOf(one)) {
         assert(t > before, 'the order on one machine');
-        assert(Math.abs(errorMs) <= one.linkMs + 30, `an event is off by ${errorMs} ms`);
+        assert(
+          Math.abs(errorMs) <= one.linkMs + jitterMs + toleranceMs,
+          `an event is off by ${errorMs} ms`,
+        );
         assert(world.history.clocks.timeOf(run, event.at) === t, 'a stored time has changed');
         before = t;
       }

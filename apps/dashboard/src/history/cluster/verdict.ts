@@ -51,6 +51,7 @@ type Unknown =
   | 'starting'
   | 'late'
   | 'disconnected'
+  | 'login'
   | 'no-nodes'
   | 'none-up'
   | 'no-cluster';
@@ -156,6 +157,9 @@ function withoutQuorumData(health: Health, kind: Unknown, ...reasons: Reason[]):
 
 function disconnected({ supervisor, nodes }: Situation, refusal?: Refusal): Verdict | null {
   if (supervisor === 'open' || nodes.some(({ liveness }) => liveness === 'live')) return null;
+  if (refusal === 'login') {
+    return withoutQuorumData('disconnected', 'login', { kind: 'let-in', refusal });
+  }
   if (refusal) {
     const headline = { kind: 'unknown', refusal, nodes: null } as const;
     const advice: Reason =

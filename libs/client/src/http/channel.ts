@@ -56,6 +56,11 @@ export class Channels {
     this.#present?.channel.checkSilence();
   }
 
+  /** Call this when a probe has failed, because the same fault may have silenced the channel. */
+  probeFailed(): void {
+    this.#present?.channel.ping();
+  }
+
   /** Call this when `fetch` has brought an answer that a channel could have brought. */
   answeredByFetch(): void {
     if (this.#isClosed || this.#present !== null || ++this.#answers < answersBeforeOpening) return;
@@ -136,7 +141,7 @@ export class Channel {
 
   /** A firewall may forget one connection, while others still work. */
   checkSilence(): void {
-    if (!this.#hasReceived) this.#ping();
+    if (!this.#hasReceived) this.ping();
     this.#hasReceived = false;
     if (performance.now() - (this.#pingedAt ?? Infinity) < silentMs) return;
     this.#fail(new Error('its channel is silent'));
@@ -150,7 +155,7 @@ export class Channel {
     return new Promise((resolve, reject) => {
       // The connection may have become silent, so the next attempt must not rely on it.
       const stopListening = onAbort(signal, () => {
-        this.#ping();
+        this.ping();
         this.#settle(id, new Error(String(signal.reason)));
       });
       this.#waiting.set(id, (answer) => {
@@ -169,7 +174,8 @@ export class Channel {
     if (this.#waiting.size === 0) this.socket.destroy();
   }
 
-  #ping(): void {
+  /** Requests avoid the channel until it responds. */
+  ping(): void {
     if (!this.isUsable) return;
     this.#pingedAt = performance.now();
     this.socket.write(frameOf(opcodes.text, Buffer.from(JSON.stringify({ id: 0, ...ping }))));

@@ -1,7 +1,9 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { connect } from '../connect.js';
 import type { Lease } from '../coordination/lease.js';
 import { later, pass } from '../test/coordination-helpers.js';
 import { after, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
+import { FakeConnections } from '../test/fake-connections.js';
 import { collect, reset, Stream } from '../test/fake-stream.js';
 import { Nodes } from './nodes.js';
 
@@ -19,9 +21,7 @@ async function withLease(ttlMs = 10_000) {
   return { cluster, db, lease };
 }
 
-async function withWatch() {
-  const cluster = new FakeCluster();
-  const db = cluster.connect();
+async function withWatch(cluster = new FakeCluster(), db = cluster.connect()) {
   const stream = new Stream(new URLSearchParams());
   cluster.answer('GET /watch', stream.response);
   await collect(db.watch(''));
@@ -128,6 +128,40 @@ describe('a client that only renews a lease', () => {
     await pass(2600);
     await after(100, db.close());
     expect(vi.getTimerCount()).toBe(0);
+  });
+});
+
+describe('a client that renews a lease on a channel', () => {
+  async function withChannel(ttlMs: number, urls = 'http://n1,http://n2,http://n3') {
+    const cluster = new FakeCluster();
+    const connections = new FakeConnections(cluster);
+    const db = connect(urls, { discover: false });
+    const lease = (await after(2 * ttlMs + 100, db.lease({ ttlMs }))) as Lease;
+    expect(connections.channels).toHaveLength(1);
+    return { cluster, connections, lease };
+  }
+
+  it.each([
+    [10_000, 3, 'http://n1,http://n2,http://n3'],
+    [10_000, 3, 'http://n2'],
+    [8000, 2, 'http://n2'],
+  ])(
+    'keeps a lease of %i ms if a NAT forgets the channel and %i idle connections to %s',
+    async (ttlMs, idle, urls) => {
+      const { connections, lease } = await withChannel(ttlMs, urls);
+      connections.forget(idle);
+      await pass(2 * ttlMs);
+      expect(lease.signal.aborted).toBe(false);
+    },
+  );
+
+  it('keeps a channel that responds, although its probes fail', async () => {
+    const { cluster, connections } = await withChannel(10_000, 'http://n2');
+    const channel = connections.channels[0]!;
+    channel.renewals = 0;
+    cluster.intercept = ({ route }) => (route === probe ? refused() : undefined);
+    await pass(25_000);
+    expect(channel.renewals).toBe(10);
   });
 });
 

@@ -196,6 +196,7 @@ export class KnownNode extends Endpoint {
       this.isResolving &&= isConnectTimeout(error);
       if (control.signal.reason === 'cancelled') return;
       this.reportedAt = null;
+      this.#channels?.probeFailed();
       const failure = asQuorateError(error, this.url);
       this.urlCheck.probed(failure);
       this.failure = this.urlCheck.error ?? failure;

@@ -243,3 +243,23 @@ it('a watch that reconnects to a silent leader moves to the next leader within 7
   expect(cluster.to('GET /watch')).toHaveLength(2);
   expect(next.response.body?.locked).toBe(true);
 });
+
+it('a watch discovers new members when it reconnects 15 s after the last renewal', async () => {
+  const { cluster, db, lease } = await withLease();
+  await after(12_000, lease.revoke());
+  const { stream } = await withWatch(cluster, db);
+  const [second, third] = [new Stream(new URLSearchParams()), new Stream(new URLSearchParams())];
+  Object.assign(cluster, { members: [...cluster.members, 'n4'], configurationIndex: 2 });
+  cluster.answer('GET /watch', second.response);
+  stream.end();
+  await pass(3000);
+
+  Object.assign(cluster, { members: ['n4'], configurationIndex: 3, leader: 'n4', term: 2 });
+  cluster.intercept = ({ node, route }) => {
+    if (node !== 'n4') return refused();
+    return route === probe ? undefined : third.response;
+  };
+  second.end();
+  await pass(3000);
+  expect(third.response.body?.locked).toBe(true);
+});

@@ -58,6 +58,7 @@ export class ClusterRouter implements Router {
   #users = 0;
   /** The cluster's version at the latest renewal; null before the first. */
   #version: ClusterVersion | null = null;
+  #renewedAt = -Infinity;
   #probeWatch: ReturnType<typeof setTimeout> | null = null;
   #isSurveyPlanned = false;
 
@@ -89,7 +90,7 @@ export class ClusterRouter implements Router {
     this.#deliveries.add(delivery);
     for (const call of calls) call.sentBy = nodes;
     if (this.#hasReport && !this.#outage.isLong) {
-      if (this.#paceMs(calls) === 0 || !nodes.knows(this.#version)) this.#surveySoon(surveyMs);
+      if (this.#paceMs(calls) === 0 || !this.#isClusterUnchanged) this.#surveySoon(surveyMs);
     } else {
       const survey = this.#survey(surveyMs);
       // With a choice of nodes, it pays to wait for the first report: a write without a session has only one attempt.
@@ -132,8 +133,14 @@ export class ClusterRouter implements Router {
   compareVersion(version: ClusterVersion): void {
     const hasChanged = this.nodes.knows(this.#version) && !this.nodes.knows(version);
     this.#version = version;
+    this.#renewedAt = performance.now();
     // A probe that follows the renewal can reuse its connection.
     this.#surveySoon(hasChanged ? 0 : quietSurveyMs);
+  }
+
+  /** Only a recent renewal shows this, because a watch can outlast the client's last lease. */
+  get #isClusterUnchanged(): boolean {
+    return performance.now() - this.#renewedAt < quietSurveyMs && this.nodes.knows(this.#version);
   }
 
   /** An embedded client has no pace, because its node serves no fleet of them. */

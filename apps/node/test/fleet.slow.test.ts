@@ -1,4 +1,4 @@
-import type { LeaseGranted, NodeStatus } from '@quorate/contract';
+import type { LeaseGranted, LeaseList, NodeStatus } from '@quorate/contract';
 import { inTurn } from '@quorate/embed/internals';
 import { RenewalGroups } from '@quorate/services';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
@@ -35,16 +35,23 @@ it('a renewal names the term and the configuration index of the status', async (
   expect(await renewOverHttp([id])).toMatchObject({ items: [{ term }], configurationIndex });
 });
 
-it('a renewal waits for a group only on a channel, and only if all its leases have 5 s left', async () => {
+it('a renewal waits for a group only among 50 leases, only on a channel, and only if all its leases have 5 s left', async () => {
   const join = vi.spyOn(RenewalGroups.prototype, 'join');
   onTestFinished(() => join.mockRestore());
   const channel = await RawChannel.open(node.url);
-  const [long, short] = [await grant(600_000), await grant(4000)];
-  expect(await renewOverHttp([long])).toMatchObject({ items: [{ id: long }] });
   const renew = (...ids: number[]) => channel.ask('POST /leases/renew', { ids });
-  expect(await renew(long, short)).toMatchObject({ status: 200 });
+  const long = await grant(600_000);
+  const { items } = (await (await node.fetch('/leases')).json()) as LeaseList;
+  await Promise.all(Array.from({ length: 49 - items.length }, () => grant(600_000)));
+  expect(await renew(long)).toMatchObject({ status: 200 });
   expect(join).not.toHaveBeenCalled();
+
+  await grant(600_000);
   expect(await renew(long)).toMatchObject({ json: { items: [{ id: long }] } });
+  expect(join).toHaveBeenCalledOnce();
+
+  expect(await renewOverHttp([long])).toMatchObject({ items: [{ id: long }] });
+  expect(await renew(long, await grant(4000))).toMatchObject({ status: 200 });
   expect(join).toHaveBeenCalledOnce();
 });
 

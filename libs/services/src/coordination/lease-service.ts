@@ -29,6 +29,8 @@ import { writeEnding, type EndingOptions } from './write-ending.js';
 const RENEWAL_BYTES = 2048;
 /** A lease with less time left is renewed without waiting for a group. */
 const MIN_GROUPED_MS = 5000;
+/** Fewer leases cause few disk writes, and a client on fake timers could lose its lease while a group waits in real time. */
+const MIN_GROUPED_LEASES = 50;
 
 /** Leases, with the errors of the REST interface. */
 export class LeaseService {
@@ -69,8 +71,9 @@ export class LeaseService {
   ): Promise<RenewalList> {
     const memory = this.budget.reserve(RENEWAL_BYTES * ids.length);
     if (memory === null) throw overloaded;
-    const hasTime = (id: number) => this.machine.store.leases.remainingMs(id) >= MIN_GROUPED_MS;
-    if (groups !== undefined && ids.every(hasTime)) await groups.join();
+    const { leases } = this.machine.store;
+    const hasTime = (id: number) => leases.remainingMs(id) >= MIN_GROUPED_MS;
+    if (groups && leases.size >= MIN_GROUPED_LEASES && ids.every(hasTime)) await groups.join();
     const renewals = await Promise.all(
       ids.map((id) => this.renew(id, { forward, caller }).catch(unlessLost)),
     ).finally(() => memory.release());

@@ -5,6 +5,9 @@ import { Server as TlsServer } from 'node:tls';
 import type { Endpoint } from '@quorate/embed/internals';
 import type { FastifyInstance } from 'fastify';
 
+/** When a node stops, all its clients connect to the others together, which overflows the default of 511. The kernel caps it at `somaxconn`. */
+const backlog = 4096;
+
 /**
  * Listens with one HTTP server, even if `localhost` has several addresses. Fastify would create a server for each further
  * address, without the connection limit and the renewed certificates. Here, those addresses hand over their connections.
@@ -20,7 +23,7 @@ export async function listen(
     closing.abort();
     done();
   });
-  await fastify.listen({ host: first?.address ?? host, port });
+  await fastify.listen({ host: first?.address ?? host, port, backlog });
   // The socket options of Node.js's own HTTP and HTTPS servers.
   const options = { noDelay: true, allowHalfOpen: !(server instanceof TlsServer) };
   const shared = { port: (server.address() as AddressInfo).port, signal: closing.signal };
@@ -28,7 +31,7 @@ export async function listen(
   const listeners = others.map(({ address }) =>
     createServer(options, (socket) => server.emit('connection', socket))
       .on('error', () => undefined)
-      .listen({ ...shared, host: address }),
+      .listen({ ...shared, host: address, backlog }),
   );
   await Promise.allSettled(listeners.map((listener) => once(listener, 'listening')));
 }

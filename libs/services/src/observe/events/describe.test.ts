@@ -170,6 +170,14 @@ it.each<DescribedEvent>([
   expect(describeEvent(event).level).toBe('info');
 });
 
+it.each<DescribedEvent>([
+  { type: 'session-opened', session: 7, open: 2 },
+  { type: 'session-closed', session: 7, open: 1 },
+  { type: 'sessions-expired', expired: 2, open: 0 },
+])('$type is logged at the level debug', (event) => {
+  expect(describeEvent(event).level).toBe('debug');
+});
+
 it('a leader that cannot write names the thread pool as a possible cause beside the disk', () => {
   const { text } = describeEvent({ type: 'stepped-down', term: 2, reason: 'storage-fault' });
   expect(text).toMatch(/disk.*thread pool/);

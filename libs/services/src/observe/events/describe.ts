@@ -7,7 +7,7 @@ type WithoutPosition<E> = E extends unknown ? Omit<E, 'seq' | 'at' | 'time'> : n
 export type DescribedEvent = WithoutPosition<RaftEvent>;
 
 export interface Description {
-  readonly level: 'info' | 'warn' | 'error';
+  readonly level: 'debug' | 'info' | 'warn' | 'error';
   /** Describes the event so that it can be understood without other events. */
   readonly text: string;
 }
@@ -181,11 +181,11 @@ export function describe(event: DescribedEvent): Description {
     case 'outbox-full':
       return warn(`dropping the oldest of ${event.held} messages that wait for the disk`);
     case 'session-opened':
-      return info(`session ${event.session} opened, ${event.open} open`);
+      return debug(`session ${event.session} opened, ${event.open} open`);
     case 'session-closed':
-      return info(`session ${event.session} closed, ${event.open} open`);
+      return debug(`session ${event.session} closed, ${event.open} open`);
     case 'sessions-expired':
-      return info(`sessions expired: ${event.expired}, ${event.open} open`);
+      return debug(`sessions expired: ${event.expired}, ${event.open} open`);
     case 'reconfigured':
       return info(`settings changed: ${describeSettings(event)}`);
     case 'tap-failed':
@@ -292,6 +292,11 @@ const voteRefusals: Readonly<Record<NonNullable<Of<'vote-cast'>['refusal']>, str
   blank: 'the voter belongs to no cluster',
   'not-a-member': 'the candidate has been removed from the cluster',
 };
+
+/** For events that ordinary requests cause, which would fill the log. */
+function debug(text: string): Description {
+  return { level: 'debug', text };
+}
 
 function info(text: string): Description {
   return { level: 'info', text };

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { copyFile, readFile, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import type { MetricsSample } from '@quorate/contract';
 import { eventually, Program, samplesOf, temporaryFolder, until } from '@quorate/test-kit';
@@ -183,6 +183,27 @@ describe('a restart', () => {
     await rm(tokens);
     await ask(node, 'kill', operator);
     expect((await node.exit).signal).toBe('SIGKILL');
+  });
+
+  it("is rejected if TLS files fail the start's self-test, unless the node already uses them", async () => {
+    const node = await prepared();
+    const dir = temporaryFolder(onTestFinished);
+    const { cert, key } = expiringCertificate(dir, 'n2', 99);
+    const issueFor = async (id: string) => {
+      const next = expiringCertificate(dir, id, 99);
+      await Promise.all([copyFile(next.cert, cert), copyFile(next.key, key)]);
+    };
+    await node.start({ RAFT_TLS_CERT_FILE: cert, RAFT_TLS_KEY_FILE: key, RAFT_TLS_CA_FILE: cert });
+    await ask(node, 'restart');
+    await logs(node, 'listening:', 2);
+
+    await issueFor('n3');
+    const { message } = await failure(ask(node, 'restart'), 409, 'conflict');
+    expect(message).toMatch(/RAFT_TLS_CERT_FILE.*not for the node id n1/);
+
+    await issueFor('n1');
+    await ask(node, 'restart');
+    await logs(node, 'listening:', 3);
   });
 
   it('exits with 1 if a file is lost during its stop', async () => {

@@ -21,4 +21,3 @@ export { onFileChange } from './on-file-change.js';
 export { now, pause, waitAtMost } from './real-timers.js';
 export { NodeMachine } from './states/node-machine.js';
 export { Certificate, Certificates } from './tls/certificate.js';
-export { readPems } from './tls/pem-files.js';

@@ -31,7 +31,7 @@ export class ProcessController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<ProcessAccepted> {
     const { restart } = await this.processes.processOf(id);
-    this.processes.checkStartFiles();
+    await this.processes.checkStartFiles();
     return accept(reply, restart);
   }
 }

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { type ProcessControl, processControlObstacle } from '@quorate/contract';
-import { Certificates, type Config, readPems } from '@quorate/embed/internals';
+import { Certificates, type Config } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import { readTokens } from '../access/tokens.js';
@@ -48,14 +48,12 @@ export class ProcessService {
     throw new HttpError(409, errorBody('conflict', message));
   }
 
-  /** @throws HttpError 409 if a start would fail on a file. Only a running node has valid earlier contents to keep */
-  checkStartFiles(): void {
+  /** @throws HttpError 409 if a start or its TLS self-test would fail on a file. Only a running node has valid earlier contents to keep */
+  async checkStartFiles(): Promise<void> {
     const { config, certificates } = this;
     try {
       if (config.tokensFile !== null) readTokens(config.tokensFile);
-      for (const each of [certificates.https, certificates.peers]) {
-        if (each) readPems<'key'>(each.files);
-      }
+      for (const each of [certificates.https, certificates.peers]) await each?.checkFiles();
     } catch (error) {
       const message = `${config.id} could not start again: ${(error as Error).message}. Fix the file first. Nothing was changed.`;
       throw new HttpError(409, errorBody('conflict', message));

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { isLoopback } from '@quorate/contract';
 import type { Config } from '../config/config.js';
 import type { Log } from '../log/log.js';
@@ -70,6 +71,12 @@ export class Certificate<Name extends string = 'key'> {
     if (days >= WARN_DAYS || end - Date.now() > lifetimeMs / 4) return null;
     const state = days < 0 ? 'has expired' : `expires in ${days} days`;
     return `${this.#chain.expiring} ${state}, ${this.expiresAt.toISOString()}. Replace the file. The node does not need a restart. For 'quorate init --renew' and CA rotation, see docs/operations/secure.md.`;
+  }
+
+  /** Rejects if the files are unreadable, or fail the start's self-test. Files in use pass, because a restart with them makes nothing worse. */
+  async checkFiles(): Promise<void> {
+    const pem = readPems(this.files);
+    if (!isDeepStrictEqual(pem, this.#pem)) await this.prove(this.files, pem, null);
   }
 
   /** Calls the listener with the new files after each change. */

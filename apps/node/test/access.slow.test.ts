@@ -358,6 +358,22 @@ it('requests are counted for each name in the tokens file, but no secret is show
   expect(await counts()).toMatchObject({ shop: 2 });
 });
 
+it('a watch counts as one request, by its route and by its token', async () => {
+  const counts = async () => {
+    const text = await (await node.fetch('/metrics', { headers: as('operator-token') })).text();
+    const samples = text.matchAll(/_total\{(?:route="\/watch",status="2xx"|name="tv")\} (\d+)/g);
+    return [...samples].map(([, count]) => Number(count));
+  };
+  writeFileSync(file, `${everyone}reader watcher-token tv\n`);
+  await until('the token is valid', async () => (await counts()).length === 2);
+  const before = await counts();
+  for (const method of ['GET', 'GET', 'HEAD']) {
+    const response = await node.fetch('/watch?key=a', { method, headers: as('watcher-token') });
+    await response.body?.cancel();
+  }
+  expect(await counts()).toEqual(before.map((count) => count + 3));
+});
+
 describe('a socket', () => {
   it.each(['websocket', 'polling'])(
     'needs a token for any event over %s, from the page or from a proxy',

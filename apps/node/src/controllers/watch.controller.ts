@@ -7,6 +7,7 @@ import type { FastifyReply } from 'fastify';
 import { Tokens } from '../access/tokens.js';
 import { clusterErrors, Endpoint } from '../http/endpoint.js';
 import { EventSourceFilter, EventStream, eventStreamHeaders } from '../http/event-stream.js';
+import { RequestCounter } from '../metrics/request-counter.js';
 
 const events = ApiResponse({
   status: 200,
@@ -22,6 +23,7 @@ export class WatchController {
   constructor(
     private readonly watches: WatchService,
     @Inject(Tokens) private readonly tokens: Tokens | null,
+    private readonly counter: RequestCounter,
   ) {}
 
   @Get()
@@ -46,6 +48,7 @@ export class WatchController {
     }
     const watch = this.watches.hub.open(request, stream);
     stream.start(watch);
+    this.counter.count('/watch', 200, token);
 
     // The stream ends when its token is revoked or its scope narrowed, which may already have happened during `prepare`.
     const checkToken = () => {

@@ -46,7 +46,7 @@ export class RequestCounter {
     return [...this.#byToken].map(([name, count]) => labelled({ name }, count));
   }
 
-  /** Counts a response on a channel like one over HTTP. */
+  /** Counts a response that bypasses Fastify's hooks: one on a channel, or a watch's stream. */
   count(url: string, status: number, token: Token | undefined): void {
     this.#add(this.#routeAt(url).counts, status, token);
   }

@@ -86,8 +86,11 @@ async function expectDataInPanels() {
         expr.replaceAll(/\$(\w+)/g, (_, name: keyof typeof values) => values[name]),
       );
     };
-    await eventually(async () => expect(await samplesOf('production'), expr).not.toEqual([]));
-    expect(await samplesOf('staging'), expr).toEqual([]);
+    const noData = expr.includes('No leader') ? [{ metric: { instance: 'No leader' } }] : [];
+    await eventually(async () =>
+      expect(await samplesOf('production'), expr).not.toMatchObject(noData),
+    );
+    expect(await samplesOf('staging'), expr).toMatchObject(noData);
   }
 }
 

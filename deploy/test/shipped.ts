@@ -12,7 +12,12 @@ export const yamlIn = (page: string): string[] => textOf(page).match(/(?<=```yam
 interface Panel {
   readonly type: string;
   readonly title: string;
-  readonly targets: readonly { expr: string; legendFormat: string; instant?: boolean }[];
+  readonly targets: readonly {
+    expr: string;
+    legendFormat: string;
+    instant?: boolean;
+    interval?: string;
+  }[];
   readonly options?: { colorMode: string; textMode: string };
   readonly fieldConfig: { defaults: { thresholds?: { steps: readonly { color: string }[] } } };
 }

@@ -75,6 +75,7 @@ it('a server that closes with events that a full store has refused makes the oth
   a.io.emit('lost', 'x'.repeat(100_000));
   await a.io.close();
   await eventually(() => expect(far.socket.connected).toBe(false));
+  expect(a.errors.join()).not.toContain('has missed messages');
 });
 
 it('a server writes its key again after a removal', async () => {

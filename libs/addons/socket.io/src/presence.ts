@@ -1,15 +1,15 @@
-import type { Client, Entry, Lease, WatchEvent } from '@quorate/client';
+import type { Client, Entry, WatchEvent } from '@quorate/client';
 import { hasCode, retry } from '@quorate/client/internals';
 import { keysOf, writtenIn } from '@quorate/topic/internals';
 import { answersPrefix } from './answers/format.js';
 import type { Report } from './reporter.js';
 
 /**
- * The values of a server's key. `lost` means that the server has closed with events that it could not store.
+ * The values of a server's key. `lost` means that some server has closed with events that it could not store.
  * Both values have the same length, so even a full store accepts the change.
  */
 const [live, lost] = ['live', 'lost'];
-const announceMs = 500;
+const announceOptions = { timeoutMs: 500 };
 
 interface OwnServer {
   readonly topicName: string;
@@ -20,8 +20,8 @@ interface OwnServer {
 interface Listener {
   /** Called when the list of servers may have changed. */
   onChange(): void;
-  /** Called when a server closes with events that it could not store. */
-  onLoss(id: string): void;
+  /** Called when any server, including this one, closes with events that it could not store. */
+  onLoss(): void;
   /** Gets the new keys with answers to this server's requests. */
   onAnswers(entries: readonly Entry[], signal: AbortSignal): Promise<void>;
 }
@@ -36,7 +36,6 @@ export class Presence {
   readonly #ids = new Set<string>();
   readonly #serversPrefix: string;
   readonly #answersPrefix: string;
-  #lease: Lease | undefined;
 
   constructor(
     private readonly db: Client,
@@ -62,16 +61,24 @@ export class Presence {
     }
   }
 
-  /** Tells the other servers that events of this server are lost. It never rejects. In an outage, the other servers are not told. */
+  /** Tells the other servers that events of this server are lost. In an outage, it rejects, and they are not told. */
   async announceLoss(): Promise<void> {
-    if (this.#lease === undefined) return;
-    const options = { lease: this.#lease, timeoutMs: announceMs };
-    await this.db.set(this.#serversPrefix + this.own.id, lost, options).catch(this.report);
+    if (await this.#markLost(this.#serversPrefix + this.own.id)) return;
+    // A full store may have rejected this server's key. Any other key will do, because each server watches them all.
+    for await (const { key } of this.db.list(this.#serversPrefix, announceOptions)) {
+      if (await this.#markLost(key)) return;
+    }
+  }
+
+  /** Resolves with false if the key does not exist. The key keeps its lease. */
+  async #markLost(key: string): Promise<boolean> {
+    const then = [{ type: 'set', key, value: lost, keepTtl: true }] as const;
+    return (await this.db.txn({ if: [{ key, exists: true }], then }, announceOptions)).succeeded;
   }
 
   async #holdKey(ended: AbortSignal): Promise<void> {
     const { id, leaseMs } = this.own;
-    const lease = (this.#lease = await this.db.lease({ ttlMs: leaseMs, signal: ended }));
+    const lease = await this.db.lease({ ttlMs: leaseMs, signal: ended });
     const signal = AbortSignal.any([ended, lease.signal]);
     const write = () => this.db.set(this.#serversPrefix + id, live, { lease, signal });
     const watched = { prefix: [this.#serversPrefix, this.#answersPrefix] };
@@ -100,7 +107,7 @@ export class Presence {
       if (change.type === 'lock' || !isServer(change.key)) continue;
       if (change.type === 'set') {
         this.#ids.add(idIn(change.key));
-        if (change.entry.value === lost) this.listener.onLoss(idIn(change.key));
+        if (change.entry.value === lost) this.listener.onLoss();
       } else this.#ids.delete(idIn(change.key));
     }
     this.others = [...this.#ids].filter((id) => id !== this.own.id);

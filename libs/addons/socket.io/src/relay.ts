@@ -94,7 +94,7 @@ export class Relay implements Reader {
       own,
       {
         onChange,
-        onLoss: (from) => this.onMissed(from, false),
+        onLoss: () => this.#onLoss(),
         onAnswers: (entries, signal) => answerReader.read(entries, signal),
       },
       onWriteFailed,
@@ -124,7 +124,7 @@ export class Relay implements Reader {
       this.#outbox.flush(this.#outbox.isIdle ? closeMs.idle : closeMs.withMessages),
       this.#answers.flush(closeMs.withMessages),
     ]);
-    if (this.#outbox.hasWaitingEvents) await this.#presence.announceLoss();
+    if (this.#outbox.hasWaitingEvents) await this.#presence.announceLoss().catch(this.report);
     else this.#abortWrites.abort();
     this.#ended.abort();
     // If the cluster does not answer, the lease expires by itself.
@@ -211,6 +211,12 @@ export class Relay implements Reader {
   /** Whether the server has started in a full store, and has not joined the others yet. It then serves only its own sockets. */
   get #isAlone(): boolean {
     return this.#hasMetFullStore && this.#presence.others === null;
+  }
+
+  /** The server that announces a loss has no namespaces left, and has missed nothing. */
+  #onLoss(): void {
+    this.history?.onMissed();
+    if (this.#receivers.size > 0) this.#closeConnections();
   }
 
   #onWriteFailed(error: unknown): void {

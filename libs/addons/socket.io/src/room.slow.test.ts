@@ -130,6 +130,25 @@ describe.each(['store', 'prefix'])('in a small %s', (room) => {
       await far.gets('early');
     },
   );
+
+  it('each server that got no key and closes with buffered events makes all others close their connections', async () => {
+    const { db, start, fill } = await setUp();
+    const others = [await start(), await start()];
+    await untilAllJoined(others);
+    const leases = async () =>
+      (await all(db.list('topics/socket.io/v1/servers/'))).map(({ lease }) => lease);
+    const before = await leases();
+    await fill();
+    for (const sender of [await start(), await start()]) {
+      const browsers = await Promise.all(others.map((other) => Browser.at(other)));
+      sender.io.emit('lost');
+      await sender.io.close();
+      for (const { socket } of browsers) {
+        await eventually(() => expect(socket.connected).toBe(false));
+      }
+    }
+    expect(await leases()).toEqual(before);
+  });
 });
 
 it('an event that a proxy finds too large closes only the connections that it was meant for', async () => {

@@ -93,9 +93,11 @@ it('a server that closes in an outage reports its waiting events', async () => {
 });
 
 it('an idle server closes within about a second of an outage, and reports no lost message', async () => {
-  const { node, start } = await twoReplicas();
+  const { node, a, b, start } = await twoReplicas();
   const idle = await start();
   await eventually(async () => expect(await idle.io.sockets.adapter.serverCount()).toBe(3));
+  // A call that starts on the fake timers would never time out, and its client could not close.
+  await Promise.all([a.io.close(), b.io.close()]);
   await node.stop();
   // With fake timers, a busy machine does not change the result.
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });

@@ -1,6 +1,7 @@
 import { mount, unmount } from 'svelte';
 import { type Backend, useBackend } from './api/backend.js';
 import App from './app/App.svelte';
+import { ignoreComposingEnter } from './app/composition.js';
 import { ignoreRepeatedPresses } from './app/repeated-presses.js';
 import { type Embedding, embeddingKey } from './embedding.js';
 import './styles/tokens.css';
@@ -13,6 +14,7 @@ export function openPage(
   embedding: Embedding = {},
 ): () => Promise<void> {
   useBackend(backend);
+  ignoreComposingEnter();
   ignoreRepeatedPresses();
   const app = mount(App, { target, context: new Map([[embeddingKey, embedding]]) });
   return () => unmount(app);

@@ -3,6 +3,7 @@
   import { perform } from '../actions/perform.js';
   import { useActions, useConfirmation } from '../state/context.js';
   import Dialog from './Dialog.svelte';
+  import { verbatim } from './verbatim.js';
   import WhatIfTable from './WhatIfTable.svelte';
 
   /** Shows the effect of an action and asks for confirmation. For the most dangerous actions, a word must be typed. */
@@ -47,7 +48,7 @@
       {#if confirm.grade === 'typed'}
         <label class="field">
           Type {confirm.word} to confirm
-          <input bind:value={typed} autocomplete="off" autocapitalize="off" spellcheck="false" />
+          <input bind:value={typed} {...verbatim} />
         </label>
       {/if}
     {/if}

@@ -5,6 +5,7 @@
   import type { Address } from '../../api/node-stream.js';
   import { useActions, useCluster } from '../../state/context.js';
   import Menu from '../../ui/Menu.svelte';
+  import { verbatim } from '../../ui/verbatim.js';
   import { chooseNode } from './logic/choose-node.js';
   import type { Found, Shown } from './logic/kv-request.js';
   import { textOf } from './logic/value-text.js';
@@ -99,27 +100,31 @@
   }
 
   function writeOnEnter(event: KeyboardEvent): void {
-    if (event.key !== 'Enter' || event.shiftKey || event.isComposing) return;
+    if (event.key !== 'Enter' || event.shiftKey) return;
     event.preventDefault();
     if (!event.repeat) enqueue(write);
   }
 </script>
 
-<form
-  aria-label="Write a key"
-  onsubmit={read}
-  oninput={() => (latest = null)}
-  autocomplete="off"
-  autocapitalize="off"
-  spellcheck="false"
->
+<form aria-label="Write a key" onsubmit={read} oninput={() => (latest = null)}>
   <div class="row">
     <label class="field">
-      <input id={elementIds.key} aria-label="Key" placeholder="Key" bind:value={key} />
+      <input
+        id={elementIds.key}
+        aria-label="Key"
+        placeholder="Key"
+        bind:value={key}
+        {...verbatim}
+      />
     </label>
     <label class="field">
-      <textarea aria-label="Value" placeholder="Value" rows="1" bind:value onkeydown={writeOnEnter}
-      ></textarea>
+      <textarea
+        aria-label="Value"
+        placeholder="Value"
+        rows="1"
+        bind:value
+        {...verbatim}
+        onkeydown={writeOnEnter}></textarea>
     </label>
     <div class="buttons">
       <button

@@ -5,6 +5,7 @@
   import { useActions, useCluster, useNotices, useOverlay } from '../../state/context.js';
   import { failureText } from '../../text/failure.js';
   import Dialog from '../../ui/Dialog.svelte';
+  import { verbatim } from '../../ui/verbatim.js';
   import { joinNodeId } from './member-actions.js';
   import { useMembership } from './membership.svelte.js';
 
@@ -61,7 +62,7 @@
 
 <!-- svelte-ignore a11y_autofocus -->
 <Dialog title="Join a node" onclose={overlay.close}>
-  <form {onsubmit} autocomplete="off" autocapitalize="off" spellcheck="false">
+  <form {onsubmit}>
     <p>The node joins as a learner, and becomes a voter when it has caught up.</p>
     {#if canStart && !backend().isSimulated}
       <label>
@@ -74,7 +75,13 @@
     {#if !isNew}
       <label class="field">
         Peer address (its host and RAFT_SERVER_PORT)
-        <input bind:value={address} required placeholder="localhost:9020" autofocus={!canStart} />
+        <input
+          bind:value={address}
+          {...verbatim}
+          required
+          placeholder="localhost:9020"
+          autofocus={!canStart}
+        />
       </label>
       {#if canStart}
         <p class="eyebrow">

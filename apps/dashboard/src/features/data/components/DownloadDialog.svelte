@@ -1,6 +1,7 @@
 <script lang="ts">
   import { sizeText } from '@quorate/contract';
   import { count } from '../../../text/phrases.js';
+  import { verbatim } from '../../../ui/verbatim.js';
   import { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
@@ -44,12 +45,7 @@
       in part.
     </p>
     <label class="field">
-      Key prefix<input
-        bind:value={prefix}
-        placeholder="All keys"
-        autocapitalize="off"
-        spellcheck="false"
-      />
+      Key prefix<input bind:value={prefix} placeholder="All keys" {...verbatim} />
     </label>
   {:else}
     <p class="note">

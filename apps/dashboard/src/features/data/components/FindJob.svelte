@@ -2,6 +2,7 @@
   import { type ListedJob, ManagedQueue, type QueueAddress } from '@quorate/job-admin';
   import { withClient } from '../../../api/request.js';
   import { useRouter } from '../../../state/context.js';
+  import { verbatim } from '../../../ui/verbatim.js';
   import type { Source } from '../state/kv-api.js';
   import PagedTable from './PagedTable.svelte';
   import QueueJob, { columns } from './QueueJob.svelte';
@@ -38,7 +39,7 @@
 <form class="buttons" role="search" {onsubmit}>
   <label class="field" style:flex="0 1 18rem" style:max-width="75%">
     Find a job by its id
-    <input type="search" autocapitalize="off" spellcheck="false" bind:value={typed} />
+    <input type="search" {...verbatim} bind:value={typed} />
   </label>
   <button class="button">Find</button>
 </form>

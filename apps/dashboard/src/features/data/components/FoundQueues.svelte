@@ -1,5 +1,6 @@
 <script lang="ts">
   import { useAccess, useRouter } from '../../../state/context.js';
+  import { verbatim } from '../../../ui/verbatim.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { liveSearch } from '../state/queues.js';
   import FindJob from './FindJob.svelte';
@@ -25,6 +26,7 @@
     Search only under this prefix
     <input
       value={within}
+      {...verbatim}
       onchange={({ currentTarget }) => router.set({ within: currentTarget.value })}
     />
   </label>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { maxTtlMs } from '@quorate/contract';
+  import { verbatim } from '../../../ui/verbatim.js';
   import type { KeyEdit } from '../state/key-edit.svelte.js';
   import { readKey } from '../state/kv-api.js';
   import { LiveRead } from '../state/live-read.svelte.js';
@@ -51,7 +52,7 @@
 
   /** Enter after the name would save the key before it has a value. */
   function continueWithValue(event: KeyboardEvent): void {
-    if (event.key !== 'Enter' || event.isComposing) return;
+    if (event.key !== 'Enter') return;
     event.preventDefault();
     valueField?.focus();
   }
@@ -71,9 +72,7 @@
         bind:value={edit.key}
         oninput={() => (edit.base = edit.conflict = null)}
         onkeydown={continueWithValue}
-        autocomplete="off"
-        autocapitalize="off"
-        spellcheck="false"
+        {...verbatim}
       />
     </label>
   {/if}
@@ -95,7 +94,7 @@
         bind:this={valueField}
         bind:value={edit.draft}
         rows="8"
-        spellcheck="false"></textarea>
+        {...verbatim}></textarea>
     </label>
     {#if jsonProblem !== null}
       <p class="warning" role="status">The value was JSON, and this text is not: {jsonProblem}</p>

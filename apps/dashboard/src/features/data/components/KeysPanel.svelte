@@ -3,6 +3,7 @@
   import { elementIds } from '../../../actions/element-ids.js';
   import { useRouter } from '../../../state/context.js';
   import { count } from '../../../text/phrases.js';
+  import { verbatim } from '../../../ui/verbatim.js';
   import { groupId, keyId, type Row } from '../logic/tree-rows.js';
   import { KeyBrowser } from '../state/key-browser.svelte.js';
   import { KeySearch } from '../state/key-search.svelte.js';
@@ -83,9 +84,7 @@
       value={text}
       aria-label="Search keys"
       placeholder="Search keys"
-      autocomplete="off"
-      autocapitalize="off"
-      spellcheck="false"
+      {...verbatim}
       oninput={({ currentTarget: { value } }) => router.set({ q: value === '' ? null : value })}
     />
   </label>

@@ -7,6 +7,7 @@
   import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
+  import { verbatim } from '../../../ui/verbatim.js';
   import { readJson, type Source } from '../state/kv-api.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
@@ -69,8 +70,7 @@
       value={prefix}
       aria-label="Name prefix"
       placeholder="Name prefix"
-      autocapitalize="off"
-      spellcheck="false"
+      {...verbatim}
       oninput={({ currentTarget: { value } }) => router.set({ lock: value === '' ? null : value })}
     />
   </label>

@@ -241,6 +241,23 @@ test('search results show the full keys', async () => {
   expect(rows()).toEqual([expect.stringContaining('config/motd')]);
 });
 
+test.each([
+  ['Delete all keys…', ''],
+  ['Delete all keys in config/…', '&prefix=config/'],
+])('“%s” is unavailable during a search, with the reason', async (name, folder) => {
+  await open(`#/data?q=motd${folder}`);
+  expect(button(name).disabled).toBe(true);
+  expect(screen.getByTestId('group').textContent).toContain('Clear the search first');
+  await fireEvent.input(screen.getByLabelText('Search keys'), { target: { value: '' } });
+  expect(button(name).disabled).toBe(false);
+});
+
+test('an export says that it ignores the search', async () => {
+  await open('#/data?q=motd');
+  await fireEvent.click(button('Export…'));
+  expect(screen.getByRole('dialog').textContent).toContain('ignores your search');
+});
+
 test('without a leader, writes are disabled with a reason, and a local read is offered', async () => {
   store.failure = { status: 503, code: 'no-leader' };
   const words = { words: status('n1', { leader: null }) };

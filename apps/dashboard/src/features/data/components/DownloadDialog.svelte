@@ -1,5 +1,6 @@
 <script lang="ts">
   import { sizeText } from '@quorate/contract';
+  import { useRouter } from '../../../state/context.js';
   import { count } from '../../../text/phrases.js';
   import { verbatim } from '../../../ui/verbatim.js';
   import { Job } from '../state/job.svelte.js';
@@ -17,6 +18,7 @@
   const { kind, prefix: suggested, onclose }: Props = $props();
   let prefix = $derived(suggested);
 
+  const router = useRouter();
   const store = useLiveStore();
   const job = new Job();
   const start = $derived({
@@ -47,6 +49,9 @@
     <label class="field">
       Key prefix<input bind:value={prefix} placeholder="All keys" {...verbatim} />
     </label>
+    {#if router.params.q}<p class="warning">
+        The export ignores your search, and includes all keys with this prefix.
+      </p>{/if}
   {:else}
     <p class="note">
       The whole store at one log index. Check the file with <code>npx quorate verify FILE</code>. To

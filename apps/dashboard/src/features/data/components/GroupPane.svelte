@@ -1,5 +1,6 @@
 <script lang="ts">
   import { KeyCount } from '@quorate/contract';
+  import { useRouter } from '../../../state/context.js';
   import { count } from '../../../text/phrases.js';
   import { groupsAround } from '../logic/branch.js';
   import { readJson } from '../state/kv-api.js';
@@ -19,9 +20,11 @@
   const { prefix, go }: Props = $props();
 
   const restMs = 500;
+  const router = useRouter();
   const store = useLiveStore();
   const whyNot = useWhyNot();
   const removal = $derived(prefix === '' ? 'Delete all keys' : `Delete all keys in ${prefix}`);
+  const isSearch = $derived(Boolean(router.params.q));
   let isRemoving = $state(false);
   let showsUsage = $state(false);
 
@@ -48,12 +51,15 @@
     <button
       type="button"
       class="button"
-      disabled={whyNot(prefix) !== null}
+      disabled={isSearch || whyNot(prefix) !== null}
       onclick={() => (isRemoving = true)}
     >
       {removal}…
     </button>
   </p>
+  {#if isSearch}<p class="note">
+      This button would also delete keys that the search does not show. Clear the search first.
+    </p>{/if}
 </article>
 
 {#if isRemoving}<RemovalDialog title={removal} {prefix} onclose={() => (isRemoving = false)} />{/if}

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { AxeBuilder } from '@axe-core/playwright';
 import { LeaseGranted } from '@quorate/contract';
 import { Dashboard } from '../support/dashboard.js';
+import { ClusterPage } from '../support/pages/cluster.js';
 import { ReverseProxy } from '../support/reverse-proxy.js';
 import { expect, test } from '../support/test.js';
 
@@ -54,6 +55,32 @@ test('if a key changes while it is edited, the user can overwrite the other valu
   await second.getByRole('button', { name: 'Discard mine' }).click();
   await expect(main.getByTestId('key')).toContainText('thirteen');
   expect(await cluster.get('n1', 'stock/apples')).toBe('thirteen');
+});
+
+test('a final space is visible wherever the key is named, and Copy gives the real name', async ({
+  cluster,
+  dashboard,
+}) => {
+  const { main, page } = dashboard;
+  const [key, shown] = ['app /db ', 'app\\u0020/db\\u0020'];
+  await dashboard.set(key, '1');
+  await expect(main.getByTestId('write')).toContainText(shown);
+  await expect(main).toContainText(`“${shown}”`);
+  const { logs } = new ClusterPage(page);
+  await expect(logs).toContainText('db\\u0020=1');
+  await cluster.request('n1', 'POST', '/txn', { then: [{ type: 'set', key, value: '2' }] });
+  await logs.getByTitle(`set '${shown}'`).first().click();
+  await expect(dashboard.inspector('Entry')).toContainText(shown);
+
+  await dashboard.goTo(`data?key=${encodeURIComponent(key)}`);
+  await expect(main.getByRole('treeitem')).toContainText(['app\\u0020/', 'db\\u0020']);
+  await expect(main.getByRole('heading', { name: 'db\\u0020' })).toBeVisible();
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await main.getByRole('button', { name: 'Copy the key' }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(key);
+  await main.getByRole('button', { name: 'app\\u0020/', exact: true }).click();
+  await main.getByRole('button', { name: 'Delete all keys in app\\u0020/…' }).click();
+  await expect(page.getByRole('dialog')).toContainText(shown);
 });
 
 test('deleting a key can be undone', async ({ cluster, dashboard }) => {

@@ -3,6 +3,7 @@ import type { NodeState } from '../history/cluster/node-state.js';
 import type { Liveness } from '../history/cluster/observation.js';
 import { count, say, type Sentences } from './phrases.js';
 import { headlineText, reasonText } from './verdict.js';
+import { visible } from './visible.js';
 
 export const stateNames: Record<NodeState['word'], string> = {
   leader: 'Leader',
@@ -45,4 +46,4 @@ export const announcementText = (announcement: Announcement): string =>
 
 /** The subject of a sentence about room: a limited prefix, or else the whole store. */
 export const placeName = (prefix = ''): string =>
-  prefix === '' ? 'The store' : `The prefix “${prefix}”`;
+  prefix === '' ? 'The store' : `The prefix “${visible(prefix)}”`;

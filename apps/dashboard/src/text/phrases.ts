@@ -1,4 +1,5 @@
 import { integer } from './notation.js';
+import { visible } from './visible.js';
 
 /** `n1`, `n1 and n2`, `n1, n2 and n3` */
 export function list(words: readonly string[], and = 'and'): string {
@@ -15,8 +16,8 @@ export const verb = (subjects: readonly string[], one: string, many: string): st
   subjects.length === 1 ? one : many;
 
 /** `a/ is full`, `a/ and 2 more are full` */
-export const firstAndRestAre = ([first, ...rest]: readonly string[], state: string): string =>
-  `${first} ${rest.length === 0 ? 'is' : `and ${integer(rest.length)} more are`} ${state}`;
+export const firstAndRestAre = ([first = '', ...rest]: readonly string[], state: string): string =>
+  `${visible(first)} ${rest.length === 0 ? 'is' : `and ${integer(rest.length)} more are`} ${state}`;
 
 /** `1 voter`, `2 voters` */
 export function count(number: number, one: string, many = `${one}s`): string {

@@ -4,6 +4,7 @@
   import { backend } from '../../api/backend.js';
   import { useAccess, useCluster, usePlayhead, useRouter } from '../../state/context.js';
   import { href } from '../../state/route.js';
+  import { visible } from '../../text/visible.js';
   import { chooseNode } from './logic/choose-node.js';
   import { rootOf } from './logic/root.js';
   import { useDrafts } from './state/drafts.js';
@@ -89,7 +90,9 @@
           onchange={({ currentTarget }) =>
             router.set({ prefix: currentTarget.value, key: null, lock: null })}
         >
-          {#each access.limits?.read ?? [] as one (one)}<option value={one}>{one}</option>{/each}
+          {#each access.limits?.read ?? [] as one (one)}<option value={one}>
+              {visible(one)}
+            </option>{/each}
         </select>
       </label>
     {/if}

@@ -2,6 +2,7 @@
   import { dominantFolder, sizeText } from '@quorate/contract';
   import { useAccess } from '../../state/context.js';
   import { href } from '../../state/route.js';
+  import { visible } from '../../text/visible.js';
   import { readUsage, restMsAfterVisiting } from './state/listings.js';
   import { LiveRead } from './state/live-read.svelte.js';
   import { provideQuietStore } from './state/quiet-store.svelte.js';
@@ -21,7 +22,9 @@
 {#if folder}
   <p data-testid="largest-folder">
     Largest folder:
-    <a class="mono" href={href('data', null, { prefix: folder.prefix })}>{folder.prefix}</a>
+    <a class="mono" href={href('data', null, { prefix: folder.prefix })}>
+      {visible(folder.prefix)}
+    </a>
     ({sizeText(folder.usedBytes)})
   </p>
 {/if}

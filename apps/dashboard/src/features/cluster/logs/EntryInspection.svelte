@@ -6,6 +6,7 @@
   import { useCluster, usePlayhead } from '../../../state/context.js';
   import { failureText } from '../../../text/failure.js';
   import { integer } from '../../../text/notation.js';
+  import { visible, visibleInQuotes } from '../../../text/visible.js';
   import ActionsOfEntry from '../../data/ActionsOfEntry.svelte';
   import { useWhyNoTrace } from '../why-no-trace.js';
   import { describeEffects } from './effects.js';
@@ -40,10 +41,13 @@
   <dl>
     {@render fact('Effect', effects && describeEffects(effects))}
     {@render fact('Kind', mark && marks[mark].text)}
-    {@render fact('Command', command && `${command.operation} '${command.key}'`)}
+    {@render fact('Command', command && `${command.operation} '${visible(command.key)}'`)}
     {#if command?.operation === 'set'}{@render fact('Value', command.preview ?? 'not text')}{/if}
-    {@render fact(mark ? 'Members' : command ? 'Options' : 'Command', text)}
-    {@render fact(command ? 'Only if' : 'Condition', condition)}
+    {@render fact(
+      mark ? 'Members' : command ? 'Options' : 'Command',
+      text && visibleInQuotes(text),
+    )}
+    {@render fact(command ? 'Only if' : 'Condition', condition && visibleInQuotes(condition))}
     {@render fact('Bytes', integer(bytes))}
   </dl>
   {#if subject?.state !== undefined && effects?.[0]?.changed}

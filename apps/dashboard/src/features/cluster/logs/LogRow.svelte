@@ -2,6 +2,7 @@
   import type { LogEntry, Progress } from '@quorate/contract';
   import { type NodeLog, termAt } from '../../../history/logs/node-log.js';
   import { integer } from '../../../text/notation.js';
+  import { visible, visibleInQuotes } from '../../../text/visible.js';
   import { termStyle } from '../../../ui/palette.js';
   import { withoutEffect } from './effects.js';
   import {
@@ -92,8 +93,8 @@
   {const next = $derived(progress?.next === index && progress.match !== index - 1)}
   {const title = $derived([
     index > column.from ? marks.session.text : describeCell(log, index, state),
-    content?.command?.key,
-    content?.text,
+    visible(content?.command?.key ?? ''),
+    visibleInQuotes(content?.text ?? ''),
     match && '● The leader knows that this log matches up to here.',
     next && '○ The leader sends this entry next.',
   ])}

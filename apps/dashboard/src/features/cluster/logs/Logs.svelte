@@ -7,6 +7,7 @@
   import { integer } from '../../../text/notation.js';
   import { useCluster, usePlayhead, useRouter } from '../../../state/context.js';
   import { Throttle } from '../../../state/throttle.js';
+  import { visibleInQuotes } from '../../../text/visible.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import { clamp } from '../ring/layout.js';
   import { describeEffects } from './effects.js';
@@ -84,7 +85,7 @@
     const cell = describeCell(log, index, cellOf(log, leader, end, index));
     const { text, effects } = (term === null ? null : contentOf(index, term, log.id)) ?? {};
     const effect = effects && index <= log.commit && describeEffects(effects);
-    return [cell, text, effect].filter(Boolean).join('. ');
+    return [cell, text && visibleInQuotes(text), effect].filter(Boolean).join('. ');
   });
 
   const contentOf = (index: number, term: number, node: string) =>

@@ -1,4 +1,5 @@
 import type { CommandEffect, LogEntry } from '@quorate/contract';
+import { visible } from '../../../text/visible.js';
 
 /** Another reason is shown as its code. */
 const reasons: Partial<Record<string, string>> = {
@@ -38,7 +39,7 @@ export function describeEffects(effects: readonly CommandEffect[]): string {
   const refused = effects.filter(({ changed }) => !changed);
   if (refused.length === 0) return `All ${effects.length} writes took effect.`;
   const named = refused.flatMap((one) =>
-    one.key === undefined ? [] : `'${one.key}': ${why(one)}.`,
+    one.key === undefined ? [] : `'${visible(one.key)}': ${why(one)}.`,
   );
   return [`${refused.length} of ${effects.length} writes had no effect.`, ...named].join('\n');
 }

@@ -3,6 +3,7 @@ import { isQueueKey, queueOfKey } from '@quorate/job-admin';
 import { isTopicKey } from '@quorate/topic/internals';
 import { beginsTerm, type NodeLog, termAt } from '../../../history/logs/node-log.js';
 import { integer } from '../../../text/notation.js';
+import { visible } from '../../../text/visible.js';
 
 /** A `conflicting` entry differs from the leader's, and will be removed. No node has an `unwritten` one. */
 export type LogCell =
@@ -94,7 +95,8 @@ function shortened(key: string): string {
   if (queue) return `${queue.name.replace(/^bull:/, '')} job`;
   if (isQueueKey(key)) return sharedByQueues;
   if (isTopicKey(key)) return 'topic';
-  return key.length > keyLength ? `…${key.slice(1 - keyLength)}` : key;
+  const name = visible(key);
+  return name.length > keyLength ? `…${name.slice(1 - keyLength)}` : name;
 }
 
 /** The kinds of entries whose names do not say enough. */

@@ -2,6 +2,7 @@
   import { KeyCount } from '@quorate/contract';
   import { useRouter } from '../../../state/context.js';
   import { count } from '../../../text/phrases.js';
+  import { visible } from '../../../text/visible.js';
   import { groupsAround } from '../logic/branch.js';
   import { readJson } from '../state/kv-api.js';
   import { LiveRead } from '../state/live-read.svelte.js';
@@ -23,7 +24,9 @@
   const router = useRouter();
   const store = useLiveStore();
   const whyNot = useWhyNot();
-  const removal = $derived(prefix === '' ? 'Delete all keys' : `Delete all keys in ${prefix}`);
+  const removal = $derived(
+    prefix === '' ? 'Delete all keys' : `Delete all keys in ${visible(prefix)}`,
+  );
   const isSearch = $derived(Boolean(router.params.q));
   let isRemoving = $state(false);
   let showsUsage = $state(false);

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { maxTtlMs } from '@quorate/contract';
+  import { visible } from '../../../text/visible.js';
   import { verbatim } from '../../../ui/verbatim.js';
   import type { KeyEdit } from '../state/key-edit.svelte.js';
   import { readKey } from '../state/kv-api.js';
@@ -63,7 +64,7 @@
 </script>
 
 <form class="pane" aria-labelledby="edit-title" onsubmit={submit} data-testid="editor">
-  <h2 id="edit-title">{edit.isNew ? 'New key' : `Edit ${edit.key}`}</h2>
+  <h2 id="edit-title">{edit.isNew ? 'New key' : `Edit ${visible(edit.key)}`}</h2>
   {#if edit.isNew}
     <label class="field">
       Key

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { action } from '../../../actions/action.js';
   import { useCluster, useConfirmation } from '../../../state/context.js';
+  import { visible } from '../../../text/visible.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import { curlOf, type Found, requestOf } from '../logic/kv-request.js';
@@ -48,12 +49,12 @@
       id: `remove-key:${encodeURIComponent(key)}`,
       group: 'data',
       label: 'Delete',
-      name: `Delete ${key}`,
+      name: `Delete ${visible(key)}`,
       loses: true,
       unavailable: whyNot(key),
       confirm: {
         grade: 'click',
-        name: `Confirm delete ${key}`,
+        name: `Confirm delete ${visible(key)}`,
         impact: '',
         whatIf: null,
         word: '',

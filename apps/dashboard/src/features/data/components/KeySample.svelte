@@ -1,11 +1,12 @@
 <script lang="ts">
+  import { visible } from '../../../text/visible.js';
   import AndMore from './AndMore.svelte';
 
   const { keys, total }: { keys: readonly string[]; total: number } = $props();
 </script>
 
 <div class="mono" hidden={total === 0}>
-  {#each keys as key, at (at)}<p>{key}</p>{/each}
+  {#each keys as key, at (at)}<p>{visible(key)}</p>{/each}
   <AndMore all={total} shown={keys} />
 </div>
 

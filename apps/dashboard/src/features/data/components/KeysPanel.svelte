@@ -3,6 +3,7 @@
   import { elementIds } from '../../../actions/element-ids.js';
   import { useRouter } from '../../../state/context.js';
   import { count } from '../../../text/phrases.js';
+  import { visible } from '../../../text/visible.js';
   import { verbatim } from '../../../ui/verbatim.js';
   import { groupId, keyId, type Row } from '../logic/tree-rows.js';
   import { KeyBrowser } from '../state/key-browser.svelte.js';
@@ -37,9 +38,12 @@
   const first = $derived(rows.at(0));
   const searchStatus = $derived.by(() => {
     const { state, reached } = search;
-    if (state === 'searching') return reached === null ? 'Searching…' : `Searching, at ${reached}…`;
+    if (state === 'searching')
+      return reached === null ? 'Searching…' : `Searching, at ${visible(reached)}…`;
     if (state !== 'done') return `${count(rows.length, 'key')} found so far`;
-    return first ? `${count(rows.length, 'key')} found` : `No key has “${text}” in its name.`;
+    return first
+      ? `${count(rows.length, 'key')} found`
+      : `No key has “${visible(text)}” in its name.`;
   });
 
   $effect(() => {
@@ -123,7 +127,9 @@
   {/if}
 {:else if first.state === 'empty'}
   <div class="pane">
-    <p class="note">{store.root === '' ? 'No keys yet.' : `No key begins with ${store.root}`}</p>
+    <p class="note">
+      {store.root === '' ? 'No keys yet.' : `No key begins with ${visible(store.root)}`}
+    </p>
     <p>{@render newButton('Write the first key', false)}</p>
   </div>
 {:else if first.state === 'reading'}

@@ -6,6 +6,7 @@
   import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import { count } from '../../../text/phrases.js';
+  import { visible } from '../../../text/visible.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import { readJson } from '../state/kv-api.js';
   import { LiveRead } from '../state/live-read.svelte.js';
@@ -53,7 +54,7 @@
     <h3 class="eyebrow">{title}</h3>
     <ul class="mono">
       {#each names as name (name)}<li>
-          <a href={href('data', tab, { ...router.params, [parameter]: name })}>{name}</a>
+          <a href={href('data', tab, { ...router.params, [parameter]: name })}>{visible(name)}</a>
         </li>{:else}<li>–</li>{/each}
     </ul>
   </section>

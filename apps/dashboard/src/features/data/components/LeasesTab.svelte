@@ -3,6 +3,7 @@
   import { duration } from '../../../text/notation.js';
   import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
+  import { visible } from '../../../text/visible.js';
   import { readLeases } from '../state/listings.js';
   import AndMore from './AndMore.svelte';
   import LeasePane from './LeasePane.svelte';
@@ -34,11 +35,11 @@
           </th>
           <td>
             {#if !contents}<p class="note">unknown: the node is older</p>{/if}
-            {#each contents?.keys ?? [] as key (key)}<p class="mono">{key}</p>{/each}
+            {#each contents?.keys ?? [] as key (key)}<p class="mono">{visible(key)}</p>{/each}
             <AndMore all={contents?.keyCount} shown={contents?.keys} />
             {#each contents?.locks ?? [] as { name, isHeld, holder }, position (position)}
               <p>
-                <span class="mono">{name}</span>
+                <span class="mono">{visible(name)}</span>
                 <span class="note">
                   lock, {isHeld ? 'held' : 'awaited'}{holder && ` by ${holder}`}
                 </span>

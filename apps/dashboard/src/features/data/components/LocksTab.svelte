@@ -6,6 +6,7 @@
   import { integer } from '../../../text/notation.js';
   import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
+  import { visible } from '../../../text/visible.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import { verbatim } from '../../../ui/verbatim.js';
   import { readJson, type Source } from '../state/kv-api.js';
@@ -29,7 +30,7 @@
     if (!store.source) return;
     try {
       const { existed } = await evictHolder(store.source.address, name, token);
-      failure = existed ? null : `That holder no longer had ${name}. Nothing was changed.`;
+      failure = existed ? null : `That holder no longer had ${visible(name)}. Nothing was changed.`;
     } catch (error) {
       failure = failureText(problemOf(error, 'change'));
     }
@@ -44,7 +45,7 @@
       id: `release:${lock.token}:${lock.name}`,
       group: 'data',
       label: 'Release',
-      name: `Release ${lock.name}`,
+      name: `Release ${visible(lock.name)}`,
       loses: true,
       unavailable: whyNot(),
       confirm: { grade: 'dialog', name: 'Release', impact, whatIf: null, word: '' },
@@ -88,7 +89,7 @@
     >
       {#snippet row(lock: Lock)}
         <tr>
-          <th scope="row" class="mono">{lock.name}</th>
+          <th scope="row" class="mono">{visible(lock.name)}</th>
           <td data-field="holder" data-name="Holder">
             {@render requester(lock)}
           </td>

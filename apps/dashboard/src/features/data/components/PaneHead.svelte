@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { visible } from '../../../text/visible.js';
   import { groupsUnder } from '../logic/branch.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
 
@@ -21,17 +22,17 @@
   {#if name !== root}
     <nav aria-label="All keys">
       <button type="button" class="button" onclick={() => go(root ? { prefix: root } : {})}>
-        {root || 'All keys'}
+        {visible(root) || 'All keys'}
       </button>
       {#each groups as group, at (group)}
         <button type="button" class="step mono" onclick={() => go({ prefix: group })}>
-          {group.slice((groups[at - 1] ?? root).length)}
+          {visible(group.slice((groups[at - 1] ?? root).length))}
         </button>
       {/each}
     </nav>
   {/if}
   <div class="name">
-    <h2 id="key-title" class={{ mono: own !== '' }}>{own || 'All keys'}</h2>
+    <h2 id="key-title" class={{ mono: own !== '' }}>{visible(own) || 'All keys'}</h2>
     {@render children?.()}
   </div>
 </header>

@@ -2,6 +2,7 @@
   import { type PrefixLimit, sizeText, usedShare } from '@quorate/contract';
   import { storeUse } from '../../../history/cluster/store-use.js';
   import { useRouter } from '../../../state/context.js';
+  import { visible } from '../../../text/visible.js';
   import { linkTo } from '../logic/link-to.js';
   import UseBar from './UseBar.svelte';
 
@@ -38,7 +39,7 @@
         <li class={{ warning: use }} title={originText(limit)}>
           <p>
             <a class="mono" href={linkTo({ prefix: limit.prefix }, router.params)}>
-              {limit.prefix}
+              {visible(limit.prefix)}
             </a>
             {#if use}<b>{marks[use.kind]}</b>{/if}
           </p>

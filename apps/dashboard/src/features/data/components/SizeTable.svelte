@@ -1,6 +1,7 @@
 <script lang="ts">
   import { sizeText } from '@quorate/contract';
   import { useRouter } from '../../../state/context.js';
+  import { visible } from '../../../text/visible.js';
   import { linkTo } from '../logic/link-to.js';
 
   type Part = { usedBytes: number } & ({ key: string } | { prefix: string } | { label: string });
@@ -22,7 +23,7 @@
           {#if 'label' in part}{part.label}{:else}
             {const target = $derived('key' in part ? { key: part.key } : { prefix: part.prefix })}
             <a class="mono" href={linkTo(target, router.params)}>
-              {target.key ?? target.prefix}
+              {visible(target.key ?? target.prefix)}
             </a>
           {/if}
         </th>

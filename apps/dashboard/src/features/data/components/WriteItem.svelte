@@ -2,6 +2,7 @@
   import type { Address } from '../../../api/node-stream.js';
   import { failureText } from '../../../text/failure.js';
   import { integer } from '../../../text/notation.js';
+  import { visible } from '../../../text/visible.js';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import { useDrafts } from '../state/drafts.js';
   import { useWhyNot } from '../state/why-not.js';
@@ -21,7 +22,7 @@
 
 <div data-testid="write" data-state={problem ? 'failed' : index === null ? 'requested' : 'done'}>
   <p>
-    <b>{write.isUndo ? 'Undo: ' : ''}{isSet ? 'Write' : 'Delete'} {operation.key}</b>
+    <b>{write.isUndo ? 'Undo: ' : ''}{isSet ? 'Write' : 'Delete'} {visible(operation.key)}</b>
     {#if problem}
       <span data-field="problem">
         {isConflict(problem) ? `${conflict} Nothing was written.` : failureText(problem)}
@@ -36,7 +37,7 @@
     <button
       type="button"
       class="button"
-      aria-label="Undo the change of {operation.key}"
+      aria-label="Undo the change of {visible(operation.key)}"
       disabled={whyNot() !== null}
       title={whyNot()}
       onclick={() => writes.undo(write, address)}

@@ -1,5 +1,6 @@
 import type { KeySearch } from '@quorate/contract';
 import type { Problem } from '../../../api/failure.js';
+import { visible } from '../../../text/visible.js';
 import { Branch, maxItems, nameOf, type TreeItem } from './branch.js';
 
 export interface TreePosition {
@@ -148,13 +149,6 @@ export class TreeRows {
     };
   }
 }
-
-/** Escapes line ends, and characters that would reverse the text around them. */
-export const visible = (name: string): string =>
-  name.replace(
-    /[\p{Cc}\p{Bidi_Control}]/gu,
-    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
 
 function idOf(item: TreeItem): string {
   return item.kind === 'key' ? keyId(item.key) : groupId(item.prefix);

@@ -3,7 +3,7 @@ import { untrack } from 'svelte';
 import { SvelteSet } from 'svelte/reactivity';
 import { backend } from '../../../api/backend.js';
 import { request } from '../../../api/request.js';
-import { visible } from '../logic/tree-rows.js';
+import { oneLine } from '../../../text/visible.js';
 import { textOf } from '../logic/value-text.js';
 import { readKey, type Source } from './kv-api.js';
 import { LiveRead } from './live-read.svelte.js';
@@ -93,5 +93,5 @@ async function readKeys({ address }: Source, keys: readonly string[]): Promise<(
 
 function startOf(text: string): string {
   const line = text.replaceAll(/\s+/g, ' ').trim();
-  return visible(line.slice(0, maxCharacters)) + (line.length > maxCharacters ? '…' : '');
+  return oneLine(line.slice(0, maxCharacters)) + (line.length > maxCharacters ? '…' : '');
 }

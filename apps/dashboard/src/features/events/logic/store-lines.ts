@@ -2,6 +2,7 @@ import type { NameSample, StoreEffect } from '@quorate/contract';
 import type { History } from '../../../history/history.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 import { list, verb } from '../../../text/phrases.js';
+import { visible } from '../../../text/visible.js';
 import { burstsOf, type FeedLine, lineOf } from './line.js';
 import { type Effect, effectsOf, merged } from '../../../history/store-effects.js';
 
@@ -25,7 +26,7 @@ export function storeLines(history: History, until: number): FeedLine[] {
 
 /** `key “a”`, `keys “a”, “b”, “c” and others`. `more` counts repeats too, so it is not shown. */
 function named(noun: string, { first, more }: NameSample): string {
-  const names = first.map((name) => (noun === 'Lease' ? name : `“${name}”`));
+  const names = first.map((name) => (noun === 'Lease' ? name : `“${visible(name)}”`));
   const all = more === 0 ? names : [...names, 'others'];
   return `${verb(first, noun, `${noun}s`)} ${list(all)}`;
 }

@@ -2,12 +2,14 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { type Client, connectNode } from '@quorate/client';
+import { LeaseGranted } from '@quorate/contract';
 import { queue } from '@quorate/queue';
 import { eventually, freePorts, Program } from '@quorate/test-kit';
 import { accessibilityViolations } from '../support/accessibility.js';
 import { Dashboard } from '../support/dashboard.js';
 import { ownPrograms, supervisor } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
+import { CopyDialog } from '../support/pages/copy-dialog.js';
 
 const operator = '3f9c'.repeat(12);
 const team = '71ad'.repeat(12);
@@ -107,6 +109,32 @@ test('a limited token sees only its own queues, and changes only those that it m
     await expect(page.getByRole('button', { name: 'Cancel 1' })).toBeEnabled({ enabled });
     await page.goBack();
   }
+});
+
+test('a scoped token renames and duplicates only into its prefixes, and with its own leases', async ({
+  page,
+}) => {
+  const dashboard = new Dashboard(page, url);
+  const dialog = new CopyDialog(dashboard);
+  await dashboard.open();
+  await dialog.open('Duplicate', 'shared-motd');
+  await dialog.confirm('teams/sales/motd');
+  await expect(dialog.root).toContainText('Your token writes only under teams/billing/');
+  await dialog.confirm('teams/billing/a');
+  await dialog.expectKey('teams/billing/a');
+  await dialog.open('Rename', 'teams/billing/a');
+  await dialog.confirm('teams/billing/b');
+  await dialog.expectKey('teams/billing/b');
+
+  const { id } = await admin.request(
+    { method: 'POST', path: '/leases?ttlMs=600000' },
+    LeaseGranted,
+  );
+  await dialog.open('Rename', 'teams/billing/b');
+  await admin.touch('teams/billing/b', { lease: id });
+  await dialog.confirm('teams/billing/c');
+  await expect(dialog.root).toContainText(`only use leases that belong to its name, not ${id}`);
+  expect(await admin.getEntry('teams/billing/b')).toMatchObject({ lease: id });
 });
 
 test('the verdict names a member whose tokens differ, until it has the same file', async ({

@@ -7,10 +7,12 @@
   import { curlOf, type Found, requestOf } from '../logic/kv-request.js';
   import { formatsOf } from '../logic/value-view.js';
   import { useDrafts } from '../state/drafts.js';
+  import { KeyCopy } from '../state/key-copy.svelte.js';
   import { readKey } from '../state/kv-api.js';
   import { LiveRead } from '../state/live-read.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
+  import CopyDialog from './CopyDialog.svelte';
   import KeyFacts from './KeyFacts.svelte';
   import PaneHead from './PaneHead.svelte';
   import QueueWarning from './QueueWarning.svelte';
@@ -19,7 +21,7 @@
 
   interface Props {
     readonly key: string;
-    readonly go: (target: { readonly prefix?: string }) => void;
+    readonly go: (target: { readonly key?: string; readonly prefix?: string }) => void;
     readonly startEdit: (key: string, base: Found | null) => void;
   }
   const { key, go, startEdit }: Props = $props();
@@ -29,6 +31,7 @@
   const { writes } = useDrafts();
   const store = useLiveStore();
   const whyNot = useWhyNot();
+  let copy = $state.raw<KeyCopy | null>(null);
 
   // A touch, or the renewal of a lease, moves the expiry of a key without changing it.
   const read = new LiveRead<Found | null>(
@@ -107,6 +110,18 @@
           label="Copy as curl"
         />
         <ActionButton action={removal} />
+        {#each ['Rename', 'Duplicate'] as const as verb (verb)}
+          {const reason = $derived(verb === 'Rename' ? whyNot(key) : whyNot())}
+          <button
+            type="button"
+            class="button"
+            disabled={reason !== null}
+            title={reason}
+            onclick={() => (copy = found && new KeyCopy(verb, key, found))}
+          >
+            {verb}…
+          </button>
+        {/each}
       {/if}
     </div>
     <QueueWarning {key} />
@@ -118,4 +133,5 @@
   {:else if !problem}
     <p class="note">Reading…</p>
   {/if}
+  {#if copy}<CopyDialog {copy} {go} onclose={() => (copy = null)} />{/if}
 </article>

@@ -55,7 +55,8 @@ export interface KvRequest {
 export function requestOf(base: string, operation: KeyOperation | PrefixOperation): KvRequest {
   switch (operation.verb) {
     case 'set': {
-      const url = keyUrl(base, operation.key, lifetimeOf(operation));
+      const lifetime = operation.keepTtl ? { keepTtl: 'true' } : lifetimeToWrite(operation);
+      const url = keyUrl(base, operation.key, lifetime);
       return { method: 'PUT', url, body: operation.value };
     }
     case 'get': {
@@ -106,21 +107,21 @@ function bodyOption(body: KvRequest['body']): string[] {
 function keyUrl(
   base: string,
   key: string,
-  parameters: Readonly<Record<string, string>> = {},
+  parameters: Readonly<Record<string, string | number>> = {},
 ): string {
   return /(^|\/)(\/|\.\.?(\/|$))/.test(key)
     ? `${base}/kv${query({ key, ...parameters })}`
     : `${base}/kv/${encodeURIComponent(key)}${query(parameters)}`;
 }
 
-function lifetimeOf({ keepTtl, lease, ttlMs }: Extract<WriteOperation, { verb: 'set' }>) {
-  if (keepTtl === true) return { keepTtl: 'true' };
-  if (lease !== undefined) return { lease: String(lease) };
+/** A node reports a TTL also for a key with a lease, but a write takes only one of them. */
+export function lifetimeToWrite({ lease, ttlMs }: Lifetime): { lease?: number; ttlMs?: number } {
+  if (lease !== undefined) return { lease };
   // A key that is about to expire has 0 left, which a write cannot have.
-  return ttlMs === undefined ? {} : { ttlMs: String(Math.max(1, ttlMs)) };
+  return ttlMs === undefined ? {} : { ttlMs: Math.max(1, ttlMs) };
 }
 
-function query(parameters: Record<string, string>): string {
+function query(parameters: Record<string, string | number>): string {
   const pairs = Object.entries(parameters).map(
     ([name, value]) => `${name}=${encodeURIComponent(value)}`,
   );

@@ -1,5 +1,11 @@
 import { QuorateError, type Schema } from '@quorate/client';
-import { type Consistency, PrefixRemoved, Written } from '@quorate/contract';
+import {
+  type Consistency,
+  PrefixRemoved,
+  TxnAnswer,
+  type TxnRequest,
+  Written,
+} from '@quorate/contract';
 import { backend } from '../../../api/backend.js';
 import type { Address } from '../../../api/node-stream.js';
 import { request, withClient } from '../../../api/request.js';
@@ -60,6 +66,11 @@ export async function readKey(
   if (entry === null) return null;
   const { index, createdIndex, version, ttlMs, lease } = entry;
   return { value: entry.bytes(), index, createdIndex, version, ttlMs, lease };
+}
+
+export function transact(node: Address, json: TxnRequest, idempotencyKey: string) {
+  const headers = { 'idempotency-key': idempotencyKey };
+  return request(node, { method: 'POST', path: '/txn', headers, json }, TxnAnswer, timeoutMs());
 }
 
 /** Deletes the keys with a prefix in several requests. After each, yields how many are deleted. */

@@ -91,7 +91,7 @@ async function readKeys({ address }: Source, keys: readonly string[]): Promise<(
   );
 }
 
-function startOf(text: string): string {
+export function startOf(text: string): string {
   const line = text.replaceAll(/\s+/g, ' ').trim();
   return oneLine(line.slice(0, maxCharacters)) + (line.length > maxCharacters ? '…' : '');
 }

@@ -25,6 +25,29 @@ test('the search field keeps its focus while the typed text is added to the addr
   await expect(dashboard.page).toHaveURL(/q=load-1/);
 });
 
+for (const [name, path] of Object.entries({ dashboard: '/', playground: '/playground/' })) {
+  test(`the ${name} searches values by keyboard, and shows each match as text`, async ({
+    cluster,
+    page,
+  }) => {
+    const dashboard = new Dashboard(page, cluster.url + path);
+    await dashboard.open();
+    await dashboard.expectHealthy();
+    await dashboard.set('city', '<b>Lima</b>');
+    await dashboard.goTo('data?q=lima');
+    await expect(dashboard.main).toContainText('No key has “lima” in its name.');
+    await page.getByRole('button', { name: 'Search values too' }).press('Enter');
+    await expect(page.getByRole('treeitem')).toHaveText(['city <b>Lima</b>']);
+    await expect(page.locator('mark')).toHaveText('Lima');
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('heading', { name: 'city' })).toBeVisible();
+    await expect(page.locator('mark')).toBeVisible();
+    await page.getByRole('searchbox').fill('lim');
+    await expect(dashboard.main).toContainText('No key has “lim” in its name.');
+  });
+}
+
 test('if a key changes while it is edited, the user can overwrite the other value or keep it', async ({
   cluster,
   dashboard,

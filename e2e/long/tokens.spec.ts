@@ -79,6 +79,9 @@ test('a limited token sees the cluster and its own data, and no request of the p
   await main.getByLabel('Search keys').fill('7');
   await main.getByRole('treeitem', { name: 'teams/billing/invoices/7' }).click();
   await expect(button('Edit')).toBeEnabled();
+  await main.getByLabel('Search keys').fill('HELLO');
+  await button('Search values too').click();
+  await expect(main.getByRole('treeitem')).toHaveText(['teams/billing/invoices/7 hello']);
   await main.getByLabel('Search keys').clear();
   await main.getByLabel('Prefix of your token').selectOption('shared');
   await main.getByRole('treeitem', { name: 'motd' }).click();

@@ -183,8 +183,11 @@ export class FakeStore {
     if (delimiter !== undefined) return Response.json(this.#tree(keys, prefix, after));
     const behind = keys.filter((key) => compareKeys(key, after) > 0);
     const looked = behind.slice(0, this.pageSize);
+    const hasValues = contains === '' && query.keysOnly === undefined;
+    const itemOf = (key: string) =>
+      hasValues ? { key, encoding: 'utf8', ...this.#keys.get(key) } : this.#item(key);
     return Response.json({
-      items: looked.filter((key) => key.includes(contains)).map((key) => this.#item(key)),
+      items: looked.filter((key) => key.includes(contains)).map(itemOf),
       next: behind.length > looked.length ? looked.at(-1) : null,
     });
   }

@@ -252,6 +252,21 @@ test.each([
   expect(button(name).disabled).toBe(false);
 });
 
+test('a search in values can be stopped, pauses after 64 MiB, and finds nothing only after the last key', async () => {
+  const mebibyte = 'é'.repeat(512 * 1024);
+  for (let i = 10; i < 76; i++) store.set(`large/${i}`, mebibyte);
+  visit('#/data?q=needle');
+  const status = await screen.findByText('No key has “needle” in its name.');
+  store.pageSize = 1;
+  await fireEvent.click(button('Search values too'));
+  await fireEvent.click(button('Stop'));
+  expect(status.textContent).toContain('The other keys are not searched yet.');
+  await fireEvent.click(button('Continue'));
+  await eventually(() => expect(status.textContent).toContain('0 keys found so far. 64 MiB read.'));
+  await fireEvent.click(button('Continue'));
+  await screen.findByText('No key has “needle” in its name or text value.');
+});
+
 test('an export says that it ignores the search', async () => {
   await open('#/data?q=motd');
   await fireEvent.click(button('Export…'));

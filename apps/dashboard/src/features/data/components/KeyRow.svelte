@@ -17,7 +17,7 @@
   const freshAt = $derived(row.kind === 'key' ? store.fresh.get(row.key) : undefined);
 
   $effect(() => browser?.keepPosition(row.under, row.position - 1));
-  $effect(() => (row.kind === 'key' ? previews.keep(row) : undefined));
+  $effect(() => (row.kind === 'key' && !row.excerpt ? previews.keep(row) : undefined));
 
   const restTexts = {
     reading: 'Reading…',
@@ -35,7 +35,12 @@
 {:else if row.kind === 'key'}
   {const preview = $derived(previews.textOf(row.key))}
   <span class="label" style:flex="0 1 auto">{row.label}</span>
-  {#if preview}
+  {#if row.excerpt}
+    {const { before, match, after } = $derived(row.excerpt)}
+    <bdi class="preview mono note" style:min-width="45%" dir="ltr">
+      {before}<mark>{match}</mark>{after}
+    </bdi>
+  {:else if preview}
     <bdi class="preview mono note" dir="ltr">{preview}</bdi>
   {:else}
     <i class="preview eyebrow">{sizeText(row.bytes)}</i>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { sizeText } from '@quorate/contract';
   import { untrack } from 'svelte';
   import { elementIds } from '../../../actions/element-ids.js';
   import { useRouter } from '../../../state/context.js';
@@ -30,6 +31,7 @@
   const browser = new KeyBrowser(store, store.root);
   const previews = new Previews();
   const search = new KeySearch(store.root);
+  let status = $state<HTMLElement>();
 
   const text = $derived(router.params.q ?? '');
   const isSearch = $derived(text !== '');
@@ -37,13 +39,15 @@
   const selected = $derived(key === null ? groupId(prefix) : keyId(key));
   const first = $derived(rows.at(0));
   const searchStatus = $derived.by(() => {
-    const { state, reached } = search;
-    if (state === 'searching')
-      return reached === null ? 'Searching…' : `Searching, at ${visible(reached)}…`;
-    if (state !== 'done') return `${count(rows.length, 'key')} found so far`;
-    return first
-      ? `${count(rows.length, 'key')} found`
-      : `No key has “${visible(text)}” in its name.`;
+    const { state, reached, inValues, searchedBytes } = search;
+    const found = `${count(rows.length, 'key')} found`;
+    const read = inValues ? ` ${sizeText(searchedBytes)} read.` : '';
+    const at = reached === null ? '' : `, at ${visible(reached)}`;
+    if (state === 'searching') return `Searching${at}…${read}`;
+    if (state !== 'done') return `${found} so far.${read} The other keys are not searched yet.`;
+    if (first) return inValues ? `${found} in names and text values` : found;
+    const under = store.root && ` under ${visible(store.root)}`;
+    return `No key${under} has “${text}” in its name${inValues ? ' or text value' : ''}.`;
   });
 
   $effect(() => {
@@ -59,6 +63,12 @@
     if (source !== null && wanted !== '') untrack(() => search.find(source, wanted));
     return () => search.stop();
   });
+
+  function searchValuesToo(): void {
+    if (store.source) search.find(store.source, text, { inValues: true });
+    // The button disappears. From the status, Tab leads to Stop and to the results.
+    status?.focus();
+  }
 
   function choose(row: Row): void {
     if (row.kind === 'rest') store.refresh();
@@ -94,11 +104,16 @@
   </label>
   {@render newButton('New key', true)}
   {#if isSearch}
-    <p class="note" role="status">{searchStatus}</p>
-    {#if search.state === 'searching'}
-      <button type="button" class="button" onclick={() => search.stop()}>Stop</button>
-    {:else if search.state === 'paused'}
-      <button type="button" class="button" onclick={() => search.more()}>Continue</button>
+    <p class="note" role="status" tabindex="-1" bind:this={status}>{searchStatus}</p>
+    {const isRunning = $derived(search.state === 'searching')}
+    {#if isRunning || search.state === 'paused'}
+      <button
+        type="button"
+        class="button"
+        onclick={() => (isRunning ? search.stop() : search.more())}
+      >
+        {isRunning ? 'Stop' : 'Continue'}
+      </button>
     {/if}
   {/if}
 </div>
@@ -134,6 +149,11 @@
   </div>
 {:else if first.state === 'reading'}
   <p class="pane note">Reading…</p>
+{/if}
+{#if isSearch && !search.inValues}
+  <p class="pane">
+    <button type="button" class="button" onclick={searchValuesToo}>Search values too</button>
+  </p>
 {/if}
 
 <style>

@@ -6,6 +6,7 @@ import {
   type KeyTree,
 } from '@quorate/contract';
 import type { Problem } from '../../../api/failure.js';
+import type { Excerpt } from './value-search.js';
 
 /** Keys and groups of all branches together. More would make the page slow. */
 export const maxItems = 100_000;
@@ -17,6 +18,7 @@ export type TreeItem = KeyTree['items'][number] &
   Partial<Folder> & {
     /** Page time; only for the countdown that the page shows. */
     readonly expiresAt?: number;
+    readonly excerpt?: Excerpt;
     readonly revision: number;
   };
 

@@ -1,7 +1,7 @@
-import type { KeySearch } from '@quorate/contract';
 import type { Problem } from '../../../api/failure.js';
 import { visible } from '../../../text/visible.js';
 import { Branch, maxItems, nameOf, type TreeItem } from './branch.js';
+import type { Hit } from './value-search.js';
 
 export interface TreePosition {
   /** Unique among the rows. */
@@ -68,7 +68,7 @@ export class TreeRows {
   }
 
   /** The results of a search, each with its whole name. */
-  static found(items: KeySearch['items']): TreeRows {
+  static found(items: readonly Hit[]): TreeRows {
     const branch = new Branch('');
     branch.replace(
       '',

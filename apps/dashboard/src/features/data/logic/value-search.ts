@@ -1,0 +1,41 @@
+import type { KeySearch, KeyValue } from '@quorate/contract';
+import { oneLine } from '../../../text/visible.js';
+
+/** The first match in a value, with the text around it. */
+export type Excerpt = Readonly<Record<'before' | 'match' | 'after', string>>;
+export type Hit = KeySearch['items'][number] & { readonly excerpt?: Excerpt };
+
+/** So few that the match is still visible on a phone. */
+const charactersBefore = 8;
+const maxCharacters = 60;
+const utf8 = new TextEncoder();
+
+/** The keys whose name or text value contains a text, ignoring case, and the size of all that was searched. */
+export function searchValues(page: readonly KeyValue[], text: string) {
+  // Converting to lower case could change a value's length, and so the position of the match.
+  const literal = new RegExp(text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'), 'iu');
+  const items: Hit[] = [];
+  let searchedBytes = 0;
+  for (const { key, value, encoding, index } of page) {
+    const bytes = (encoding === 'utf8' ? utf8.encode(value) : atob(value)).length;
+    const found = encoding === 'utf8' && literal.exec(value);
+    if (found) items.push({ key, bytes, index, excerpt: excerptOf(found) });
+    else if (literal.test(key)) items.push({ key, bytes, index });
+    searchedBytes += key.length + bytes;
+  }
+  return { items, searchedBytes };
+}
+
+function excerptOf({ input, index, 0: match }: RegExpExecArray): Excerpt {
+  const start = Math.max(0, index - charactersBefore);
+  const end = Math.min(input.length, index + maxCharacters);
+  const matchEnd = Math.min(end, index + match.length);
+  const part = (from: number, to: number) =>
+    oneLine(input.slice(from, to).replace(/\p{Surrogate}/gu, ''));
+  // Without the clone, a slice would keep the whole value in memory.
+  return structuredClone({
+    before: (start > 0 ? '…' : '') + part(start, index),
+    match: part(index, matchEnd),
+    after: part(matchEnd, end) + (end < input.length ? '…' : ''),
+  });
+}

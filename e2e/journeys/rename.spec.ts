@@ -149,3 +149,23 @@ test('the playground renames and duplicates keys', async ({ cluster, page }) => 
   await dialog.confirm('c');
   await expect(page.getByRole('treeitem')).toHaveText(['b Lima', 'c Lima']);
 });
+
+test('a rename that commits while no node reports still shows the new key', async ({
+  cluster,
+  dashboard,
+}) => {
+  const dialog = new CopyDialog(dashboard);
+  const actOnAll = (action: 'pause' | 'resume') =>
+    Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.act(id, action)));
+  await dashboard.page.route('**/txn*', async (route) => {
+    const response = await route.fetch();
+    await actOnAll('pause');
+    await expect(dashboard.main).toContainText('No node is responding');
+    await route.fulfill({ response });
+    await actOnAll('resume');
+  });
+  await cluster.set('n1', 'old', 'Lima');
+  await dialog.open('Rename', 'old');
+  await dialog.confirm('new');
+  await dialog.expectKey('new');
+});

@@ -8,7 +8,9 @@
   import { chooseNode } from './logic/choose-node.js';
   import { rootOf } from './logic/root.js';
   import { useDrafts } from './state/drafts.js';
+  import type { KeyCopy } from './state/key-copy.svelte.js';
   import { LiveStore, provideLiveStore } from './state/live-store.svelte.js';
+  import CopyDialog from './components/CopyDialog.svelte';
   import JobsTab from './components/JobsTab.svelte';
   import KeysTab from './components/KeysTab.svelte';
   import LeasesTab from './components/LeasesTab.svelte';
@@ -61,6 +63,17 @@
   $effect.pre(() => {
     if (leader !== null) untrack(store.refresh);
   });
+
+  /** Kept here, because the tabs close while no node responds, and a sent transaction must keep its Retry. */
+  let copy = $state.raw<KeyCopy | null>(null);
+
+  /** Shows a key or a group beside the tree; without both, all keys. */
+  function go(target: { readonly key?: string; readonly prefix?: string }): void {
+    const others = Object.entries(router.params).filter(
+      ([name]) => name !== 'key' && name !== 'prefix',
+    );
+    router.go('data', null, { ...Object.fromEntries(others), ...target });
+  }
 </script>
 
 <svelte:document bind:visibilityState />
@@ -117,7 +130,7 @@
       No node is responding. {drafts.unsaved.length > 0 ? 'Your draft is kept.' : ''}
     </p>
   {:else if tab === 'keys'}
-    {#key root}<KeysTab {prefix} />{/key}
+    {#key root}<KeysTab {prefix} {go} startCopy={(started: KeyCopy) => (copy = started)} />{/key}
   {:else if tab === 'jobs'}
     <JobsTab />
   {:else if tab === 'leases'}
@@ -127,6 +140,7 @@
   {:else}
     <StatesTab />
   {/if}
+  {#if copy}<CopyDialog {copy} {go} onclose={() => (copy = null)} />{/if}
 </div>
 
 <style>

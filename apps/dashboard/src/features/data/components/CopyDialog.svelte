@@ -24,7 +24,7 @@
   const closed = new AbortController();
   onDestroy(() => closed.abort());
   const { verb, from, to, shown, isBusy, isPending } = $derived(copy);
-  const problem = $derived(whyNot(to) ?? copy.failure);
+  const problem = $derived(whyNot(to) ?? (store.source ? copy.failure : 'No node is responding.'));
   const isPossible = $derived(!isBusy && to !== '' && to !== from && whyNot(to) === null);
 
   async function onsubmit(event: SubmitEvent): Promise<void> {
@@ -32,7 +32,9 @@
     if (!isPossible || !store.source) return;
     const isDone = await copy.run(store.source.address, closed.signal);
     store.refresh();
-    if (isDone && !closed.signal.aborted) go({ key: to });
+    if (!isDone || closed.signal.aborted) return;
+    go({ key: to });
+    onclose();
   }
 </script>
 

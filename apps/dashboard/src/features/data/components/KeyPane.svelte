@@ -12,7 +12,6 @@
   import { LiveRead } from '../state/live-read.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
-  import CopyDialog from './CopyDialog.svelte';
   import KeyFacts from './KeyFacts.svelte';
   import PaneHead from './PaneHead.svelte';
   import QueueWarning from './QueueWarning.svelte';
@@ -21,17 +20,17 @@
 
   interface Props {
     readonly key: string;
-    readonly go: (target: { readonly key?: string; readonly prefix?: string }) => void;
+    readonly go: (target: { readonly prefix?: string }) => void;
     readonly startEdit: (key: string, base: Found | null) => void;
+    readonly startCopy: (copy: KeyCopy) => void;
   }
-  const { key, go, startEdit }: Props = $props();
+  const { key, go, startEdit, startCopy }: Props = $props();
 
   const cluster = useCluster();
   const confirmation = useConfirmation();
   const { writes } = useDrafts();
   const store = useLiveStore();
   const whyNot = useWhyNot();
-  let copy = $state.raw<KeyCopy | null>(null);
 
   // A touch, or the renewal of a lease, moves the expiry of a key without changing it.
   const read = new LiveRead<Found | null>(
@@ -117,7 +116,7 @@
             class="button"
             disabled={reason !== null}
             title={reason}
-            onclick={() => (copy = found && new KeyCopy(verb, key, found))}
+            onclick={() => found && startCopy(new KeyCopy(verb, key, found))}
           >
             {verb}…
           </button>
@@ -133,5 +132,4 @@
   {:else if !problem}
     <p class="note">Reading…</p>
   {/if}
-  {#if copy}<CopyDialog {copy} {go} onclose={() => (copy = null)} />{/if}
 </article>

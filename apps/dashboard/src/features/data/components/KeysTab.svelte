@@ -4,6 +4,7 @@
   import type { Found } from '../logic/kv-request.js';
   import { groupId, keyId } from '../logic/tree-rows.js';
   import { useDrafts } from '../state/drafts.js';
+  import type { KeyCopy } from '../state/key-copy.svelte.js';
   import { KeyEdit } from '../state/key-edit.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import GroupPane from './GroupPane.svelte';
@@ -12,8 +13,13 @@
   import KeysPanel from './KeysPanel.svelte';
   import WriteItem from './WriteItem.svelte';
 
-  /** The group that is shown beside the tree, unless a key is. */
-  const { prefix }: { prefix: string } = $props();
+  interface Props {
+    /** The group that is shown beside the tree, unless a key is. */
+    readonly prefix: string;
+    readonly go: (target: { readonly key?: string; readonly prefix?: string }) => void;
+    readonly startCopy: (copy: KeyCopy) => void;
+  }
+  const { prefix, go, startCopy }: Props = $props();
 
   const drafts = useDrafts();
   const router = useRouter();
@@ -30,14 +36,6 @@
   $effect.pre(() => {
     if (drafts.writes.all[0]?.index) untrack(store.refresh);
   });
-
-  /** Shows a key or a group beside the tree; without both, all keys. */
-  function go(target: { readonly key?: string; readonly prefix?: string }): void {
-    const others = Object.entries(router.params).filter(
-      ([name]) => name !== 'key' && name !== 'prefix',
-    );
-    router.go('data', null, { ...Object.fromEntries(others), ...target });
-  }
 
   /** @param base null for a new key. An unsaved new key is continued instead. */
   function startEdit(name: string, base: Found | null = null): void {
@@ -63,7 +61,7 @@
       {#if edit}
         <KeyEditor {edit} onend={endEdit} />
       {:else if key !== null}
-        <KeyPane {key} {go} {startEdit} />
+        <KeyPane {key} {go} {startEdit} {startCopy} />
       {:else}
         <GroupPane {prefix} {go} />
       {/if}

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { clientOptions } from './request.js';
+import { anyAnswer, clientOptions, request } from './request.js';
 
 test('reads that hang at one node leave connections for writes and for other nodes', async () => {
   onTestFinished(() => void vi.unstubAllGlobals());
@@ -21,4 +21,15 @@ test('reads that hang at one node leave connections for writes and for other nod
   fail(new Error('timeout'));
   await reads;
   expect(sent).toBe(10);
+});
+
+test.each([
+  [401, 'reload the page to sign in'],
+  [413, 'A proxy limits the size'],
+])("a proxy's %i is not blamed on the node", async (status, advice) => {
+  onTestFinished(() => void vi.unstubAllGlobals());
+  vi.stubGlobal('location', { href: 'http://localhost/' });
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response('', { status })));
+  const sent = request({ id: 'n1', url: 'http://n1' }, { method: 'POST', path: '/txn' }, anyAnswer);
+  await expect(sent).rejects.toThrow(advice);
 });

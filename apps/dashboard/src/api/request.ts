@@ -94,7 +94,8 @@ function inWordsOfPage(
   if (status === null && code === 'unreachable') {
     return reworded(code, `${name} cannot be reached at ${origin}.`);
   }
-  if (code !== 'not-a-node') return error;
+  // The client's own message explains a proxy's size limit.
+  if (code !== 'not-a-node' || status === 413) return error;
   // A browser reports a redirect as status 0, and a node never redirects.
   if (status === 0 || status === 401) {
     return reworded('login', 'A proxy asks for a login: reload the page to sign in.');

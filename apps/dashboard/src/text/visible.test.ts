@@ -34,3 +34,8 @@ test('in the description of an entry, only the quoted names are escaped', () => 
 test('the spaces of a value are not escaped', () => {
   expect(oneLine('{"a":\n  1} ')).toBe('{"a": 1} ');
 });
+
+test('a name that spells an escape looks different from the name with that character', () => {
+  expect(visible('a\\u0020')).not.toBe(visible('a '));
+  expect(visible('C:\\users')).toBe('C:\\users');
+});

@@ -6,8 +6,10 @@ const outerSpaces = /(?<=^|\/) +| +(?=$|[/:])/u;
 /** Joiners, selectors and tags are visible as a part of an emoji. */
 const emoji =
   /\p{ExtPict}(?:\p{EMod}|\p{VS}|\u200d\p{ExtPict}|[\u{e0020}-\u{e007f}])*|\ufe0f\u20e3/u;
+/** A backslash that would be mistaken for the start of an escape. */
+const falseEscape = /\\(?=u[\da-f]{4})/u;
 const emojiOrHidden = new RegExp(
-  `(${emoji.source})|${invisible.source}|${outerSpaces.source}`,
+  `(${emoji.source})|${invisible.source}|${outerSpaces.source}|${falseEscape.source}`,
   'gu',
 );
 

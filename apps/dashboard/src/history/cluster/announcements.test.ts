@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fault, killed, leading, process, status } from '../../../test/fixtures.js';
 import { observed } from '../../../test/observed.js';
-import { type ClusterView, emptyView } from './cluster-view.js';
+import { type ClusterView, emptyView, viewOf } from './cluster-view.js';
 import { announcements, ChangeTracker } from './announcements.js';
 import { announcementText } from '../../text/cluster.js';
 
@@ -40,5 +40,12 @@ test('a time without reports is not announced, but what has changed during it is
   expect(tracker.next(observed({ n3: { process: process('n3', killed) } }))).toMatchObject([
     { kind: 'liveness', node: 'n3' },
     { kind: 'verdict' },
+  ]);
+});
+
+test('an expired login is announced after the disconnection', () => {
+  const closed = { supervisor: 'closed', observations: [], earlier: new Map(), at: 0 } as const;
+  expect(said(viewOf(closed), viewOf({ ...closed, supervisorRefusal: 'login' }))).toEqual([
+    'Disconnected: a proxy asks for a login.',
   ]);
 });

@@ -58,7 +58,11 @@ function leaderChange(
 }
 
 function health({ verdict: before }: ClusterView, { verdict: after }: ClusterView): Announcement[] {
-  return before.health === after.health ? [] : [{ kind: 'verdict', headline: after.headline }];
+  // The page learns of an expired login only after the disconnection.
+  const asksForLogin = after.headline.kind === 'login' && before.headline.kind !== 'login';
+  return before.health === after.health && !asksForLogin
+    ? []
+    : [{ kind: 'verdict', headline: after.headline }];
 }
 
 function faults(before: ClusterView, after: ClusterView): Announcement[] {

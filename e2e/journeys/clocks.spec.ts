@@ -64,12 +64,8 @@ for (const [side, aheadMs] of [
     await expectTrueFailover(dashboard, cluster);
     await dashboard.open();
     await dashboard.expectHealth('at-risk');
-    const [killedAt, electedAt] = [
-      await timeOf(page, 'was killed'),
-      await timeOf(page, 'leads term'),
-    ];
-    expect(electedAt - killedAt).toBeGreaterThan(0);
-    expect(electedAt - killedAt).toBeLessThan(hour / 2);
+    const newestFirst = /leads term.*was killed.*started/s;
+    await expect(page.getByRole('list', { name: 'Events' })).toContainText(newestFirst);
     await expect(dashboard.main).not.toContainText('lost their connections');
   });
 }

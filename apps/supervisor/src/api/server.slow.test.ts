@@ -147,11 +147,14 @@ it('returns the requested number of last log lines', async () => {
   expect((await fetch(`${url}/api/nodes/n9/log`)).status).toBe(404);
 });
 
-it('describes itself to WebSocket clients and over REST', async () => {
+it('describes itself to WebSocket clients and over REST, and sends its time on a socket', async () => {
   const { url } = shared;
+  const before = Date.now();
   const { lists, infos } = readerOf(url, { origin: url });
   await eventually(() => expect(lists).not.toHaveLength(0));
-  expect(infos).toEqual([await (await fetch(`${url}/api/supervisor`)).json()]);
+  const untimed = infos.map((info) => ({ ...info, time: undefined }));
+  expect(untimed).toEqual([await (await fetch(`${url}/api/supervisor`)).json()]);
+  expect(infos[0]?.time).toBeGreaterThanOrEqual(before);
   expect(infos[0]).toMatchObject({ pid: process.pid, dataDir: '/data', maxNodes: 32 });
 });
 

@@ -242,7 +242,7 @@ test('the course ends with the rules of figure 2, and a rule leads to its lesson
 }) => {
   await page.goto(`${server.url}?lesson=fencing-token&step=4`);
   await button(page, 'Next: Figure 2: all the rules').click();
-  const rule = panel(page).getByText('only to one of its own term');
+  const rule = panel(page).locator('p', { hasText: 'only to one of its own term' });
   await expect(rule).toBeVisible();
   await expectAccessible(page);
   await rule.getByRole('link', { name: 'Lesson 12' }).click();

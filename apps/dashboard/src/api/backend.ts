@@ -10,7 +10,7 @@ export interface SocketOptions {
   readonly token: () => string | null;
 }
 
-/** A socket of a node or the supervisor. That of socket.io has these members. */
+/** A socket of a node or the supervisor. That of socket.io has these members. Add only one listener for each name. */
 export interface BackendSocket {
   connect(): unknown;
   close(): unknown;

@@ -89,7 +89,11 @@ export function listenToNode({ id, url }: Address, listener: NodeListener): Node
     whenAligned(() => samples.forEach(listener.onMetrics));
   });
   hear('trace', TraceBatch, (batch) => whenAligned(() => listener.onTrace(batch)));
-  // The listener may close the stream while it takes a message.
-  socket.on('disconnect', () => (opening = null));
-  return { close };
+  return {
+    close: () => {
+      // The listener may close the stream while it takes a message.
+      opening = null;
+      close();
+    },
+  };
 }

@@ -43,7 +43,8 @@ import {
   type TransactionResult,
 } from './keys/transaction.js';
 import { readAndWrite, type Update, UpdateQueues } from './keys/updates.js';
-import { checkKey, checkValue, encodeValue, jsonOf } from './keys/values.js';
+import { jsonOf } from './keys/json.js';
+import { checkKey, checkValue, encodeValue } from './keys/values.js';
 import { explainMissingRoute } from './legacy/no-limits.js';
 import {
   prefixQuery,
@@ -203,8 +204,8 @@ export class Client extends ClusterCalls {
 
   /**
    * Serializes a value as JSON and writes it, with the options and errors of `set`. A nested Map, Set or Error is stored as `{}` with a
-   * warning, or rejected by a strict client. An Error with an enumerable field, such as `code`, is stored without its message, and
-   * with no warning.
+   * warning, or rejected by a strict client. NaN, Infinity and an invalid Date are stored as null, and an Error with an enumerable
+   * field, such as `code`, without its message. These only cause a warning, even on a strict client.
    * @throws QuorateError `invalid-argument` if the value cannot be serialized, such as undefined, a BigInt or a Map
    * @example
    * ```ts

@@ -22,7 +22,7 @@ export function warnOrReject(strict: boolean, problem: string, otherwise: string
   warnOnce(`${problem} ${otherwise}`);
 }
 
-function warn(message: string): void {
+export function warn(message: string): void {
   // A browser has no process, and a bundler may add one without this method.
   if (
     hasNodeFunctions() &&

@@ -1,6 +1,4 @@
 import { type KeyValue, maxKeyBytes, maxValueBytes } from '@quorate/contract';
-import { isObject, tagOf } from '../arguments/check-options.js';
-import { warnOrReject } from '../arguments/warn-once.js';
 import { must, QuorateError } from '../error.js';
 import { awaitAdvice } from '../failures/advice.js';
 
@@ -26,48 +24,6 @@ export function decodeValue(value: string, encoding = 'utf8'): Uint8Array<ArrayB
   if (encoding === 'utf8') return encoder.encode(value);
   const binary = atob(value);
   return new Uint8Array(binary.length).map((_, i) => binary.charCodeAt(i));
-}
-
-export function jsonOf(value: unknown, strict: boolean): string {
-  let json: string | undefined;
-  try {
-    json = JSON.stringify(value) as string | undefined;
-  } catch (cause) {
-    throw new QuorateError(
-      'invalid-argument',
-      `The value cannot be serialized as JSON: ${String(cause)}`,
-      {
-        cause,
-      },
-    );
-  }
-  const isLost = json === '{}' && /^(Map|Promise|Set)$/.test(tagOf(value));
-  if (json === undefined || isLost) {
-    const message = `A value of type ${tagOf(value)} cannot be serialized as JSON.`;
-    throw new QuorateError('invalid-argument', message + awaitAdvice(value));
-  }
-  // A replacer is slow, so it runs only if the content of an object may be missing.
-  if (json.includes('{}')) reportLostContent(value, strict);
-  return json;
-}
-
-/** JSON writes `{}` for an object whose content is not in its fields, such as a Map or an Error. The application may not need that part. */
-function reportLostContent(whole: unknown, strict: boolean): void {
-  let hasWarned = false;
-  JSON.stringify(whole, (field, value: unknown) => {
-    const type = tagOf(value);
-    if (hasWarned || type === 'Object' || !isObject(value) || ArrayBuffer.isView(value)) {
-      return value;
-    }
-    if (JSON.stringify(value) !== '{}') return value;
-    hasWarned = true;
-    warnOrReject(
-      strict,
-      `JSON stores the ${type} in ${field === '' ? 'the value' : `the field '${field}'`} as {}.${awaitAdvice(value) || ' To keep its content, convert it to an object, a list or text.'}`,
-      'The rest of the value is stored.',
-    );
-    return value;
-  });
 }
 
 // A node checks keys and values, too. These checks keep one wrong call from failing a whole batch.

@@ -1,7 +1,8 @@
 // The samples of docs/library/state-machine.md and docs/library/raft-node.md.
-import { createReadStream } from 'node:fs';
-import { rename, writeFile } from 'node:fs/promises';
+import { createReadStream, createWriteStream } from 'node:fs';
+import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
 import {
   type Command,
   fileLog,
@@ -132,7 +133,8 @@ export async function change(node: Node) {
 
 export async function backUp(node: Node, path: string) {
   await node.snapshot();
-  await writeFile(`${path}.partial`, node.exportSnapshot(), { mode: 0o600, flush: true });
+  const partial = createWriteStream(`${path}.partial`, { mode: 0o600, flush: true });
+  await pipeline(node.exportSnapshot(), partial);
   await rename(`${path}.partial`, path);
 }
 

@@ -1,4 +1,6 @@
+import { fsync } from 'node:fs';
 import { open } from 'node:fs/promises';
+import { promisify } from 'node:util';
 import { isWindows } from '@quorate/contract';
 import { hasCode } from './errors.js';
 
@@ -7,7 +9,8 @@ export async function syncDirectory(path: string): Promise<void> {
   // Windows syncs a directory only with write access. Its network drives then fail with EISDIR.
   const directory = await open(path, isWindows() ? 'r+' : 'r').catch(() => null);
   try {
-    await directory?.sync();
+    // The `FileHandle` of Yarn's Plug'n'Play cannot sync.
+    if (directory) await promisify(fsync)(directory.fd);
   } catch (error) {
     if (!['EINVAL', 'EISDIR', 'ENOTSUP', 'EPERM'].some((code) => hasCode(error, code))) throw error;
   } finally {

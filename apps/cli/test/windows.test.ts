@@ -2,6 +2,7 @@ import files from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
+import { spyOnSync } from '@quorate/test-kit/syncs';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { createFile } from '../src/backup-files.js';
 import { newPlan } from '../src/init/plan.js';
@@ -33,7 +34,7 @@ test('rejects an argument with a line break, at which cmd.exe would cut the comm
 async function saveDespite(code: string): Promise<string[]> {
   const folder = temporaryFolder(onTestFinished);
   const directory = await files.open(folder);
-  vi.spyOn(directory, 'sync').mockRejectedValue(Object.assign(new Error(code), { code }));
+  spyOnSync('fsync').mockRejectedValue(Object.assign(new Error(code), { code }));
   vi.spyOn(files, 'open').mockResolvedValue(directory);
   syncBuiltinESMExports();
   await createFile(folder, () => Promise.resolve({ path: join(folder, 'backup') }));

@@ -1,18 +1,15 @@
 import { fstatSync, readdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
-import { type FileHandle, open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { spyOnSync } from '@quorate/test-kit/syncs';
+import { expect, it, onTestFinished } from 'vitest';
 import { Draft } from './draft.js';
 
 /** Commits the draft. Returns the names that the folder had at its syncs, which are those that survive a power cut. */
 async function syncedStates(draft: Draft, folder: string): Promise<string[]> {
-  await using handle = await open(draft.dir);
   const states = new Set<string>();
-  const sync = vi.spyOn(Object.getPrototypeOf(handle) as FileHandle, 'sync');
-  onTestFinished(() => sync.mockRestore());
-  sync.mockImplementation(function (this: FileHandle) {
-    if (fstatSync(this.fd).ino === statSync(folder).ino) states.add(readdirSync(folder).join());
+  spyOnSync('fsync').mockImplementation((fd) => {
+    if (fstatSync(fd).ino === statSync(folder).ino) states.add(readdirSync(folder).join());
     return Promise.resolve();
   });
   await draft.commit();

@@ -1,6 +1,7 @@
-import { existsSync } from 'node:fs';
-import { rename, writeFile } from 'node:fs/promises';
+import { createWriteStream, existsSync } from 'node:fs';
+import { rename } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { pipeline } from 'node:stream/promises';
 import { shellWord } from '@quorate/contract';
 import type { RaftNode } from '@quorate/raft';
 import type { Config } from '../config/config.js';
@@ -48,7 +49,9 @@ async function saveOnRequest(node: RaftNode<unknown>, folder: string, file: stri
     if (!existsSync(folder)) continue;
     try {
       const { index } = await node.snapshot();
-      await writeFile(`${path}.partial`, node.exportSnapshot(), { mode: 0o600, flush: true });
+      // The `writeFile` of Yarn's Plug'n'Play takes no iterable.
+      const partial = createWriteStream(`${path}.partial`, { mode: 0o600, flush: true });
+      await pipeline(node.exportSnapshot(), partial);
       await rename(`${path}.partial`, path);
       log.warn(`saved the state up to entry ${index} in ${path}. Copy it out of the volume now.`);
       return;

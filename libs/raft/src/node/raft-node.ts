@@ -354,7 +354,7 @@ export class RaftNode<Result> implements AsyncDisposable {
    * @example
    * ```ts
    * await node.snapshot(); // Otherwise the backup lacks the writes since the latest snapshot.
-   * await writeFile('backup.partial', node.exportSnapshot(), { mode: 0o600, flush: true });
+   * await pipeline(node.exportSnapshot(), createWriteStream('backup.partial', { mode: 0o600, flush: true }));
    * await rename('backup.partial', 'backup.snapshot');
    * ```
    */

@@ -6,10 +6,11 @@ import {
   realpathSync,
   statSync,
 } from 'node:fs';
-import { type FileHandle, open, readlink } from 'node:fs/promises';
+import { readlink } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { spyOnSync } from '@quorate/test-kit/syncs';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { noConfiguration } from '../core/configuration.js';
 import { fileLog, fileSnapshots } from './disk-stores.js';
 
@@ -18,22 +19,19 @@ const meta = { index: 1, term: 1, configuration: noConfiguration };
 /** Real stores. `synced` has what each sync has covered: the size of a file, or the names in a directory. */
 async function watchedVolume() {
   const root = realpathSync(temporaryFolder(onTestFinished));
-  await using handle = await open(root);
-  const prototype = Object.getPrototypeOf(handle) as FileHandle;
   const synced: [path: string, content: number | string[]][] = [];
-  const watch = (name: 'sync' | 'datasync') => {
-    const original = prototype[name];
-    const spy = vi.spyOn(prototype, name).mockImplementation(async function (this: FileHandle) {
-      const path = readlinkSync(`/proc/self/fd/${this.fd}`);
+  const watch = (name: 'fsync' | 'fdatasync') => {
+    const spy = spyOnSync(name);
+    const original = spy.getMockImplementation()!;
+    return spy.mockImplementation(async (fd) => {
+      const path = readlinkSync(`/proc/self/fd/${fd}`);
       const stats = statSync(path);
       const content = stats.isDirectory() ? readdirSync(path) : stats.size;
-      await original.call(this);
+      await original(fd);
       synced.push([relative(root, path), content]);
     });
-    onTestFinished(() => spy.mockRestore());
-    return spy;
   };
-  const spies = { sync: watch('sync'), datasync: watch('datasync') };
+  const spies = { fsync: watch('fsync'), fdatasync: watch('fdatasync') };
   const log = fileLog({ dir: join(root, 'data/n1') });
   const snapshots = fileSnapshots({ dir: join(root, 'snapshots') });
   await snapshots.open((await log.open('n1')).identity);
@@ -76,7 +74,7 @@ describe.runIf(process.platform === 'linux')('on a real disk', () => {
     expect(synced.slice(at)).toContainEqual(['snapshots', expect.arrayContaining([name])]);
   });
 
-  test.each(['sync', 'datasync'] as const)(
+  test.each(['fsync', 'fdatasync'] as const)(
     'a failed %s fails a snapshot and an identity change',
     async (name) => {
       const { log, snapshots, spies } = await watchedVolume();

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { write } from 'node:fs';
+import { fdatasync, fsync, write } from 'node:fs';
 import {
   constants,
   link,
@@ -43,14 +43,14 @@ export const diskFiles: VolumeFiles = {
   syncDirectory,
 };
 
-/** Takes less time than `FileHandle.write`, but the handle does not know of it. */
 const writeAt = promisify(write);
 
+/** Writes and syncs by descriptor: `FileHandle.write` is slower, and the `FileHandle` of Yarn's Plug'n'Play cannot sync. */
 class DiskFile implements VolumeFile {
   private readonly handle: FileHandle;
-  /** -1 from the call of `close` on, so that later writes fail. */
+  /** -1 from the call of `close` on, so that later writes and syncs fail. */
   private fd: number;
-  private lastWrite: Promise<{ bytesWritten: number }> | undefined;
+  private readonly inFlight = new Set<Promise<unknown>>();
 
   constructor(handle: FileHandle) {
     this.handle = handle;
@@ -76,22 +76,27 @@ class DiskFile implements VolumeFile {
     let done = 0;
     while (done < bytes.length) {
       const left = bytes.length - done;
-      this.lastWrite = writeAt(this.fd, bytes, done, left, position + done);
-      const { bytesWritten } = await this.lastWrite;
+      const writing = writeAt(this.fd, bytes, done, left, position + done);
+      const { bytesWritten } = await this.track(writing);
       if (bytesWritten === 0) throw new Error('the file system wrote 0 bytes');
       done += bytesWritten;
     }
   }
 
   datasync(): Promise<void> {
-    return this.handle.datasync();
+    return this.track(promisify(fdatasync)(this.fd));
   }
 
-  /** Waits for the write in flight, which could otherwise reach the next file that gets this descriptor. */
+  /** Waits for the calls in flight, which could otherwise reach the next file that gets this descriptor. */
   async close(): Promise<void> {
     this.fd = -1;
-    await Promise.allSettled([this.lastWrite]);
+    await Promise.allSettled(this.inFlight);
     await this.handle.close();
+  }
+
+  private track<T>(call: Promise<T>): Promise<T> {
+    this.inFlight.add(call);
+    return call.finally(() => this.inFlight.delete(call));
   }
 }
 
@@ -131,7 +136,7 @@ async function makeDirectory(path: string): Promise<void> {
 async function syncDirectory(path: string): Promise<void> {
   const handle = await open(path, directorySyncFlags());
   try {
-    await handle.sync();
+    await promisify(fsync)(handle.fd);
   } catch (error) {
     throw explainDirectorySync(error, path);
   } finally {

@@ -2,6 +2,7 @@ import files from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
+import { spyOnSync } from '@quorate/test-kit/syncs';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { realTime } from '../../platform.js';
 import { diskFiles } from './disk-files.js';
@@ -59,7 +60,7 @@ test.each([
 
 test('on Windows, syncs a directory with write access, and neither retries nor hides a failure', async () => {
   const handle = await files.open(dir);
-  const sync = vi.spyOn(handle, 'sync').mockRejectedValueOnce(systemError('EPERM'));
+  const sync = spyOnSync('fsync').mockRejectedValueOnce(systemError('EPERM'));
   const open = spyOn('open').mockResolvedValue(handle);
   await expect(diskFiles.syncDirectory(dir)).rejects.toThrow('EPERM');
   expect(open).toHaveBeenCalledWith(dir, 'r+');
@@ -75,7 +76,7 @@ test('on Windows, does not report a new directory as durable if its parent canno
 
 test('on Windows, rejects a volume on a network drive, and names the cause', async () => {
   const handle = await files.open(dir);
-  vi.spyOn(handle, 'sync').mockRejectedValue(systemError('EISDIR'));
+  spyOnSync('fsync').mockRejectedValue(systemError('EISDIR'));
   spyOn('open').mockResolvedValue(handle);
   await expect(diskFiles.makeDirectory(join(dir, 'volume'))).rejects.toThrow(
     /cannot sync a directory.*network drive.*local disk/,

@@ -6,13 +6,14 @@ import { root, say } from './workspace.mjs';
 
 /**
  * Runs a task under a lock, because two installs or builds at the same time in one checkout break each other.
- * @param lock path of the lock file, which contains the pid of the process that holds the lock
+ * @param lock path of the lock file, which contains the pid and the start time of the process that holds the lock
  */
 export async function exclusively(task, lock = join(root, '.nx', 'prepare.lock')) {
   mkdirSync(dirname(lock), { recursive: true });
-  // The pid is written to another file first, so that the lock file is never empty.
-  const pidFile = `${lock}.${process.pid}`;
-  writeFileSync(pidFile, String(process.pid));
+  const holder = `${process.pid}-${startTimeOf(process.pid)}`;
+  // The holder is written to another file first, so that the lock file is never empty.
+  const pidFile = `${lock}.${holder}`;
+  writeFileSync(pidFile, holder);
   try {
     await acquire(lock, pidFile);
   } finally {
@@ -39,7 +40,7 @@ async function acquire(lock, pidFile) {
       await exclusively(() => isStale(lock) && unlinkSync(lock), `${lock}.stale`);
     } else {
       if (!isReported) {
-        say(`Waiting for process ${holderPid(lock)}, which is installing or building.`);
+        say(`Waiting for process ${holderOf(lock)?.pid} to install or build. It holds ${lock}.`);
       }
       isReported = true;
       await sleep(200);
@@ -47,13 +48,22 @@ async function acquire(lock, pidFile) {
   }
 }
 
-/**
- * Whether the process that acquired the lock has ended. After a reboot another process may have its pid, so a
- * lock that is older than the boot is always stale.
- */
+/** Whether the process that acquired the lock has ended. After a reboot or a container's restart, another process may have its pid. */
 function isStale(lock) {
-  const holder = holderPid(lock);
-  return holder !== null && (!isAlive(holder) || isOlderThanBoot(lock));
+  const holder = holderOf(lock);
+  if (holder === null) return false;
+  const startTime = startTimeOf(holder.pid);
+  const isReused = startTime !== '' && startTime !== holder.startTime;
+  return isReused || !isAlive(holder.pid) || isOlderThanBoot(lock);
+}
+
+/** Field 22 of proc_pid_stat(5). Empty if the system does not show it. */
+function startTimeOf(pid) {
+  try {
+    return readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1).split(' ')[19];
+  } catch {
+    return '';
+  }
 }
 
 function isOlderThanBoot(lock) {
@@ -61,8 +71,9 @@ function isOlderThanBoot(lock) {
   return orNull(() => statSync(lock).mtimeMs < bootedAt) ?? false;
 }
 
-function holderPid(lock) {
-  return orNull(() => Number(readFileSync(lock, 'utf8')));
+function holderOf(lock) {
+  const fields = orNull(() => readFileSync(lock, 'utf8').split('-'));
+  return fields && { pid: Number(fields[0]), startTime: fields[1] };
 }
 
 /** Calls `use`; returns null when the lock file does not exist any more. */

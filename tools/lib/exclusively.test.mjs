@@ -1,35 +1,54 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { temporaryFolder } from '../test-kit/index.mjs';
+import { Program, temporaryFolder } from '../test-kit/index.mjs';
 import { exclusively } from './exclusively.mjs';
 
 const withLock = (work) => work(join(temporaryFolder(after), 'lock'));
 
-test('a task waits until the process that holds the lock has ended', () =>
+/** A process that keeps the lock until it is killed. */
+function holder(lock) {
+  const program = `import { exclusively } from '${new URL('./exclusively.mjs', import.meta.url)}';
+    await exclusively(() => new Promise(() => setInterval(console.log, 10, 'acquired')), '${lock}');`;
+  const started = Program.node(['--input-type=module', '-e', program]);
+  after(() => started.stop());
+  return started;
+}
+
+test('a task waits until the holder of the lock has ended, and names the holder and the lock file', () =>
   withLock(async (lock) => {
-    const holder = spawn('sleep', ['60']);
-    await once(holder, 'spawn');
-    writeFileSync(lock, String(holder.pid));
-    let ran = false;
-    const task = exclusively(async () => (ran = true), lock);
-    await new Promise((resolve) => setImmediate(resolve));
-    assert.equal(ran, false);
-    holder.kill();
-    await task;
-    assert.equal(ran, true);
-    assert.equal(existsSync(lock), false);
+    const first = holder(lock);
+    await first.printed('acquired');
+    const second = holder(lock);
+    await second.printed(lock);
+    assert.match(second.output, new RegExp(`^Waiting for process ${first.pid} .*\n?$`));
+    await first.end('SIGKILL');
+    await second.printed('acquired');
   }));
+
+test(
+  'a lock is stale if another process has got the pid of its holder',
+  { skip: process.platform !== 'linux' },
+  () =>
+    withLock(async (lock) => {
+      const killed = holder(lock);
+      await killed.printed('acquired');
+      await killed.end('SIGKILL');
+      writeFileSync(lock, readFileSync(lock, 'utf8').replace(killed.pid, process.pid));
+      await holder(lock).printed('acquired');
+    }),
+);
 
 test('a lock that is older than the last boot is stale, even if its pid is in use', () =>
   withLock(async (lock) => {
-    writeFileSync(lock, String(process.pid));
+    await holder(lock).printed('acquired');
     utimesSync(lock, 1, 1);
     assert.equal(await exclusively(async () => 'ran', lock), 'ran');
+    assert.equal(existsSync(lock), false);
   }));
 
 test('the lock is released after a failed task', () =>

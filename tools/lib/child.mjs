@@ -30,7 +30,8 @@ export function ended(child) {
 export async function run(command, args, { env = {}, stdout = 'inherit' } = {}) {
   const child = spawnProgram(command, args, {
     cwd: root,
-    env: { ...process.env, ...env },
+    // Vite and Vitest choose the right NODE_ENV only if it is unset.
+    env: { ...process.env, NODE_ENV: undefined, ...env },
     stdio: ['ignore', stdout, 'inherit'],
   });
   const { code, stopped } = await ended(child).catch((error) => {

@@ -117,8 +117,6 @@ function environment() {
     NODE_EXTRA_CA_CERTS: '',
     QUORATE_NPM_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '',
     NX_DAEMON: 'false',
-    // The compiler and the linter are written in Go. They end soon, so they need not collect garbage as often.
-    GOGC: '400',
     // Several runners share the terminal, so none may redraw it.
     NX_TUI: 'false',
     PLAYWRIGHT_FORCE_TTY: '0',

@@ -21,6 +21,9 @@ const isListed = initialMembers.some((each) => each.id === id);
 const joined = [];
 let wasAsked = false;
 
+if (FAKE_NODE === 'sends other messages') {
+  for (const message of [{ 'watch:import': ['a.js'] }, 'text', null]) process.send(message);
+}
 if (FAKE_NODE === 'crashes') {
   console.error('the disk is on fire');
   process.exit(7);

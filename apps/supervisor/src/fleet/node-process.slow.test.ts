@@ -97,6 +97,12 @@ it('counts its restarts, and runs in a new process after each', async () => {
   expect(node.pid).not.toBe(pid);
 });
 
+it('starts despite other IPC messages, such as those of `node --watch`', async () => {
+  const { node } = await nodeProcess('sends other messages');
+  await node.start();
+  expect(node.state).toBe('running');
+});
+
 it('fails to start with the cause that the node gives', async () => {
   const { node } = await nodeProcess('finds its port in use');
   await expect(node.start()).rejects.toThrow(/^n1 did not start: port \d+ is in use\.$/);

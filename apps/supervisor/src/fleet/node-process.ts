@@ -235,10 +235,11 @@ export class NodeProcess {
       this.#log.add(`the process could not be started: ${error.message}`);
       if (child.pid === undefined) this.#ended(child, null, null);
     });
-    child.once('message', (message: 'ready' | { readonly startFailure: string }) => {
+    // Below `node --watch`, Node.js sends its own messages on this channel too.
+    child.on('message', (message: 'ready' | { readonly startFailure?: string } | null) => {
       if (this.#child !== child) return;
       if (message !== 'ready') {
-        this.#startFailure = message.startFailure;
+        this.#startFailure ??= message?.startFailure ?? null;
         return;
       }
       this.#serves = true;

@@ -196,6 +196,20 @@ it('`members add` and the log warn that a member was replaced, with a command th
   await statusShows(n2, '2 of 2 voters');
 });
 
+it('`/join` and `changeMembers` return the warning about a replaced member, and none for a retry', async () => {
+  const [n1, n2] = await startThree();
+  const duplicate = await startSpare({ RAFT_NODE_ID: 'n2' });
+  const join = () => success(n1.fetch(`/join?nodeId=n2&raftPort=${duplicate.raftPort}`));
+  const replaced = ({ raftPort }: HostedNode) => ({
+    warnings: [containing(`has replaced the member n2 at 127.0.0.1:${raftPort}`)],
+  });
+  expect(await join()).toMatchObject(replaced(n2));
+  await statusShows(n1, '3 of 3 voters');
+  expect(await join()).not.toHaveProperty('warnings');
+  const undo = await quorate(n1, `members add n2 127.0.0.1:${n2.raftPort} --json`);
+  expect(JSON.parse(undo.output)).toMatchObject(replaced(duplicate));
+});
+
 it('`status` does not mistake a replaced node for the member with its id', async () => {
   const { n1, n2, duplicate } = await replaceRunningVoter();
   const { configurationIndex } = await n2.status();

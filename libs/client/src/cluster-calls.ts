@@ -1,8 +1,8 @@
 import {
   isSameNode,
   MemberList,
+  MembersChanged,
   NodeStatus,
-  Written,
   type Member,
   type MemberChange,
 } from '@quorate/contract';
@@ -81,11 +81,11 @@ export abstract class ClusterCalls {
   async changeMembers(
     changes: readonly MemberChange[],
     options: ChangeMembersOptions = {},
-  ): Promise<Written> {
+  ): Promise<MembersChanged> {
     checkOptions('changeMembers', options, this.strict);
     must(Array.isArray(changes), 'The changes must be a list.');
     const json = { changes, expectedIndex: options.expectedIndex };
-    return this.json({ method: 'POST', path: '/members/changes', json }, Written, options);
+    return this.json({ method: 'POST', path: '/members/changes', json }, MembersChanged, options);
   }
 
   /** Without `to`, the voter with the most up-to-date log becomes the leader. Returns the old leader's status. */

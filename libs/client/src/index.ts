@@ -9,6 +9,7 @@ export type {
   Member,
   MemberChange,
   MemberList,
+  MembersChanged,
   NodeStatus,
   PrefixLimit,
   PrefixLimitList,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Written } from './kv.js';
 import { Index } from './numbers.js';
 
 export const nodeIdPattern = /^[A-Za-z0-9._-]{1,63}$/;
@@ -37,6 +38,10 @@ export const MemberChanges = z.object({
   expectedIndex: Index.exactOptional(),
 });
 export type MemberChanges = z.infer<typeof MemberChanges>;
+
+/** Response to a membership change that can add a member. `warnings` names each member that an added node has replaced. */
+export const MembersChanged = Written.extend({ warnings: z.array(z.string()).optional() });
+export type MembersChanged = z.infer<typeof MembersChanged>;
 
 /** `POST /probe`: this node connects to a peer address and returns the identity of the node there. */
 export const ProbeRequest = z.object({ address: z.string() });

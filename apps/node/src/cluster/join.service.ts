@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { JoinQuery, MemberChange, Written } from '@quorate/contract';
+import type { JoinQuery, MemberChange, MembersChanged } from '@quorate/contract';
 import { addressOf, type Config, isHost } from '@quorate/embed/internals';
 import { badRequest, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
@@ -16,7 +16,7 @@ export class JoinService {
   ) {}
 
   /** Adds a member. A node without a cluster first creates one, but only if the new member can be reached. */
-  async join(query: JoinQuery, signal: AbortSignal): Promise<Written> {
+  async join(query: JoinQuery, signal: AbortSignal): Promise<MembersChanged> {
     const { nodeId: id, host = this.config.raft.advertise, raftPort, learner } = query;
     if (!isHost(host)) throw badRequest(`host='${host}' is not a host name or IP address.`);
     const changes: MemberChange[] = [

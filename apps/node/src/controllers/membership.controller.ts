@@ -5,6 +5,7 @@ import type {
   JoinQuery,
   MemberChanges,
   MemberList,
+  MembersChanged,
   Probed,
   ProbeRequest,
   WriteQuery,
@@ -43,7 +44,7 @@ export class MembershipController {
   join(
     @Query({ schema: routes.join.query }) query: JoinQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
-  ): Promise<Written> {
+  ): Promise<MembersChanged> {
     return this.joining.join(query, disconnectSignal(reply));
   }
 
@@ -52,7 +53,7 @@ export class MembershipController {
   joinByGet(
     @Query({ schema: routes.joinByGet.query }) query: JoinQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
-  ): Promise<Written> {
+  ): Promise<MembersChanged> {
     return this.join(query, reply);
   }
 
@@ -71,7 +72,7 @@ export class MembershipController {
     @Body({ schema: routes.changeMembers.body }) body: MemberChanges,
     @Query({ schema: routes.changeMembers.query }) query: WriteQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
-  ): Promise<Written> {
+  ): Promise<MembersChanged> {
     return this.membership.change(body, query, disconnectSignal(reply));
   }
 

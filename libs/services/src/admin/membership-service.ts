@@ -1,11 +1,11 @@
 import {
   type MemberChange,
   type MemberChanges,
+  type MembersChanged,
   type Probed,
   type ProbeRequest,
   replacementWarnings,
   type WriteQuery,
-  type Written,
 } from '@quorate/contract';
 import type { LocalIdentity, MembershipChanges, RaftNode } from '@quorate/raft';
 import { urlOf } from '../requests/raft-http-error.js';
@@ -24,7 +24,7 @@ export class MembershipService {
     { changes, ...condition }: MemberChanges,
     { forward }: WriteQuery,
     signal?: AbortSignal,
-  ): Promise<Written> {
+  ): Promise<MembersChanged> {
     const wanted = byKind(changes);
     const { findPeer } = this;
     const { members } = this.node.status.configuration;
@@ -41,8 +41,9 @@ export class MembershipService {
       ...condition,
       ...(signal && { signal }),
     });
-    for (const text of replacementWarnings(members, added)) this.warn?.(text);
-    return { index, term };
+    const warnings = replacementWarnings(members, added);
+    for (const text of warnings) this.warn?.(text);
+    return { index, term, ...(warnings.length > 0 && { warnings }) };
   }
 
   /** Returns the identity of the node at this address. */

@@ -290,15 +290,25 @@ export const routes = {
 
   // Members and leadership
   listMembers: { at: 'GET /members', permission: allReaders, answer: api.MemberList },
-  join: { at: 'POST /join', permission: operators, query: api.JoinQuery, answer: api.Written },
-  joinByGet: { at: 'GET /join', permission: operators, query: api.JoinQuery, answer: api.Written },
+  join: {
+    at: 'POST /join',
+    permission: operators,
+    query: api.JoinQuery,
+    answer: api.MembersChanged,
+  },
+  joinByGet: {
+    at: 'GET /join',
+    permission: operators,
+    query: api.JoinQuery,
+    answer: api.MembersChanged,
+  },
   probe: { at: 'POST /probe', permission: operators, body: api.ProbeRequest, answer: api.Probed },
   changeMembers: {
     at: 'POST /members/changes',
     permission: operators,
     query: api.WriteQuery,
     body: api.MemberChanges,
-    answer: api.Written,
+    answer: api.MembersChanged,
   },
   removeMember: {
     at: 'DELETE /members/:id',

@@ -1,23 +1,13 @@
-import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { embed } from '@quorate/embed';
 import { temporaryFolder, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { quorateAt, script } from './quorate.js';
-
-const commandsIn = (message: string) => [...message.matchAll(/`([^`]+)`/g)].map(([, one]) => one!);
-
-/** Runs a command as if it was pasted into a shell. */
-async function paste(command: string, cwd: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
-  const program = `quorate() { "${process.execPath}" "${script}" "$@"; }; ${command}`;
-  const options = { cwd, env: { PATH: process.env.PATH, ...env } };
-  return (await promisify(execFile)('bash', ['-c', program], options)).stdout;
-}
+import { commandsIn, paste } from './advice.js';
+import { quorateAt } from './quorate.js';
 
 /** An application that runs alone, without a server, in a directory whose name needs quotes. */
 function application() {

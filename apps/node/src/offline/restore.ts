@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { type Config, storesOf } from '@quorate/embed/internals';
 import { refuseFolder } from '@quorate/http';
 import { RaftNode } from '@quorate/raft';
@@ -26,7 +26,17 @@ export async function restore(config: Config, file: string, address?: string): P
       ? `${config.id} has ${data}\n${listedSteps(config, restored.formerMembers)}`
       : `${config.id} is the first member of a new cluster, at ${restored.address}, with ${data}\n` +
         `Start this node. Then join nodes with empty volumes to it.\n`;
-  return { facts: { id: config.id, ...restored }, text };
+  return { facts: { id: config.id, ...restored }, text: text + otherVolumes(config) };
+}
+
+/** An embedded node and the local cluster have other default volumes, and would start without the restored data. */
+function otherVolumes({ id, volumeDir }: Config): string {
+  if (volumeDir !== join('.quorate', id)) return '';
+  return [
+    '\nOnly `quorate node` reads this volume by default.',
+    `For an embedded node: stop the application, move \`.quorate-state\` away if it exists, and repeat the restore in its directory with \`RAFT_VOLUME_DIR=.quorate-state/${id}\`.`,
+    'For the local cluster: run `quorate start` if it has never run here, stop it, move `.quorate/volumes` away, and repeat the restore with `RAFT_NODE_ID=n1 RAFT_VOLUME_DIR=.quorate/volumes/n1`.\n',
+  ].join('\n');
 }
 
 /** The list decides who founds the cluster. A node in it that no longer exists would keep all others waiting. */

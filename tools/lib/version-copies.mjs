@@ -12,6 +12,7 @@ const copies = {
   'deploy/kubernetes-backup.yaml': inImageTag,
   'deploy/kubernetes-restore.yaml': inImageTag,
   'docs/operations/deploy.md': inImageTag,
+  'libs/embed/src/version.ts': /(?<=version = ')[^']+/g,
   'libs/nest/package.json': inManifest,
   'libs/raft/package.json': inManifest,
 };

@@ -13,10 +13,13 @@ test("each copy of the version equals the one in the root's package.json", () =>
   assert.deepEqual(outdated, [], `Run \`npm run version\` to update ${outdated.join(', ')}.`);
 });
 
-test('a new version reaches each manifest that has one, and each file that names the image', () => {
+test('a new version reaches each manifest that has one, the embedded node, and each file that names the image', () => {
   const copy = /^ {2}"version": "|quorate-node:\d/m;
   const files = repositoryFiles()
     .filter((file) => /\/package\.json$|^(deploy|docs)\//.test(file))
     .filter((file) => copy.test(readFileSync(join(root, file), 'utf8')));
-  assert.deepEqual(filesOf(outdatedCopies('99.0.0')), files.sort());
+  assert.deepEqual(
+    filesOf(outdatedCopies('99.0.0')),
+    [...files, 'libs/embed/src/version.ts'].sort(),
+  );
 });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { eventually, freePorts, temporaryFolder } from '@quorate/test-kit';
 import { warnings as processWarnings } from '@quorate/test-kit/warnings';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import manifest from '../../../package.json' with { type: 'json' };
 import { readApplicationConfig } from './config/application-config.js';
 import { embed, type EmbedOptions, Replicated, StartError } from './index.js';
 import { Stock } from './states/test/cluster.js';
@@ -65,6 +66,16 @@ it('in production, a node warns if it runs alone by default, and keeps its data 
   expect(texts).toEqual([]);
   await run({ variables: { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) } });
   expect(texts).toEqual([expect.stringMatching(/CLUSTER BY ITSELF.*url.*RAFT_BOOTSTRAP=on/)]);
+});
+
+it('the status of an embedded node has its version, and says why it is not ready', async () => {
+  const { open } = await places();
+  const { app } = await open(1, 2);
+  const { version, unreadiness } = await app.db.status();
+  expect(version).toBe(manifest.version);
+  expect(unreadiness).toContain('n1 belongs to no cluster yet');
+  await open(2, 2);
+  await eventually(async () => expect((await app.db.status()).unreadiness).toBeNull());
 });
 
 it('a single node keeps its keys and states, and later becomes one of two', async () => {

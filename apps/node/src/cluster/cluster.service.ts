@@ -5,7 +5,6 @@ import { errorBody, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import { CONFIG, READ_STATUS, STOP_SIGNAL } from '../injection-tokens.js';
 import { ProcessService } from '../process/process.service.js';
-import { versions } from '../version.js';
 import { TokenChecks } from './token-checks.js';
 
 /** Status and readiness of this node. */
@@ -22,8 +21,7 @@ export class ClusterService {
 
   get status(): NodeStatus {
     const status = { ...this.readStatus(), processControl: this.processes.control };
-    const { unreadiness } = this.raft;
-    return { ...status, version: versions.version, unreadiness, ...this.tokenChecks.of(status) };
+    return { ...status, ...this.tokenChecks.of(status) };
   }
 
   /** What the autopilot of this node would do now about members that have failed. */

@@ -12,6 +12,7 @@ import type { EmbedOptions } from '../options.js';
 import * as realTimers from '../real-timers.js';
 import type { NodeMachine } from '../states/node-machine.js';
 import type { Certificates } from '../tls/certificate.js';
+import { version } from '../version.js';
 import { warnOfEmptyCluster, withRepairSteps } from './corrupt-volume.js';
 import { DelayWatch } from './delay-watch.js';
 import { skipAdvice } from './failures.js';
@@ -79,6 +80,8 @@ export async function openNode(
       certificateWarnings: certificates.warnings,
       isCertificateFileInvalid: certificates.isFileInvalid,
       awaited: node.status.awaited,
+      unreadiness: node.unreadiness,
+      version,
       ...health.status,
       ...(config.holdFeatures && { heldFeatures: heldFeatures(node) }),
     }),

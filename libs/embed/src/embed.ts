@@ -81,8 +81,8 @@ export class StartError extends Error {
 
 /**
  * Starts a whole node in this process, with the environment variables of `quorate node`. Without them, it is a single-node cluster.
- * Resolves when its volume is loaded, and does not wait for other nodes. The last writes, and log entries beyond the first
- * 32 small ones, may not be applied yet. Only a linearizable read waits for them.
+ * Resolves when its volume is loaded, and does not wait for other nodes. After a restart, the node may still be replaying
+ * its log, or may not know yet that the latest writes are committed. Only a linearizable read waits for those writes.
  * @throws StartError; you can then call it again with the same states
  * @example
  * ```ts

@@ -33,7 +33,7 @@ export interface LogPlace {
 
 /**
  * The state that the cluster replicates. Every node applies the same commands in the same order, so `apply` must depend
- * only on the state and the command: no clock, no randomness, no I/O (paper §2).
+ * only on the state and the command: no clock, no randomness, no I/O except to its own state (paper §2).
  *
  * The state must be empty at each start, even if it is stored in a database. The node rebuilds it from the latest snapshot
  * and the log, so with a database that is kept across restarts, commands can be applied twice.

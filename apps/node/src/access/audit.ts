@@ -5,7 +5,7 @@ import {
   type NestInterceptor,
   type OnModuleDestroy,
 } from '@nestjs/common';
-import { maxKeyBytes, type BatchRequest } from '@quorate/contract';
+import { maxKeyBytes, type BatchRequest, type WriteQuery } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
 import type { RawQuery } from '@quorate/http';
 import { checkRole, type EndingOptions, type Outcome } from '@quorate/services';
@@ -124,10 +124,10 @@ function senderOf({ token, senderAddress }: AuditedRequest) {
 }
 
 /** Like `withCaller`, for a request that ends a lease or lock. */
-export function withEnding<Query extends EndingOptions>(
+export function withEnding<Query extends WriteQuery>(
   request: FastifyRequest,
   query: Query,
-): Query {
+): Query & EndingOptions {
   return { ...withCaller(request, query), onEnded: (owner: string) => noteEnding(request, owner) };
 }
 

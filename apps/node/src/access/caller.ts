@@ -15,7 +15,7 @@ export function withCaller<Options extends object>(
 /** The options of a write, from the sender, the parameters and the headers of its request. */
 export function writeOptionsOf(
   request: FastifyRequest,
-  query: Parameters<typeof writeOptions>[0],
+  query: Omit<Parameters<typeof writeOptions>[0], 'caller'>,
 ): WriteOptions {
   return writeOptions(withCaller(request, query), request.headers);
 }

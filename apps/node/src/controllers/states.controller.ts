@@ -16,6 +16,7 @@ import type { StateSummary } from '@quorate/raft/internals';
 import { checkRead, KvService, mayRead } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
 import type { FastifyRequest } from 'fastify';
+import { withCaller } from '../access/caller.js';
 import { clusterErrors, Endpoint } from '../http/endpoint.js';
 import { withMemory } from '../http/request-memory.js';
 import { historyOf } from '../states/state-history.js';
@@ -34,14 +35,14 @@ export class StatesController {
   @Endpoint(routes.listStates, 'List typed states', { errors: clusterErrors })
   listStates(
     @Query({ schema: routes.listStates.query }) query: ReadQuery,
-    @Req() { token }: FastifyRequest,
+    @Req() request: FastifyRequest,
   ): Promise<StateList> {
     const list = () => ({
       items: this.machine.states
-        .filter(({ name }) => mayRead(token, name))
+        .filter(({ name }) => mayRead(request.token, name))
         .map(({ root: _, ...summary }) => summary),
     });
-    return this.kv.read(list, query);
+    return this.kv.read(list, withCaller(request, query));
   }
 
   @Get(':name')

@@ -70,7 +70,7 @@ describe('the client in the process', () => {
 
   it('gets a long session only while the cluster has room for many more', async () => {
     const { batch } = await open();
-    const openLong = () => batch.openSession({ forward: true, ttlMs: 600_000 });
+    const openLong = () => batch.openSession({ forward: true, caller: undefined, ttlMs: 600_000 });
     expect(await openLong()).toMatchObject({ ttlMs: 600_000 });
     for (let round = 0; round < 5; round++) {
       await Promise.all(Array.from({ length: 1000 }, openLong));
@@ -175,7 +175,7 @@ describe('the client of a follower in the process', () => {
       onTestFinished(untap);
     });
     await Promise.race([isCut, counting]);
-    await leader.kv.remove('none', { forward: true }).catch(() => undefined);
+    await leader.kv.remove('none', { forward: true, caller: undefined }).catch(() => undefined);
     cluster.cut(leader, other);
     await vi.waitUntil(
       () => [follower, other].some(({ node }) => node.status.role === 'leader'),

@@ -92,7 +92,7 @@ async function get(
   key: string,
   consistency: Consistency,
 ): Promise<FoundValue | null> {
-  const [stored] = await kv.getMany([key], { consistency, forward: true });
+  const [stored] = await kv.getMany([key], { consistency, forward: true, caller: undefined });
   if (stored instanceof HttpError) throw stored;
   return stored === undefined ? null : foundValue(stored);
 }
@@ -120,7 +120,7 @@ async function watch(
   query: WatchQuery,
   signal: AbortSignal,
 ): Promise<Response> {
-  const request = await watches.prepare(query);
+  const request = await watches.prepare(query, undefined);
   signal.throwIfAborted();
   let opened: Watch;
   const events = new ReadableStream<Uint8Array>(

@@ -50,7 +50,7 @@ export class RoomWarnings {
 
   /** Empty if there is no large folder, or if the node cannot read now. */
   async #largestFolder(): Promise<string> {
-    const query = { limit: 1, consistency: 'local', forward: false } as const;
+    const query = { limit: 1, consistency: 'local', forward: false, caller: undefined } as const;
     const folder = dominantFolder(await this.usage.usage(query).catch(() => null));
     return folder === undefined ? '' : `${largestFolderText(folder)} `;
   }

@@ -109,7 +109,7 @@ export class BatchService {
     const refused = withoutRoom(writes, maxBatchBytes, (key) =>
       this.kv.localValueBytes(key, caller),
     );
-    const lists = writes.length > 1 ? this.kv.writeLists({ forward }) : undefined;
+    const lists = writes.length > 1 ? this.kv.writeLists({ forward, caller }) : undefined;
     return Promise.all(
       writes.map(async (write) => {
         try {

@@ -83,7 +83,7 @@ export class LeaseService {
       ...renewal,
       requests: this.machine.store.locks.requestsOf(renewal.id).map(({ request }) => request),
     });
-    const options = { forward, consistency: 'local', minIndex } as const;
+    const options = { forward, caller, consistency: 'local', minIndex } as const;
     const list = () => ({
       items: renewed.map(withRequests),
       configurationIndex: this.node.status.configuration.index,

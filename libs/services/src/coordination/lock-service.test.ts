@@ -13,7 +13,7 @@ async function oneWaiting(isAbandoned = () => false) {
   for (const lease of [store.lease(), store.lease()]) store.acquire(lease);
   const kv: Pick<KvService, 'read' | 'write'> = { read: vi.fn(), write: vi.fn() };
   const service = new LockService({ unreadiness: null }, kv, store.machine, new Budget(3000));
-  const query = { lease: 2, request: 1, forward: true };
+  const query = { lease: 2, request: 1, forward: true, caller: undefined };
   const acquire = () =>
     service.acquire('job', text(''), query, isAbandoned).catch((error: unknown) => error);
   const waiting = acquire();
@@ -44,7 +44,7 @@ it('a node without room for a wait still grants a lock that needs none', async (
   const write = vi.fn().mockImplementation(() => store.acquire(lease));
   const node = { unreadiness: null };
   const service = new LockService(node, { read: vi.fn(), write }, store.machine, new Budget(0));
-  const query = { lease, request: 1, forward: true };
+  const query = { lease, request: 1, forward: true, caller: undefined };
   expect(await service.acquire('job', text(''), query, () => false)).toMatchObject({ lease });
 });
 

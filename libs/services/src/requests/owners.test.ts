@@ -67,7 +67,11 @@ it('the owner is reported when it is unknown whether its lease has ended', async
   const lost = new RaftError('no-leader', '', { outcome: 'unknown', retryable: true });
   const [kv, onEnded] = [{ write: () => Promise.reject(lost) }, vi.fn()];
   const revoke = { type: 'revoke-lease', lease: 1 } as const;
-  const ending = writeEnding(kv, store.machine.store, revoke, { forward: true, onEnded });
+  const ending = writeEnding(kv, store.machine.store, revoke, {
+    forward: true,
+    caller: undefined,
+    onEnded,
+  });
   await expect(ending).rejects.toBe(lost);
   expect(onEnded).toHaveBeenCalledWith('bob');
 });

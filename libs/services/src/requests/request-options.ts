@@ -11,8 +11,8 @@ import type { WriteLists } from './write-lists.js';
 export interface RequestOptions {
   /** Whether this node may forward the request to the leader. */
   readonly forward: boolean;
-  /** undefined on a node without tokens, and for the client in the node's process. */
-  readonly caller?: Principal | undefined;
+  /** undefined on a node without tokens, and for the client in the node's process. Required, because omitting it would skip the check of a token's scope. */
+  readonly caller: Principal | undefined;
   /** Where the request reserves what it reads. Without room, it fails before it has changed anything. */
   readonly memory?: MemoryAllowance | undefined;
 }

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { overloaded } from '../budget/budget.js';
 import { UsageService } from './usage-service.js';
 
-const options = { forward: true, consistency: 'local' } as const;
+const options = { forward: true, caller: undefined, consistency: 'local' } as const;
 const serviceOf = (machine: KvStateMachine) =>
   new UsageService({ read: (query) => Promise.resolve(query()) }, machine);
 const manyKeys = Array.from({ length: 2000 }, (_, i) => `k/${i}`);

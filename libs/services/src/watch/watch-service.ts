@@ -34,7 +34,7 @@ export class WatchService {
   /** Checks a request, and waits until this node is not behind any cursor. Pass the result to `hub.open`. */
   async prepare(
     query: WatchQuery,
-    caller?: Principal,
+    caller: Principal | undefined,
     lastEventId?: string,
   ): Promise<WatchRequest> {
     for (const name of namesOf(query)) checkRead(caller, name);

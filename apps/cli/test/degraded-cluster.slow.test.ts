@@ -210,6 +210,17 @@ it('`/join` and `changeMembers` return the warning about a replaced member, and 
   expect(JSON.parse(undo.output)).toMatchObject(replaced(duplicate));
 });
 
+it('a `/join` that replaces the contacted member times out with the warning, and logs it', async () => {
+  await using cluster = await Cluster.start(HostedNode, 3, { RAFT_ELECTION_MS: '1000-2000' });
+  const leader = await cluster.settled();
+  const follower = cluster.nodes.find((node) => node !== leader)!;
+  const { raftPort } = await startSpare({ RAFT_NODE_ID: follower.id });
+  const response = await follower.fetch(`/join?nodeId=${follower.id}&raftPort=${raftPort}`);
+  const undo = `quorate members add ${follower.id} 127.0.0.1:${follower.raftPort}`;
+  expect(await response.json()).toMatchObject({ outcome: 'unknown', message: containing(undo) });
+  expect(follower.output).toContain(undo);
+});
+
 it('`status` does not mistake a replaced node for the member with its id', async () => {
   const { n1, n2, duplicate } = await replaceRunningVoter();
   const { configurationIndex } = await n2.status();

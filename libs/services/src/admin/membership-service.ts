@@ -7,8 +7,9 @@ import {
   replacementWarnings,
   type WriteQuery,
 } from '@quorate/contract';
+import { HttpError } from '@quorate/http';
 import type { LocalIdentity, MembershipChanges, RaftNode } from '@quorate/raft';
-import { urlOf } from '../requests/raft-http-error.js';
+import { knownHttpError, urlOf } from '../requests/raft-http-error.js';
 
 /** The members of the cluster. */
 export class MembershipService {
@@ -36,14 +37,22 @@ export class MembershipService {
           })),
         )
       : [];
-    const { index, term } = await this.node.membership.change(wanted, {
-      forward,
-      ...condition,
-      ...(signal && { signal }),
-    });
     const warnings = replacementWarnings(members, added);
+    const { index, term } = await this.node.membership
+      .change(wanted, { forward, ...condition, ...(signal && { signal }) })
+      .catch((error: unknown) => this.#failWith(warnings, error));
     for (const text of warnings) this.warn?.(text);
     return { index, term, ...(warnings.length > 0 && { warnings }) };
+  }
+
+  /** Adds the warnings to an unknown outcome. A member that is itself replaced never learns that the change was committed. */
+  #failWith(warnings: readonly string[], cause: unknown): never {
+    const known = knownHttpError(cause);
+    if (known?.body.outcome !== 'unknown' || warnings.length === 0) throw cause;
+    const text = `Check \`quorate members\` at another member, because this may have happened: ${warnings.join(' ')}`;
+    this.warn?.(text);
+    const message = `${known.body.message} ${text}`;
+    throw new HttpError(known.status, { ...known.body, message }, { cause });
   }
 
   /** Returns the identity of the node at this address. */

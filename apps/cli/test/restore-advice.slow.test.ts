@@ -21,20 +21,32 @@ async function adviceFor(reader: string, cwd: string): Promise<string[]> {
   return commandsIn(lines.filter((line) => line.includes(reader)).join());
 }
 
-it('the advice of a restore into the default volume gives an embedded node the data', async () => {
-  const cwd = temporaryFolder(onTestFinished);
-  const application = `import { embed } from '${join(root, 'libs/embed/dist/index.js')}';
+it.each(['n1', 'web'])(
+  'the advice of a restore into the default volume gives the embedded node %s the data',
+  async (id) => {
+    const cwd = temporaryFolder(onTestFinished);
+    const named = {
+      RAFT_NODE_ID: id,
+      RAFT_INITIAL_MEMBERS: `${id}=127.0.0.1:${await freePorts(1)}`,
+    };
+    const env = id === 'n1' ? {} : named;
+    const application = `import { embed } from '${join(root, 'libs/embed/dist/index.js')}';
     const app = await embed();
+    await app.ready();
     console.log('a is ' + (await app.db.get('a')));
     await app.close();`;
-  await writeFile(join(cwd, 'app.mjs'), application);
-  const [folder, variables] = await adviceFor('embedded node', cwd);
-  expect(await paste('node app.mjs', cwd)).toContain('a is null');
+    await writeFile(join(cwd, 'app.mjs'), application);
+    const [folder, variables] = await adviceFor('embedded node', cwd);
+    expect(await paste('node app.mjs', cwd, env)).toContain('a is null');
 
-  const report = await paste(`mv ${folder} away && ${variables} ${restore}`, cwd);
-  expect(report).not.toContain('repeat the restore');
-  expect(await paste('node app.mjs', cwd)).toContain('a is restored');
-});
+    const report = await paste(
+      `mv ${folder} away && ${variables!.replaceAll('n1', id)} ${restore}`,
+      cwd,
+    );
+    expect(report).not.toContain('repeat the restore');
+    expect(await paste('node app.mjs', cwd, env)).toContain('a is restored');
+  },
+);
 
 it('the advice of a restore into the default volume gives the local cluster the data', async () => {
   const [cwd, port] = [temporaryFolder(onTestFinished), await freePorts(7)];
@@ -50,4 +62,10 @@ it('the advice of a restore into the default volume gives the local cluster the 
 
   await paste(`mv ${folder} away && ${variables} ${restore}`, cwd);
   expect(await startAndRead()).toBe('restored');
+});
+
+it('a second restore into the default volume fails, names that volume, and repeats the advice', async () => {
+  const cwd = temporaryFolder(onTestFinished);
+  await paste(restore, cwd);
+  await expect(paste(restore, cwd)).rejects.toThrow(/contains data.*\.quorate\/n1.*local cluster/s);
 });

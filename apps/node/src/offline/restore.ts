@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type Config, storesOf } from '@quorate/embed/internals';
 import { refuseFolder } from '@quorate/http';
-import { RaftNode } from '@quorate/raft';
+import { RaftError, RaftNode } from '@quorate/raft';
 import type { Report } from './report.js';
 
 /**
@@ -12,6 +12,7 @@ import type { Report } from './report.js';
  */
 export async function restore(config: Config, file: string, address?: string): Promise<Report> {
   const name = file === '-' ? 'standard input' : file;
+  const volume = `The volume is ${resolve(config.volumeDir)}.`;
   const restored = await RaftNode.restore({
     id: config.id,
     ...(address !== undefined && { address }),
@@ -19,8 +20,11 @@ export async function restore(config: Config, file: string, address?: string): P
     ...storesOf(config),
     source: chunksOf(file),
     name,
+  }).catch((cause: unknown) => {
+    if (!(cause instanceof RaftError && cause.code === 'already-bootstrapped')) throw cause;
+    throw new Error(`${cause.message} ${volume}\n${otherVolumes(config)}`.trimEnd(), { cause });
   });
-  const data = `the data from ${name}.\nIt includes the writes up to entry ${restored.index}, and no later ones. The volume is ${resolve(config.volumeDir)}.`;
+  const data = `the data from ${name}.\nIt includes the writes up to entry ${restored.index}, and no later ones. ${volume}`;
   const text =
     config.initialMembers.length > 1
       ? `${config.id} has ${data}\n${listedSteps(config, restored.formerMembers)}`
@@ -34,8 +38,8 @@ function otherVolumes({ id, volumeDir }: Config): string {
   if (volumeDir !== join('.quorate', id)) return '';
   return [
     '\nOnly `quorate node` reads this volume by default.',
-    `For an embedded node: stop the application, move \`.quorate-state\` away if it exists, and repeat the restore in its directory with \`RAFT_VOLUME_DIR=.quorate-state/${id}\`.`,
-    'For the local cluster: run `quorate start` if it has never run here, stop it, move `.quorate/volumes` away, and repeat the restore with `RAFT_NODE_ID=n1 RAFT_VOLUME_DIR=.quorate/volumes/n1`.\n',
+    `For an embedded node: stop the application, move \`.quorate-state\` away if it exists, and repeat the restore in its directory with \`RAFT_NODE_ID=${id} RAFT_VOLUME_DIR=.quorate-state/${id}\`. If no replica has the id ${id} and that volume, use the id and volume of one replica instead. Then start all replicas.`,
+    'For the local cluster: run `quorate start` if it has never run here, stop it, move `.quorate/volumes` away, and repeat the restore with `RAFT_NODE_ID=n1 RAFT_VOLUME_DIR=.quorate/volumes/n1`. Then start it again: its other nodes join by themselves.\n',
   ].join('\n');
 }
 

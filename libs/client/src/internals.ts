@@ -40,7 +40,7 @@ export {
   kindOf,
 } from './failures/failure-kind.js';
 export { type Backoff, backoffMs, retry, type RetryOptions } from './failures/retry.js';
-export { jsonOf } from './keys/json.js';
+export { jsonOf, warnOfJsonChanges } from './keys/json.js';
 export { checkContent, decodeValue, type EncodedValue, encodeValue } from './keys/values.js';
 export { type RoomShortage, roomShortage } from './limits/room-shortage.js';
 export { limitWarnings } from './limits/warnings.js';

@@ -23,11 +23,7 @@ export function jsonOf(value: unknown, strict: boolean): string {
   }
   // A replacer is slow, so it runs only if the content of an object may be missing.
   if (json.includes('{}')) reportLostContent(value, strict);
-  try {
-    warnOfChanges(value, '');
-  } catch {
-    // A getter may fail when it is read again. The JSON is complete, so the write continues.
-  }
+  warnOfJsonChanges(value);
   return json;
 }
 
@@ -50,10 +46,19 @@ function reportLostContent(whole: unknown, strict: boolean): void {
   });
 }
 
-/** Finds what JSON changes without leaving a `{}`. An object with its own `toJSON` decides what it stores, and may be circular. */
-function warnOfChanges(value: unknown, field: string | number): void {
+/** Warns of what JSON changes without leaving a `{}`. Never throws. Call it only for a value that `JSON.stringify` has accepted. */
+export function warnOfJsonChanges(value: unknown): void {
+  try {
+    visit(value, '');
+  } catch {
+    // A getter may fail when it is read again, which is no reason to fail the write.
+  }
+}
+
+/** An object with its own `toJSON` decides what it stores, and may be circular. */
+function visit(value: unknown, field: string | number): void {
   if (typeof value === 'number' && !Number.isFinite(value)) {
-    warnOfChange(String(Math.abs(value)), field, 'as null. Check the calculation, or store text');
+    warnOfChange(String(Math.abs(value)), field, 'as null. Use a finite number');
   }
   if (typeof value !== 'object' || value === null) return;
   if (typeof (value as Date).toJSON === 'function') {
@@ -61,14 +66,17 @@ function warnOfChanges(value: unknown, field: string | number): void {
       warnOfChange('an invalid Date', field, 'as null. Check what the Date was created from');
     }
   } else if (Array.isArray(value)) {
-    for (let i = 0; i < value.length; i++) warnOfChanges(value[i], i);
+    for (let i = 0; i < value.length; i++) visit(value[i], i);
   } else {
-    const names = Object.keys(value);
+    const errorFields = value instanceof Error && Object.keys(value);
     // An Error without any field is stored as `{}`, which has its own warning.
-    if (value instanceof Error && names.length > 0 && !names.includes('message')) {
+    if (errorFields && errorFields.length > 0 && !errorFields.includes('message')) {
       warnOfChange('an Error', field, 'without its message. Store error.message yourself');
     }
-    for (const name of names) warnOfChanges(value[name as keyof object], name);
+    // Each write runs this loop, which is faster than one with `Object.keys` or `Object.hasOwn`.
+    for (const name in value) {
+      if (Object.prototype.hasOwnProperty.call(value, name)) visit(value[name as never], name);
+    }
   }
 }
 

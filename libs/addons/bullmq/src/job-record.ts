@@ -1,5 +1,5 @@
 import type { QuorateError } from '@quorate/client';
-import { checkContent, isRefusal, kindOf } from '@quorate/client/internals';
+import { checkContent, isRefusal, kindOf, warnOfJsonChanges } from '@quorate/client/internals';
 import type { JobJson, JobProgress, JobsOptions, JobState, ParentKeys } from 'bullmq';
 import { escapedName } from './layout.js';
 
@@ -75,13 +75,15 @@ function checkSize(part: keyof typeof maxBytes, value: unknown): void {
 }
 
 /** @throws QuorateError `payload-too-large` */
-export function checkSizes({ id, name, opts, data, parent }: NewJob): void {
+export function checkNewJob({ id, name, opts, data, parent }: NewJob): void {
   for (const part of [id, parent?.id, opts.deduplication?.id] as (string | number | undefined)[]) {
     if (part) checkContent('id', String(part), maxIdBytes);
   }
   if (parent) escapedName(parent.queueKey);
   checkSize('name with the options', [name, opts]);
   checkSize('data', data);
+  // Redis rejects an option such as `attempts: Infinity`. Here it becomes null.
+  warnOfJsonChanges(opts);
 }
 
 /** @throws QuorateError `payload-too-large` */

@@ -1,6 +1,6 @@
 import { QuorateError } from '@quorate/client';
 import type { IQueueBackend, JobJson, JobsOptions } from 'bullmq';
-import { checkSizes, keyOfParent } from '../job-record.js';
+import { checkNewJob, keyOfParent } from '../job-record.js';
 import { Layout } from '../layout.js';
 import { add, type Added, type Addition } from '../rules/add.js';
 import { Refusal, refusals } from '../rules/refusals.js';
@@ -136,6 +136,6 @@ export class Producer {
 function additionOf(queue: string, json: JobJson, id: string | undefined): Addition {
   const { name, data, opts, timestamp, parent, repeatJobKey } = json;
   const job = { id: id ?? '', name, data, opts, timestamp, parent, repeatJobKey };
-  checkSizes(job);
+  checkNewJob(job);
   return { queue, job, isNumbered: !id };
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { JobSchedulerJobOptions, RepeatableOptions } from 'bullmq';
-import { checkSizes, isFinished } from '../job-record.js';
+import { checkNewJob, isFinished } from '../job-record.js';
 import { store } from './add.js';
 import type { QueueDraft } from './queue-draft.js';
 import { refusals } from './refusals.js';
@@ -123,7 +123,7 @@ function schedule(queue: QueueDraft, scheduler: Scheduler, given: JobSchedulerJo
   // BullMQ passes null for a missing offset.
   if (!opts.repeat.offset) delete opts.repeat.offset;
   const job = { id, name: repeat.name, data, opts, timestamp: queue.now };
-  checkSizes(job);
+  checkNewJob(job);
   saveScheduler(queue, scheduler);
   store(queue, { ...job, repeatJobKey: scheduler.id });
   return delay;

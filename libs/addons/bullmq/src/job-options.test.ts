@@ -1,0 +1,43 @@
+import { once } from 'node:events';
+import { embed } from '@quorate/embed';
+import { warnings } from '@quorate/test-kit/warnings';
+import { Queue, Worker } from 'bullmq';
+import { expect, it, onTestFinished } from 'vitest';
+import { createBackend } from './index.js';
+
+it('only a job option that JSON changes causes a warning, and the job is still added', async () => {
+  const node = await embed({ inMemory: true, strict: true });
+  const queue = new Queue('mail', { connection: {} }, createBackend(node.db));
+  onTestFinished(() => queue.close().then(() => node.close()));
+  const texts = warnings();
+
+  await queue.add('welcome', { score: NaN }, { attempts: 3, backoff: 100 });
+  await queue.upsertJobScheduler('daily', { pattern: '0 0 * * *' });
+  await queue.upsertJobScheduler('often', { every: 60_000 });
+  expect(texts).toEqual([]);
+
+  await queue.add('welcome', {}, { attempts: NaN });
+  await queue.upsertJobScheduler('endless', { every: 60_000, limit: Infinity });
+  expect(texts).toEqual([
+    expect.stringContaining("NaN in the field 'attempts'"),
+    expect.stringContaining("Infinity in the field 'limit'"),
+  ]);
+  expect(await queue.count()).toBe(5);
+});
+
+it.each([Infinity, { count: Infinity }, { age: Infinity }])(
+  'a job whose removeOnComplete is %o completes, and is kept',
+  async (removeOnComplete) => {
+    const node = await embed({ inMemory: true });
+    const [options, backend] = [{ connection: {} }, createBackend(node.db)];
+    const queue = new Queue('mail', options, backend);
+    const worker = new Worker('mail', () => Promise.resolve(), options, backend);
+    onTestFinished(() => Promise.all([worker.close(), queue.close()]).then(() => node.close()));
+    warnings();
+    for (const name of ['first', 'second', 'third']) {
+      await Promise.all([once(worker, 'completed'), queue.add(name, {}, { removeOnComplete })]);
+    }
+    await worker.close();
+    expect(await queue.getCompletedCount()).toBe(3);
+  },
+);

@@ -140,13 +140,12 @@ describe('writing to a log', () => {
     expect(await heldAfter('power-loss')).toEqual(['1/1 100', '2/1 20000', '3/1 100']);
   });
 
-  test('reports progress after each part of a large write and of a new segment', async () => {
+  test('reports progress after each sync of a large write and of a new segment', async () => {
     let parts = 0;
     await log.write(put(1, 3 * mebibyte), () => (parts += 1));
-    const syncs = operations.filter(({ kind }) => kind === 'datasync');
-    expect(syncs.length).toBeGreaterThan(6);
-    // One more sync writes the segment's header. It is small, so its progress is not reported.
-    expect(parts).toBe(syncs.length - 1);
+    const syncs = operations.filter(({ kind }) => kind === 'datasync' || kind === 'syncDirectory');
+    expect(syncs.length).toBeGreaterThan(8);
+    expect(parts).toBe(syncs.length);
   });
 
   test('refuses a second small write while one is in flight', async () => {

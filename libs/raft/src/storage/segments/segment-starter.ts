@@ -36,7 +36,7 @@ const firstBytes = 1024 * 1024;
 /** Starts new segments, one after the other. */
 export class SegmentStarter {
   readonly live: LiveSegments;
-  /** Called after each durable part of the next segment. */
+  /** Called after each sync for the next segment, so that several slow syncs do not add up to a stall. */
   progressed: () => void = () => undefined;
   private readonly settings: SegmentSettings;
   private readonly spares: SpareMaker;
@@ -102,8 +102,10 @@ export class SegmentStarter {
     try {
       await spare.write(encodeSegmentHeader(header), 0);
       await spare.datasync();
+      this.progressed();
       await files.rename(this.path(number, 'spare'), path);
       await files.syncDirectory(dir);
+      this.progressed();
     } catch (error) {
       await closeFailed(spare);
       throw error;

@@ -23,7 +23,7 @@ export class SpareMaker {
   private ready: Promise<Spare | null> | null = null;
   private closing = false;
 
-  /** @param progressed called after each durable slice of a spare */
+  /** @param progressed called after each sync for a spare */
   constructor(files: VolumeFiles, dir: string, free: FreeFiles, progressed: () => void) {
     this.files = files;
     this.dir = dir;
@@ -64,6 +64,7 @@ export class SpareMaker {
       const next = await files.create(this.path(number + 1));
       await next.close();
       await files.syncDirectory(dir);
+      this.progressed();
     } catch (error) {
       await closeFailed(file);
       throw error;

@@ -67,6 +67,8 @@ export interface Moment {
   readonly lab?: unknown;
   /** The run began in a link of 0.8. See `legacy/earlier-repairs.ts`. */
   readonly hasEarlierRepairs?: boolean;
+  /** The run began in a link of 0.8 to 0.12, whose election timers did not grow. */
+  readonly hasEarlierElections?: boolean;
   readonly actions: readonly RecordedAction[];
   /** Milliseconds since the start. */
   readonly until: number;

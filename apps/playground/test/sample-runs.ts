@@ -93,6 +93,12 @@ export const repairs = {
   ),
 };
 
+/** The votes on a slow link arrive after their election, for which 0.12 did not allow. */
+export const lateVotes = visit(
+  fault('n2', 'n3', { type: 'delay', ms: 450 }, 9_000),
+  machine('n1', 'kill'),
+);
+
 /** A run of each kind that a link can contain. */
 export const sampleRuns: Readonly<Record<string, Moment>> = {
   ...visits,

@@ -20,6 +20,7 @@ import { ProgramRun } from './programs/program-run.js';
 import { Releases } from './programs/releases.js';
 import { Recovery } from './recovery.js';
 import type { SimulationReport } from './report.js';
+import { trySlowDisks } from './slow-disks-trial.js';
 import { Random, type Span } from './time/random.js';
 import { Timeline } from './time/timeline.js';
 import { randomRunConfig, healedDiskMs, type RunConfig } from './run-config.js';
@@ -141,6 +142,7 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   if (isWell()) await workload?.finish();
   if (isWell() && hasTrials) await new RollbackTrial(cluster, caller, recovery, random).run();
   if (isWell() && hasTrials) await tryPartialFailure(context, recovery);
+  if (isWell() && hasTrials) await trySlowDisks(context, recovery);
   if (!isBroken()) oracles.history.judge();
   if (isWell() && hasTrials) {
     await tryCopiedVolume(cluster, random);

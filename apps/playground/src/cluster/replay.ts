@@ -1,14 +1,13 @@
-import { withEarlierRepairs } from '../legacy/earlier-repairs.js';
+import type { RaftCore } from '@quorate/raft/internals';
+import { withRulesOf } from '../legacy/earlier-rules.js';
 import type { Moment } from '../protocol.js';
 import type { Attempt } from '../puzzles/board.js';
 import type { Run } from './run.js';
 import { Simulation } from './simulation.js';
 
 /** @param settled see `Timeline` */
-export async function createRun(
-  { seed, fault, job, script, puzzle: attempt, lab, hasEarlierRepairs }: Moment,
-  settled?: () => Promise<void>,
-): Promise<Run> {
+export async function createRun(moment: Moment, settled?: () => Promise<void>): Promise<Run> {
+  const { seed, fault, job, script, puzzle: attempt, lab } = moment;
   if (lab !== undefined) {
     const { LabSimulation } = await import('../lab/board/lab-simulation.js');
     return new LabSimulation(lab, settled);
@@ -19,7 +18,7 @@ export async function createRun(
     const puzzle = findPuzzle(attempt.id);
     if (puzzle !== undefined) return new PuzzleSimulation(puzzle, attempt.hasRule, settled);
   }
-  const legacy = hasEarlierRepairs && { adaptCore: withEarlierRepairs };
+  const legacy = { adaptCore: (core: RaftCore) => withRulesOf(moment, core) };
   if (script !== undefined) {
     const { findLesson } = await import('../lessons/catalogue.js');
     const { ScriptedSimulation } = await import('../scripts/scripted-simulation.js');

@@ -1,8 +1,5 @@
 import type { RaftCore, RaftState } from '@quorate/raft/internals';
 
-/** The links of this version replay as they did with `withEarlierRepairs`. */
-export const earlierRepairsVersion = '11';
-
 /** As in 0.8, a leader promotes no learner that lags, and keeps the first target of a transfer. */
 export function withEarlierRepairs(core: RaftCore): RaftCore {
   const state = core['state'] as RaftState;

@@ -1,5 +1,4 @@
 import { jobIn, queryOf } from '@quorate/raft-sim/job-address';
-import { earlierRepairsVersion } from '../legacy/earlier-repairs.js';
 import { faultNames, type Moment } from '../protocol.js';
 import { maxMoves } from '../puzzles/board.js';
 import { findPuzzle } from '../puzzles/catalogue.js';
@@ -16,6 +15,12 @@ export type LinkProblem =
   | { readonly type: 'other-version'; readonly moment: Moment };
 
 export type ReadLink = { readonly type: 'exact'; readonly moment: Moment } | LinkProblem;
+
+/** The rules with which the links of an earlier version replay as they did. */
+const earlierRules = new Map<string, Partial<Moment>>([
+  ['11', { hasEarlierElections: true, hasEarlierRepairs: true }],
+  ['12', { hasEarlierElections: true }],
+]);
 
 const Time = z.number().check(z.nonnegative());
 const Bytes = z.pipe(
@@ -46,6 +51,7 @@ const Link = z.object({
   script: z.exactOptional(z.string()),
   puzzle: z.exactOptional(Attempt),
   hasEarlierRepairs: z.exactOptional(z.boolean()),
+  hasEarlierElections: z.exactOptional(z.boolean()),
   actions: z.array(Action),
 });
 /** Version 0.1.0 recorded only requests, and had no checksum. */
@@ -67,9 +73,8 @@ export async function readLink(query: URLSearchParams): Promise<ReadLink> {
   const { version, ...moment } = parsed;
   const name = unknownFault(moment);
   if (name !== null) return { type: 'unknown-fault', name };
-  if (version === earlierRepairsVersion && moment.job === null) {
-    return { type: 'exact', moment: { ...moment, hasEarlierRepairs: true } };
-  }
+  const rules = earlierRules.get(version);
+  if (rules && moment.job === null) return { type: 'exact', moment: { ...moment, ...rules } };
   return { type: version === replays.version ? 'exact' : 'other-version', moment };
 }
 

@@ -5,7 +5,7 @@ import replays from '@quorate/raft-sim/replay-version.json' with { type: 'json' 
 import { assert, expect, test } from 'vitest';
 import { isDeep } from '@quorate/test-kit/properties';
 import { replayed } from '../../test/replayed.js';
-import { repairs, sampleRuns, visits } from '../../test/sample-runs.js';
+import { lateVotes, repairs, sampleRuns, visits } from '../../test/sample-runs.js';
 import type { Run } from '../cluster/run.js';
 import { linkQuery, readLink } from './link.js';
 import recorded from './recorded-links.json' with { type: 'json' };
@@ -70,17 +70,18 @@ test.runIf(isRecording)(
   },
 );
 
-// The fingerprints are those of 0.8, so never record them again.
+// The fingerprints are those of the releases, so never record them again.
 test.each([
-  ['promotion', 'a3fe64bb30bc26d2'],
-  ['transfer', '5b112a02659a7e78'],
+  ['0.8 with a promotion', '11', repairs.promotion, 'a3fe64bb30bc26d2'],
+  ['0.8 with a transfer', '11', repairs.transfer, '5b112a02659a7e78'],
+  ['0.12 with late votes', '12', lateVotes, 'c842ec487808890a'],
 ] as const)(
-  'a link of 0.8 with a %s replays as it did, also when it is copied',
-  async (name, fingerprint) => {
-    const link = await readLink(new URLSearchParams(await linkQuery(repairs[name], '11')));
+  'a link of %s replays as it did, also when it is copied',
+  async (_, version, moment, fingerprint) => {
+    const link = await readLink(new URLSearchParams(await linkQuery(moment, version)));
     assert(link.type === 'exact');
     expect(await fingerprintOf(await linkQuery(link.moment))).toBe(fingerprint);
-    expect(await fingerprintOf(await linkQuery(repairs[name]))).not.toBe(fingerprint);
+    expect(await fingerprintOf(await linkQuery(moment))).not.toBe(fingerprint);
   },
 );
 

@@ -36,6 +36,8 @@ export function forgetTimes(raft: RaftState): void {
   raft.electionDeadline = now + 1;
   raft.leaderContact = -Infinity;
   raft.hasCampaigned = false;
+  raft.voteWrite = null;
+  raft.voteTimeouts = 1;
   // A node that does not yield equals one that has granted the pre-vote before its own timeout.
   raft.yieldedTerm = null;
   const freshness = () => new (raft.freshness.constructor as new () => unknown)();

@@ -88,6 +88,7 @@ export const rules = {
     'a write commits in bounded time while a healthy quorum is fully connected',
     'core/replication-stall.ts',
   ),
+  toleratesSlowDisks: rule('a leader is elected while all disks are slow', 'core/slow-votes.ts'),
   fewTerms: rule('a failover takes few terms', 'core/election.ts'),
   fewBytes: rule('a follower gets little more than the bytes that it lacks', 'core/progress.ts'),
   oneEntry: rule(

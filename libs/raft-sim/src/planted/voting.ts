@@ -1,3 +1,4 @@
+import { ignoreSlowVotes } from './ignore-slow-votes.js';
 import { beforeStep, type Planted, withCore, withInput, withOptions, withStep } from './planted.js';
 import { lossyElections, manyCandidates } from './conditions.js';
 
@@ -62,5 +63,11 @@ export const votingFaults: readonly Planted[] = [
       if (raft.leadership !== null && input.type === 'message') raft.setTerm(input.message.term);
     }),
     breaks: ['electionSafety', 'leaderAppendOnly', 'durableFirst', 'oneVote', 'goodMessages'],
+  },
+  {
+    name: 'ignores-slow-votes',
+    what: 'ends each election after one timeout, however long the disks need for the votes',
+    product: withCore(ignoreSlowVotes),
+    breaks: ['toleratesSlowDisks'],
   },
 ];

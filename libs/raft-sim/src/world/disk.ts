@@ -45,6 +45,8 @@ export class Disk {
   failing: Failing | null = null;
   /** Factor for `latencyMs`. */
   slowness = 1;
+  /** Replaces `latencyMs` for the syncs of files. */
+  syncMs: Span | null = null;
   /** Set if the process should crash during an operation. */
   crashPoint: CrashPoint | null = null;
   /** Operations that wait because the disk hangs; null if it does not. */
@@ -120,7 +122,8 @@ export class Disk {
   }
 
   private turn(operation: Operation, act: () => void): void {
-    const { timeline, slowness, random, latencyMs } = this;
+    const { timeline, slowness, random } = this;
+    const latencyMs = (operation === 'datasync' ? this.syncMs : null) ?? this.latencyMs;
     if (this.stalled !== null) this.stalled.push(() => this.turn(operation, act));
     else if (waits.has(operation)) timeline.after(random.between(latencyMs) * slowness, act);
     else act();

@@ -8,6 +8,7 @@ import { answerRead } from './read-index.js';
 import { acceptRemoval, askAboutRemoval, hasBeenRemoved } from './removal.js';
 import type { RaftState } from './raft-state.js';
 import { trackPeers } from './progress-tracker.js';
+import { allowForLateVote, hasSlowVoteWrite } from './slow-votes.js';
 
 const nothing = new Uint8Array(0);
 /**
@@ -31,6 +32,8 @@ export function followerTick(raft: RaftState, overslept: boolean): void {
   const { leader: lastLeader } = raft;
   raft.setLeader(null);
   if (!raft.campaignsByItself) return askAboutRemoval(raft);
+  // An election has not failed while it waits for this node's disk.
+  if (lastLeader === null && hasSlowVoteWrite(raft)) return raft.resetElectionDeadline();
   raft.emit({ type: 'election-timeout', term: raft.term, lastLeader, cause });
   campaign(raft, { preVote: raft.elections.preVote, transfer: false });
 }
@@ -95,7 +98,7 @@ export function campaign(
   const until = raft.now + raft.timing.electionMs[0];
   raft.campaign = { preVote, transfer, until, votes: new Map(), write: raft.currentWrite() };
   raft.hasCampaigned = true;
-  raft.resetElectionDeadline();
+  raft.resetElectionDeadline(preVote ? 1 : raft.voteTimeouts);
   const term = preVote ? raft.term + 1 : raft.term;
   raft.emit({ type: 'election-started', term, preVote, votesNeeded: raft.votesNeeded });
 
@@ -182,7 +185,7 @@ function castVote(
     return;
   }
   if (raft.votedFor === null) raft.setVote(candidate);
-  raft.resetElectionDeadline();
+  raft.resetElectionDeadline(raft.voteTimeouts);
   raft.sendWhenDurable(candidate, granted);
 }
 
@@ -196,6 +199,7 @@ export function handleVoteResponse(raft: RaftState, from: NodeId, response: Vote
     becomeFollower(raft, response.term);
     return;
   }
+  allowForLateVote(raft, response);
   const { campaign } = raft;
   if (campaign?.preVote !== response.preVote) return;
   const asked = campaign.preVote ? raft.term + 1 : raft.term;

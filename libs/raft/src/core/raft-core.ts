@@ -39,6 +39,7 @@ import {
 } from './requests.js';
 import { checkAcknowledged, peerRolledBack } from './rollback.js';
 import { handleSnapshotResponse, snapshotRead } from './send-snapshot.js';
+import { finishVoteWrite } from './slow-votes.js';
 import type { SnapshotInfo, SnapshotMeta } from './snapshot.js';
 import { staleness } from './staleness.js';
 import type { CoreStatus } from './status.js';
@@ -361,9 +362,12 @@ export class RaftCore {
     raft.disk.persisted(write);
     if (raft.storageFault !== null) {
       raft.storageFault = null;
+      // The duration of a fault says nothing about the next write.
+      raft.voteWrite = null;
       raft.resetElectionDeadline();
       raft.emit({ type: 'storage-fault', fault: null });
     }
+    finishVoteWrite(raft);
     countOwnVote(raft);
   }
 

@@ -100,6 +100,10 @@ export class RaftState extends Identity {
   /** Until this time, this node elects no other leader: its leader relies on that for its lease (thesis §6.4.1). */
   noElectionBefore = -Infinity;
   campaign: Campaign | null = null;
+  /** The write with the latest term and vote, until it is durable. */
+  voteWrite: { readonly id: number; readonly since: number } | null = null;
+  /** How many election timeouts this node allows for the votes of an election. 1 while it knows a leader. */
+  voteTimeouts = 1;
   leadership: Leadership | null = null;
   /** The leadership transfer for which this node has stepped down, until it knows the next leader. */
   handover: Transfer | null = null;
@@ -307,7 +311,10 @@ export class RaftState extends Identity {
   setLeader(leader: NodeId | null): void {
     if (leader === this.leader) return;
     this.leader = leader;
-    if (leader !== null) this.lostLeader = null;
+    if (leader !== null) {
+      this.lostLeader = null;
+      this.voteTimeouts = 1;
+    }
     this.emit({ type: 'leader-changed', leader, term: this.term });
   }
 
@@ -321,9 +328,14 @@ export class RaftState extends Identity {
     this.resetElectionDeadline();
   }
 
-  resetElectionDeadline(): void {
+  /**
+   * @param writeMs adds one to four times this duration. Candidates that start within one disk write of each other split
+   * the vote, so the random range must exceed it.
+   */
+  resetElectionDeadline(timeouts = 1, writeMs = 0): void {
     const [min, max] = this.timing.electionMs;
-    const wait = min + this.random() * (max - min);
+    const share = this.random();
+    const wait = timeouts * (min + share * (max - min)) + writeMs * (1 + 3 * share);
     // A promise made before the timing was changed may last longer than the new timeout.
     this.electionDeadline = Math.max(this.now + wait + this.priorityDelayMs, this.noElectionBefore);
   }
@@ -441,6 +453,7 @@ export class RaftState extends Identity {
         commit: this.commitIndex,
         entries: EntryBatch.join(this.appended),
       };
+      if (this.hardStateChanged) this.voteWrite = { id: effects.write.id, since: this.now };
       this.hardStateChanged = false;
       this.newBase = null;
       this.appended = [];

@@ -1,0 +1,11 @@
+import type { RaftState } from '@quorate/raft/internals';
+
+/** Makes a node record no slow write, and act as if its time for votes could grow no further. */
+export function ignoreSlowVotes(raft: RaftState): void {
+  const reset = raft.resetElectionDeadline.bind(raft);
+  raft.resetElectionDeadline = () => reset();
+  Object.defineProperties(raft, {
+    voteWrite: { get: () => null, set: () => undefined },
+    voteTimeouts: { get: () => Infinity, set: () => undefined },
+  });
+}

@@ -1,13 +1,19 @@
+import { performance } from 'node:perf_hooks';
 import type { NodeStatus } from '@quorate/contract';
 import type { RaftNode } from '@quorate/raft';
 import { faultTable } from '@quorate/test-kit/fault-table';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { DelayWatch } from '../node/delay-watch.js';
 import { HealthWatch } from '../node/health-watch.js';
 import { LastingWarnings } from './lasting-warnings.js';
 
 /** How n1 differs from a healthy leader at one check. */
-type Fault = Partial<NodeStatus> & { pauseMs?: number; writeMs?: number; lateMs?: number };
+type Fault = Partial<NodeStatus> & {
+  pauseMs?: number;
+  writeMs?: number;
+  lateMs?: number;
+  busyMs?: number;
+};
 type Timeline = (second: number) => Fault | undefined;
 
 const [leader] = faultTable[0]!.statuses;
@@ -25,6 +31,7 @@ const lost = (error: string, ids = ['n2']): Fault => ({
   ),
 });
 const priorityZero: Fault = { role: 'follower', leader: null, peers: [], electionInMs: null };
+const electing: Fault = { ...priorityZero, electionInMs: 600 };
 const ended = 'warning cleared';
 
 it.each<[string, Timeline, Record<number, string>]>([
@@ -87,6 +94,26 @@ it.each<[string, Timeline, Record<number, string>]>([
     { 5: 'volume /data took 1500 ms.*thread pool', 90: ended },
   ],
   [
+    'repeated writes over half an election timeout, without a leader',
+    at({ 5: { ...electing, writeMs: 300 }, 7: { ...electing, writeMs: 310 } }),
+    { 7: 'volume /data took 310 ms', 67: ended },
+  ],
+  [
+    'single slow writes without a leader',
+    (second) => ({ ...electing, writeMs: second % 2 === 0 ? 600 : 250 }),
+    {},
+  ],
+  [
+    'writes that short pauses delay, without a leader',
+    (second) => ({ ...electing, writeMs: 310, busyMs: second % 3 === 0 ? 0 : 300 }),
+    {},
+  ],
+  [
+    'writes that a suspension delays, without a leader',
+    during(9, { ...electing, writeMs: 600, pauseMs: 500 }),
+    { 1: '^this process', 68: ended },
+  ],
+  [
     'a write that a pause before the first check has delayed',
     at({ 0: { writeMs: 1500 }, 1: { writeMs: 1500 } }),
     {},
@@ -105,7 +132,10 @@ it.each<[string, Timeline, Record<number, string>]>([
   ['no election because of a full disk', () => ({ ...priorityZero, storageFault: 'full' }), {}],
 ])('the log has exactly the expected warnings in each second of %s', (_, timeline, expected) => {
   const logged: Record<number, string> = {};
-  let [second, now] = [0, 0];
+  let [second, now, active] = [0, 0, 0];
+  const eventLoop = vi.spyOn(performance, 'eventLoopUtilization');
+  eventLoop.mockImplementation(() => ({ active, idle: now - active, utilization: active / now }));
+  onTestFinished(() => eventLoop.mockRestore());
   const node = {
     status: { role: 'leader', timing: { stallMs: 2000, electionMs: [500, 1000] } },
     get unreadiness() {
@@ -122,6 +152,7 @@ it.each<[string, Timeline, Record<number, string>]>([
   const watches = [new HealthWatch(node, null, warnings), new DelayWatch(node, '/data', warnings)];
   for (; second < 500; second++) {
     now += 1000 + (timeline(second)?.lateMs ?? 0);
+    active += timeline(second)?.busyMs ?? 0;
     for (const watch of watches) watch.look(now, { ...leader, ...timeline(second) });
     warnings.tick();
   }

@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks';
 import { electorateOf, type NodeStatus } from '@quorate/contract';
 import type { RaftNode } from '@quorate/raft';
 import type { LastingWarnings } from '../log/lasting-warnings.js';
@@ -16,6 +17,10 @@ export class DelayWatch {
   /** The first check counts as late, because nothing has measured the pauses before it. */
   #lookedAt = -Infinity;
   #wasLate = false;
+  /** How long the event loop had worked at the last two checks, the earlier one first. */
+  #activeMs: [number, number] = [0, 0];
+  /** The checks that have found a write too slow for an ordinary election, since one found only faster writes. */
+  #slowChecks = 0;
 
   constructor(
     private readonly node: RaftNode<unknown>,
@@ -35,7 +40,9 @@ export class DelayWatch {
     }
     // A pause also delays the result of a write, which may arrive just after the late check.
     const isLate = now - this.#lookedAt > punctualMs;
-    if (writeMs > 1000 && volumeDir !== null && !isLate && !this.#wasLate) {
+    const diskMs = isLate || this.#wasLate ? 0 : writeMs;
+    const delaysElection = this.#delaysElection(pauseMs > 0 ? 0 : diskMs, status);
+    if ((diskMs > 1000 || delaysElection) && volumeDir !== null) {
       const detail = `: a write to the volume ${volumeDir} took ${Math.round(writeMs)} ms. Reduce other load on that disk, or move the volume to a faster one. If the disk is idle, the write may have waited for Node.js's thread pool: raise UV_THREADPOOL_SIZE, or limit concurrent hashing and compression.`;
       const fact = `the disk writes of ${status.id} are slow`;
       warnings.report(fact, { detail, kind: 'recurring', variant: magnitude(writeMs) });
@@ -43,5 +50,15 @@ export class DelayWatch {
     this.#startEndsAt = Math.min(this.#startEndsAt, node.unreadiness ? now + startMs : now);
     this.#lookedAt = now;
     this.#wasLate = isLate;
+  }
+
+  /** An election needs two writes in a row. A pause of that length can fall between two checks, so busy time does not count. */
+  #delaysElection(writeMs: number, { leader, timing }: NodeStatus): boolean {
+    const [earlier, last] = this.#activeMs;
+    const { active } = performance.eventLoopUtilization();
+    this.#activeMs = [last, active];
+    const isSlow = writeMs - Math.max(last - earlier, active - last) > timing.electionMs[0] / 2;
+    if (writeMs > 0) this.#slowChecks = isSlow ? this.#slowChecks + 1 : 0;
+    return isSlow && this.#slowChecks > 1 && leader === null;
   }
 }

@@ -1,27 +1,24 @@
-import { maxLeaseLocks, maxLockValueBytes, Removed } from '@quorate/contract';
-import { closedError, hasCode, must, type QuorateError } from '../error.js';
+import { maxLockValueBytes, Removed } from '@quorate/contract';
+import { closedError, must } from '../error.js';
 import { awaitAdvice } from '../failures/advice.js';
 import { isTemporary } from '../failures/failure-kind.js';
 import { retry } from '../failures/retry.js';
 import { checkContent } from '../keys/values.js';
 import type { LockOptions } from '../options.js';
-import { Call, type CallTerms, type KnowsOutage } from '../routing/call.js';
-import { withDeadline } from '../time/deadline.js';
+import type { CallTerms } from '../routing/call.js';
 import { defaultLeaseTtlMs, type Leases } from './leases.js';
 import { LocalQueues } from './local-queues.js';
 import { checkLockName, sendNamed } from './lock-names.js';
 import { LockRequest, type LockWork } from './lock-request.js';
 import { RenewedLease } from './renewed-lease.js';
 import type { Requests } from './requests.js';
+import { SharedLeases } from './shared-leases.js';
 
 /**
  * The time limit of each call for a further lease of a campaign. Short calls would start the router's back-off again
  * and again.
  */
 const outageTimeoutMs = 30_000;
-
-/** How long a lease without locks waits for the next lock. The wait keeps Node.js running meanwhile. */
-const spareMs = 100;
 
 /** Runs work under locks. */
 export class Locks {
@@ -32,7 +29,7 @@ export class Locks {
     private readonly requests: Requests,
     private readonly leases: Leases,
   ) {
-    this.#shared = new SharedLeases(leases, requests.router);
+    this.#shared = new SharedLeases(leases, requests);
     this.#queues = new LocalQueues(requests.router);
     // No other node can renew the leases.
     requests.onNodeStopped(() => void this.close());
@@ -132,90 +129,4 @@ function checkArguments(
     lease === undefined || ttlMs === undefined,
     'A lease has its own TTL. Use either lease or ttlMs.',
   );
-}
-
-interface Use {
-  locks: number;
-  /** False once it may hold a lock that no call wants. It then ends with its last lock. */
-  takesLocks: boolean;
-  spareTimer?: ReturnType<typeof setTimeout>;
-}
-
-/** The leases for locks whose callers have passed no lease. All locks with one TTL share a lease, as far as it has room. */
-class SharedLeases {
-  readonly #uses = new Map<RenewedLease, Use>();
-  /** The callers that wait, for each TTL, while another caller asks for a lease. */
-  readonly #waiting = new Map<number, Set<Call<void>>>();
-
-  constructor(
-    private readonly leases: Leases,
-    private readonly router: KnowsOutage,
-  ) {}
-
-  /** The caller must give the lease back. */
-  borrow(ttlMs: number, { timeoutMs, signal }: CallTerms): Promise<RenewedLease> {
-    return withDeadline(timeoutMs, async (deadline) => {
-      for (;;) {
-        const lease = this.#take(ttlMs);
-        if (lease !== null) return lease;
-        const terms = deadline.terms(signal);
-        const waiting = this.#waiting.get(ttlMs);
-        if (waiting === undefined) return this.#grant(ttlMs, terms);
-        const call = new Call<void>(terms);
-        call.queuedFor = this.router;
-        waiting.add(call);
-        await call.result.finally(() => waiting.delete(call));
-      }
-    });
-  }
-
-  async giveBack(lease: RenewedLease, isReleased: boolean): Promise<void> {
-    const use = this.#uses.get(lease);
-    if (use === undefined) return;
-    use.takesLocks &&= isReleased && !lease.signal.aborted;
-    if (--use.locks > 0) return;
-    if (use.takesLocks) use.spareTimer = setTimeout(() => void this.#revoke(lease), spareMs);
-    else await this.#revoke(lease);
-  }
-
-  close(): void {
-    for (const { spareTimer } of this.#uses.values()) clearTimeout(spareTimer);
-  }
-
-  #take(ttlMs: number): RenewedLease | null {
-    for (const [lease, use] of this.#uses) {
-      if (lease.ttlMs !== ttlMs || !use.takesLocks || use.locks >= maxLeaseLocks) continue;
-      lease.checkClock();
-      if (lease.signal.aborted) continue;
-      clearTimeout(use.spareTimer);
-      use.locks++;
-      return lease;
-    }
-    return null;
-  }
-
-  async #grant(ttlMs: number, terms: CallTerms): Promise<RenewedLease> {
-    const waiting = new Set<Call<void>>();
-    this.#waiting.set(ttlMs, waiting);
-    const halfTime = performance.now() + terms.timeoutMs / 2;
-    try {
-      const lease = await this.leases.grant(ttlMs, terms);
-      this.#uses.set(lease, { locks: 1, takesLocks: true });
-      return lease;
-    } catch (error) {
-      // The signal and the time limit are those of one caller. The next caller may have more time.
-      if (!hasCode(error, 'aborted') && performance.now() < halfTime) {
-        for (const call of waiting) call.reject(error as QuorateError);
-      }
-      throw error;
-    } finally {
-      this.#waiting.delete(ttlMs);
-      for (const call of waiting) call.resolve();
-    }
-  }
-
-  #revoke(lease: RenewedLease): Promise<void> {
-    this.#uses.delete(lease);
-    return lease[Symbol.asyncDispose]();
-  }
 }

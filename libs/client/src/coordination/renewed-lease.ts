@@ -29,7 +29,7 @@ const trustedShare = 0.9;
 const clockCheckMs = 250;
 
 /** A lease that is not revoked in this time expires instead. */
-const disposeTimeoutMs = 2000;
+export const disposeTimeoutMs = 2000;
 
 /** For `RenewedLease.end`. A node gives the same answer for both causes. */
 export const lostInCluster = 'has ended in the cluster, or the token may no longer use it.';
@@ -70,8 +70,10 @@ export class RenewedLease implements Lease {
   /** Aborts the signal if it is due. After a pause of the process, other code may run before the timer does. */
   checkClock(): void {
     if (this.trustedMs > 0) return;
-    const reason = this.lastFailure ? ` (${this.lastFailure.code})` : '';
-    this.end(`could not be renewed in time${reason}.`, this.lastFailure);
+    // A renewal that the client has abandoned fails as `unreachable`, so the nodes' reports take precedence.
+    const { delayCause } = this.#requests.router;
+    const code = this.lastFailure && !delayCause ? ` (${this.lastFailure.code})` : '';
+    this.end(`could not be renewed in time${code}.${delayCause}`, this.lastFailure);
   }
 
   /** Aborts the signal and stops renewing. The message continues "The lease". */
@@ -82,7 +84,7 @@ export class RenewedLease implements Lease {
     );
   }
 
-  async revoke(terms: { timeoutMs?: number } = {}): Promise<void> {
+  async revoke(terms: Partial<CallTerms> = {}): Promise<void> {
     if (this.#isRevoked) return;
     this.end('was revoked.');
     try {

@@ -51,6 +51,11 @@ export function lookupAdvice(urls: readonly string[]): string {
   return hosts && ` The DNS lookup of ${hosts} may still be pending: check the name servers.`;
 }
 
+/** Empty unless the node has reported a fault. */
+export function storageAdvice(node: string, fault: string | null | undefined): string {
+  return fault ? ` ${node} reports a storage fault (${fault}): check its disk.` : '';
+}
+
 export function noLeaderAdvice(node: string): string {
   return ` ${node} is running, but knows no leader: check that a majority of the voters is running.`;
 }

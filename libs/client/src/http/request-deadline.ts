@@ -18,8 +18,9 @@ export const acceptHeaders = new WeakMap<AbortSignal, string>();
  * once `fetch` writes the request to a connection, or once the process has no pending lookup. Only Node.js reports either.
  */
 export class RequestDeadline {
+  /** Whether the lookup is known to have ended. */
+  hasResolved = false;
   #deadline: Deadline;
-  #isSent = false;
   #check: ReturnType<typeof setInterval> | undefined;
   readonly #diagnostics = nodeProcess()?.getBuiltinModule?.('diagnostics_channel');
 
@@ -40,6 +41,7 @@ export class RequestDeadline {
     let extensionMs = checkMs;
     this.#check = setInterval(() => {
       const isPending = this.mayBeResolving;
+      this.hasResolved = !isPending;
       onCheck(isPending);
       if (!isPending) return this.#stopChecking();
       if ((extensionMs += checkMs) > maxExtensionMs) return;
@@ -49,7 +51,7 @@ export class RequestDeadline {
   }
 
   get mayBeResolving(): boolean {
-    return this.#check !== undefined && !this.#isSent && isAnyLookupPending();
+    return this.#check !== undefined && !this.hasResolved && isAnyLookupPending();
   }
 
   stop(): void {
@@ -65,7 +67,7 @@ export class RequestDeadline {
 
   readonly #onWrite = (event: unknown): void => {
     const own = acceptHeaders.get(this.signal);
-    this.#isSent ||=
+    this.hasResolved ||=
       own !== undefined && String((event as { headers: unknown }).headers).includes(own);
   };
 }

@@ -3,7 +3,7 @@ import { asQuorateError, hasCode, QuorateError } from '../error.js';
 import { Channels } from '../http/channel.js';
 import { noticeClosedConnections } from '../http/closed-connections.js';
 import { type Connection, Endpoint, type HttpRequest, type Schema } from '../http/endpoint.js';
-import { untilLookupQueueIsShort } from '../http/lookup-queue.js';
+import { isAnyLookupPending, untilLookupQueueIsShort } from '../http/lookup-queue.js';
 import { isConnectTimeout } from '../http/network-error.js';
 import { RequestDeadline } from '../http/request-deadline.js';
 import { queryText } from '../http/urls.js';
@@ -71,6 +71,11 @@ export class KnownNode extends Endpoint {
   get mayServeOtherCluster(): boolean {
     const { cluster, report } = this;
     return cluster.id !== null && (cluster.isOther(report) || !cluster.isCheckedBy(report));
+  }
+
+  /** Unlike `isResolving`, this ends with the lookup. */
+  get isLookupPending(): boolean {
+    return this.isResolving && !this.#probeDeadline?.hasResolved && isAnyLookupPending();
   }
 
   get isProbed(): boolean {

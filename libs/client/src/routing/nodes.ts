@@ -1,5 +1,5 @@
 import { QuorateError } from '../error.js';
-import { lookupAdvice, noLeaderAdvice } from '../failures/advice.js';
+import { lookupAdvice, noLeaderAdvice, storageAdvice } from '../failures/advice.js';
 import type { Connection } from '../http/endpoint.js';
 import { baseUrl, isEncrypted, isLoopback } from '../http/urls.js';
 import type { ConnectOptions } from '../options.js';
@@ -65,14 +65,17 @@ export class Nodes {
     return following.map(({ url, leaderTerm }) => `${url} ${leaderTerm}`);
   }
 
-  /** The URLs that wait for a slow DNS lookup. */
-  get resolvingUrls(): string[] {
-    return this.#usable().flatMap(({ url, isResolving }) => (isResolving ? url : []));
+  /** Whether a probe waits for a slow DNS lookup. */
+  get isResolving(): boolean {
+    return this.#usable().some(({ isResolving }) => isResolving);
   }
 
   get delayCause(): string {
-    const running = this.canServe('leader') ? undefined : this.#reporting().find(hasRecentReport);
-    return (running ? noLeaderAdvice(running.url) : '') + lookupAdvice(this.resolvingUrls);
+    const running = this.#reporting().filter(hasRecentReport);
+    const faults = running.map(({ url, report }) => storageAdvice(url, report?.storageFault));
+    const noLeader = running[0] && !this.canServe('leader') ? noLeaderAdvice(running[0].url) : '';
+    const resolving = this.#usable().flatMap((node) => (node.isLookupPending ? node.url : []));
+    return faults.join('') + noLeader + lookupAdvice(resolving);
   }
 
   /** false if the client has only the node in this process. */

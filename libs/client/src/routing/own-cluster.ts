@@ -77,6 +77,7 @@ export const Report = NodeStatus.pick({
   leader: true,
   members: true,
   configurationIndex: true,
-}).partial({ configurationIndex: true });
+  storageFault: true,
+}).partial({ configurationIndex: true, storageFault: true });
 
 export type Report = ReturnType<typeof Report.parse>;

@@ -148,6 +148,21 @@ const cases: Record<string, Case> = {
     withinMs: 35_100,
     maxBegun: 12,
   },
+  'a timeout blames no lookup that has ended': {
+    lookupMs: 300,
+    replies: all('silence'),
+    call: (db) => db.get('a', { timeoutMs: 400 }),
+    result: { code: 'timeout', message: expect.not.stringContaining('DNS') as string },
+    withinMs: 500,
+  },
+  "a timeout blames no lookup that has ended before one of the application's began": {
+    lookupMs: 300,
+    replies: all('silence'),
+    before: ({ lookups }) => void setTimeout(() => lookups.pending++, 1000),
+    call: (db) => db.get('a', { timeoutMs: 1500 }),
+    result: { message: expect.not.stringContaining('DNS') as string },
+    withinMs: 1600,
+  },
   'refused connections fail a call immediately': {
     lookupMs: 0,
     replies: all(refused),

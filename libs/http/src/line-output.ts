@@ -10,8 +10,9 @@ interface LineStream extends Pick<Writable, 'write' | 'writableLength' | 'once'>
 }
 
 /**
- * Writes lines to a terminal, pipe or file and never waits for it. After Ctrl-S or on a stalled ssh session, it may
+ * Writes lines to a terminal or pipe and never waits for it. After Ctrl-S or on a stalled ssh session, it may
  * accept no output for hours. Lines that exceed the buffer are dropped and counted.
+ * Node.js writes to a file synchronously, so a file on a hanging disk does block the process.
  */
 export class LineOutput {
   #dropped = 0;

@@ -134,12 +134,23 @@ export class Outbox {
       if (await this.#waiters.until(() => this.#storedNumber > before, stallMs, this.ended)) {
         continue;
       }
-      if (this.ended.aborted) return false;
-      const problem = `The server has closed before the cluster confirmed its last ${last - before} messages. They may not reach the other servers.`;
-      if (!this.isIdle) this.report(new QuorateError('closed', problem, { outcome: 'unknown' }));
+      this.#reportUnconfirmed();
       return false;
     }
     return true;
+  }
+
+  /** Unlike `flush`, it also waits for messages that are sent meanwhile. Resolves with whether all were stored in time. */
+  async drain(timeoutMs: number): Promise<boolean> {
+    const isDrained = await this.#waiters.until(() => this.isIdle, timeoutMs, this.ended);
+    if (!isDrained) this.#reportUnconfirmed();
+    return isDrained;
+  }
+
+  #reportUnconfirmed(): void {
+    if (this.ended.aborted || this.isIdle) return;
+    const problem = `The server has closed before the cluster confirmed its last ${this.lastNumber - this.#storedNumber} messages. They may not reach the other servers.`;
+    this.report(new QuorateError('closed', problem, { outcome: 'unknown' }));
   }
 
   #envelope(number: number, message: Message): Envelope {

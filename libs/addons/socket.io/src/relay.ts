@@ -26,6 +26,8 @@ const resumeMs = 10_000;
 const cleanUpMs = 1000;
 /** A closing server stops waiting when the cluster has stored none of its messages for this time. */
 const closeMs = { withMessages: 3000, idle: 500 };
+/** The total time for messages that are sent during the close, such as those of an async `disconnect` handler. */
+const lateMs = 500;
 
 export interface Settings {
   readonly name: string;
@@ -120,15 +122,19 @@ export class Relay implements Reader {
     this.#receivers.delete(nsp);
     this.#olderServers.onRemoved(nsp);
     if (this.#receivers.size > 0) return;
+    const wasIdle = this.#outbox.isIdle;
     const [isFlushed] = await Promise.all([
-      this.#outbox.flush(this.#outbox.isIdle ? closeMs.idle : closeMs.withMessages),
+      this.#outbox.flush(wasIdle ? closeMs.idle : closeMs.withMessages),
       this.#answers.flush(closeMs.withMessages),
     ]);
-    if (this.#outbox.hasWaitingEvents) await this.#presence.announceLoss().catch(this.report);
-    else this.#abortWrites.abort();
+    const isDrained = isFlushed && (await this.#outbox.drain(lateMs));
+    const hasLostEvents = !isDrained && this.#outbox.hasWaitingEvents;
+    if (hasLostEvents) await this.#presence.announceLoss().catch(this.report);
     this.#ended.abort();
     // If the cluster does not answer, the lease expires by itself.
-    await (isFlushed ? this.#presenceEnded : waitAtMost(closeMs.idle, this.#presenceEnded));
+    const leaveMs = isDrained && !wasIdle ? closeMs.withMessages : closeMs.idle;
+    await waitAtMost(leaveMs, this.#presenceEnded);
+    if (!this.#outbox.hasWaitingEvents) this.#abortWrites.abort();
   }
 
   /** Returns the number of the message, or null if it has no JSON. Never throws, because socket.io has no way to tell the caller of `emit`. */

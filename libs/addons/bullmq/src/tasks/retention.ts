@@ -21,9 +21,9 @@ const busyMs = 100;
 const minListedForAge = 32;
 
 /** @param option `removeOnComplete` or `removeOnFail`. A stored job has null in place of Infinity. */
-export function keepOf(option: boolean | number | KeepJobs | undefined): Keep {
+export function keepOf(option: boolean | number | KeepJobs | null | undefined): Keep {
   const given: { count?: number; age?: number; limit?: number } =
-    typeof option === 'object' ? option : { count: option === true ? 0 : countIn(option) };
+    typeof option === 'object' ? (option ?? {}) : { count: option === true ? 0 : countIn(option) };
   const [count, age] = [given.count ?? -1, given.age ?? Infinity];
   const limit = given.limit ?? maxInOneRun;
   return { count: count < 0 ? Infinity : numberOf(count), ageMs: age * 1000, limit };

@@ -1,7 +1,6 @@
-import { createWriteStream, existsSync } from 'node:fs';
-import { rename } from 'node:fs/promises';
+import { constants, existsSync } from 'node:fs';
+import { appendFile, rename, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { pipeline } from 'node:stream/promises';
 import { shellWord } from '@quorate/contract';
 import type { RaftNode } from '@quorate/raft';
 import type { Config } from '../config/config.js';
@@ -10,6 +9,8 @@ import { pause } from '../real-timers.js';
 import { ownUrl } from './raft-options.js';
 
 const checkIntervalMs = 500;
+/** Creates no file, so that a backup cannot lack its beginning if the folder is emptied meanwhile. */
+const appending = { flag: constants.O_WRONLY | constants.O_APPEND, flush: true };
 
 /** When the node loses its volume, logs a command that saves the data in its memory. The command needs no quorum. */
 export async function offerRescue(
@@ -42,6 +43,7 @@ export async function offerRescue(
  */
 async function saveOnRequest(node: RaftNode<unknown>, folder: string, file: string, log: Log) {
   const path = join(folder, file);
+  const partial = `${path}.partial`;
   let lastFailure = '';
   for (;;) {
     await pause(checkIntervalMs);
@@ -49,10 +51,10 @@ async function saveOnRequest(node: RaftNode<unknown>, folder: string, file: stri
     if (!existsSync(folder)) continue;
     try {
       const { index } = await node.snapshot();
-      // The `writeFile` of Yarn's Plug'n'Play takes no iterable.
-      const partial = createWriteStream(`${path}.partial`, { mode: 0o600, flush: true });
-      await pipeline(node.exportSnapshot(), partial);
-      await rename(`${path}.partial`, path);
+      // The `writeFile` of Yarn's Plug'n'Play takes no iterable, and a stream cannot sync under the permission model.
+      await writeFile(partial, '', { mode: 0o600 });
+      for await (const piece of node.exportSnapshot()) await appendFile(partial, piece, appending);
+      await rename(partial, path);
       log.warn(`saved the state up to entry ${index} in ${path}. Copy it out of the volume now.`);
       return;
     } catch (error) {

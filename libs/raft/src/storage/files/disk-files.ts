@@ -45,7 +45,10 @@ export const diskFiles: VolumeFiles = {
 
 const writeAt = promisify(write);
 
-/** Writes and syncs by descriptor: `FileHandle.write` is slower, and the `FileHandle` of Yarn's Plug'n'Play cannot sync. */
+/** Node.js's permission model disables syncs by descriptor, and the `FileHandle` of Yarn's Plug'n'Play cannot sync. */
+const syncsByHandle = () => 'permission' in process;
+
+/** Writes by descriptor, because `FileHandle.write` is slower. */
 class DiskFile implements VolumeFile {
   private readonly handle: FileHandle;
   /** -1 from the call of `close` on, so that later writes and syncs fail. */
@@ -84,7 +87,7 @@ class DiskFile implements VolumeFile {
   }
 
   datasync(): Promise<void> {
-    return this.track(promisify(fdatasync)(this.fd));
+    return this.track(syncsByHandle() ? this.handle.datasync() : promisify(fdatasync)(this.fd));
   }
 
   /** Waits for the calls in flight, which could otherwise reach the next file that gets this descriptor. */
@@ -136,7 +139,7 @@ async function makeDirectory(path: string): Promise<void> {
 async function syncDirectory(path: string): Promise<void> {
   const handle = await open(path, directorySyncFlags());
   try {
-    await promisify(fsync)(handle.fd);
+    await (syncsByHandle() ? handle.sync() : promisify(fsync)(handle.fd));
   } catch (error) {
     throw explainDirectorySync(error, path);
   } finally {

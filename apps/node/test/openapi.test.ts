@@ -42,3 +42,16 @@ it('each string enum has a value other than null', () => {
 it('each operation has one tag, so that a client declares it once', () => {
   expect(operations.filter(({ tags }) => tags.length !== 1).map(({ route }) => route)).toEqual([]);
 });
+
+// Programs name these types, so a changed or removed line breaks their regenerated clients.
+it('each operation keeps the names of its request and response types', async () => {
+  const lines = operations.map(({ operationId, requestBody = {}, responses }) => {
+    const parts = [['request', requestBody] as const, ...Object.entries(responses)];
+    const types = parts.flatMap(([part, content]) => {
+      const names = new Set(JSON.stringify(content).match(/(?<="#\/components\/\w+\/)[^"]+/g));
+      return [...names].map((name) => ` ${/^[45]/.test(part) ? 'error' : part}=${name}`);
+    });
+    return `${operationId}${[...new Set(types)].join('')}\n`;
+  });
+  await expect(lines.sort().join('')).toMatchFileSnapshot('operation-types.txt');
+});

@@ -14,6 +14,7 @@ export interface Operation {
     readonly required: boolean;
   }[];
   readonly requestBody?: { readonly content: object };
+  readonly responses: Readonly<Record<string, object>>;
   readonly 'x-role': string;
   readonly 'x-limited'?: string;
 }

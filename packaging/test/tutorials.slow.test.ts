@@ -24,6 +24,7 @@ const tutorials = [
   { name: 'the tutorial of 0.9', page: join(await releasedCheckout('2b31ed1b'), tutorialPage) },
   { name: 'the tutorial of 0.10', page: join(await releasedCheckout('bc58a902'), tutorialPage) },
   { name: 'the tutorial of 0.11', page: join(await releasedCheckout('75ee1fb6'), tutorialPage) },
+  { name: 'the tutorial of 0.12', page: join(await releasedCheckout('d4753903'), tutorialPage) },
 ];
 
 /** The package has no dependencies, so npm needs no registry. */

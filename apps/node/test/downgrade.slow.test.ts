@@ -40,6 +40,7 @@ it.each([
   { version: '0.9', commit: '2b31ed1b', env: {} },
   { version: '0.10', commit: 'bc58a902', env: {} },
   { version: '0.11', commit: '75ee1fb6', env: {} },
+  { version: '0.12', commit: 'd4753903', env: {} },
   { version: '0.6', commit: 'f7614ea0', env: {} },
   { version: '0.5', commit: 'cc114777', env: {} },
   { version: '0.4', commit: '7766f20a', env: hold },

@@ -20,6 +20,7 @@ const releases = [
   { version: '0.9', commit: '2b31ed1b' },
   { version: '0.10', commit: 'bc58a902' },
   { version: '0.11', commit: '75ee1fb6' },
+  { version: '0.12', commit: 'd4753903' },
 ];
 
 it.each(releases)(

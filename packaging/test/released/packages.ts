@@ -18,6 +18,7 @@ export const releases = [
   { version: '0.9', folder: await releasedCheckout('2b31ed1b') },
   { version: '0.10', folder: await releasedCheckout('bc58a902') },
   { version: '0.11', folder: await releasedCheckout('75ee1fb6') },
+  { version: '0.12', folder: await releasedCheckout('d4753903') },
 ];
 /** `npm run prepare` builds its package. */
 export const presentFolder = pathOf('.');

@@ -42,6 +42,7 @@ import {
   type Transaction,
   type TransactionResult,
 } from './keys/transaction.js';
+import { traced } from './keys/tracing.js';
 import { readAndWrite, type Update, UpdateQueues } from './keys/updates.js';
 import { jsonOf } from './keys/json.js';
 import { checkKey, checkValue, encodeValue } from './keys/values.js';
@@ -623,14 +624,20 @@ export class Client extends ClusterCalls {
     );
   }
 
-  async #txn(transaction: Transaction, options: FencedOptions): Promise<TransactionResult> {
+  async #txn(
+    transaction: Transaction,
+    options: FencedOptions,
+    tracedAs?: Operation,
+  ): Promise<TransactionResult> {
     const request = encodeTransaction(transaction);
     const { fence } = fenceOf(options);
-    if (!fence) return resultOf(request, await this.#perform({ type: 'txn', ...request }, options));
+    const perform = (db: Client, step: typeof request, terms: CallOptions) =>
+      db.#perform({ type: 'txn', ...step }, terms, undefined, tracedAs);
+    if (!fence) return resultOf(request, await perform(this, request, options));
     const answer = await withDeadline(this.terms(options).timeoutMs, (deadline) =>
       this.keepOpen((db) =>
         runFenced(request, fence, this.strict, (step) =>
-          db.#perform({ type: 'txn', ...step }, deadline.terms(options.signal)),
+          perform(db, step, deadline.terms(options.signal)),
         ),
       ),
     );
@@ -638,7 +645,7 @@ export class Client extends ClusterCalls {
   }
 
   async #runAlone(operation: Operation, options: FencedOptions): Promise<OperationResult> {
-    const { results } = await this.#txn({ then: [operation] }, options);
+    const { results } = await this.#txn({ then: [operation] }, options, operation);
     return (results as readonly [OperationResult])[0];
   }
 
@@ -646,10 +653,12 @@ export class Client extends ClusterCalls {
     operation: Sent,
     options: CallOptions,
     query?: Query,
+    tracedAs: Operation | KeyOperation = operation,
   ): Promise<KeyResults[Sent['type']]> {
     const call = new KeyCall(this.scope.withFullKeys(operation), query, this.terms(options));
     this.keys.send(call);
+    const result = traced(call.result, tracedAs, this.scope.prefix);
     // Each sender checks a result with the schema for the type of its operation.
-    return this.scope.awaits(call.result) as Promise<KeyResults[Sent['type']]>;
+    return this.scope.awaits(result) as Promise<KeyResults[Sent['type']]>;
   }
 }

@@ -4,9 +4,9 @@ import { Host } from '../hosts/host.js';
 import { RAFT_OPTIONS } from '../options.js';
 
 /*
- * Only this file uses undocumented parts of Nest: the `distance` of a module, and the dependencies of a provider. Nest
- * documents only an order by imports, which cannot put a module before global ones. `test:long` runs the tests of this
- * folder with each supported major version.
+ * Only this file uses undocumented parts of Nest: the `distance` and `hooksPriority` of a module, and the dependencies of a
+ * provider. Nest documents only an order by imports, which cannot put a module before global ones. `test:long` runs the
+ * tests of this folder with each supported major version.
  */
 
 type NestModule = NonNullable<ReturnType<ModulesContainer['get']>>;
@@ -39,7 +39,11 @@ export function orderHooks(
   // The distance of a global module is too large for a subtraction to change it, so it is capped.
   const nearest = all.length > 0 ? Math.min(2 ** 32, ...all) : 0;
   for (const module of modules.values()) {
-    if (module.providers.get(Host)?.instance === host) module.distance = Infinity;
+    if (module.providers.get(Host)?.instance === host) {
+      module.distance = Infinity;
+      // Nest 12.8 sorts by this before the distance, and assigns it to each global module just before it sorts.
+      Reflect.defineProperty(module, 'hooksPriority', { get: () => Infinity, set: () => null });
+    }
     if (module.metatype === later) module.distance = nearest - 0.5;
     if (module.metatype === last) module.distance = -Infinity;
   }

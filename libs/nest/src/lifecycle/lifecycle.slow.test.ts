@@ -1,6 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Controller, Get, Inject, Module } from '@nestjs/common';
+import { ModuleRef } from '@nestjs/core';
 import { Test } from '@nestjs/testing';
 import { inMemory } from '@quorate/raft';
 import { until } from '@quorate/test-kit';
@@ -135,6 +136,26 @@ test('typed state can be used in the hooks of any module', async () => {
   await close();
   expect(counts).toEqual([1, 2, 3]);
 });
+
+test.each([[[]], [['settings']]])(
+  'the hooks of a global module that is imported first run while the node and the port are open (options inject %j)',
+  async (inject) => {
+    const seen: unknown[] = [];
+    class Hooks {
+      constructor(@Inject(ModuleRef) private readonly moduleRef: ModuleRef) {}
+      count = () => this.moduleRef.get(Counter, { strict: false }).next().catch(String);
+      onModuleInit = async () => seen.push(await this.count());
+      beforeApplicationShutdown = async () =>
+        seen.push(await this.count(), await fetch(url).then(({ status }) => status, String));
+    }
+    @Module({ providers: [Hooks, { provide: 'settings', useValue: {} }], exports: ['settings'] })
+    class Core {}
+    const raft = RaftModule.forRootAsync({ state: Counter, inject, useFactory: () => inMemory() });
+    const { url, close } = await start({ imports: [{ module: Core, global: true }, raft] });
+    await close();
+    expect(seen).toEqual([1, 2, 404]);
+  },
+);
 
 test('forTest leads as soon as it is compiled, each time with a new state', async () => {
   const imports = [RaftModule.forTest({ state: Counter })];

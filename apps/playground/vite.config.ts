@@ -35,6 +35,8 @@ export default defineConfig({
               test: /[\\/](zod|contract)[\\/]|package\.json|playground.src.protocol|preload-helper|scripts.progress\./,
             },
             { name: 'page', tags: ['$initial'], test: /apps.(dashboard|playground.src.page)/ },
+            // Keeps what lazy chunks import out of the worker's entry.
+            { name: 'cluster', tags: ['$initial'], test: /playground.src.cluster.player/ },
           ],
         },
       },

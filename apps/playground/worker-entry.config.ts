@@ -21,11 +21,17 @@ export function workerEntry(pageChunk: string): Plugin {
       return `export default import.meta.ROLLUP_FILE_URL_${chunk};`;
     },
     generateBundle(_options, bundle) {
-      const files = new Set([...workers].map((worker) => this.getFileName(worker)));
+      const entries = [...workers].map((worker) => this.getFileName(worker));
+      const files = new Set(entries);
       for (const file of files) {
         const chunk = bundle[file];
         if (chunk?.type !== 'chunk') continue;
         for (const imported of [...chunk.imports, ...chunk.dynamicImports]) {
+          if (entries.includes(imported)) {
+            this.error(
+              `${file} imports the worker's entry, which WebKit would run again. Add the modules that both use to the group "cluster" in vite.config.ts.`,
+            );
+          }
           const target = bundle[imported];
           if (target?.type === 'chunk' && target.name === pageChunk) {
             this.error(

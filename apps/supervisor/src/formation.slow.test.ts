@@ -112,3 +112,34 @@ it.each(['collects pre-votes', 'is too busy to report'])(
     expect(askedAt[1]! - askedAt[0]!).toBe(10_000);
   },
 );
+
+it.each([
+  [
+    'a new cluster gets two seconds after its first log entry to elect a leader by itself',
+    true,
+    2_000,
+  ],
+  ['at a later start, an election is requested immediately', false, 0],
+])('%s', async (_name, isNew, waitMs) => {
+  const { fleet, init } = await fleetOf(1);
+  await startAll(fleet);
+  const node = fleet.nodes[0]!;
+  await bootstrap(node);
+  if (!isNew) await form({ fleet, ...init });
+  const leading = (await node.client.status())!;
+  vi.useFakeTimers({ toFake: ['Date'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const loggedAt = Date.now() + 3_000;
+  let askedAt = 0;
+  vi.spyOn(node.client, 'campaign').mockImplementation(() => {
+    askedAt = Date.now();
+    return Promise.resolve();
+  });
+  vi.spyOn(node.client, 'status').mockImplementation(() => {
+    vi.advanceTimersByTime(500);
+    const lastIndex = Date.now() < loggedAt ? 0 : 1;
+    return Promise.resolve(askedAt > 0 ? leading : { ...leading, role: 'follower', lastIndex });
+  });
+  await form({ fleet, ...init });
+  expect(askedAt - loggedAt).toBe(waitMs);
+});

@@ -21,6 +21,8 @@ const retryForMs = 30_000;
 /** Milliseconds that a requested election gets before the next request, and while it may still be running. */
 const electionMs = 1000;
 const runningElectionMs = 10_000;
+/** Milliseconds for a new cluster's own first election, with which a requested one would compete. */
+const firstElectionMs = 2000;
 
 interface Answer {
   node: NodeProcess;
@@ -41,6 +43,7 @@ class Formation {
   readonly #say: (line: string) => void;
   readonly #signal: AbortSignal;
   #askedAt = 0;
+  #logSeenAt: number | undefined;
 
   constructor({ fleet, say, signal }: FormationInit) {
     this.#fleet = fleet;
@@ -162,12 +165,15 @@ class Formation {
    * because a node that has missed the request for its status may have a newer log.
    */
   async #askForElection(answers: readonly Answer[]): Promise<void> {
+    if (answers.every(({ status }) => status.lastIndex === 0)) return;
+    this.#logSeenAt ??= Date.now();
+    const isNewCluster = this.#fleet.nodes.every(({ place }) => place.toJoin);
+    if (isNewCluster && Date.now() < this.#logSeenAt + firstElectionMs) return;
     const mayBeRunning =
       answers.some(({ status }) => status.role === 'pre-candidate') ||
       answers.length < this.#fleet.nodes.filter(({ state }) => state === 'running').length;
     if (Date.now() < this.#askedAt + (mayBeRunning ? runningElectionMs : electionMs)) return;
     if (answers.some(({ status }) => status.leader !== null || status.role === 'candidate')) return;
-    if (answers.every(({ status }) => status.lastIndex === 0)) return;
     const candidate = answers.find(
       ({ status }) =>
         status.connections.every(({ connected }) => connected) &&

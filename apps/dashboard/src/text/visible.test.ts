@@ -9,6 +9,11 @@ test.each([
   ['\ufeffa\u200bb\u200d\u00ad', '\\ufeffa\\u200bb\\u200d\\u00ad'],
   ['a\n\u202e', 'a\\u000a\\u202e'],
   ['😀\u200d', '😀\\u200d'],
+  ['db\u200chost', 'db\\u200chost'],
+  ['ба\u200dза\u3000да', 'ба\\u200dза\\u3000да'],
+  ['e\u0323\u200de', 'e\u0323\\u200de'],
+  ['山\u200c田\u3000', '山\\u200c田\\u3000'],
+  ['ب\u200c\u200cه', 'ب\\u200c\\u200cه'],
   ['a\u{e0061}', 'a\\udb40\\udc61'],
 ])('what cannot be seen in the name %j is escaped', (name, shown) => {
   expect(visible(name)).toBe(shown);
@@ -17,6 +22,11 @@ test.each([
 test.each([
   'my files/to do',
   'é猫',
+  'نامه\u200cها',
+  'ශ්\u200dරී',
+  'सुर्\u200dया',
+  '佐藤\u3000花子',
+  'ユーザー\u3000いちらん',
   '👩🏽\u200d💻',
   '❤\ufe0f\u200d🔥',
   '1\ufe0f\u20e3',

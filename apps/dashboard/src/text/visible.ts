@@ -6,19 +6,29 @@ const outerSpaces = /(?<=^|\/) +| +(?=$|[/:])/u;
 /** Joiners, selectors and tags are visible as a part of an emoji. */
 const emoji =
   /\p{ExtPict}(?:\p{EMod}|\p{VS}|\u200d\p{ExtPict}|[\u{e0020}-\u{e007f}])*|\ufe0f\u20e3/u;
+/** These scripts spell words with joiners, or separate them with a wide space. */
+const spelling = [
+  between('Arab Deva Beng Guru Gujr Orya Taml Telu Knda Mlym Sinh Khmr Mymr Mong', '\u200c\u200d'),
+  between('Hani Hira Kana Hang', '\u3000'),
+].join('|');
 /** A backslash that would be mistaken for the start of an escape. */
 const falseEscape = /\\(?=u[\da-f]{4})/u;
-const emojiOrHidden = new RegExp(
-  `(${emoji.source})|${invisible.source}|${outerSpaces.source}|${falseEscape.source}`,
+const keptOrHidden = new RegExp(
+  `(${emoji.source}|${spelling})|${invisible.source}|${outerSpaces.source}|${falseEscape.source}`,
   'gu',
 );
+
+function between(scripts: string, characters: string): string {
+  const letter = `[${scripts.replace(/(\w+) ?/g, '\\p{scx=$1}')}]`;
+  return `(?<=${letter})[${characters}](?=${letter})`;
+}
 
 const escaped = (text: string): string =>
   text.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 /** A key, prefix or lock name for display, with escapes for what cannot be seen. Requests and Copy use the real name. */
 export const visible = (name: string): string =>
-  name.replace(emojiOrHidden, (found, kept?: string) => kept ?? escaped(found));
+  name.replace(keptOrHidden, (found, kept?: string) => kept ?? escaped(found));
 
 /** The same for a node's description of a log entry, which has its names in single quotes. */
 export const visibleInQuotes = (text: string): string =>

@@ -1,4 +1,3 @@
-const indent = '  ';
 /** A string, a bracket, a comma, a colon, or anything else up to one of them. */
 const token = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g;
 
@@ -11,7 +10,7 @@ export type Json =
  * Formats JSON and changes only white space: numbers keep all digits, and duplicate keys stay, which
  * parsing and serializing would not guarantee.
  */
-export function prettyJson(text: string): Json {
+export function prettyJson(text: string, indent = '  '): Json {
   try {
     JSON.parse(text);
   } catch (error) {
@@ -19,7 +18,7 @@ export function prettyJson(text: string): Json {
   }
   const tokens = text.match(token) ?? [];
   const isStructure = isOpening(tokens[0]);
-  return { pretty: spread(tokens), isStructure };
+  return { pretty: spread(tokens, indent), isStructure };
 }
 
 /** Valid JSON on one line. @param space follows each comma and colon */
@@ -28,7 +27,7 @@ export function oneLineJson(json: string, space: string): string {
   return tokens.map((one) => (one === ',' || one === ':' ? one + space : one)).join('');
 }
 
-function spread(tokens: readonly string[]): string {
+function spread(tokens: readonly string[], indent: string): string {
   let depth = 0;
   const parts: string[] = [];
   const newLine = () => parts.push('\n', indent.repeat(depth));

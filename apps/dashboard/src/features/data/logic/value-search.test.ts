@@ -33,3 +33,27 @@ test('only whole characters around the match are kept', () => {
     after: ` ${'😀'.repeat(26)}…`,
   });
 });
+
+test.each([
+  ['{"role":"admin"}', '"role":"admin"'],
+  ['{"role":"admin"}', '"role": "admin"'],
+  ['{"role":"admin"}', '  "role": "admin"'],
+  ['{"role" : "admin"}', '"role": "admin"'],
+  ['{"a":[1,"x,  y"]}', '{   "a": [     1,     "x,  y"   ] }'],
+  ['{"name":"佐藤\u3000花子  様"}', '"name": "佐藤\u3000花子  様"'],
+  ['one\n\ttwo', 'one two'],
+])('the value %j is found as it is stored or shown: %s', (value, text) => {
+  expect(hitIn(value, text)?.excerpt).toBeDefined();
+});
+
+test.each([
+  ['a,b', 'a, b'],
+  ['{"list":"a,b"}', 'a, b'],
+  ['{"list":"a b"}', 'a  b'],
+])('the value %j is not found by spaces that the page does not show: %s', (value, text) => {
+  expect(hitIn(value, text)).toBeUndefined();
+});
+
+test('deeply nested JSON is searched without its indentation', () => {
+  expect(hitIn(`${'['.repeat(30_000)}1,2${']'.repeat(30_000)}`, '1, 2')).toBeDefined();
+});

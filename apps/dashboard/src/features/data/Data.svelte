@@ -9,6 +9,7 @@
   import { rootOf } from './logic/root.js';
   import { useDrafts } from './state/drafts.js';
   import type { KeyCopy } from './state/key-copy.svelte.js';
+  import { KeySearch, provideKeySearch } from './state/key-search.svelte.js';
   import { LiveStore, provideLiveStore } from './state/live-store.svelte.js';
   import CopyDialog from './components/CopyDialog.svelte';
   import JobsTab from './components/JobsTab.svelte';
@@ -29,7 +30,7 @@
   const playhead = usePlayhead();
   const router = useRouter();
   const tab = $derived(tabs.find((one) => one === router.item) ?? 'keys');
-  const { key, lock, prefix: group } = $derived(router.params);
+  const { key, lock, prefix: group, node: chosenId = null } = $derived(router.params);
   const root = $derived(rootOf(access.limits, [tab === 'locks' ? lock : undefined, key, group]));
   const prefix = $derived(group?.startsWith(root) ? group : root);
 
@@ -38,7 +39,7 @@
   const consistency = $derived(
     isSimulated ? 'local' : (Consistency.safeParse(router.params.level).data ?? 'linearizable'),
   );
-  const node = $derived(chooseNode(cluster.present, router.params.node ?? null));
+  const node = $derived(chooseNode(cluster.present, chosenId));
   // The source stays the same object while these strings stay the same.
   const id = $derived(node?.id);
   const url = $derived(id && cluster.addressOf(id)?.url);
@@ -66,6 +67,25 @@
 
   /** Kept here, because the tabs close while no node responds, and a sent transaction must keep its Retry. */
   let copy = $state.raw<KeyCopy | null>(null);
+
+  /** Also outlives the tabs. Only the user's own choices, or another cluster, start it again. */
+  const search = provideKeySearch(new KeySearch(store));
+  const searched = $derived(tab === 'keys' ? (router.params.q ?? '') : '');
+  const { history } = $derived(cluster);
+  $effect.pre(() => {
+    void [searched, root, chosenId, consistency, history];
+    untrack(() => search.find(searched));
+    return () => search.stop();
+  });
+  $effect(() => search.recover());
+  $effect(() => {
+    drafts.writes.onDone = ({ operation, result }) => {
+      search.update(operation.key, result?.value ?? null);
+      // The user's own write is shown immediately, also without a watch.
+      store.refresh();
+    };
+    return () => (drafts.writes.onDone = null);
+  });
 
   /** Shows a key or a group beside the tree; without both, all keys. */
   function go(target: { readonly key?: string; readonly prefix?: string }): void {

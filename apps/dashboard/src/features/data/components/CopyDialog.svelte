@@ -7,6 +7,7 @@
   import { verbatim } from '../../../ui/verbatim.js';
   import { textOf } from '../logic/value-text.js';
   import type { KeyCopy } from '../state/key-copy.svelte.js';
+  import { useKeySearch } from '../state/key-search.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { startOf } from '../state/previews.js';
   import { useWhyNot } from '../state/why-not.js';
@@ -20,6 +21,7 @@
   const { copy, go, onclose }: Props = $props();
 
   const store = useLiveStore();
+  const search = useKeySearch();
   const whyNot = useWhyNot();
   const closed = new AbortController();
   onDestroy(() => closed.abort());
@@ -30,7 +32,11 @@
   async function onsubmit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (!isPossible || !store.source) return;
-    const isDone = await copy.run(store.source.address, closed.signal);
+    // The dialog may be closed before the response arrives.
+    const sent = copy;
+    const isDone = await sent.run(store.source.address, closed.signal);
+    if (isDone) search.update(sent.to, sent.shown.value);
+    if (isDone && sent.verb === 'Rename') search.update(sent.from, null);
     store.refresh();
     if (!isDone || closed.signal.aborted) return;
     go({ key: to });

@@ -7,6 +7,7 @@
   import { integer } from '../../../text/notation.js';
   import { count } from '../../../text/phrases.js';
   import { Job } from '../state/job.svelte.js';
+  import { useKeySearch } from '../state/key-search.svelte.js';
   import type { Source } from '../state/kv-api.js';
   import { importKeys } from '../state/transfers.js';
   import JobDialog from './JobDialog.svelte';
@@ -20,6 +21,7 @@
   const maxBytes = 20 * 1024 ** 2;
   const sampleSize = 5;
   const cluster = useCluster();
+  const search = useKeySearch();
   const job = new Job();
   let input = $state.raw<CheckedImport | null>(null);
   let refusal = $state<string | null>(null);
@@ -30,6 +32,8 @@
     loses: true,
     async run(source: Source) {
       if (input) await job.run(importKeys(source, cluster, input), 'change');
+      if (!input || job.state !== 'done' || search.text === '') return;
+      for (const { key, value } of itemsIn(input.text)) search.update(key, value);
     },
   });
 

@@ -8,7 +8,7 @@
   import { verbatim } from '../../../ui/verbatim.js';
   import { groupId, keyId, type Row } from '../logic/tree-rows.js';
   import { KeyBrowser } from '../state/key-browser.svelte.js';
-  import { KeySearch } from '../state/key-search.svelte.js';
+  import { useKeySearch } from '../state/key-search.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { Previews } from '../state/previews.js';
   import { useWhyNot } from '../state/why-not.js';
@@ -30,7 +30,7 @@
   const whyNot = useWhyNot();
   const browser = new KeyBrowser(store, store.root);
   const previews = new Previews();
-  const search = new KeySearch(store.root);
+  const search = useKeySearch();
   let status = $state<HTMLElement>();
 
   const text = $derived(router.params.q ?? '');
@@ -58,14 +58,9 @@
     if (first?.kind === 'rest') browser.keepPosition(store.root, 0);
     if (!isSearch) browser.keepName(key ?? prefix);
   });
-  $effect(() => {
-    const [source, wanted] = [store.source, text];
-    if (source !== null && wanted !== '') untrack(() => search.find(source, wanted));
-    return () => search.stop();
-  });
 
   function searchValuesToo(): void {
-    if (store.source) search.find(store.source, text, { inValues: true });
+    search.find(text, { inValues: true });
     // The button disappears. From the status, Tab leads to Stop and to the results.
     status?.focus();
   }

@@ -32,11 +32,6 @@
     return untrack(() => drafts.of(shown));
   });
 
-  // The user's own write is shown at once, also without a watch.
-  $effect.pre(() => {
-    if (drafts.writes.all[0]?.index) untrack(store.refresh);
-  });
-
   /** @param base null for a new key. An unsaved new key is continued instead. */
   function startEdit(name: string, base: Found | null = null): void {
     const unsaved = base ? drafts.of(name) : drafts.unsaved.find(({ isNew }) => isNew);

@@ -38,6 +38,7 @@ export class Write {
 
 /** Writes from this page. A write counts as done only after the node has answered. */
 export class Writes {
+  onDone: ((write: Write) => void) | null = null;
   #all = $state.raw<readonly Write[]>([]);
 
   /** The latest values that the Cluster page has read, and that this page has written. */
@@ -91,6 +92,7 @@ export class Writes {
       this.show(operation.key, write.result);
       const queue = this.#queues.get(queueId(address, operation.key));
       if (queue) queue.base = write.result;
+      this.onDone?.(write);
     } catch (error) {
       write.problem = problemOf(error, 'change');
     }

@@ -18,6 +18,8 @@ const faults = {
   'a wall clock is set forward': (_world, ms, machine) => (machine.errorMs += ms),
   'a wall clock is set back': (_world, ms, machine) => (machine.errorMs -= ms),
   "the browser's clock is set forward": (world, ms) => world.setBrowserClock(ms),
+  'a node restarts': (world, _ms, machine) => world.restart(machine),
+  'a link is congested': (world, ms, machine) => world.congest(machine, ms % 2_950, 12_000),
 } satisfies Record<string, (world: Machines, ms: number, machine: Machine) => unknown>;
 
 const machine = fc.record({
@@ -55,6 +57,73 @@ test.prop([fc.tuple(machine, machine, machine), fc.array(fault, { maxLength: 5 }
   },
 );
 
+const episode = fc.record({
+  calmMs: between(0, 2 * hour),
+  at: fc.nat(2),
+  change: fc.constantFrom('restart', 'reboot', null),
+  lateMs: between(0, 2_950),
+  congestedMs: between(20_000, 290_000),
+});
+
+test.prop(
+  [
+    fc.tuple(machine, machine, machine),
+    between(-50, 50),
+    fc.array(episode, { minLength: 1, maxLength: 4 }),
+    fc.nat(),
+  ],
+  { numRuns: runs(4) },
+)(
+  "machines with equal wall clocks stay aligned under the browser's drift, restarts and passing congestion",
+  (machines, driftPpm, episodes, seed) => {
+    const equal = machines.map((one) => ({ ...one, errorMs: machines[0].errorMs }));
+    const world = Object.assign(new Machines(equal, seed), { driftPpm }).run(8_000);
+    for (const { calmMs, at, change, lateMs, congestedMs } of episodes) {
+      world.run(calmMs, { reportEveryMs: 40_000 });
+      if (change) world[change](world.machines[at]!);
+      world.run(2_000).congest(world.machines[at]!, lateMs, congestedMs).run(250);
+      const errors = world.machines.map((one) => world.eventsOf(one).slice(-40));
+      const apart = errors[0]!.filter(({ errorMs }, n) =>
+        errors.some((other) => Math.abs(other[n]!.errorMs - errorMs) > 10),
+      );
+      // A common correction reaches each machine with its next report, which may be late.
+      expect(apart.length).toBeLessThanOrEqual(6);
+    }
+  },
+);
+
+test.each([
+  [50, 'restart'],
+  [50, 'reboot'],
+  [-50, 'reboot'],
+] as const)(
+  'equal wall clocks stay aligned if the browser drifts by %i ppm around a %s',
+  (driftPpm, change) => {
+    const links = [2, 40, 80].map((linkMs) => ({ linkMs }));
+    const world = Object.assign(new Machines(links), { driftPpm }).run(8_000);
+    for (let minutes = 0; minutes < 60; minutes += 5) {
+      if (minutes % 30 === 0) world[change](world.machines[0]!);
+      const { lastErrors } = world.run(300_000, { reportEveryMs: 30_000 }).run(1_000);
+      expect(Math.max(...lastErrors) - Math.min(...lastErrors)).toBeLessThan(10);
+    }
+  },
+);
+
+test('a difference that a round trip has proved outlasts congestion and restarts', () => {
+  const world = new Machines([{}, { errorMs: 200 }]).run(8_000);
+  for (const one of world.machines) world.restart(one).run(1_000).congest(one, 400, 60_000);
+  const errors = world.eventsOf(world.machines[1]!).map(({ errorMs }) => Math.abs(errorMs));
+  expect(Math.max(...errors)).toBeLessThan(jitterMs);
+});
+
+test('a difference of one second without a round trip is corrected after five minutes', () => {
+  const world = new Machines([{}]).run(1_000);
+  world.suspend(1_000, world.machines);
+  world.machines[0]!.errorMs -= 1_000;
+  expect(world.run(295_000).lastErrors).toEqual([-1_000]);
+  expect(Math.abs(world.run(10_000).lastErrors[0]!)).toBeLessThan(20);
+});
+
 test.each([0, 30, -30, 60_000, -60_000])(
   'machines with equal wall clocks stay exactly aligned if the browser is %i ms off',
   (errorMs) => {
@@ -71,17 +140,20 @@ test('a busy page and a paused node cause no correction', () => {
   expect(world.lastErrors).toEqual([0]);
 });
 
-test('a link that was steadily slow leaves no offset behind, and reorders nothing', () => {
-  const world = new Machines([{}]).run(1_000);
-  const only = world.machines[0]!;
-  only.linkMs = 2_000;
-  world.run(10_000);
-  only.linkMs = 2;
-  world.run(5_000);
-  const times = world.eventsOf(only).map(({ t }) => t);
-  expect([...new Set(times)].sort((one, other) => one - other)).toEqual(times);
-  expect(world.lastErrors).toEqual([0]);
-});
+test.each([2_000, 4_000])(
+  'a link that was steadily %i ms slow leaves no offset behind, and reorders nothing',
+  (linkMs) => {
+    const world = new Machines([{}]).run(1_000);
+    const only = world.machines[0]!;
+    only.linkMs = linkMs;
+    world.run(10_000);
+    only.linkMs = 2;
+    world.run(3_000 + linkMs);
+    const times = world.eventsOf(only).map(({ t }) => t);
+    expect([...new Set(times)].sort((one, other) => one - other)).toEqual(times);
+    expect(world.lastErrors).toEqual([0]);
+  },
+);
 
 test('a machine whose clocks have both stood still is aligned again without a reconnection', () => {
   const world = new Machines([{}]).run(1_000);

@@ -1,5 +1,5 @@
 import type { NodeClock, StatusFrame } from '@quorate/contract';
-import { jumpMs, SkewMeter, skewOf } from './skew.js';
+import { agree, jumpMs, SkewMeter, skewOf } from './skew.js';
 
 /** A machine's offset after the time `from` of its monotonic clock, which is the page time `t`. */
 type Correction = readonly [from: number, t: number, offset: number];
@@ -16,6 +16,8 @@ export interface KnownClocks {
 export const maxCorrections = 2_000;
 /** A machine's time never goes back. It runs at this speed until a lower offset has caught up. */
 const slowSpeed = 0.01;
+/** The bounds of a machine that is silent for this long miss the drift of the page's clock, ms. */
+const silentMs = 60_000;
 
 /**
  * Puts the times of all nodes on one axis, the page time. Processes of one machine share its monotonic clock, so their order is
@@ -58,10 +60,15 @@ export class Clocks {
   align(frame: StatusFrame, sentAfter: number, t: number): void {
     const { machine, origin } = frame.clock;
     const meter = this.#meters.get(machine) ?? new SkewMeter(frame.time - frame.at - origin);
-    this.#meters.set(machine, meter);
+    const isNew = !this.#meters.has(machine);
+    const all = [...this.#meters.set(machine, meter).values()];
+    const possiblyEqual = all.filter((other) => isNew || agree(meter, other));
     meter.measure(frame, sentAfter, t);
-    const skew = skewOf(meter, this.#meters.values());
-    if (this.#firsts.has(machine)) this.#correct(machine, meter.wall + skew);
+    for (const other of possiblyEqual) other.widenTo(meter);
+    // Silent machines are grouped last, so that they cannot split the others.
+    all.sort((a, b) => Number(t - a.heardAt > silentMs) - Number(t - b.heardAt > silentMs));
+    const skew = skewOf(meter, all);
+    if (!isNew) this.#correct(machine, meter.wall + skew);
     else {
       this.#firsts.set(machine, { t: frame.time + skew, skew });
       this.#offsets.set(machine, meter.wall + skew);

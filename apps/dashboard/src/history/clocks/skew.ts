@@ -17,6 +17,8 @@ export const jumpMs = 500;
 const linkMs = 250;
 /** A backlog grows or drains. A delay that stays within `jitterMs` for `steadyMs` is no backlog. */
 const [steadyMs, jitterMs] = [3_000, 100];
+/** Congestion explains an added delay up to this size and this duration. */
+const congestion = { byMs: 3_000, forMs: 300_000 };
 
 /**
  * What the reports of one machine show about its skew. A report was sent before it arrived, and a response after its request.
@@ -24,10 +26,13 @@ const [steadyMs, jitterMs] = [3_000, 100];
  */
 export class SkewMeter implements SkewRange {
   high = Infinity;
+  heardAt = -Infinity;
   #proven = -Infinity;
   #isSettled = false;
   #latest = -Infinity;
   #window = { since: -Infinity, delay: Infinity };
+  /** How far the last punctual report was above `low`, and when the late ones after it began, with their least delay. */
+  #lateness = { usualMs: jumpMs, since: Infinity, least: Infinity };
 
   /** @param wall the machine's wall clock minus its monotonic clock */
   constructor(public wall: number) {}
@@ -47,22 +52,48 @@ export class SkewMeter implements SkewRange {
     const monotonic = at + clock.origin;
     // A frame that another process has overtaken may be from before a jump.
     if (monotonic < this.#latest) return;
-    this.#latest = monotonic;
-    const jump = time - monotonic - this.wall;
-    if (Math.abs(jump) > jumpMs) {
-      this.wall += jump;
-      // A sleep keeps the skew. Otherwise the wall clock was set.
-      const hasSlept = jump > 0 && t - time >= this.estimate - toleranceMs;
-      if (!hasSlept) [this.#proven, this.high] = [this.#proven - jump, this.high - jump];
-    }
+    [this.#latest, this.heardAt] = [monotonic, t];
+    this.#followWallClock(time - monotonic - this.wall, t - time);
     const delay = t - monotonic - this.wall;
-    this.#proven = Math.max(this.#proven, sentAfter - monotonic - this.wall);
-    if (this.#proven > this.high + stepMs) [this.high, this.#isSettled] = [delay, false];
-    if (delay < this.high - stepMs) this.high = delay;
-    if (delay < this.#proven - stepMs) this.#proven = -Infinity;
+    this.#narrowBounds(sentAfter - monotonic - this.wall, delay);
+    const unexplained = this.#unexplainedDelay(delay, t);
     if (!this.#isSteady(delay, t)) return;
     this.#isSettled = true;
-    if (delay > this.low + jumpMs) [this.#proven, this.high] = [-Infinity, delay];
+    if (unexplained !== null) [this.#proven, this.high] = [-Infinity, unexplained];
+  }
+
+  /** Admits another machine's higher skew, because the page's own clock may be the cause. If not, the next report undoes this. */
+  widenTo(other: SkewRange): void {
+    if (other.low > this.high + toleranceMs) this.high = other.low;
+  }
+
+  #followWallClock(jump: number, delay: number): void {
+    if (Math.abs(jump) <= jumpMs) return;
+    this.wall += jump;
+    // A sleep keeps the skew. Otherwise the wall clock was set.
+    const hasSlept = jump > 0 && delay >= this.estimate - toleranceMs;
+    if (!hasSlept) [this.#proven, this.high] = [this.#proven - jump, this.high - jump];
+  }
+
+  /** A new bound replaces an old one that it contradicts. */
+  #narrowBounds(low: number, high: number): void {
+    const fall = this.high - high;
+    if (fall > stepMs) this.high = high;
+    // A small fall is drift, which moves both bounds.
+    if (this.#isSettled && fall > stepMs && fall < toleranceMs) this.#proven -= fall;
+    this.#proven = high < this.#proven - stepMs ? low : Math.max(this.#proven, low);
+    if (this.#proven > this.high + stepMs) [this.high, this.#isSettled] = [high, false];
+  }
+
+  /** The delay that is too large, or has lasted too long, for congestion. null if there is none. */
+  #unexplainedDelay(delay: number, t: number): number | null {
+    const [lateMs, { usualMs, since, least }] = [delay - this.low, this.#lateness];
+    this.#lateness =
+      Math.min(least, delay) > this.low + jumpMs
+        ? { usualMs, since: Math.min(since, t), least: Math.min(least, delay) }
+        : { usualMs: Math.min(lateMs, jumpMs), since: Infinity, least: Infinity };
+    if (lateMs > usualMs + congestion.byMs) return delay;
+    return t - this.#lateness.since > congestion.forMs ? this.#lateness.least : null;
   }
 
   #isSteady(delay: number, t: number): boolean {
@@ -73,7 +104,7 @@ export class SkewMeter implements SkewRange {
   }
 }
 
-const agree = (one: SkewRange, other: SkewRange) =>
+export const agree = (one: SkewRange, other: SkewRange) =>
   Math.max(one.low, other.low) <= Math.min(one.high, other.high) + toleranceMs;
 
 const noSkew = { low: 0, high: 0, estimate: 0 };

@@ -67,7 +67,11 @@ function seenBySupervisor(history: Received, events: readonly ReportedEvent[]): 
       const how = process.exitSignal ?? process.exitCode?.toString() ?? null;
       const { id: node } = process;
       const died = isExit(what);
-      const since = Math.max(changedAt.get(node) ?? -Infinity, t - learnsWithinMs);
+      // A paused node stops reporting, and loses its connections, long before it exits.
+      const wasPaused = processEvents.findLast((one) => one.node === node)?.what === 'paused';
+      const aliveAt = died && !wasPaused ? lastStatusAt(history, node, t) : t;
+      const earliest = Math.min(aliveAt, t - learnsWithinMs);
+      const since = Math.max(changedAt.get(node) ?? -Infinity, earliest);
       const effect = died
         ? firstMissed(
             events,
@@ -93,6 +97,13 @@ function seenBySupervisor(history: Received, events: readonly ReportedEvent[]): 
 
 /** The supervisor reports a change up to this much later, ms. */
 const learnsWithinMs = 2_000;
+
+/** When a node sent its last status before `t`. A disconnected page has missed that, but its `t` is the supervisor's own time. */
+function lastStatusAt(history: Received, node: string, t: number): number {
+  const frame = history.nodes.get(node)?.frames.at(t)?.frame;
+  const isConnected = history.supervisor.at(t)?.link === 'open';
+  return frame && isConnected ? history.clocks.timeOf(frame.run, frame.at) : t;
+}
 
 /** When a peer first lost its connection to a node after a time. */
 function firstMissed(

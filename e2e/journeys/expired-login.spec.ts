@@ -4,7 +4,7 @@ import { expect, test } from '../support/test.js';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-for (const status of [302, 401] as const) {
+for (const status of [302, 401, 403] as const) {
   test(`after a proxy's ${status}, the error and the status advise signing in, unlike after a stop`, async ({
     page,
     cluster,
@@ -31,3 +31,17 @@ for (const status of [302, 401] as const) {
     await expect(page.getByTestId('verdict')).not.toContainText(advice);
   });
 }
+
+test("a proxy's redirect to index.html is no expired login", async ({ page, cluster }) => {
+  const proxy = await ReverseProxy.start(cluster.port);
+  proxy.redirectsIndex = true;
+  proxy.refusedSockets = /./;
+  try {
+    await page.goto(proxy.url);
+    const verdict = page.getByTestId('verdict');
+    await expect(verdict).toContainText(/WebSocket|sign in/);
+    expect(await verdict.textContent()).not.toContain('sign in');
+  } finally {
+    await proxy.stop();
+  }
+});

@@ -11,7 +11,9 @@ export class ReverseProxy {
   /** Paths for which it passes no WebSockets on. */
   refusedSockets: RegExp | null = null;
   /** Its response to everything once the login has expired. */
-  expiredLogin: 302 | 401 | null = null;
+  expiredLogin: 302 | 401 | 403 | null = null;
+  /** Whether it redirects the folder to its index.html. */
+  redirectsIndex = false;
 
   readonly #sockets: Duplex[] = [];
 
@@ -31,6 +33,10 @@ export class ReverseProxy {
     const server = createServer((incoming, response) => {
       if (proxy.expiredLogin) {
         response.writeHead(proxy.expiredLogin, { location: '/login' }).end();
+        return;
+      }
+      if (proxy.redirectsIndex && pathOf(incoming) === '/') {
+        response.writeHead(302, { location: 'index.html' }).end();
         return;
       }
       if (isRefused(incoming)) {

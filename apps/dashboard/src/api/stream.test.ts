@@ -27,14 +27,16 @@ test('if the first attempt fails after the network is back, the next one follows
 });
 
 /** A browser hides the status of a redirect. */
-const responseWith = (status: number) =>
-  status === 302
-    ? { type: 'opaqueredirect', status: 0, headers: new Headers() }
-    : new Response(null, { status });
+const responseWith = (status: number | Response) =>
+  status instanceof Response
+    ? status
+    : status === 302
+      ? { type: 'opaqueredirect', status: 0, headers: new Headers() }
+      : new Response(null, { status });
 
 /** Returns the cause that a stream reports after seven seconds in which each connection attempt fails. */
 async function causeOf(
-  statusOf: (url: string, init: RequestInit) => number,
+  statusOf: (url: string, init: RequestInit) => number | Response,
   failure: 'error' | 'timeout' = 'error',
 ): Promise<unknown> {
   vi.stubGlobal('fetch', (url: string, init: RequestInit) =>
@@ -95,9 +97,22 @@ test("a disconnect is reported with the node's reason for rejecting the connecti
 
 test.each([
   ['a 401 of a proxy asks for a login', 401, 'login'],
+  ['a 403 of a proxy asks for a login', 403, 'login'],
   ['a redirect of a proxy asks for a login', 302, 'login'],
   ['a stopped server behind a proxy asks for no login', 502, undefined],
 ])('%s', async (_name, status, refusal) => {
   vi.stubGlobal('window', Object.assign(new EventTarget(), { origin: 'http://localhost' }));
   expect(await causeOf(() => status)).toBe(refusal);
+});
+
+test("a supervisor's own 403 for a probe asks for no login", async () => {
+  vi.stubGlobal('window', Object.assign(new EventTarget(), { origin: 'http://localhost' }));
+  const body = {
+    code: 'forbidden',
+    message: '',
+    outcome: 'not-applied',
+    retryable: false,
+    leader: null,
+  };
+  expect(await causeOf(() => Response.json(body, { status: 403 }))).toBe('origin');
 });

@@ -1,4 +1,4 @@
-import { type NodeToClient, probeHeader, SocketAccess } from '@quorate/contract';
+import { ErrorBody, type NodeToClient, probeHeader, SocketAccess } from '@quorate/contract';
 import type { Link, Refusal } from '../history/cluster/observation.js';
 import { backend, type BackendSocket, type ConnectError } from './backend.js';
 import { nodeToken } from './node-token.js';
@@ -139,7 +139,14 @@ async function rejectsOrigin(url: string): Promise<boolean> {
 /** No server of ours redirects a probe, or wants a token for it. */
 async function needsLogin(url: string): Promise<boolean> {
   const response = await head(url).catch(() => null);
+  if (response?.status === 403) return isProxyError(url).catch(() => false);
   return response?.type === 'opaqueredirect' || response?.status === 401;
+}
+
+/** Our own servers explain an error in its body, which the response to a probe lacks. */
+async function isProxyError(url: string): Promise<boolean> {
+  const response = await backend().fetch(url, { signal: AbortSignal.timeout(timeoutMs) });
+  return !response.ok && !ErrorBody.safeParse(await response.json().catch(() => null)).success;
 }
 
 function head(url: string, mode: RequestMode = 'no-cors'): Promise<Response> {

@@ -29,7 +29,8 @@ export interface SupervisorListener {
 
 /** Receives the supervisor's stream until the returned function is called. */
 export function listenToSupervisor(url: string, listener: SupervisorListener): () => void {
-  const { socket, askedAt, close } = openStream(url, '/', listener.onLink);
+  // A proxy may redirect `/` without asking for a login.
+  const { socket, askedAt, close } = openStream(url, '/api/supervisor', listener.onLink);
   const on = (event: keyof SupervisorToClient, hear: (message: unknown) => void) =>
     socket.on(event, hear);
   on('supervisor', (message) => {

@@ -2,7 +2,7 @@ import type { Problem } from '../api/failure.js';
 
 /** Texts that replace the server's message, by error code. */
 const messages: Readonly<Record<string, string>> = {
-  'http-403': 'This page is not allowed to do that.',
+  'http-403': 'A proxy denies access. If your login has expired, reload the page to sign in.',
   unauthorized: 'The nodes need a valid token.',
   'needs-writer': 'Your token only allows reading. To do this, you need one with the role writer.',
   'needs-operator': 'Your token does not allow this. You need one with the role operator.',

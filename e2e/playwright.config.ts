@@ -34,6 +34,8 @@ export default defineConfig({
     { name: 'long', testDir: 'long', use: desktop },
     { name: 'desktop', testDir: 'pages', use: desktop },
     { name: 'phone', testDir: 'pages', use: phone },
+    // It starts WebKit and Firefox itself, which the other projects do not need.
+    { name: 'other-browsers', testDir: 'other-browsers', default: false },
     // These run only with `--project`: the soak takes long, and the others overwrite tracked files.
     { name: 'soak', testDir: 'soak', use: desktop, default: false },
     { name: 'screenshots', testDir: 'screenshots', use: desktop, default: false },

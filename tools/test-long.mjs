@@ -104,6 +104,8 @@ const parts = {
   pages: [2, deep('apps/dashboard'), deep('apps/playground')],
   browser: [8, `${browserTests} --shard=1/2`],
   'more-browser': [13, `${browserTests} --shard=2/2`],
+  // It needs the Debian packages that CONTRIBUTING.md lists, and no Chromium.
+  'other-browsers': [3, 'npm exec -w e2e -- playwright test --project=other-browsers'],
   soak: [11, `${browser} --project=soak`],
   // It needs Wine 10, and micromamba or a node.exe in WINDOWS_NODE.
   windows: [6, 'npm run --silent prepare', 'node packaging/test/windows/wine.mjs'],

@@ -32,8 +32,11 @@ jobs:
       fail-fast: false
       matrix:
         part: ${{ fromJSON(needs.list.outputs.parts) }}
-        # It needs a later Wine than this image offers. ci.yml runs the same test on Windows.
-        exclude: [{ part: windows }]
+        exclude:
+          # It needs a later Wine than this image offers. ci.yml runs the same test on Windows.
+          - part: windows
+          # It has its own job.
+          - part: other-browsers
     steps:
       - uses: actions/checkout@v7
         with:
@@ -52,6 +55,21 @@ jobs:
           sudo apt-get update
           sudo apt-get install --yes debian-archive-keyring debootstrap prometheus systemd-container
           sudo env "PATH=$PATH" CI=true npm run test:long -- deploy
+
+  # It runs on Debian, because Ubuntu has no package firefox-esr.
+  other-browsers:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    container:
+      image: node:lts-bookworm
+      options: --init --shm-size=1g
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: bash tools/apt-install.sh firefox-esr webkit2gtk-driver xvfb xauth dbus-x11
+      - run: npm run test:long -- other-browsers
 
   # Quorate relies on details of BullMQ that a minor version may change: see docs/private-apis.md.
   newest-bullmq:

@@ -35,6 +35,7 @@ export { AddressBook } from './cluster/address-book.js';
 export { exchangeDigests } from './node/exchange-digests.js';
 export { setElectionDeadline } from './node/election-deadline.js';
 export { type AsyncRestoration, isThenable } from './replica/async-methods.js';
+export { assignIdentity, identityOf } from './identity.js';
 export { warnOnce } from './warn-once.js';
 export type { Applied } from './replica/sessions/applied.js';
 export type { NodeParts } from './node/node-parts.js';

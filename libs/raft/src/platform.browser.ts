@@ -17,6 +17,8 @@ export function asyncContext(): null {
   return null;
 }
 
+export const captureContext = asyncContext;
+
 export function heapUse(): { usedBytes: number; limitBytes: number } {
   return { usedBytes: 0, limitBytes: Infinity };
 }

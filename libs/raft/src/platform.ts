@@ -1,5 +1,5 @@
 /** The functions of Node.js that the library also needs in a browser. There, platform.browser.ts replaces this file. */
-import { AsyncLocalStorage } from 'node:async_hooks';
+import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import * as crypto from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import { clearTimeout, setImmediate as realImmediate, setTimeout } from 'node:timers';
@@ -36,6 +36,11 @@ export function sha256(bytes: Uint8Array): Buffer {
 /** null in a browser. */
 export function asyncContext<T>(): AsyncLocalStorage<T> | null {
   return new AsyncLocalStorage();
+}
+
+/** The current asynchronous context. null in a browser. */
+export function captureContext(): AsyncResource | null {
+  return new AsyncResource('Quorate');
 }
 
 /** The part of the heap for objects that last. The limit that Node.js reports includes up to 192 MiB for new objects. */

@@ -5,6 +5,7 @@ import type { Autopilot } from '../cluster/autopilot.js';
 import type { Membership } from '../cluster/membership.js';
 import type { DroppedEvents, RaftEvent } from '../driver/event.js';
 import type { Features } from '../cluster/features.js';
+import { inCallerContext, outsideOfOverrides } from '../caller-context.js';
 import type { NodeInternals } from './internals.js';
 import { LogView } from './log-view.js';
 import { plainOptions, readOptions, warnOfUnknown } from '../driver/validate-options.js';
@@ -255,7 +256,7 @@ export class RaftNode<Result> implements AsyncDisposable {
 
   /**
    * Runs `query` on the state machine as soon as the state is as recent as required. `query` is synchronous, and must
-   * not change the state. If it throws, the read rejects with its error.
+   * not change the state. It runs in the caller's asynchronous context. If it throws, the read rejects with its error.
    * @throws RaftError `stale` if the state was older than `maxStaleMs` all the time; `deadline` if no response arrived in
    * time, or `minIndex` was not applied
    * @example
@@ -284,9 +285,9 @@ export class RaftNode<Result> implements AsyncDisposable {
       }
       if (consistency === 'local' && minIndex <= driver.appliedIndex && !replica.isBeingReplaced) {
         driver.meters.served('local');
-        resolve(query());
+        resolve(outsideOfOverrides(query));
       } else {
-        caller.read(query, needs, terms, { resolve, reject });
+        caller.read(inCallerContext(query), needs, terms, { resolve, reject });
       }
     });
   }

@@ -46,6 +46,7 @@ export interface StateMachine<Result> {
    * Applies one command and returns the result for its caller. It cannot be async. If the command is invalid, throw a
    * `RefusedCommandError` before you change anything. Any other error stops the node, because its state can no longer be
    * trusted. It blocks heartbeats, so one command must take much less time than the election timeout.
+   * It must not read a request's context, because it has no caller on other nodes.
    */
   apply(command: Command): Result;
 

@@ -1,8 +1,8 @@
 import { messageOf } from '../any-error.js';
+import { outsideOfOverrides } from '../caller-context.js';
 import type { LogIndex } from '../core/entry.js';
 import { warn } from '../platform.js';
 import { type EncodedResult, argumentsOf, type Call, resultOf } from './calls.js';
-import { outsideOfOverrides } from './overrides.js';
 
 export type Listener = (change: object) => unknown;
 

@@ -2,9 +2,10 @@
  * A subclass can override an action, for example to check its arguments. The options of `with` must then pass through the
  * application's method to `super`. An asynchronous context carries them, because the method may await, and may need its own `this`.
  */
+import { overrideContext as context } from '../caller-context.js';
 import { RaftError } from '../errors.js';
 import { warnOnce } from '../warn-once.js';
-import { asyncContext, sha256 } from '../platform.js';
+import { sha256 } from '../platform.js';
 import type { ActionOptions } from './action-options.js';
 
 type Method = (...args: unknown[]) => unknown;
@@ -19,8 +20,6 @@ interface Running {
   /** Timers that the override has started keep its context. */
   hasEnded: boolean;
 }
-
-const context = asyncContext<Running | undefined>();
 
 /**
  * Wraps an override, so that `with` can see that it runs. Otherwise an override that uses `with` would call itself. The wrapper
@@ -83,13 +82,8 @@ export function sendWithOptions(
   });
 }
 
-/** For code that the node calls. It can inherit the context of any call that has made the node work. */
-export function outsideOfOverrides<T>(work: () => T): T {
-  return context?.getStore() === undefined ? work() : context.run(undefined, work);
-}
-
 function runningAt(state: object): Running | undefined {
-  const running = context?.getStore();
+  const running = context?.getStore() as Running | undefined;
   return running?.state === state && !running.hasEnded ? running : undefined;
 }
 

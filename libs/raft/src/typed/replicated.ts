@@ -1,9 +1,11 @@
+import { inCallerContext } from '../caller-context.js';
 import type { LogIndex } from '../core/entry.js';
 import { RaftError } from '../errors.js';
 import { defaultTimeoutMs } from '../driver/calls/caller.js';
 import { schedulerOf, systemClock } from '../driver/clock.js';
 import { plainOptions } from '../driver/validate-options.js';
 import type { RaftNodeOptions, ReadOptions } from '../driver/options.js';
+import { assignIdentity, identityOf } from '../identity.js';
 import { RaftNode } from '../node/raft-node.js';
 import { checkTimeout, must } from '../driver/settings.js';
 import { type ActionOptions, checkedOptions } from './action-options.js';
@@ -55,7 +57,7 @@ export interface ReplicatedState<State = unknown, A = unknown> {
   read<T>(query: (state: State) => T, options?: ReadOptions): Promise<T>;
   /**
    * Calls `listener` for each change at this replica, including the changes that are applied again after a restart. Returns a function
-   * that removes the listener.
+   * that removes the listener. The listener must not read a request's context, because it has no caller on other replicas.
    */
   onChange(listener: (change: StateChange<A>) => unknown): () => void;
   /**
@@ -98,11 +100,11 @@ export function Replicated<State extends object, A extends Actions<State>>(
 
   class TypedState {
     constructor() {
-      machines.set(this, new TypedMachine(definition));
+      machines.set(assignIdentity(this), new TypedMachine(definition));
     }
 
     read(query: (state: unknown) => unknown, readOptions?: ReadOptions) {
-      return withReplica(this, (replica) => replica.read(query, readOptions));
+      return withReplica(unwrapped(this), (replica) => replica.read(query, readOptions));
     }
 
     onChange(listener: Listener) {
@@ -110,22 +112,28 @@ export function Replicated<State extends object, A extends Actions<State>>(
     }
 
     with(actionOptions: ActionOptions) {
-      return actionsWith(this, actionOptions);
+      return actionsWith(unwrapped(this), actionOptions);
     }
 
     withKey(key: string | undefined) {
-      return key === undefined ? this : actionsWith(this, { key });
+      return key === undefined ? this : actionsWith(unwrapped(this), { key });
     }
   }
 
   for (const [name, act] of definition.actions) {
     const method = function (this: object, ...args: unknown[]) {
-      return sendWithOptions(this, name, (given) => send(this, name, act, args, given));
+      const state = unwrapped(this);
+      return sendWithOptions(state, name, (given) => send(state, name, act, args, given));
     };
     actionMethods.add(method);
     Reflect.set(TypedState.prototype, name, method);
   }
   return TypedState as ReplicatedClass<State, A>;
+}
+
+/** The instance behind any proxies. Only instances are keys of the maps above. */
+function unwrapped(state: object): object {
+  return machines.has(state) ? state : identityOf(state);
 }
 
 function actionsWith(state: object, given: ActionOptions): object {
@@ -148,7 +156,9 @@ function isOverridden(state: object, action: string): boolean {
 }
 
 function send(state: object, name: string, act: Action, args: unknown[], options: ActionOptions) {
-  return withReplica(state, (replica) => replica.actions.send(name, act, args, options));
+  return withReplica(state, ({ actions }) =>
+    actions.send(name, inCallerContext(act), args, options),
+  );
 }
 
 /**
@@ -173,8 +183,8 @@ export async function replicate(
 
 /** An instance belongs to one node for ever, unless that fails to start. @throws RaftError `invalid-argument` */
 export function reserve(state: object, name: string, user: string): void {
-  must(!replicas.has(state), name, `a new instance for each ${user}`);
-  replicas.set(state, 'opening');
+  must(!replicas.has(unwrapped(state)), name, `a new instance for each ${user}`);
+  replicas.set(unwrapped(state), 'opening');
 }
 
 /**
@@ -182,7 +192,7 @@ export function reserve(state: object, name: string, user: string): void {
  * @param start must reserve them before its first `await`
  */
 export async function releaseOnFailure<T>(states: object[], start: () => Promise<T>): Promise<T> {
-  const unused = states.filter((state) => !replicas.has(state));
+  const unused = states.map(unwrapped).filter((state) => !replicas.has(state));
   const starting = start();
   const reserved = unused.filter((state) => replicas.has(state));
   try {
@@ -198,7 +208,8 @@ export async function releaseOnFailure<T>(states: object[], start: () => Promise
 }
 
 /** Makes the methods of the instance usable. */
-export function connect(state: object, replica: TypedReplica): void {
+export function connect(given: object, replica: TypedReplica): void {
+  const state = unwrapped(given);
   replicas.set(state, replica);
   for (const action of machineOf(state).definition.actions.keys()) {
     if (isOverridden(state, action)) followOverride(state, action);
@@ -207,24 +218,24 @@ export function connect(state: object, replica: TypedReplica): void {
 
 /** The name that the class of this instance has got from `Replicated`. null if it has none, or is another class. */
 export function nameOf(state: object): string | null {
-  return machines.get(state)?.definition.name ?? null;
+  return machines.get(unwrapped(state))?.definition.name ?? null;
 }
 
 export function machineOf(state: object): TypedMachine {
-  const machine = machines.get(state);
+  const machine = machines.get(unwrapped(state));
   if (machine !== undefined) return machine;
   throw new TypeError('The state must be an instance of a class that extends Replicated().');
 }
 
 /** Why this state serves neither calls nor reads, although its node runs. null if it does. */
 export function refusalOf(state: object): RaftError | null {
-  const replica = replicas.get(state);
+  const replica = replicas.get(unwrapped(state));
   return replica instanceof TypedReplica ? replica.upgrader.refusal() : null;
 }
 
 /** Lets a framework replace the errors of this state's calls. `map` throws the replacement. */
 export function mapFailures(state: object, map: (error: unknown) => never): void {
-  failureMappers.set(state, map);
+  failureMappers.set(unwrapped(state), map);
 }
 
 function withReplica<T>(state: object, use: (replica: TypedReplica) => Promise<T>): Promise<T> {

@@ -1,3 +1,4 @@
+import { outsideOfOverrides } from '../caller-context.js';
 import type { ReadOptions } from '../driver/options.js';
 import type { Header } from './commands.js';
 import { ActionSender } from './sending/action-sender.js';
@@ -56,7 +57,7 @@ export class TypedReplica implements MachineOwner {
     while (result === notMigrated) {
       needsLog = await upgrader.prepareForRead(deadline, given);
       // The state is now at least as recent as the one that the read has asked for.
-      result = serve();
+      result = outsideOfOverrides(serve);
     }
     return result;
   }

@@ -1,8 +1,9 @@
 import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import type { Period } from '@quorate/raft';
+import { identityOf } from '@quorate/raft/internals';
 import { Host } from '../hosts/host.js';
-import { providedBy } from './marked-methods.js';
+import { type Provided, providedBy } from './marked-methods.js';
 import { scheduledMethods, type Guard, type MarkedMethod } from './once-per-cluster.js';
 
 /** Minifiers assign the shortest names first, so a class name of at most this length is probably minified. */
@@ -11,6 +12,8 @@ const minifiedLength = 2;
 /** Connects the methods that have `@OncePerCluster` with the cluster. */
 @Injectable()
 export class ClusterJobs implements OnModuleInit {
+  /** True until all startup hooks have run. The scheduler registers its jobs in one of them. */
+  isStarting = true;
   readonly #running = new Set<Promise<unknown>>();
 
   constructor(
@@ -21,15 +24,25 @@ export class ClusterJobs implements OnModuleInit {
   onModuleInit(): void {
     const instances = providedBy(this.discovery).map(({ instance }) => instance);
     const registries = instances.filter(isRegistry);
-    const byName = new Map<string, unknown>();
-    for (const { instance, marked } of scheduledMethods.findIn(this.discovery)) {
+    const byName = new Map<string, Provided & { marked: MarkedMethod }>();
+    const shared = new Set<string>();
+    for (const job of scheduledMethods.findIn(this.discovery)) {
+      const { instance, marked } = job;
       const name = jobName(instance, marked);
-      if ((byName.get(name) ?? marked) !== marked) {
+      const first = byName.get(name) ?? job;
+      if (first.marked !== marked) {
         throw new Error(`Two jobs are named ${name}. Pass another name to @OncePerCluster.`);
       }
-      byName.set(name, marked);
+      byName.set(name, first);
+      if (!isSameProvider(first, job)) shared.add(name);
       const period = periodOf(name, Reflect.get(instance, marked.key) as object, registries);
-      marked.guards.set(instance, this.#guard(period, registries.length > 0));
+      const guard = this.#guard(() => period(this.isStarting), registries.length > 0);
+      marked.guards.set(instance, guard).set(identityOf(instance), guard);
+    }
+    for (const name of shared) {
+      new Logger('Raft').warn(
+        `Several providers share the job ${name}, so each run goes to only one of them. To run all, give each its own class, with its own decorated method and job name.`,
+      );
     }
   }
 
@@ -53,6 +66,12 @@ export class ClusterJobs implements OnModuleInit {
       return running;
     };
   }
+}
+
+/** Two modules that list one class have two instances, which do the same work. */
+function isSameProvider(a: Provided, b: Provided): boolean {
+  const hasSameClass = a.instance.constructor === b.instance.constructor;
+  return hasSameClass && a.tokens.some((token) => b.tokens.includes(token));
 }
 
 /** Detects minification: this class has another name after a minifier has processed this library. */
@@ -126,7 +145,7 @@ function periodOf(
   job: string,
   method: object,
   registries: readonly SchedulerRegistry[],
-): () => Period {
+): (isStarting: boolean) => Period {
   const interval = Reflect.getMetadata('SCHEDULE_INTERVAL_OPTIONS', method) as
     | { timeout: number }
     | undefined;
@@ -143,13 +162,19 @@ function periodOf(
   if (typeof cronTime !== 'string') {
     return () => ({ job, start: Number(cronTime), end: Number(cronTime) });
   }
-  return () => {
+  return (isStarting) => {
     for (const [key, one] of registries.flatMap((registry) => [...registry.getCronJobs()])) {
       if (cron.name ? key === cron.name : hasSchedule(one, cron)) {
         return { job, waitForCompletion, ...timesAround(one, Date.now()) };
       }
     }
-    const advice = registries.length === 0 ? 'Import ScheduleModule.' : 'Give @Cron a name.';
+    if (isStarting && registries.length > 0) {
+      throw new Error(
+        `${job} was not run, because the application is still starting, and the scheduler has not registered this job yet. Call it in main.ts, after await app.init() and await app.get(RaftService).ready(). For work at every start, use a method without @OncePerCluster.`,
+      );
+    }
+    const fix = cron.name ? `Keep '${cron.name}' in SchedulerRegistry.` : 'Give @Cron a name.';
+    const advice = registries.length === 0 ? 'Import ScheduleModule.' : fix;
     throw new Error(`${job} was not run, because no scheduler has this job. ${advice}`);
   };
 }

@@ -1,7 +1,9 @@
 import type { DiscoveryService } from '@nestjs/core';
+import { assignIdentity } from '@quorate/raft/internals';
 
-interface Provided {
+export interface Provided {
   readonly instance: object;
+  readonly tokens: unknown[];
   readonly hasDefaultScope: boolean;
 }
 
@@ -15,8 +17,16 @@ export class MarkedMethods<Mark> {
     Reflect.defineMetadata(this.#metadataKey, [...others, mark], prototype);
   }
 
+  /** Finds each instance once, also if it has an alias, which a tracer wraps in another proxy. */
   findIn(discovery: DiscoveryService): (Provided & { readonly marked: Mark })[] {
-    return providedBy(discovery).flatMap((provided) =>
+    const found = new Map<object, Provided>();
+    for (const provided of providedBy(discovery)) {
+      if (this.#of(provided.instance).length === 0) continue;
+      const identity = assignIdentity(provided.instance);
+      found.get(identity)?.tokens.push(...provided.tokens);
+      if (!found.has(identity)) found.set(identity, provided);
+    }
+    return [...found.values()].flatMap((provided) =>
       this.#of(provided.instance).map((marked) => ({ ...provided, marked })),
     );
   }
@@ -26,14 +36,12 @@ export class MarkedMethods<Mark> {
   }
 }
 
-/** Each controller and provider once, also if it has an alias. */
+/** Each controller and provider. An instance with an alias appears under each of its tokens. */
 export function providedBy(discovery: DiscoveryService): Provided[] {
-  const found = new Map<object, Provided>();
-  for (const wrapper of [...discovery.getControllers(), ...discovery.getProviders()]) {
+  return [...discovery.getControllers(), ...discovery.getProviders()].flatMap((wrapper) => {
     const instance: unknown = wrapper.instance;
-    if (typeof instance !== 'object' || instance === null || found.has(instance)) continue;
+    if (typeof instance !== 'object' || instance === null) return [];
     const hasDefaultScope = wrapper.isDependencyTreeStatic() && !wrapper.isTransient;
-    found.set(instance, { instance, hasDefaultScope });
-  }
-  return [...found.values()];
+    return { instance, tokens: [wrapper.token], hasDefaultScope };
+  });
 }

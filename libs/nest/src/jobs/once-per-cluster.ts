@@ -1,3 +1,4 @@
+import { identityOf } from '@quorate/raft/internals';
 import { MarkedMethods } from './marked-methods.js';
 
 type Method = (this: object, ...args: unknown[]) => unknown;
@@ -28,7 +29,7 @@ export function OncePerCluster(name?: string): MethodDecorator {
     scheduledMethods.add(prototype, { key, name, guards }, (earlier) => earlier.key === key);
 
     async function guarded(this: object, ...args: unknown[]): Promise<unknown> {
-      const guard = guards.get(this);
+      const guard = guards.get(this) ?? guards.get(identityOf(this));
       if (guard !== undefined) return await guard(() => method.apply(this, args));
       throw new Error(
         `${String(key)} has @OncePerCluster, and was not run. Import RaftModule, and in a test call init() first.`,
@@ -38,6 +39,7 @@ export function OncePerCluster(name?: string): MethodDecorator {
     for (const metadata of Reflect.getOwnMetadataKeys(method)) {
       Reflect.defineMetadata(metadata, Reflect.getOwnMetadata(metadata, method), guarded);
     }
-    descriptor.value = guarded;
+    // Tracers and Swagger show a method's name.
+    descriptor.value = Object.defineProperty(guarded, 'name', { value: method.name });
   };
 }

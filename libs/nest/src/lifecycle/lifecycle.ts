@@ -42,7 +42,7 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
 
   constructor(
     @Inject(Host) readonly host: Host,
-    @Inject(ClusterJobs) private readonly jobs: ClusterJobs,
+    @Inject(ClusterJobs) readonly jobs: ClusterJobs,
     @Inject(QueueWorkers) readonly workers: QueueWorkers,
     @Inject(HttpAdapterHost) private readonly http: {
       httpAdapter?: AbstractHttpAdapter<Server | undefined> | null;
@@ -126,6 +126,7 @@ export function lifecycleParts(): Required<Pick<DynamicModule, 'imports' | 'prov
     constructor(@Inject(ModuleRef) private readonly moduleRef: ModuleRef) {}
 
     onApplicationBootstrap(): void {
+      lifecycleIn(this.moduleRef).jobs.isStarting = false;
       lifecycleIn(this.moduleRef).workers.start();
     }
 

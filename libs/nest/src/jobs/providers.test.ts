@@ -1,0 +1,99 @@
+import { Module, type Provider } from '@nestjs/common';
+import { Cron, ScheduleModule, SchedulerRegistry } from '@nestjs/schedule';
+import { proxies } from '@quorate/test-kit/proxies';
+import { describe, expect, test, vi } from 'vitest';
+import { OncePerCluster, RaftModule, RaftService } from '../index.js';
+import { start } from '../test/application.js';
+
+class Importer {
+  @Cron('0 0 29 2 *', { disabled: true })
+  @OncePerCluster('import')
+  run() {
+    return Promise.resolve('ran');
+  }
+}
+
+/** Starts an application with one module for each list of providers. */
+async function startWith(...lists: Provider[][]) {
+  const features = lists.map((providers) => {
+    @Module({ providers })
+    class Feature {}
+    return Feature;
+  });
+  const logger = { log: vi.fn(), warn: vi.fn(), error: vi.fn() };
+  const imports = [RaftModule.forTest(), ScheduleModule.forRoot(), ...features];
+  return { ...(await start({ imports }, logger)), warnings: logger.warn.mock.calls };
+}
+
+test('a method with @OncePerCluster keeps its name', () => {
+  expect(Importer.prototype.run.name).toBe('run');
+});
+
+describe.each(proxies)('behind %s', (_, wrap) => {
+  test.each([false, true])('a job runs once in a period (frozen: %s)', async (isFrozen) => {
+    class Own extends Importer {}
+    const useValue = wrap(isFrozen ? Object.freeze(new Own()) : new Own());
+    await startWith([{ provide: Own, useValue }]);
+    expect([await useValue.run(), await useValue.run()]).toEqual(['ran', undefined]);
+  });
+
+  test("a job runs through a spy on the proxy's target", async () => {
+    const target = new Importer();
+    await startWith([{ provide: Importer, useValue: wrap(target) }]);
+    vi.spyOn(target, 'run');
+    expect(await target.run()).toBe('ran');
+  });
+
+  test('an alias of a provider with a job gets no warning', async () => {
+    const alias = { provide: 'alias', inject: [Importer], useFactory: wrap };
+    expect((await startWith([alias, Importer])).warnings).toEqual([]);
+  });
+});
+
+describe('a job that several providers have', () => {
+  class Orders extends Importer {}
+  class Invoices extends Importer {}
+  const named = (provide: string, useClass = Importer) => ({ provide, useClass });
+
+  test.each<[string, Provider[][]]>([
+    ['subclasses', [[Importer, Orders, Invoices]]],
+    ['one class under two tokens', [[named('a'), named('b')]]],
+    ['two classes under one token', [[named('a', Orders)], [named('a', Invoices)]]],
+  ])('gets one warning: %s', async (_, lists) => {
+    const { warnings } = await startWith(...lists);
+    expect(warnings).toEqual([[expect.stringContaining('share the job import'), 'Raft']]);
+  });
+
+  test('gets no warning for an alias, or for one class in two modules', async () => {
+    const alias = { provide: 'alias', useExisting: Importer };
+    expect((await startWith([alias, Importer], [Importer])).warnings).toEqual([]);
+  });
+});
+
+describe('a direct call of a named cron job', () => {
+  class Rates {
+    @Cron('0 0 29 2 *', { name: 'rates', disabled: true })
+    @OncePerCluster()
+    refresh() {
+      return Promise.resolve('ran');
+    }
+  }
+
+  test('fails in onModuleInit, with advice that works', async () => {
+    class Early extends Rates {
+      outcome = '';
+      onModuleInit = async () => (this.outcome = await this.refresh().catch(String));
+    }
+    const { app } = await startWith([Early]);
+    expect(app.get(Early).outcome).toMatch(/still starting.*main\.ts.*init\(\).*ready\(\)/);
+    await app.init();
+    await app.get(RaftService).ready();
+    expect(await app.get(Early).refresh()).toBe('ran');
+  });
+
+  test('names the registry if the job was deleted from it', async () => {
+    const { app } = await startWith([Rates]);
+    app.get(SchedulerRegistry).deleteCronJob('rates');
+    await expect(app.get(Rates).refresh()).rejects.toThrow("'rates' in SchedulerRegistry");
+  });
+});

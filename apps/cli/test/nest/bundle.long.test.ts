@@ -56,11 +56,7 @@ it('as bundles that are minified in different ways, replicas of the example shar
 
 it('the client loads after webpack has minified it', () => {
   // The minifier of this version has written invalid code for `update`.
-  run(
-    'npm',
-    ['install', '--loglevel=error', '--prefer-offline', '--no-audit', 'webpack@5.114.3'],
-    project,
-  );
+  run('npm', ['install', '--loglevel=error', '--no-audit', 'webpack@5.114.3'], project);
   writeFileSync(
     join(project, 'client.mjs'),
     `import { Client } from 'quorate/client'; console.log(typeof Client.prototype.update);`,

@@ -11,12 +11,14 @@ const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const install = exampleInstaller();
 
 describe.each([
-  { nest: 10, schedule: 4 },
-  { nest: 11, schedule: 6 },
-  { nest: 12, schedule: 12 },
-])('with Nest $nest', ({ nest, schedule }) => {
+  { name: '10', nest: 10, schedule: 4 },
+  { name: '11', nest: 11, schedule: 6 },
+  // The last release that orders hooks only by the distance of their module.
+  { name: '12.7', nest: 12, schedule: 12, pinned: '12.7' },
+  { name: '12', nest: 12, schedule: 12 },
+])('with Nest $name', ({ nest, schedule, pinned }) => {
   let project: string;
-  beforeAll(() => void (project = install(nest, schedule)));
+  beforeAll(() => void (project = install(nest, schedule, pinned)));
 
   it('the tests of the example pass', () => {
     run('npm', ['test'], project);
@@ -26,7 +28,7 @@ describe.each([
     const tests = join(project, 'module-tests');
     cpSync(join(root, 'libs/nest/src'), tests, { recursive: true });
     const bull = ['bullmq@6', `@nestjs/bullmq@${Math.max(nest, 11)}`];
-    run('npm', ['install', '--loglevel=error', '--prefer-offline', '--no-audit', ...bull], project);
+    run('npm', ['install', '--loglevel=error', '--no-audit', ...bull], project);
     if (nest < 12) {
       symlinkSync(join(root, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
     }
@@ -36,6 +38,7 @@ describe.each([
       '@quorate/raft': 'quorate/raft',
       '@quorate/queue': 'quorate/queue',
       '@quorate/test-kit/dual-localhost': join(root, 'tools/test-kit/dual-localhost.ts'),
+      '@quorate/test-kit/proxies': join(root, 'tools/test-kit/proxies.ts'),
       '@quorate/test-kit/warnings': join(root, 'tools/test-kit/warnings.ts'),
       '@quorate/test-kit': join(root, 'tools/test-kit/index.mjs'),
     };

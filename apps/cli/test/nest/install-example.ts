@@ -7,21 +7,35 @@ import { run } from '../installation.js';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 
-/** Packs the package before the tests of a file, and removes all installations after them. */
-export function exampleInstaller(): (nest: number, schedule: number) => string {
+/**
+ * Packs the package before the tests of a file, and removes all installations after them. An installation has the newest release
+ * of its major version of Nest, unless `pinned` names a minor version.
+ */
+export function exampleInstaller(): (nest: number, schedule: number, pinned?: string) => string {
   const dir = temporaryFolder(afterAll);
   let packed: string;
   beforeAll(() => {
     packed = join(dir, run('npm', ['pack', '--silent', '--pack-destination', dir], root).trim());
   });
-  return (nest, schedule) => install(join(dir, `nest-${nest}`), packed, nest, schedule);
+  return (nest, schedule, pinned) =>
+    install(join(dir, `nest-${pinned ?? nest}`), packed, nest, schedule, pinned);
 }
 
 /** Installs the example with the packed package and this version of Nest, and builds it. */
-function install(project: string, packed: string, nest: number, schedule: number): string {
+function install(
+  project: string,
+  packed: string,
+  nest: number,
+  schedule: number,
+  pinned?: string,
+): string {
   cpSync(join(root, 'examples/nest'), project, { recursive: true });
   if (nest < 12) useOlderNest(project, nest, schedule);
-  run('npm', ['install', '--loglevel=error', '--prefer-offline', '--no-audit', packed], project);
+  if (pinned) {
+    const ranges = ['common', 'core'].map((name) => `dependencies.@nestjs/${name}=${pinned}`);
+    run('npm', ['pkg', 'set', ...ranges, `devDependencies.@nestjs/testing=<=${pinned}`], project);
+  }
+  run('npm', ['install', '--loglevel=error', '--no-audit', packed], project);
   run('npm', ['run', 'build'], project);
   return project;
 }

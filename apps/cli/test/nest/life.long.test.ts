@@ -192,7 +192,7 @@ class Shop {
 function onFastify(installed: string): string {
   const project = `${installed}-fastify`;
   cpSync(installed, project, { recursive: true, verbatimSymlinks: true });
-  const flags = ['--loglevel=error', '--prefer-offline', '--no-audit'];
+  const flags = ['--loglevel=error', '--no-audit'];
   run('npm', ['install', ...flags, '@nestjs/platform-fastify@11'], project);
   run('npm', ['remove', ...flags, '@nestjs/platform-express'], project);
   const main = join(project, 'src/main.ts');

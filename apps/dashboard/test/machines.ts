@@ -69,9 +69,9 @@ export class Machines {
     return this.run(lateMs);
   }
 
-  /** The machine's first node gets a new connection, and so a new round trip. */
+  /** The machine's nodes get new connections, and so new round trips. */
   restart({ name }: Machine): this {
-    this.#sockets.delete(`${name}a`);
+    for (const letter of ['a', 'b']) this.#sockets.delete(name + letter);
     return this;
   }
 

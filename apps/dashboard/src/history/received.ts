@@ -1,6 +1,6 @@
 import type { ProcessList } from '@quorate/contract';
 import { type Clocks } from './clocks/clocks.js';
-import { staleAfterMs } from './cluster/observation.js';
+import { type Link, staleAfterMs } from './cluster/observation.js';
 import { type EventLog } from './event-log.js';
 import { type NodeHistory } from './node-history.js';
 import { type Series } from './series.js';
@@ -8,6 +8,7 @@ import { type Series } from './series.js';
 /** The part of the history from which the timeline and past statuses are derived. */
 export interface Received {
   readonly events: EventLog;
+  readonly supervisor: Series<{ readonly t: number; readonly link: Link }>;
   readonly processes: Series<{ readonly t: number; readonly list: ProcessList }>;
   readonly clocks: Clocks;
   /** The history of each node by its id, unsorted. */

@@ -5,7 +5,7 @@ import type { Autopilot } from '../cluster/autopilot.js';
 import type { Membership } from '../cluster/membership.js';
 import type { DroppedEvents, RaftEvent } from '../driver/event.js';
 import type { Features } from '../cluster/features.js';
-import { inCallerContext, outsideOfOverrides } from '../caller-context.js';
+import { outsideOfOverrides } from '../caller-context.js';
 import type { NodeInternals } from './internals.js';
 import { LogView } from './log-view.js';
 import { plainOptions, readOptions, warnOfUnknown } from '../driver/validate-options.js';
@@ -287,7 +287,7 @@ export class RaftNode<Result> implements AsyncDisposable {
         driver.meters.served('local');
         resolve(outsideOfOverrides(query));
       } else {
-        caller.read(inCallerContext(query), needs, terms, { resolve, reject });
+        caller.read(query, needs, terms, { resolve, reject });
       }
     });
   }

@@ -1,4 +1,4 @@
-import { inCallerContext } from '../caller-context.js';
+import { runInContext } from '../caller-context.js';
 import type { LogIndex } from '../core/entry.js';
 import { RaftError } from '../errors.js';
 import { defaultTimeoutMs } from '../driver/calls/caller.js';
@@ -7,6 +7,7 @@ import { plainOptions } from '../driver/validate-options.js';
 import type { RaftNodeOptions, ReadOptions } from '../driver/options.js';
 import { assignIdentity, identityOf } from '../identity.js';
 import { RaftNode } from '../node/raft-node.js';
+import { captureContext } from '../platform.js';
 import { checkTimeout, must } from '../driver/settings.js';
 import { type ActionOptions, checkedOptions } from './action-options.js';
 import { type Action, definitionOf, type ReplicatedOptions } from './definition.js';
@@ -156,9 +157,9 @@ function isOverridden(state: object, action: string): boolean {
 }
 
 function send(state: object, name: string, act: Action, args: unknown[], options: ActionOptions) {
-  return withReplica(state, ({ actions }) =>
-    actions.send(name, inCallerContext(act), args, options),
-  );
+  const context = captureContext();
+  const bound: Action = (...given) => runInContext(context, () => act(...given));
+  return withReplica(state, (replica) => replica.actions.send(name, bound, args, options));
 }
 
 /**

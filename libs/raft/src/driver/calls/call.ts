@@ -1,3 +1,4 @@
+import { captureContext } from '../../platform.js';
 import type { LogIndex, NewCommand, NodeId, Term } from '../../core/entry.js';
 import type { Input } from '../../core/input.js';
 import type { Refusal } from '../../core/message.js';
@@ -116,6 +117,7 @@ export interface ReadNeeds {
 /** A query of the state machine. It runs when the state is known to be recent enough. */
 export class Read extends BaseCall {
   readonly kind = 'read';
+  readonly context = captureContext();
 
   constructor(
     readonly query: () => unknown,

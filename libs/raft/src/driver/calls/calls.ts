@@ -1,3 +1,4 @@
+import { runInContext } from '../../caller-context.js';
 import type { Answer } from '../../core/effects.js';
 import type { Entry, LogIndex, NodeId, Term } from '../../core/entry.js';
 import type { Message, Refusal } from '../../core/message.js';
@@ -208,7 +209,7 @@ export class Calls<Result> implements CallOwner<Result> {
     if (!this.open.close(read)) return;
     this.driver.meters.succeeded(read, this.clock.now());
     try {
-      read.settle.resolve(read.query());
+      read.settle.resolve(runInContext(read.context, read.query));
     } catch (error) {
       read.settle.reject(error);
     }

@@ -42,7 +42,8 @@ export function orderHooks(
     if (module.providers.get(Host)?.instance === host) {
       module.distance = Infinity;
       // Nest 12.8 sorts by this before the distance, and assigns it to each global module just before it sorts.
-      Reflect.defineProperty(module, 'hooksPriority', { get: () => Infinity, set: () => null });
+      const ignore = () => undefined;
+      Reflect.defineProperty(module, 'hooksPriority', { get: () => Infinity, set: ignore });
     }
     if (module.metatype === later) module.distance = nearest - 0.5;
     if (module.metatype === last) module.distance = -Infinity;

@@ -35,7 +35,7 @@ test.each(callers)("%s does not pass an override's key to a nested action", asyn
   }
   const replica: TestReplica<Account> = await open(new Overriding());
   await replica.node.barrier();
-  const pay = (state: Account) => (Account.prototype as Account).pay.call(state);
+  const pay = (state: Account) => Account.prototype.pay.call(state);
   let nested: Promise<number>;
   callback = () => void (nested = pay(replica.state));
   expect(await replica.state.withKey('k').pay()).toBe(1);

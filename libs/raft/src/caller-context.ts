@@ -1,4 +1,4 @@
-import { asyncContext, type captureContext } from './platform.js';
+import { asyncContext, type CapturedContext } from './platform.js';
 
 /** The running override of an action, with its key and its fence: see typed/overrides.ts. */
 export const overrideContext = asyncContext<object | undefined>();
@@ -9,6 +9,6 @@ export function outsideOfOverrides<T>(work: () => T): T {
 }
 
 /** Runs a callback in its caller's asynchronous context. It would otherwise get that of the call that starts its batch. */
-export function runInContext<T>(context: ReturnType<typeof captureContext>, work: () => T): T {
+export function runInContext<T>(context: CapturedContext | null, work: () => T): T {
   return context ? context.runInAsyncScope(outsideOfOverrides<T>, undefined, work) : work();
 }

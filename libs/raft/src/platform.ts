@@ -38,8 +38,12 @@ export function asyncContext<T>(): AsyncLocalStorage<T> | null {
   return new AsyncLocalStorage();
 }
 
+export interface CapturedContext {
+  runInAsyncScope<Arg, T>(work: (arg: Arg) => T, self: undefined, arg: Arg): T;
+}
+
 /** The current asynchronous context. null in a browser. */
-export function captureContext(): AsyncResource | null {
+export function captureContext(): CapturedContext | null {
   return new AsyncResource('Quorate');
 }
 

@@ -65,7 +65,7 @@ function addShop(project: string, endpoint: string): void {
 }
 
 it('a default project from nest new serves requests, runs a job, and keeps its keys and its state over a restart', async () => {
-  const port = await freePorts(3);
+  const port = await freePorts(2);
   let reports = 0;
   const collector = createServer((request, response) => {
     reports++;
@@ -82,7 +82,7 @@ it('a default project from nest new serves requests, runs a job, and keeps its k
   addShop(project, `http://127.0.0.1:${port + 1}`);
   run('npm', ['run', 'build'], project);
 
-  const env = { PORT: `${port}`, RAFT_SERVER_PORT: `${port + 2}` };
+  const env = { PORT: `${port}` };
   const request = async (method: string) =>
     (await fetch(`http://127.0.0.1:${port}/visits`, { method })).json();
   for (const count of [1, 2]) {

@@ -18,6 +18,7 @@ const released = {
   '0.9': await releasedEntries<typeof present>('2b31ed1b', entries),
   '0.10': await releasedEntries<typeof present>('bc58a902', entries),
   '0.11': await releasedEntries<typeof present>('75ee1fb6', entries),
+  '0.12': await releasedEntries<typeof present>('d4753903', entries),
 };
 
 let url: string;
@@ -68,7 +69,7 @@ it.each(['app/bullmq/', 'app/bullmq/v1/queues/bull:q/'])(
   },
 );
 
-it('workers of releases 0.5 to 0.11 and a new one run each job once, within a limiter and a global concurrency', async () => {
+it('workers of releases 0.5 to 0.12 and a new one run each job once, within a limiter and a global concurrency', async () => {
   const all = [
     released['0.5'],
     released['0.6'],
@@ -77,9 +78,10 @@ it('workers of releases 0.5 to 0.11 and a new one run each job once, within a li
     released['0.9'],
     released['0.10'],
     released['0.11'],
+    released['0.12'],
     present,
   ].map((release) => processOf(release, 'turns/'));
-  await all[0]!.queue.setGlobalConcurrency(22);
+  await all[0]!.queue.setGlobalConcurrency(25);
   const runs: unknown[] = [];
   const ranIn = new Set<number>();
   let [active, mostActive] = [0, 0];
@@ -95,10 +97,10 @@ it('workers of releases 0.5 to 0.11 and a new one run each job once, within a li
       { concurrency: 3, limiter: { max: 200, duration: 3_600_000 } },
     );
   }
-  await Promise.all(all.map(({ queue }) => queue.addBulk(jobs(27))));
+  await Promise.all(all.map(({ queue }) => queue.addBulk(jobs(24))));
   await all[0]!.hasCounts({ completed: 200, active: 0, waiting: 16 });
   expect([runs.length, new Set(runs).size]).toEqual([200, 200]);
-  expect(mostActive).toBeLessThanOrEqual(22);
+  expect(mostActive).toBeLessThanOrEqual(25);
   expect(all.flatMap(({ errors }) => errors)).toEqual([]);
 });
 

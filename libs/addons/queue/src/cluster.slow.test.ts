@@ -18,6 +18,7 @@ const release08 = await programOf('7c77d63b');
 const release09 = await programOf('2b31ed1b');
 const release010 = await programOf('bc58a902');
 const release011 = await programOf('75ee1fb6');
+const release012 = await programOf('d4753903');
 
 async function programOf(commit: string) {
   const built = join(await releasedCheckout(commit), 'built');
@@ -65,6 +66,8 @@ it.each([
   ['a rollback to 0.10', undefined, release010],
   ['an upgrade from 0.11', release011, undefined],
   ['a rollback to 0.11', undefined, release011],
+  ['an upgrade from 0.12', release012, undefined],
+  ['a rollback to 0.12', undefined, release012],
 ])('keeps the jobs in every state through %s', async (name, first, second) => {
   const [from, to] = [open(name, first), open(name, second)];
   const fail = () => Promise.reject(new Error('no route'));
@@ -95,7 +98,7 @@ it.each([
   ]);
 });
 
-it('runs beside workers of 0.3 to 0.11, and loses and doubles no job when one of each ends', async () => {
+it('runs beside workers of 0.3 to 0.12, and loses and doubles no job when one of each ends', async () => {
   const releases = [
     release03,
     release04,
@@ -106,6 +109,7 @@ it('runs beside workers of 0.3 to 0.11, and loses and doubles no job when one of
     release09,
     release010,
     release011,
+    release012,
     undefined,
   ];
   const programs = [...releases, ...releases].map((one) => open('mixed', one));

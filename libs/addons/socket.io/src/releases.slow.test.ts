@@ -20,6 +20,7 @@ const release08 = await releasedEntries<typeof present>('7c77d63b', entries);
 const release09 = await releasedEntries<typeof present>('2b31ed1b', entries);
 const release010 = await releasedEntries<typeof present>('bc58a902', entries);
 const release011 = await releasedEntries<typeof present>('75ee1fb6', entries);
+const release012 = await releasedEntries<typeof present>('d4753903', entries);
 
 let url: string;
 beforeAll(async () => {
@@ -61,6 +62,8 @@ describe.each([
   ['a rollback to release 0.10', present, release010],
   ['a deploy from release 0.11', release011, present],
   ['a rollback to release 0.11', present, release011],
+  ['a deploy from release 0.12', release012, present],
+  ['a rollback to release 0.12', present, release012],
 ])('during %s', (_, first, second) => {
   async function both(topic: string) {
     const [a, b] = [await start(first, topic), await start(second, topic)];
@@ -114,6 +117,7 @@ it.for([
   ['0.9', release09],
   ['0.10', release010],
   ['0.11', release011],
+  ['0.12', release012],
 ] as const)(
   'servers of release %s and of this release exchange events and answers above 1 MiB',
   async ([, release], { task }) => {

@@ -17,6 +17,7 @@ const release08 = await storesOf('7c77d63b');
 const release09 = await storesOf('2b31ed1b');
 const release010 = await storesOf('bc58a902');
 const release011 = await storesOf('75ee1fb6');
+const release012 = await storesOf('d4753903');
 const newClient = oneNode();
 
 describe.each([
@@ -36,6 +37,8 @@ describe.each([
   ['0.10 writes second', current, release010],
   ['0.11 writes first', release011, current],
   ['0.11 writes second', current, release011],
+  ['0.12 writes first', release012, current],
+  ['0.12 writes second', current, release012],
 ])('replicas of two releases share their keys if %s', (_, first, second) => {
   it.each(['short', 'long'.repeat(100)])('for Keyv, logins and both limiters (%#)', async (key) => {
     const db = newClient();

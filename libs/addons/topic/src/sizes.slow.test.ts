@@ -24,6 +24,7 @@ const release08 = await releasedEntries<{ topic: typeof topic }>('7c77d63b', ['q
 const release09 = await releasedEntries<{ topic: typeof topic }>('2b31ed1b', ['quorate/topic']);
 const release010 = await releasedEntries<{ topic: typeof topic }>('bc58a902', ['quorate/topic']);
 const release011 = await releasedEntries<{ topic: typeof topic }>('75ee1fb6', ['quorate/topic']);
+const release012 = await releasedEntries<{ topic: typeof topic }>('d4753903', ['quorate/topic']);
 const parts = 'topics/news/v1/parts/';
 const usedBy = async (db: Client) => (await db.usage('topics/news/')).usedBytes;
 
@@ -261,6 +262,8 @@ it.each([
   ['subscriber of release 0.10', topic, release010.topic],
   ['publisher of release 0.11', release011.topic, topic],
   ['subscriber of release 0.11', topic, release011.topic],
+  ['publisher of release 0.12', release012.topic, topic],
+  ['subscriber of release 0.12', topic, release012.topic],
 ])('a %s exchanges each kind of message with this release', async (_, from, to) => {
   const db = newClient();
   const start = await from(db, 'news').cursor();

@@ -1,4 +1,4 @@
-import type { Client } from '@quorate/client';
+import { type Client, QuorateError } from '@quorate/client';
 import { kindOf, waitAtMost } from '@quorate/client/internals';
 import { type AdapterTopic, adapterTopic } from '@quorate/topic/internals';
 import { type ClusterMessage, type ClusterResponse, MessageType } from 'socket.io-adapter';
@@ -142,6 +142,11 @@ export class Relay implements Reader {
     try {
       const sent = this.#outbox.send(message);
       this.history?.addSent(sent);
+      if (this.#abortWrites.signal.aborted && this.#outbox.hasWaitingEvents) {
+        const problem =
+          'An event did not reach the other servers. Stop emitting before io.close().';
+        this.report(new QuorateError('closed', problem));
+      }
       return sent.envelope.number;
     } catch (error) {
       this.report(error);

@@ -51,3 +51,12 @@ it('an idle server closes although an outage begins after its last message', asy
   await idle.io.close();
   expect(revoke).toHaveBeenCalledOnce();
 });
+
+it('an event that is emitted after the close is reported as lost', async () => {
+  const { io, errors } = await twoReplicas();
+  await io.close();
+  io.emit('too late');
+  await eventually(() =>
+    expect(errors).toMatchObject([{ code: 'closed', outcome: 'not-applied' }]),
+  );
+});

@@ -4,8 +4,9 @@ import type { RaftState } from '@quorate/raft/internals';
 export function ignoreSlowVotes(raft: RaftState): void {
   const reset = raft.resetElectionDeadline.bind(raft);
   raft.resetElectionDeadline = () => reset();
+  const ignore = () => undefined;
   Object.defineProperties(raft, {
-    voteWrite: { get: () => null, set: () => undefined },
-    voteTimeouts: { get: () => Infinity, set: () => undefined },
+    voteWrite: { get: () => null, set: ignore },
+    voteTimeouts: { get: () => Infinity, set: ignore },
   });
 }

@@ -17,7 +17,9 @@ export function asyncContext(): null {
   return null;
 }
 
-export const captureContext = asyncContext;
+export function captureContext(): null {
+  return null;
+}
 
 export function heapUse(): { usedBytes: number; limitBytes: number } {
   return { usedBytes: 0, limitBytes: Infinity };

@@ -269,7 +269,7 @@ export class ClusterRouter implements Router {
     hasBetter: boolean,
   ): void {
     // If no node has ever answered, the URLs are probably wrong. Waiting would only hide that.
-    const isMisdirected = !this.#hasReport && !hasBetter && !this.nodes.isResolving;
+    const isMisdirected = !this.#hasReport && !hasBetter && this.nodes.resolvingUrls.length === 0;
     for (const call of calls) {
       const { failure } = call;
       if (failure === null) continue;

@@ -65,9 +65,9 @@ export class Nodes {
     return following.map(({ url, leaderTerm }) => `${url} ${leaderTerm}`);
   }
 
-  /** Whether a probe waits for a slow DNS lookup. */
-  get isResolving(): boolean {
-    return this.#usable().some(({ isResolving }) => isResolving);
+  /** The URLs that wait for a slow DNS lookup. */
+  get resolvingUrls(): string[] {
+    return this.#usable().flatMap(({ url, isResolving }) => (isResolving ? url : []));
   }
 
   get delayCause(): string {

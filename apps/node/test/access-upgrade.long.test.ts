@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { BatchAnswer } from '@quorate/contract';
-import { eventually } from '@quorate/test-kit';
+import { commitOf, eventually } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
@@ -10,7 +10,7 @@ import { expect, it } from 'vitest';
 import { send } from './coordination-requests.js';
 
 /** The last release that compares tokens over HTTP, and whose idempotency keys have no owner. */
-const release = '141a84fc';
+const release = commitOf('0.2');
 const as = (name: string) => ({ authorization: `Bearer ${name}-token-0123456789` });
 const tokens = `operator root-token-0123456789 root
 writer:ann/ ann-token-0123456789 ann

@@ -1,6 +1,6 @@
 import { connect } from '@quorate/client';
 import { type LogPage, maxSessionTtlMs, type SessionOpened } from '@quorate/contract';
-import { eventually, until } from '@quorate/test-kit';
+import { commitOf, eventually, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
@@ -11,7 +11,7 @@ import { batch, send } from './coordination-requests.js';
 /** Without lists, each write of a batch has its own entry. */
 const releases = [
   { release: '8e45652d', writesLists: false },
-  { release: '141a84fc', writesLists: true },
+  { release: commitOf('0.2'), writesLists: true },
 ];
 const ttlMs = 3_600_000;
 const increment = (key: string) => ({ type: 'txn', then: [{ type: 'increment', key }] });

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { sizeText } from '@quorate/contract';
-import { eventually, until } from '@quorate/test-kit';
+import { commitOf, eventually, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { likeContainer } from '@quorate/test-kit/clusters/memory-limit';
@@ -127,8 +127,8 @@ it.each([100, 10])(
 it.each([
   ['leader', '02bbf9fd'],
   ['follower', '02bbf9fd'],
-  ['leader', '141a84fc'],
-  ['follower', '141a84fc'],
+  ['leader', commitOf('0.2')],
+  ['follower', commitOf('0.2')],
 ])(
   'a snapshot of many pieces arrives if the %s runs the release %s',
   async (older, release) => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { connect, connectNode } from '@quorate/client';
 import { roomShortage } from '@quorate/client/internals';
 import { embed } from '@quorate/embed';
-import { eventually, releasedCheckout, temporaryFolder, until } from '@quorate/test-kit';
+import { commitOf, eventually, releasedCheckout, temporaryFolder, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess, runToEnd } from '@quorate/test-kit/clusters/node-process';
@@ -12,7 +12,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { send } from './coordination-requests.js';
 
 /** Version 0.4, the last release without limits by prefix. */
-const release = '7766f20a';
+const release = commitOf('0.4');
 
 it('limits begin when the last node is upgraded, and until then 0.4 reads the snapshots of new nodes', async () => {
   const older = await olderProgram(release);

@@ -16,6 +16,8 @@ interface Fault {
   readonly down?: string[];
   /** Followers that lack the entries after index 5. */
   readonly behind?: string[];
+  /** Pairs of nodes that cannot connect to each other, such as `n2 n3`. */
+  readonly links?: string[];
   readonly reports?: Readonly<Record<string, Changes>>;
 }
 
@@ -28,6 +30,7 @@ function during(name: string, tolerance: number, fault: Fault): FaultCase {
   const { members = voters(1, 2, 3), outgoing = null, down = [], behind = [], reports } = fault;
   const ids = [...new Set([...members, ...(outgoing ?? [])].map(({ id }) => id))];
   const indexOf = (id: string) => (behind.includes(id) ? 5 : 10);
+  const isBroken = (...pair: string[]) => fault.links?.includes(pair.sort().join(' ')) === true;
   const statusOf = (id: string): NodeStatus => {
     const others = ids.filter((other) => other !== id);
     const index = indexOf(id);
@@ -60,7 +63,7 @@ function during(name: string, tolerance: number, fault: Fault): FaultCase {
         lastContactMs: down.includes(peer) ? 5000 : 20,
       })),
       connections: others.map((peer) =>
-        down.includes(peer) || (peer === 'n1' && reports?.[id]?.cutOff)
+        down.includes(peer) || isBroken(id, peer) || (peer === 'n1' && reports?.[id]?.cutOff)
           ? { id: peer, connected: false, error: 'no handshake', protocol: null }
           : { id: peer, connected: true, error: null, protocol: 2 },
       ),
@@ -126,5 +129,15 @@ export const faultTable: readonly FaultCase[] = [
   }),
   during('two followers that cannot connect to the leader', 0, {
     reports: { n1: { cutOff: ['n2', 'n3'] }, n2: cutOff('n2'), n3: cutOff('n3') },
+  }),
+];
+
+/** Broken links between followers, which the leader's metric cannot show. */
+export const linkFaults: readonly FaultCase[] = [
+  during('two followers that cannot connect', 0, { links: ['n2 n3'] }),
+  during('one broken link among five', 2, { members: voters(1, 2, 3, 4, 5), links: ['n2 n3'] }),
+  during('a follower that rejects two of five', 1, {
+    members: voters(1, 2, 3, 4, 5),
+    links: ['n2 n4', 'n2 n5'],
   }),
 ];

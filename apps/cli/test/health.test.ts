@@ -1,6 +1,7 @@
 import type { NodeStatus } from '@quorate/contract';
-import { faultTable } from '@quorate/test-kit/fault-table';
+import { faultTable, linkFaults } from '@quorate/test-kit/fault-table';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { status } from '../src/commands/cluster.js';
 import { health } from '../src/commands/health.js';
 import { quorumOf } from '../src/commands/quorum.js';
 import type { Context } from '../src/context.js';
@@ -23,10 +24,13 @@ async function checkWrites(timeoutMs: number, ...rounds: (readonly NodeStatus[])
   return errors;
 }
 
-it.each(faultTable)('`status` reports a tolerance of $tolerance with $name', (fault) => {
-  const { failureTolerance } = quorumOf(fault.statuses[0], fault.statuses);
-  expect(failureTolerance).toBe(fault.tolerance < 0 ? null : fault.tolerance);
-});
+it.each([...faultTable, ...linkFaults])(
+  '`status` reports a tolerance of $tolerance with $name',
+  (fault) => {
+    const { failureTolerance } = quorumOf(fault.statuses[0], fault.statuses);
+    expect(failureTolerance).toBe(fault.tolerance < 0 ? null : fault.tolerance);
+  },
+);
 
 it.each(faultTable)('`health --writes` fails only if no write commits: $name', async (fault) => {
   const check = checkWrites(0, fault.statuses);
@@ -87,3 +91,22 @@ describe('`health --writes` behind a proxy, where one member responds at a time,
     expect(await checkWrites(100, behind)).toContain('Writes could not be confirmed');
   });
 });
+
+it.each([
+  [linkFaults[0]!.statuses, ['n2 to n3', 'n3 to n2']],
+  [statusesWith('a dead follower'), ['n1 to n3']],
+])(
+  '`status` names a broken link between followers, and a dead voter only once (%#)',
+  async (statuses, links) => {
+    const reports = statuses.map((one, at) => ({ member: one.members[at], status: one }));
+    const client = {
+      status: () => Promise.resolve(statuses[0]),
+      memberStatuses: () => Promise.resolve(reports),
+      limits: () => Promise.resolve([]),
+    };
+    let errors = '';
+    const printError = (text: string) => (errors += text);
+    await status({ client, print: () => Promise.resolve(), printError } as unknown as Context);
+    expect(errors.match(/(?<=Connection from )\w+ to \w+/g)).toEqual(links);
+  },
+);

@@ -12,7 +12,9 @@ interface NodeStatus {
 
 const pages = ['set-up', 'members', 'secure', 'back-up', 'upgrade', 'repair'];
 const docs = new Commands(...pages.map((page) => `../docs/operations/${page}.md`));
-/** The only command that the first test leaves to another one. */
+// apps/node/test/company-ca.slow.test.ts runs this command.
+docs.with('-addtrust');
+/** The first test leaves this command to the second. */
 const addLostNode = docs.with('members add n3');
 const curl = 'curl -s --cacert quorate-cluster/ca.pem';
 

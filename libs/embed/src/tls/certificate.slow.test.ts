@@ -55,6 +55,9 @@ beforeAll(() => {
   concatenate('chain', 'of-middle', 'middle');
   concatenate('both-cas', 'old-ca', 'ca');
   concatenate('empty');
+  concatenate('reversed', 'middle', 'of-middle');
+  const both = readFileSync(join(dir, 'both-cas'), 'utf8');
+  writeFileSync(join(dir, 'joined-cas'), both.replace('\n-----BEGIN', '-----BEGIN'));
   openssl('x509 -in right -outform DER -out der');
   openssl('pkey -in n1.key -outform DER -out der.key');
   openssl('pkey -in n1.key -aes128 -passout pass:sesame -out locked.key');
@@ -111,6 +114,7 @@ it.each([
   ['right', 'right', /right': .* no private key/],
   ['n1.csr', 'n1.key', "/n1.csr': it has a signing request"],
   ['right', 'empty', "/empty': the file is empty"],
+  ['reversed', 'n1.key', "/reversed': put the node's own certificate first"],
   ['right', 'ca.key', /ca.key': .* does not belong to .*right/],
 ])('the error for the certificate %s with the key %s names file and cause', (cert, key, cause) => {
   expect(() => readPems({ cert: file(cert), key: file(key) })).toThrow(cause);
@@ -121,7 +125,9 @@ it.each([
   ['client-only', 'ca', 'both serverAuth and clientAuth'],
   ['other-name', 'ca', 'is for DNS:n2, not for the node id n1'],
   ['of-old-ca', 'ca', 'does not verify'],
-  ['of-middle', 'ca', 'does not verify'],
+  ['of-middle', 'ca', /does not verify.*intermediates, append/],
+  ['of-middle', 'middle', /\/middle': CN=middle is an intermediate.*openssl x509 -addtrust/],
+  ['chain', 'middle', /\/middle': CN=middle is an intermediate/],
   ['right', 'empty', "/empty': the file is empty"],
   ['right', 'der', "/der': the format is DER"],
 ])('the certificate %s with the authority %s is refused for peers', async (cert, ca, cause) => {
@@ -131,7 +137,7 @@ it.each([
 it.each([
   ['client-only', 'must allow serverAuth'],
   ['other-name', 'no longer for n1'],
-  ['of-old-ca', 'unknown certificate authority'],
+  ['of-old-ca', /unknown certificate authority.*If you have added.*NODE_EXTRA_CA_CERTS, restart/],
   ['of-middle', 'lacks an intermediate'],
 ])('the certificate %s does not replace a good one for HTTPS', async (cert, cause) => {
   await expect(proveHttps(cert)).rejects.toThrow(cause);
@@ -147,6 +153,10 @@ it('chains, several authorities, and an authority that only clients know are acc
   ];
   await expect(Promise.all(proofs)).resolves.toBeDefined();
 });
+
+it.each(['of-old-ca', 'right'])('two CAs that share a line verify the certificate %s', (cert) =>
+  expect(provePeer(cert, 'joined-cas')).resolves.toBeUndefined(),
+);
 
 it('an expired certificate is refused on both ports', async () => {
   moveClock(400);

@@ -40,8 +40,15 @@ test.each([
   ['RAFT_HOST', { RAFT_INITIAL_MEMBERS: 'a=host1:9000' }],
   ['RAFT_SERVER_PORT', { RAFT_SERVER_PORT: 'x' }],
   ['RAFT_ADVERTISE_HOST', { RAFT_NODE_ID: 'b', RAFT_HOST: '0.0.0.0' }],
+  ['RAFT_TLS_ALLOWED_PEERS', { RAFT_TLS_ALLOWED_PEERS: 'a' }],
   ['RAFT_TLS_CERT_FILE', { RAFT_TLS_CA_FILE: 'ca.pem' }],
   ['RAFT_TLS_CERT_FILE', { RAFT_TLS_CERT_FILE: 'missing.pem' }],
 ])('the error names %s for %o', (name, variables) => {
   expect(() => fromEnvironment({ ...member, ...variables })).toThrow(`${name} must be`);
+});
+
+test('the error for a private key in place of its path does not contain the key', () => {
+  const RAFT_TLS_KEY_FILE = '-----BEGIN PRIVATE KEY-----\nsecret\n-----END PRIVATE KEY-----';
+  const variables = { ...member, RAFT_TLS_CERT_FILE: import.meta.filename, RAFT_TLS_KEY_FILE };
+  expect(() => fromEnvironment(variables)).toThrow(/^RAFT_TLS_KEY_FILE must be(?!.*secret)/s);
 });

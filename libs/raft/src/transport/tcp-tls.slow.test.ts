@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:tls';
 import { listenOnFreePort } from '@quorate/test-kit';
-import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { eventually } from '../testing/eventually.js';
 import { parseAddress } from './address.js';
 import { frameOf } from './frame.js';
@@ -25,7 +25,7 @@ async function startN2(tls: TcpTls | undefined) {
   const options = tls === undefined ? {} : { tls };
   const node = tcpTransport({ listen: { host: '127.0.0.1', port: 0 }, ...options });
   onTestFinished(() => node.close());
-  const handler = { ...recorder(), identity: () => n2 };
+  const handler = { ...recorder(), identity: () => n2, greeted: vi.fn() };
   const address = await node.listen(handler);
   return { node, handler, address };
 }
@@ -237,5 +237,56 @@ describe('with TLS', () => {
     expect(() => node.setTls(broken)).toThrow(unusable);
     expect(await node.probe(other.address)).toEqual(n2);
     expect(() => tcpTransport({ listen }).setTls(ofN1)).toThrow('created without TLS');
+  });
+});
+
+describe('with allowedPeers', () => {
+  const excluded = /n1 does not allow the peer n2.*allowedPeers/;
+
+  test.each([[['n2']], [['host', 'n2']], [[]]])(
+    'a listed node with the DNS names %j is accepted in both directions',
+    async (dns) => {
+      const n1 = await startN1({}, { tls: ofN1, allowedPeers: ['n*'] });
+      const n2 = await startN2(await authority.issue('n2', { dns }));
+      expect(await n1.node.probe(n2.address)).toMatchObject({ nodeId: 'n2' });
+      expect(await n2.node.probe(n1.address)).toMatchObject({ nodeId: 'n1' });
+    },
+  );
+
+  test('another node of the CA is rejected in both directions and gets no hello, also after setTls', async () => {
+    const n1 = await startN1({}, { tls: ofN1, allowedPeers: ['n1', 'n3'] });
+    n1.node.setTls(await authority.issue('n1'));
+    const n2 = await startN2(await authority.issue('n2'));
+    await expect(n1.node.probe(n2.address)).rejects.toThrow(excluded);
+    await expect(n2.node.probe(n1.address)).rejects.toThrow(excluded);
+    n2.node.setPeers([{ id: 'n1', address: n1.address, incarnation: 'a' }]);
+    n1.node.setPeers([{ id: 'n2', address: n2.address, incarnation: 'b' }]);
+    await eventually(() => {
+      expect(n1.handler.peerState).toHaveBeenLastCalledWith('n2', downWith(excluded));
+      expect(n2.handler.peerState).toHaveBeenLastCalledWith('n1', downWith(excluded));
+    });
+    expect(n2.handler.greeted).not.toHaveBeenCalled();
+  });
+
+  test.each([
+    ['has a listed name in its certificate, but another id', ['n1', 'n3'], ['n2', 'n3'], excluded],
+    ['has a listed id, but the certificate of another node', ['n*'], ['n3'], /for another node/],
+  ])('a node that %s is rejected in both directions', async (_, allowedPeers, dns, error) => {
+    const n1 = await startN1({}, { tls: ofN1, allowedPeers });
+    const n2 = await startN2(await authority.issue('n2', { dns }));
+    await expect(n1.node.probe(n2.address)).rejects.toThrow(error);
+    await expect(n2.node.probe(n1.address)).rejects.toThrow(error);
+  });
+
+  test.each([[[]], [['']], [['n2']], [['n1,n2']], ['n1'], [null]])(
+    'a transport with the list %j does not listen',
+    async (list) => {
+      const starting = startN1({}, { tls: ofN1, allowedPeers: list as string[] });
+      await expect(starting).rejects.toThrow('allowedPeers must be a list');
+    },
+  );
+
+  test('a transport without TLS does not listen', async () => {
+    await expect(startN1({}, { allowedPeers: ['n1'] })).rejects.toThrow('must be used with TLS');
   });
 });

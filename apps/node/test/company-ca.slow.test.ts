@@ -1,0 +1,115 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseEnv } from 'node:util';
+import { connect } from '@quorate/client';
+import { failureToleranceOf } from '@quorate/contract';
+import { eventually, releasesSince, root, samplesOf, temporaryFolder } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
+import { olderProgram } from '@quorate/test-kit/clusters/older-program';
+import { expect, it, onTestFinished } from 'vitest';
+import { CompanyCa } from './company-ca.js';
+import { send } from './coordination-requests.js';
+
+const page = join(root, 'docs/operations/secure.md');
+const [documented] = /(?<=```ini\n)[^`]+/.exec(readFileSync(page, 'utf8'))!;
+const previousProgram = await olderProgram(releasesSince('0.13').at(-1)!.commit);
+const noList = { RAFT_TLS_ALLOWED_PEERS: undefined };
+
+/** Three nodes of the cluster, and n4, whose certificate is from the other intermediate. */
+async function prepare() {
+  const ca = new CompanyCa(temporaryFolder(onTestFinished));
+  const cluster = await Cluster.prepare(NodeProcess, 4);
+  onTestFinished(() => cluster[Symbol.asyncDispose]());
+  const [n1, n2, n3, n4] = cluster.nodes as [NodeProcess, NodeProcess, NodeProcess, NodeProcess];
+  for (const node of cluster.nodes) ca.issue(node.id, node === n4 ? 'web' : 'intermediate');
+
+  function start(node: NodeProcess, env: NodeJS.ProcessEnv = {}) {
+    const settings = documented.replaceAll('=n1.', `=${node.id}.`);
+    return node.start({ ...parseEnv(settings.replaceAll('FILE=', `FILE=${ca.dir}/`)), ...env });
+  }
+  async function restart(node: NodeProcess, env?: NodeJS.ProcessEnv) {
+    expect(await node.end('SIGTERM'), node.output).toMatchObject({ code: 0 });
+    await start(node, env);
+    await eventually(() => success(node.fetch('/health/ready')));
+  }
+  const members = [n1, n2, n3];
+  async function form(env?: NodeJS.ProcessEnv) {
+    await Promise.all(members.map((node) => start(node, env)));
+    await cluster.form(members);
+  }
+  const joinN4 = () => n1.fetch(`/join?nodeId=n4&raftPort=${n4.raftPort}`);
+  return { ca, cluster, members, n1, n2, n3, n4, start, restart, form, joinN4 };
+}
+
+const logs = (node: NodeProcess, line: RegExp) =>
+  eventually(() => expect(node.output).toMatch(line));
+const probe = (from: NodeProcess, to: NodeProcess) =>
+  send(from, 'POST /probe', { address: `127.0.0.1:${to.raftPort}` });
+
+it("with the manual's settings for a company's CA, a cluster serves keys and renews, and a node joins only once it is listed", async () => {
+  const { ca, cluster, members, n1, n2, n3, n4, start, restart, form, joinN4 } = await prepare();
+  const withN4 = { RAFT_TLS_ALLOWED_PEERS: 'n1,n2,n3,n4' };
+  await Promise.all([form(), start(n4, withN4)]);
+  await success(n2.fetch('/set?key=a&value=tea'));
+  expect(await (await n3.fetch('/get?key=a')).text()).toBe('tea');
+
+  ca.issue('n1', 'intermediate');
+  await logs(n1, /new connections use the new certificate/);
+  const [joined] = await Promise.all(
+    [joinN4(), probe(n4, n1)].map((response) => failure(response, 422, 'peer-unreachable')),
+  );
+  expect(joined!.message).not.toMatch(/allow/i);
+  await logs(n1, /found no node.*the peer n4.*RAFT_TLS_ALLOWED_PEERS/);
+  await logs(n1, /WARN.*rejected a connection.*the peer n4.*RAFT_TLS_ALLOWED_PEERS/);
+
+  for (const node of members) await restart(node, withN4);
+  await eventually(() => success(joinN4()));
+  await cluster.settled();
+  expect(await success(n4.fetch('/remove?key=a'))).toMatchObject({ existed: true });
+});
+
+it("with the manual's command, a dedicated intermediate admits no certificate of another intermediate", async () => {
+  const { ca, n1, n4, start, form } = await prepare();
+  ca.run(samplesOf(page, 'shell').find((sample) => sample.includes('-addtrust'))!);
+  const dedicated = { ...noList, RAFT_TLS_CA_FILE: join(ca.dir, 'peer-ca.pem') };
+  await Promise.all([form(dedicated), start(n4, noList)]);
+  await failure(probe(n4, n1), 422, 'peer-unreachable');
+  await logs(n1, /the certificate of n4 is not trusted/);
+});
+
+it('the list can be added node by node beside the previous release, without a failed write', async () => {
+  const { ca, members, n1, restart, form } = await prepare();
+  // 0.13 cannot read certificates that share a line.
+  for (const { id } of members) ca.issue(id, 'intermediate', '\n');
+  const current = n1.program;
+  for (const node of members) node.program = previousProgram;
+  await form(noList);
+  await using db = connect(
+    members.map(({ url }) => url),
+    { timeoutMs: 60_000 },
+  );
+  let count = 0;
+  for (const node of members) {
+    node.program = current;
+    const restarted = new AbortController();
+    const write = async () => {
+      while (!restarted.signal.aborted) expect(await db.increment('count')).toBe(++count);
+    };
+    await Promise.all([write(), restart(node).finally(() => restarted.abort())]);
+  }
+  expect(count).toBeGreaterThan(members.length);
+});
+
+it("a follower's list that excludes the other follower causes a warning, and leaves no failure tolerance", async () => {
+  const { members, n2, restart, form } = await prepare();
+  await form();
+  await restart(n2, { RAFT_TLS_ALLOWED_PEERS: 'n1,n2' });
+  await logs(n2, /WARN.*n2 does not allow the peer n3.*RAFT_TLS_ALLOWED_PEERS/);
+  await eventually(async () => {
+    const statuses = await Promise.all(members.map((node) => node.status()));
+    const expected = { tolerance: 0, available: ['n1', 'n2', 'n3'] };
+    expect(failureToleranceOf(statuses[0]!, statuses)).toEqual(expected);
+  });
+});

@@ -1,0 +1,4 @@
+/** Files without a final line break are often concatenated, and OpenSSL cannot read two blocks that share a line. */
+export function separatePemBlocks(text: string): string {
+  return text.replaceAll(/(-----END [\w ]+-----)\s*/g, '$1\n');
+}

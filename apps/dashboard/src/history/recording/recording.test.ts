@@ -1,4 +1,5 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { largestFolderText, prefixAdvice } from '@quorate/contract';
 import { test as prop, runs } from '@quorate/test-kit/properties';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -7,6 +8,7 @@ import { heard } from '../../../test/heard.js';
 import { now, observedHistory } from '../../../test/observed.js';
 import { History } from '../history.js';
 import type { HistoryRecord } from '../record.js';
+import { restore } from './kept-record.js';
 import { readRecording } from './read-recording.js';
 import { RecordingProblem } from './recording-problem.js';
 import { writeRecording } from './write-recording.js';
@@ -85,6 +87,31 @@ test('the output of the processes can be left out of a recording', async () => {
   expect((await textOf(open)).includes('secret')).toBe(true);
   expect((await textOf(redacted)).includes('secret')).toBe(false);
   expect((await readRecording(redacted)).header.redacted).toBe(true);
+});
+
+test.each([
+  '10:00:00.000 AUDIT n1  anyone at ::1: DELETE /kv?prefix=secret/: done',
+  '{"time":"","level":"audit","node":"n1","text":"DELETE /kv?prefix=secret/","what":"secret…',
+  `10:00:00.000 WARN  n1  the prefix 'a' secret/' is almost full. ${prefixAdvice('secret/')}`,
+  `10:00:00.000 WARN  n1  the store is almost full. ${largestFolderText({ prefix: 'secret/', usedBytes: 1, keys: 1 })}`,
+  `{"time":"","level":"warn","node":"n1","text":"the prefix 'secret…`,
+  '{"time":"","level":"info","event":{"attributes":{"prefixLimits":"secret/"}}}',
+])('a recording keeps other output, but not the prefix in %s', async (line) => {
+  const other = "10:00:00.000 WARN  n1  n2's disk is slow";
+  const history = observedHistory({ n1: { process: process('n1', { log: [line, other] }) } });
+  const text = await textOf(await packed(history));
+  expect(text).not.toContain('secret');
+  expect(text).toContain(other);
+});
+
+test("a recording omits the prefixes of an embedded member's limits", async () => {
+  const members = [{ id: 'embedded', role: 'voter', attributes: { prefixLimits: 'secret/' } }];
+  const head = { seq: 1, at: 0, time: now, type: 'configuration-changed', text: '' };
+  const event = { ...head, configuration: { index: 1, members, outgoing: null }, committed: true };
+  const history = observedHistory();
+  restore(history, { t: now, kind: 'event', node: 'n1', run: 'r', event });
+  const text = await textOf(await packed(history));
+  expect(text.match(/embedded|secret/g)).toEqual(['embedded']);
 });
 
 test('a recording contains the id of its cluster', async () => {

@@ -6,7 +6,6 @@ import {
   cpSync,
   existsSync,
   lstatSync,
-  mkdirSync,
   readlinkSync,
   renameSync,
   rmSync,
@@ -23,6 +22,7 @@ import {
   certificateOf,
   dir,
   init,
+  interrupt,
   pathOf,
   textOf,
   useFolder,
@@ -297,14 +297,6 @@ describe('a folder of plan 1', () => {
 
 describe('after an interruption', () => {
   beforeEach(useFolder);
-
-  /** A folder in the place of a temporary file makes the run fail there. */
-  async function interrupt(file: string, ...args: string[]) {
-    const obstacle = pathOf(file.replace(/[^/]+$/, '.$&.partial'));
-    mkdirSync(obstacle, { recursive: true });
-    expect((await init(...args)).code).toBe(5);
-    rmSync(obstacle, { recursive: true });
-  }
 
   it.each(['ca.key', 'cluster.json', 'client.sh'])(
     'at %s, --members can be repeated',

@@ -1,5 +1,5 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { cpSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished } from 'vitest';
@@ -35,6 +35,14 @@ export const init = (...args: string[]) =>
   quorateAt('unused.invalid', ['init', '--dir', dir, ...args]);
 export const pathOf = (name: string) => join(dir, name);
 export const textOf = (name: string) => readFileSync(pathOf(name), 'utf8');
+
+/** A folder in the place of a temporary file makes the run fail there. */
+export async function interrupt(file: string, ...args: string[]) {
+  const obstacle = pathOf(file.replace(/[^/]+$/, '.$&.partial'));
+  mkdirSync(obstacle, { recursive: true });
+  expect((await init(...args)).code).toBe(5);
+  rmSync(obstacle, { recursive: true });
+}
 
 /** The text of each file, by its name. */
 export function allFiles(): Record<string, string> {

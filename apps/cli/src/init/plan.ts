@@ -101,6 +101,11 @@ export function hostsOf({ host }: PlannedNode, { names }: Plan): string[] {
   return [...new Set([host, ...names, 'localhost', '127.0.0.1'])];
 }
 
+/** The names that peers and clients check in a node's certificate, as text for a message. */
+export function requiredNames({ id, host }: PlannedNode, { names }: Plan): string {
+  return [...new Set([id, host, ...names])].join(', ');
+}
+
 export function addressOf(host: string, port: number): string {
   return `${isIP(host) === 6 ? `[${host}]` : host}:${port}`;
 }

@@ -79,7 +79,7 @@ export { laneOf, type Lane as TransportLane } from './transport/lane.js';
 export { MemoryTransport } from './transport/memory-transport.js';
 export type { DialHello, End, Wire } from './transport/memory-wire.js';
 export { PROTOCOLS } from './transport/protocol.js';
-export { allowedPeersFault, parseAllowedPeers } from './transport/tls/allowed-peers.js';
+export { allowedPeersFault, isAllowed, parseAllowedPeers } from './transport/tls/allowed-peers.js';
 export { separatePemBlocks } from './transport/tls/pem.js';
 export { alsoRaftError } from './errors.js';
 export { keyOwnersFeature } from './replica/sessions/keyed-results.js';

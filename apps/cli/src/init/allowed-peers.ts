@@ -1,3 +1,4 @@
+import { isAllowed, parseAllowedPeers } from '@quorate/raft/internals';
 import type { Draft } from './draft.js';
 import type { Plan } from './plan.js';
 import { variableIn } from './settings.js';
@@ -8,13 +9,8 @@ export const allowedPeers = 'RAFT_TLS_ALLOWED_PEERS';
 export function extendedPeers(draft: Draft, id: string, { nodes }: Plan) {
   const text = variableIn(draft.find(`${id}/node.env`) ?? '', allowedPeers);
   if (text === undefined) return null;
-  const patterns: string[] = text.match(/[^\s,]+/g) ?? [];
-  const missing = nodes.filter((node) => !patterns.some((pattern) => matches(pattern, node.id)));
+  const patterns = parseAllowedPeers(text);
+  const missing = nodes.filter((node) => !isAllowed(node.id, patterns));
   const list = [...patterns, ...missing.map((node) => node.id)].join(',');
   return { line: `${allowedPeers}=${list}`, isExtended: missing.length > 0 };
-}
-
-function matches(pattern: string, id: string): boolean {
-  const source = pattern.replaceAll(/\W/g, (sign) => (sign === '*' ? '[^.]*' : `\\${sign}`));
-  return new RegExp(`^${source}$`).test(id);
 }

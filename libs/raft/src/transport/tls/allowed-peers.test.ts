@@ -1,6 +1,6 @@
 import { fc, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
-import { allowedPeersFault, isAllowed, parseAllowedPeers } from './allowed-peers.js';
+import { isAllowed, parseAllowedPeers } from './allowed-peers.js';
 
 test.each([
   ['n1', 'n1', true],
@@ -22,9 +22,9 @@ test('quotes, spaces and additional separators in a list do not matter', () => {
 });
 
 test.prop([fc.string({ unit: fc.constantFrom(...'n1.,|[](){}+?^$\\#" '.split('')) })])(
-  'a list without an asterisk is invalid, or allows no id that it does not name',
+  'a list without an asterisk allows no id that it does not name',
   (text) => {
     const list = parseAllowedPeers(`n1,${text}`);
-    expect(allowedPeersFault(list, 'n1', true) === null && isAllowed('n2', list)).toBe(false);
+    expect(isAllowed('n2', list)).toBe(false);
   },
 );

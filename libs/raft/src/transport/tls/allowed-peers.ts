@@ -20,7 +20,7 @@ const isPattern = (item: unknown): item is string =>
 
 /** `*` matches only characters of a node id, so a wildcard certificate's name matches no pattern. */
 export function isAllowed(id: NodeId, list: readonly string[]): boolean {
-  return list.some((pattern) => {
+  return list.filter(isPattern).some((pattern) => {
     const expression = pattern.replaceAll('.', '\\.').replaceAll(/\*+/g, '[\\w-]*');
     return new RegExp(`^${expression}$`).test(id);
   });

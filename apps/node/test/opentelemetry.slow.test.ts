@@ -1,11 +1,14 @@
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { SpanStatusCode } from '@opentelemetry/api';
-import { Program, samplesOf } from '@quorate/test-kit';
+import { Program, root, samplesOf, temporaryFolder } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 
 const callers = new URL('traced-callers.mjs', import.meta.url);
-const sample = samplesOf('docs/applications/connections.md', 'code').join('');
+const page = join(root, 'docs/applications/connections.md');
+const sample = samplesOf(page, 'code').join('');
 
 it.each(['remote', 'embedded'])(
   'with the documented subscriber, each of 64 concurrent traces shows its write, without the key: %s',
@@ -27,3 +30,15 @@ it.each(['remote', 'embedded'])(
     expect(program.output).not.toContain('logins/');
   },
 );
+
+it('with the documented change, the subscriber compiles in strict TypeScript', async () => {
+  const [, plain, typed] = /TypeScript, replace `(.+?)` with `(.+?)`/.exec(
+    readFileSync(page, 'utf8'),
+  )!;
+  const cwd = temporaryFolder(onTestFinished);
+  symlinkSync(join(root, 'node_modules'), join(cwd, 'node_modules'));
+  writeFileSync(join(cwd, 'tracing.mts'), sample.replace(plain!, typed!));
+  const args = '--strict --noEmit --skipLibCheck --module nodenext --types node tracing.mts';
+  await using tsc = new Program(join(root, 'node_modules/.bin/tsc'), args.split(' '), { cwd });
+  expect(await tsc.exit, tsc.output).toMatchObject({ code: 0 });
+});

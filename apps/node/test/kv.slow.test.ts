@@ -98,6 +98,26 @@ it.each(['7', '', '"1", x'])("a read ignores the invalid If-Match '%s'", async (
   expect(await answer.text()).toBe('1');
 });
 
+describe("an etag with a proxy's compression suffix", () => {
+  it.each(['gzip', 'br', 'zstd'])('matches until the key changes, with -%s', async (coding) => {
+    const path = '/kv/compressed';
+    const tag = `"${(await written(path, '1')).index}-${coding}"`;
+    const read = () => rawRequest(follower.url, path, { headers: { 'if-none-match': tag } });
+    expect((await read()).status).toBe(304);
+    await missed(put(path, '2', { 'if-none-match': tag }));
+    const { index } = await written(path, '2', { 'if-match': tag });
+    expect(await missed(put(path, '3', { 'if-match': tag }))).toBe(index);
+    expect((await read()).status).toBe(200);
+  });
+
+  it('fails If-Match if the tag is weak, or the suffix is unknown', async () => {
+    const { index } = await written('/kv/compressed', '1');
+    for (const tag of [`W/"${index}-gzip"`, `"${index}-other"`]) {
+      expect(await missed(put('/kv/compressed', '2', { 'if-match': tag }))).toBe(index);
+    }
+  });
+});
+
 describe('a write with a condition', () => {
   it('If-Match: "index" requires that this entry last wrote the key', async () => {
     const first = await written('/kv/matched', '1');

@@ -10,7 +10,8 @@ export interface RequestHeaders {
 }
 
 const tagPattern = /^\s*(W\/)?"([\x21\x23-\x7e\x80-\xff]*)"\s*$/;
-const indexPattern = /^[1-9]\d{0,13}$/;
+/** Apache and Caddy append the content coding to the tag of a response that they compress. */
+const indexPattern = /^[1-9]\d{0,13}(-(gzip|br|zstd))?$/;
 
 export function etagOf(index: number): string {
   return `"${index}"`;
@@ -54,7 +55,7 @@ function parseTags(header: string, takesWeakTags: boolean): Tags | null {
     const [, weak, text] = tagPattern.exec(tag) ?? [];
     if (text === undefined) return null;
     const canMatch = indexPattern.test(text) && (takesWeakTags || weak === undefined);
-    if (canMatch) indexes.push(Number(text));
+    if (canMatch) indexes.push(Number.parseInt(text, 10));
   }
   return indexes;
 }

@@ -10,6 +10,8 @@ const challenge = 'Basic realm="proxy"';
 export class ReverseProxy {
   /** Paths for which it passes no WebSockets on. */
   refusedSockets: RegExp | null = null;
+  /** Paths to which it responds with 404. They include the folder and the query. */
+  missingPaths: RegExp | null = null;
   /** Its response to everything once the login has expired. */
   expiredLogin: 302 | 401 | 403 | null = null;
   /** Whether it redirects the folder to its index.html. */
@@ -33,6 +35,10 @@ export class ReverseProxy {
     const server = createServer((incoming, response) => {
       if (proxy.expiredLogin) {
         response.writeHead(proxy.expiredLogin, { location: '/login' }).end();
+        return;
+      }
+      if (proxy.missingPaths?.test(incoming.url ?? '')) {
+        response.writeHead(404).end();
         return;
       }
       if (proxy.redirectsIndex && pathOf(incoming) === '/') {

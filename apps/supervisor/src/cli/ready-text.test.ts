@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Status } from '../fleet/node-client.js';
+import type { NodeProcess } from '../fleet/node-process.js';
 import { readyText } from './ready-text.js';
 
 test('the start-up output has the URL of the lab', () => {
@@ -11,6 +12,17 @@ test('the start-up output has the URL of the lab', () => {
     needsToken: false,
   });
   expect(text).toContain('http://localhost:8080/playground/?lab\n');
+});
+
+test("the start-up output links to a running node's API docs, unless only the dashboard's port is open", () => {
+  const nodes = [
+    { id: 'n1', state: 'paused', client: { url: 'http://localhost:8000' } },
+    { id: 'n2', state: 'running', client: { url: 'http://localhost:8001' } },
+  ] as NodeProcess[];
+  const status = { id: 'n2', members: [{ id: 'n1' }, { id: 'n2' }] } as Status;
+  const cluster = { nodes, status, dashboardUrl: '', needsToken: false };
+  expect(readyText(cluster)).toMatch(/REST API +http:\/\/localhost:8001\/docs\n/);
+  expect(readyText({ ...cluster, isProxied: true })).not.toContain('/docs');
 });
 
 test('on Windows, the start-up output has commands for PowerShell', () => {

@@ -34,6 +34,8 @@ export function readyText({
     ['Dashboard', dashboardUrl],
     ['Playground', `${dashboardUrl}/playground/`],
     ['Raft lab', `${dashboardUrl}/playground/?lab`],
+    // The dashboard's proxy lets no page of a node run scripts.
+    ...(isProxied ? [] : [['REST API', `${at(0)}/docs`]]),
     ...nodes.map((node) => [`Node ${node.id}`, urlOf(node) + problemOf(node)]),
   ];
   return `

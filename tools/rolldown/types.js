@@ -10,6 +10,9 @@ const compilerOptions = {
   preserveSymlinks: false,
 };
 
+/** TypeScript declares a private member with its comment, which no user of the package can see in an editor. */
+const privateComment = /^ *\/\*\*((?!\*\/).)*\*\/\n(?= *private (?!constructor))/gms;
+
 /**
  * Adds bundled declarations to a bundle. The entries share chunks, so each class is one type in all of them. Rollup does
  * this work, because the plugin for Rolldown moves the `@ts-ignore` comments of zod.
@@ -35,7 +38,7 @@ export const bundledTypes = (input, packages = [], borrowed = {}) => ({
     const namesOf = (entry) =>
       output.find(({ isEntry, name }) => isEntry && name === entry).exports;
     for (const { fileName, code, isEntry, name } of output) {
-      emit(fileName, code);
+      emit(fileName, code.replaceAll(privateComment, ''));
       if (!isEntry) continue;
       const sources = [name, ...(borrowed[name] ?? [])];
       emit(`${name}.d.ts`, entryOf(name, sources, namesOf, scripts[`${name}.js`].exports));

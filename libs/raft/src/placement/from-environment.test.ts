@@ -47,8 +47,17 @@ test.each([
   expect(() => fromEnvironment({ ...member, ...variables })).toThrow(`${name} must be`);
 });
 
-test('the error for a private key in place of its path does not contain the key', () => {
-  const RAFT_TLS_KEY_FILE = '-----BEGIN PRIVATE KEY-----\nsecret\n-----END PRIVATE KEY-----';
-  const variables = { ...member, RAFT_TLS_CERT_FILE: import.meta.filename, RAFT_TLS_KEY_FILE };
-  expect(() => fromEnvironment(variables)).toThrow(/^RAFT_TLS_KEY_FILE must be(?!.*secret)/s);
+const withKeyFile = (RAFT_TLS_KEY_FILE: string) => () =>
+  fromEnvironment({ ...member, RAFT_TLS_CERT_FILE: import.meta.filename, RAFT_TLS_KEY_FILE });
+
+test.each([
+  '-----BEGIN PRIVATE KEY-----\nsecret\n-----END PRIVATE KEY-----',
+  '-----BEGIN PRIVATE KEY-----\nsecret\n-----END PRIVATE KEY-----\nn1.example',
+  'LS0t/secret+LS0t',
+])('the error for the private key %j in place of its path does not contain the key', (key) => {
+  expect(withKeyFile(key)).toThrow(/^RAFT_TLS_KEY_FILE must be(?!.*secret)/s);
+});
+
+test('the error for a mistyped path names the path', () => {
+  expect(withKeyFile('tsl/n1.key')).toThrow('tsl/n1.key (ENOENT)');
 });

@@ -1,5 +1,6 @@
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { inspect } from 'node:util';
 import { temporaryFolder } from '@quorate/test-kit';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { clientToken, followedToken } from './client-token.js';
@@ -38,10 +39,11 @@ it('finds a file below ~, and names one that is missing', () => {
 });
 
 it.each(['3f9c'.repeat(12), 'operator 3f9c alice', '-----BEGIN PRIVATE KEY-----\n3f9c'])(
-  'does not repeat %j, given in the place of a path',
+  'neither the error nor its cause repeats %j, given in the place of a path',
   (secret) => {
     expect(() => clientToken(secret)).toThrow('not its content');
-    expect(() => clientToken(secret)).not.toThrow('3f9c');
+    const revealsSecret = (error: unknown) => inspect(error).includes('3f9c');
+    expect(() => clientToken(secret)).not.toThrow(expect.toSatisfy(revealsSecret) as Error);
   },
 );
 

@@ -49,11 +49,12 @@ export function readSecretFile(setting: string, path: string): Buffer {
       const message = `${setting}='${path}' is a link to ${target}, which does not exist here. Copy the file itself, for example with scp -r, cp -rL, rsync -rL or tar -h`;
       throw new Error(message, { cause });
     }
-    const message =
-      likeSecret.test(path) && !existsSync(path)
-        ? `${setting} cannot be read: ${reason}. It must be the path of a file, not its content`
-        : `${setting}='${path}' cannot be read: ${reason}`;
-    throw new Error(message, { cause });
+    // The system's error quotes the path too, so it must not become the cause.
+    throw likeSecret.test(path) && !existsSync(path)
+      ? new Error(
+          `${setting} cannot be read: ${reason}. It must be the path of a file, not its content`,
+        )
+      : new Error(`${setting}='${path}' cannot be read: ${reason}`, { cause });
   }
 }
 

@@ -117,7 +117,7 @@ it("a local node's start command finds its settings from any folder", async () =
 it('renews nothing with a key that does not belong to the authority', async () => {
   await init('--members', 'n1=a');
   cpSync(join(dir, 'n1/n1.key'), join(dir, 'ca.key'));
-  expect((await init('--renew')).errors).toContain('do not belong together');
+  expect((await init('--renew')).errors).toMatch(/do not belong together.*--replace-authority/);
   certificateOf('n1');
 });
 

@@ -127,7 +127,7 @@ it.each([
   ['of-old-ca', 'ca', 'does not verify'],
   ['of-middle', 'ca', /does not verify.*intermediates, append/],
   ['of-middle', 'middle', /\/middle': CN=middle is an intermediate.*openssl x509 -addtrust/],
-  ['chain', 'middle', /\/middle': CN=middle is an intermediate/],
+  ['chain', 'middle', /\/middle': CN=middle is an intermediate.*RAFT_TLS_ALLOWED_PEERS/],
   ['right', 'empty', "/empty': the file is empty"],
   ['right', 'der', "/der': the format is DER"],
 ])('the certificate %s with the authority %s is refused for peers', async (cert, ca, cause) => {

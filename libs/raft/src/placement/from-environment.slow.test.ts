@@ -37,6 +37,7 @@ test.each([
   ['n2,n3', 'n2 does not allow the peer n1'],
   ['', 'RAFT_TLS_ALLOWED_PEERS must be a list of one or more'],
   [' "" ', 'RAFT_TLS_ALLOWED_PEERS must be a list of one or more'],
+  ['n2,n3:9000,n4', "not 'n3:9000'"],
   ['n1', "RAFT_TLS_ALLOWED_PEERS must be a list that matches this node's own id, n2"],
 ])('with RAFT_TLS_ALLOWED_PEERS=%j, n2 does not connect to n1', async (list, error) => {
   await expect(probeN1(list)).rejects.toThrow(error);

@@ -224,6 +224,12 @@ describe('with TLS', () => {
     expect(reports()).toEqual(before);
   });
 
+  test('the error for a chain that begins with a CA says what comes first', () => {
+    const tls = { ...ofN1, cert: `${String(ofN1.ca)}\n${String(ofN1.cert)}` };
+    const create = () => tcpTransport({ listen: { host: '127.0.0.1', port: 0 }, tls });
+    expect(create).toThrow("Put the node's own certificate before");
+  });
+
   test('an invalid certificate is refused before anything changes', async () => {
     const broken = { ...ofN1, cert: 'no certificate' };
     const listen = { host: '127.0.0.1', port: 0 };

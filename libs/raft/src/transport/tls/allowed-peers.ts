@@ -8,11 +8,12 @@ export function parseAllowedPeers(text: string): string[] {
 /** The rule that the node `id` breaks with this list, as the end of "It must be …"; null if the list is valid or absent. */
 export function allowedPeersFault(list: unknown, id: NodeId, hasTls: boolean): string | null {
   if (list === undefined) return null;
-  if (!Array.isArray(list) || list.length === 0 || !list.every(isPattern)) {
-    return 'a list of one or more node ids without addresses, such as n1 or *.db.example';
-  }
+  const rule = 'a list of one or more node ids without addresses, such as n1 or *.db.example';
+  if (!Array.isArray(list) || list.length === 0) return rule;
+  const wrong = list.findIndex((item) => !isPattern(item));
+  if (wrong !== -1) return `${rule}, not '${String(list[wrong])}'`;
   if (!hasTls) return "used with TLS between nodes, because only a certificate proves a node's id";
-  return isAllowed(id, list) ? null : `a list that matches this node's own id, ${id}`;
+  return isAllowed(id, list as string[]) ? null : `a list that matches this node's own id, ${id}`;
 }
 
 const isPattern = (item: unknown): item is string =>

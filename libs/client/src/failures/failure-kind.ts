@@ -36,6 +36,11 @@ export function isSizeStatus(status: number | null): boolean {
   return status === 413 || status === 414 || status === 431;
 }
 
+/** A proxy responds with these statuses if it got no response from the node that it chose. */
+export function isGatewayStatus(status: number | null): boolean {
+  return status === 502 || status === 503 || status === 504;
+}
+
 export function kindOf(error: unknown): FailureKind {
   if (!(error instanceof QuorateError)) return 'unexpected';
   const kind = kindsByCode.get(error.code);

@@ -54,6 +54,11 @@ describe('a first call behind a load balancer', () => {
     },
   );
 
+  it('advises a check of the proxy if no attempt reaches a node', async () => {
+    const { db } = behindBalancer(() => ofProxy(503));
+    expect(String(await after(1000, db.get('a')))).toContain('check that it can reach the nodes');
+  });
+
   it('is not retried if it could be applied twice', async () => {
     const { cluster, db } = behindBalancer(() => ofProxy(502));
     const error = { code: 'not-a-node', outcome: 'unknown' };

@@ -111,6 +111,9 @@ for (const [name, path, gapMs] of [
         await run(`Start ${id}`, /Follower/);
         await run(`Cut the power of ${id}`, /Down/);
         await run(`Lose the disk of ${id}`, /Follower/);
+        // The cluster looks healthy until the leader notices the new volume, and its repair would conflict with a removal.
+        const newestFirst = page.getByRole('list', { name: 'Events' });
+        await expect(newestFirst).toContainText(/became a voter.*readmitting/s);
         await dashboard.expectHealthy();
       }
       await run(`Remove ${id}`, /Removed/, { asks });

@@ -39,7 +39,7 @@ spec:
             seccompProfile: { type: RuntimeDefault }
           containers:
             - name: backup
-              image: quorate-node:0.14.0
+              image: quorate-node:0.15.0
               command:
                 [
                   quorate,

@@ -15,6 +15,7 @@ export const releases = [
   { version: '0.11', commit: '75ee1fb6' },
   { version: '0.12', commit: 'd4753903' },
   { version: '0.13', commit: '152628d3' },
+  { version: '0.14', commit: '71ed2003' },
 ];
 
 export function releasesSince(version) {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { connect } from '@quorate/client';
 import { failureToleranceOf } from '@quorate/contract';
-import { eventually, releasesSince, root, samplesOf, temporaryFolder } from '@quorate/test-kit';
+import { builtReleasesSince, eventually, root, samplesOf, temporaryFolder } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
@@ -14,7 +14,7 @@ import { send } from './coordination-requests.js';
 
 const page = join(root, 'docs/operations/secure.md');
 const [documented] = /(?<=```ini\n)[^`]+/.exec(readFileSync(page, 'utf8'))!;
-const previousProgram = await olderProgram(releasesSince('0.13').at(-1)!.commit);
+const earlierProgram = await olderProgram(builtReleasesSince('0.13')[0]!.commit);
 const noList = { RAFT_TLS_ALLOWED_PEERS: undefined };
 
 /** Three nodes of the cluster, and n4, whose certificate is from the other intermediate. */
@@ -79,12 +79,12 @@ it("with the manual's command, a dedicated intermediate admits no certificate of
   await logs(n1, /the certificate of n4 is not trusted/);
 });
 
-it('the list can be added node by node beside the previous release, without a failed write', async () => {
+it('the list can be added node by node beside an earlier release, without a failed write', async () => {
   const { ca, members, n1, restart, form } = await prepare();
   // 0.13 cannot read certificates that share a line.
   for (const { id } of members) ca.issue(id, 'intermediate', '\n');
   const current = n1.program;
-  for (const node of members) node.program = previousProgram;
+  for (const node of members) node.program = earlierProgram;
   await form(noList);
   await using db = connect(
     members.map(({ url }) => url),

@@ -6,7 +6,7 @@ import {
   type Server,
   type ServerResponse,
 } from 'node:http';
-import { pipeline } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import { errorBody } from '@quorate/http';
 import { listenOnFreePort } from '@quorate/test-kit';
 import { expect, onTestFinished } from 'vitest';
@@ -31,7 +31,9 @@ export function passOn(
 ): void {
   const { method, headers } = incoming;
   const outgoing = request(to, { path, method, headers }, (answer) => {
-    pipeline(answer, response.writeHead(answer.statusCode!, answer.headers), () => undefined);
+    response.writeHead(answer.statusCode!, answer.headers);
+    // From Node.js 24, `pipeline` fails without closing its source if the client has already left.
+    pipeline(answer, response).catch(() => answer.destroy());
   });
   incoming.pipe(outgoing.on('error', () => response.destroy()));
 }

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, request as forward } from 'node:http';
 import { type AddressInfo, createConnection } from 'node:net';
-import { pipeline } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import { text } from 'node:stream/consumers';
 import { connect } from '@quorate/client';
 import { until } from '@quorate/test-kit';
@@ -29,9 +29,10 @@ async function behindProxy(
     const { method, headers, url: path = '' } = request;
     text(request).then((body) => {
       if (rejects(path + body)) return response.writeHead(status).end();
-      return forward(url + path, { method, headers }, (answer) =>
-        pipeline(answer, response.writeHead(answer.statusCode!, answer.headers), ignore),
-      )
+      return forward(url + path, { method, headers }, (answer) => {
+        response.writeHead(answer.statusCode!, answer.headers);
+        pipeline(answer, response).catch(() => answer.destroy());
+      })
         .on('error', ignore)
         .end(body);
     }, ignore);
@@ -41,7 +42,7 @@ async function behindProxy(
     const node = createConnection(Number(new URL(url).port), '127.0.0.1');
     const lines = Object.entries(headers).map((header) => header.join(': '));
     node.write([`GET ${path} HTTP/1.1`, ...lines, '', ''].join('\r\n'));
-    pipeline(socket, node, socket, ignore);
+    pipeline(socket, node, socket).catch(ignore);
     isUpgraded = true;
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');

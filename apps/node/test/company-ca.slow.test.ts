@@ -3,7 +3,13 @@ import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { connect } from '@quorate/client';
 import { failureToleranceOf } from '@quorate/contract';
-import { builtReleasesSince, eventually, root, samplesOf, temporaryFolder } from '@quorate/test-kit';
+import {
+  builtReleasesSince,
+  eventually,
+  root,
+  samplesOf,
+  temporaryFolder,
+} from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';

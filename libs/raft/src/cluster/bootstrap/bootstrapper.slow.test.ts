@@ -62,7 +62,8 @@ describe('nodes with the same list of initial members', () => {
 
   it('say only that their cluster has not contacted an empty node, which may be a member', async () => {
     await cluster.leaderOf(...(await openAll('n1', 'n2', 'n3')));
-    const advice = /has not contacted n4 yet. If n4 is a member.*Otherwise, add n4 at/;
+    const advice =
+      /has not contacted n4 yet. If n4 is a member.*Otherwise, add n4 at.*one machine at a time/;
     expect(await untilEvent(await open('n4'), 'founding-waits')).toMatchObject({
       message: expect.stringMatching(advice) as string,
     });
@@ -155,6 +156,14 @@ describe('nodes with the same list of initial members', () => {
     expect(first).toMatchObject({ message: expect.stringContaining('n3 has n3=n3:1') as string });
     expect(third).toMatchObject({ why: 'different-list' });
     for (const each of nodes) expect(each.node.status.lastIndex).toBe(0);
+  });
+
+  it('say that each node needs its own id if they all have the same', async () => {
+    const options = { initialMembers: three, timing };
+    const first = await cluster.open('n1', options);
+    await cluster.open('n1', { ...options, transport: cluster.network.transport('n2:1') });
+    await expect.poll(() => first.node.status.awaited, { timeout: 50_000 }).toMatch(/n1 responds/);
+    expect(first.node.status.awaited).toContain('each node needs its own id');
   });
 
   it('add a node again that has voted in their cluster but has no entry of it', async () => {

@@ -16,7 +16,7 @@ import type {
 import type { ClusterIdentity } from '../cluster-identity.js';
 import type { Peers } from '../peers.js';
 import type { FoundingClaims } from './claims.js';
-import { howToForget, inWords, type Obstacle } from './obstacle.js';
+import { howToForget, inWords, type NotAMember, type Obstacle } from './obstacle.js';
 import { decideFounding, type FoundingDecision, type Reply } from './rule.js';
 
 /** Time between two rounds of probes of the other listed members, in milliseconds. */
@@ -42,6 +42,8 @@ export class Bootstrapper {
   /** Aborts when a listed member has started since this round began, or the node stops. That ends the pause after the round. */
   private round = new AbortController();
   private obstacle: Obstacle = { type: 'listening' };
+  /** Kept until a restart, even after that cluster has made contact: its claims end when its names lead to empty nodes. */
+  private metCluster: NotAMember | null = null;
   /** Identifies the current obstacle, with the time since which it exists, and whether it was reported. */
   private waiting = { key: '', since: 0, isReported: false };
   /** Failed attempts are retried every second, but the same reason is reported only once a minute. */
@@ -144,7 +146,8 @@ export class Bootstrapper {
       if (!this.mayFound()) return;
       const self = { ...identity.local(), founding: this.claim };
       const waitLeftMs = this.waitMs - this.listeningMs;
-      const decision = decideFounding({ self, hasListened: waitLeftMs <= 0, replies });
+      const { metCluster } = this;
+      const decision = decideFounding({ self, hasListened: waitLeftMs <= 0, replies, metCluster });
       let pauseMs = roundMs;
       if (decision.type === 'found') await this.found(decision);
       else {
@@ -194,10 +197,12 @@ export class Bootstrapper {
     }
   }
 
-  /** Reports each new obstacle once, when it has lasted for a while. */
+  /** Records the obstacle. Reports each new one once, when it has lasted for a while. */
   private waitFor(obstacle: Obstacle): void {
     const { driver } = this;
     this.obstacle = obstacle;
+    // After a shorter wait, a cluster that knows this node may not have dialled it yet.
+    if (obstacle.type === 'not-a-member' && this.waitMs >= quietMs) this.metCluster = obstacle;
     const delayMs = isUsual(obstacle) ? this.waitMs + reportAfterMs : reportAfterMs;
     const now = driver.clock.now();
     const key = keyOf(obstacle);

@@ -24,12 +24,20 @@ export type Obstacle =
   | { readonly type: 'known-elsewhere'; readonly id: NodeId; readonly clusterId: string }
   /** The cluster runs and will add this node again, which has lost its volume. */
   | { readonly type: 'returning'; readonly clusterId: string }
-  /** The cluster runs, and has not contacted this node. It is no member, or the members cannot reach it yet. */
-  | { readonly type: 'not-a-member'; readonly clusterId: string; readonly member: NodeId }
+  | NotAMember
   | { readonly type: 'several-clusters'; readonly members: readonly MemberCluster[] }
   /** This node has the data of a backup, and members of a cluster that knows it or its list still have theirs. */
   | { readonly type: 'restored-beside-cluster'; readonly clusterId: string }
   | { readonly type: 'different-backups'; readonly ids: readonly [NodeId, NodeId] };
+
+/** The cluster runs, and has not contacted this node. It is no member, or the members cannot reach it yet. */
+export interface NotAMember {
+  readonly type: 'not-a-member';
+  readonly clusterId: string;
+  readonly member: NodeId;
+  /** The member responded earlier. All listed addresses now lead to empty nodes. */
+  readonly isPast?: true;
+}
 
 type List = readonly InitialMember[];
 
@@ -57,7 +65,11 @@ export function inWords(obstacle: Obstacle, id: NodeId, list: List): string {
     }
     case 'other-node': {
       const { listed, answering } = obstacle;
-      return `${answering} responds at ${listed.address}, where the list of initial members has ${listed.id}. Correct the list on all nodes.`;
+      const advice =
+        answering === id
+          ? `This node is ${id} too, and each node needs its own id (RAFT_NODE_ID; in the library: id). If that address leads to this node itself, correct the list on all nodes.`
+          : 'Correct the list on all nodes.';
+      return `${answering} responds at ${listed.address}, where the list of initial members has ${listed.id}. ${advice}`;
     }
     case 'older-version':
       return `${obstacle.id} runs an older version, which cannot bootstrap a cluster from a list of initial members. Update it.`;
@@ -68,7 +80,7 @@ export function inWords(obstacle: Obstacle, id: NodeId, list: List): string {
     case 'not-listed':
       return `The list of initial members does not name ${id}. Bootstrap the cluster with the listed nodes, then add ${id} at one of them.`;
     case 'first-founds':
-      return `All initial members respond, and ${obstacle.first} bootstraps the cluster.`;
+      return `All initial members respond, and ${obstacle.first} bootstraps the cluster. If it does not, its log says why.`;
     case 'joining':
       return `${obstacle.id} has joined the cluster ${obstacle.clusterId}, but has no data of it yet. If no node has the data of that cluster, empty the volume of ${obstacle.id} and start it again.`;
     case 'bound':
@@ -78,7 +90,10 @@ export function inWords(obstacle: Obstacle, id: NodeId, list: List): string {
     case 'returning':
       return `The volume of ${id} is empty, and the cluster ${obstacle.clusterId} runs. That cluster adds ${id} again as soon as it has a leader, which needs a majority of its voters without ${id}. If ${id} was removed, add ${id} at a member. If a majority has lost its data, recover the cluster from a member that has it.`;
     case 'not-a-member':
-      return `The volume of ${id} is empty, and the cluster ${obstacle.clusterId} runs, but has not contacted ${id} yet. If ${id} is a member, it rejoins as soon as the others can reach it. Otherwise, add ${id} at a member, at ${obstacle.member} for example.`;
+      if (obstacle.isPast) {
+        return `No new cluster is bootstrapped, because ${obstacle.member} has responded as a member of the cluster ${obstacle.clusterId} since ${id} started. To keep that cluster's data, do not restart ${id}: point the listed addresses at that cluster's nodes again, and replace one machine at a time. To start an empty cluster instead, stop all nodes of that cluster, and then restart ${id}.`;
+      }
+      return `The volume of ${id} is empty, and the cluster ${obstacle.clusterId} runs, but has not contacted ${id} yet. If ${id} is a member, it rejoins as soon as the others can reach it. Otherwise, add ${id} at a member, at ${obstacle.member} for example. To move the cluster to new machines, replace one machine at a time.`;
     case 'restored-beside-cluster':
       return `${id} was restored from a backup, but the cluster ${obstacle.clusterId} still has members. To return ${id} to that cluster, stop ${id} and start it with an empty volume. To roll back to the backup, stop all nodes, copy the volumes to keep their newer data, empty all volumes, restore the backup again and start the nodes.`;
     case 'different-backups':

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { quietMs } from '../../driver/options.js';
 import type { LocalIdentity, FoundingClaim, InitialMember } from '../../transport/hello-parts.js';
-import type { Obstacle } from './obstacle.js';
+import type { NotAMember, Obstacle } from './obstacle.js';
 import { decideFounding, type EmptyNode, type FoundingDecision, type Reply } from './rule.js';
 
 const listOf = (...ids: readonly string[]): InitialMember[] =>
@@ -27,12 +27,18 @@ function decide(
   self: EmptyNode,
   others: Readonly<Record<string, LocalIdentity | Reply>>,
   listeningMs = 60_000,
+  metCluster: NotAMember | null = null,
 ): FoundingDecision {
   const replies = Object.entries(others).map(([id, other]): [string, Reply] => [
     id,
     'nodeId' in other ? { identity: other } : other,
   ]);
-  return decideFounding({ self, hasListened: listeningMs >= quietMs, replies: new Map(replies) });
+  return decideFounding({
+    self,
+    hasListened: listeningMs >= quietMs,
+    replies: new Map(replies),
+    metCluster,
+  });
 }
 
 const waitsFor = (obstacle: Partial<Obstacle>) => ({ type: 'wait', obstacle });
@@ -165,4 +171,21 @@ it('reports the cluster of each listed member if they belong to different cluste
   expect(decide(empty('n1'), { n2: member('n2', 'c1'), n3: member('n3', 'c2') })).toEqual(
     waitsFor({ type: 'several-clusters', members }),
   );
+});
+
+describe('after a running cluster has responded at a listed address', () => {
+  const met = { type: 'not-a-member', clusterId: 'c1', member: 'n2' } as const;
+
+  it('the founder bootstraps no cluster, although all listed members are empty now', () => {
+    expect(decide(empty('n1'), { n2: empty('n2'), n3: empty('n3') }, quietMs, met)).toEqual(
+      waitsFor({ ...met, isPast: true }),
+    );
+  });
+
+  it('an empty node still lets a member that was restored from a backup bootstrap the cluster', () => {
+    const restored = empty('n2', { restored: { backup: 'b1', index: 7 } });
+    expect(decide(empty('n1'), { n2: restored, n3: empty('n3') }, quietMs, met)).toEqual(
+      waitsFor({ type: 'first-founds', first: 'n2' }),
+    );
+  });
 });

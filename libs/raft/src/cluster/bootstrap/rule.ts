@@ -2,7 +2,7 @@ import type { Member } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import type { LocalIdentity, FoundingClaim, InitialMember } from '../../transport/hello-parts.js';
 import { commonFeatures } from '../../replica/features.js';
-import { type MemberCluster, isSameList, type Obstacle } from './obstacle.js';
+import { type MemberCluster, isSameList, type NotAMember, type Obstacle } from './obstacle.js';
 
 /** The response of a listed member to a probe, or why there was none. */
 export type Reply = { readonly identity: LocalIdentity } | { readonly error: string };
@@ -20,6 +20,8 @@ export interface FoundingView {
   readonly hasListened: boolean;
   /** One reply for each other member in its list, all from the same round. */
   readonly replies: ReadonlyMap<NodeId, Reply>;
+  /** A cluster that has responded at a listed address in an earlier round; null if none has. */
+  readonly metCluster: NotAMember | null;
 }
 
 export type FoundingDecision =
@@ -63,6 +65,8 @@ export function decideFounding(view: FoundingView): FoundingDecision {
   if (bound !== null) return wait({ type: 'bound', ...bound });
   if (founder !== self) return wait({ type: 'first-founds', first: founder.nodeId });
   if (!view.hasListened) return wait({ type: 'listening' });
+  // When the listed names move to empty machines, the old members keep their connections, and so contact none of them.
+  if (view.metCluster !== null) return wait({ ...view.metCluster, isPast: true });
   const members = list.flatMap((each) => memberOf(each, nodes));
   const features = commonFeatures(listed);
   return { type: 'found', clusterId, members, ...(features.length > 0 && { features }) };

@@ -7,14 +7,8 @@ import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { isDeep } from '@quorate/test-kit/properties';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { initialMembers, ready } from './listed-members.js';
 import { runOffline } from './run-offline.js';
-
-const initialMembers = (nodes: readonly ClusterNode[]) => ({
-  RAFT_INITIAL_MEMBERS: nodes.map(({ id, raftPort }) => `${id}=127.0.0.1:${raftPort}`).join(),
-});
-
-const ready = (node: ClusterNode) =>
-  until(`${node.id} is ready`, async () => (await node.fetch('/health/ready')).ok);
 
 async function empty(node: ClusterNode): Promise<void> {
   await node.stop();

@@ -58,7 +58,14 @@ import { AccessGuard } from './http/access.guard.js';
 import { AllowedMethods } from './http/allowed-methods.js';
 import { ErrorFilter } from './http/error-filter.js';
 import { LargeResponses } from './http/large-responses.js';
-import { CONFIG, OWN_PROCESS, READ_STATUS, RUN_ID, STOP_SIGNAL } from './injection-tokens.js';
+import {
+  CONFIG,
+  OWN_PROCESS,
+  READ_STATUS,
+  RUN_ID,
+  STOP_SIGNAL,
+  WARNINGS,
+} from './injection-tokens.js';
 import { TokenComparisonController } from './legacy/token-comparison.controller.js';
 import { MetricsService } from './metrics/metrics.service.js';
 import { RequestCounter } from './metrics/request-counter.js';
@@ -141,6 +148,7 @@ export class AppModule {
         { provide: RUN_ID, useValue: open.run },
         { provide: READ_STATUS, useValue: open.status },
         { provide: STOP_SIGNAL, useValue: open.stopped },
+        { provide: WARNINGS, useValue: open.warnings },
         { provide: NodeMachine, useValue: open.machine },
         { provide: NodeBudget, useValue: open.budget },
         { provide: KvService, useValue: open.kv },

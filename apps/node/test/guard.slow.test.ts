@@ -1,5 +1,8 @@
 import { once } from 'node:events';
 import { Agent, type IncomingMessage, request as httpRequest } from 'node:http';
+import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
@@ -70,6 +73,47 @@ describe('a foreign page', () => {
     const answer = await send('/kv/evil', headers, 'OPTIONS');
     expect(answer.headers.has('access-control-allow-origin')).toBe(false);
     expect(answer.ok).toBe(false);
+  });
+});
+
+describe('a health check', () => {
+  /** The status of an HTTP/1.0 request without any header, as HAProxy sends it. */
+  async function statusWithoutHost(path: string): Promise<number> {
+    const socket = connect(node.httpPort, '127.0.0.1');
+    socket.write(`GET ${path} HTTP/1.0\r\n\r\n`);
+    return Number((await text(socket)).split(' ')[1]);
+  }
+
+  it.each(['/health/live', '/health/ready'])('of %s needs no Host header', async (path) => {
+    expect(await statusWithoutHost(path)).toBe(200);
+  });
+
+  it.each(['/status', '/kv/health/ready', '/health/other', '/openapi.json', '/set?key=a&value=b'])(
+    'is the only request that needs no Host header: %s is rejected',
+    async (path) => {
+      expect(await statusWithoutHost(path)).toBe(403);
+    },
+  );
+
+  it('for an unknown host is rejected, with one warning for all hosts, which names the setting', async () => {
+    const warnings = () => node.output.match(/WARN.*health checks are rejected.*/g) ?? [];
+    for (let count = 0; count < 20; count++) {
+      await failure(send('/health/ready', { host: `checker${count}.example` }), 403, 'forbidden');
+    }
+    await until('the node warns', () => warnings().length > 0);
+    expect(warnings()).toEqual([
+      expect.stringMatching(/add checker\d+\.example to QUORATE_ALLOWED_HOSTS/),
+    ]);
+  });
+
+  it('cannot put a long text or a control character into the log through its Host header', async () => {
+    await using own = await Cluster.start(HostedNode, 1);
+    const checked = own.nodes[0]!;
+    const headers = { host: `a\x85b\t${'c'.repeat(8000)}` };
+    await failure(rawRequest(checked.url, '/health/live', { headers }), 403, 'forbidden');
+    const [line] = await until('the node warns', () => /.*checks are.*/.exec(checked.output));
+    expect(line).toContain('a\\u0085b\\tc');
+    expect(line.length).toBeLessThan(1000);
   });
 });
 

@@ -1,10 +1,12 @@
 import { type CanActivate, type ExecutionContext, Inject, Injectable } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
+import type { OpenNode } from '@quorate/embed/internals';
 import { errorBody, HttpError, OriginGuard, type Token } from '@quorate/http';
 import { checkPermission, type RoutePermission } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 import { Audit, type AuditedRequest } from '../access/audit.js';
 import { Tokens } from '../access/tokens.js';
+import { WARNINGS } from '../injection-tokens.js';
 import { AllowedMethods } from './allowed-methods.js';
 
 declare module 'fastify' {
@@ -19,6 +21,9 @@ declare module 'fastify' {
 /** Who may use a route. */
 export const NeedsRole = Reflector.createDecorator<RoutePermission | undefined>();
 
+/** Marks a controller whose routes need no token, change nothing, and are called by load balancers and platforms. */
+export const HealthChecks = Reflector.createDecorator<void, true>({ transform: () => true });
+
 /** Whether a route with this permission may change something, even if its method is GET. */
 export function isChanging({ role }: RoutePermission): boolean {
   return role === 'writer' || role === 'operator';
@@ -27,6 +32,9 @@ export function isChanging({ role }: RoutePermission): boolean {
 type CheckedRequest = AuditedRequest & Pick<FastifyRequest, 'headers'>;
 
 const safeMethods: ReadonlySet<string> = new Set(['GET', 'HEAD', 'OPTIONS']);
+
+/** Enough for a rejection that quotes the longest DNS name twice. */
+const maxLoggedLength = 700;
 
 /** Checks host, origin and token of every request. */
 @Injectable()
@@ -38,6 +46,7 @@ export class AccessGuard implements CanActivate {
     @Inject(Tokens) private readonly tokens: Tokens | null,
     private readonly methods: AllowedMethods,
     private readonly audit: Audit,
+    @Inject(WARNINGS) private readonly warnings: OpenNode['warnings'],
   ) {}
 
   canActivate(context: ExecutionContext): boolean {
@@ -47,6 +56,12 @@ export class AccessGuard implements CanActivate {
     const permission = this.reflector.get(NeedsRole, context.getHandler());
     if (permission === undefined) {
       throw forbidden('This route has no role. Declare it with @Endpoint.');
+    }
+
+    if (permission.role === 'anyone' && this.reflector.get(HealthChecks, context.getClass())) {
+      // HAProxy's check sends no Host header. Every browser sends one, so this is no DNS rebinding.
+      if (request.headers.host === undefined) return true;
+      this.#warnOfUnknownHost(request);
     }
 
     request.senderAddress = request.ip;
@@ -75,6 +90,14 @@ export class AccessGuard implements CanActivate {
       if (request.token !== undefined) this.audit.recordFailure(request, error);
       throw error;
     }
+  }
+
+  /** A health checker discards the advice in the response. All hosts share one warning, so that strangers cannot fill the log. */
+  #warnOfUnknownHost(request: CheckedRequest): void {
+    const refusal = this.origins.refusal(request, false);
+    if (refusal === null) return;
+    const detail = `. ${refusal.slice(0, maxLoggedLength)}`;
+    this.warnings.report('health checks are rejected', { detail, kind: 'recurring' });
   }
 }
 

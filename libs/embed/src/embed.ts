@@ -41,7 +41,7 @@ export interface Embedded extends AsyncDisposable {
    */
   ready(options?: ReadyOptions): Promise<void>;
   /**
-   * Call this at SIGTERM, before you wait for your requests. This replica then reports that it is not ready, and other replicas that
+   * Call this at SIGTERM or SIGINT, before you wait for your requests. This replica then reports that it is not ready, and other replicas that
    * stop keep a majority for it until its `close`.
    */
   announceStop(): void;
@@ -50,7 +50,7 @@ export interface Embedded extends AsyncDisposable {
    * and files. Closing twice is not an error.
    * @example
    * ```ts
-   * await once(process, 'SIGTERM');
+   * await Promise.race([once(process, 'SIGTERM'), once(process, 'SIGINT')]);
    * app.announceStop();
    * await once(server.close(), 'close'); // Requests need the node, so it closes last.
    * await app.close();

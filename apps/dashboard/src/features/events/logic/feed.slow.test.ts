@@ -108,6 +108,23 @@ test('a new node has one line, from its start to its vote', () => {
   expect(textsOf(story.history, 0, now - 2_500)).toEqual(['n4 started']);
 });
 
+test.each([
+  ['each promotion also adds the next learner', 'l vl vvl vvv'],
+  ['all are added before the first promotion', 'l ll lll vll vvl vvv'],
+])('when several nodes join in a row, each is listed once as a voter: %s', (_name, steps) => {
+  const story = new Story();
+  for (const [at, roles] of ['', ...steps.split(' ')].entries()) {
+    const added = roles.split('').map((role, place) => ({
+      ...member(`n${place + 4}`),
+      role: role === 'v' ? 'voter' : 'learner',
+    }));
+    story.happens(50_000 - at * 1_000, 'n1', 'configuration-changed', {
+      configuration: { index: at + 1, members: [...three, ...added], outgoing: null },
+    });
+  }
+  expect(textsOf(story.history)).toEqual(['n4', 'n5', 'n6'].map((id) => `${id} joined as a voter`));
+});
+
 test('a restart has one line, although the supervisor never reports the end of the old process', () => {
   const { history } = new Story()
     .process(3_000, process('n2', { state: 'starting', restarts: 1 }))

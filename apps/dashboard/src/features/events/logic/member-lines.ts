@@ -1,4 +1,8 @@
-import { memberChanges } from '../../../history/timeline/memberships.js';
+import {
+  type MemberChanges,
+  memberChanges,
+  type MembershipChange,
+} from '../../../history/timeline/memberships.js';
 import type { Timeline } from '../../../history/timeline/timeline.js';
 import { list, verb } from '../../../text/phrases.js';
 import { type FeedLine, lineOf } from './line.js';
@@ -6,42 +10,48 @@ import { type FeedLine, lineOf } from './line.js';
 /** A learner that becomes a voter within this time has joined as a voter, ms. */
 const catchUpMs = 60_000;
 
+type Step = MemberChanges & { readonly after: MembershipChange };
+
 /** Changes of the members. A joint configuration and the one that ends it have the same members, and one line. */
 export function memberLines({ memberships }: Timeline, until: number): FeedLine[] {
   const steps = memberships.flatMap((after, at) => {
     const before = memberships[at - 1];
-    if (!before || after.t > until) return [];
-    const changes = memberChanges(before, after);
-    return Object.values(changes).flat().length === 0 ? [] : [{ before, after, ...changes }];
+    return before && after.t <= until ? [{ after, ...memberChanges(before, after) }] : [];
   });
-  const isEndOfJoin = (at: number) => {
-    const [first, second] = [steps[at - 1], steps[at]];
-    if (!first || !second || second.after.t - first.after.t > catchUpMs) return false;
-    return second.promoted.some((id) => first.added.includes(id));
-  };
-  return steps.flatMap((step, at) => {
-    if (isEndOfJoin(at)) return [];
-    const { after } = (isEndOfJoin(at + 1) ? steps[at + 1] : undefined) ?? step;
-    const { added, promoted, demoted, removed } = memberChanges(step.before, after);
-    const isVoter = (id: string) =>
-      after.members.some((one) => one.id === id && one.role === 'voter');
+  mergeJoins(steps);
+  return steps.flatMap(({ after, added, promoted, demoted, removed }) => {
+    const voters = added.filter((id) => isVoterIn(after, id));
     const text = [
-      ...inRole(added.filter(isVoter), 'joined as', 'voter'),
-      ...inRole(
-        added.filter((id) => !isVoter(id)),
-        'joined as',
-        'learner',
-      ),
+      ...inRole(voters, 'joined as', 'voter'),
+      ...inRole(without(added, voters), 'joined as', 'learner'),
       ...inRole(promoted, 'became', 'voter'),
       ...inRole(demoted, 'became', 'learner'),
       ...(removed.length === 0 ? [] : [`${list(removed)} ${verb(removed, 'was', 'were')} removed`]),
     ].join('; ');
-    return lineOf([{ key: step.after.key, t: after.t, node: after.node }], 'members', text, [
-      ...demoted,
-      ...removed,
-    ]);
+    return text === '' ? [] : lineOf([after], 'members', text, [...demoted, ...removed]);
   });
 }
+
+/** Moves each learner's addition to the step that promotes it soon afterwards. Several joins can overlap. */
+function mergeJoins(steps: readonly Step[]): void {
+  for (const [at, step] of steps.entries()) {
+    for (const id of step.promoted) {
+      const last = steps
+        .slice(0, at)
+        .findLast((one) => [...one.added, ...one.demoted].includes(id));
+      if (!last?.added.includes(id) || step.after.t - last.after.t > catchUpMs) continue;
+      last.added = without(last.added, [id]);
+      step.promoted = without(step.promoted, [id]);
+      step.added = [...step.added, id];
+    }
+  }
+}
+
+const isVoterIn = ({ members }: MembershipChange, id: string) =>
+  members.some((member) => member.id === id && member.role === 'voter');
+
+const without = (ids: readonly string[], others: readonly string[]) =>
+  ids.filter((id) => !others.includes(id));
 
 function inRole(ids: readonly string[], did: string, role: string): string[] {
   return ids.length === 0 ? [] : [`${list(ids)} ${did} ${verb(ids, `a ${role}`, `${role}s`)}`];

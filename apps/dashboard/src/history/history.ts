@@ -121,12 +121,12 @@ export class History implements Received {
     return this.events.of(id).cursor;
   }
 
-  /** Nodes with an address, except those whose process has ended. */
+  /** Nodes with an address, except those whose process has ended or does not serve yet. */
   get addresses(): NodeAddress[] {
     const isCurrent = this.supervisor.last?.link === 'open';
     return this.#observationsAt(Infinity).flatMap(({ id, url, process }) => {
-      const ended = isCurrent && process?.state === 'exited';
-      return url && !ended ? [{ id, url }] : [];
+      const isDown = isCurrent && (process?.state === 'exited' || process?.state === 'starting');
+      return url && !isDown ? [{ id, url }] : [];
     });
   }
 
@@ -201,6 +201,7 @@ export class History implements Received {
         lastHeardAt: heard ? Math.max(heard.t, Math.min(heard.until ?? 0, t)) : null,
         // A member without a server is not starting: it will never report to this page.
         link: link?.link ?? (url === null ? 'closed' : 'connecting'),
+        linkAt: link?.t ?? null,
         problem: link?.problem ?? null,
         refusal: link?.refusal,
       };

@@ -60,7 +60,7 @@ export class ClusterListener {
         this.routes.listed(list);
         this.#skew.listed = this.#skew.now;
         this.#take({ t: pageTime(), kind: 'processes', list });
-        this.#noteEnds(list);
+        this.#noteLinksWithoutSocket(list);
         this.#followAddresses();
       },
       onPast: (past) => this.#takeMissed(past),
@@ -121,11 +121,13 @@ export class ClusterListener {
     }
   }
 
-  /** A node whose process has ended is not listened to, and its socket may close before it reports that itself. */
-  #noteEnds({ processes }: ProcessList): void {
+  /** A node whose process has ended or is starting gets no socket, so no socket reports the state of its link. */
+  #noteLinksWithoutSocket({ processes }: ProcessList): void {
     for (const { id, state } of processes) {
-      if (state !== 'exited' || this.history.nodes.get(id)?.links.last?.link !== 'open') continue;
-      this.#listenerFor(id).onLink('closed', 'its process has ended');
+      const link = this.history.nodes.get(id)?.links.last?.link;
+      const { onLink } = this.#listenerFor(id);
+      if (state === 'exited' && link === 'open') onLink('closed', 'its process has ended');
+      if (state === 'starting' && link !== 'connecting') onLink('connecting', null);
     }
   }
 

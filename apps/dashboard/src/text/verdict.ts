@@ -72,7 +72,7 @@ const reasons: Sentences<Reason> = {
   joint: () =>
     'The configuration is joint: each decision needs a majority of the old and of the new voters.',
   'links-needed': ({ quorum }) => `Nothing can be written until ${quorum} voters reach each other.`,
-  'waiting-for-list': () => 'Waiting for the dashboard server to list the nodes.',
+  'waiting-for-list': () => 'Waiting for the list of nodes.',
   'waiting-for': ({ nodes }) => `Waiting for ${list(nodes)} to respond.`,
   'last-attempt': ({ problem }) => `Last attempt: ${problem}.`,
   old: () => 'The page shows the last known state and reconnects automatically.',
@@ -81,6 +81,7 @@ const reasons: Sentences<Reason> = {
   'add-node': () => 'Start a node to begin.',
   bootstrap: () =>
     'No node belongs to a cluster. Bootstrap one, then use “Join a node” for the others.',
+  awaited: ({ text }) => text,
   'start-node': () => 'Start one.',
   'voters-needed': ({ missing }) =>
     `Nothing can be written until ${missing === 1 ? 'one more voter is' : `${missing} more voters are`} back.`,

@@ -106,3 +106,13 @@ describe('a page can', () => {
     expect(simulation.timeline.now - before).toBeGreaterThanOrEqual(10_000);
   });
 });
+
+it('until the cluster exists, each node reports what it waits for, so that the page asks for no bootstrap', async () => {
+  const simulation = new Simulation({ seed: 1 });
+  await simulation.prepare();
+  await simulation.begin();
+  expect(simulation.machines.at(-1)?.node?.status).toMatchObject({
+    members: [],
+    awaited: expect.any(String) as string,
+  });
+});

@@ -79,7 +79,6 @@ export async function openNode(
       memberAdvice: [...memberAdvice(listed, node.status), ...skipAdvice(config)],
       certificateWarnings: certificates.warnings,
       isCertificateFileInvalid: certificates.isFileInvalid,
-      awaited: node.status.awaited,
       unreadiness: node.unreadiness,
       version,
       ...health.status,

@@ -39,6 +39,8 @@ export interface Observation {
   /** Whether later records show that it was gone, although its peers' last statuses may still count it. */
   readonly isLost?: boolean;
   readonly link: Link;
+  /** When the link got this state, page time; null if unknown. */
+  readonly linkAt: number | null;
   /** Why the socket is not open, or why its messages cannot be read. */
   readonly problem: string | null;
   readonly refusal?: Refusal | undefined;
@@ -47,7 +49,8 @@ export interface Observation {
 /**
  * - `live`: its latest status is recent
  * - `silent`: connected, but without a recent status
- * - `paused`, `stopping`, `dead`, `starting`: the supervisor says so
+ * - `paused`, `stopping`, `dead`: the supervisor says so
+ * - `starting`: the supervisor says so, or the first status of a new socket may still be on its way
  * - `unreachable`: no connection, for an unknown reason
  */
 export type Liveness =
@@ -69,8 +72,10 @@ export function livenessOf(seen: Observation, supervisor: Link, now: number): Li
   if (state === 'paused') return 'paused';
   if (state === 'stopping') return 'stopping';
   if (seen.isLost) return 'unreachable';
-  if (seen.link === 'open' && seen.lastHeardAt !== null) {
-    return now - seen.lastHeardAt <= staleAfterMs ? 'live' : 'silent';
+  if (seen.link === 'open') {
+    const isRecent = (at: number | null) => at !== null && now - at <= staleAfterMs;
+    if (isRecent(seen.lastHeardAt)) return 'live';
+    return seen.problem === null && isRecent(seen.linkAt) ? 'starting' : 'silent';
   }
   if (state === 'starting') return 'starting';
   return seen.link === 'closed' ? 'unreachable' : 'starting';

@@ -62,6 +62,8 @@ export type Reason =
   | { readonly kind: 'lost-if-down' | 'down-or-cut-off'; readonly nodes: readonly string[] }
   /** What to do about a refusal. */
   | { readonly kind: 'let-in'; readonly refusal: Refusal }
+  /** Why a node with a list of initial members has not bootstrapped its cluster yet, in its own words. */
+  | { readonly kind: 'awaited'; readonly text: string }
   | { readonly kind: 'last-attempt'; readonly problem: string }
   | { readonly kind: 'waiting-for'; readonly nodes: readonly string[] }
   | { readonly kind: 'voters-needed'; readonly missing: number }
@@ -178,7 +180,7 @@ export function campaigns({ nodes }: Situation): Reason[] {
 /** What is worth knowing about single nodes, although it is no risk. */
 export function notes({ nodes, leadership }: Situation): Reason[] {
   return nodes.flatMap(({ id, url, liveness, membership }): Reason[] => {
-    if (leadership.heardByPeers.includes(id)) {
+    if (leadership.heardByPeers.includes(id) && liveness !== 'starting') {
       return [{ kind: url === null ? 'no-server' : 'heard-by-peers-only', node: id }];
     }
     if (liveness !== 'live') return [];

@@ -231,6 +231,18 @@ test('blank nodes are an empty cluster', () => {
   expect(verdict).toMatchObject({ health: 'empty', headline: 'No cluster yet.', tolerance: null });
 });
 
+test('blank nodes with a list of initial members say what they wait for, and ask for no bootstrap', () => {
+  const awaited = 'All initial members respond, and n1 bootstraps the cluster.';
+  const [n1, n2, n3] = three.map(({ id }) => ({ words: { ...blank(id), awaited } }));
+  expect(verdictSaid(observed({ n1: n1!, n2: n2!, n3: n3! })).reasons).toEqual([awaited]);
+});
+
+test('before the list of nodes arrives, the status names no server, because the playground has none', () => {
+  expect(verdictSaid(new History().viewAt(now)).reasons).toEqual([
+    'Waiting for the list of nodes.',
+  ]);
+});
+
 test('without data, the page is connecting', () => {
   const history = new History();
   const verdict = () => verdictSaid(history.viewAt(now));

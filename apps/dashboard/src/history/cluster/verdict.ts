@@ -220,7 +220,10 @@ function empty({ nodes, configuration }: Situation): Verdict | null {
   if (nodes.length === 0) return withoutQuorumData('empty', 'no-nodes', { kind: 'add-node' });
   const states = nodes.map(({ liveness }) => liveness);
   if (states.includes('live')) {
-    return withoutQuorumData('empty', 'no-cluster', { kind: 'bootstrap' });
+    const text = nodes.find(({ liveness, status }) => liveness === 'live' && status?.awaited)
+      ?.status?.awaited;
+    const next: Reason = text ? { kind: 'awaited', text } : { kind: 'bootstrap' };
+    return withoutQuorumData('empty', 'no-cluster', next);
   }
   return states.includes('starting')
     ? withoutQuorumData('connecting', 'starting', {

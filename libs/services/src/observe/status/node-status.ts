@@ -42,6 +42,7 @@ export function nodeStatus(
     faults: faults === null ? null : [...faults],
     removed: status.removed,
     storageFault: status.storageFault,
+    awaited: status.awaited,
     keys,
   };
 }

@@ -1,0 +1,109 @@
+import { EventEmitter } from 'node:events';
+import type { NodeProcess, NodeStatus } from '@quorate/contract';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { frame, killed, leading, process, status } from '../../test/fixtures.js';
+import { verdictSaid } from '../../test/said.js';
+import { useBackend } from '../api/backend.js';
+import { realBackend } from '../api/real-backend.js';
+import { ClusterListener } from './cluster-listener.js';
+
+/** n1 leads, and has lost its connection to n3. */
+const withoutN3 = leading('n1', {
+  connections: leading().connections.map((one) => ({ ...one, connected: one.id !== 'n3' })),
+});
+
+/** A page that has just been loaded. n1 and n2 report, and the socket of n3 is still connecting. */
+function openPage() {
+  const clock = { now: 1_800_000_000_000 };
+  const sockets: EventEmitter[] = [];
+  useBackend({
+    ...realBackend,
+    now: () => clock.now,
+    jumpedMs: () => 0,
+    fetch: () => new Promise(() => undefined),
+    socket() {
+      const socket = Object.assign(new EventEmitter(), { connect: vi.fn(), close: vi.fn() });
+      sockets.push(socket);
+      return socket;
+    },
+  });
+  const callbacks = { changed: vi.fn(), notice: vi.fn(), skew: vi.fn(), startedOver: vi.fn() };
+  const listener = new ClusterListener(location, callbacks);
+  onTestFinished(() => {
+    listener.stop();
+    useBackend(realBackend);
+  });
+  const list = (n3: Partial<NodeProcess>) =>
+    sockets[0]!.emit('processes', { processes: [process('n1'), process('n2'), process('n3', n3)] });
+  const report = (socket: EventEmitter, words: NodeStatus) =>
+    socket.emit('status', { ...frame(words), at: clock.now, time: clock.now });
+  /** The whole status text after this time, when n1 and n2 have reported again. */
+  function textAfter(ms: number, leader = leading()): string {
+    clock.now += ms;
+    report(sockets[1]!, leader);
+    report(sockets[2]!, status('n2'));
+    const { headline, reasons } = verdictSaid(listener.history.viewAt(clock.now));
+    return [headline, ...reasons].join(' ');
+  }
+  listener.start();
+  sockets[0]!.emit('connect');
+  list({});
+  for (const socket of sockets.slice(1, 3)) socket.emit('connect');
+  const n3 = {
+    connects: () => sockets.at(-1)!.emit('connect'),
+    reports: () => report(sockets.at(-1)!, status('n3')),
+    sendsGarbage: () => sockets.at(-1)!.emit('status', {}),
+    disconnects: () => sockets.at(-1)!.emit('disconnect', 'transport close'),
+  };
+  return { list, n3, textAfter, sockets };
+}
+
+const healthy = 'Healthy. n1 leads term 3. 3 of 3 voters are in contact; a write needs 2.';
+const unheard = `${healthy} n3 works, but does not report to this page.`;
+
+test('at a load, the status blames no node whose first report is on its way', () => {
+  const { n3, textAfter } = openPage();
+  expect(textAfter(500)).toBe(healthy);
+  n3.connects();
+  expect(textAfter(2_000)).toBe(healthy);
+});
+
+test('a node whose open socket delivers no status is named after two seconds', () => {
+  const { n3, textAfter } = openPage();
+  n3.connects();
+  expect(textAfter(2_001)).toBe(unheard);
+  expect(textAfter(0, withoutN3)).toContain('n3 is connected but does not report.');
+});
+
+test.each(['sendsGarbage', 'disconnects'] as const)(
+  'a node whose new socket fails (%s) is named immediately',
+  (failure) => {
+    const { n3, textAfter } = openPage();
+    n3.connects();
+    n3[failure]();
+    expect(textAfter(0)).toBe(unheard);
+  },
+);
+
+test.each([
+  ['Start', killed],
+  ['Restart', { state: 'stopping' }],
+] as const)('after %s, the status goes from "starting" to "Healthy"', (_button, ended) => {
+  const { list, n3, textAfter, sockets } = openPage();
+  n3.connects();
+  n3.reports();
+  list(ended);
+  n3.disconnects();
+  list({ state: 'starting', restarts: 1 });
+  const texts = [textAfter(5_000, withoutN3)];
+  const socketsWhileStarting = sockets.length;
+  list({ restarts: 1 });
+  expect(sockets.length, 'no failed attempt delays the socket').toBe(socketsWhileStarting + 1);
+  texts.push(textAfter(300, withoutN3));
+  n3.connects();
+  texts.push(textAfter(300, withoutN3));
+  for (const text of texts) expect(text).toMatch(/^At risk: n3 is starting\./);
+  expect(textAfter(300)).toBe(healthy);
+  n3.reports();
+  expect(textAfter(0)).toBe(healthy);
+});

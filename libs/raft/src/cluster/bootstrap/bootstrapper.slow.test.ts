@@ -163,7 +163,7 @@ describe('nodes with the same list of initial members', () => {
     const first = await cluster.open('n1', options);
     await cluster.open('n1', { ...options, transport: cluster.network.transport('n2:1') });
     await expect.poll(() => first.node.status.awaited, { timeout: 50_000 }).toMatch(/n1 responds/);
-    expect(first.node.status.awaited).toContain('each node needs its own id');
+    expect(first.node.status.awaited).toMatch(/each node needs its own id.*empty volume/);
   });
 
   it('add a node again that has voted in their cluster but has no entry of it', async () => {
@@ -189,7 +189,7 @@ describe('nodes with the same list of initial members', () => {
     });
     expect(await untilEvent(leader, 'not-taken-back')).toMatchObject({
       peer: 'n3',
-      reason: expect.stringContaining('a different id') as string,
+      reason: expect.stringContaining('a different id, or stop the old node') as string,
     });
     expect(double.node.status.lastIndex).toBe(0);
     // The test cluster only closes the latest node with an id.

@@ -67,7 +67,7 @@ export function inWords(obstacle: Obstacle, id: NodeId, list: List): string {
       const { listed, answering } = obstacle;
       const advice =
         answering === id
-          ? `This node is ${id} too, and each node needs its own id (RAFT_NODE_ID; in the library: id). If that address leads to this node itself, correct the list on all nodes.`
+          ? `This node is ${id} too, and each node needs its own id (RAFT_NODE_ID; in the library: id). A node that gets a new id also needs a new, empty volume. If that address leads to this node itself, correct the list on all nodes.`
           : 'Correct the list on all nodes.';
       return `${answering} responds at ${listed.address}, where the list of initial members has ${listed.id}. ${advice}`;
     }
@@ -80,7 +80,7 @@ export function inWords(obstacle: Obstacle, id: NodeId, list: List): string {
     case 'not-listed':
       return `The list of initial members does not name ${id}. Bootstrap the cluster with the listed nodes, then add ${id} at one of them.`;
     case 'first-founds':
-      return `All initial members respond, and ${obstacle.first} bootstraps the cluster. If it does not, its log says why.`;
+      return `All initial members respond, and ${obstacle.first} bootstraps the cluster. If it does not, read its log before you restart it.`;
     case 'joining':
       return `${obstacle.id} has joined the cluster ${obstacle.clusterId}, but has no data of it yet. If no node has the data of that cluster, empty the volume of ${obstacle.id} and start it again.`;
     case 'bound':

@@ -69,7 +69,7 @@ export class Readmission {
       if (this.peers.isConnected(id) || (await this.answersWithOldVolume(member))) {
         this.refuse(
           id,
-          `${id} still runs with its old volume at ${address}: give the new node a different id`,
+          `${id} still runs with its old volume at ${address}: give the new node a different id, or stop the old node to replace it`,
         );
         return;
       }

@@ -8,9 +8,10 @@
   import { useActions, useAppearance, useCluster, useRouter } from '../../../state/context.js';
   import { type Draft, withNodeMoved } from '../../faults/draft.js';
   import { linkFaultId } from '../../faults/fault-actions.js';
-  import { type Layout, layoutBetween, type Point, ringLayout, type Size } from './layout.js';
+  import { type Layout, layoutBetween, type Point, type Size } from './layout.js';
   import Links from './Links.svelte';
   import Motion from './Motion.svelte';
+  import { ringLayout } from './ring-layout.js';
   import RingNode from './RingNode.svelte';
 
   interface Props {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { append, beatAnswer, heartbeat, Recorded } from '../../../../test/recorded.js';
-import { ringLayout } from './layout.js';
+import { ringLayout } from './ring-layout.js';
 import { positionOf, simulatedSprites, type Sprite, tracedSprites } from './sprites.js';
 
 const beat = { from: 'n1', to: 'n2', message: heartbeat() };

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { covered, distance, ringLayout } from './layout.js';
+import { covered } from './label.js';
+import { distance } from './layout.js';
+import { ringLayout } from './ring-layout.js';
 
 /** What a ring of seven gets of a large screen, a small laptop and a phone. */
 const sizes = [

@@ -1,15 +1,15 @@
 import { clamp, type Layout, type Size } from './layout.js';
 import type { Place } from './place.js';
 
-/** A wider ellipse brings the nodes at its ends too near to each other. */
-const maxAspect = 1.9;
+/** A flatter ellipse no longer looks like a ring. */
+const maxAspect = 4;
 /** The radius of a node, px. */
 const radii = { min: 17, max: 36 };
 /** The share of the panel's width that the nodes can use beside their captions. */
 const usableWidth = 0.7;
 /** Nodes have the size of those in a cluster of five, and get smaller in a larger one. */
 const leastRadiiAcross = 11;
-/** From the edge of a node to the edge of the panel, px: without a caption, and in addition to a caption's height. */
+/** From the edge of a node to the edge of the panel, px: without a caption, and in addition to a caption's size. */
 const padding = { bare: 20, captioned: 18 };
 /** The space for captions left and right of the figure: a share of the panel's width, within limits in px. */
 const sideSpace = { share: 0.26, min: 96, max: 210 };
@@ -24,20 +24,30 @@ export function fit(places: readonly Place[], panel: Size, captionSize: Size): L
       ? captionSize.height + padding.captioned
       : padding.bare);
   const beside = clamp(width * sideSpace.share, sideSpace.min, sideSpace.max);
+  const outer = radius + (captionSize.width > 0 ? beside : padding.bare);
+  // Captions that face the divider need their space at any scale.
+  const inner = (side: Place['side'], facing: Place['caption']) =>
+    places.some((at) => at.side === side && at.caption === facing)
+      ? captionSize.width + padding.captioned
+      : 0;
+  const [innerLeft, innerRight] = [inner(-1, 'right'), inner(1, 'left')];
   const free = {
-    width: Math.max(0, width - 2 * (radius + (captionSize.width > 0 ? beside : padding.bare))),
+    width: Math.max(0, width - 2 * outer - innerLeft - innerRight),
     height: Math.max(0, height - margin('above') - margin('below')),
   };
   const [xs, ys] = [extent(places.map(({ x }) => x)), extent(places.map(({ y }) => y))];
   const scaleY = free.height / ys.length;
   const scaleX = Math.min(free.width / xs.length, scaleY * maxAspect);
-  const fitted = places.map((at) => ({
-    ...at,
-    x: width / 2 + (at.x - xs.middle) * scaleX,
-    y: margin('above') + free.height / 2 + (at.y - ys.middle) * scaleY,
-  }));
-  const nodes = new Map(fitted.map(({ id, x, y, caption }) => [id, { x, y, caption }]));
-  return { ...panel, radius, captionSize, nodes, divider: dividerOf(fitted) };
+  const toX = (x: number) => (width + innerLeft - innerRight) / 2 + (x - xs.middle) * scaleX;
+  const toY = (y: number) => margin('above') + free.height / 2 + (y - ys.middle) * scaleY;
+  const nodes = new Map(
+    places.map(({ id, x, y, side, caption }) => {
+      const shift = side * (side < 0 ? innerLeft : innerRight);
+      return [id, { x: toX(x) + shift, y: toY(y), caption }];
+    }),
+  );
+  const divider = dividerOf(places);
+  return { ...panel, radius, captionSize, nodes, divider: divider === null ? null : toX(divider) };
 }
 
 function radiusOf(count: number, { width, height }: Size): number {

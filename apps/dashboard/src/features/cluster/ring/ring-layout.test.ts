@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { covered } from './label.js';
-import { distance } from './layout.js';
+import { distance, type Layout } from './layout.js';
 import { ringLayout } from './ring-layout.js';
 
 /** What a ring of seven gets of a large screen, a small laptop and a phone. */
@@ -10,9 +10,11 @@ const sizes = [
   { width: 364, height: 396 },
 ];
 
+const idsOf = (count: number) => Array.from({ length: count }, (_, at) => `n${at + 1}`);
+
 /** One to seven nodes, with each size of the separated group. Only the sizes decide the positions. */
 const clusters = [1, 2, 3, 4, 5, 6, 7].flatMap((count) => {
-  const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
+  const ids = idsOf(count);
   return ids.map((_, apart) => ({ ids, separated: ids.slice(0, apart) }));
 });
 
@@ -43,7 +45,7 @@ test.each(sizes)(
 );
 
 test.each([3, 4, 5, 6, 7, 8, 9])('nothing covers one of %i nodes or its caption', (count) => {
-  const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
+  const ids = idsOf(count);
   // The least that the page gives the ring on a phone and on a small laptop.
   const phone = { width: 364, height: 158 + count * 34 };
   const laptop = { width: 650, height: Math.max(254, count * 64 - 162) };
@@ -67,4 +69,75 @@ test.each([3, 4, 5, 6, 7, 8, 9])('nothing covers one of %i nodes or its caption'
       }
     }
   }
+});
+
+/** The panel that the page gives the ring in each window. `heights` are the least for three to seven nodes. */
+const panels = [
+  { window: '1536 × 730', width: 1058, heights: [239, 229, 229, 254, 286] },
+  { window: '1366 × 640', width: 922, heights: [220, 189, 224, 272, 320] },
+  { window: '1280 × 720', width: 861, heights: [229, 229, 229, 254, 286] },
+  { window: '1024 × 690', width: 642, heights: [229, 229, 229, 254, 286] },
+  { window: '390 × 844', width: 364, heights: [228, 262, 296, 330, 364] },
+];
+const widePanels = panels.slice(0, 3);
+
+/** Each cluster of three to seven nodes in a panel, whole and with each size of the separated group. */
+const layoutsIn = ({ width, heights }: (typeof panels)[number]) =>
+  heights.flatMap((height, at) => {
+    const ids = idsOf(at + 3);
+    return ids.map((_, apart) => ({
+      name: `${apart} of ${ids.length} apart`,
+      layout: ringLayout(ids, ids.slice(0, apart), { width, height }),
+    }));
+  });
+
+/** The least distance between the edges of two nodes. */
+function leastGap({ nodes, radius }: Layout): number {
+  const points = [...nodes.values()];
+  const distances = points.flatMap((one, at) =>
+    points.slice(at + 1).map((other) => distance(one, other)),
+  );
+  return Math.min(...distances) - 2 * radius;
+}
+
+test.each(panels)(
+  'in a window of $window, nodes, captions and the divider keep clear of each other',
+  (panel) => {
+    for (const { name, layout } of layoutsIn(panel)) {
+      expect(leastGap(layout), name).toBeGreaterThan(20);
+      for (const [id, at] of layout.nodes) {
+        expect(covered(layout, id, at), name).toBeLessThan(200);
+        expect(Math.abs((layout.divider ?? Infinity) - at.x), name).toBeGreaterThan(
+          layout.radius + 4,
+        );
+      }
+    }
+  },
+);
+
+test.each(widePanels)(
+  'in a window of $window, up to five nodes of a partition are at least 60 px apart',
+  (panel) => {
+    for (const { name, layout } of layoutsIn(panel)) {
+      if (layout.divider === null || layout.nodes.size > 5) continue;
+      expect(leastGap(layout), name).toBeGreaterThanOrEqual(60);
+    }
+  },
+);
+
+test.each(widePanels)(
+  'in a window of $window, five or more nodes use over a third of the width',
+  (panel) => {
+    for (const { name, layout } of layoutsIn(panel)) {
+      const xs = [...layout.nodes.values()].map(({ x }) => x);
+      if (xs.length >= 5)
+        expect(Math.max(...xs) - Math.min(...xs), name).toBeGreaterThan(panel.width / 3);
+    }
+  },
+);
+
+test('in a wide panel, each side of a partition has its own ring, with the captions outside it', () => {
+  const { nodes } = ringLayout(idsOf(6), ['n4', 'n5', 'n6'], { width: 922, height: 272 });
+  const captions = [...nodes.values()].sort((a, b) => a.x - b.x).map(({ caption }) => caption);
+  expect(captions).toEqual(['left', 'left', 'right', 'left', 'right', 'right']);
 });

@@ -60,15 +60,16 @@
   // Strings, so that the nodes move only when these lists change, and not with each status.
   const ids = $derived(nodes.map(({ id }) => id).join(' '));
   const separated = $derived((split?.one ?? partitionOf(cluster.view)?.[1] ?? []).join(' '));
-  const tween = Tween.of(
-    () => ringLayout(ids.split(' '), separated.split(' '), { width, height }, captionSize),
-    {
-      duration: (from, to) => (appearance.reducedMotion || from.width !== to.width ? 0 : 350),
-      easing: cubicInOut,
-      interpolate: (from, to) => (share) => layoutBetween(from, to, share),
-    },
+  const target = $derived(
+    ringLayout(ids.split(' '), separated.split(' '), { width, height }, captionSize),
   );
-  const layout = $derived(tween.current);
+  const tween = Tween.of(() => target, {
+    duration: (from, to) => (appearance.reducedMotion || from.width !== to.width ? 0 : 350),
+    easing: cubicInOut,
+    interpolate: (from, to) => (share) => layoutBetween(from, to, share),
+  });
+  /** The tween learns of a new size one frame late, so its nodes are stretched to the present panel. */
+  const layout = $derived(layoutBetween(tween.current, target, 0));
 
   const outlineOf = (voters: readonly string[]) =>
     [...layout.nodes].flatMap(([id, { x, y }]) => (voters.includes(id) ? [x, y] : [])).join(' ');

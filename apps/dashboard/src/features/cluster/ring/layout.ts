@@ -24,11 +24,20 @@ export interface Layout extends Size {
   readonly divider: number | null;
 }
 
-/** The layout while the nodes move from one to another. `share` goes from 0 to 1. */
+/**
+ * The layout while the nodes move from one to another. `share` goes from 0 to 1.
+ * A node starts at the same relative position in the new panel, so it is never outside, however the size has changed.
+ */
 export function layoutBetween(from: Layout, to: Layout, share: number): Layout {
-  const nodes = [...to.nodes].map(
-    ([id, end]) => [id, { ...end, ...along(from.nodes.get(id) ?? end, end, share) }] as const,
-  );
+  const stretched = (value: number, side: keyof Size) =>
+    to.radius +
+    ((value - from.radius) * (to[side] - 2 * to.radius)) / (from[side] - 2 * from.radius);
+  const isMeasured = Math.min(from.width, from.height) > 2 * from.radius;
+  const nodes = [...to.nodes].map(([id, end]) => {
+    const old = isMeasured && from.nodes.get(id);
+    const start = old ? { x: stretched(old.x, 'width'), y: stretched(old.y, 'height') } : end;
+    return [id, { ...end, ...along(start, end, share) }] as const;
+  });
   return { ...to, nodes: new Map(nodes) };
 }
 

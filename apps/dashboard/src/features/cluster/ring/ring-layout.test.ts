@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { covered } from './label.js';
-import { distance, type Layout } from './layout.js';
+import { distance, type Layout, layoutBetween } from './layout.js';
 import { ringLayout } from './ring-layout.js';
 
 /** What a ring of seven gets of a large screen, a small laptop and a phone. */
@@ -140,4 +140,27 @@ test('in a wide panel, each side of a partition has its own ring, with the capti
   const { nodes } = ringLayout(idsOf(6), ['n4', 'n5', 'n6'], { width: 922, height: 272 });
   const captions = [...nodes.values()].sort((a, b) => a.x - b.x).map(({ caption }) => caption);
   expect(captions).toEqual(['left', 'left', 'right', 'left', 'right', 'right']);
+});
+
+test.each([
+  { width: 0, height: 0 },
+  { width: 922, height: 700 },
+  { width: 1500, height: 176 },
+])('nodes that move from a panel of $width × $height stay inside the new panel', (size) => {
+  const from = ringLayout(idsOf(3), [], size);
+  const to = ringLayout(idsOf(4), [], { width: 642, height: 189 });
+  for (const share of [0, 0.5, 1]) {
+    const points = [...layoutBetween(from, to, share).nodes.values()];
+    const margins = points.flatMap(({ x, y }) => [x, y, to.width - x, to.height - y]);
+    expect(Math.min(...margins)).toBeGreaterThanOrEqual(to.radius);
+  }
+});
+
+test('nodes glide at a join, also if the panel gets lower', () => {
+  const from = ringLayout(idsOf(3), [], { width: 922, height: 258 });
+  const to = ringLayout(idsOf(4), [], { width: 922, height: 251 });
+  const n1At = (share: number) => layoutBetween(from, to, share).nodes.get('n1')!;
+  expect(distance(n1At(0), from.nodes.get('n1')!)).toBeLessThan(5);
+  expect(distance(n1At(0.5), n1At(1))).toBeGreaterThan(50);
+  expect(distance(n1At(1), to.nodes.get('n1')!)).toBeCloseTo(0);
 });

@@ -7,6 +7,7 @@
   import { integer } from '../../../text/notation.js';
   import { useCluster, usePlayhead, useRouter } from '../../../state/context.js';
   import { Throttle } from '../../../state/throttle.js';
+  import { shortIds } from '../../../text/short-ids.js';
   import { visibleInQuotes } from '../../../text/visible.js';
   import Glyph from '../../../ui/Glyph.svelte';
   import { clamp } from '../ring/layout.js';
@@ -40,6 +41,8 @@
 
   /** Widths in px: of the nodes' names, of a square with and without its key, and of a character in it. */
   const widths = { name: 40, square: 110, narrowSquare: 52, character: 6.5 };
+  /** A longer node id is abbreviated, to leave the width to the entries. */
+  const nameLength = 12;
   /** The entries before a fold are read in pages of this size, because they are likely to extend it. */
   const foldPage = 200;
   const reads = new Throttle(500, () => void read());
@@ -54,6 +57,9 @@
   let lastRead = $state.raw({ index: 0, at: -Infinity });
 
   const { nodes, leadership, at } = $derived(cluster.view);
+  // A string, so that the names are not chosen again with each status.
+  const ids = $derived(logs.map(({ id }) => id).join(' '));
+  const names = $derived(shortIds(ids.split(' '), nameLength));
   const leader = $derived(
     logs.find(({ id }) => detail === 'all' && id === leadership.leader) ?? null,
   );
@@ -204,8 +210,8 @@
     {/each}
     {#each logs as log, row (log.id)}
       {const node = $derived(nodes.find(({ id }) => id === log.id))}
-      <b class="mono">
-        {#if node}<Glyph shape={nodeStateOf(node).shape} size={12} />{/if}{log.id}
+      <b class="mono" role="img" aria-label={log.id} title={log.id}>
+        {#if node}<Glyph shape={nodeStateOf(node).shape} size={12} />{/if}{names.get(log.id)}
       </b>
       <LogRow
         {log}
@@ -237,7 +243,7 @@
     --square: clamp(1.125rem, (36dvh - 9rem) / var(--rows), 1.75rem);
 
     display: grid;
-    grid-template-columns: fit-content(7rem) repeat(var(--columns), minmax(0, 1fr));
+    grid-template-columns: max-content repeat(var(--columns), minmax(0, 1fr));
     gap: 3px;
   }
 
@@ -264,7 +270,6 @@
     align-items: center;
     gap: var(--space-1);
     padding-right: var(--space-1);
-    overflow: hidden;
     line-height: 1;
     white-space: nowrap;
   }

@@ -6,6 +6,7 @@
   import { partitionOf } from '../../../history/faults/partition.js';
   import { reachability } from '../../../history/faults/reachability.js';
   import { useActions, useAppearance, useCluster, useRouter } from '../../../state/context.js';
+  import { shortIds } from '../../../text/short-ids.js';
   import { type Draft, withNodeMoved } from '../../faults/draft.js';
   import { linkFaultId } from '../../faults/fault-actions.js';
   import { type Layout, layoutBetween, type Point, type Size } from './layout.js';
@@ -70,6 +71,8 @@
   });
   /** The tween learns of a new size one frame late, so its nodes are stretched to the present panel. */
   const layout = $derived(layoutBetween(tween.current, target, 0));
+  /** Six characters would need too small a font in the smallest nodes. */
+  const names = $derived(shortIds(ids.split(' '), target.radius < 20 ? 5 : 6));
 
   const outlineOf = (voters: readonly string[]) =>
     [...layout.nodes].flatMap(([id, { x, y }]) => (voters.includes(id) ? [x, y] : [])).join(' ');
@@ -122,6 +125,7 @@
         {node}
         {at}
         {layout}
+        {names}
         {caption}
         selected={split ? split.one.includes(node.id) : node.id === selected}
         onclick={() => router.set(split ? withNodeMoved(split, node.id) : { who: node.id })}

@@ -15,18 +15,21 @@
     node: NodeView;
     at: NodePosition;
     layout: Layout;
+    /** The short name of each node. */
+    names: ReadonlyMap<string, string>;
     caption: Snippet<[NodeView]> | undefined;
     selected: boolean;
     onclick: () => void;
   }
 
-  const { node, at, layout, caption, selected, onclick }: Props = $props();
+  const { node, at, layout, names, caption, selected, onclick }: Props = $props();
 
   const cluster = useCluster();
   const embedding = useEmbedding();
   const playhead = usePlayhead();
 
   const { id, status, liveness } = $derived(node);
+  const name = $derived(names.get(id) ?? id);
   const shown = $derived(nodeStateOf(node));
   const role = $derived(stateNames[shown.word]);
   const votedFor = $derived(
@@ -64,7 +67,7 @@
     {onclick}
   >
     {#if shown.shape !== 'follower'}<Glyph shape={shown.shape} size={layout.radius * 0.56} />{/if}
-    <span>{id}</span>
+    <span style:--characters={name.length}>{name}</span>
   </button>
   <div class={['caption', at.caption]} data-caption>
     {#if caption}{@render caption(node)}{:else}
@@ -78,7 +81,9 @@
       </div>
       <div>
         {#if liveness === 'live'}<Votes {node} />{/if}
-        {#if votedFor !== null && votedFor !== id}<span>voted for {votedFor}</span>{/if}
+        {#if votedFor !== null && votedFor !== id}<span>
+            voted for {names.get(votedFor) ?? votedFor}
+          </span>{/if}
         {#if electionAt !== null}
           <span data-field="timer">
             {integer(Math.max(0, Math.round(electionAt - cluster.view.at)))} ms left
@@ -116,11 +121,9 @@
     outline-offset: 8px;
   }
 
+  /* A name spans at most 1.8 radii, and a character is 0.6 em wide. */
   .disc span {
-    max-width: calc(1.8 * var(--size));
-    overflow: hidden;
-    direction: rtl;
-    text-overflow: ellipsis;
+    font-size: min(1em, 3 * var(--size) / var(--characters));
     white-space: nowrap;
   }
 

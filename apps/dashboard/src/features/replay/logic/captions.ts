@@ -77,9 +77,10 @@ function rivals(history: History, winner: Failover, { from, to }: Span): string[
   return timelineOf(history).elections.flatMap(({ candidate, outcome, until, rounds }) => {
     if (candidate === winner.candidate) return [];
     if (outcome === 'yielded' && isWithin(until)) return `${candidate} campaigns too, but yields.`;
-    const opponents = rounds
+    const rejections = rounds
       .flatMap(({ votes }) => votes)
       .flatMap(({ voter, refusal, castAt }) => (refusal !== null && isWithin(castAt) ? voter : []));
+    const opponents = [...new Set(rejections)];
     return opponents.length === 0
       ? []
       : `${list(opponents)} ${verb(opponents, 'rejects', 'reject')} the rival ${candidate}.`;

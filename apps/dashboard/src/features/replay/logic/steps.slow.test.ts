@@ -236,6 +236,19 @@ test('a caption explains the rejection of a rival', () => {
   );
 });
 
+test('a voter that rejects a rival in two rounds is named once', () => {
+  const recorded = campaign(new Recorded(), 'n2', -400, 4);
+  const rejection = { candidate: 'n3', term: 4, refusal: 'stale-term' };
+  recorded
+    .event('n3', -398, 'election-timeout', { term: 3, lastLeader: 'n1', cause: 'timeout' })
+    .event('n3', -398, 'election-started', { term: 4, preVote: true, votesNeeded: 2 })
+    .event('n2', -397, 'vote-cast', { ...rejection, preVote: true })
+    .event('n3', -396, 'election-started', { term: 4, preVote: false, votesNeeded: 2 })
+    .event('n2', -395, 'vote-cast', { ...rejection, preVote: false })
+    .event('n2', -390, 'election-won', { term: 4 });
+  expect(captions(lastReplay(recorded.history))[1]).toContain('. n2 rejects the rival n3.');
+});
+
 test('the first election of a cluster blames no lost leader', () =>
   SimulatedCluster.run({ voters: 3 }, async (cluster) => {
     await cluster.settle();

@@ -5,8 +5,8 @@ import { place } from './place.js';
 
 /** Role, term and commit index. */
 const fullCaption: Size = { width: 80, height: 46 };
-/** The gap between two nodes that their timers and a message need, px. */
-const nodeGap = 24;
+/** The gap between two nodes in which a message stays clear of both timers, px. */
+const nodeGap = 40;
 /** The corner of a caption may cover this area without hiding anything, px². */
 const harmlessArea = 200;
 

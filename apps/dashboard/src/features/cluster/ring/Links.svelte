@@ -2,7 +2,7 @@
   import type { LinkView } from '../../../history/faults/reachability.js';
   import { paired, type LinkDirection } from '../../../history/faults/link-directions.js';
   import { href } from '../../../state/route.js';
-  import type { Layout } from './layout.js';
+  import { dividerBetween, type Layout } from './layout.js';
 
   interface Props {
     layout: Layout;
@@ -20,7 +20,7 @@
   const pairs = $derived(
     paired(links).flatMap(({ from, to }) => {
       const [a, b] = [nodes.get(from), nodes.get(to)];
-      if (!a || !b || (divider !== null && (a.x - divider) * (b.x - divider) < 0)) return [];
+      if (!a || !b || dividerBetween(layout, from, to) !== null) return [];
       const joins = (link: LinkDirection) =>
         [link.from, link.to].every((id) => id === from || id === to);
       const state = links.find((link) => joins(link) && link.state !== 'up')?.state ?? 'up';

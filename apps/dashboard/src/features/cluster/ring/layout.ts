@@ -9,7 +9,7 @@ export interface Size {
 }
 
 export interface NodePosition extends Point {
-  /** The caption is outside the ring, so that no message crosses it. */
+  /** The caption is outside the ring, so that no message within the ring crosses it. */
   readonly caption: 'above' | 'below' | 'left' | 'right';
 }
 
@@ -39,6 +39,16 @@ export function layoutBetween(from: Layout, to: Layout, share: number): Layout {
     return [id, { ...end, ...along(start, end, share) }] as const;
   });
   return { ...to, nodes: new Map(nodes) };
+}
+
+/** The x of the divider if it separates two nodes; otherwise null. */
+export function dividerBetween(
+  { nodes, divider }: Layout,
+  one: string,
+  other: string,
+): number | null {
+  const [a, b] = [nodes.get(one), nodes.get(other)];
+  return a && b && divider !== null && (a.x - divider) * (b.x - divider) < 0 ? divider : null;
 }
 
 /** The start and end of the messages from one node to another. Their answers travel beside them. */

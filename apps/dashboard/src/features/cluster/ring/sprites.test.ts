@@ -68,3 +68,11 @@ test('a message crosses the line of a partition only if its own direction is not
   expect(positionOf(sprite, layout, true)?.x).toBeCloseTo(layout.divider!);
   expect(positionOf(sprite, layout, false)?.x).toBeGreaterThan(layout.divider!);
 });
+
+test('a message on a cut link is lost at the line of a partition, also if a node is close to the line', () => {
+  const layout = ringLayout(['n1', 'n2', 'n3', 'n4'], ['n2'], { width: 642, height: 229 });
+  const lost = { ...beat, id: 1, share: 0.5, isLost: true };
+  for (const sprite of [lost, { ...lost, from: 'n2', to: 'n1' }]) {
+    expect(positionOf(sprite, layout, true)?.x).toBeCloseTo(layout.divider!);
+  }
+});

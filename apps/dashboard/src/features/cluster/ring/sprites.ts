@@ -3,7 +3,7 @@ import type { MessageInFlight } from '../../../embedding.js';
 import type { FlightLog } from '../../../history/flights/flight-log.js';
 import type { Flight } from '../../../history/flights/flight.js';
 import { kindOf } from '../../../history/flights/message-kind.js';
-import { along, clamp, laneOf, type Layout, type Point } from './layout.js';
+import { along, clamp, dividerBetween, laneOf, type Layout, type Point } from './layout.js';
 import { linkOf } from './traffic.js';
 
 /** A message as it is drawn at one moment. */
@@ -81,7 +81,8 @@ export function positionOf(sprite: Sprite, layout: Layout, isCut: boolean): Poin
   const lane = laneOf(layout, sprite.from, sprite.to);
   if (!lane) return null;
   const [from, to] = lane;
-  const crossing = layout.divider === null ? 1 : (layout.divider - from.x) / (to.x - from.x);
-  if (!isCut || !(crossing > 0 && crossing < 1)) return along(from, to, sprite.share);
+  const divider = dividerBetween(layout, sprite.from, sprite.to);
+  if (!isCut || divider === null) return along(from, to, sprite.share);
+  const crossing = (divider - from.x) / (to.x - from.x);
   return along(from, to, sprite.isLost ? crossing : Math.min(sprite.share, crossing));
 }

@@ -71,8 +71,8 @@
   });
   /** The tween learns of a new size one frame late, so its nodes are stretched to the present panel. */
   const layout = $derived(layoutBetween(tween.current, target, 0));
-  /** Six characters would need too small a font in the smallest nodes. */
-  const names = $derived(shortIds(ids.split(' '), target.radius < 20 ? 5 : 6));
+  /** Six characters would need too small a font in a small node. */
+  const names = $derived(shortIds(ids.split(' '), target.radius < 24 ? 5 : 6));
 
   const outlineOf = (voters: readonly string[]) =>
     [...layout.nodes].flatMap(([id, { x, y }]) => (voters.includes(id) ? [x, y] : [])).join(' ');

@@ -121,9 +121,9 @@
     outline-offset: 8px;
   }
 
-  /* A name spans at most 1.8 radii, and a character is 0.6 em wide. */
+  /* A character is 0.6 em wide, so a name spans at most 1.6 radii and stays clear of the border. */
   .disc span {
-    font-size: min(1em, 3 * var(--size) / var(--characters));
+    font-size: min(1em, 2.7 * var(--size) / var(--characters));
     white-space: nowrap;
   }
 

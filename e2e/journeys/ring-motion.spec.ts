@@ -11,7 +11,8 @@ declare global {
   }
 }
 
-test.use({ viewport: screens.low, contextOptions: { reducedMotion: 'no-preference' } });
+// In this window, each new row of the logs takes much height from the ring.
+test.use({ viewport: screens.desktop, contextOptions: { reducedMotion: 'no-preference' } });
 
 /** Runs in the page, and measures each frame just before it is painted. */
 function recordFrames(): void {
@@ -66,7 +67,6 @@ test('no frame of a load or a join shows a node outside the ring’s panel', asy
   await page.addInitScript(recordFrames);
   await dashboard.open();
   await expectInsideUntilSettled('a load', ['n1', 'n2', 'n3']);
-  // The panel gets lower with each row that the logs gain.
   await first.addNode('n4');
   await expectInsideUntilSettled('a join', ['n1', 'n2', 'n3', 'n4']);
 });

@@ -34,8 +34,7 @@ export function covered(layout: Layout, id: string, at: NodePosition): number {
   const disc = { width: 2 * radius + nodePadding.width, height: 2 * radius + nodePadding.height };
   let area =
     captionSize.width * captionSize.height - shared({ x: width / 2, y: height / 2 }, layout);
-  if (divider !== null)
-    area += shared({ x: divider, y: caption.y }, { width: dividerWidth, height });
+  if (divider !== null) area += shared({ ...caption, x: divider }, { width: dividerWidth, height });
   for (const [otherId, other] of nodes) {
     if (otherId === id) continue;
     area += shared(other, disc) + shared(captionMiddle(other, layout), captionSize);

@@ -130,8 +130,8 @@ test.each(widePanels)(
   (panel) => {
     for (const { name, layout } of layoutsIn(panel)) {
       const xs = [...layout.nodes.values()].map(({ x }) => x);
-      if (xs.length >= 5)
-        expect(Math.max(...xs) - Math.min(...xs), name).toBeGreaterThan(panel.width / 3);
+      if (xs.length < 5) continue;
+      expect(Math.max(...xs) - Math.min(...xs), name).toBeGreaterThan(panel.width / 3);
     }
   },
 );

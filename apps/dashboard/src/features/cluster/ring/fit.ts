@@ -25,12 +25,14 @@ export function fit(places: readonly Place[], panel: Size, captionSize: Size): L
       : padding.bare);
   const beside = clamp(width * sideSpace.share, sideSpace.min, sideSpace.max);
   const outer = radius + (captionSize.width > 0 ? beside : padding.bare);
-  // Captions that face the divider need their space at any scale.
+  // Nodes and captions beside the divider need their space at any scale.
   const inner = (side: Place['side'], facing: Place['caption']) =>
     places.some((at) => at.side === side && at.caption === facing)
       ? captionSize.width + padding.captioned
-      : 0;
-  const [innerLeft, innerRight] = [inner(-1, 'right'), inner(1, 'left')];
+      : radius / 2;
+  const divider = dividerOf(places);
+  const [innerLeft, innerRight] =
+    divider === null ? [0, 0] : [inner(-1, 'right'), inner(1, 'left')];
   const free = {
     width: Math.max(0, width - 2 * outer - innerLeft - innerRight),
     height: Math.max(0, height - margin('above') - margin('below')),
@@ -46,7 +48,6 @@ export function fit(places: readonly Place[], panel: Size, captionSize: Size): L
       return [id, { x: toX(x) + shift, y: toY(y), caption }];
     }),
   );
-  const divider = dividerOf(places);
   return { ...panel, radius, captionSize, nodes, divider: divider === null ? null : toX(divider) };
 }
 

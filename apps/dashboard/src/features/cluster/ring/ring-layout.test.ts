@@ -164,3 +164,17 @@ test('nodes glide at a join, also if the panel gets lower', () => {
   expect(distance(n1At(0.5), n1At(1))).toBeGreaterThan(50);
   expect(distance(n1At(1), to.nodes.get('n1')!)).toBeCloseTo(0);
 });
+
+test('in a panel of any size, no node of a partition touches another node or the divider', () => {
+  for (const count of [3, 4, 5]) {
+    for (let width = 360; width <= 1400; width += 30) {
+      for (let height = 200; height <= 700; height += 50) {
+        const layout = ringLayout(idsOf(count), idsOf(Math.floor(count / 2)), { width, height });
+        const toDivider = [...layout.nodes.values()].map(({ x }) => Math.abs(x - layout.divider!));
+        const name = `${count} in ${width} × ${height}`;
+        expect(leastGap(layout), name).toBeGreaterThan(12);
+        expect(Math.min(...toDivider), name).toBeGreaterThan(layout.radius);
+      }
+    }
+  }
+});

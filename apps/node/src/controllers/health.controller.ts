@@ -3,11 +3,11 @@ import { ApiTags } from '@nestjs/swagger';
 import type { Healthy } from '@quorate/contract';
 import { routes } from '@quorate/services/routes';
 import { ClusterService } from '../cluster/cluster.service.js';
-import { HealthChecks } from '../http/access.guard.js';
+import { ServesHealthChecks } from '../http/access.guard.js';
 import { Endpoint, WithoutQuery } from '../http/endpoint.js';
 
 @ApiTags('node')
-@HealthChecks()
+@ServesHealthChecks(true)
 @Controller('health')
 export class HealthController {
   constructor(private readonly cluster: ClusterService) {}

@@ -22,7 +22,7 @@ declare module 'fastify' {
 export const NeedsRole = Reflector.createDecorator<RoutePermission | undefined>();
 
 /** Marks a controller whose routes need no token, change nothing, and are called by load balancers and platforms. */
-export const HealthChecks = Reflector.createDecorator<void, true>({ transform: () => true });
+export const ServesHealthChecks = Reflector.createDecorator<true | undefined>();
 
 /** Whether a route with this permission may change something, even if its method is GET. */
 export function isChanging({ role }: RoutePermission): boolean {
@@ -58,7 +58,10 @@ export class AccessGuard implements CanActivate {
       throw forbidden('This route has no role. Declare it with @Endpoint.');
     }
 
-    if (permission.role === 'anyone' && this.reflector.get(HealthChecks, context.getClass())) {
+    if (
+      permission.role === 'anyone' &&
+      this.reflector.get(ServesHealthChecks, context.getClass())
+    ) {
       // HAProxy's check sends no Host header. Every browser sends one, so this is no DNS rebinding.
       if (request.headers.host === undefined) return true;
       this.#warnOfUnknownHost(request);

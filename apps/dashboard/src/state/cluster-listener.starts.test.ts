@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { NodeProcess, NodeStatus } from '@quorate/contract';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { frame, killed, leading, process, status } from '../../test/fixtures.js';
+import { frame, killed, leading, member, process, status, three } from '../../test/fixtures.js';
 import { verdictSaid } from '../../test/said.js';
 import { useBackend } from '../api/backend.js';
 import { realBackend } from '../api/real-backend.js';
@@ -106,4 +106,16 @@ test.each([
   expect(textAfter(300)).toBe(healthy);
   n3.reports();
   expect(textAfter(0)).toBe(healthy);
+});
+
+test('a new member is dialled directly only if the dashboard server has not listed it within three seconds', () => {
+  const { textAfter, sockets } = openPage();
+  const info = { pid: 1, version: '', startedAt: 0, dataDir: '', maxNodes: 9, origins: [] };
+  sockets[0]!.emit('supervisor', info);
+  const withN4 = leading('n1', { members: [...three, member('n4')] });
+  textAfter(0, withN4);
+  textAfter(2_999, withN4);
+  const before = sockets.length;
+  textAfter(1, withN4);
+  expect(sockets.length).toBe(before + 1);
 });

@@ -133,7 +133,9 @@ export class ClusterListener {
 
   #followAddresses(): void {
     this.#streams.follow(
-      this.history.addresses.map((node) => ({ id: node.id, url: this.routes.urlOf(node) })),
+      this.history.addresses
+        .filter(({ id }) => !this.routes.awaitsListing(id, pageTime()))
+        .map((node) => ({ id: node.id, url: this.routes.urlOf(node) })),
     );
   }
 

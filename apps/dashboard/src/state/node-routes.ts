@@ -8,6 +8,9 @@ export interface PageAddress {
   readonly pathname: string;
 }
 
+/** The supervisor lists a member that it can reach within this time, ms. */
+const listedWithinMs = 3_000;
+
 /**
  * The addresses at which this page reaches the nodes. Listed nodes are reached through the supervisor, because a page
  * cannot tell whether it is behind a tunnel. There, a node's port is closed, or belongs to another cluster.
@@ -19,6 +22,7 @@ export class NodeRoutes {
   #hasProxy = false;
   /** The nodes to which the supervisor passes requests on. */
   #passedOn: ReadonlySet<string> = new Set();
+  readonly #firstSeenAt = new Map<string, number>();
 
   constructor(private readonly page: PageAddress) {
     this.folder = page.origin + page.pathname.replace(/\/[^/]*$/, '');
@@ -30,6 +34,13 @@ export class NodeRoutes {
 
   listed({ processes, elsewhere = [], joined = [] }: ProcessList): void {
     this.#passedOn = new Set([...processes, ...elsewhere, ...joined].map(({ id }) => id));
+  }
+
+  /** Whether the supervisor may be about to list a new member. Until then, a direct socket could be rejected, with needless advice. */
+  awaitsListing(id: string, now: number): boolean {
+    const firstSeenAt = this.#firstSeenAt.get(id) ?? now;
+    this.#firstSeenAt.set(id, firstSeenAt);
+    return this.#hasProxy && !this.#passedOn.has(id) && now - firstSeenAt < listedWithinMs;
   }
 
   /** @param url the address that the node reports */

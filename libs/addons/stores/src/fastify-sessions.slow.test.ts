@@ -1,8 +1,10 @@
+import { promisify } from 'node:util';
 import cookie from '@fastify/cookie';
 import session, { type FastifySessionOptions } from '@fastify/session';
 import type { Client } from '@quorate/client';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { hourMs, hoursOf } from '@quorate/test-kit/hours';
+import expressSession, { type SessionData } from 'express-session';
 import fastify, { type FastifyRequest } from 'fastify';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { sessionStore } from './index.js';
@@ -50,6 +52,12 @@ async function replica(db: Client, options: Partial<FastifySessionOptions> = {})
 async function onlySession(db: Client) {
   expect(await db.count('sessions/')).toBe(1);
   return (await db.list('sessions/').next()).value!;
+}
+
+/** Only the wall clock moves, so the TTLs pause as in an outage. */
+function advanceClock(ms: number): void {
+  vi.setSystemTime(Date.now() + ms);
+  onTestFinished(() => void vi.useRealTimers());
 }
 
 it('stores each change of a session, and shows it to another replica', async () => {
@@ -111,6 +119,49 @@ it('never moves a fixed expiry', async () => {
   await db.touch((await onlySession(db)).key, { ttlMs: hourMs + 500 });
   const { result } = await send((request) => request.session.cookie.expires, cookie);
   expect(result).toBe(expires.toISOString());
+});
+
+it.each([true, false])(
+  'with rolling: %s, a login that has expired during an outage ends for all concurrent requests',
+  async (rolling) => {
+    const send = await replica(newClient(), { rolling });
+    const { cookie } = await send(visit);
+    advanceClock(48 * hourMs);
+    const answers = await Promise.all(Array.from({ length: 8 }, () => send(visits, cookie)));
+    expect(answers.map(({ result }) => result)).toEqual(Array.from({ length: 8 }, () => 0));
+  },
+);
+
+it("an active user stays logged in beyond the cookie's first expiry", async () => {
+  const send = await replica(newClient());
+  const { cookie } = await send(visit);
+  for (let hours = 0; hours < 5; hours++) {
+    advanceClock(hourMs);
+    expect(await send(visits, cookie)).toEqual({ result: 1, cookie });
+  }
+});
+
+it('a session without the metadata of version 11.2 lasts as long as its key, which Express may have renewed', async () => {
+  const db = newClient();
+  const send = await replica(db);
+  const { cookie } = await send(visit);
+  const stored = await onlySession(db);
+  const older = { ...(stored.json() as object), __fastifySessionMetadata: undefined };
+  await db.setJson(stored.key, older, { ttlMs: hourMs });
+  advanceClock(3 * hourMs);
+  expect((await send(visits, cookie)).result).toBe(1);
+});
+
+it('Express finds a shared login while its key lasts, and renews it for Fastify too', async () => {
+  const db = newClient();
+  const [send, express] = [await replica(db), sessionStore(db, expressSession)];
+  const { cookie } = await send(visit);
+  const id = (await onlySession(db)).key.slice('sessions/'.length);
+  advanceClock(3 * hourMs);
+  const loaded = await promisify(express.get.bind(express))(id);
+  expect(loaded).toMatchObject({ visits: 1 });
+  await new Promise<void>((resolve) => express.touch(id, loaded as SessionData, resolve));
+  expect((await send(visits, cookie)).result).toBe(1);
 });
 
 it('ends a session whose cookie a request lets expire', async () => {

@@ -54,7 +54,8 @@ export function sessionStore(
   checkStoreOptions('sessionStore', options, 'ttlMs');
   const Base = storeClassOf(session);
   const db = client.withPrefix(options.prefix ?? 'sessions/');
-  const sessions = new Sessions(db, options.ttlMs ?? dayMs, options.timeoutMs);
+  const isFastify = !('createSession' in Base.prototype);
+  const sessions = new Sessions(db, options.ttlMs ?? dayMs, options.timeoutMs, isFastify);
   /** The id of each session object that `express-session` has read from the store. */
   const loaded = new WeakMap<object, string>();
 

@@ -24,11 +24,14 @@ export class Sessions {
     private readonly db: Client,
     private readonly defaultTtlMs: number,
     private readonly timeoutMs: number | undefined,
+    private readonly isFastify: boolean,
   ) {}
 
   async get(id: string): Promise<Session | null> {
     const entry = await this.db.getEntry(await storedNameOf(id), { timeoutMs: this.timeoutMs });
-    return entry && sessionIn(entry);
+    const session = entry && this.#sessionIn(entry);
+    // `@fastify/session` would regenerate an expired session, which fails for all but one of a browser's concurrent requests.
+    return session && this.isFastify && this.#leftMs(session) <= 0 ? null : session;
   }
 
   /** @param wasLoaded if true, the write never creates the key, so a request that began before a logout does not undo the logout */
@@ -68,7 +71,7 @@ export class Sessions {
     });
   }
 
-  /** Renews the TTL of the key. Writes the value only if the settings of the cookie have changed. */
+  /** Renews the TTL of the key. Writes the value only if the cookie's settings have changed, or its stored expiry counts. */
   async touch(id: string, session: Session): Promise<void> {
     const leftMs = this.#leftMs(session);
     if (leftMs <= 0) return this.destroy(id);
@@ -81,7 +84,7 @@ export class Sessions {
       const entry = (await this.db.txn({ then }, timeLeft())).results.at(-1)?.found;
       if (!entry) return;
       const stored = entry.json() as Stored;
-      if (cookieSettingsOf(stored) === cookieSettingsOf(session)) return;
+      if (!hasExactExpiry(stored) && cookieSettingsOf(stored) === cookieSettingsOf(session)) return;
       // `express-session` calls no `set` for a request that changes only the cookie, such as its maxAge.
       // If another request has written the session since the read, its cookie is newer and stays.
       const value = JSON.stringify({ ...stored, cookie: session.cookie });
@@ -100,7 +103,7 @@ export class Sessions {
     const all: [string, unknown][] = [];
     for await (const entry of this.db.list('', { timeoutMs: this.timeoutMs })) {
       const id = isHash(entry.key) ? (entry.json() as { id?: string }).id : undefined;
-      all.push([id ?? entry.key, sessionIn(entry)]);
+      all.push([id ?? entry.key, this.#sessionIn(entry)]);
     }
     return Object.fromEntries(all);
   }
@@ -111,6 +114,20 @@ export class Sessions {
 
   async clear(): Promise<void> {
     await this.db.removePrefix('', { all: true, timeoutMs: this.timeoutMs });
+  }
+
+  /** `touch` usually changes only the TTL of the key, so the expiry of the cookie is computed from that TTL. */
+  #sessionIn(entry: Entry): Session {
+    const stored = entry.json() as Stored;
+    const { cookie } = stored;
+    const isExact = this.isFastify && hasExactExpiry(stored);
+    // A cookie with an expiry and without a maxAge ends at a fixed date, which no request renews.
+    if (!isExact && cookie?.expires && cookie.originalMaxAge !== null) {
+      // The stored expiry is the later one if it lies beyond the longest TTL.
+      const expires = Math.max(new Date(cookie.expires).getTime(), Date.now() + (entry.ttlMs ?? 0));
+      cookie.expires = new Date(expires).toISOString();
+    }
+    return isHash(entry.key) ? withoutStoredId(stored) : stored;
   }
 
   #leftMs({ cookie }: Session): number {
@@ -127,17 +144,9 @@ function withoutStoredId({ id: _, '#id': ownId, ...session }: Stored): Session {
   return ownId === undefined ? session : { ...session, id: ownId };
 }
 
-/** `touch` changes only the TTL of the key, so the expiry of the cookie is computed from that TTL. */
-function sessionIn(entry: Entry): Session {
-  const stored = entry.json() as Stored;
-  const { cookie } = stored;
-  // A cookie with an expiry and without a maxAge ends at a fixed date, which no request renews.
-  if (cookie?.expires && cookie.originalMaxAge !== null) {
-    // The stored expiry is the later one if it lies beyond the longest TTL.
-    const expires = Math.max(new Date(cookie.expires).getTime(), Date.now() + (entry.ttlMs ?? 0));
-    cookie.expires = new Date(expires).toISOString();
-  }
-  return isHash(entry.key) ? withoutStoredId(stored) : stored;
+/** From version 11.2, `@fastify/session` stores each new expiry. Unlike the key's TTL, that date does not pause in an outage. */
+function hasExactExpiry(session: Session): boolean {
+  return session.__fastifySessionMetadata !== undefined;
 }
 
 /** The result is equal for cookies that differ only in their expiry. */

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { connect } from '@quorate/client';
@@ -83,6 +83,20 @@ it("with the manual's command, a dedicated intermediate admits no certificate of
   await Promise.all([form(dedicated), start(n4, noList)]);
   await failure(probe(n4, n1), 422, 'peer-unreachable');
   await logs(n1, /the certificate of n4 is not trusted/);
+});
+
+it("an empty CA file trusts no peer in either direction, not even of Node.js's default CAs, until it is repaired", async () => {
+  const { ca, n1, n4, start } = await prepare();
+  const [rootFile, emptyFile] = [join(ca.dir, 'ca.pem'), join(ca.dir, 'empty.pem')];
+  writeFileSync(emptyFile, '');
+  const empty = { ...noList, RAFT_TLS_CA_FILE: emptyFile, NODE_EXTRA_CA_CERTS: rootFile };
+  await Promise.all([start(n1, empty), start(n4, noList)]);
+  await failure(probe(n4, n1), 422, 'peer-unreachable');
+  await failure(probe(n1, n4), 422, 'peer-unreachable');
+
+  writeFileSync(emptyFile, readFileSync(rootFile));
+  await eventually(() => success(probe(n4, n1)));
+  await success(probe(n1, n4));
 });
 
 it('the list can be added node by node beside an earlier release, without a failed write', async () => {

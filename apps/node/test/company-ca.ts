@@ -2,12 +2,12 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** A root CA with two intermediates: `intermediate` for the cluster, and `web` for other services. */
+/** A root CA, in `ca.pem`, with two intermediates: `intermediate` for the cluster, and `web` for other services. */
 export class CompanyCa {
   constructor(readonly dir: string) {
     const extension = 'basicConstraints=CA:TRUE';
-    this.#sign('root', '-signkey root.key', extension);
-    for (const name of ['intermediate', 'web']) this.#sign(name, signer('root'), extension);
+    this.#sign('ca', '-signkey ca.key', extension);
+    for (const name of ['intermediate', 'web']) this.#sign(name, signer('ca'), extension);
   }
 
   /** Writes `ID.key` and `ID.pem`. By default, the chain's certificates share a line, as those from Vault do after `cat`. */

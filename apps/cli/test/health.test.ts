@@ -1,3 +1,4 @@
+import { QuorateError } from '@quorate/client';
 import type { NodeStatus } from '@quorate/contract';
 import { faultTable, linkFaults } from '@quorate/test-kit/fault-table';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -31,6 +32,30 @@ it.each([...faultTable, ...linkFaults])(
     expect(failureTolerance).toBe(fault.tolerance < 0 ? null : fault.tolerance);
   },
 );
+
+it.each([1, 2])(
+  '`status` reports no tolerance if only follower %i cannot dial the other follower',
+  (dialer) => {
+    const statuses = statusesWith('no fault').with(dialer, linkFaults[0]!.statuses[dialer]!);
+    expect(quorumOf(statuses[0]!, statuses).failureTolerance).toBe(0);
+  },
+);
+
+it.each([
+  ['the connection, if the next one reaches a ready node', null, /^The connection was reset/],
+  ['the quorum, if the next one reaches a node without a leader', 'No leader.', /^No quorum/],
+])('after a dead connection, `health` blames %s', async (_, unreadiness, message) => {
+  const dead = new QuorateError('unreachable', 'The connection was reset.');
+  const client = {
+    timeoutMs: 1000,
+    getEntry: () => Promise.reject(dead),
+    status: () => Promise.resolve({ ...statusesWith('no fault')[0], unreadiness }),
+  };
+  await expect(health({ client } as unknown as Context, {})).rejects.toMatchObject({
+    exitCode: 1,
+    message: expect.stringMatching(message) as string,
+  });
+});
 
 it.each(faultTable)('`health --writes` fails only if no write commits: $name', async (fault) => {
   const check = checkWrites(0, fault.statuses);

@@ -30,7 +30,9 @@ export async function withLostVoters(client: Client, cause: unknown): Promise<un
 
 export async function whyUnhealthy(client: Client, cause: unknown): Promise<string> {
   const own = isOutage(cause) ? await contactedStatus(client) : null;
-  if (own === null) return messageOf(cause);
+  // A load balancer can send the read to a dead node, and the status request to a ready one.
+  const isOnlyConnection = hasCode(cause, 'unreachable') && own?.unreadiness === null;
+  if (own === null || isOnlyConnection) return messageOf(cause);
   return [
     'No quorum has responded.',
     lostContact(own) ?? `${own.id} is running, but could not confirm a read in time.`,

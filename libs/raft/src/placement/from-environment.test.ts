@@ -58,6 +58,9 @@ test.each([
   expect(withKeyFile(key)).toThrow(/^RAFT_TLS_KEY_FILE must be(?!.*secret)/s);
 });
 
-test('the error for a mistyped path names the path', () => {
-  expect(withKeyFile('tsl/n1.key')).toThrow('tsl/n1.key (ENOENT)');
-});
+test.each(['tsl/n1.key', '/run/secrets/missing-key'])(
+  'the error for the path %s names it',
+  (path) => {
+    expect(withKeyFile(path)).toThrow(`${path} (ENOENT)`);
+  },
+);

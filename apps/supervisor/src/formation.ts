@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError } from '@quorate/client';
 import { messageOf, SupervisorError } from './errors.js';
 import type { Fleet } from './fleet/fleet.js';
+import { isIdTaken, membersIn } from './fleet/membership.js';
 import type { Status } from './fleet/node-client.js';
 import type { NodeProcess } from './fleet/node-process.js';
 
@@ -52,6 +53,7 @@ class Formation {
   }
 
   async run(): Promise<Status> {
+    if (this.#fleet.nodes.some(awaitsFirstStart)) await this.#startNewNodes();
     const answers = await this.#firstAnswers();
     if (answers.every(({ status }) => status.clusterId === null)) this.#checkFounders();
     const waiting = this.#fleet.nodes.filter(({ place }) => place.toJoin);
@@ -60,6 +62,21 @@ class Formation {
       await this.#awaitVoters(waiting);
     }
     return (await this.#leader()).status;
+  }
+
+  /** A blank node replaces the member with its id, so a node whose id is taken must never start. */
+  async #startNewNodes(): Promise<void> {
+    const members = (await this.#firstAnswers()).flatMap(({ status }) => membersIn(status));
+    for (const node of this.#fleet.nodes.filter(awaitsFirstStart)) {
+      if (isIdTaken(node.place, members)) {
+        await this.#fleet.forget(node.id);
+        const { id } = await this.#fleet.add(undefined, { toJoin: true });
+        this.#say(`${node.id} is already a member, so the new node is ${id}.`);
+      } else {
+        // The fleet reports a node that ends.
+        node.start().catch(() => undefined);
+      }
+    }
   }
 
   /** Waits until every node has started or ended. On a busy machine, a running node can miss a request for its status. */
@@ -81,13 +98,14 @@ class Formation {
     );
   }
 
-  /** Prints which of the waiting nodes have founded the cluster. Returns the others, which still have to join it. */
+  /** Reports a cluster that the waiting nodes have founded. Returns those that still have to join. */
   async #reportFounders(waiting: readonly NodeProcess[]): Promise<readonly NodeProcess[]> {
     const { members } = (await this.#leader()).status;
     const [founders, others] = [true, false].map((isMember) =>
       waiting.filter(({ id }) => members.some((member) => member.id === id) === isMember),
     ) as [NodeProcess[], NodeProcess[]];
-    if (founders.length > 0) this.#say(`New cluster: ${founders.map(({ id }) => id).join(', ')}.`);
+    if (founders.length === members.length)
+      this.#say(`New cluster: ${founders.map(({ id }) => id).join(', ')}.`);
     this.#fleet.setToJoin(new Set(others.map(({ id }) => id)));
     return others;
   }
@@ -206,6 +224,10 @@ function leaderAmong(answers: readonly Answer[], local: readonly NodeProcess[]):
     leader !== null && members.length > 0 && !local.some(({ id }) => id === leader.id);
   const leaders = answers.filter(({ status }) => status.role === 'leader' || followsJoined(status));
   return leaders.sort((a, b) => b.status.term - a.status.term)[0] ?? null;
+}
+
+function awaitsFirstStart(node: NodeProcess): boolean {
+  return node.place.toJoin && !node.removed && node.describe().startedAt === null;
 }
 
 function hasNewerLog(a: Status, b: Status): boolean {

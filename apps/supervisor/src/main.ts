@@ -125,7 +125,9 @@ async function run(options: Options, data: DataDirectory, pids: PidFile): Promis
       (node, _, all) => !node.removed || all.every(({ removed }) => removed),
     );
     say(`Starting ${nodes.map(({ id }) => id).join(', ')}. Their data is in ${data.path}.`);
-    for (const node of nodes) node.start().catch(startFailed);
+    // The formation starts the new nodes of an existing cluster, once it knows the members' ids.
+    const older = nodes.filter(({ place }) => !place.toJoin);
+    for (const node of older.length > 0 ? older : nodes) node.start().catch(startFailed);
     // Loading the HTTP server's libraries takes time, so start the nodes first.
     const { serve } = await import('./api/server.js');
     api = await serve({ fleet, info, host, port: dashboardPort, token, pageDirs, failed });

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ProcessList } from '@quorate/contract';
+import { NodeStatus, ProcessList } from '@quorate/contract';
 import { eventually, listenOnFreePort, Program, temporaryFolder } from '@quorate/test-kit';
 import { afterEach, expect, it, onTestFinished } from 'vitest';
 import { Api, endSupervisors, ownPlace, startSupervisor } from './supervisor-process.js';
@@ -29,20 +29,52 @@ async function localCluster(nodes: number, env: NodeJS.ProcessEnv = {}) {
   return { dataDir, port, url, start, list, change, supervisor: await start(`--nodes=${nodes}`) };
 }
 
-async function clusterWithGuest() {
+async function clusterWithGuest(id = 'guest') {
   const cluster = await localCluster(1);
   const { port, change } = cluster;
   const env = {
     HTTP_SERVER_PORT: String(port + 5),
     RAFT_SERVER_PORT: String(port + 15),
-    RAFT_NODE_ID: 'guest',
+    RAFT_NODE_ID: id,
     RAFT_VOLUME_DIR: temporaryFolder(onTestFinished),
   };
   const guest = Program.node([nodeScript], { env });
   onTestFinished(() => guest[Symbol.asyncDispose]());
-  await change('POST', `/nodes/n1/join?nodeId=guest&raftPort=${port + 15}`);
+  await change('POST', `/nodes/n1/join?nodeId=${id}&raftPort=${port + 15}`);
   return cluster;
 }
+
+async function membersAt(url: string) {
+  const { members } = NodeStatus.parse(await (await fetch(`${url}/nodes/n1/status`)).json());
+  return members.map(({ id, address }) => [id, Number(address.split(':')[1])]);
+}
+
+it('--nodes gives a new node a free id if a member that was joined by hand has its id', async () => {
+  const { port, url, start, list, supervisor } = await clusterWithGuest('n2');
+  await supervisor.end('SIGTERM');
+
+  const { output } = await start('--nodes=2');
+  expect(output).toContain('n2 is already a member, so the new node is n3.\nn3 has joined.');
+  const { processes } = await list();
+  expect(processes.map(({ id }) => id)).toEqual(['n1', 'n3']);
+  expect(await membersAt(url)).toEqual([
+    ['n1', processes[0]!.raftPort],
+    ['n2', port + 15],
+    ['n3', processes[1]!.raftPort],
+  ]);
+});
+
+it('--nodes brings a deleted local member back under its id, and reports no new cluster', async () => {
+  const { port, url, start, change, supervisor } = await localCluster(3);
+  const members = await membersAt(url);
+  await new Api(port).post('/n2/kill');
+  await change('DELETE', '/api/nodes/n2');
+  await supervisor.end('SIGTERM');
+
+  expect((await start('--nodes=3')).output).not.toContain('New cluster');
+  await change('GET', '/nodes/n2/health/ready');
+  expect(await membersAt(url)).toEqual(expect.arrayContaining(members));
+});
 
 it('prints the leader and the URLs when a joined node leads', async () => {
   const { port, url, start, change, supervisor } = await clusterWithGuest();

@@ -36,6 +36,18 @@ it('adds a blank node on the next ports, and stores it for the next start', asyn
   await expect(fleet.add('berlin')).rejects.toThrow("There is a node 'berlin' already");
 });
 
+it.each([
+  ['a node to join takes the id of a deleted member on its own port', true, 1, 'n2'],
+  ['a node to join skips the id of a member on another port', true, 100, 'n3'],
+  ['a blank node skips the id of a deleted member', false, 1, 'n3'],
+])('%s', async (_name, toJoin, portOffset, id) => {
+  const { fleet } = await fakeFleet(1);
+  const status = configuration(1, ['n1', 'n2']);
+  status.members[1]!.address = `127.0.0.1:${fleet.list()[0]!.raftPort + portOffset}`;
+  fleet.setConfiguration(status);
+  expect((await fleet.add(undefined, { toJoin })).id).toBe(id);
+});
+
 it('assigns different ports to nodes that are added at the same time', async () => {
   const { fleet } = await fakeFleet(1);
   await Promise.all([fleet.add(), fleet.add()]);

@@ -12,7 +12,7 @@ import { maxNodes, overlap, type Place, placeAt } from '../data/place.js';
 import type { DataDirectory } from '../data/data-directory.js';
 import type { PidFile } from '../data/pid-file.js';
 import { messageOf, SupervisorError } from '../errors.js';
-import { addressesIn, membersIn, membershipOf } from './membership.js';
+import { addressesIn, isIdTaken, membersIn, membershipOf } from './membership.js';
 import type { Status } from './node-client.js';
 import { NodeProcess } from './node-process.js';
 import { dashboardOrigins, isFree, loopback } from './ports.js';
@@ -87,9 +87,10 @@ export class Fleet {
   /**
    * Starts one more blank node, which belongs to no cluster until it is joined.
    * @param id default: n1, n2, … after its ports, but never the id of a member
+   * @param toJoin for the formation, which joins the node, and may bring a deleted member back
    */
-  async add(id?: string): Promise<Description> {
-    const node = this.#nodeAt(await this.#freePlace(id));
+  async add(id?: string, { toJoin = false } = {}): Promise<Description> {
+    const node = this.#nodeAt(await this.#freePlace(id, toJoin));
     // This write must succeed, or a later node with this id would start with the unlisted volume.
     this.#init.data.save([...this.#nodes, node].map(({ place }) => place));
     this.#nodes = [...this.#nodes, node];
@@ -204,7 +205,7 @@ export class Fleet {
   }
 
   /** The next free ports. Skips ports that another program uses. */
-  async #freePlace(id: string | undefined): Promise<Place> {
+  async #freePlace(id: string | undefined, toJoin: boolean): Promise<Place> {
     const statuses = await this.statuses();
     // A blank node that joins under a member's id would replace that member.
     const members = [...this.#members, ...statuses.flatMap(membersIn)];
@@ -214,8 +215,9 @@ export class Fleet {
     for (let n = 0; first && n < 2 * maxNodes; n++) {
       const next = placeAt(n, first);
       if (dialed.some(({ address }) => address.endsWith(`:${next.raftPort}`))) continue;
-      if (id === undefined && members.some((member) => member.id === next.id)) continue;
-      const place = { ...next, id: id ?? next.id, toJoin: false };
+      const isMember = members.some((member) => member.id === next.id);
+      if (id === undefined && (toJoin ? isIdTaken(next, members) : isMember)) continue;
+      const place = { ...next, id: id ?? next.id, toJoin };
       const free = (await isFree(place.httpPort)) && (await isFree(place.raftPort));
       this.#refuseMore(id);
       if (free && !this.#nodes.some((other) => overlap(place, other.place))) return place;

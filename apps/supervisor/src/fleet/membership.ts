@@ -31,6 +31,11 @@ export function membersIn({ members, outgoing }: Status): Member[] {
   return [...(outgoing ?? []), ...members];
 }
 
+/** Whether a member on another peer port has this place's id. On the same port, the member is a deleted local node. */
+export function isIdTaken({ id, raftPort }: Place, members: readonly Member[]): boolean {
+  return members.some((member) => member.id === id && !member.address.endsWith(`:${raftPort}`));
+}
+
 /** The members that publish an HTTP address. */
 export function addressesIn(members: readonly Member[]): NodeAddress[] {
   const urls = new Map(members.map(({ id, url }) => [id, url ?? '']));

@@ -104,8 +104,8 @@ class Formation {
     const [founders, others] = [true, false].map((isMember) =>
       waiting.filter(({ id }) => members.some((member) => member.id === id) === isMember),
     ) as [NodeProcess[], NodeProcess[]];
-    if (founders.length === members.length)
-      this.#say(`New cluster: ${founders.map(({ id }) => id).join(', ')}.`);
+    const ids = founders.map(({ id }) => id);
+    if (ids.length === members.length) this.#say(`New cluster: ${ids.join(', ')}.`);
     this.#fleet.setToJoin(new Set(others.map(({ id }) => id)));
     return others;
   }

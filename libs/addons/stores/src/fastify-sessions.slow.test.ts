@@ -4,7 +4,7 @@ import session, { type FastifySessionOptions } from '@fastify/session';
 import type { Client } from '@quorate/client';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { hourMs, hoursOf } from '@quorate/test-kit/hours';
-import expressSession, { type SessionData } from 'express-session';
+import expressSession from 'express-session';
 import fastify, { type FastifyRequest } from 'fastify';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { sessionStore } from './index.js';
@@ -160,7 +160,7 @@ it('Express finds a shared login while its key lasts, and renews it for Fastify 
   advanceClock(3 * hourMs);
   const loaded = await promisify(express.get.bind(express))(id);
   expect(loaded).toMatchObject({ visits: 1 });
-  await new Promise<void>((resolve) => express.touch(id, loaded as SessionData, resolve));
+  await new Promise<void>((resolve) => express.touch(id, loaded!, resolve));
   expect((await send(visits, cookie)).result).toBe(1);
 });
 

@@ -42,20 +42,25 @@ it.each([1, 2])(
 );
 
 it.each([
-  ['the connection, if the next one reaches a ready node', null, /^The connection was reset/],
-  ['the quorum, if the next one reaches a node without a leader', 'No leader.', /^No quorum/],
-])('after a dead connection, `health` blames %s', async (_, unreadiness, message) => {
-  const dead = new QuorateError('unreachable', 'The connection was reset.');
-  const client = {
-    timeoutMs: 1000,
-    getEntry: () => Promise.reject(dead),
-    status: () => Promise.resolve({ ...statusesWith('no fault')[0], unreadiness }),
-  };
-  await expect(health({ client } as unknown as Context, {})).rejects.toMatchObject({
-    exitCode: 1,
-    message: expect.stringMatching(message) as string,
-  });
-});
+  ['unreachable', 'a dead follower', null, /^No response.*Check the connection/],
+  ['timeout', 'a dead follower', null, /^No response.*Check the connection/],
+  ['timeout', 'two dead followers', null, /^No quorum/],
+  ['unreachable', 'no fault', 'No leader.', /^No quorum/],
+])(
+  'after the error %s, `health` blames the quorum only if the next status shows its loss: %s, %s',
+  async (code, fault, unreadiness, message) => {
+    const dead = new QuorateError(code, 'No response.');
+    const client = {
+      timeoutMs: 1000,
+      getEntry: () => Promise.reject(dead),
+      status: () => Promise.resolve({ ...statusesWith(fault)[0], unreadiness }),
+    };
+    await expect(health({ client } as unknown as Context, {})).rejects.toMatchObject({
+      exitCode: 1,
+      message: expect.stringMatching(message) as string,
+    });
+  },
+);
 
 it.each(faultTable)('`health --writes` fails only if no write commits: $name', async (fault) => {
   const check = checkWrites(0, fault.statuses);

@@ -1,7 +1,7 @@
 import type { Client } from '@quorate/client';
 import type { NodeStatus } from '@quorate/contract';
 import { CommandError, exitCodeOf, hasCode, messageOf } from '../errors.js';
-import { connectionErrors, lostVoters } from './quorum.js';
+import { connectionErrors, lostVoters, quorumOf } from './quorum.js';
 
 const diagnosisTimeoutMs = 2000;
 /** Short, because a hanging member must not delay a result that is already known. */
@@ -30,9 +30,11 @@ export async function withLostVoters(client: Client, cause: unknown): Promise<un
 
 export async function whyUnhealthy(client: Client, cause: unknown): Promise<string> {
   const own = isOutage(cause) ? await contactedStatus(client) : null;
+  if (own === null) return messageOf(cause);
   // A load balancer can send the read to a dead node, and the status request to a ready one.
-  const isOnlyConnection = hasCode(cause, 'unreachable') && own?.unreadiness === null;
-  if (own === null || isOnlyConnection) return messageOf(cause);
+  if (own.unreadiness === null && quorumOf(own, [own]).failureTolerance !== null) {
+    return `${messageOf(cause)} ${own.id} has responded since, and reaches a quorum. Check the connection and any load balancer, or try again.`;
+  }
   return [
     'No quorum has responded.',
     lostContact(own) ?? `${own.id} is running, but could not confirm a read in time.`,

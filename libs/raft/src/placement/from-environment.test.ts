@@ -54,6 +54,7 @@ test.each([
   '-----BEGIN PRIVATE KEY-----\nsecret\n-----END PRIVATE KEY-----',
   '-----BEGIN PRIVATE KEY-----\nsecret\n-----END PRIVATE KEY-----\nn1.example',
   'LS0t/secret+LS0t',
+  `/run/${'secret'.repeat(11)}`,
 ])('the error for the private key %j in place of its path does not contain the key', (key) => {
   expect(withKeyFile(key)).toThrow(/^RAFT_TLS_KEY_FILE must be(?!.*secret)/s);
 });

@@ -1,9 +1,10 @@
+import { constants } from 'node:os';
 import { connectNode } from '@quorate/client';
 import { Program, root, samplesOf, until, userEnvironment } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { isDeep } from '@quorate/test-kit/properties';
-import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { containing } from './fixtures.js';
 import { quorateAt, script } from './quorate.js';
 
@@ -177,6 +178,92 @@ it('`lock` frees its place or its lock at a signal', async () => {
   expect(await holder.exit).toMatchObject({ code: 143 });
   expect(holder.stderr).toBe('');
   expect(await connectNode(node.url).holder('signals')).toBeNull();
+});
+
+/** Reports the signals that it gets, and has a worker that any of them would end. */
+const service = `sleep 600 & trap 'echo USR1' USR1; trap 'echo USR2' USR2
+trap 'echo TERM; wait $!; echo "worker: $?"; exit 0' TERM
+echo started; while :; do sleep 0.05; done`;
+
+const hasWaiter = (name: string) =>
+  until('it waits', async () => (await connectNode(node.url).holder(name))?.waiters === 1);
+
+it('`lock` passes SIGUSR1 and SIGUSR2 to its command alone, and keeps the lock', async () => {
+  const holder = locking('reload', service);
+  await firstOutput(holder);
+  for (const name of ['USR1', 'USR2'] as const) {
+    holder.signal(`SIG${name}`);
+    await holder.printed(name);
+  }
+  expect(await connectNode(node.url).holder('reload')).not.toBeNull();
+  expect(await holder.end('SIGTERM')).toMatchObject({ code: 0 });
+  expect(holder.stdout).toBe('started\nUSR1\nUSR2\nTERM\nworker: 143\n');
+  expect(holder.stderr).not.toContain('Debugger');
+});
+
+it('a waiting `lock` ignores SIGUSR1, and SIGUSR2 ends it', async () => {
+  await connectNode(node.url).lock('standby', async () => {
+    const waiter = locking('standby', 'true');
+    await hasWaiter('standby');
+    waiter.signal('SIGUSR1');
+    expect(await waiter.end('SIGUSR2')).toMatchObject({ code: 128 + constants.signals.SIGUSR2 });
+    expect(waiter.stderr).toBe('quorate: The command was not started.\n');
+  });
+});
+
+it('if `lock` is killed, the process group of its command gets SIGTERM', async () => {
+  const holder = locking('killed --ttl 10m', service);
+  await firstOutput(holder);
+  // A forwarded signal shows that `lock` has finished starting the command.
+  holder.signal('SIGUSR1');
+  await holder.printed('USR1');
+  await holder.end('SIGKILL');
+  expect(holder.stdout).toBe('started\nUSR1\nTERM\nworker: 143\n');
+});
+
+describe.runIf(process.platform === 'linux')('a bash script in a terminal', () => {
+  /** The script has a step under the lock, and then prints that step's exit code. */
+  function inTerminal(name: string, commands: string): Program {
+    const step = `"${process.execPath}" "${script}" --url ${node.url} lock ${name} -- sh -c "$COMMANDS"`;
+    const env = { ...userEnvironment, SHELL: '/bin/bash', COMMANDS: commands };
+    const program = new Program('script', ['-qec', `${step}; echo "next $?"`, '/dev/null'], {
+      env,
+    });
+    onTestFinished(() => program.signal('SIGKILL'));
+    return program;
+  }
+
+  it('ends at Ctrl-C while its step runs, after the release of the lock', async () => {
+    const terminal = inTerminal('running', 'echo started; read line');
+    await terminal.printed('started');
+    terminal.child.stdin!.write('\x03');
+    expect(await terminal.exit).toMatchObject({ code: 130 });
+    expect(await connectNode(node.url).holder('running')).toBeNull();
+  });
+
+  it('ends at Ctrl-C while its step waits for the lock', async () => {
+    await connectNode(node.url).lock('waiting', async () => {
+      const terminal = inTerminal('waiting', 'true');
+      await hasWaiter('waiting');
+      terminal.child.stdin!.write('\x03');
+      expect(await terminal.exit).toMatchObject({ code: 130 });
+    });
+  });
+
+  it('continues with the exit code of a step that has handled Ctrl-C', async () => {
+    const terminal = inTerminal(
+      'handled',
+      'trap "exit 9" INT; echo started; while :; do sleep 0.05; done',
+    );
+    await terminal.printed('started');
+    terminal.child.stdin!.write('\x03');
+    await terminal.printed('next 9');
+  });
+
+  it('continues after a step that exits with 130 without Ctrl-C', async () => {
+    const terminal = inTerminal('unsignalled', 'exit 130');
+    await terminal.printed('next 130');
+  });
 });
 
 it('after `unlock`, `lock` ends even the child processes that ignore SIGTERM', async () => {

@@ -19,6 +19,16 @@ describe('after an outage', () => {
     expect(cluster.locks.holders).toMatchObject([{ lease: 2 }]);
   });
 
+  it('that has emptied the cluster, a new lease with the id of the lost one is not revoked', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    db.lock('a', untilAborted).catch(() => undefined);
+    await outage(cluster);
+    cluster.locks.empty();
+    expect(await after(8000, db.lock('a', untilAborted))).toBe('open');
+    expect(cluster.locks.holders).toMatchObject([{ lease: 1 }]);
+  });
+
   it('a revocation that hangs delays neither the next lock nor an exit after close()', async () => {
     const cluster = new FakeCluster();
     const db = cluster.connect();

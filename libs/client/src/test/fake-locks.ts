@@ -21,6 +21,13 @@ export class FakeLocks {
 
   constructor(private readonly cluster: { term: number; configurationIndex: number }) {}
 
+  /** Forgets all leases and locks, and starts again with the first id. */
+  empty(): void {
+    this.leases.clear();
+    this.holders = [];
+    this.#lastLease = 0;
+  }
+
   /** Takes the lock from its first holder, as an operator does. */
   evict(name: string): void {
     const [holder] = this.holders.splice(

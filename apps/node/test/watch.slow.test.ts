@@ -202,6 +202,29 @@ it('a removal before a snapshot shows as a reset after a restart, and in a resto
   });
 });
 
+it('a client that only watches follows the node that has replaced its only member', async () => {
+  await using own = await Cluster.prepare(HostedNode, 2);
+  const [old, next] = [own.nodes[0]!, own.nodes[1]!];
+  await Promise.all([old.start(), next.start()]);
+  await own.form([old]);
+  const [events, stream] = [clientOf([old]).watch('a'), listen(old, 'key=a')];
+  await Promise.all([events.next(), stream.nth('reset')]);
+
+  await success(old.fetch(`/join?nodeId=${next.id}&raftPort=${next.raftPort}`));
+  await own.settled();
+  const { configurationIndex, members } = await old.status();
+  const membership = { configurationIndex, members: members.map(({ id, url }) => ({ id, url })) };
+  await expect
+    .poll(() => stream.all('progress'))
+    .toContainEqual(expect.objectContaining({ membership }));
+
+  await own.makeLeader(next);
+  await success(next.fetch(`/members/${old.id}`, { method: 'DELETE' }));
+  await old.stop();
+  await clientOf([next]).set('a', 'followed');
+  expect((await events.next()).value).toMatchObject({ changes: [{ key: 'a' }] });
+});
+
 it('a page of another origin can resume with a token, until the token is withdrawn', async () => {
   await using own = await Cluster.prepare(HostedNode, 1);
   const node = own.nodes[0]!;

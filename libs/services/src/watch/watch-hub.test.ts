@@ -130,3 +130,26 @@ it('ends its streams when it stops, and opens no more', () => {
   expect(() => store.open(all)).toThrow('is stopping');
   expect(store.hub.metrics).toMatchObject({ streams: 0, endings: { stopped: 1 } });
 });
+
+it('each open stream lists the latest members once, after its changes, also if its reader is slow', () => {
+  const store = new WatchedStore();
+  const [quick, slow] = [store.open(all), store.open(all)];
+  const membership = (configurationIndex: number) => ({
+    configurationIndex,
+    members: [{ id: 'n4', url: 'http://n4' }],
+  });
+  slow.hasRoom = false;
+  for (const index of [1, 2]) {
+    store.set('a');
+    store.hub.announce(membership(index));
+    store.send();
+  }
+  store.tick(2000);
+  store.readAll(slow);
+  store.tick(2000);
+  const listed = ({ events }: typeof quick) =>
+    events.flatMap((event) => ('membership' in event ? [event.membership] : []));
+  expect(listed(quick)).toEqual([membership(1), membership(2)]);
+  expect(listed(slow)).toEqual([membership(2)]);
+  expect(slow.summary.slice(1)).toEqual(['change 1', 'change 2', 'progress 2', 'progress 2']);
+});

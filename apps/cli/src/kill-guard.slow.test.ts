@@ -11,7 +11,7 @@ async function guarded(commands: string, graceMs: number) {
   const command = new Program('sh', ['-c', commands], { detached: true });
   onTestFinished(() => command.signal('SIGKILL'));
   await command.printed('started');
-  const guard = startKillGuard(command.pid!, graceMs)!;
+  const guard = startKillGuard(command.pid, graceMs)!;
   onTestFinished(() => void guard.kill('SIGKILL'));
   return { command, guard, guardExit: once(guard, 'exit') };
 }

@@ -35,3 +35,26 @@ it.each([
   const config = readConfig({ RAFT_HOST: 'n1.example', ...env }, false);
   expect(peerPortWarning(config) !== null).toBe(warns);
 });
+
+it.each([
+  ['no protection', {}],
+  [
+    'every protection',
+    {
+      QUORATE_TOKENS_FILE: 'tokens',
+      QUORATE_TLS_CERT_FILE: 'a',
+      QUORATE_TLS_KEY_FILE: 'b',
+      RAFT_TLS_CERT_FILE: 'a',
+      RAFT_TLS_KEY_FILE: 'b',
+      RAFT_TLS_CA_FILE: 'c',
+      RAFT_TLS_ALLOWED_PEERS: 'n1',
+    },
+  ],
+])('QUORATE_INSECURE only suppresses the warnings of a node with %s', (_, protection) => {
+  const env = { ...network, ...protection };
+  expect(readConfig({ ...env, QUORATE_INSECURE: 'on' }, false)).toEqual({
+    ...readConfig(env, false),
+    isUnprotected: false,
+    isPeerPortOpen: false,
+  });
+});

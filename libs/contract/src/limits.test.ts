@@ -26,6 +26,7 @@ it.each([
   ['writes of a client session in one batch', count(contract.maxSessionWrites)],
   ['prefix limits set by operators', count(contract.maxPrefixLimits)],
   ['prefixes, keys and locks of a watch', count(contract.maxWatchNames)],
+  [String.raw`request on a \[channel\]\S+`, size(contract.maxChannelRequestBytes)],
   ["URL and headers together, including a watch's", size(maxHeaderSize)],
 ])('the page of limits has the figure of the code in the row "%s"', (what, limit) => {
   expect(page).toMatch(new RegExp(`^\\| ${what} +\\| ${limit}[ ;]`, 'm'));

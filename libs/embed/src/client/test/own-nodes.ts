@@ -21,12 +21,12 @@ export async function openNode(
 }
 
 /** Three voters in this process. */
-export async function openCluster() {
+export async function openCluster(options: Partial<RaftNodeOptions<never>> = {}) {
   const network = memoryNetwork();
   const initialMembers = ['n1', 'n2', 'n3'].map((id) => ({ id, address: `${id}:9000` }));
   const all = await Promise.all(
     initialMembers.map(({ id, address }) =>
-      openNode({ id, transport: network.transport(address), initialMembers }),
+      openNode({ ...options, id, transport: network.transport(address), initialMembers }),
     ),
   );
   /** Waits until all are voters and follow one leader. */

@@ -47,8 +47,10 @@ it.each(ways)('`snapshot` with %j saves a private file that survives a power cut
   expect(modeOf(file)).toBe(0o600);
 });
 
-it('`snapshot --keep` creates a private folder', async () => {
+it('`snapshot --keep` creates a private folder that survives a power cut', async () => {
+  const syncsOf = recordSyncs(folder);
   await snapshot(['--keep=1']);
+  expect(syncsOf(target).isNameSynced).toBe(true);
   expect(modeOf(target)).toBe(0o700);
 });
 

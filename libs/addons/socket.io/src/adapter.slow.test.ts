@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import type { Client } from '@quorate/client';
-import { eventually } from '@quorate/test-kit';
+import { eventually, until } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
-import type { ServerOptions } from 'socket.io';
+import type { Server, ServerOptions } from 'socket.io';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createAdapter, createEmitter } from './index.js';
-import { Browser, holdWrites, startReplica, untilAllJoined } from './test/servers.js';
+import { Browser, holdWrites, type Replica, startReplica, untilAllJoined } from './test/servers.js';
 
 const newClient = oneNode();
 const countKey = 'topics/socket.io/v1/count';
@@ -50,6 +50,43 @@ describe('two servers', () => {
       ['inside', 'all'],
       ['all'],
     ]);
+  });
+
+  it.each<[string, (local: Server['local']) => unknown, object]>([
+    ['emit', (local) => local.emit('local'), { names: ['local'] }],
+    [
+      'emit with acknowledgements',
+      (local) => local.timeout(1).emit('local', vi.fn()),
+      { names: ['local'] },
+    ],
+    ['socketsJoin', (local) => local.socketsJoin('new'), { rooms: ['old', 'new'] }],
+    ['socketsLeave', (local) => local.socketsLeave('old'), { rooms: [] }],
+    ['disconnectSockets', (local) => local.disconnectSockets(), { connected: false, rooms: [] }],
+    [
+      'fetchSockets',
+      async (local) => (await local.fetchSockets()).forEach((one) => one.join('new')),
+      { rooms: ['old', 'new'] },
+    ],
+  ])('limit io.local.%s to the sockets of the own server', async (_, call, change) => {
+    const { a, b } = await twoReplicas();
+    const [near, far] = [await Browser.at(a), await Browser.at(b)];
+    for (const { io } of [a, b]) io.sockets.sockets.forEach((socket) => void socket.join('old'));
+    const stateOf = ({ io }: Replica, { socket, names }: Browser) => ({
+      connected: socket.connected,
+      names,
+      rooms: [...io.sockets.adapter.rooms.keys()].filter((room) => room !== socket.id),
+    });
+    const unchanged = { connected: true, names: [], rooms: ['old'] };
+
+    await call(a.io.local);
+    await eventually(() => expect(stateOf(a, near)).toEqual({ ...unchanged, ...change }));
+    // Messages keep their order, so the far server has then handled all that the call has published.
+    a.io.to(far.socket.id!).emit('last');
+    await until(
+      'the far socket has its event',
+      () => far.names.includes('last') || !far.socket.connected,
+    );
+    expect(stateOf(b, far)).toEqual({ ...unchanged, names: ['last'] });
   });
 
   it('give binary data and text to a far socket as to a near one', async () => {

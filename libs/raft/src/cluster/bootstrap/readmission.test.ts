@@ -31,6 +31,8 @@ const emptied: LocalIdentity = {
 interface Situation {
   readonly leader?: string | null;
   readonly connected?: boolean;
+  /** The role that the configuration records for n3. */
+  readonly recorded?: Partial<Pick<Member, 'role' | 'promote'>>;
   /** The reply at the recorded address of n3. */
   readonly answering?: Reply;
 }
@@ -39,21 +41,27 @@ interface Situation {
 function setup({
   leader = 'n1',
   connected = false,
+  recorded = {},
   answering = { identity: emptied },
 }: Situation = {}) {
   const done: string[] = [];
+  const configured = members.map((one) => (one.id === 'n3' ? { ...one, ...recorded } : one));
   const driver: Partial<Driver> = {
     id: 'n1',
     clock: schedulerOf(systemClock),
-    core: { leader, configuration: { index: 4, members, outgoing: null } } as unknown as RaftCore,
+    core: {
+      leader,
+      configuration: { index: 4, members: configured, outgoing: null },
+    } as unknown as RaftCore,
     tell: (event) => {
       if (event.type === 'not-taken-back') done.push(`refuse ${event.peer}: ${event.reason}`);
     },
   };
   const peers = { isConnected: () => connected, probe: () => Promise.resolve(answering) };
   const readmission = new Readmission(driver as Driver, { clusterId: 'c1' }, peers, {
-    add: ({ id, address }, options) => {
-      done.push(`add ${id} at ${address} to configuration ${options?.expectedIndex}`);
+    add: ({ id, address, learner }, options) => {
+      const role = learner ? ' as a permanent learner' : '';
+      done.push(`add ${id} at ${address} to configuration ${options?.expectedIndex}${role}`);
       return Promise.resolve({ index: 5, term: 1 });
     },
   });
@@ -70,6 +78,15 @@ it('a leader adds a member again that probes it with a new volume', async () => 
   const { done, asked } = setup();
   await asked();
   expect(done).toEqual([replaced]);
+});
+
+it.each([
+  ['a permanent learner stays one', false, `${replaced} as a permanent learner`],
+  ['a learner that awaited its promotion is still promoted', true, replaced],
+])('with a new volume, %s', async (_, promote, expected) => {
+  const { done, asked } = setup({ recorded: { role: 'learner', promote } });
+  await asked();
+  expect(done).toEqual([expected]);
 });
 
 it('a follower requests the same only after several probes, so that the leader can act first', async () => {

@@ -1,6 +1,7 @@
-import { expect, expectTypeOf, test, vi } from 'vitest';
+import { eventually } from '@quorate/test-kit';
+import { describe, expect, expectTypeOf, test, vi } from 'vitest';
+import { FakeClock } from '../../node/test/fake-clock.js';
 import { inMemory } from '../../placement/in-memory.js';
-import { eventually } from '../../testing/eventually.js';
 import type { ReplicatedOptions } from '../definition.js';
 import { Replicated } from '../replicated.js';
 import { Cluster, open, statesOf, type TestReplica, untilReady } from '../test/cluster.js';
@@ -48,6 +49,13 @@ test('changed, added and removed actions leave the past as it is, also after a r
   await cluster.roll(Replicated({}, {}));
   const expected = { euros: 103, cents: 7 };
   expect(await statesOf(await cluster.roll(First))).toEqual([expected, expected, expected]);
+});
+
+test('a retry with the same key fails with key-reused once its action has been renamed', async () => {
+  const cluster = new Cluster('a');
+  await (await cluster.start('a', new First())).state.withKey('k').pay(1);
+  const { state } = await cluster.start('a', new (Replicated(withEuros, { charge: pay }))());
+  await expect(state.withKey('k').charge(1)).rejects.toMatchObject({ code: 'key-reused' });
 });
 
 test('each migration runs once in the cluster, in order, and older programs keep working', async () => {
@@ -100,6 +108,39 @@ test('a new cluster starts from the initial state and runs no migration, but sto
   expect(migrate).not.toHaveBeenCalled();
 });
 
+describe.each(['a new cluster', 'an existing cluster'])('in %s', (origin) => {
+  const releaseWith = (stops: readonly boolean[]) =>
+    migrating(
+      Object.fromEntries(
+        stops.map((stopsOlderPrograms, i) => [i + 1, { migrate: toCents, stopsOlderPrograms }]),
+      ),
+    );
+
+  test.each([
+    { stops: [true, false], served: [1, 2] },
+    { stops: [false, true], served: [2] },
+    { stops: [true, true], served: [2] },
+    { stops: [false, false], served: [0, 1, 2] },
+  ])(
+    'after migrations with stopsOlderPrograms $stops, only releases with $served migrations work',
+    async ({ stops, served }) => {
+      const cluster = new Cluster('a');
+      if (origin === 'an existing cluster') await statesOf(await cluster.startAll(First));
+      await statesOf(await cluster.startAll(releaseWith(stops)));
+      for (const count of [0, 1, 2]) {
+        const { state } = await cluster.start('a', new (releaseWith(stops.slice(0, count)))());
+        const expected = served.includes(count)
+          ? { status: 'fulfilled' }
+          : { reason: { code: 'older-program' } };
+        expect(await Promise.allSettled([state.payCents(1), state.read(() => 0)])).toMatchObject([
+          expected,
+          expected,
+        ]);
+      }
+    },
+  );
+});
+
 test.each<[string, (state: Account) => unknown]>([
   ['on purpose', (state) => (toCents(state), expect.fail('on purpose'))],
   ['Change the state in place', (state) => ({ cents: state.euros })],
@@ -117,6 +158,41 @@ test.each<[string, (state: Account) => unknown]>([
   expect(await statesOf([await start(new (migrating({ 1: toCents }))())])).toEqual([
     { cents: 500 },
   ]);
+});
+
+test('a failed migration is retried after 10 seconds, and only if the state has changed', async () => {
+  expectWarnings();
+  const [cluster, clock] = [new Cluster('a', 'b'), new FakeClock()];
+  const start = <T extends TestReplica['state']>(id: string, state: T) =>
+    open(state, {
+      ...cluster.optionsOf(id),
+      clock,
+      timing: { heartbeatMs: 250, electionMs: [1000, 2000] },
+    });
+  // The network in memory connects in real time.
+  const passUntil = (check: () => void) => eventually(() => clock.pass(1000).then(check));
+  const [replaced, older] = await Promise.all([start('a', new First()), start('b', new First())]);
+  await passUntil(() =>
+    expect([replaced.node.unreadiness, older.node.unreadiness]).toEqual([null, null]),
+  );
+  await clock.meanwhile(older.state.pay(5));
+  await clock.meanwhile(replaced.node.close());
+  const attempts: number[] = [];
+  const needsSeven = (state: Account) => {
+    attempts.push(clock.now());
+    expect(state.euros).toBe(7);
+  };
+  const { node } = await start('a', new (migrating({ 1: needsSeven }))());
+  await passUntil(() => expect(attempts).not.toEqual([]));
+  await clock.pass(30_000);
+  expect(attempts).toHaveLength(1);
+
+  await clock.meanwhile(older.state.pay(1));
+  await passUntil(() => expect(attempts).toHaveLength(2));
+  await clock.meanwhile(older.state.pay(1));
+  await clock.pass(12_000);
+  expect(node.unreadiness).toBeNull();
+  expect(attempts[2]! - attempts[1]!).toBeGreaterThanOrEqual(10_000);
 });
 
 test('a failed migration advises no rollback to a release that an earlier one has stopped', async () => {

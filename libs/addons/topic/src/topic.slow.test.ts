@@ -2,6 +2,8 @@ import { Client, QuorateError, type Transaction } from '@quorate/client';
 import { embed } from '@quorate/embed';
 import { eventually } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
+import { hourMs, hoursOf } from '@quorate/test-kit/hours';
+import { all } from '@quorate/test-kit/promises';
 import { warnings } from '@quorate/test-kit/warnings';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { topic } from './index.js';
@@ -38,15 +40,15 @@ describe.each([
         publishers.flatMap((one, p) => [one.publish([p, round]), one.publish([p, round + 1])]),
       );
     }
-    const all = await take(news, start, 12);
+    const events = await take(news, start, 12);
     expect(new Set((await batchesOf(db)).map(({ index }) => index)).size).toBe(7);
     for (const p of numbers(3)) {
-      const own = all.map(contentOf).filter((data) => (data as number[])[0] === p);
+      const own = events.map(contentOf).filter((data) => (data as number[])[0] === p);
       expect(own).toEqual(numbers(4).map((i) => [p, i]));
     }
     await prepare(db);
-    for (const [i, { cursor }] of all.slice(0, -1).entries()) {
-      expect(await take(news, cursor, 11 - i)).toEqual(all.slice(i + 1));
+    for (const [i, { cursor }] of events.slice(0, -1).entries()) {
+      expect(await take(news, cursor, 11 - i)).toEqual(events.slice(i + 1));
     }
   });
 
@@ -129,6 +131,19 @@ describe('a subscriber', () => {
       .mockRejectedValueOnce(new QuorateError('timeout', 'No answer.', { retryable: true }))
       .mockImplementation(async (key) => (key === expired ? null : getEntry(key)));
     expect(await read(news, start, 3)).toEqual(['a', 'missed', 'c']);
+  });
+
+  it('reports an outage while it catches up to onDisconnect', async () => {
+    const db = newClient();
+    const news = topic(db, 'news');
+    await news.publish('a');
+    const outage = new QuorateError('timeout', 'No answer.', { retryable: true });
+    vi.spyOn(db, 'getEntry').mockRejectedValueOnce(outage);
+    const onDisconnect = vi.fn();
+    const events = news.subscribe({ from: 'oldest', onDisconnect });
+    expect((await events.next()).value).toMatchObject({ data: 'a' });
+    await events.return();
+    expect(onDisconnect.mock.calls).toEqual([[outage]]);
   });
 
   it('from the oldest gets all kept messages, also those of version 0.3, and has missed nothing', async () => {
@@ -214,18 +229,24 @@ describe('publish', () => {
     expect(await batchesOf(db)).toHaveLength(2);
   });
 
-  it('never applies a message with the outcome unknown after a later one', async () => {
+  it.each<[QuorateError['outcome'][]]>([
+    [['unknown']],
+    [['unknown', 'unknown']],
+    [['unknown', 'not-applied']],
+    [['not-applied', 'unknown']],
+  ])('never applies a message with the outcome unknown after a later one: %j', async (outcomes) => {
     const db = newClient();
     const news = topic(db, 'news');
     const start = await news.cursor();
     const late: Transaction[] = [];
-    const hold = (transaction: Transaction) => {
-      late.push(transaction);
-      return Promise.reject(new QuorateError('timeout', 'No answer.', { outcome: 'unknown' }));
-    };
-    spyOnTransactions().mockImplementationOnce(hold).mockImplementationOnce(hold);
-    await expect(news.publish('late')).rejects.toMatchObject({ outcome: 'unknown' });
-    await expect(news.publish('late too')).rejects.toMatchObject({ outcome: 'unknown' });
+    const txn = spyOnTransactions();
+    for (const outcome of outcomes) {
+      txn.mockImplementationOnce((transaction) => {
+        if (outcome === 'unknown') late.push(transaction);
+        return Promise.reject(new QuorateError('timeout', 'No answer.', { outcome }));
+      });
+      await expect(news.publish('failed')).rejects.toMatchObject({ outcome });
+    }
     await news.publish('a');
     for (const transaction of late) await db.txn(transaction);
     await news.publish('b');
@@ -253,6 +274,23 @@ describe('publish', () => {
     await db.close();
     expect(await codes).toEqual([...numbers(17).map(() => undefined), 'overloaded']);
     await expect(news.publish('late')).rejects.toMatchObject({ code: 'closed' });
+  });
+
+  it.each([
+    ['100,000 messages', 100_000, 0],
+    ['64 MiB of large messages', 4, new Uint8Array(2 ** 24)],
+  ])('rejects a message as overloaded while %s are pending', async (_, count, message) => {
+    const news = topic(newClient(), 'news');
+    // Storing the messages would only take time.
+    spyOnTransactions().mockRejectedValue(new QuorateError('no-leader', 'No leader.'));
+    const set = vi
+      .spyOn(Client.prototype, 'set')
+      .mockRejectedValue(new QuorateError('no-leader', 'No leader.'));
+    onTestFinished(() => set.mockRestore());
+    const codes = await Promise.all(
+      numbers(count + 1).map(() => news.publish(message).catch(codeOf)),
+    );
+    expect(codes.indexOf('overloaded')).toBe(count);
   });
 
   it("fails within the client's time limit behind a stuck batch, and is then not sent", async () => {
@@ -286,6 +324,50 @@ describe('publish', () => {
     });
     await news.publish('small');
     expect(await read(news, start, 1)).toEqual(['small']);
+  });
+});
+
+describe('retention', () => {
+  /** The remaining hours of each key in a folder of the topic. */
+  const hoursIn = async (db: Client, folder: string) =>
+    (await all(db.list(`topics/news/v1/${folder}`))).map(({ ttlMs }) => ttlMs && hoursOf(ttlMs));
+
+  it('lasts 60 seconds by default', async () => {
+    const txn = spyOnTransactions();
+    await topic(newClient(), 'news').publish('a');
+    expect(txn.mock.calls[0]?.[0].else?.[0]).toMatchObject({ value: '["a"]', ttlMs: 60_000 });
+  });
+
+  it.each([
+    ['small', 'text', []],
+    ['large', new Uint8Array(600_000), [5, 5]],
+  ])('lasts keepMs for all keys of a %s message', async (_, message, parts) => {
+    const db = newClient();
+    await topic(db, 'news', { keepMs: 5 * hourMs }).publish(message);
+    expect([await hoursIn(db, 'messages/'), await hoursIn(db, 'parts/')]).toEqual([[5], parts]);
+  });
+
+  it.each([
+    [1, 5],
+    [5, 1],
+  ])('lasts the longer time for a batch with a keepMs of %i and %i hours', async (...hours) => {
+    const db = newClient();
+    await Promise.all(hours.map((n) => topic(db, 'news', { keepMs: n * hourMs }).publish(n)));
+    expect(await hoursIn(db, 'messages/')).toEqual([5]);
+  });
+
+  it('ends for every key except the counter, also after an unknown outcome', async () => {
+    const db = newClient();
+    const news = topic(db, 'news', { keepMs: hourMs });
+    spyOnTransactions().mockRejectedValueOnce(
+      new QuorateError('timeout', 'No answer.', { outcome: 'unknown' }),
+    );
+    await expect(news.publish(new Uint8Array(600_000))).rejects.toMatchObject({
+      outcome: 'unknown',
+    });
+    await news.publish('a');
+    const lasting = (await all(db.list())).filter(({ ttlMs }) => ttlMs === undefined);
+    expect(lasting.map(({ key }) => key)).toEqual(['topics/news/v1/count']);
   });
 });
 

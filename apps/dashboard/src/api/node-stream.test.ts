@@ -40,6 +40,7 @@ function listen(url: string) {
     { id: 'n1', url },
     {
       cursor: () => log.of('n1').cursor,
+      keySubscriber: () => undefined,
       onLink: (link) => heard.links.push(link),
       onFrame: (one) => heard.frames.push(one),
       onEvents: (batch: EventBatch) => log.of('n1').accept(batch),

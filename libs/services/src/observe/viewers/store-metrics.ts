@@ -6,7 +6,7 @@ import type { WatchHub } from '../../watch/watch-hub.js';
 /** As in a sample, but the refusals are totals. */
 export type StoreMetrics = NonNullable<MetricsSample['store']>;
 
-/** A simulated node has no budget, and may have no watches. */
+/** A simulated node has no budget and no watches. */
 export function storeMetrics(
   { store, counts }: KvStateMachine,
   watches?: WatchHub,

@@ -3,7 +3,7 @@ import { chooseNode } from '../logic/choose-node.js';
 import { LiveStore, provideLiveStore } from './live-store.svelte.js';
 
 /**
- * Provides a store for a notice that any page may show: it opens no watch. Call it while a component is created.
+ * Provides a store for a notice that any page may show: it subscribes to no keys. Call it while a component is created.
  * @returns the revision for its reads, which changes at most once in `everyMs`
  */
 export function provideQuietStore(everyMs = 10_000): () => number {

@@ -1,6 +1,12 @@
 import { resolve } from 'node:path';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { readOptions } from './options.js';
+
+// The shell may have a real token, which a failed comparison would print.
+beforeEach(() => {
+  vi.stubEnv('QUORATE_TOKEN', undefined);
+  return () => vi.unstubAllEnvs();
+});
 
 it('returns the defaults without arguments', () => {
   expect(readOptions([])).toEqual({

@@ -31,6 +31,22 @@ jobs:
       # It installs the dependencies, and runs `npm test` and `npm run test:all`.
       - run: .ci/run
 
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 45
+    # macOS is untested, so a failure does not fail the workflow.
+    continue-on-error: true
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: lts/*
+          cache: npm
+      # It installs the dependencies and a browser.
+      - run: npm test
+
   # The other tests need a POSIX system.
   windows:
     runs-on: windows-latest

@@ -48,6 +48,13 @@ test('a write names the entry that has written it', async () => {
   await screen.findByText('Committed at index 2.');
 });
 
+test('the result of a read names its key, also after another key was entered', async () => {
+  await form();
+  await read();
+  await fireEvent.input(screen.getByLabelText('Key'), { target: { value: 'size' } });
+  expect(screen.getByText('old').parentElement?.textContent).toMatch(/^\s*Read k\s+old\s/);
+});
+
 test('a write to a key that exists and was not read asks first, also if it is sent twice', async () => {
   const store = await form();
   for (const value of ['first', 'second']) {
@@ -84,7 +91,8 @@ test('Delete says that a key does not exist, and the key of a queue has a warnin
   await fireEvent.input(screen.getByLabelText('Key'), { target: { value: 'queues/a/v1/bell' } });
   expect(screen.queryByRole('link', { name: 'Jobs' })).not.toBeNull();
   await fireEvent.click(screen.getByText('Delete'));
-  await screen.findByText('There is no such key.');
+  const result = await screen.findByText('There is no such key.');
+  expect(result.parentElement?.textContent).toContain('Delete queues/a/v1/bell');
 });
 
 /** Holds back all requests to the first node that gets one, until the returned function is called. */

@@ -43,6 +43,18 @@ test('a dashboard that can start no nodes asks only for an address', () => {
   open({ runsElsewhere: true });
   expect(screen.queryAllByRole('radio')).toEqual([]);
   expect(screen.getByLabelText(/^Peer address/)).toBeTruthy();
+  expect(screen.queryByText(/QUORATE_CHAOS/)).toBeNull();
+});
+
+test('the example node can be killed and restarted, and the suggested address is the one that it announces', async () => {
+  open();
+  await fireEvent.click(screen.getByRole('radio', { name: 'Join a running node' }));
+  expect(screen.getByText(/npx quorate node$/).textContent).toMatch(
+    /RAFT_SERVER_PORT=9020 .*QUORATE_CHAOS=on /,
+  );
+  expect(screen.getByLabelText<HTMLInputElement>(/^Peer address/).placeholder).toBe(
+    '127.0.0.1:9020',
+  );
 });
 
 test.each([

@@ -170,6 +170,13 @@ test('without a cluster one node can be bootstrapped, and Join says that this co
   expect(button('Join a node').title).toBe('Bootstrap a cluster first.');
 });
 
+test('nodes that wait for their initial members offer no Bootstrap, and Join does not ask for it', () => {
+  const waiting = (id: string) => ({ words: { ...blank(id), awaited: 'n4 does not respond.' } });
+  show({ n1: waiting('n1'), n2: waiting('n2'), n3: waiting('n3') });
+  expect(screen.queryAllByRole('button', { name: /^Bootstrap/ })).toEqual([]);
+  expect(button('Join a node').title).toBe('No member is up.');
+});
+
 test('while the page shows the past nothing can be changed', () => {
   const services = servicesSeeing(observed());
   services.playhead.seek(now - 5_000);

@@ -12,6 +12,7 @@ import {
 } from '../../../test/fixtures.js';
 import { now, observed, observedHistory, type Seen } from '../../../test/observed.js';
 import { verdictSaid } from '../../../test/said.js';
+import { Story } from '../../../test/story.js';
 import { History } from '../history.js';
 
 const dead = (id: string) => ({ process: process(id, killed), ageMs: 5_000 });
@@ -128,6 +129,14 @@ test('a voter that only the leader hears counts as working, with advice only if 
   expect(verdictSaid(history.viewAt(now)).reasons.at(-1)).toContain('QUORATE_ALLOWED_ORIGINS');
 });
 
+test('a voter that stops reporting is said to work only when the leader has heard it since', () => {
+  const reasonsAfter = (ageMs: number) =>
+    verdictSaid(observed({ n3: { ageMs } })).reasons.join(' ');
+  expect(reasonsAfter(2_001)).not.toContain('n3 works');
+  expect(reasonsAfter(4_000)).not.toContain('n3 works');
+  expect(reasonsAfter(4_001)).toContain('n3 works, but does not report to this page.');
+});
+
 test('a voter without a server is no fault while the leader hears it, and never counts as starting', () => {
   const members = [member('n1'), member('n2'), { ...member('n3'), url: null }];
   const history = new History();
@@ -235,6 +244,14 @@ test('blank nodes with a list of initial members say what they wait for, and ask
   const awaited = 'All initial members respond, and n1 bootstraps the cluster.';
   const [n1, n2, n3] = three.map(({ id }) => ({ words: { ...blank(id), awaited } }));
   expect(verdictSaid(observed({ n1: n1!, n2: n2!, n3: n3! })).reasons).toEqual([awaited]);
+});
+
+test('a node says what it waits for only three seconds after its start', () => {
+  const awaited = 'n2 and n3 do not respond.';
+  const verdictAfter = (ms: number) =>
+    verdictSaid(new Story({ ...blank('n1'), awaited }).happens(ms, 'n1', 'started').view);
+  expect(verdictAfter(2_999)).toMatchObject({ headline: 'The nodes are starting…', reasons: [] });
+  expect(verdictAfter(3_000)).toMatchObject({ headline: 'No cluster yet.', reasons: [awaited] });
 });
 
 test('before the list of nodes arrives, the status names no server, because the playground has none', () => {

@@ -14,7 +14,7 @@ async function startReplay(name: string | RegExp = 'Replay the election') {
   renderWith(services, EventFeed, {});
   await fireEvent.click(screen.getByRole('button', { name }));
   await screen.findByRole('region', { name: 'Replay' }, { timeout: 60_000 });
-  return services.playhead;
+  return { playhead: services.playhead, history };
 }
 
 const currentStep = () => screen.queryByRole('listitem', { current: 'step' })?.textContent;
@@ -22,7 +22,7 @@ const currentStep = () => screen.queryByRole('listitem', { current: 'step' })?.t
 test.each([['Replay the election'], [/^Replay the election of term \d$/]])(
   '%s shows each step for long enough to read its caption, and returns to live',
   async (name) => {
-    const playhead = await startReplay(name);
+    const { playhead } = await startReplay(name);
     const words = playhead.replay!.steps.map(({ text }) => text.split(' ').length);
     const shownMs = new Map<string | undefined, number>();
     for (let ms = 0; !playhead.isLive && ms < 30_000; ms += 100) {
@@ -48,7 +48,7 @@ test('the status line offers no replay while there is no leader', async () => {
 });
 
 test('a click on a step pauses the replay there, and choosing a time ends it', async () => {
-  const playhead = await startReplay();
+  const { playhead } = await startReplay();
   await fireEvent.click(screen.getByRole('button', { name: /Majority/ }));
   flushSync(() => playhead.advance(60_000));
   expect(screen.getByRole('heading', { level: 1 }).textContent).toMatch(/^2 of 3 votes/);
@@ -56,4 +56,11 @@ test('a click on a step pauses the replay there, and choosing a time ends it', a
   expect(playhead.playing).toBe(true);
   flushSync(() => playhead.seek(0));
   expect([currentStep(), playhead.speed]).toEqual([undefined, 1]);
+});
+
+test('a click on First commit shows a leader that has committed its entry', async () => {
+  const { playhead, history } = await startReplay();
+  await fireEvent.click(screen.getByRole('button', { name: /First commit/ }));
+  const { status } = history.viewAt(playhead.time).nodes.find(({ leads }) => leads)!;
+  expect([currentStep(), status?.commitIndex]).toEqual(['5First commit', status!.lastIndex]);
 });

@@ -100,6 +100,25 @@ test('the editor of a link plans effect, amount and direction', async () => {
   expect(services.router.params.effect).toBe('loss:35');
 });
 
+test('the proposed network fault goes from the leader to a node that is up', async () => {
+  const { router } = await show('', {
+    n1: { process: process('n1', killed) },
+    n2: { words: status('n2', { ...open, leader: { ...status('n2').leader!, id: 'n3' } }) },
+    n3: { words: leading('n3', open) },
+  });
+  await fireEvent.click(button('Inject a network fault'));
+  router.moved();
+  expect(router.params).toEqual({ link: 'n3>n2', effect: 'cut' });
+});
+
+test.each([
+  ['link=n1>n2&effect=cut', 'n1 leads now and keeps its quorum. Writes continue.'],
+  ['side=n1', /steps down\. n2 and n3 reach a quorum of 2: one of them will lead/],
+])('the preview of %s announces an election only if the leader is cut off', async (query, text) => {
+  await show(query);
+  expect(plan().getByText(text)).toBeTruthy();
+});
+
 test('a new fault replaces the earlier one of its link after it is in force', async () => {
   await show('link=n1>n2&effect=delay:200', {
     n1: { words: leading('n1', { faults: [fault(), fault({ id: 'f2', peer: 'n3' })] }) },

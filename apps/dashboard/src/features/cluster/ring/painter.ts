@@ -5,7 +5,7 @@ import type { Pen } from '../../../ui/pen.js';
 import type { Point } from './layout.js';
 import type { Sprite } from './sprites.js';
 
-/** @param label null for a dot instead of an arrow, when time is too fast to read */
+/** @param label null for a dot instead of an arrow, when time is too fast to read or the label has no space */
 export function paintMessage(
   pen: Pen,
   { x, y, message, isLost }: Sprite & Point,
@@ -34,6 +34,17 @@ function paintDot({ context, palette }: Pen, message: TracedMessage): void {
   context.arc(0, 0, kindOf(message) === 'heartbeat' ? 3 : 5.5, 0, 2 * Math.PI);
   context.fill();
   context.stroke();
+  // The colours of some terms are close to red.
+  if (isPositive(message) === false) context.strokeRect(-3, 0, 6, 0);
+}
+
+/** Half the height of a label, px. */
+export const halfHeight = 8;
+
+/** Also sets the font of labels. */
+export function halfWidthOf({ context }: Pen, label: string): number {
+  context.font = '600 11px system-ui, sans-serif';
+  return context.measureText(label).width / 2 + 5;
 }
 
 /** An upright label with a tip that points to the receiver. An answer is hollow. */
@@ -41,9 +52,8 @@ function paintArrow(pen: Pen, message: TracedMessage, name: string, angle: numbe
   const { context, palette, width } = pen;
   // On a phone, the names of all heartbeats would hide the other messages.
   const label = message.type === 'heartbeat' && width < 500 ? '♥' : name;
-  context.font = '600 11px system-ui, sans-serif';
   context.textAlign = 'center';
-  const [halfWidth, halfHeight] = [context.measureText(label).width / 2 + 5, 8];
+  const halfWidth = halfWidthOf(pen, label);
   const toEdge = Math.min(
     halfWidth / Math.abs(Math.cos(angle)),
     halfHeight / Math.abs(Math.sin(angle)),

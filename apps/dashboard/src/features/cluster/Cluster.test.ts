@@ -66,6 +66,15 @@ test('the actions are those of the leader until another node is clicked', async 
   expect(selected().getByRole('button', { name: 'Kill n3' })).toBeTruthy();
 });
 
+test('the actions on the cluster are not in the card of the selected node', () => {
+  show();
+  const [kill, join, write] = ['Kill n1', 'Join a node', 'Write'].map((name) =>
+    button(name).closest('.card'),
+  );
+  expect(write).toBe(join);
+  expect(kill).not.toBe(join);
+});
+
 test('a paused ring has a button for each message, which opens its fields and its result', async () => {
   const services = show();
   renderWith(services, Inspector, {});

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import type { Cluster } from '../support/cluster.js';
 import { Dashboard } from '../support/dashboard.js';
 import { ClusterPage } from '../support/pages/cluster.js';
-import { pauseAt } from '../support/pages/replay.js';
+import { pauseAt, replayElection } from '../support/pages/replay.js';
 import { expect, ownClusterTest as test } from '../support/test.js';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -44,7 +44,7 @@ async function expectTrueFailover(dashboard: Dashboard, cluster: Cluster): Promi
   const killedAt = await timeOf(page, `${killed} was killed; ${winner} elected`);
   expect(Math.abs(killedAt - before)).toBeLessThan(hour / 2);
 
-  await first.button('Replay the election').last().click();
+  await replayElection(page, winner);
   const leaders = first.ring.getByRole('button', { name: /^n\d, Leader/ });
   await pauseAt(page, 'Leader lost');
   await expect(leaders).toHaveCount(0);

@@ -6,7 +6,7 @@ import { Dashboard } from '../support/dashboard.js';
 import { ownPrograms } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
 import { ClusterPage } from '../support/pages/cluster.js';
-import { pauseAt, replayOn } from '../support/pages/replay.js';
+import { pauseAt, replayElection, replayOn } from '../support/pages/replay.js';
 
 const { newFolder, start } = ownPrograms();
 const quorate = join(root, 'apps/cli/bin/quorate.js');
@@ -78,7 +78,7 @@ test('nodes that were started by hand are bootstrapped, joined, restarted and ki
   const winner = await dashboard.leaderAfter('n1');
   await expect(dashboard.main).toContainText('n2 and n3 lost their connections to n1');
 
-  await cluster.button('Replay the election').click();
+  await replayElection(page, winner);
   // Each step changes the status, so that no check passes on the previous step's view.
   for (const [step, health] of [
     ['Leader lost', 'No leader'],

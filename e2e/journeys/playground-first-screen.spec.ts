@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { Dashboard } from '../support/dashboard.js';
 import { pageTest as test } from '../support/page-test.js';
 import { button } from '../support/pages/lessons.js';
-import { replayOn, watchReplayOfKill } from '../support/pages/replay.js';
+import { replayElection, replayOn, watchReplayOfKill } from '../support/pages/replay.js';
 import { StaticServer } from '../support/static-server.js';
 
 let server: StaticServer;
@@ -29,13 +29,7 @@ test('the playground replays an election with captions, and time runs afterwards
   const playground = await open(page);
   await button(page, 'Kill n1').click();
   const winner = await playground.leaderAfter('n1');
-  await expect(
-    page
-      .getByTestId('logs')
-      .getByTitle(/and applied/)
-      .filter({ hasText: /term [3-9]/ }),
-  ).toHaveCount(2);
-  await button(page, 'Replay the election').click();
+  await replayElection(page, winner);
   await watchReplayOfKill(page, 'n1', winner);
 
   await button(page, 'Stop time').click();

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { ClusterPage, screens } from '../support/pages/cluster.js';
-import { watchReplayOfKill } from '../support/pages/replay.js';
+import { replayElection, watchReplayOfKill } from '../support/pages/replay.js';
 import { expect, test } from '../support/test.js';
 
 // Drawing the messages takes more processor time than all else. The journey through a lesson has animations.
@@ -58,7 +58,8 @@ test('a visitor watches the nodes, joins one, writes keys, kills the leader, rep
   expect((await cluster.set(next, 'shape', 'round')).status).toBe(200);
 
   await expect(suggestion).toContainText('replay the election');
-  await clickInSight('Replay the election');
+  await expectInSight(first.button('Replay the election').last());
+  await replayElection(page, next);
   await watchReplayOfKill(page, leader, next);
   await expect(dashboard.keyForm.getByRole('textbox', { name: 'Key' })).toHaveValue('colour');
   await expect(suggestion).toContainText(`start ${leader}`);

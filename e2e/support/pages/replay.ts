@@ -3,6 +3,16 @@ import { ClusterPage } from './cluster.js';
 
 export const replayOn = (page: Page) => page.getByRole('region', { name: 'Replay' });
 
+/** Starts the replay once the page knows of the winner's first commit, because an earlier replay would lack that step. */
+export async function replayElection(page: Page, winner: string): Promise<void> {
+  const first = new ClusterPage(page);
+  await expect(first.node(winner)).toHaveAccessibleName(/Leader/);
+  const [term] = /term \d+/.exec((await first.caption(winner).textContent()) ?? '')!;
+  const applied = first.logs.locator(`[data-entry^="${winner}:"][title*="and applied"]`);
+  await expect(applied.last()).toContainText(term);
+  await first.button('Replay the election').last().click();
+}
+
 export async function pauseAt(page: Page, title: string): Promise<void> {
   const step = replayOn(page)
     .getByRole('listitem')

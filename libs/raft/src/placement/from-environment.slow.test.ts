@@ -1,7 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts, temporaryFolder } from '@quorate/test-kit';
-import { expect, onTestFinished, test } from 'vitest';
+import { warnings } from '@quorate/test-kit/warnings';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { Authority } from '../transport/test/certificates.js';
 import { n2, recorder, startN1 } from '../transport/test/wire.js';
 import { fromEnvironment } from './from-environment.js';
@@ -41,4 +42,36 @@ test.each([
   ['n1', "RAFT_TLS_ALLOWED_PEERS must be a list that matches this node's own id, n2"],
 ])('with RAFT_TLS_ALLOWED_PEERS=%j, n2 does not connect to n1', async (list, error) => {
   await expect(probeN1(list)).rejects.toThrow(error);
+});
+
+describe.each(['CERT', 'KEY', 'CA'] as const)('RAFT_TLS_%s_FILE', (changed) => {
+  async function warningsFor(change: (pem: string) => string) {
+    const { cert, key, ca } = await (await Authority.create('ca')).issue('n1');
+    const dir = temporaryFolder(onTestFinished);
+    const files = Object.entries({ CERT: cert, KEY: key, CA: ca }).map(([name, pem]) => {
+      writeFileSync(join(dir, name), name === changed ? change(String(pem)) : String(pem));
+      return [`RAFT_TLS_${name}_FILE`, join(dir, name)] as const;
+    });
+    const texts = warnings();
+    const member = { RAFT_NODE_ID: 'n1', RAFT_INITIAL_MEMBERS: 'n1=127.0.0.1:9000' };
+    fromEnvironment({ ...member, ...Object.fromEntries(files) });
+    return texts;
+  }
+
+  test('an empty file causes a warning that names only the variable', async () => {
+    expect(await warningsFor(() => '')).toEqual([
+      `RAFT_TLS_${changed}_FILE names an empty or invalid PEM file. Copy the file again, with LF or CRLF line endings, and restart the node.`,
+    ]);
+  });
+
+  test('a file with CR line endings is named', async () => {
+    const withCr = (pem: string) => pem.replaceAll('\n', '\r');
+    expect(await warningsFor(withCr)).toEqual([
+      expect.stringContaining(`RAFT_TLS_${changed}_FILE`),
+    ]);
+  });
+
+  test('a file with a BOM and CRLF line endings causes no warning', async () => {
+    expect(await warningsFor((pem) => `\uFEFF${pem.replaceAll('\n', '\r\n')}`)).toEqual([]);
+  });
 });

@@ -2,3 +2,8 @@
 export function separatePemBlocks(text: string): string {
   return text.replaceAll(/(-----END [\w ]+-----)\s*/g, '$1\n');
 }
+
+/** OpenSSL finds no block in a file whose lines end with CR alone. */
+export function hasPemBlock(text: string): boolean {
+  return /-----BEGIN .+-----[ \t\r]*\n/.test(text);
+}

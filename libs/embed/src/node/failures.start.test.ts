@@ -31,6 +31,16 @@ it('the message for a port in use names the port and its variable', async () => 
   expect(describeStartFailure(wrapped, raft)).toContain(`RAFT_SERVER_PORT=${port}`);
 });
 
+it.each([
+  ['n1=127.0.0.1:9000,n2=127.0.0.1:9001', true],
+  ['n1=127.0.0.1:9000', false],
+  [undefined, false],
+])('with the members %s, the message for a port in use names RAFT_NODE_ID: %s', (list, names) => {
+  const error = Object.assign(new Error('listen'), { code: 'EADDRINUSE', port: 9000 });
+  const message = describeStartFailure(error, readConfig({ RAFT_INITIAL_MEMBERS: list }, false));
+  expect(message.includes('RAFT_NODE_ID')).toBe(names);
+});
+
 it('the message for an address of another machine names the variable of the host', async () => {
   const error = await listenError(8000, '192.0.2.1');
   const config = readConfig({ HTTP_HOST: '192.0.2.1' }, false);

@@ -182,6 +182,13 @@ describe('the allowed peers', () => {
     expect(listOf('n1')).toBe('n1,n2');
   });
 
+  it('--retire alone names the incomplete lists of the remaining nodes only', async () => {
+    for (const id of ['n1', 'n2']) allow(id, 'n1,n2');
+    await init('--add=n3=c');
+    const { output } = await init('--retire=n2');
+    expect(output.match(/n\d(?=: RAFT_TLS_ALLOWED_PEERS)/g)).toEqual(['n1']);
+  });
+
   it('a lost node.env gets the list again', async () => {
     allow('n2', 'n1,n2');
     rmSync(pathOf('n1/node.env'));

@@ -54,6 +54,7 @@ it('--nodes gives a new node a free id if a member that was joined by hand has i
   await supervisor.end('SIGTERM');
 
   const { output } = await start('--nodes=2');
+  expect(output).toContain('Starting n1. ');
   expect(output).toContain('n2 is already a member, so the new node is n3.\nn3 has joined.');
   const { processes } = await list();
   expect(processes.map(({ id }) => id)).toEqual(['n1', 'n3']);

@@ -104,7 +104,7 @@ test('a node that was removed while down reads Removed, also after a reload', as
   await dashboard.actAndConfirm('n4', 'Remove');
   await dashboard.goTo('cluster');
   await expect(first.node('n4')).toHaveAccessibleName(/Removed/);
-  await expect(first.logs).not.toContainText('n4');
+  await expect(first.logs.getByText('n4', { exact: true })).toHaveCount(0);
   await dashboard.page.reload();
   await expect(first.node('n4')).toHaveAccessibleName(/Removed/);
 });

@@ -54,7 +54,12 @@ describe.each(['CERT', 'KEY', 'CA'] as const)('RAFT_TLS_%s_FILE', (changed) => {
     });
     const texts = warnings();
     const member = { RAFT_NODE_ID: 'n1', RAFT_INITIAL_MEMBERS: 'n1=127.0.0.1:9000' };
-    fromEnvironment({ ...member, ...Object.fromEntries(files) });
+    try {
+      fromEnvironment({ ...member, ...Object.fromEntries(files) });
+    } catch (error) {
+      // OpenSSL rejects an unreadable certificate or key, but names no file.
+      expect(String(error)).toContain('the TLS certificates are invalid');
+    }
     return texts;
   }
 

@@ -129,7 +129,9 @@ it('eventsource, a watch and a mirror resume without a gap when their node resta
     expect((await watch.next()).value).toMatchObject({ type: 'change', index });
   }
   for await (const keys of mirror) {
-    expect([...keys.values()].map(({ index }) => index)).toEqual(written.slice(0, keys.size));
+    // A mirror that resumes at the restarted node may get a reset, which has the keys in another order.
+    const indexes = Array.from({ length: keys.size }, (_, n) => keys.get(`run/${n}`)?.index);
+    expect(indexes).toEqual(written.slice(0, keys.size));
     if (keys.size === written.length) break;
   }
 });

@@ -197,6 +197,7 @@ it.each<[string, (db: Client) => Promise<unknown>]>([
   ['timeoutMs of get', (db) => db.get('a', { timeoutMs: '60000' } as never)],
   ['options of remove', (db) => Promise.all(['a', 'b'].map(db.remove.bind(db) as never))],
   ['options of get', (db) => Promise.all(['a', 'b'].map(db.get.bind(db) as never))],
+  ['onError of campaign', (db) => db.campaign('a', work, { onError: 'retry' } as never)],
   ['connect has no option ttl', () => connect('http://n1', { ttl: 60 } as never).close()],
   [
     'request has no option ttlMs',

@@ -44,6 +44,8 @@ function whyIgnored(call: CallName, name: string, options: Record<string, unknow
   if (value !== null && !hasType(value, type)) {
     const message = `The option ${name} of ${call} must be of the type ${nameOf(type)}, not ${tagOf(value)}.${awaitAdvice(value)}`;
     if (type === 'boolean' && knownOptions[call].kind === 'read') return message;
+    // Releases before 0.16 ignored this option, whatever its value.
+    if (name === 'onError') return message;
     if (type !== 'numeric' || typeof value !== 'string' || !(Number(value) >= 0)) refuse(message);
     warnOnce(`${message} The text is read as a number.`);
   }

@@ -59,7 +59,11 @@ describe.each(['npm 10', 'the installed npm'])('in a checkout with %s, `npx quor
     await using node = typed(
       `HTTP_SERVER_PORT=${port} RAFT_SERVER_PORT=${port + 1} RAFT_VOLUME_DIR='${home}/n1' RAFT_BOOTSTRAP=on npx quorate node`,
     );
-    await node.printed('listening');
+    // The node listens before it bootstraps its cluster.
+    await node.until(
+      'it is ready',
+      async () => (await fetch(`http://127.0.0.1:${port}/health/ready`)).ok,
+    );
     await outputOf(`cd libs/raft && QUORATE_URL=localhost:${port} npx quorate set a hello`);
     expect(await (await fetch(`http://127.0.0.1:${port}/get?key=a`)).text()).toBe('hello');
     expect(existsSync(join(clone, 'built'))).toBe(false);

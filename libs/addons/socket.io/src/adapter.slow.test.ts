@@ -67,7 +67,7 @@ describe('two servers', () => {
       async (local) => (await local.fetchSockets()).forEach((one) => one.join('new')),
       { rooms: ['old', 'new'] },
     ],
-  ])('limit io.local.%s to the sockets of the own server', async (_, call, change) => {
+  ])('limit io.local.%s to the sockets of the local server', async (_, call, change) => {
     const { a, b } = await twoReplicas();
     const [near, far] = [await Browser.at(a), await Browser.at(b)];
     for (const { io } of [a, b]) io.sockets.sockets.forEach((socket) => void socket.join('old'));

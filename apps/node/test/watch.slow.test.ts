@@ -129,9 +129,7 @@ it('eventsource, a watch and a mirror resume without a gap when their node resta
     expect((await watch.next()).value).toMatchObject({ type: 'change', index });
   }
   for await (const keys of mirror) {
-    // A mirror that resumes at the restarted node may get a reset, which has the keys in another order.
-    const indexes = Array.from({ length: keys.size }, (_, n) => keys.get(`run/${n}`)?.index);
-    expect(indexes).toEqual(written.slice(0, keys.size));
+    expect([...keys.values()].map(({ index }) => index)).toEqual(written.slice(0, keys.size));
     if (keys.size === written.length) break;
   }
 });
@@ -179,6 +177,22 @@ it.each([
     headers: { accept: 'text/event-stream' },
   });
   expect((await failure(answer, status)).message).toContain(message);
+});
+
+it('a restarted node resumes a watch from the entries that it has replayed', async () => {
+  await using own = await Cluster.start(HostedNode, 1);
+  const node = await own.settled();
+  const db = clientOf([node]);
+  await db.set('a', 'in the snapshot');
+  await node.saveBackup();
+  const { index: after } = await db.set('a', 'seen');
+  const { index } = await db.set('a', 'missed');
+  // This write stores the commit index of the others.
+  await db.set('b', '');
+  await node.stop();
+  await node.start();
+  const watch = db.watch('a', { after });
+  expect((await watch.next()).value).toMatchObject({ type: 'change', index });
 });
 
 it('a removal before a snapshot shows as a reset after a restart, and in a restored cluster', async () => {

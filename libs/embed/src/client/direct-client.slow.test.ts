@@ -2,9 +2,8 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { NodeStatus } from '@quorate/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { startServices } from '../node/start-services.js';
 import { directClient } from './direct-client.js';
-import { openCluster, openNode, settings } from './test/own-nodes.js';
+import { openCluster, openNode } from './test/own-nodes.js';
 
 // What this client shares with the one over HTTP is tested by client-*.test.ts in apps/node/test.
 
@@ -92,16 +91,6 @@ describe('the client in the process', () => {
     const refused = { code: 'needs-server', outcome: 'not-applied', retryable: false };
     await expect(db.request({ path: '/status' }, NodeStatus)).rejects.toMatchObject(refused);
     await expect(db.download({ path: '/backup' })).rejects.toMatchObject(refused);
-  });
-
-  it('gets a reset for a cursor from before the services were created', async () => {
-    const { db, node, store } = await open();
-    const { index: after } = await db.set('a', '1');
-    await db.set('a', '2');
-    const later = directClient(startServices(node, store, settings(node)));
-    const events = later.watch('a', { after });
-    expect((await events.next()).value).toMatchObject({ type: 'reset', reason: 'history-missing' });
-    await later.close();
   });
 
   it('ends its calls, watches, leases and locks when the node closes', async () => {

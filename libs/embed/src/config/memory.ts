@@ -59,8 +59,8 @@ export function logLimits({ bufferBytes }: MemoryPlan): Partial<Limits> {
   return { maxUncommittedBytes: bytes, snapshotBytes: bytes, snapshotPercent: 100 };
 }
 
-export function watchLimits({ bufferBytes }: MemoryPlan) {
-  return { historyBytes: Math.min(bufferBytes / 2, 32 * MIB) };
+export function historyBytes({ bufferBytes }: MemoryPlan): number {
+  return Math.min(bufferBytes / 2, 32 * MIB);
 }
 
 export function describeMemory({ total, heap }: Memory): string {

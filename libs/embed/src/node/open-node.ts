@@ -3,7 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { sizeText } from '@quorate/contract';
 import type { KvResult, KvStateMachine } from '@quorate/kv';
 import { type LocalIdentity, type Marks, RaftError, RaftNode } from '@quorate/raft';
+import { History } from '@quorate/services';
 import type { Config } from '../config/config.js';
+import { historyBytes } from '../config/memory.js';
 import { LastingWarnings } from '../log/lasting-warnings.js';
 import { logEvents } from '../log/log-events.js';
 import type { Log } from '../log/log.js';
@@ -49,6 +51,7 @@ export async function openNode(
   const { faults, ...placement } = placementOf(config, certificates);
   const quota = new HeapQuota(config.memory);
   machine.ownQuota = quota;
+  const history = new History(machine.store, historyBytes(config.memory));
   const opening = RaftNode.open({
     ...placement,
     ...settingsOf(config, server !== undefined),
@@ -66,7 +69,7 @@ export async function openNode(
   const warnings = new LastingWarnings(log);
   const health = new HealthWatch(node, volumeDir, warnings);
   const delays = new DelayWatch(node, volumeDir, warnings);
-  const services = startServices(node, machine.store, config, {
+  const services = startServices(node, machine.store, history, config, {
     faults,
     states: machine,
     warn: (text) => log.warn(text),

@@ -1,5 +1,5 @@
 import { KvStateMachine } from '@quorate/kv';
-import { Budget, type Watch, WatchHub, watchTickMs } from '@quorate/services';
+import { Budget, History, type Watch, WatchHub, watchTickMs } from '@quorate/services';
 import type { Process } from '../world/world.js';
 
 /** About 25 changes, so that watchers often resume near the oldest one. */
@@ -11,13 +11,13 @@ export class SimStore extends KvStateMachine {
   private process: Process | null = null;
   protected readonly hub = new WatchHub(
     this,
+    new History(this, historyBytes),
     {
       now: () => this.process?.lifetime.now ?? 0,
       soon: (task) => void this.process?.lifetime.setTimer(0, task),
       appliedIndex: () => this.process?.raft.marks.applied ?? 0,
     },
     new Budget(Infinity),
-    { historyBytes },
   );
 
   runsIn(process: Process): void {

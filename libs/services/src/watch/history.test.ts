@@ -1,4 +1,4 @@
-import { type StoreChange, toStored } from '@quorate/kv';
+import { KvStateMachine, type StoreChange, toStored } from '@quorate/kv';
 import { anyCharacter, fc, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
 import { History } from './history.js';
@@ -23,7 +23,7 @@ test.prop([
 ])(
   'the history returns each entry after its floor unchanged, and stays within its limit',
   (all, maxBytes, skipped) => {
-    const history = new History(maxBytes);
+    const history = new History(new KvStateMachine(), maxBytes);
     const entries = all.map((changes, i) => ({ index: 2 * i + 1, changes }));
     for (const { index, changes } of entries) history.applied(index, changes);
     expect(history.bytes).toBeLessThanOrEqual(maxBytes);

@@ -1,4 +1,10 @@
-import { type StoreChange, PackedEntries, type PastEntry, type StoreWatcher } from '@quorate/kv';
+import {
+  type KvStateMachine,
+  type StoreChange,
+  PackedEntries,
+  type PastEntry,
+  type StoreWatcher,
+} from '@quorate/kv';
 import { sizeOfAll } from './stream-memory.js';
 
 /** The history is packed and dropped in about this many blocks. */
@@ -13,14 +19,14 @@ export class History implements StoreWatcher {
   #latestBytes = 0;
   #bytes = 0;
   /** All changes after this index are kept. null after a snapshot, whose index the store does not know. */
-  #floor: number | null;
+  #floor: number | null = 0;
 
-  /** @param appliedIndex the changes up to it were made before this history began */
+  /** @param store has applied nothing yet, so the history also has the entries that a node replays while it opens */
   constructor(
+    store: Pick<KvStateMachine, 'watch'>,
     private readonly maxBytes: number,
-    appliedIndex = 0,
   ) {
-    this.#floor = appliedIndex;
+    store.watch(this);
   }
 
   get bytes(): number {

@@ -1,23 +1,21 @@
 import { KvStateMachine } from '@quorate/kv';
 import { inMemory, memoryNetwork, RaftNode, type RaftNodeOptions } from '@quorate/raft';
 import { realClock } from '@quorate/raft/internals';
+import { History } from '@quorate/services';
 import { vi } from 'vitest';
-import { memoryOfProcess, planMemory } from '../../config/memory.js';
+import { historyBytes, memoryOfProcess, planMemory } from '../../config/memory.js';
 import { type RunningServices, startServices } from '../../node/start-services.js';
-
-export const settings = (node: RaftNode<unknown>) => ({
-  timing: node.status.timing,
-  memory: planMemory(memoryOfProcess()),
-});
 
 /** The services of a node in memory, by default the only member of its cluster. */
 export async function openNode(
   options: Partial<RaftNodeOptions<never>> = {},
 ): Promise<RunningServices> {
   const store = new KvStateMachine();
+  const memory = planMemory(memoryOfProcess());
+  const history = new History(store, historyBytes(memory));
   const placement = { ...inMemory(), clock: realClock };
   const node = await RaftNode.open({ ...placement, ...options, stateMachine: store });
-  return startServices(node, store, settings(node));
+  return startServices(node, store, history, { timing: node.status.timing, memory });
 }
 
 /** Three voters in this process. */

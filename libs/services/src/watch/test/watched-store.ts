@@ -2,6 +2,7 @@ import { type Cursor, type Selection, WatchEvent } from '@quorate/contract';
 import { type KvCommand, KvStateMachine } from '@quorate/kv';
 import { appliedTo, text } from '@quorate/kv/test/machine';
 import { Budget } from '../../budget/budget.js';
+import { History } from '../history.js';
 import type { WatchSink } from '../sender.js';
 import { type Watch, WatchHub, type WatchLimits } from '../watch-hub.js';
 
@@ -45,12 +46,16 @@ export class WatchedStore {
   now = 0;
 
   constructor(
-    limits: Partial<WatchLimits> = {},
+    {
+      historyBytes = 32 * 1024 * 1024,
+      ...limits
+    }: Partial<WatchLimits> & { historyBytes?: number } = {},
     readonly budget = new Budget(64 * 1024 * 1024),
   ) {
     const soon = (task: () => void) => void this.tasks.push(task);
     this.hub = new WatchHub(
       this.machine,
+      new History(this.machine, historyBytes),
       { soon, now: () => this.now, appliedIndex: () => this.index },
       budget,
       limits,

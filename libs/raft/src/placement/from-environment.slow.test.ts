@@ -45,21 +45,20 @@ test.each([
 });
 
 describe.each(['CERT', 'KEY', 'CA'] as const)('RAFT_TLS_%s_FILE', (changed) => {
-  async function warningsFor(change: (pem: string) => string) {
+  async function environmentWith(change: (pem: string) => string) {
     const { cert, key, ca } = await (await Authority.create('ca')).issue('n1');
     const dir = temporaryFolder(onTestFinished);
     const files = Object.entries({ CERT: cert, KEY: key, CA: ca }).map(([name, pem]) => {
       writeFileSync(join(dir, name), name === changed ? change(String(pem)) : String(pem));
       return [`RAFT_TLS_${name}_FILE`, join(dir, name)] as const;
     });
-    const texts = warnings();
     const member = { RAFT_NODE_ID: 'n1', RAFT_INITIAL_MEMBERS: 'n1=127.0.0.1:9000' };
-    try {
-      fromEnvironment({ ...member, ...Object.fromEntries(files) });
-    } catch (error) {
-      // OpenSSL rejects an unreadable certificate or key, but names no file.
-      expect(String(error)).toContain('the TLS certificates are invalid');
-    }
+    return { ...member, ...Object.fromEntries(files) };
+  }
+
+  async function warningsFor(change: (pem: string) => string) {
+    const texts = warnings();
+    fromEnvironment(await environmentWith(change));
     return texts;
   }
 
@@ -69,11 +68,13 @@ describe.each(['CERT', 'KEY', 'CA'] as const)('RAFT_TLS_%s_FILE', (changed) => {
     ]);
   });
 
-  test('a file with CR line endings is named', async () => {
-    const withCr = (pem: string) => pem.replaceAll('\n', '\r');
-    expect(await warningsFor(withCr)).toEqual([
-      expect.stringContaining(`RAFT_TLS_${changed}_FILE`),
-    ]);
+  test('a file with CR line endings is named in a warning, and in the error if OpenSSL rejects it', async () => {
+    const environment = await environmentWith((pem) => pem.replaceAll('\n', '\r'));
+    const [texts, name] = [warnings(), `RAFT_TLS_${changed}_FILE`];
+    const read = () => fromEnvironment(environment);
+    if (changed === 'CA') read();
+    else expect(read).toThrow(`the TLS certificates are invalid: ${name}`);
+    expect(texts).toEqual([expect.stringContaining(name)]);
   });
 
   test('a file with a BOM and CRLF line endings causes no warning', async () => {

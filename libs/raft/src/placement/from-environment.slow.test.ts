@@ -68,14 +68,20 @@ describe.each(['CERT', 'KEY', 'CA'] as const)('RAFT_TLS_%s_FILE', (changed) => {
     ]);
   });
 
-  test('a file with CR line endings is named in a warning, and in the error if OpenSSL rejects it', async () => {
-    const environment = await environmentWith((pem) => pem.replaceAll('\n', '\r'));
-    const [texts, name] = [warnings(), `RAFT_TLS_${changed}_FILE`];
-    const read = () => fromEnvironment(environment);
-    if (changed === 'CA') read();
-    else expect(read).toThrow(`the TLS certificates are invalid: ${name}`);
-    expect(texts).toEqual([expect.stringContaining(name)]);
-  });
+  test.each<[string, (pem: string) => string]>([
+    ['CR line endings', (pem) => pem.replaceAll('\n', '\r')],
+    ['another kind of block', (pem) => pem.replaceAll(/CERTIFICATE|PRIVATE KEY/g, 'PUBLIC KEY')],
+  ])(
+    'a file with %s is named in a warning, and in the error if there is one',
+    async (_, change) => {
+      const environment = await environmentWith(change);
+      const [texts, name] = [warnings(), `RAFT_TLS_${changed}_FILE`];
+      const read = () => fromEnvironment(environment);
+      if (changed === 'CA') read();
+      else expect(read).toThrow(`the TLS certificates are invalid: ${name}`);
+      expect(texts).toEqual([expect.stringContaining(name)]);
+    },
+  );
 
   test('a file with a BOM and CRLF line endings causes no warning', async () => {
     expect(await warningsFor((pem) => `\uFEFF${pem.replaceAll('\n', '\r\n')}`)).toEqual([]);

@@ -4,6 +4,6 @@ export function separatePemBlocks(text: string): string {
 }
 
 /** OpenSSL finds no block in a file whose lines end with CR alone. */
-export function hasPemBlock(text: string): boolean {
-  return /-----BEGIN .+-----[ \t\r]*\n/.test(text);
+export function hasPemBlock(text: string, kind: 'CERTIFICATE' | 'PRIVATE KEY'): boolean {
+  return new RegExp(`-----BEGIN .*${kind}-----[ \\t\\r]*\\n`).test(text);
 }

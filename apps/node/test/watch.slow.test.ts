@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { connect } from '@quorate/client';
-import { WatchEvent } from '@quorate/contract';
+import { SnapshotTaken, WatchEvent } from '@quorate/contract';
 import { until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
@@ -179,20 +179,22 @@ it.each([
   expect((await failure(answer, status)).message).toContain(message);
 });
 
-it('a restarted node resumes a watch from the entries that it has replayed', async () => {
+it('a restarted node resumes a watch from the index of its snapshot', async () => {
   await using own = await Cluster.start(HostedNode, 1);
   const node = await own.settled();
   const db = clientOf([node]);
   await db.set('a', 'in the snapshot');
-  await node.saveBackup();
-  const { index: after } = await db.set('a', 'seen');
+  const { index: after } = await db.request({ method: 'POST', path: '/snapshot' }, SnapshotTaken);
+  // An entry without a change.
+  await db.remove('none');
   const { index } = await db.set('a', 'missed');
-  // This write stores the commit index of the others.
+  // This write stores the commit index, so that the node replays the others while it opens.
   await db.set('b', '');
   await node.stop();
   await node.start();
-  const watch = db.watch('a', { after });
-  expect((await watch.next()).value).toMatchObject({ type: 'change', index });
+  const first = async (cursor: number) => (await db.watch('a', { after: cursor }).next()).value;
+  expect(await first(after)).toMatchObject({ type: 'change', index });
+  expect(await first(after - 1)).toMatchObject({ type: 'reset' });
 });
 
 it('a removal before a snapshot shows as a reset after a restart, and in a restored cluster', async () => {

@@ -62,6 +62,7 @@ export async function openNode(
   logProgress(opening, machine.store, log, ended);
   // The services propose only commands of the store.
   const node = (await opening) as RaftNode<KvResult>;
+  history.startAt(node.status.snapshotIndex);
   machine.attach(node, { clock: placement.clock, timeoutMs });
   // Only a list that the user has set needs advice.
   const listed = config.isSupervised ? [] : config.initialMembers;

@@ -18,8 +18,9 @@ export class History implements StoreWatcher {
   #latest: PastEntry[] = [];
   #latestBytes = 0;
   #bytes = 0;
-  /** All changes after this index are kept. null after a snapshot, whose index the store does not know. */
-  #floor: number | null = 0;
+  /** All changes after this index were recorded. null after a snapshot, whose index the store does not know. */
+  #start: number | null = 0;
+  #lastDropped = 0;
 
   /** @param store has applied nothing yet, so the history also has the entries that a node replays while it opens */
   constructor(
@@ -35,11 +36,16 @@ export class History implements StoreWatcher {
 
   /** The lowest index after which all changes are kept. */
   floor(appliedIndex: number): number {
-    return (this.#floor ??= appliedIndex);
+    return Math.max((this.#start ??= appliedIndex), this.#lastDropped);
+  }
+
+  /** Sets the index of the snapshot that the store has restored, or 0 without one. */
+  startAt(snapshotIndex: number): void {
+    this.#start = snapshotIndex;
   }
 
   applied(index: number, changes: readonly StoreChange[]): void {
-    this.#floor ??= index - 1;
+    this.#start ??= index - 1;
     const bytes = sizeOfAll(changes);
     if (this.#latestBytes + bytes > this.maxBytes / BLOCKS) this.#packLatest();
     this.#latest.push({ index, changes });
@@ -53,7 +59,7 @@ export class History implements StoreWatcher {
     this.#latest = [];
     this.#latestBytes = 0;
     this.#bytes = 0;
-    this.#floor = null;
+    this.#start = null;
   }
 
   /** The kept entries after an index. Read them before the next entry is applied. */
@@ -78,7 +84,7 @@ export class History implements StoreWatcher {
       const oldest = this.#blocks.shift();
       if (oldest === undefined) return;
       this.#bytes -= oldest.bytes;
-      this.#floor = oldest.packed.lastIndex;
+      this.#lastDropped = oldest.packed.lastIndex;
     }
   }
 }

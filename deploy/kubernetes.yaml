@@ -85,7 +85,7 @@ spec:
                   matchLabels: { app: quorate }
       containers:
         - name: node
-          image: quorate-node:0.16.0
+          image: quorate-node:0.17.0
           env:
             - name: RAFT_NODE_ID
               valueFrom:

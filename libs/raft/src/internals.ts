@@ -97,4 +97,5 @@ export {
 export { machineOf, mapFailures, nameOf, refusalOf, releaseOnFailure } from './typed/replicated.js';
 export type { TypedMachine } from './typed/typed-machine.js';
 export type { TypedReplica } from './typed/typed-replica.js';
+export { checkOptions, type OptionNames } from './check-options.js';
 export { plainOptions } from './driver/validate-options.js';

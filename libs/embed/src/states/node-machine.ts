@@ -35,6 +35,7 @@ export class NodeMachine implements StateMachine<NodeResult> {
   /** An extension that both the store and the states need is a member of this class, which comes first. */
   readonly raftExtensions: RaftExtensions<NodeResult>;
   readonly hasImmutableResults = true;
+  readonly hasStableSnapshots = true;
   readonly store = new KvStateMachine();
   readonly features: readonly string[];
   /** The quota for which this node has room. It differs between members, so it must decide no result of a command. */

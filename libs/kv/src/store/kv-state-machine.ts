@@ -68,6 +68,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
   });
   /** A copy would encode every value that a transaction has read, on every node. */
   readonly hasImmutableResults = true;
+  readonly hasStableSnapshots = true;
   readonly lockWaits = new LockWaits();
   readonly recentEffects = new RecentEffects();
   /** Since this process started, for metrics. */

@@ -275,7 +275,7 @@ function quickAutopilot({ timing }: World): AutopilotOptions {
 function watchedLedger(
   ledger: Ledger,
   changed: () => void,
-): Required<Omit<StateMachine<Observation>, 'hasImmutableResults'>> {
+): Required<Omit<StateMachine<Observation>, 'hasImmutableResults' | 'hasStableSnapshots'>> {
   return {
     raftExtensions: ledger.hooks,
     apply: (command) => {

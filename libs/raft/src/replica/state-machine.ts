@@ -54,6 +54,12 @@ export interface StateMachine<Result> {
   readonly hasImmutableResults?: boolean;
 
   /**
+   * Promises that `snapshot` copies the state before its first chunk, so that later commands change no chunk. The node then applies
+   * commands while it reads the chunks. Without this promise, commands wait until it has read the last chunk.
+   */
+  readonly hasStableSnapshots?: boolean;
+
+  /**
    * Returns the current state in chunks of about 64 KiB. The node reads the first chunk immediately. It reads the others
    * later, and applies commands in between: these must not change any chunk. So a generator copies the state before
    * its first `yield`. This method cannot be async.

@@ -1,0 +1,42 @@
+import { refusal } from './errors.js';
+
+/** All options of a function. The compiler checks that the list is complete. Errors do not show the internal ones. */
+export type OptionNames<Options> = Readonly<Record<keyof Options, true | 'internal'>>;
+
+/**
+ * Every public function passes its options here, because an ignored option can lose an idempotency key or turn TLS off. An option
+ * that is `undefined` counts as left out.
+ * @param owner the function, or the option that contains these options
+ * @param advice what to do about an option that was removed, or that belongs elsewhere
+ * @throws RaftError `invalid-argument`
+ */
+export function checkOptions(
+  owner: string,
+  given: unknown,
+  known: Readonly<Record<string, true | 'internal'>>,
+  advice?: Readonly<Record<string, string>>,
+): void {
+  if (given === undefined) return;
+  if (typeof given !== 'object' || given === null) {
+    const message = `The options of ${owner} must be an object: { ${listOf(known)} }.`;
+    throw refusal('invalid-argument', message);
+  }
+  for (const name in given) {
+    if (Object.hasOwn(known, name) || Reflect.get(given, name) === undefined) continue;
+    const step =
+      advice && Object.hasOwn(advice, name) ? advice[name] : `Pass only ${listOf(known)}.`;
+    throw refusal('invalid-argument', `${owner} has no option ${name}. ${step}`);
+  }
+}
+
+/** The names of options that all have a default. */
+export function namesOf<Options extends object>(defaults: Options): OptionNames<Options> {
+  const names = Object.keys(defaults).map((name) => [name, true]);
+  return Object.fromEntries(names) as OptionNames<Options>;
+}
+
+function listOf(known: Readonly<Record<string, true | 'internal'>>): string {
+  return Object.keys(known)
+    .filter((name) => known[name] === true)
+    .join(', ');
+}

@@ -31,13 +31,6 @@ async function startOld(cluster: Cluster, id: string) {
   return { stock, node: cluster.track(node) };
 }
 
-function withOldCalls(stock: Stock): Stock {
-  const machine = machineOf(stock);
-  const features = machine.features.filter((name) => name !== 'typed-changes');
-  Object.defineProperty(machine, 'features', { value: features });
-  return stock;
-}
-
 test.each(['log', 'snapshot'])(
   'a state in a %s of replicate needs formerState once, and keeps its keys and claims',
   async (place) => {
@@ -173,46 +166,22 @@ test('a backup of replicate moves after it was restored', async () => {
   expect(await stock.add(1)).toBe(4);
 });
 
-test('a log with the calls of version 0.1 moves in the release that ends them', async () => {
-  const [cluster, before] = [new Cluster('a'), withOldCalls(new Stock())];
-  cluster.track(await replicate(before, await cluster.optionsOf('a')));
-  await before.withKey('k').add(3);
+test('a call log moves in the release that ends it', async () => {
+  const [cluster, before] = [new Cluster('a'), new Stock()];
+  Object.defineProperties(machineOf(before), {
+    features: { value: ['action:add'] },
+    checkProposal: { value: undefined },
+  });
+  const node = cluster.track(await replicate(before, await cluster.optionsOf('a')));
+  const options = { key: 'k', timeoutMs: 30_000 };
+  const initial = [['Object'], 4, 'items', ['Map'], 'count', 0, 0];
+  await node.propose(Buffer.from(JSON.stringify({ initial })), { timeoutMs: 30_000 });
+  await node.propose(Buffer.from('{"calls":[["add",3]]}'), options);
 
   await untilReady(await cluster.start('a', { stock: new Stock() }, moving));
   const stock = new Stock();
   await cluster.start('a', { stock });
   expect([await stock.withKey('k').add(3), await stock.add(1)]).toEqual([3, 4]);
-});
-
-test('a replica that a member of version 0.1 refuses names the cause and the cure', async () => {
-  const cluster = new Cluster('a', 'b');
-  // That version refuses a program without the features of all actions, and sends it nothing.
-  const message = 'the cluster uses features that the program of b lacks (action:add): upgrade b';
-  const startOlder = async (id: string) => {
-    const options = await cluster.optionsOf(id);
-    const { transport } = options;
-    const listen = transport.listen.bind(transport);
-    transport.listen = (handler) => {
-      handler.directory!.refusalOf = ({ features }) => {
-        if (features?.includes('action:add')) return null;
-        transport.send = () => undefined;
-        return { code: 'older-program', message };
-      };
-      return listen(handler);
-    };
-    const stock = withOldCalls(new Stock());
-    cluster.track(await replicate(stock, { ...options, timeoutMs: 30_000 }));
-    return stock;
-  };
-  const [, stock] = await Promise.all([startOlder('a'), startOlder('b')]);
-  await stock.add(1);
-
-  const refused = await cluster.start('b', { stock: new Stock() }, moving);
-  const cause = /b knows no leader: a rejects it, .*action:add.* First upgrade Quorate/;
-  await eventually(async () => {
-    expect(refused.node.unreadiness).toMatch(cause);
-    await expect(refused.node.barrier({ timeoutMs: 100 })).rejects.toThrow(cause);
-  });
 });
 
 test('a replica with another formerState stops, and continues with the right one', async () => {

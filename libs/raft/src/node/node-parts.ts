@@ -21,7 +21,7 @@ import type { CoreEvent } from '../core/event.js';
 import type { CoreOptions, Tuning } from '../core/options.js';
 import { RaftCore } from '../core/raft-core.js';
 import { RaftError } from '../errors.js';
-import { adviceBesideOldCalls, lacking, mustSupport } from '../replica/features.js';
+import { lacking, mustSupport } from '../replica/features.js';
 import { Replica } from '../replica/sessions/replica.js';
 import { Sessions } from './sessions/sessions.js';
 import { bounded } from '../driver/calls/bounded.js';
@@ -194,7 +194,7 @@ export class NodeParts<Result> {
       node: {
         awaited: () => this.bootstrapper.awaited ?? (core.isBlank ? identity.awaitedLog : null),
         conflict: () => this.claims.conflict,
-        refusal: () => this.refusal,
+        refusal: () => this.addresses.programRefusalBy(core.configuration.members),
         configured: (members) => {
           peers.configure(members, core.configuration);
           this.claims.configured();
@@ -305,13 +305,6 @@ export class NodeParts<Result> {
   close(): Promise<void> {
     this.shuttingDown ??= this.shutDown();
     return this.shuttingDown;
-  }
-
-  private get refusal(): string | null {
-    const { configuration } = this.core;
-    const reason = this.addresses.programRefusalBy(configuration.members);
-    if (reason === null) return null;
-    return `${reason} ${adviceBesideOldCalls(this.settings, configuration) ?? ''}`.trimEnd();
   }
 
   private async start({ stored, snapshot, olderTerm }: OpenedVolume): Promise<void> {

@@ -8,18 +8,17 @@ export type WithFeatures = Pick<Configuration, 'features'>;
 /** Typed state logs what its actions have changed. */
 export const changesFeature = 'typed-changes';
 
-/** Version 0.1 of typed state logged calls, so every member needed every action. */
-export function actionFeature(action: string): string {
-  return `action:${action}`;
+/** A cluster whose typed state began as a call log has a feature for each action. */
+export function isActionFeature(name: string): boolean {
+  return name.startsWith('action:');
 }
 
-/** The features that `wanted` has, and `given` lacks. `changesFeature` replaces the features of actions, so that a release can remove an action. */
+/** The features that `wanted` has, and `given` lacks. `changesFeature` replaces the features of actions, which no program lists. */
 export function lacking(
   { features: wanted = [] }: WithFeatures,
   { features: given = [] }: WithFeatures,
 ): readonly string[] {
-  const isReplaced = (name: string) =>
-    name.startsWith(actionFeature('')) && given.includes(changesFeature);
+  const isReplaced = (name: string) => isActionFeature(name) && given.includes(changesFeature);
   return wanted.filter((name) => !given.includes(name) && !isReplaced(name));
 }
 
@@ -46,17 +45,6 @@ export function whyTooOld(
   const names = lacking(cluster, program);
   if (names.length === 0) return null;
   return `the cluster uses features that the program of ${who} lacks (${names.join(', ')}): upgrade ${who}`;
-}
-
-/** Members of 0.1 do not know that `changesFeature` replaces the features of actions, so their advice to upgrade misleads. */
-export function adviceBesideOldCalls(program: WithFeatures, cluster: WithFeatures): string | null {
-  const { features = [] } = cluster;
-  if (!lacking(program, cluster).includes(changesFeature)) return null;
-  if (features.every((name) => program.features?.includes(name))) return null;
-  return (
-    'Members of Quorate 0.1 accept only a replica of replicate() or RaftModule.forRoot({ state }) with all their actions. ' +
-    'First upgrade Quorate on all replicas, in a release that changes nothing else. Use formerState in the next release.'
-  );
 }
 
 /** @throws CannotApplyError */

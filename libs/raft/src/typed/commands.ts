@@ -15,16 +15,16 @@ export type Header = { readonly from: NodeId } & (
     }
   /** The sender asks for a turn, or gives its turn away: see sending/change-sender.ts. */
   | { readonly type: 'ask' | 'pass' }
-  /** The only state of the log gets a name: see legacy/README.md. */
+  /** The only state of the log gets a name: see named/README.md. */
   | { readonly type: 'move' }
-  /** See legacy/README.md. */
+  /** See call-log/README.md. */
   | { readonly type: 'digest' | 'switch'; readonly digest: string }
 );
 
 /** Whether a command was accepted. `full` refuses a change for the quota. */
 export type Verdict = boolean | 'full';
 
-/** An idempotency key keeps a list with its answer, and so does a list of old calls. */
+/** An idempotency key keeps a list with its answer, and so does an entry of a call log. */
 export type TypedResult = Verdict | readonly EncodedResult[];
 
 /** See `RaftExtensions.resultBytes`. */

@@ -8,7 +8,7 @@ import { noParts, parseJson, type ReceivedParts } from './commands.js';
 import { StateSize } from './named/state-size.js';
 
 const chunkBytes = 64 * 1024;
-/** The first is written until the cluster logs changes, so that members of version 0.1 can read it. */
+/** The first is that of a call log. It has no history, and is written until the switch to changes. */
 const snapshotVersions = { withCalls: 1, withChanges: 2 } as const;
 
 /** What a state has from the moment at which its cluster logs changes. */

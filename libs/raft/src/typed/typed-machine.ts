@@ -1,7 +1,7 @@
 import type { Configuration } from '../core/configuration.js';
 import type { LogIndex } from '../core/entry.js';
 import { CannotApplyError, type RaftError, RefusedCommandError } from '../errors.js';
-import { actionFeature, changesFeature } from '../replica/features.js';
+import { changesFeature } from '../replica/features.js';
 import { onceFeature } from '../replica/sessions/claims.js';
 import { oncePerPeriodFeature } from '../replica/sessions/jobs.js';
 import type { KeyStore } from '../replica/sessions/keyed-results.js';
@@ -9,6 +9,7 @@ import type { Command, Restoration, StateMachine } from '../replica/state-machin
 import { copy } from '../values/copy.js';
 import { decode } from '../values/value-codec.js';
 import type { Fence } from './action-options.js';
+import { CallLog } from './call-log/call-log.js';
 import { decodeChange, reportsOf } from './changes/change.js';
 import {
   decodeCommand,
@@ -28,7 +29,6 @@ import { Listeners } from './listeners.js';
 import type { Costs } from './named/costs.js';
 import { type Quota, refusalBeforeSending } from './named/quota.js';
 import type { Growth } from './named/state-size.js';
-import { OldCalls } from '../legacy/index.js';
 import { noHistory, StoredState } from './stored-state.js';
 import { addNewFields, hasNewFields } from './upgrades/new-fields.js';
 
@@ -38,7 +38,7 @@ type ChangeHeader = Extract<Header, { type: 'change' }>;
 export interface MachineOwner {
   readonly unreadiness: string | null;
   applied(header: Header, isAccepted: boolean): void;
-  /** The state may need a migration now, or the switch from old calls. */
+  /** The state may need a migration now, or the switch that ends a call log. */
   changed(): void;
 }
 
@@ -54,11 +54,12 @@ export interface SharedLog extends Quota {
 export class TypedMachine implements StateMachine<TypedResult> {
   readonly raftExtensions = this;
   readonly hasImmutableResults = true;
-  readonly features: readonly string[];
+  readonly hasStableSnapshots = true;
+  readonly features: readonly string[] = [onceFeature, oncePerPeriodFeature, changesFeature];
   readonly checkProposal = mustBeOwn;
   readonly resultBytes = typedResultBytes;
   readonly stored: StoredState;
-  readonly oldCalls: OldCalls;
+  readonly callLog: CallLog;
   /** The node sets this. */
   keys?: Pick<KeyStore<TypedResult>, 'find' | 'keep'>;
   owner?: MachineOwner;
@@ -70,10 +71,8 @@ export class TypedMachine implements StateMachine<TypedResult> {
     readonly definition: Definition,
     readonly listeners = new Listeners(),
   ) {
-    const actions = Array.from(definition.actions.keys(), actionFeature);
-    this.features = [onceFeature, oncePerPeriodFeature, changesFeature, ...actions];
     this.stored = new StoredState(definition.initial);
-    this.oldCalls = new OldCalls(definition, this.stored, this.listeners);
+    this.callLog = new CallLog(definition, this.stored, this.listeners);
   }
 
   get history() {
@@ -108,14 +107,14 @@ export class TypedMachine implements StateMachine<TypedResult> {
   }
 
   configurationApplied({ features = [] }: Configuration): void {
-    this.oldCalls.areOver = features.includes(changesFeature);
+    this.callLog.hasEnded = features.includes(changesFeature);
     this.owner?.changed();
   }
 
   apply(command: Command): TypedResult {
     const decoded = decodeCommand(command.data);
-    if (decoded === null) return this.applyOldCommand(command);
-    const verdict = this.oldCalls.difference === null && this.accept(decoded, command);
+    if (decoded === null) return this.applyCalls(command);
+    const verdict = this.callLog.difference === null && this.accept(decoded, command);
     // A change that the quota has refused ends its sender's turn, too.
     this.owner?.applied(decoded.header, verdict !== false);
     return verdict;
@@ -155,19 +154,19 @@ export class TypedMachine implements StateMachine<TypedResult> {
 
   snapshot(): Generator<Uint8Array> {
     // A snapshot could replace the right state of another member.
-    if (this.oldCalls.difference !== null) throw new Error('the state of this replica differs');
+    if (this.callLog.difference !== null) throw new Error('the state of this replica differs');
     return this.stored.snapshot();
   }
 
   restore(isMeasured = false): Restoration {
     return this.stored.restore(() => {
-      this.oldCalls.difference = null;
+      this.callLog.difference = null;
       this.listeners.replaced();
     }, isMeasured);
   }
 
-  private applyOldCommand(command: Command): TypedResult {
-    const result = this.oldCalls.apply(command);
+  private applyCalls(command: Command): TypedResult {
+    const result = this.callLog.apply(command);
     if (result === null) {
       throw this.stored.fields === null
         ? new CannotApplyError('the log is that of another state machine. Use another directory')
@@ -183,7 +182,7 @@ export class TypedMachine implements StateMachine<TypedResult> {
         return this.receive(header, body, at);
       case 'digest':
       case 'switch':
-        this.oldCalls.compare(header, at.index);
+        this.callLog.compare(header, at.index);
         this.owner?.changed();
         return true;
       case 'ask':
@@ -196,7 +195,7 @@ export class TypedMachine implements StateMachine<TypedResult> {
   /** A change takes effect with its last part, if the state is still the one that it was made from. */
   private receive({ from, version, part }: ChangeHeader, body: Uint8Array, at: Command): Verdict {
     const { history } = this;
-    if (version !== history.version || this.oldCalls.awaitsSwitch) return false;
+    if (version !== history.version || this.callLog.awaitsSwitch) return false;
     if (part === undefined) return body.length === 0 || this.change(body, at);
     const bytes = partsUpTo(history.parts, from, part, body);
     if (bytes === null) return false;

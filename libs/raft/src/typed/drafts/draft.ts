@@ -29,7 +29,7 @@ export interface Run {
 
 /** Translates between the values of the state and those that an action sees. */
 export interface Views {
-  /** null outside of a run, and for old calls, whose effects must stay as they were. */
+  /** null outside of a run, and for the calls of a call log, whose effects must not change. */
   readonly run: Run | null;
   viewOf(stored: unknown): unknown;
   /** The base of a view. Returns any other value as it is. */

@@ -2,7 +2,7 @@
 import { byteLengthOf, type KindName, kindOf } from '../../values/kinds.js';
 import { isObject } from '../calls.js';
 
-/** The feature with which states count by `heap`. Until then they count by `first`, as in version 0.2. */
+/** The feature with which states count by `heap`. Until then they count by `first`. */
 export const costsFeature = 'state-costs';
 
 /** @param isKnown whether the item is an object that has another reference too */

@@ -2,7 +2,6 @@ import { changesFeature } from '../../replica/features.js';
 import type { Configuration } from '../../core/configuration.js';
 import type { LogIndex } from '../../core/entry.js';
 import type { RaftError } from '../../errors.js';
-import { FormerState } from '../../legacy/index.js';
 import { defaultTimeoutMs } from '../../driver/calls/caller.js';
 import { schedulerOf, systemClock } from '../../driver/clock.js';
 import type { Clock } from '../../driver/options.js';
@@ -23,6 +22,7 @@ import { TypedMachine } from '../typed-machine.js';
 import { TypedReplica } from '../typed-replica.js';
 import { addressed, addresseeOf, isForStore, namedStatesFeature } from './named-commands.js';
 import { costsFeature, type Costs } from './costs.js';
+import { FormerState } from './former-state.js';
 import { namedSnapshot, snapshotReader } from './named-snapshot.js';
 import { StateSize } from './state-size.js';
 
@@ -213,7 +213,7 @@ export class NamedStates {
     return result;
   }
 
-  /** Without states, this is the snapshot of the store, which earlier versions can read. */
+  /** Without states, this is the snapshot of the store, which needs no feature. */
   snapshot(): Iterable<Uint8Array> {
     const { store } = this;
     const { machine: former, movedAt } = this.former;

@@ -6,7 +6,6 @@ import { isScalar } from '../../values/kinds.js';
 import { type ActionOptions, fencesFeature } from '../action-options.js';
 import { encodeCall } from '../calls.js';
 import type { Action } from '../definition.js';
-import { sendOldCalls } from '../../legacy/index.js';
 import type { TypedMachine } from '../typed-machine.js';
 import type { Upgrader } from '../upgrades/upgrader.js';
 import { runBatch } from './batch.js';
@@ -106,21 +105,15 @@ export class ActionSender {
   }
 
   private async sendBatch(): Promise<void> {
-    const { machine, proposer, changes, upgrader } = this.parts;
+    const { proposer, changes, upgrader } = this.parts;
     const batch = this.waiting.batch(proposer.timeoutMs);
     try {
       const deadline = latestDeadline(batch);
       await proposer.openSession(deadline);
       await upgrader.prepareForCalls(deadline);
-      if (machine.oldCalls.areOver) {
-        await changes.awaitTurn(deadline);
-        // The state may have changed during the wait.
-        if (upgrader.isPrepared()) await this.runAndSend();
-      } else {
-        const wanted = batch.filter(({ abandoned }) => abandoned === undefined);
-        for (const waiting of wanted) waiting.isInFlight = true;
-        this.sendAgain(batch, await sendOldCalls(proposer, wanted, deadline));
-      }
+      await changes.awaitTurn(deadline);
+      // The state may have changed during the wait.
+      if (upgrader.isPrepared()) await this.runAndSend();
     } catch (error) {
       this.fail(batch, error);
     }
@@ -148,7 +141,7 @@ export class ActionSender {
       if (verdict === true) {
         this.waiting.remove(batch.length);
         for (const [waiting, reply] of replies) settle(waiting, reply);
-      } else this.sendAgain(batch, batch);
+      } else this.sendAgain(batch);
     } catch (error) {
       this.fail(batch, error);
     }
@@ -159,15 +152,14 @@ export class ActionSender {
     for (const waiting of batch) waiting.reject(error);
   }
 
-  /** @param refused the calls of the batch that were not applied. The others have ended. */
-  private sendAgain(batch: readonly Waiting[], refused: readonly Waiting[]): void {
+  private sendAgain(batch: readonly Waiting[]): void {
     const { proposer } = this.parts;
     const now = proposer.clock.now();
-    for (const waiting of refused) {
+    for (const waiting of batch) {
       waiting.isInFlight = false;
       if (waiting.deadline <= now) waiting.reject(proposer.tooLate());
     }
-    const again = refused.filter(({ deadline }) => deadline > now);
+    const again = batch.filter(({ deadline }) => deadline > now);
     this.waiting.remove(batch.length, again);
   }
 }

@@ -11,7 +11,7 @@ import { Workspace } from '../changes/workspace.js';
 import { synchronous } from '../drafts/transaction.js';
 import { isLarge } from '../named/quota.js';
 import type { TypedMachine } from '../typed-machine.js';
-import { type CallReply, replyAt, type Waiting } from './waiting-calls.js';
+import { type CallReply, keptReply, type Waiting } from './waiting-calls.js';
 
 /** A batch takes no further calls after this time, so that it fits into a turn, or with this many characters of results. */
 const limit = { runMs: 100, characters: 1024 * 1024 };
@@ -156,10 +156,10 @@ class Batch {
     if (kept === undefined) return null;
     const { fingerprint, answer } = kept;
     const { result } = answer;
-    // An old call that came after the switch was refused, and has not used its key.
+    // A logged call that came after the end of its call log was rejected, and has not used its key.
     if (typeof result === 'boolean') return null;
     if (!(result instanceof CommandFailure)) {
-      return { fingerprint, reply: replyAt(result, 0) };
+      return { fingerprint, reply: keptReply(result) };
     }
     return {
       fingerprint,

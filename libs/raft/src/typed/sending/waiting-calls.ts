@@ -31,9 +31,9 @@ export interface Waiting extends Settle<unknown> {
 
 export type CallReply = { readonly answer: EncodedResult } | { readonly error: RaftError };
 
-/** The reply to a call, from the result of its command, or of its idempotency key. */
-export function replyAt(result: TypedResult, position: number): CallReply {
-  const answer = typeof result === 'object' ? result[position] : undefined;
+/** The reply to a call, from the result that its idempotency key keeps. */
+export function keptReply(result: TypedResult): CallReply {
+  const answer = typeof result === 'object' ? result[0] : undefined;
   if (answer === undefined) throw new Error('the result of a command lacks the outcome of a call');
   return { answer };
 }

@@ -1,6 +1,6 @@
 /**
  * Gives the state the fields that a release has added to its initial state, each once. For that, `StoredState.fields` also
- * holds the shape of each plain object below the top, as JSON. To version 0.2, a shape is the name of a field that it lacks.
+ * holds the shape of each plain object below the top, as JSON.
  */
 import { warnOnce } from '../../warn-once.js';
 import { copy } from '../../values/copy.js';
@@ -109,7 +109,7 @@ function namesToAdd(
     ),
   );
   const missing = names.filter((name) => !known.has(name) && !Object.hasOwn(target, name));
-  // A migration may have moved another object to this path, and version 0.2 has logged no shapes.
+  // A migration may have moved another object to this path, and a stored state may have no shapes.
   const isComparable = lastMigration === migration;
   // Otherwise the names may be data, such as a random id, of which each start would add another.
   const hasOnlyGrown = new Set([...names, ...lastNames]).size === names.length;

@@ -2,17 +2,12 @@ import { isError } from '../../any-error.js';
 import { changesFeature } from '../../replica/features.js';
 import type { LogIndex } from '../../core/entry.js';
 import { RaftError } from '../../errors.js';
-import {
-  oldInitialCommand,
-  stateDiffers,
-  switchToChanges,
-  unfinishedSwitch,
-} from '../../legacy/index.js';
 import { bounded } from '../../driver/calls/bounded.js';
 import { warnOnce } from '../../warn-once.js';
 import type { ReadOptions } from '../../driver/options.js';
 import { warn } from '../../platform.js';
 import { encode } from '../../values/value-codec.js';
+import { stateDiffers, switchToChanges, unfinishedSwitch } from '../call-log/switch.js';
 import { final, reasonOf } from '../calls.js';
 import { encodeChange, tooLarge, type LoggedChange } from '../changes/change.js';
 import { Workspace } from '../changes/workspace.js';
@@ -30,8 +25,8 @@ const retryMs = 1000;
 const failedRetryMs = 10_000;
 
 /**
- * Brings the state to the shape that this program needs: the initial state, new fields, migrations, and the switch from old
- * calls. The last two start without a call, so that a release shows at once whether it works.
+ * Brings the state to the shape that this program needs: the initial state, new fields, migrations, and the switch that ends
+ * a call log. The last two start without a call, so that a release shows at once whether it works.
  */
 export class Upgrader {
   private work: Promise<void> | null = null;
@@ -55,12 +50,12 @@ export class Upgrader {
   /** A program that a migration has stopped stays ready, so that a rolling release can replace it. */
   get unreadiness(): string | null {
     const { machine, proposer } = this;
-    const reason = this.fault()?.message ?? unfinishedSwitch(machine.oldCalls, proposer.node);
+    const reason = this.fault()?.message ?? unfinishedSwitch(machine.callLog, proposer.node);
     if (reason !== undefined || !machine.needsMigration) return reason ?? null;
     const waits = `${proposer.id} waits for ${machine.migrationName(machine.history.migration.done + 1)}.`;
-    return machine.oldCalls.areOver
+    return machine.callLog.hasEnded
       ? waits
-      : `${waits} Migrations need Quorate 0.2 on all members: upgrade it in a release without them.`;
+      : `${waits} Start all members, without RAFT_HOLD_FEATURES, so that the feature ${changesFeature} is enabled.`;
   }
 
   /** Why this replica serves neither calls nor reads. null if it does. */
@@ -81,7 +76,7 @@ export class Upgrader {
   /** Whether actions can run on the present state. @throws see `mustServe` */
   isPrepared(): boolean {
     this.mustServe();
-    return !this.isDue && !this.machine.needsInitial;
+    return !this.hasWork;
   }
 
   async prepareForCalls(deadline: number): Promise<void> {
@@ -90,7 +85,7 @@ export class Upgrader {
 
   /**
    * A read logs the initial values first, because each process can have others, such as a random secret. Resolves with false
-   * if the read must work although the log cannot take them: without a leader, beside older members, or in a full store.
+   * if the read must work although the log cannot take them: without a leader, while a feature is disabled, or in a full store.
    */
   async prepareForRead(deadline: number, options: ReadOptions = {}): Promise<boolean> {
     const { machine, proposer } = this;
@@ -109,8 +104,9 @@ export class Upgrader {
       await this.awaitWork(deadline, signal);
       return true;
     } catch (error) {
-      const isFull = error instanceof RaftError && error.code === 'quota-exceeded';
-      if (machine.needsMigration || signal?.aborted || !(mayBeStale || isFull)) throw error;
+      const takesNoChange =
+        error instanceof RaftError && ['quota-exceeded', 'older-member'].includes(error.code);
+      if (machine.needsMigration || signal?.aborted || !(mayBeStale || takesNoChange)) throw error;
       return this.readsUnlogged();
     }
   }
@@ -152,12 +148,17 @@ export class Upgrader {
   }
 
   private get isDue(): boolean {
-    return this.machine.oldCalls.awaitsSwitch || this.machine.needsMigration;
+    return this.machine.callLog.awaitsSwitch || this.machine.needsMigration;
+  }
+
+  private get hasWork(): boolean {
+    const { machine } = this;
+    return !machine.callLog.hasEnded || this.isDue || machine.needsInitial;
   }
 
   /** What an operator has to repair. */
   private fault(): RaftError | null {
-    const { difference } = this.machine.oldCalls;
+    const { difference } = this.machine.callLog;
     if (difference !== null) return stateDiffers(this.proposer.id, difference.from);
     return this.machine.needsMigration ? (this.failure?.error ?? null) : null;
   }
@@ -165,7 +166,7 @@ export class Upgrader {
   private async workAlone(): Promise<void> {
     const { machine, failure } = this;
     const { node, clock } = this.proposer;
-    const { difference } = machine.oldCalls;
+    const { difference } = machine.callLog;
     const mayTry =
       failure === null ||
       (failure.version !== machine.history.version && clock.now() >= failure.at + failedRetryMs);
@@ -179,7 +180,7 @@ export class Upgrader {
     }
     this.report();
     this.cancelTimer = null;
-    this.look(this.machine.oldCalls.difference === difference ? retryMs : 0);
+    this.look(this.machine.callLog.difference === difference ? retryMs : 0);
   }
 
   private report(): void {
@@ -196,13 +197,12 @@ export class Upgrader {
 
   private async doAll(): Promise<void> {
     const { machine, proposer } = this;
-    const { oldCalls, definition } = machine;
+    const { callLog } = machine;
     await proposer.openSession();
-    while (oldCalls.difference === null && (this.isDue || machine.needsInitial)) {
-      if (oldCalls.awaitsSwitch) await switchToChanges(oldCalls, proposer);
-      else if (oldCalls.areOver) await this.sendStep();
-      else if (definition.lastMigration > 0) await this.awaitFeature();
-      else await proposer.prepare(oldInitialCommand(definition.initial));
+    while (callLog.difference === null && this.hasWork) {
+      if (callLog.awaitsSwitch) await switchToChanges(callLog, proposer);
+      else if (callLog.hasEnded) await this.sendStep();
+      else await this.awaitFeature();
     }
   }
 

@@ -1,29 +1,24 @@
-import { actionFeature, changesFeature } from '../replica/features.js';
-import type { Configuration } from '../core/configuration.js';
-import type { LogIndex } from '../core/entry.js';
-import { CannotApplyError, RaftError, RefusedCommandError } from '../errors.js';
-import type { Command, Restoration } from '../replica/state-machine.js';
-import { noEdits } from '../typed/changes/patch.js';
-import { decodeCommand, encodeCommand, own, type TypedResult } from '../typed/commands.js';
-import {
-  addressed,
-  addresseeOf,
-  isUnnamedCommand,
-  namedStatesFeature,
-} from '../typed/named/named-commands.js';
-import type { Costs } from '../typed/named/costs.js';
-import { StateSize } from '../typed/named/state-size.js';
-import { type Proposer, tryAgain } from '../typed/sending/proposer.js';
-import type { StoredState } from '../typed/stored-state.js';
-import type { OldCalls } from './old-calls/interpreter.js';
-import { stateDiffers } from './old-calls/switch.js';
+import { changesFeature, isActionFeature } from '../../replica/features.js';
+import type { Configuration } from '../../core/configuration.js';
+import type { LogIndex } from '../../core/entry.js';
+import { CannotApplyError, RaftError, RefusedCommandError } from '../../errors.js';
+import type { Command, Restoration } from '../../replica/state-machine.js';
+import { noEdits } from '../changes/patch.js';
+import { decodeCommand, encodeCommand, own, type TypedResult } from '../commands.js';
+import { addressed, addresseeOf, isUnnamedCommand, namedStatesFeature } from './named-commands.js';
+import type { Costs } from './costs.js';
+import { StateSize } from './state-size.js';
+import { type Proposer, tryAgain } from '../sending/proposer.js';
+import type { StoredState } from '../stored-state.js';
+import type { CallLog } from '../call-log/call-log.js';
+import { stateDiffers } from '../call-log/switch.js';
 
 const retryMs = 50;
 
 /** The members of a `TypedMachine` that are used while its state has no name. */
 interface FormerMachine {
   readonly stored: StoredState;
-  readonly oldCalls: OldCalls;
+  readonly callLog: CallLog;
   readonly unreadiness: string | null;
   readonly neverReplayUpTo: LogIndex;
   apply(command: Command): TypedResult;
@@ -66,7 +61,7 @@ export class FormerState {
   /** Call this for each state when the node is open. */
   attach(name: string, proposer: Proposer): void {
     if (name !== this.name) return;
-    this.mover = new Mover(name, this.states.machineFor(name).oldCalls, proposer, {
+    this.mover = new Mover(name, this.states.machineFor(name).callLog, proposer, {
       isFeatureOn: () => this.states.isFeatureOn(),
       isFormer: () => this.machine !== null,
     });
@@ -125,11 +120,11 @@ export class FormerState {
     [this.machine, this.movedAt] = [null, movedAt];
   }
 
-  private move({ stored, oldCalls }: FormerMachine, name: string, index: LogIndex): true {
+  private move({ stored, callLog }: FormerMachine, name: string, index: LogIndex): true {
     if (name !== this.name) throw movedElsewhere(name, String(this.name));
     // The size of the state would differ too, and with it the results of the store.
-    if (oldCalls.difference !== null) {
-      throw new CannotApplyError(stateDiffers('this node', oldCalls.difference.from).message);
+    if (callLog.difference !== null) {
+      throw new CannotApplyError(stateDiffers('this node', callLog.difference.from).message);
     }
     stored.size = new StateSize();
     if (stored.fields !== null) {
@@ -148,7 +143,7 @@ class Mover {
 
   constructor(
     private readonly name: string,
-    private readonly oldCalls: OldCalls,
+    private readonly callLog: CallLog,
     private readonly proposer: Proposer,
     private readonly log: { isFeatureOn(): boolean; isFormer(): boolean },
   ) {
@@ -204,7 +199,7 @@ class Mover {
   /** Without a session, because a second such entry does nothing. */
   private async move(): Promise<void> {
     const { id: from, node } = this.proposer;
-    if (this.isDue && !this.oldCalls.awaitsSwitch) {
+    if (this.isDue && !this.callLog.awaitsSwitch) {
       const command = own(addressed(this.name, encodeCommand({ from, type: 'move' })));
       // It is tried again below.
       await node.propose(command).catch(() => undefined);
@@ -216,7 +211,7 @@ class Mover {
 
 /** A program with a store has typed state only together with `named-states`. So only a cluster of `replicate` can have typed state without names. */
 function isOfFormerCluster({ features = [] }: Configuration): boolean {
-  const isTyped = (name: string) => name === changesFeature || name.startsWith(actionFeature(''));
+  const isTyped = (name: string) => name === changesFeature || isActionFeature(name);
   return features.some(isTyped) && !features.includes(namedStatesFeature);
 }
 

@@ -1,12 +1,16 @@
 import { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { changesFeature } from '../../replica/features.js';
 import { RaftNode } from '../../node/raft-node.js';
 import { inMemory } from '../../placement/in-memory.js';
 import { eventually } from '../../testing/eventually.js';
-import { machineOf, Replicated } from '../../typed/replicated.js';
-import { Cluster, open, statesOf, type TestReplica, untilReady } from '../../typed/test/cluster.js';
+import { encode } from '../../values/value-codec.js';
+import { callsText, encodeCall } from '../calls.js';
+import { own } from '../commands.js';
+import { machineOf, Replicated } from '../replicated.js';
+import { Cluster, open, statesOf, type TestReplica, untilReady } from '../test/cluster.js';
+import { expectWarnings } from '../test/warnings.js';
 
 const initial = { stock: {} as Record<string, number> };
 type State = typeof initial;
@@ -14,53 +18,51 @@ const add = (s: State, sku: string, n: number) => (s.stock[sku] = (s.stock[sku] 
 const Stock = Replicated(initial, { add });
 const Doubling = Replicated(initial, { add: (s, sku: string, n: number) => add(s, sku, 2 * n) });
 
-/** Without the feature, a replica logs calls as version 0.1 did. `test:long` of apps/cli runs that version itself. */
+/** Lacks the feature, so that its cluster keeps a call log. */
 class OldStock extends Stock {
   constructor() {
     super();
-    const machine = machineOf(this);
-    const features = machine.features.filter((name) => name !== changesFeature);
-    Object.defineProperties(machine, {
-      features: { value: features },
+    Object.defineProperties(machineOf(this), {
+      features: { value: ['action:add'] },
       unreadiness: { value: null },
     });
   }
 }
 
+async function log({ node }: TestReplica, command: string, key?: string) {
+  return (await node.propose(own(Buffer.from(command)), { key })).result;
+}
+
+const adding = (n: number) => callsText([encodeCall('add', ['x', n])]);
+
 /** Like a replica that is still applying its log, it takes no part in the comparison. */
 function withoutDigest<T extends object>(state: T): T {
-  Object.defineProperty(machineOf(state).oldCalls, 'awaitsSwitch', { value: false });
+  Object.defineProperty(machineOf(state).callLog, 'awaitsSwitch', { value: false });
   return state;
 }
 
 async function oldCluster() {
   const cluster = new Cluster('a', 'b', 'c');
   const all = await cluster.startAll(OldStock);
-  await all[0]!.state.add('x', 60);
-  await all[1]!.state.withKey('order-1').add('x', 40);
+  await log(all[0]!, JSON.stringify({ initial: encode(initial, 'state') }));
+  await log(all[0]!, adding(60));
+  await log(all[1]!, adding(40), 'order-1');
   return { cluster, all };
 }
 
 const thrice = (x: number) => Array.from({ length: 3 }, () => ({ stock: { x } }));
 
-test('calls before, during and after the switch take effect once, and keys from before it hold', async () => {
+test('the keys of a call log hold after the switch, and a call that is logged after it does not use its key', async () => {
   const { cluster } = await oldCluster();
-  await untilReady(await cluster.start('a', new Stock()));
-  const { state, node } = await untilReady(await cluster.start('b', new Stock()));
-  const last = cluster.start('c', new Stock());
-  let x = 100;
-  while (machineOf(state).history.version <= machineOf(state).history.switchedAt) {
-    const keyed = () => state.withKey(`key ${x}`).add('x', 1);
-    const [, first] = await Promise.all([state.add('x', 1), keyed()]);
-    expect(await keyed()).toBe(first);
-    x += 2;
-  }
+  const [replica] = await cluster.roll(Stock);
+  const { state, node } = replica!;
+  expect(await state.withKey('order-1').add('x', 40)).toBe(100);
   expect(node.features.has(changesFeature)).toBe(true);
-  expect(await (await last).state.withKey('order-1').add('x', 40)).toBe(100);
-  expect(await statesOf([await last])).toEqual([{ stock: { x } }]);
+  expect(await log(replica!, adding(1), 'late')).toBe(false);
+  expect(await state.withKey('late').add('x', 1)).toBe(101);
 });
 
-test('when all upgraded replicas are ready, no old call runs again, after a restart or at a new member', async () => {
+test('when all upgraded replicas are ready, no logged call runs again, after a restart or at a new member', async () => {
   const { cluster } = await oldCluster();
   for (const replica of (await cluster.roll(Stock)).reverse()) {
     await replica.node.barrier();
@@ -74,8 +76,7 @@ test('when all upgraded replicas are ready, no old call runs again, after a rest
 });
 
 test('a replica that differs from the majority stops serving and leading, and is repaired as it says', async () => {
-  const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-  onTestFinished(() => warned.mockRestore());
+  const warned = expectWarnings();
   const { cluster } = await oldCluster();
   const odd = await untilReady(await cluster.start('a', new Doubling()));
   const second = await untilReady(await cluster.start('b', new Stock()));
@@ -96,8 +97,7 @@ test('a replica that differs from the majority stops serving and leading, and is
 });
 
 test('two replicas that differ wait for the third, and name it, so that the majority wins', async () => {
-  const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-  onTestFinished(() => warned.mockRestore());
+  const warned = expectWarnings();
   const { cluster } = await oldCluster();
   const odd = await untilReady(await cluster.start('a', new Doubling()));
   const second = await untilReady(await cluster.start('b', new Stock()));
@@ -115,8 +115,7 @@ test('two replicas that differ wait for the third, and name it, so that the majo
 test.each(['has another state too', 'is removed'])(
   'one of two replicas that differ wins if the third %s',
   async (what) => {
-    const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-    onTestFinished(() => warned.mockRestore());
+    expectWarnings();
     const { cluster } = await oldCluster();
     const all: TestReplica[] = [
       await cluster.start('a', new Doubling()),
@@ -133,16 +132,22 @@ test.each(['has another state too', 'is removed'])(
   },
 );
 
-test('a new action waits until the last older member is upgraded', async () => {
+test('until all members can switch, reads work, also of a new field, and actions fail with the remedy', async () => {
+  expectWarnings();
   const { cluster } = await oldCluster();
-  const Newer = Replicated(initial, { add, count: (s) => Object.keys(s.stock).length });
+  const Newer = Replicated({ ...initial, sold: 0 }, { add });
   const { state } = await untilReady(await cluster.start('a', new Newer()));
-  await expect(state.count()).rejects.toMatchObject({ code: 'older-member' });
+  expect(await state.read((s) => s)).toEqual({ stock: { x: 100 }, sold: 0 });
+  await expect(state.add('x', 1)).rejects.toMatchObject({
+    code: 'older-member',
+    outcome: 'not-applied',
+    message: expect.stringContaining('Upgrade b, c') as string,
+  });
   for (const id of ['b', 'c']) await untilReady(await cluster.start(id, new Stock()));
-  expect(await state.count()).toBe(1);
+  expect(await state.add('x', 1)).toBe(101);
 });
 
-test('an old call that stopped version 0.1 with its error fails alone', () => {
+test('a logged call that throws fails alone', () => {
   const take = () => {
     throw new RangeError('too few of memory-card');
   };
@@ -172,12 +177,12 @@ test('a backup of version 0.1 opens whole in a release with other actions and a 
   expect(await state.read((s) => s)).toEqual({ stock: { x: 100, y: 1 }, since: new Date(5) });
 });
 
-test('a program that lacks the action of an old call stops its own node, and the others continue', async () => {
+test('a program that lacks the action of a logged call stops its own node, and the others continue', async () => {
   const { cluster, all } = await oldCluster();
   const lacking = async () => {
     const { node } = await cluster.start('c', new (Replicated(initial, {}))());
     await node.closed;
   };
   await expect(lacking()).rejects.toThrow('this program has no such action');
-  expect(await all[0]!.state.add('x', 1)).toBe(101);
+  expect(await log(all[0]!, adding(1))).toEqual([101]);
 });

@@ -5,10 +5,10 @@ import { changesFeature } from '../../replica/features.js';
 import type { RaftNode } from '../../node/raft-node.js';
 import type { RaftStatus } from '../../node/status.js';
 import { warn } from '../../platform.js';
-import { encodeCommand } from '../../typed/commands.js';
-import type { Proposer } from '../../typed/sending/proposer.js';
-import { noHistory } from '../../typed/stored-state.js';
-import type { OldCalls } from './interpreter.js';
+import { encodeCommand } from '../commands.js';
+import type { Proposer } from '../sending/proposer.js';
+import { noHistory } from '../stored-state.js';
+import type { CallLog } from './call-log.js';
 
 /** A member is usually only a moment behind the others, which is worth no warning. */
 const warnAfterMs = 2000;
@@ -18,14 +18,14 @@ const pollMs = 10;
  * Resolves when the cluster has switched from calls to changes: see README.md. It also resolves when a snapshot has replaced
  * the state, which then needs a new digest.
  */
-export async function switchToChanges(oldCalls: OldCalls, proposer: Proposer): Promise<void> {
+export async function switchToChanges(callLog: CallLog, proposer: Proposer): Promise<void> {
   const { id: from, clock, node } = proposer;
-  const { root } = oldCalls.stored;
-  const digest = oldCalls.digest();
+  const { root } = callLog.stored;
+  const digest = callLog.digest();
   await proposer.prepare(encodeCommand({ from, type: 'digest', digest }));
   let warnAt = clock.now() + warnAfterMs;
-  while (oldCalls.awaitsSwitch && oldCalls.stored.root === root) {
-    const { majority, missing } = tally(oldCalls, node.status);
+  while (callLog.awaitsSwitch && callLog.stored.root === root) {
+    const { majority, missing } = tally(callLog, node.status);
     if (majority === digest || (majority === undefined && missing.length === 0)) {
       await proposer.prepare(encodeCommand({ from, type: 'switch', digest }));
       continue;
@@ -39,7 +39,7 @@ export async function switchToChanges(oldCalls: OldCalls, proposer: Proposer): P
 }
 
 /** The digest of a majority of the members, and the members that have logged none. */
-function tally({ digests }: OldCalls, { configuration }: RaftStatus) {
+function tally({ digests }: CallLog, { configuration }: RaftStatus) {
   const ids = everyMember(configuration).map(({ id }) => id);
   const all = ids.flatMap((id) => digests.get(id) ?? []);
   return {
@@ -55,19 +55,19 @@ function waitsFor(id: NodeId, missing: readonly NodeId[]): string {
   );
 }
 
-/** Why this replica may still need the old actions, although all members are upgraded. undefined if it does not. */
+/** Why this replica may still need the actions of the call log, although no member delays the switch. undefined if it does not. */
 export function unfinishedSwitch(
-  oldCalls: OldCalls,
+  callLog: CallLog,
   { features, status }: Pick<RaftNode<unknown>, 'features' | 'status'>,
 ): string | undefined {
   const waitsForOthers = features.status.waiting.some(
     ({ feature, members }) => feature === changesFeature && members.length > 0,
   );
-  const { switchedAt } = oldCalls.stored.history ?? noHistory;
-  const isDone = oldCalls.areOver && !oldCalls.awaitsSwitch && status.snapshotIndex >= switchedAt;
+  const { switchedAt } = callLog.stored.history ?? noHistory;
+  const isDone = callLog.hasEnded && !callLog.awaitsSwitch && status.snapshotIndex >= switchedAt;
   if (waitsForOthers || isDone) return undefined;
-  const { majority, missing } = tally(oldCalls, status);
-  const isUndecided = oldCalls.awaitsSwitch && majority === undefined && missing.length > 0;
+  const { majority, missing } = tally(callLog, status);
+  const isUndecided = callLog.awaitsSwitch && majority === undefined && missing.length > 0;
   if (isUndecided && !missing.includes(status.id)) return waitsFor(status.id, missing);
   return `${status.id} has not finished the upgrade from Quorate 0.1: it compares its state with the others, and takes a snapshot.`;
 }

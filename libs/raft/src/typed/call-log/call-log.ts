@@ -3,26 +3,20 @@ import { CannotApplyError } from '../../errors.js';
 import type { Command } from '../../replica/state-machine.js';
 import { sha256 } from '../../platform.js';
 import { decode, type Token } from '../../values/value-codec.js';
-import {
-  type EncodedResult,
-  argumentsOf,
-  type Call,
-  errorAnswer,
-  resultAnswer,
-} from '../../typed/calls.js';
-import type { Header, TypedResult } from '../../typed/commands.js';
-import type { Definition } from '../../typed/definition.js';
-import { applyEdit, ownContents } from '../../typed/drafts/content.js';
-import { synchronous, Transaction } from '../../typed/drafts/transaction.js';
-import type { Listeners } from '../../typed/listeners.js';
-import { noHistory, type StoredState } from '../../typed/stored-state.js';
+import { type EncodedResult, argumentsOf, type Call, errorAnswer, resultAnswer } from '../calls.js';
+import type { Header, TypedResult } from '../commands.js';
+import type { Definition } from '../definition.js';
+import { applyEdit, ownContents } from '../drafts/content.js';
+import { synchronous, Transaction } from '../drafts/transaction.js';
+import type { Listeners } from '../listeners.js';
+import { noHistory, type StoredState } from '../stored-state.js';
 
-type OldCommand = { readonly initial: Token[] } | { readonly calls: readonly Call[] };
+type CallCommand = { readonly initial: Token[] } | { readonly calls: readonly Call[] };
 
-/** Applies the commands of version 0.1, and the switch that ends them. */
-export class OldCalls {
+/** Applies the commands of a call log, and the switch that ends them. */
+export class CallLog {
   /** From the entry that switches the feature on. */
-  areOver = false;
+  hasEnded = false;
   /** The digests that replicas have logged. Snapshots leave them out, because the state does not depend on them. */
   readonly digests = new Map<NodeId, string>();
   /** Set if this replica had another state at the switch than the replica that has logged it. */
@@ -37,7 +31,7 @@ export class OldCalls {
   /** Whether the calls have ended, and the replicas have yet to compare the state that they have left. */
   get awaitsSwitch(): boolean {
     const { fields, history } = this.stored;
-    return this.areOver && fields !== null && history === null && this.difference === null;
+    return this.hasEnded && fields !== null && history === null && this.difference === null;
   }
 
   digest(): string {
@@ -50,8 +44,8 @@ export class OldCalls {
   apply({ index, data }: Command): TypedResult | null {
     const text = new TextDecoder().decode(data);
     if (!/^\{"(calls|initial)":\[/.test(text)) return null;
-    if (this.areOver) return false;
-    const command = JSON.parse(text) as OldCommand;
+    if (this.hasEnded) return false;
+    const command = JSON.parse(text) as CallCommand;
     if ('calls' in command) return command.calls.map((call) => this.perform(call, index));
     this.initialize(decode(command.initial) as object);
     return [];
@@ -68,7 +62,7 @@ export class OldCalls {
     const action = this.definition.actions.get(call[0]);
     if (action === undefined) {
       throw new CannotApplyError(
-        `the log holds a call of ${call[0]} from Quorate 0.1, and this program has no such action. Keep all actions until the cluster is upgraded`,
+        `the log holds a call of ${call[0]} from Quorate 0.1, and this program has no such action. Keep all actions until every replica is ready`,
       );
     }
     const transaction = new Transaction();

@@ -194,7 +194,7 @@ export class NodeParts<Result> {
       node: {
         awaited: () => this.bootstrapper.awaited ?? (core.isBlank ? identity.awaitedLog : null),
         conflict: () => this.claims.conflict,
-        refusal: () => this.addresses.programRefusalBy(core.configuration.members),
+        refusal: () => this.refusal,
         configured: (members) => {
           peers.configure(members, core.configuration);
           this.claims.configured();
@@ -305,6 +305,10 @@ export class NodeParts<Result> {
   close(): Promise<void> {
     this.shuttingDown ??= this.shutDown();
     return this.shuttingDown;
+  }
+
+  private get refusal(): string | null {
+    return this.addresses.programRefusalBy(this.core.configuration.members);
   }
 
   private async start({ stored, snapshot, olderTerm }: OpenedVolume): Promise<void> {

@@ -66,7 +66,6 @@ import {
   STOP_SIGNAL,
   WARNINGS,
 } from './injection-tokens.js';
-import { TokenComparisonController } from './legacy/token-comparison.controller.js';
 import { MetricsService } from './metrics/metrics.service.js';
 import { RequestCounter } from './metrics/request-counter.js';
 import { ApiDocument } from './openapi/api-document.js';
@@ -88,7 +87,6 @@ import { type OwnProcess, ProcessService } from './process/process.service.js';
     LocksController,
     WatchController,
     ClusterController,
-    TokenComparisonController,
     HealthController,
     MembershipController,
     LeadershipController,

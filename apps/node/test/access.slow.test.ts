@@ -59,7 +59,6 @@ type Methods = Readonly<Record<string, AccessRole | 'anyone'>>;
 const neededRoles: Readonly<Record<string, Methods>> = {
   '/health/live': { GET: 'anyone' },
   '/health/ready': { GET: 'anyone' },
-  '/tokens/comparison': { GET: 'anyone' },
 
   '/kv': { GET: 'reader', PUT: 'writer', POST: 'writer', DELETE: 'writer' },
   '/kv/*': { GET: 'reader', PUT: 'writer', POST: 'writer', DELETE: 'writer' },
@@ -123,8 +122,7 @@ describe('every route', () => {
 
   it.each(requests)('$method $route needs the role $needed', async ({ method, route, needed }) => {
     if (needed === 'anyone') {
-      const query = route === '/tokens/comparison' ? `?question=${'0'.repeat(64)}` : '';
-      await success(toRoute(route + query, method, {}));
+      await success(toRoute(route, method, {}));
       return;
     }
     await failure(toRoute(route, method, {}), 401, 'unauthorized');
@@ -218,7 +216,7 @@ describe('the audit', () => {
   it.each([
     ['writer', 'DELETE /kv?_=PAD&prefix=a%2F+b', 'DELETE /kv?prefix=a/%20b: done'],
     ['writer', 'DELETE /kv?all=true', 'DELETE /kv?all=true: done'],
-    ['writer', 'DELETE /kv?prefix=', 'DELETE /kv?prefix=: done'],
+    ['writer', 'DELETE /kv?prefix=&all=true', 'DELETE /kv?prefix=&all=true: done'],
     ['reader', 'DELETE /kv?PAD=1&all=true', 'DELETE /kv?all=true: 403 needs-writer'],
     ['reader', 'GET /set?value=sesame&key=a', 'GET /set?key=a: 403 needs-writer'],
     ['reader', 'PUT /kv/a/b', 'PUT /kv/a/b: 403 needs-writer'],
@@ -313,11 +311,6 @@ it('members with one tokens file report that their tokens are the same', async (
   await expect
     .poll(async () => (await node.status()).tokenChecks, { timeout: 20_000 })
     .toEqual([{ id: 'n2', tokens: 'same' }]);
-});
-
-it('the route on which members of 0.2 compare tokens says nothing about them', async () => {
-  const answer = node.fetch(`/tokens/comparison?question=${'0'.repeat(64)}`, { headers: {} });
-  expect(await success(answer)).toEqual({ id: 'n1' });
 });
 
 it('a line whose token looks like a prefix gives no access, and the log, status and metrics report it', async () => {

@@ -71,24 +71,20 @@ describe('an unknown parameter', () => {
 describe('removing all keys', () => {
   const remove = (query: string) => node.fetch(`/kv?${query}`, { method: 'DELETE' });
 
-  it('works with all=true', async () => {
+  it.each(['all=true', 'prefix=&all=true'])('works with %s', async (query) => {
     await success(node.fetch('/kv/any', { method: 'PUT', body: 'x' }));
-    await failure(remove('all=true&prefix=other'), 400, 'bad-request');
-    await failure(remove('all=false'), 400, 'bad-request');
-    expect(await keysOf('')).toContain('any');
-    const answer = await remove('all=true');
-    expect(answer.headers.has('deprecation')).toBe(false);
-    await success(answer);
+    await success(remove(query));
     expect(await keysOf('')).toEqual([]);
   });
 
-  it('still works with an empty prefix, but is reported as deprecated', async () => {
-    await success(node.fetch('/kv/any', { method: 'PUT', body: 'x' }));
-    const answer = await remove('prefix=');
-    expect(answer.headers.get('deprecation')).toMatch(/^@\d+$/);
-    expect(await success(answer)).toMatchObject({ removed: 1 });
-    expect(node.output).toContain('DELETE /kv?all=true');
-  });
+  it.each(['', 'prefix=', 'prefix=&all=false', 'all=false', 'all=true&prefix=other'])(
+    "is rejected with the query '%s'",
+    async (query) => {
+      await success(node.fetch('/kv/any', { method: 'PUT', body: 'x' }));
+      expect((await failure(remove(query), 400, 'bad-request')).message).toContain('all=true');
+      expect(await keysOf('')).toContain('any');
+    },
+  );
 });
 
 it('GET /members returns the members', async () => {

@@ -92,10 +92,19 @@ it.each(['/kv/expected', '/kv?key=expected', '/get?key=expected'])(
   },
 );
 
-it.each(['7', '', '"1", x'])("a read ignores the invalid If-Match '%s'", async (tag) => {
+it.each(['7', '', '"1", x'])("a read rejects the invalid If-Match '%s'", async (tag) => {
   await written('/kv/unquoted', '1');
-  const answer = await follower.fetch('/kv/unquoted', { headers: { 'if-match': tag } });
-  expect(await answer.text()).toBe('1');
+  const answer = follower.fetch('/kv/unquoted', { headers: { 'if-match': tag } });
+  await failure(answer, 400, 'bad-request');
+});
+
+it.each(['if-match', 'if-none-match'])('a read-only transaction rejects %s', async (name) => {
+  const answer = follower.fetch('/txn', {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', [name]: '"1"' },
+    body: JSON.stringify({ then: [{ type: 'get', key: 'a' }] }),
+  });
+  expect((await failure(answer, 400, 'bad-request')).message).toContain("the field 'if'");
 });
 
 describe("an etag with a proxy's compression suffix", () => {

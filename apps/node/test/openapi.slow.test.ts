@@ -143,7 +143,7 @@ it('keeps the name of each released schema, because generated clients use it as 
     LockHolder LockList LockReleased LockRequester LogEntry LogPage Member MemberChanges MemberList NodeStatus
     NodeVersion PrefixLimit PrefixLimitList PrefixRemoved ProbeRequest Probed Progress QuotaCause QuotaExceededBody
     QuotaParts QuotaStatus RefusedCopy Removed RenewalList RenewalRequest SessionOpened SnapshotTaken SnapshotTransfer
-    StateChild StateHistory StateHistoryEntry StateLevel StateList StateSummary TokenCheck TokenComparison Touched
+    StateChild StateHistory StateHistoryEntry StateLevel StateList StateSummary TokenCheck Touched
     TreeKey TxnAnswer TxnRequest Usage WatchChangeEvent WatchEndEvent WatchEvent WatchProgressEvent WatchResetEvent
     WatchedLock WatchedRemove WatchedSet Written`;
   const names = Object.keys(document.components?.schemas ?? {});

@@ -22,10 +22,6 @@ export const Access = z.object({
 });
 export type Access = z.infer<typeof Access>;
 
-/** What the token of a socket may do. An older node sends only the role. */
-export const SocketAccess = Access.partial({ name: true, limits: true });
-export type SocketAccess = z.infer<typeof SocketAccess>;
-
 /** Whether a name begins with one of the prefixes. If it is a prefix itself, all names under it do so, too. */
 export function isWithin(prefixes: readonly string[], name: string): boolean {
   return prefixes.some((prefix) => name.startsWith(prefix));

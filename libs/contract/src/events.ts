@@ -15,7 +15,7 @@ const vote = { term, preVote: flag, refusal: text.nullable() };
 const members = z.array(Member.pick({ id: true, role: true })).readonly();
 const configuration = z.object({ index, members, outgoing: members.nullable() });
 
-/** The fields of each type of event. A new field of an old type must be optional: older nodes and recordings lack it. */
+/** The fields of each type of event. A field that is added to a type must be optional, because old recordings lack it. */
 export const eventFields = {
   // Elections
   'role-changed': { role: Role, term },

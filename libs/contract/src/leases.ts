@@ -31,7 +31,7 @@ export type WrittenLifetime = z.infer<typeof WrittenLifetime>;
 export const LeaseGranted = Written.extend({
   id: Counter,
   ttlMs: z.int(),
-  /** 0 for a new lease whose releases will have this field. Absent in a renewal, and while a member is older. */
+  /** 0 for a new lease whose releases will have this field. Absent in a renewal, and while the cluster feature `evictions` is disabled. */
   lastEviction: z.int().optional(),
 });
 export type LeaseGranted = z.infer<typeof LeaseGranted>;
@@ -48,7 +48,7 @@ export const RenewalList = z.object({
       requests: z.array(z.int()),
     }),
   ),
-  /** As in the status. While it and the term stay the same, a client need not look for new members. Absent at an older node. */
+  /** As in the status. While it and the term stay the same, a client need not look for new members. */
   configurationIndex: z.int().optional(),
 });
 export type RenewalList = z.infer<typeof RenewalList>;
@@ -58,7 +58,7 @@ export const LeaseSummary = z.object({
   /** What each renewal grants. */
   ttlMs: z.int(),
   remainingMs: z.int(),
-  /** The name of the token that has asked for it. Absent if there was none, or a member was older. */
+  /** The name of the token that has asked for it. Absent if there was none, or the cluster feature `owners` was disabled. */
   owner: z.string().optional(),
 });
 export type LeaseSummary = z.infer<typeof LeaseSummary>;

@@ -31,7 +31,7 @@ export type LockHolder = z.infer<typeof LockHolder>;
 export const LockReleased = Removed.extend({
   /**
    * The index of the entry that last took a lock from this lease; 0 if none has. Absent if the lease has ended, and
-   * while a member is older.
+   * while the cluster feature `evictions` is disabled.
    */
   lastEviction: z.int().optional(),
 });
@@ -48,8 +48,8 @@ export type LockRequester = z.infer<typeof LockRequester>;
 export const Lock = LockHolder.extend({
   owner: LockRequester.shape.owner,
   waiters: z.int(),
-  /** The first five waiters, in the order in which they get the lock. Older nodes leave it out. */
-  queue: z.array(LockRequester).optional(),
+  /** The first five waiters, in the order in which they get the lock. */
+  queue: z.array(LockRequester),
 });
 export type Lock = z.infer<typeof Lock>;
 

@@ -31,7 +31,7 @@ export const LogEntry = z.object({
     .nullable(),
   /** Describes the members of a configuration entry, or what `command` cannot show of a command. */
   text: z.string().nullable(),
-  /** What a command without `command` is about. Older nodes do not report it. */
+  /** What a command without `command` is about. */
   subject: z
     .object({
       /** Such as `txn`, `batch`, `touch`, `acquire`, `renew-lease` or `state`. Later versions can add some. */

@@ -3,7 +3,7 @@ import type { Member } from './node.js';
 type Identity = Pick<Member, 'id' | 'incarnation'>;
 type Located = Identity & Pick<Member, 'address'>;
 
-/** Whether both have the same id and volume. Older nodes report no incarnation, so only their ids are compared. */
+/** Whether both have the same id and volume. Without an incarnation, as in old recordings, only the ids are compared. */
 export function isSameNode(a: Identity, b: Identity): boolean {
   return a.id === b.id && (!a.incarnation || !b.incarnation || a.incarnation === b.incarnation);
 }

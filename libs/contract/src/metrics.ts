@@ -15,7 +15,7 @@ export const MetricsSample = z.object({
   /** Proposals of this node's clients per second: applied (`rate`) and failed. */
   writes: z.object({ rate: z.number(), failed: z.number(), latency: Quantiles }),
   reads: z.object({ rate: z.number(), failed: z.number(), latency: Quantiles }),
-  /** Older nodes leave it out. */
+  /** Missing in old recordings. */
   store: z
     .object({
       keys: z.number().int(),

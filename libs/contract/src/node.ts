@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { SocketAccess } from './access.js';
+import type { Access } from './access.js';
 import { type ErrorBody, Leader } from './error.js';
 import { Fault } from './faults.js';
 import type { MetricsSample, PastMetrics } from './metrics.js';
@@ -16,7 +16,7 @@ export const Member = z.object({
   address: z.string(),
   role: z.enum(['voter', 'learner']),
   url: z.string().nullable(),
-  /** Random id of the member's volume. Missing in the status of an older node. */
+  /** Random id of the member's volume. Missing in old recordings. */
   incarnation: z.string().optional(),
 });
 export type Member = z.infer<typeof Member>;
@@ -71,11 +71,11 @@ export type QuotaCause = z.infer<typeof QuotaCause>;
 export const QuotaStatus = z.object({
   /** Keys, values, TTLs, leases, locks and kept results, each with its overhead. */
   usedBytes: z.number().int(),
-  /** null while there is no limit, for example because a member still has an older program. */
+  /** null while there is no limit, for example while the cluster feature `quota` is disabled. */
   limitBytes: z.number().int().nullable(),
-  /** Missing without a limit, and in the status of an older node. */
+  /** Missing without a limit, and in old recordings. */
   cause: QuotaCause.optional(),
-  /** The members that last reported too little free heap for the limit. Missing in the status of an older node. */
+  /** The members that last reported too little free heap for the limit. Missing in old recordings. */
   shortMembers: z.array(z.string()).optional(),
 });
 export type QuotaStatus = z.infer<typeof QuotaStatus>;
@@ -83,19 +83,15 @@ export type QuotaStatus = z.infer<typeof QuotaStatus>;
 /** The tokens of another member, compared with those of this node: the tokens, and their roles, names and limits. */
 export const TokenCheck = z.object({
   id: z.string(),
-  /** `none`: it has no tokens file. `unknown`: it has an older program or no server, or is not connected to this node. */
+  /** `none`: it has no tokens file. `unknown`: it has no server, or is not connected to this node. */
   tokens: z.enum(['same', 'different', 'none', 'unknown']),
 });
 export type TokenCheck = z.infer<typeof TokenCheck>;
 
-/** Answer of `GET /tokens/comparison`. `answer` is null on a node without tokens, and missing otherwise. */
-export const TokenComparison = z.object({ id: z.string(), answer: z.null().optional() });
-export type TokenComparison = z.infer<typeof TokenComparison>;
-
 /** The state of a node as the node itself sees it: the response of `GET /status`, and part of each status frame. */
 export const NodeStatus = z.object({
   id: z.string(),
-  /** Random id of this node's volume. Missing in the status of an older node. */
+  /** Random id of this node's volume. Missing in old recordings. */
   incarnation: z.string().optional(),
   /** null for a node without a cluster. */
   clusterId: z.string().nullable(),
@@ -124,7 +120,7 @@ export const NodeStatus = z.object({
   copies: z.array(RefusedCopy).default([]),
   /** Members with less than they acknowledged, until they have caught up: this node, and a leader's followers. */
   rolledBack: z.array(z.string()).default([]),
-  /** A leader's followers that lack entries which were committed more than a moment ago. Missing in the status of an older node. */
+  /** A leader's followers that lack entries which were committed more than a moment ago. Missing in old recordings. */
   lagging: z.array(z.string()).optional(),
   /** A leader's followers that respond to heartbeats, but have stored none of their missing entries for seconds. Missing likewise. */
   stalled: z.array(z.string()).optional(),
@@ -149,12 +145,11 @@ export const NodeStatus = z.object({
   removed: z.boolean().default(false),
   /** Why the disk accepts no writes; null when it works. */
   storageFault: z.enum(['full', 'failed', 'stalled']).nullable(),
-  /** The file system of the volume, about a second ago. Missing without a volume, and in the status of an older node. */
+  /** The file system of the volume, about a second ago. Missing without a volume, and in old recordings. */
   disk: z.object({ freeBytes: z.number(), sizeBytes: z.number() }).optional(),
   keys: z.number().int(),
   /**
-   * Whether everybody in the network can change this node, because it has no tokens. Missing in the status of an older
-   * node.
+   * Whether everybody in the network can change this node, because it has no tokens. Missing in old recordings.
    */
   isUnprotected: z.boolean().optional(),
   /** Whether everybody in the network can act as a member, because the peer port has no TLS. Missing likewise. */
@@ -179,13 +174,13 @@ export const NodeStatus = z.object({
   processControl: z.string().optional(),
   /** The new features that this node keeps disabled. Only present with `RAFT_HOLD_FEATURES`. */
   heldFeatures: z.array(z.string()).optional(),
-  /** The version of Quorate that this node runs. Missing in the status of an older node. */
+  /** The version of Quorate that this node runs. Missing in old recordings. */
   version: z.string().optional(),
-  /** Missing in the status of an older node. */
+  /** Missing in old recordings. */
   quota: QuotaStatus.optional(),
   /**
    * The cluster in which the data began: this one, unless it was restored or recovered. null if that is not known.
-   * Missing in the status of an older node, which does not check the header `Quorate-Cluster`.
+   * Missing in old recordings.
    */
   firstClusterId: z.string().nullable().optional(),
 });
@@ -300,7 +295,7 @@ export interface NodeToClient {
   trace: (batch: TraceBatch) => void;
   keys: (changed: KeysChanged) => void;
   /** Sent by a node with tokens: after `resume`, and when its tokens have changed. */
-  access: (access: SocketAccess) => void;
+  access: (access: Access) => void;
   /** Why a message, or the connection, was rejected. The node then disconnects, unless the code is `outside-limits`. */
   refused: (refusal: { event: string; error: ErrorBody }) => void;
 }

@@ -11,7 +11,7 @@ const obstacles = {
 /** The values of `NodeStatus.processControl` in this version. */
 export type ProcessControl = 'offered' | keyof typeof obstacles;
 
-/** Why a node does not kill or restart itself; null if it does. `control` may come from an older or a newer node. */
+/** Why a node does not kill or restart itself; null if it does. `control` may come from a newer node, and is missing in old recordings. */
 export function processControlObstacle(id: string, control: string | undefined): string | null {
   if (control === 'offered') return null;
   const known = Object.entries(obstacles).find(([name]) => name === control)?.[1];

@@ -60,14 +60,6 @@ const setting = {
 export const NoQuery = parameters(local);
 export type NoQuery = z.infer<typeof NoQuery>;
 
-export const TokenQuery = parameters({
-  ...local,
-  question: text('is not 64 hexadecimal digits')
-    .regex(/^[\da-f]{64}$/)
-    .describe('Members of version 0.2 send it. It is ignored.'),
-});
-export type TokenQuery = z.infer<typeof TokenQuery>;
-
 /** The query of a route that needs the leader. */
 export const WriteQuery = parameters(forwarded);
 export type WriteQuery = z.infer<typeof WriteQuery>;
@@ -186,8 +178,8 @@ export const RemoveKeysQuery = parameters({
 })
   .superRefine(keyWithout(['prefix', 'all']))
   .refine(
-    ({ key, prefix, all }) => key !== undefined || prefix !== undefined || all === true,
-    "The parameter 'prefix' is missing. To remove all keys, send all=true.",
+    ({ key, prefix = '', all }) => key !== undefined || prefix !== '' || all === true,
+    "The parameter 'prefix' is missing or empty. Nothing was changed. To remove all keys, send all=true.",
   )
   .refine(
     ({ prefix = '', all }) => all !== true || prefix === '',

@@ -23,7 +23,7 @@ export function largestFolderText({ prefix, usedBytes }: Folder): string {
   return `Its largest folder is '${prefix}', with ${sizeText(usedBytes)}.`;
 }
 
-/** Names the members that set the quota, and says how to raise it. Older nodes report no cause. */
+/** Names the members that set the quota, and says how to raise it. Old recordings have no cause. */
 export function quotaAdvice(cause: QuotaCause | undefined): string {
   const members = cause?.members.join(', ') ?? 'every member';
   return cause?.kind === 'heap'

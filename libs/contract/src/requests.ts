@@ -84,7 +84,7 @@ export type FaultRequest = z.infer<typeof FaultRequest>;
 export const Resume = z.object({
   run: z.string().nullable(),
   seq: z.number().int(),
-  /** Asks for the message `past-metrics`. Older nodes ignore it. */
+  /** Asks for the message `past-metrics`. */
   pastMetrics: z.boolean().optional(),
 });
 export type Resume = z.infer<typeof Resume>;

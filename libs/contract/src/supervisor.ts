@@ -82,7 +82,7 @@ export const SupervisorInfo = z.object({
   version: z.string(),
   /** Wall clock, milliseconds since 1970. */
   startedAt: z.number(),
-  /** Wall clock when a socket sent this, milliseconds since 1970. Missing over HTTP, and in older versions. */
+  /** Wall clock when a socket sent this, milliseconds since 1970. Missing over HTTP. */
   time: z.number().optional(),
   /** Directory of the volumes and `cluster.json`. */
   dataDir: z.string(),
@@ -90,7 +90,7 @@ export const SupervisorInfo = z.object({
   maxNodes: z.number().int(),
   /**
    * Pages of these origins can send requests to the nodes directly. Every page can use `/nodes/{id}/…` at the supervisor,
-   * which passes requests and WebSockets on. Missing in older versions, which do not pass on anything.
+   * which passes requests and WebSockets on. Missing in the playground, whose simulated supervisor has no proxy.
    */
   origins: z.array(z.string()).optional(),
 });

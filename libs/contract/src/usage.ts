@@ -38,8 +38,8 @@ export const Usage = z.object({
   /** The largest keys with the prefix, including those in folders. */
   largestKeys: z.array(z.object({ key: z.string(), usedBytes: z.int() })),
   quota: z.object({ usedBytes: z.int(), limitBytes: z.int().nullable(), parts: QuotaParts }),
-  /** The limits above, at and below the prefix. Missing in the answer of an older node. */
-  limits: z.array(PrefixLimit).optional(),
+  /** The limits above, at and below the prefix. */
+  limits: z.array(PrefixLimit),
 });
 export type Usage = z.infer<typeof Usage>;
 

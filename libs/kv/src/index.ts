@@ -10,7 +10,6 @@ export {
   encodeCommand,
   type EndingCommand,
   featureOf,
-  keyUpdates,
   type KvCommand,
   ownersFeature,
 } from './store/kv-command.js';

@@ -27,7 +27,7 @@ export async function usage(
   });
   const total = `${printable(prefix)}: ${sizeText(found.usedBytes)} in ${keyCount(found.keys)}`;
   const sections = [prefix === '' ? quotaTable(found) : total];
-  if (found.limits?.length) sections.push(limitTable(found.limits));
+  if (found.limits.length > 0) sections.push(limitTable(found.limits));
   if (found.largestFolders.length > 0) sections.push(folderTable(found));
   if (found.largestKeys.length > 0) sections.push(keyTable(found));
   await show(context, found, sections.join('\n\n'));

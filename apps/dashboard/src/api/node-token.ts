@@ -1,10 +1,10 @@
-import type { AccessRole, SocketAccess } from '@quorate/contract';
+import type { Access, AccessRole } from '@quorate/contract';
 
 const storageKey = 'quorate.token';
 
 /** What the nodes answer to the present token. */
 interface TokenListener {
-  accepted(access: SocketAccess): void;
+  accepted(access: Access): void;
   unknown(): void;
   /** The token is valid, but a request needed this higher role. */
   needs(role: AccessRole): void;
@@ -27,7 +27,7 @@ class NodeToken {
   }
 
   /** @param sent the token of that socket. The user may have entered another token since */
-  accepted(sent: string | null, access: SocketAccess): void {
+  accepted(sent: string | null, access: Access): void {
     if (sent === this.value) this.#listener?.accepted(access);
   }
 

@@ -1,4 +1,4 @@
-import { ErrorBody, type NodeToClient, probeHeader, SocketAccess } from '@quorate/contract';
+import { Access, ErrorBody, type NodeToClient, probeHeader } from '@quorate/contract';
 import type { Link, Refusal } from '../history/cluster/observation.js';
 import { backend, type BackendSocket, type ConnectError } from './backend.js';
 import { nodeToken } from './node-token.js';
@@ -100,7 +100,7 @@ export function openStream(url: string, probe: string, onLink: OnLink): Stream {
     );
   });
   socket.on('access', (message) => {
-    const access = SocketAccess.safeParse(message);
+    const access = Access.safeParse(message);
     if (access.success) nodeToken.accepted(token, access.data);
   });
   socket.on('refused', (message) => {

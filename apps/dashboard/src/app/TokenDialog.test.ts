@@ -42,8 +42,8 @@ test("the bar shows the token's role, which limits the actions until the token i
   const services = servicesSeeing(observed());
   const { access, actions } = services;
   access.use('new');
-  nodeToken.accepted('new', { role: 'writer' });
-  nodeToken.accepted('earlier', { role: 'operator' });
+  nodeToken.accepted('new', { name: null, role: 'writer', limits: null });
+  nodeToken.accepted('earlier', { name: null, role: 'operator', limits: null });
   renderWith(services, TokenMenu, {});
   expect(screen.getByRole('button', { name: 'Role: writer' })).toBeTruthy();
   expect(actions.whyNot('writer')).toBeNull();
@@ -59,7 +59,7 @@ test.each([
 ])('%s', (_name, silentMs, roles) => {
   const services = servicesSeeing(observedHistory().viewAt(now + silentMs));
   services.access.use('old');
-  nodeToken.accepted('old', { role: 'writer' });
+  nodeToken.accepted('old', { name: null, role: 'writer', limits: null });
   nodeToken.refused('old', 'unauthorized');
   renderWith(services, TokenMenu, {});
   expect(screen.queryAllByRole('button', { name: 'Role: writer' })).toHaveLength(roles);

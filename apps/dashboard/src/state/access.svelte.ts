@@ -1,9 +1,9 @@
-import { AccessRole, type TokenScope, type SocketAccess } from '@quorate/contract';
+import { type Access as Granted, AccessRole, type TokenScope } from '@quorate/contract';
 import { nodeToken } from '../api/node-token.js';
 
 /** What the nodes allow this page to do, and the dialog for another token. */
 export class Access {
-  #granted = $state.raw<SocketAccess | null>(null);
+  #granted = $state.raw<Granted | null>(null);
   #neededRole = $state<AccessRole | null>(null);
   #hasOwnToken = $state(nodeToken.value !== null);
   #isRefused = $state(false);
@@ -27,7 +27,7 @@ export class Access {
     });
   }
 
-  /** null if the nodes have no tokens, are too old to report the role, or have not answered yet. */
+  /** null if the nodes have no tokens, or have not answered yet. */
   get role(): AccessRole | null {
     return this.#granted?.role ?? null;
   }

@@ -18,7 +18,7 @@ const listedWithinMs = 3_000;
 export class NodeRoutes {
   /** The page's folder on its server, without a slash at the end. */
   readonly folder: string;
-  /** A simulated or older supervisor has no proxy. */
+  /** A simulated supervisor has no proxy. */
   #hasProxy = false;
   /** The nodes to which the supervisor passes requests on. */
   #passedOn: ReadonlySet<string> = new Set();

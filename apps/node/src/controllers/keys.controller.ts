@@ -14,7 +14,6 @@ import type {
   WriteKeyQuery,
   Written,
 } from '@quorate/contract';
-import { Log } from '@quorate/embed/internals';
 import { bytesIn, encodeKeyList, KvService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
 import type { FastifyReply, FastifyRequest } from 'fastify';
@@ -26,9 +25,6 @@ import { withMemory } from '../http/request-memory.js';
 import { sendValue, Value, valueBody } from '../http/value.js';
 import { ApiRead, ApiWrite, keyInPath, keysOrValue, storedValue } from '../openapi/descriptions.js';
 
-/** Date since which removing all keys by an empty prefix is deprecated, in the format of RFC 9745. */
-const EMPTY_PREFIX_DEPRECATED = '@1797811200';
-
 const setting = { body: valueBody, errors: [507] } as const;
 
 /** The key is the decoded rest of the path (`*`), or the query parameter `key` if a URL path cannot express it. */
@@ -38,7 +34,6 @@ export class KeysController {
   constructor(
     private readonly kv: KvService,
     private readonly answers: LargeResponses,
-    private readonly log: Log,
     private readonly audit: Audit,
   ) {}
 
@@ -160,16 +155,8 @@ export class KeysController {
   removeKeys(
     @Query({ schema: routes.removeKeys.query }) query: RemoveKeysQuery,
     @Req() request: FastifyRequest,
-    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Removed | PrefixRemoved> {
-    const options = writeOptionsOf(request, query);
-    if (query.prefix === '' && query.all !== true) {
-      void reply.header('deprecation', EMPTY_PREFIX_DEPRECATED);
-      this.log.warn(
-        'removing all keys because the prefix is empty. This is deprecated: use DELETE /kv?all=true',
-      );
-    }
-    const removal = this.kv.removeSelected(query, options);
+    const removal = this.kv.removeSelected(query, writeOptionsOf(request, query));
     return query.key === undefined ? this.audit.record(request, removal) : removal;
   }
 }

@@ -6,7 +6,6 @@ import {
   type TxnRequest,
   type WriteQuery,
 } from '@quorate/contract';
-import { Log } from '@quorate/embed/internals';
 import { hasWritten, KvService, txnAnswer } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
 import type { FastifyReply, FastifyRequest } from 'fastify';
@@ -22,13 +21,10 @@ import { ApiRepeatable } from '../openapi/descriptions.js';
 @ApiTags('transactions')
 @Controller('txn')
 export class TxnController {
-  #hasWarned = false;
-
   constructor(
     private readonly kv: KvService,
     private readonly answers: LargeResponses,
     private readonly audit: Audit,
-    private readonly log: Log,
   ) {}
 
   @Post()
@@ -55,19 +51,9 @@ export class TxnController {
       throw error;
     }
     this.audit.recordRemovals(request, operations, [done]);
-    this.#warnOfCondition(request);
     const answer = { valueBytes: done.bytes, encode: () => JSON.stringify(txnAnswer(done)) };
     if (hasWritten(done)) return this.answers.sendWritten(reply, answer);
     await this.answers.send(reply, answer);
     endIfSlow(reply);
-  }
-
-  /** `If-Match` and `If-None-Match` make a transaction with writes fail. For compatibility, a read-only one ignores them, with one warning. */
-  #warnOfCondition({ headers }: FastifyRequest): void {
-    if (this.#hasWarned || (headers['if-match'] ?? headers['if-none-match']) === undefined) return;
-    this.#hasWarned = true;
-    this.log.warn(
-      "a client has sent If-Match or If-None-Match to POST /txn, which ignores them. Conditions belong in the field 'if'",
-    );
   }
 }

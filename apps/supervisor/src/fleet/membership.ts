@@ -5,7 +5,7 @@ import type { Status } from './node-client.js';
 /**
  * A node is removed once a later committed configuration of its cluster lacks it. The node's own status is not enough,
  * because a node that is down never learns of its removal. That status does show that the node was a member,
- * which matters if nothing is stored: an earlier release drops the stored membership.
+ * which matters if `cluster.json` has no membership for the node.
  */
 export function membershipOf(
   { id, membership }: Place,

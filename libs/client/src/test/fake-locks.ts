@@ -111,5 +111,5 @@ export class FakeLocks {
 }
 
 function lockOf(holder: Holder) {
-  return { ...holder, value: '', encoding: 'utf8', waiters: 0 };
+  return { ...holder, value: '', encoding: 'utf8', waiters: 0, queue: [] };
 }

@@ -25,10 +25,9 @@ export function conditionIn(headers: RequestHeaders): Condition | undefined {
   return conditionOf(tagsIn(headers, 'if-match'), tagsIn(headers, 'if-none-match'));
 }
 
-/** Whether `If-Match` of a read contains the current tag. An invalid header counts as none, as in earlier versions. */
+/** Whether `If-Match` of a read contains the current tag. */
 export function isExpected(headers: RequestHeaders, index: number): boolean {
-  const match = parseTags(headers['if-match'] ?? '*', false);
-  return match === null || isMet({ match }, index);
+  return isMet({ match: tagsIn(headers, 'if-match') }, index);
 }
 
 /** Whether `If-None-Match` of a read contains the current tag, so that the answer is 304. */

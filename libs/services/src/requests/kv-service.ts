@@ -19,12 +19,10 @@ import {
   isKeyCommand,
   isReadOnly,
   keysOf,
-  keyUpdates,
   listKeys,
   listTree,
   searchKeys,
   transact,
-  type Condition,
   type ConditionMissed,
   type KeyChanged,
   type KvCommand,
@@ -38,7 +36,6 @@ import {
 import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
 import { keyOwnersFeature, listsFeature } from '@quorate/raft/internals';
 import { kept, reserve } from '../budget/budget.js';
-import { changeAfterRead } from '../legacy/change-after-read.js';
 import { checkCommand, checkRead, mayRead, type Principal } from './principal.js';
 import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } from './checks.js';
 import { conditionFailed, keyNotFound } from './kv-answers.js';
@@ -152,6 +149,11 @@ export class KvService {
     options: WriteOptions,
     checkWriter: () => void,
   ): Promise<Written & TxnDone> {
+    if (options.condition !== undefined) {
+      throw badRequest(
+        "A transaction takes neither If-Match nor If-None-Match. Nothing was changed. Put its conditions into the field 'if'.",
+      );
+    }
     reserve(options.memory, txnBytes(request));
     const txn = txnCommand(request);
     const isWrite = !isReadOnly(txn);
@@ -274,42 +276,15 @@ export class KvService {
   }
 
   /** @throws HttpError 412 if the condition is false */
-  #change(command: KeyWrite, options: WriteOptions): Promise<Proposed<KeyChanged>> {
+  async #change(command: KeyWrite, options: WriteOptions): Promise<Proposed<KeyChanged>> {
     checkCommand(options.caller, command);
     const { condition } = options;
-    if (condition === undefined) return this.#propose(command, options);
-    // Each attempt after a read is another command, but a key or sequence number can only be used for one command.
-    const isAppliedOnce = options.key !== undefined || options.session !== undefined;
-    if ('index' in condition || isAppliedOnce || this.node.features.has(keyUpdates)) {
-      return this.#changeIf(condition, command, options);
-    }
-    const { key } = command;
-    const index = () => this.machine.keys.get(key)?.index ?? null;
-    const read = this.node.read(index, { forward: options.forward, consistency: 'linearizable' });
-    return changeAfterRead(key, condition, read, (index) =>
-      this.#tryChange({ ...command, condition: { index } }, options),
-    );
-  }
-
-  async #changeIf(
-    condition: Condition,
-    command: KeyWrite,
-    options: WriteOptions,
-  ): Promise<Proposed<KeyChanged>> {
-    const change = await this.#tryChange({ ...command, condition }, options);
-    if ('found' in change) throw conditionFailed(command.key, change.found);
-    return change;
-  }
-
-  async #tryChange(
-    command: KeyWrite,
-    options: WriteOptions,
-  ): Promise<Proposed<KeyChanged> | ConditionMissed> {
     const { index, term, result } = await this.#propose<KeyChanged | ConditionMissed>(
-      command,
+      condition === undefined ? command : { ...command, condition },
       options,
     );
-    return 'found' in result ? result : { index, term, result };
+    if ('found' in result) throw conditionFailed(command.key, result.found);
+    return { index, term, result };
   }
 
   /** @throws HttpError if the store refuses the command; RaftError `older-member` if a member could not apply it */

@@ -281,12 +281,6 @@ export const routes = {
   },
   checkLive: { at: 'GET /health/live', permission: anyone, answer: api.Healthy },
   checkReady: { at: 'GET /health/ready', permission: anyone, answer: api.Healthy },
-  compareTokens: {
-    at: 'GET /tokens/comparison',
-    permission: anyone,
-    query: api.TokenQuery,
-    answer: api.TokenComparison,
-  },
 
   // Members and leadership
   listMembers: { at: 'GET /members', permission: allReaders, answer: api.MemberList },

@@ -31,7 +31,11 @@ test('a line about several events has the times of the first and the last', () =
 test('after a change to a limited token, the feed names no key from before', () => {
   show(-5_000);
   expect(screen.queryByText(/secret/)).not.toBeNull();
-  nodeToken.accepted(null, { role: 'writer', limits: { read: ['own/'], write: ['own/'] } });
+  nodeToken.accepted(null, {
+    name: 'team',
+    role: 'writer',
+    limits: { read: ['own/'], write: ['own/'] },
+  });
   flushSync();
   expect(screen.queryByText(/secret/)).toBeNull();
 });

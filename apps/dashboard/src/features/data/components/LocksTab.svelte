@@ -95,7 +95,7 @@
           </td>
           <td data-field="token" data-name="Token">{lock.token}</td>
           <td data-field="waiters" data-name="Waiters">
-            {#if lock.queue?.length}
+            {#if lock.queue.length > 0}
               <ol>
                 {#each lock.queue as waiter (`${waiter.lease}:${waiter.request}`)}
                   <li>{@render requester(waiter)}</li>

@@ -10,8 +10,8 @@ import Data from '../Data.svelte';
 const holder = { request: 1, value: '', encoding: 'utf8', waiters: 0 } as const;
 const locks: LockList = {
   items: [
-    { ...holder, name: 'backup', token: 17, lease: 5 },
-    { ...holder, name: 'report', token: 42, lease: 6 },
+    { ...holder, queue: [], name: 'backup', token: 17, lease: 5 },
+    { ...holder, queue: [], name: 'report', token: 42, lease: 6 },
   ],
   next: null,
 };

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { exclusively } from '../lib/exclusively.mjs';
 import { root } from '../lib/workspace.mjs';
-import { releases } from './releases.mjs';
+import { previousRelease } from './releases.mjs';
 
 const { NODE_EXTRA_CA_CERTS, QUORATE_NPM_CA_CERTS = NODE_EXTRA_CA_CERTS } = process.env;
 
@@ -32,25 +32,17 @@ export function packBuiltPackage(folder) {
 /** Outside the repository, so that a release cannot import today's packages by mistake. */
 const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'quorate');
 
-export const releasedSources = (commit) => cachedCheckout('release-sources', commit);
-
-/** Each kind of build has its own folder, so that a cached full build cannot hide what a partial one lacks. */
-export const releasedCheckout = (commit) =>
-  releases.some((release) => release.commit === commit)
-    ? cachedCheckout('partial-releases', commit, buildNodeAndLibraries)
-    : cachedCheckout('releases', commit, buildPackage);
-
 const run = (cwd, command, ...args) =>
   promisify(execFile)(command, args, { cwd, env: { ...userEnvironment, NX_DAEMON: 'false' } });
 const remove = (...path) => rm(join(...path), { recursive: true, force: true });
 
-async function cachedCheckout(kind, commit, build) {
-  const folder = join(cache, kind, commit);
+export async function releasedCheckout(commit = previousRelease.commit) {
+  const folder = join(cache, 'partial-releases', commit);
   await exclusively(async () => {
     if (existsSync(folder)) return;
     const unfinished = `${folder}.unfinished`;
     await checkOut(commit, unfinished);
-    await build?.(unfinished);
+    await buildNodeAndLibraries(unfinished);
     await Promise.all(['node_modules', '.nx', '.git'].map((name) => remove(unfinished, name)));
     await rename(unfinished, folder);
   }, `${folder}.lock`);
@@ -70,29 +62,13 @@ async function checkOut(commit, folder) {
   await run(folder, 'git', 'checkout', commit);
 }
 
-const installFlags = ['--prefer-offline', '--no-audit', '--ignore-scripts'];
-
-/** For commits before 0.2, which have another layout. */
-async function buildPackage(folder) {
-  await run(folder, 'npm', 'ci', ...installFlags);
-  // Packing builds the release. The `.npmrc` of some releases disables that.
-  await run(folder, 'npm', 'pack', '--silent', '--ignore-scripts=false');
-}
-
 /** No test runs these programs of a release. Its bundler only needs their output folders to exist. */
 const unusedApps = ['cli', 'dashboard', 'playground', 'supervisor'];
 
 async function buildNodeAndLibraries(folder) {
-  const modules = join(folder, 'node_modules');
-  // A build passes its modules to the next, for which npm replaces only those that differ from its lock file.
-  // There are none before the first build, or while a concurrent build has them.
-  const spareModules = join(cache, 'spare-modules');
-  await rename(spareModules, modules).catch(() => undefined);
-  await run(folder, 'npm', 'install', '--no-save', ...installFlags);
-
+  await run(folder, 'npm', 'ci', '--prefer-offline', '--no-audit', '--ignore-scripts');
   const excluded = [...unusedApps, 'bench'].map((name) => `@quorate/${name}`).join();
   await run(folder, 'npm', 'run', 'build', '--', `--exclude=${excluded}`);
   for (const name of unusedApps) await mkdir(join(folder, 'apps', name, 'dist'));
   await run(folder, 'npm', 'run', 'bundle', '--workspace', 'packaging');
-  await rename(modules, spareModules).catch(() => undefined);
 }

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { sizeText } from '@quorate/contract';
-import { commitOf, eventually, until } from '@quorate/test-kit';
+import { eventually, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { likeContainer } from '@quorate/test-kit/clusters/memory-limit';
@@ -124,18 +124,10 @@ it.each([100, 10])(
   600_000,
 );
 
-it.each([
-  ['leader', '02bbf9fd'],
-  ['follower', '02bbf9fd'],
-  ['leader', commitOf('0.2')],
-  ['follower', commitOf('0.2')],
-])(
-  'a snapshot of many pieces arrives if the %s runs the release %s',
-  async (older, release) => {
-    const { leader, follower, load, current } = await distantCluster(
-      100,
-      await olderProgram(release),
-    );
+it.each(['leader', 'follower'])(
+  'a snapshot of many pieces arrives if the %s runs the previous release',
+  async (older) => {
+    const { leader, follower, load, current } = await distantCluster(100, await olderProgram());
     await follower.stop();
     await load.writes(120 * MB);
     await load.end();

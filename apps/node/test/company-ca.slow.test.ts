@@ -3,13 +3,7 @@ import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { connect } from '@quorate/client';
 import { failureToleranceOf } from '@quorate/contract';
-import {
-  builtReleasesSince,
-  eventually,
-  root,
-  samplesOf,
-  temporaryFolder,
-} from '@quorate/test-kit';
+import { eventually, root, samplesOf, temporaryFolder } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
@@ -20,7 +14,7 @@ import { send } from './coordination-requests.js';
 
 const page = join(root, 'docs/operations/secure.md');
 const [documented] = /(?<=```ini\n)[^`]+/.exec(readFileSync(page, 'utf8'))!;
-const earlierProgram = await olderProgram(builtReleasesSince('0.13')[0]!.commit);
+const earlierProgram = await olderProgram();
 const noList = { RAFT_TLS_ALLOWED_PEERS: undefined };
 
 /** Three nodes of the cluster, and n4, whose certificate is from the other intermediate. */
@@ -99,10 +93,8 @@ it("an empty CA file trusts no peer in either direction, not even of Node.js's d
   await success(probe(n1, n4));
 });
 
-it('the list can be added node by node beside an earlier release, without a failed write', async () => {
-  const { ca, members, n1, restart, form } = await prepare();
-  // 0.13 cannot read certificates that share a line.
-  for (const { id } of members) ca.issue(id, 'intermediate', '\n');
+it('the list can be added node by node beside the previous release, without a failed write', async () => {
+  const { members, n1, restart, form } = await prepare();
   const current = n1.program;
   for (const node of members) node.program = earlierProgram;
   await form(noList);

@@ -10,11 +10,11 @@ export class CompanyCa {
     for (const name of ['intermediate', 'web']) this.#sign(name, signer('ca'), extension);
   }
 
-  /** Writes `ID.key` and `ID.pem`. By default, the chain's certificates share a line, as those from Vault do after `cat`. */
-  issue(id: string, by: 'intermediate' | 'web', separator = ''): void {
+  /** Writes `ID.key` and `ID.pem`. The chain's certificates share a line, as those from Vault do after `cat`. */
+  issue(id: string, by: 'intermediate' | 'web'): void {
     this.#sign(id, signer(by), `subjectAltName=DNS:${id}`);
     const chain = [id, by].map((name) => readFileSync(join(this.dir, `${name}.pem`), 'utf8'));
-    writeFileSync(join(this.dir, `${id}.pem`), chain.map((pem) => pem.trim()).join(separator));
+    writeFileSync(join(this.dir, `${id}.pem`), chain.map((pem) => pem.trim()).join(''));
   }
 
   run(script: string): void {

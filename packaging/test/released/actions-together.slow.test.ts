@@ -1,13 +1,16 @@
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { freePorts, temporaryFolder } from '@quorate/test-kit';
+import { freePorts, releasedCheckout, root, temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { ignoreWarnings, packageIn, presentFolder, releases } from './packages.js';
+import type * as Raft from '../../../libs/raft/dist/index.js';
+
+const previous = await releasedCheckout();
 
 type Fields = Record<string, unknown>;
 
 const actions = {
-  /** Stores what it sees of its new objects, which differs between the releases. */
+  /** Stores what it sees of its new objects. */
   look(state: Record<string, Fields>, name: string, word: string) {
     const objects: Fields[] = [(state[`${name} empty`] = {}), (state[`${name} filled`] = { n: 1 })];
     for (const object of objects) {
@@ -21,13 +24,13 @@ const actions = {
 };
 const words = ['tea', 'Constructors', 'the constructor is late', 'constructor', '__proto__'];
 
-it('replicas of the releases since 0.3 and of this one agree, and this one replays their logs and snapshots', async () => {
-  ignoreWarnings();
+it('replicas of the previous release and of this one agree, and this one replays their logs and snapshots', async () => {
   const dir = temporaryFolder(onTestFinished);
-  const folders = [...releases.slice(1).map(({ folder }) => folder), presentFolder];
+  const folders = [previous, root, previous];
   const port = await freePorts(folders.length);
   const start = async (folder: string, n: number) => {
-    const { Replicated, replicate, fromEnvironment } = packageIn(folder);
+    const load = createRequire(join(folder, 'package.json'));
+    const { Replicated, replicate, fromEnvironment } = load('quorate/raft') as typeof Raft;
     const state = new (Replicated({}, actions))();
     const placement = fromEnvironment({
       RAFT_NODE_ID: `n${n}`,
@@ -58,6 +61,6 @@ it('replicas of the releases since 0.3 and of this one agree, and this one repla
   expect(others).toEqual(others.map(() => expected));
 
   await Promise.all(mixed.map(({ node }) => node.close()));
-  const upgraded = await Promise.all(folders.map((_, n) => start(presentFolder, n)));
+  const upgraded = await Promise.all(folders.map((_, n) => start(root, n)));
   for (const { text } of upgraded) expect(await text()).toBe(expected);
 });

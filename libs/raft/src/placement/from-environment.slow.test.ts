@@ -31,10 +31,11 @@ async function probeN1(RAFT_TLS_ALLOWED_PEERS: string | undefined) {
 }
 
 test('both of two CAs that share a line in RAFT_TLS_CA_FILE are trusted', async () => {
-  expect(await probeN1(undefined)).toMatchObject({ nodeId: 'n1' });
+  expect(await probeN1('n1,n2')).toMatchObject({ nodeId: 'n1' });
 });
 
 test.each([
+  [undefined, 'may sign other services too'],
   ['n2,n3', 'n2 does not allow the peer n1'],
   ['', 'RAFT_TLS_ALLOWED_PEERS must be a list of one or more'],
   [' "" ', 'RAFT_TLS_ALLOWED_PEERS must be a list of one or more'],
@@ -53,7 +54,7 @@ describe.each(['CERT', 'KEY', 'CA'] as const)('RAFT_TLS_%s_FILE', (changed) => {
       return [`RAFT_TLS_${name}_FILE`, join(dir, name)] as const;
     });
     const member = { RAFT_NODE_ID: 'n1', RAFT_INITIAL_MEMBERS: 'n1=127.0.0.1:9000' };
-    return { ...member, ...Object.fromEntries(files) };
+    return { ...member, RAFT_TLS_ALLOWED_PEERS: 'n1', ...Object.fromEntries(files) };
   }
 
   async function warningsFor(change: (pem: string) => string) {

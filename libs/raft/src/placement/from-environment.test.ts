@@ -1,18 +1,60 @@
-import { temporaryFolder } from '@quorate/test-kit';
-import { expect, onTestFinished, test } from 'vitest';
+import { readdirSync } from 'node:fs';
+import { freePorts, temporaryFolder } from '@quorate/test-kit';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { replicate, Replicated } from '../typed/replicated.js';
 import { fromEnvironment } from './from-environment.js';
+import { inMemory } from './in-memory.js';
 
 const member = { RAFT_NODE_ID: 'a', RAFT_INITIAL_MEMBERS: 'a=localhost:9000' };
 
+const Counter = Replicated({ n: 0 }, { next: (state) => ++state.n });
+
+async function count(variables: Record<string, string>): Promise<number> {
+  const counter = new Counter();
+  const node = await replicate(counter, fromEnvironment(variables));
+  return counter.next().finally(() => node.close());
+}
+
 test('without a list of members, a single node starts and keeps its state', async () => {
-  const dir = temporaryFolder(onTestFinished);
-  const Counter = Replicated({ n: 0 }, { next: (state) => ++state.n });
-  for (const expected of [1, 2]) {
-    const counter = new Counter();
-    const node = await replicate(counter, fromEnvironment({ RAFT_VOLUME_DIR: dir }));
-    expect(await counter.next().finally(() => node.close())).toBe(expected);
-  }
+  const variables = { RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) };
+  for (const expected of [1, 2]) expect(await count(variables)).toBe(expected);
+});
+
+test('in production, a single node creates its cluster only with RAFT_BOOTSTRAP=on, and later opens it without', async () => {
+  vi.stubEnv('NODE_ENV', 'production');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const RAFT_VOLUME_DIR = temporaryFolder(onTestFinished);
+  await expect(count({ RAFT_VOLUME_DIR })).rejects.toThrow(/production.*RAFT_BOOTSTRAP=on/);
+  await expect(count({ RAFT_VOLUME_DIR, RAFT_BOOTSTRAP: 'off' })).rejects.toThrow('production');
+  expect(readdirSync(RAFT_VOLUME_DIR)).toEqual([]);
+  expect(await count({ RAFT_VOLUME_DIR, RAFT_BOOTSTRAP: 'on' })).toBe(1);
+  expect(await count({ RAFT_VOLUME_DIR })).toBe(2);
+});
+
+test('in production, a replica that has only waited for its cluster does not start without its variables', async () => {
+  const port = await freePorts(2);
+  const lone = { NODE_ENV: 'production', RAFT_VOLUME_DIR: temporaryFolder(onTestFinished) };
+  const RAFT_INITIAL_MEMBERS = `n1=127.0.0.1:${port},n2=127.0.0.1:${port + 1}`;
+  const options = fromEnvironment({ ...lone, RAFT_NODE_ID: 'n1', RAFT_INITIAL_MEMBERS });
+  await (await replicate(new Counter(), options)).close();
+  expect(() => fromEnvironment(lone)).toThrow('no cluster variables');
+});
+
+test('a peer port on a network address needs TLS or QUORATE_INSECURE=on', () => {
+  const open = { ...member, RAFT_HOST: '0.0.0.0' };
+  expect(() => fromEnvironment(open)).toThrow(/RAFT_HOST=0.0.0.0 needs TLS.*QUORATE_INSECURE=on/);
+  expect(fromEnvironment({ ...open, QUORATE_INSECURE: 'on' }).id).toBe('a');
+  expect(fromEnvironment({ ...member, RAFT_HOST: '::1' }).id).toBe('a');
+});
+
+test('RAFT_BOOTSTRAP does not replace a list of members', () => {
+  const { initialMembers } = fromEnvironment({ ...member, RAFT_BOOTSTRAP: 'on' });
+  expect(initialMembers).toEqual([{ id: 'a', address: 'localhost:9000' }]);
+});
+
+test("a node's options are rejected in place of variables, and by inMemory", () => {
+  expect(() => fromEnvironment({ dir: 'data' })).toThrow(/no option dir.*RAFT_VOLUME_DIR/);
+  expect(() => void Reflect.apply(inMemory, null, [{ id: 'a' }])).toThrow('takes no options');
 });
 
 test('quotes, spaces and line ends in variables do not matter', () => {
@@ -34,6 +76,8 @@ test('RAFT_HOLD_FEATURES sets holdFeatures, also on a single node', () => {
 
 test.each([
   ['RAFT_HOLD_FEATURES', { RAFT_HOLD_FEATURES: 'maybe' }],
+  ['RAFT_BOOTSTRAP', { RAFT_BOOTSTRAP: 'maybe' }],
+  ['QUORATE_INSECURE', { QUORATE_INSECURE: 'maybe' }],
   ['RAFT_INITIAL_MEMBERS', { RAFT_INITIAL_MEMBERS: '' }],
   ['RAFT_INITIAL_MEMBERS', { RAFT_INITIAL_MEMBERS: 'a=localhost:1,b' }],
   ['RAFT_NODE_ID', { RAFT_NODE_ID: '' }],

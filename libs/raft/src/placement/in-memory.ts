@@ -1,3 +1,4 @@
+import { refusal } from '../errors.js';
 import type { RaftNodeOptions } from '../driver/options.js';
 import { memoryLog } from '../storage/memory-log.js';
 import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
@@ -17,6 +18,10 @@ export type Placement = Required<
  * Advancing the fake timers moves the node's clock only while the state machine has deadlines.
  */
 export function inMemory(): Placement & Pick<RaftNodeOptions<unknown>, 'clock'> {
+  if (arguments.length > 0) {
+    const message = 'inMemory takes no options. Add them to its result: { ...inMemory(), timing }.';
+    throw refusal('invalid-argument', message);
+  }
   const [id, address] = ['n1', '127.0.0.1:9000'];
   return {
     id,

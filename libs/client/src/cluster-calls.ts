@@ -7,7 +7,6 @@ import {
   type MemberChange,
 } from '@quorate/contract';
 import { checkOptions, checkFields } from './arguments/check-options.js';
-import { warnOrReject } from './arguments/warn-once.js';
 import { closedError, must, needsServer, QuorateError } from './error.js';
 import { wholeBody, type Download } from './http/download.js';
 import type { Endpoint, HttpRequest, Schema } from './http/endpoint.js';
@@ -53,8 +52,6 @@ export abstract class ClusterCalls {
     /** The default timeout of a call. */
     readonly timeoutMs: number,
     protected readonly scope: Scope,
-    /** Whether the client rejects the arguments that it would otherwise ignore with a warning. */
-    readonly strict: boolean,
   ) {}
 
   /**
@@ -62,18 +59,18 @@ export abstract class ClusterCalls {
    * responds.
    */
   async status(options: CallOptions = {}): Promise<NodeStatus> {
-    checkOptions('status', options, this.strict);
+    checkOptions('status', options);
     return statusOf(this.router, 'first', this.terms(options));
   }
 
   async members(options: CallOptions = {}): Promise<MemberList> {
-    checkOptions('members', options, this.strict);
+    checkOptions('members', options);
     return this.json({ path: '/members' }, MemberList, options);
   }
 
   /** The status of each member, as that member reports it. */
   async memberStatuses(options: CallOptions = {}): Promise<MemberStatus[]> {
-    checkOptions('memberStatuses', options, this.strict);
+    checkOptions('memberStatuses', options);
     return memberStatuses(this.nodes, this.router, this.terms(options));
   }
 
@@ -82,7 +79,7 @@ export abstract class ClusterCalls {
     changes: readonly MemberChange[],
     options: ChangeMembersOptions = {},
   ): Promise<MembersChanged> {
-    checkOptions('changeMembers', options, this.strict);
+    checkOptions('changeMembers', options);
     must(Array.isArray(changes), 'The changes must be a list.');
     const json = { changes, expectedIndex: options.expectedIndex };
     return this.json({ method: 'POST', path: '/members/changes', json }, MembersChanged, options);
@@ -90,7 +87,7 @@ export abstract class ClusterCalls {
 
   /** Without `to`, the voter with the most up-to-date log becomes the leader. Returns the old leader's status. */
   async transferLeadership(to?: string, options: CallOptions = {}): Promise<NodeStatus> {
-    checkOptions('transferLeadership', options, this.strict);
+    checkOptions('transferLeadership', options);
     must(typeof (to ?? '') === 'string', 'The new leader must be named by its id.');
     const request = { method: 'POST', path: '/leadership/transfer', query: { to } } as const;
     return this.json(request, NodeStatus, options);
@@ -104,7 +101,7 @@ export abstract class ClusterCalls {
   async backup(
     options: CallOptions & { readonly consistency?: 'linearizable' | 'local' | undefined } = {},
   ): Promise<Backup> {
-    checkOptions('backup', options, this.strict);
+    checkOptions('backup', options);
     // A proxy that compresses the file would drop its length.
     const headers = { 'accept-encoding': 'identity' };
     const request = { path: '/backup', query: { ...readQuery(options) }, headers };
@@ -121,9 +118,9 @@ export abstract class ClusterCalls {
 
   /** Calls any other route that responds with JSON. A write is retried only if it was definitely not applied. */
   async request<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions = {}): Promise<T> {
-    checkOptions('request', options, this.strict);
+    checkOptions('request', options);
     if (!this.nodes.isRemote) throw needsServer('request()');
-    checkRequest(request, this.strict);
+    checkRequest(request);
     must(
       typeof (schema as Partial<Schema<T>> | undefined)?.safeParse === 'function',
       'The second argument must be the schema of the response, such as a zod schema.',
@@ -139,9 +136,9 @@ export abstract class ClusterCalls {
    * response.
    */
   async download(request: HttpRequest, options: CallOptions = {}): Promise<Download> {
-    checkOptions('download', options, this.strict);
+    checkOptions('download', options);
     if (!this.nodes.isRemote) throw needsServer('download()');
-    checkRequest(request, this.strict);
+    checkRequest(request);
     return this.#download(request, options, ({ headers }) => ({ headers }));
   }
 
@@ -190,7 +187,7 @@ function effectOf({ method = 'GET', path }: HttpRequest): Effect {
 }
 
 /** @throws QuorateError `invalid-argument` */
-function checkRequest(request: HttpRequest, strict: boolean): void {
+function checkRequest(request: HttpRequest): void {
   const { path, body = null, json } = { ...request };
   must(typeof path === 'string', "A request must be an object such as { path: '/status' }.");
   must(path.startsWith('/'), 'The path must begin with a slash.');
@@ -198,10 +195,8 @@ function checkRequest(request: HttpRequest, strict: boolean): void {
     body === null || Object.getPrototypeOf(body) !== Object.prototype,
     'The body of a request must be text or bytes. Pass an object as json.',
   );
-  if (body !== null && json !== undefined) {
-    warnOrReject(strict, 'A request takes json or body, not both.', 'The body is ignored.');
-  }
-  checkFields('A request', request, requestFields, strict);
+  must(body === null || json === undefined, 'A request takes json or body, not both.');
+  checkFields('A request', request, requestFields);
 }
 
 /** A member with the status that it reports itself, or with the reason why there is none. */

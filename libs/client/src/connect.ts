@@ -17,12 +17,11 @@ import { Nodes } from './routing/nodes.js';
  * @throws QuorateError `invalid-argument`
  */
 export function connect(urls: string | readonly string[], options: ConnectOptions = {}): Client {
-  const strict = isStrict(options);
-  checkOptions('connect', options, strict);
+  checkOptions('connect', options);
   const nodes = nodesAt(urls, options);
   const router = new ClusterRouter(nodes);
   const keys = new Batcher(router, new SessionPool(nodes));
-  return new Client(nodes, router, keys, options.timeoutMs, strict);
+  return new Client(nodes, router, keys, options.timeoutMs);
 }
 
 /**
@@ -30,15 +29,12 @@ export function connect(urls: string | readonly string[], options: ConnectOption
  * @throws QuorateError `invalid-argument`
  */
 export function connectNode(url: string, options: NodeOptions = {}): Client {
-  const strict = isStrict(options);
-  checkOptions('connectNode', options, strict);
+  checkOptions('connectNode', options);
   const nodes = nodesAt(url, options);
   must(nodes.given.length === 1, 'connectNode takes one URL. Use connect for several.');
   const router = nodeRouter(nodes.best('first'));
-  return new Client(nodes, router, singleRequests(router), options.timeoutMs, strict);
+  return new Client(nodes, router, singleRequests(router), options.timeoutMs);
 }
-
-const isStrict = (unchecked: NodeOptions | null) => unchecked?.strict === true;
 
 function nodesAt(given: string | readonly string[], options: ConnectOptions): Nodes {
   const urls = parseUrls(given);

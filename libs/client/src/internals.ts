@@ -18,7 +18,7 @@ export {
   SnapshotTaken,
 } from '@quorate/contract';
 export { checkNames, isObject, tagOf } from './arguments/check-options.js';
-export { warnOnce, warnOrReject } from './arguments/warn-once.js';
+export { warnOnce } from './arguments/warn-once.js';
 export { connectDirect } from './direct/connect-direct.js';
 export type { OwnNode } from './direct/direct-node.js';
 export { ownReplicaOf, setOwnReplica } from './direct/own-replica.js';
@@ -40,7 +40,7 @@ export {
   kindOf,
 } from './failures/failure-kind.js';
 export { type Backoff, backoffMs, retry, type RetryOptions } from './failures/retry.js';
-export { jsonOf, warnOfJsonChanges } from './keys/json.js';
+export { checkJson, jsonOf } from './keys/json.js';
 export { checkContent, decodeValue, type EncodedValue, encodeValue } from './keys/values.js';
 export { type RoomShortage, roomShortage } from './limits/room-shortage.js';
 export { limitWarnings } from './limits/warnings.js';

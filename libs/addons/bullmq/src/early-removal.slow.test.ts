@@ -203,8 +203,7 @@ describe('with `removeJobsWhenFull`', () => {
 it.each([
   [{ removeJobsWhenFul: true }, 'has no option removeJobsWhenFul.'],
   [{ removeJobsWhenFull: 'false' }, 'must be true or false, but its type is string.'],
-])('createBackend warns that it ignores %j', async (options, problem) => {
-  const texts = warnings();
-  createBackend(await smallStore(), options as object);
-  await eventually(() => expect(texts.join()).toContain(problem));
+])('createBackend rejects %j', async (options, problem) => {
+  const db = await smallStore();
+  expect(() => createBackend(db, options as object)).toThrow(problem);
 });

@@ -1,5 +1,5 @@
 import type { Client } from '@quorate/client';
-import { checkPeers, isObject, must, warnOrReject } from '@quorate/client/internals';
+import { checkNames, checkPeers, isObject, must } from '@quorate/client/internals';
 import * as bullmq from 'bullmq';
 import { checkAssumptions } from './assumptions.js';
 import { Backend } from './backend/backend.js';
@@ -33,15 +33,12 @@ export function createBackend(db: Client, settings: BackendOptions = {}): bullmq
     isObject(db) && 'txn' in db,
     'Pass a client to createBackend: the result of connect, or the db of an embedded node.',
   );
-  for (const [name, value] of Object.entries({ ...settings })) {
-    const isKnown = name === 'removeJobsWhenFull';
-    if (value === undefined || (isKnown && typeof value === 'boolean')) continue;
-    const problem = isKnown
-      ? `The option removeJobsWhenFull must be true or false, but its type is ${typeof value}.`
-      : `createBackend has no option ${name}. Its only option is removeJobsWhenFull.`;
-    warnOrReject(db.strict, problem, 'The option is ignored.');
-  }
-  const removeJobsWhenFull = isObject(settings) && settings.removeJobsWhenFull === true;
+  checkNames('createBackend', settings, ['removeJobsWhenFull']);
+  const { removeJobsWhenFull = false } = settings;
+  must(
+    typeof removeJobsWhenFull === 'boolean',
+    `The option removeJobsWhenFull must be true or false, but its type is ${typeof removeJobsWhenFull}.`,
+  );
   checkPeers('bullmq');
   checkAssumptions();
   const queues = queuesOfClients.get(db) ?? new OpenQueues(db);

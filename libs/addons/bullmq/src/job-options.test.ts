@@ -1,28 +1,25 @@
 import { once } from 'node:events';
 import { embed } from '@quorate/embed';
-import { warnings } from '@quorate/test-kit/warnings';
 import { Queue, Worker } from 'bullmq';
 import { expect, it, onTestFinished } from 'vitest';
 import { createBackend } from './index.js';
 
-it('only a job option that JSON changes causes a warning, and the job is still added', async () => {
-  const node = await embed({ inMemory: true, strict: true });
+it('a job option that JSON would change is rejected, but not such job data', async () => {
+  const node = await embed({ inMemory: true });
   const queue = new Queue('mail', { connection: {} }, createBackend(node.db));
   onTestFinished(() => queue.close().then(() => node.close()));
-  const texts = warnings();
 
   await queue.add('welcome', { score: NaN }, { attempts: 3, backoff: 100 });
   await queue.upsertJobScheduler('daily', { pattern: '0 0 * * *' });
   await queue.upsertJobScheduler('often', { every: 60_000 });
-  expect(texts).toEqual([]);
 
-  await queue.add('welcome', {}, { attempts: NaN });
-  await queue.upsertJobScheduler('endless', { every: 60_000, limit: Infinity });
-  expect(texts).toEqual([
-    expect.stringContaining("NaN in the field 'attempts'"),
-    expect.stringContaining("Infinity in the field 'limit'"),
-  ]);
-  expect(await queue.count()).toBe(5);
+  await expect(queue.add('welcome', {}, { attempts: NaN })).rejects.toThrow(
+    "NaN in the field 'attempts'",
+  );
+  await expect(
+    queue.upsertJobScheduler('endless', { every: 60_000, limit: Infinity }),
+  ).rejects.toThrow("Infinity in the field 'limit'");
+  expect(await queue.count()).toBe(3);
 });
 
 it.each([Infinity, { count: Infinity }, { age: Infinity }])(
@@ -33,7 +30,6 @@ it.each([Infinity, { count: Infinity }, { age: Infinity }])(
     const queue = new Queue('mail', options, backend);
     const worker = new Worker('mail', () => Promise.resolve(), options, backend);
     onTestFinished(() => Promise.all([worker.close(), queue.close()]).then(() => node.close()));
-    warnings();
     for (const name of ['first', 'second', 'third']) {
       await Promise.all([once(worker, 'completed'), queue.add(name, {}, { removeOnComplete })]);
     }

@@ -1,5 +1,5 @@
 import type { QuorateError } from '@quorate/client';
-import { checkContent, isRefusal, kindOf, warnOfJsonChanges } from '@quorate/client/internals';
+import { checkContent, checkJson, isRefusal, kindOf } from '@quorate/client/internals';
 import type { JobJson, JobProgress, JobsOptions, JobState, ParentKeys } from 'bullmq';
 import { escapedName } from './layout.js';
 
@@ -82,8 +82,8 @@ export function checkNewJob({ id, name, opts, data, parent }: NewJob): void {
   if (parent) escapedName(parent.queueKey);
   checkSize('name with the options', [name, opts]);
   checkSize('data', data);
-  // Redis rejects an option such as `attempts: Infinity`. Here it becomes null.
-  warnOfJsonChanges(opts);
+  // Redis also rejects an option such as `attempts: Infinity`. A retention of Infinity becomes null, which keeps the job too.
+  checkJson({ ...opts, removeOnComplete: null, removeOnFail: null });
 }
 
 /** @throws QuorateError `payload-too-large` */

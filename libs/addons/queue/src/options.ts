@@ -24,8 +24,8 @@ export interface JobResult {
 }
 
 /**
- * Processes a job, and may return a `JobResult`. A result without a list `writes` is ignored. If it throws, the job is
- * retried later.
+ * Processes a job, and may return a `JobResult`. Any other result is ignored, unless it looks like malformed writes. Then, or if the
+ * handler throws, the job is retried later.
  */
 export type JobHandler<T> = (job: Job<T>) => unknown;
 

@@ -8,7 +8,6 @@ import { type Job, type Queue, queue, type WorkOptions } from './index.js';
 import { count, empty, hasCounts, startWorker } from './test/workers.js';
 
 const newClient = oneNode();
-const newStrictClient = oneNode({}, true);
 
 describe('adding jobs', () => {
   it('keeps the order of calls that are not awaited, and leaves only the notification key behind', async () => {
@@ -212,17 +211,22 @@ describe('a worker', () => {
     ['an operation', removal, 'looks like operations'],
     ['a list of operations', [removal], 'looks like operations'],
     ['operations under another name', { write: [removal] }, 'looks like operations'],
-    ['other data', { type: 'photo', key: 'photos/1.jpg', writes: null }, null],
-  ])('finishes a job that returns %s at once, and at most warns', async (name, result, words) => {
-    const [db, warned] = [newClient(), warnings()];
+  ])('keeps a job that returns %s as failed, and writes nothing', async (name, result, words) => {
+    const db = newClient();
     const jobs = queue(db, name);
-    await Promise.all([db.set(removal.key, 'photo'), jobs.add(1), jobs.add(2)]);
-    const { seen, errors } = startWorker(jobs, () => result, { attempts: 2 });
-    await eventually(async () =>
-      expect(await jobs.counts()).toMatchObject({ waiting: 0, running: 0 }),
-    );
-    expect([seen.length, errors, await db.get(removal.key)]).toEqual([2, [], 'photo']);
-    expect(warned).toEqual(words === null ? [] : [expect.stringContaining(words)]);
+    await Promise.all([db.set(removal.key, 'photo'), jobs.add(1)]);
+    startWorker(jobs, () => result, { attempts: 1 });
+    await hasCounts(jobs, { failed: 1 });
+    expect((await jobs.failed().next()).value?.error).toContain(words);
+    expect(await db.get(removal.key)).toBe('photo');
+  });
+
+  it('finishes a job that returns other data', async () => {
+    const jobs = queue(newClient(), 'q');
+    await jobs.add(1);
+    const { errors } = startWorker(jobs, () => ({ ...removal, type: 'photo', writes: null }));
+    await hasCounts(jobs, {});
+    expect(errors).toEqual([]);
   });
 
   it('runs interrupted jobs one at a time before they fail, so that a job that kills its worker fails no other job', async () => {
@@ -337,15 +341,12 @@ it('runs the jobs that version 1 of the keys holds', async () => {
   expect((await jobs.failed().next()).value).toEqual(failed);
 });
 
-it('with a strict client, data that JSON would lose is rejected, and malformed writes fail their job', async () => {
-  const db = newStrictClient();
+it('data that JSON would lose is rejected', async () => {
+  const db = newClient();
   const jobs = queue<object>(db, 'q');
   const lossy = { tags: new Set([1]) };
   await expect(jobs.add(lossy)).rejects.toThrow('Set');
   await expect(jobs.replace('a', lossy)).rejects.toThrow('Set');
   expect(() => jobs.operationsToAdd(lossy)).toThrow('Set');
-  for (const result of [{ writes: 'n' }, count('n').writes, count('n')]) await jobs.add(result);
-  startWorker(jobs, ({ data }) => data, { attempts: 1 });
-  await hasCounts(jobs, { failed: 2 });
-  expect(await db.get('n')).toBe('1');
+  expect(await db.count()).toBe(0);
 });

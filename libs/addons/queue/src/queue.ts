@@ -75,7 +75,7 @@ export class Queue<T> {
     const isNamed = options.id !== undefined;
     const delayMs = delayOf(options);
     const ticket = isNamed ? ticketAfter(delayMs, idOf(options.id)) : ticketWithNewId(delayMs);
-    const writes = this.#layout.putJob(ticket, jsonOf(data, this.#db.strict));
+    const writes = this.#layout.putJob(ticket, jsonOf(data));
     if (looksLikeNameAndData(data, options)) {
       warnOnce(
         `A job of the queue '${this.name}' has one word as its data, and an id. If that word is meant as a name: a job has no name, so call add(data, options).`,
@@ -92,7 +92,7 @@ export class Queue<T> {
   operationsToAdd(data: T, options: Pick<AddOptions, 'delayMs'> = {}): Operation[] {
     checkNames('operationsToAdd', options, ['delayMs']);
     const ticket = ticketWithNewId(delayOf(options));
-    return [...this.#layout.putJob(ticket, jsonOf(data, this.#db.strict)), this.#layout.notify()];
+    return [...this.#layout.putJob(ticket, jsonOf(data)), this.#layout.notify()];
   }
 
   /**
@@ -154,7 +154,7 @@ export class Queue<T> {
   ): Promise<boolean> {
     checkNames('replace', options, ['delayMs']);
     const ticket = ticketAfter(delayOf(options), idOf(id));
-    const json = jsonOf(data, this.#db.strict);
+    const json = jsonOf(data);
     return this.#change(id, pendingFolders, (keys) => {
       const { attempts } = this.#stored.describe(keys);
       return [...this.#layout.putJob({ ...ticket, attempts }, json), this.#layout.notify()];

@@ -22,8 +22,8 @@ export interface EncodedMessage {
  * The result is a copy, so the caller may change its data afterwards.
  * @throws QuorateError `invalid-argument`, `payload-too-large`
  */
-export function encodeMessage(data: unknown, strict: boolean): EncodedMessage {
-  if (!(data instanceof Uint8Array)) return encodeJson(jsonOf(data, strict));
+export function encodeMessage(data: unknown): EncodedMessage {
+  if (!(data instanceof Uint8Array)) return encodeJson(jsonOf(data));
   checkContent('message', data, maxMessageBytes);
   const kind = isBuffer(data) ? 'buffer' : 'bytes';
   if (data.length <= partBytes) {

@@ -4,7 +4,6 @@ import { eventually } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { hourMs, hoursOf } from '@quorate/test-kit/hours';
 import { all } from '@quorate/test-kit/promises';
-import { warnings } from '@quorate/test-kit/warnings';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { topic } from './index.js';
 import { codeOf, contentOf, loseHistory, numbers, read, take } from './test/reading.js';
@@ -202,22 +201,12 @@ describe('a subscriber', () => {
 });
 
 describe('publish', () => {
-  it('with a strict client, rejects a second argument and data that JSON would lose', async () => {
-    await using app = await embed({ inMemory: true, strict: true });
+  it('rejects a second argument and data that JSON would lose', async () => {
+    await using app = await embed({ inMemory: true });
     const news: { publish(data: unknown, options?: object): Promise<void> } = topic(app.db, 'news');
     await expect(news.publish('a', { keepMs: 1 })).rejects.toThrow('Pass keepMs to topic');
     await expect(news.publish({ error: new Error('a') })).rejects.toThrow("field 'error'");
     expect(await app.db.count()).toBe(0);
-  });
-
-  it('stores its message when it gets a second argument, and warns that it takes no options', async () => {
-    const warned = warnings();
-    const news = topic(newClient(), 'news');
-    const start = await news.cursor();
-    const listener: (message: string, sender: object) => Promise<void> = news.publish.bind(news);
-    await listener('a', { name: 'Ann' });
-    expect(await read(news, start, 1)).toEqual(['a']);
-    expect(warned).toEqual([expect.stringContaining('Pass keepMs to topic')]);
   });
 
   it('keeps the order of calls that are not awaited, over several objects and batches', async () => {

@@ -6,7 +6,6 @@ import {
   isWholeNumber,
   maxTtlMs,
   must,
-  warnOrReject,
 } from '@quorate/client/internals';
 import { encodeMessage } from './batches.js';
 import type { Step, TopicEvent } from './events.js';
@@ -119,7 +118,7 @@ function topicOf<T>(
   function publishAndTrim(open: Client, data: T): Promise<void> {
     const trimmer = sizeLimit === undefined ? undefined : trimmerOf(open, keys, sizeLimit);
     const options = { keepMs, trimmer, signal: publishSignal, failsAsBatch };
-    const published = publish(open, keys, encodeMessage(data, db.strict), options);
+    const published = publish(open, keys, encodeMessage(data), options);
     // Without this wait, a program that closes its client after each message would never remove an old one.
     if (trimmer) {
       const trimmed = () => Promise.allSettled([published]).then(() => trimmer.running);
@@ -152,11 +151,11 @@ function topicOf<T>(
 
   return {
     async publish(data) {
-      // A second argument may be meant as options. `list.map(news.publish)` passes three arguments, and needs no warning.
-      if (arguments.length === 2) {
-        const problem = 'publish takes only the message. Pass keepMs to topic.';
-        warnOrReject(db.strict, problem, 'The second argument is ignored.');
-      }
+      // A second argument may be meant as options. `list.map(news.publish)` passes three arguments, and is valid.
+      must(
+        arguments.length !== 2,
+        'publish takes only the message. Nothing was published. Pass keepMs to topic.',
+      );
       return db.keepOpen((open) => publishAndTrim(open, data));
     },
 

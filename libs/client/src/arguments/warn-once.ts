@@ -1,25 +1,14 @@
-import { must } from '../error.js';
 import { hasNodeFunctions } from '../runtime.js';
 
 const maxWarnings = 1000;
 const warned = new Set<string>();
 
 /** Names a likely mistake, once in a process. The call continues. */
-export function warnOnce(message: string, show = warn): void {
+export function warnOnce(message: string): void {
   if (warned.has(message) || warned.size >= maxWarnings) return;
   warned.add(message);
-  show(message);
+  warn(message);
   if (warned.size === maxWarnings) warn(`After ${maxWarnings} warnings, no more are shown.`);
-}
-
-/**
- * Reports an argument that would be ignored or lost.
- * @param otherwise what happens unless the client is strict
- * @throws QuorateError `invalid-argument` if it is strict
- */
-export function warnOrReject(strict: boolean, problem: string, otherwise: string): void {
-  must(!strict, `${problem} Nothing was changed.`);
-  warnOnce(`${problem} ${otherwise}`);
 }
 
 export function warn(message: string): void {

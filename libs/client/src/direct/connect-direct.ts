@@ -8,7 +8,7 @@ import { DirectNode, type OwnNode } from './direct-node.js';
 import { DirectReads } from './direct-reads.js';
 
 /** Like `connect` with one URL, so batches, sessions and retries are the same. */
-export function connectDirect(own: OwnNode, timeoutMs?: number, strict?: boolean): Client {
+export function connectDirect(own: OwnNode, timeoutMs?: number): Client {
   const settings = { tokens: new Tokens(undefined), discover: false };
   const nodes = new Nodes(
     [own.name],
@@ -17,5 +17,5 @@ export function connectDirect(own: OwnNode, timeoutMs?: number, strict?: boolean
   );
   const router = new ClusterRouter(nodes);
   const keys = new DirectReads(own, new Batcher(router, new SessionPool(nodes), own.soon));
-  return new Client(nodes, router, keys, timeoutMs, strict);
+  return new Client(nodes, router, keys, timeoutMs);
 }

@@ -1,15 +1,14 @@
 import { type Fence, maxTxnOperations, type TxnAnswer, type TxnRequest } from '@quorate/contract';
-import { warnOrReject } from '../arguments/warn-once.js';
+import { reject } from '../arguments/check-options.js';
 import { QuorateError } from '../error.js';
 
 /**
  * Runs neither branch if the fence is lost. The store knows a fence only as a condition, which would select `else`.
- * @throws QuorateError `lock-lost`
+ * @throws QuorateError `lock-lost`, or `invalid-argument` if the fence cannot be checked atomically
  */
 export async function runFenced(
   request: TxnRequest,
   fence: Fence,
-  strict: boolean,
   send: (request: TxnRequest) => Promise<TxnAnswer>,
 ): Promise<TxnAnswer> {
   const whileHeld = async (then?: TxnRequest['then']) => {
@@ -22,13 +21,9 @@ export async function runFenced(
   if (conditions.length === 0) return whileHeld(request.then);
   const isFull = conditions.length === maxTxnOperations;
   if (isFull || request.else?.some(({ type }) => type !== 'get')) {
-    warnOrReject(
-      strict,
+    reject(
       `txn cannot fence a transaction with ${isFull ? `${maxTxnOperations} conditions` : 'an else that writes'}. Split it into two transactions.`,
-      'The fence is only checked beforehand, so the transaction may write after the lock is lost.',
     );
-    await whileHeld();
-    return send(request);
   }
   const answer = await send({ ...request, if: [...conditions, fence] });
   // A lost grant never returns. So if the fence holds now, another condition was false.

@@ -1,54 +1,55 @@
 import { readFile } from 'node:fs/promises';
-import { warnings } from '@quorate/test-kit/warnings';
-import { expect, it, vi } from 'vitest';
-
-/** Loads the module again, because a process shows each warning only once. */
-async function setUp() {
-  vi.resetModules();
-  return { ...(await import('./json.js')), texts: warnings() };
-}
+import { runInNewContext } from 'node:vm';
+import { expect, it } from 'vitest';
+import { jsonOf } from './json.js';
 
 const systemError: unknown = await readFile('missing').catch((error: unknown) => error);
 
-it.each([false, true])(
-  'each kind of changed content causes one warning, and is stored with strict: %s',
-  async (strict) => {
-    const { jsonOf, texts } = await setUp();
-    const changed = [NaN, -Infinity, Infinity, new Date('never'), systemError];
-    for (const value of [...changed.map((part) => ({ list: [{ part }] })), changed]) {
-      expect(jsonOf(value, strict)).toBe(JSON.stringify(value));
-    }
-    expect(texts).toEqual([
-      expect.stringContaining("NaN in the field 'part' as null"),
-      expect.stringContaining("Infinity in the field 'part' as null"),
-      expect.stringContaining("an invalid Date in the field 'part' as null"),
-      expect.stringContaining("an Error in the field 'part' without its message"),
-    ]);
-  },
-);
-
-it('a value that is itself NaN causes a warning', async () => {
-  const { jsonOf, texts } = await setUp();
-  expect(jsonOf(NaN, true)).toBe('null');
-  expect(texts).toEqual([expect.stringContaining('NaN in the value')]);
+it.each<[string, unknown]>([
+  ['NaN', NaN],
+  ['Infinity', Infinity],
+  ['-Infinity', -Infinity],
+  ['an invalid Date', new Date('never')],
+  ['an invalid Date', runInNewContext('new Date(NaN)')],
+  ['the Error', new Error('lost')],
+  ['the Error', systemError],
+  ['the Error', runInNewContext('Object.assign(new Error("lost"), { code: 1 })')],
+  ['the Set', new Set([1])],
+  ['the Map', new Map([['a', 1]])],
+  ['the Map', Object.assign(new Map([['a', 1]]), { name: 'kept' })],
+  ['the Promise', Promise.resolve(1)],
+  ['the RegExp', /a/],
+  ['the ArrayBuffer', new ArrayBuffer(1)],
+  ['the DataView', new DataView(new ArrayBuffer(1))],
+])('rejects %s wherever it is, and names its field (%#)', (what, part) => {
+  expect(() => jsonOf(part)).toThrow(`JSON would store ${what}`);
+  const instance = new (class {
+    part = part;
+  })();
+  for (const value of [{ list: [{ part }] }, instance, { toJSON: () => ({ part }) }]) {
+    expect(() => jsonOf(value)).toThrow(`${what} in the field 'part'`);
+  }
 });
 
-it('content that JSON keeps, or that toJSON leaves out, causes no warning', async () => {
-  const { jsonOf, texts } = await setUp();
+it('accepts content that JSON keeps, undefined fields, and what toJSON leaves out', () => {
   const circular = { hidden: NaN, self: {}, toJSON: () => 'short' };
   circular.self = circular;
-  const error = Object.assign(new Error(), { code: 1, message: 'kept' });
-  jsonOf([null, 'NaN', -0, new Date(0), { omitted: undefined }, circular, error], true);
-  expect(texts).toEqual([]);
+  const value = [
+    [null, 'NaN', '{}', -0, {}, Object.create(null), { omitted: undefined, method: () => 1 }],
+    [new Date(0), new URL('http://n1'), Buffer.from('a'), new Uint8Array(), new Uint8Array(1)],
+    [circular, Object.assign(new Map([[1, 2]]), { toJSON: () => [[1, 2]] })],
+    [Object.assign(new Error(), { code: 1, message: 'kept' }), { constructor: 'text' }],
+    runInNewContext('[{}, new Date(0), new (class Empty {})()]'),
+  ];
+  expect(jsonOf(value)).toBe(JSON.stringify(value));
 });
 
-it('a getter that fails during the check does not fail the write', async () => {
-  const { jsonOf } = await setUp();
+it('a getter that fails during the check does not fail the write', () => {
   const unread = [{ amount: 1 }];
   const value = {
     get amount() {
       return unread.pop()!.amount;
     },
   };
-  expect(jsonOf(value, true)).toBe('{"amount":1}');
+  expect(jsonOf(value)).toBe('{"amount":1}');
 });

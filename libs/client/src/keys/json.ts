@@ -1,88 +1,89 @@
-import { isObject, tagOf } from '../arguments/check-options.js';
-import { warn, warnOnce, warnOrReject } from '../arguments/warn-once.js';
+import { reject, tagOf } from '../arguments/check-options.js';
 import { QuorateError } from '../error.js';
 import { awaitAdvice } from '../failures/advice.js';
 
-export function jsonOf(value: unknown, strict: boolean): string {
+/** @throws QuorateError `invalid-argument` if JSON cannot hold the whole value */
+export function jsonOf(value: unknown): string {
   let json: string | undefined;
   try {
     json = JSON.stringify(value) as string | undefined;
   } catch (cause) {
-    throw new QuorateError(
-      'invalid-argument',
-      `The value cannot be serialized as JSON: ${String(cause)}`,
-      {
-        cause,
-      },
-    );
+    const message = `The value cannot be serialized as JSON: ${String(cause)}`;
+    throw new QuorateError('invalid-argument', message, { cause });
   }
-  const isLost = json === '{}' && /^(Map|Promise|Set)$/.test(tagOf(value));
-  if (json === undefined || isLost) {
-    const message = `A value of type ${tagOf(value)} cannot be serialized as JSON.`;
-    throw new QuorateError('invalid-argument', message + awaitAdvice(value));
-  }
-  // A replacer is slow, so it runs only if the content of an object may be missing.
-  if (json.includes('{}')) reportLostContent(value, strict);
-  warnOfJsonChanges(value);
+  if (json === undefined) reject(`A value of type ${tagOf(value)} cannot be serialized as JSON.`);
+  checkJson(value);
   return json;
 }
 
-/** JSON writes `{}` for an object whose content is not in its fields, such as a Map or an Error. The application may not need that part. */
-function reportLostContent(whole: unknown, strict: boolean): void {
-  let hasWarned = false;
-  JSON.stringify(whole, (field, value: unknown) => {
-    const type = tagOf(value);
-    if (hasWarned || type === 'Object' || !isObject(value) || ArrayBuffer.isView(value)) {
-      return value;
-    }
-    if (JSON.stringify(value) !== '{}') return value;
-    hasWarned = true;
-    warnOrReject(
-      strict,
-      `JSON stores the ${type} in ${placeOf(field)} as {}.${awaitAdvice(value) || ' To keep its content, convert it to an object, a list or text.'}`,
-      'The rest of the value is stored.',
-    );
-    return value;
-  });
-}
-
-/** Warns of what JSON changes without leaving a `{}`. Never throws. Call it only for a value that `JSON.stringify` has accepted. */
-export function warnOfJsonChanges(value: unknown): void {
+/**
+ * Rejects content that JSON would lose. Call it only for a value that `JSON.stringify` has accepted, and that is therefore not circular.
+ * Each write runs this check, so it walks the value itself: a replacer would make `JSON.stringify` several times slower.
+ * @throws QuorateError `invalid-argument`
+ */
+export function checkJson(value: unknown): void {
   try {
     visit(value, '');
-  } catch {
+  } catch (error) {
     // A getter may fail when it is read again, which is no reason to fail the write.
+    if (error instanceof QuorateError) throw error;
   }
 }
 
-/** An object with its own `toJSON` decides what it stores, and may be circular. */
-function visit(value: unknown, field: string | number): void {
-  if (typeof value === 'number' && !Number.isFinite(value)) {
-    warnOfChange(String(Math.abs(value)), field, 'as null. Use a finite number');
-  }
+type Field = string | number;
+
+function visit(value: unknown, field: Field): void {
+  if (typeof value === 'number') checkNumber(value, field);
   if (typeof value !== 'object' || value === null) return;
-  if (typeof (value as Date).toJSON === 'function') {
-    if (value instanceof Date && Number.isNaN(value.getTime())) {
-      warnOfChange('an invalid Date', field, 'as null. Check what the Date was created from');
-    }
-  } else if (Array.isArray(value)) {
-    for (let i = 0; i < value.length; i++) visit(value[i], i);
-  } else {
-    const errorFields = value instanceof Error && Object.keys(value);
-    // An Error without any field is stored as `{}`, which has its own warning.
-    if (errorFields && errorFields.length > 0 && !errorFields.includes('message')) {
-      warnOfChange('an Error', field, 'without its message. Store error.message yourself');
-    }
-    // Each write runs this loop, which is faster than one with `Object.keys` or `Object.hasOwn`.
-    for (const name in value) {
-      if (Object.prototype.hasOwnProperty.call(value, name)) visit(value[name as never], name);
-    }
+  const { toJSON } = value as { toJSON?: unknown };
+  if (typeof toJSON !== 'function') visitContent(value, field);
+  // The `toJSON` of a Date or a Buffer is slow, and its result is known.
+  else if (toJSON === Date.prototype.toJSON) checkDate(value as Date, field);
+  else if (!ArrayBuffer.isView(value)) {
+    const stored: unknown = toJSON.call(value, String(field));
+    if (typeof stored === 'number') checkNumber(stored, field);
+    else if (typeof stored === 'object' && stored !== null) visitContent(stored, field);
+    // A Date of another realm, as in Jest, has another `toJSON`.
+    else if (tagOf(value) === 'Date') checkDate(value as Date, field);
   }
 }
 
-/** Warns once for each kind of change, because a value may have thousands of such fields. */
-function warnOfChange(kind: string, field: string | number, result: string): void {
-  warnOnce(kind, () => warn(`JSON stores ${kind} in ${placeOf(field)} ${result}.`));
+function visitContent(value: object, field: Field): void {
+  if (Array.isArray(value)) {
+    for (let i = 0; i < value.length; i++) visit(value[i], i);
+    return;
+  }
+  if (Object.getPrototypeOf(value) !== Object.prototype) checkInstance(value, field);
+  // This loop is faster than one with `Object.keys` or `Object.hasOwn`.
+  for (const name in value) {
+    if (Object.prototype.hasOwnProperty.call(value, name)) visit(value[name as never], name);
+  }
 }
 
-const placeOf = (field: string | number) => (field === '' ? 'the value' : `the field '${field}'`);
+function checkNumber(value: number, field: Field): void {
+  if (!Number.isFinite(value)) rejectLoss(String(value), field, 'as null. Use a finite number.');
+}
+
+function checkDate(value: Date, field: Field): void {
+  if (!Number.isNaN(value.valueOf())) return;
+  rejectLoss('an invalid Date', field, 'as null. Check what the Date was created from.');
+}
+
+/** JSON stores only the enumerable fields of an object, and a built-in type such as Map keeps its content elsewhere. */
+function checkInstance(value: object, field: Field): void {
+  const type = tagOf(value);
+  if (type === 'Error' || value instanceof Error) {
+    if (Object.keys(value).includes('message')) return;
+    rejectLoss('the Error', field, 'without its message. Store error.message instead.');
+  }
+  // A typed array has a field for each item, and JSON unwraps a boxed primitive.
+  if (/^(Object|Boolean|Number|String|\w+Array)$/.test(type)) return;
+  if (/^(Map|Promise|Set)$/.test(type) || Object.keys(value).length === 0) {
+    const advice = awaitAdvice(value) || ' Convert it to an object, a list or text.';
+    rejectLoss(`the ${type}`, field, `without its content.${advice}`);
+  }
+}
+
+function rejectLoss(what: string, field: Field, result: string): never {
+  reject(`JSON would store ${what}${field === '' ? '' : ` in the field '${field}'`} ${result}`);
+}

@@ -6,7 +6,6 @@ import {
   type Written,
 } from '@quorate/contract';
 import { isObject } from '../arguments/check-options.js';
-import { habitOf } from '../arguments/option-hints.js';
 import { must, QuorateError } from '../error.js';
 import { awaitAdvice } from '../failures/advice.js';
 import { Entry } from './entry.js';
@@ -64,6 +63,9 @@ export interface TransactionResult extends Written {
   readonly results: readonly OperationResult[];
 }
 
+const fieldsAdvice =
+  ' The list if takes {key, index}, {key, exists}, {key, value}, {key, atLeast} and fences. A set or an increment takes ttlMs or lease.';
+
 /**
  * A checked copy, so that all attempts send the same. Unknown fields are refused: one may be a misspelled `if`.
  * @throws QuorateError `invalid-argument`, `payload-too-large`
@@ -79,19 +81,11 @@ export function encodeTransaction(transaction: unknown): TxnRequest {
   const problems = error.issues
     .slice(0, 3)
     .map(({ path, message }) => (path.length === 0 ? message : `${path.join('.')}: ${message}`));
-  const unknown = error.issues.flatMap((issue) => ('keys' in issue ? issue.keys : []));
+  const hasUnknown = error.issues.some((issue) => 'keys' in issue);
   const fields = Object.values(transaction).flat().filter(isObject).flatMap(Object.values);
-  const advice = fields.map(awaitAdvice).find(Boolean) ?? adviceOn(unknown);
+  const advice = fields.map(awaitAdvice).find(Boolean) ?? (hasUnknown ? fieldsAdvice : '');
   const message = `The transaction is invalid. ${problems.join('; ')}.${advice}`;
   throw new QuorateError('invalid-argument', message);
-}
-
-function adviceOn(unknownFields: readonly string[]): string {
-  const habit = unknownFields.map(habitOf).find((one) => one !== undefined);
-  if (habit === undefined) return '';
-  return habit.option === 'ttlMs' || habit.option === 'lease'
-    ? ` A set or an increment takes ${habit.usage}.`
-    : ' The list if takes {key, index}, {key, exists}, {key, value}, {key, atLeast} and fences.';
 }
 
 /** The node checks the exact size, but may close the connection on a request that is far too large. */

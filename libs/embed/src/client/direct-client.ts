@@ -23,9 +23,9 @@ import { soon } from '../real-timers.js';
 /** A client that calls the services of the node in this process. Close it first, so that it can release its locks. */
 export function directClient(
   services: RunningServices,
-  { timeoutMs, strict }: Pick<NodeOptions, 'timeoutMs' | 'strict'> = {},
+  { timeoutMs }: Pick<NodeOptions, 'timeoutMs'> = {},
 ): Client {
-  return connectDirect(ownNode(services), timeoutMs, strict);
+  return connectDirect(ownNode(services), timeoutMs);
 }
 
 export function ownNode(services: RunningServices): OwnNode {

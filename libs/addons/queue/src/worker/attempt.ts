@@ -31,7 +31,7 @@ export class Attempt {
     this.outcome = new Promise((resolve) => (this.#resolve = resolve));
   }
 
-  start<T>(handler: JobHandler<T>, { settings: { timeoutMs }, layout, db }: WorkerContext): void {
+  start<T>(handler: JobHandler<T>, { settings: { timeoutMs }, layout }: WorkerContext): void {
     this.#timer =
       timeoutMs === undefined
         ? setTimeout(warnOfLongJob, longJobMinutes * 60_000, layout.name)
@@ -41,7 +41,7 @@ export class Attempt {
       this.#end(
         this.#hasReadSignal && this.#control.signal.aborted ? { type: 'interrupted' } : outcome,
       );
-    this.#call(handler, layout.name, db.strict).then(
+    this.#call(handler, layout.name).then(
       (writes) => settle({ type: 'returned', writes }),
       (error: unknown) => settle({ type: 'threw', error }),
     );
@@ -58,7 +58,7 @@ export class Attempt {
     this.#end({ type: 'interrupted' });
   }
 
-  async #call<T>(handler: JobHandler<T>, queue: string, strict: boolean): Promise<Operation[]> {
+  async #call<T>(handler: JobHandler<T>, queue: string): Promise<Operation[]> {
     const { data, running } = this.job;
     if (data === null) return [];
     const readSignal = () => {
@@ -73,7 +73,7 @@ export class Attempt {
         return readSignal();
       },
     });
-    return writesOf(result, queue, strict);
+    return writesOf(result, queue);
   }
 
   #timeOut(timeoutMs: number): void {

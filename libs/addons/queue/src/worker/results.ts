@@ -1,5 +1,5 @@
 import type { Operation } from '@quorate/client';
-import { isObject, maxTxnOperations, must, tagOf, warnOrReject } from '@quorate/client/internals';
+import { isObject, maxTxnOperations, must, tagOf } from '@quorate/client/internals';
 
 // A handler may return and throw anything.
 
@@ -8,11 +8,10 @@ const maxWrites = maxTxnOperations - 2;
 const maxErrorLength = 1000;
 
 /**
- * One rule decides: a list in the field `writes` is the job's writes, and any other result is ignored. A result that may have been
- * meant as writes gives a warning.
- * @throws QuorateError `invalid-argument` if the list is too long, and with `strict` in place of that warning
+ * A list in the field `writes` is the job's writes. Any other result is ignored, unless it looks as if it was meant as writes.
+ * @throws QuorateError `invalid-argument` for such a result, or if the list is too long
  */
-export function writesOf(result: unknown, queue: string, strict: boolean): Operation[] {
+export function writesOf(result: unknown, queue: string): Operation[] {
   const { writes, write } = isObject(result) ? result : {};
   if (Array.isArray(writes)) {
     must(
@@ -21,14 +20,13 @@ export function writesOf(result: unknown, queue: string, strict: boolean): Opera
     );
     return writes as Operation[];
   }
-  const warn = (what: string) =>
-    warnOrReject(
-      strict,
-      `A handler of the queue '${queue}' has returned ${what}. To write keys, return { writes: [...] }.`,
-      'The job has finished, and nothing was written.',
-    );
-  if ([result, writes, write].flat().some(looksLikeWrite)) warn('data that looks like operations');
-  else if (writes !== undefined && writes !== null) warn('a field writes that is not a list');
+  const returned = (what: string) =>
+    `A handler of the queue '${queue}' has returned ${what}. Nothing was written. To write keys, return { writes: [...] }. Otherwise, return nothing.`;
+  must(
+    ![result, writes, write].flat().some(looksLikeWrite),
+    returned('data that looks like operations'),
+  );
+  must(writes === undefined || writes === null, returned('a field writes that is not a list'));
   return [];
 }
 

@@ -137,7 +137,11 @@ describe('the commands in the start error of the only node', () => {
     writeFileSync(path, readFileSync(path, 'latin1').replace('early-', 'EARLY-'), 'latin1');
 
     const message = await start().then(() => 'started', String);
-    const report = await paste(commandsIn(message).join(' && '), folder);
+    const [move, restore] = commandsIn(message);
+    await paste(move!, folder);
+    // A service manager restarts the node between the two commands.
+    if (restore) await expect(start()).rejects.toThrow('No empty cluster is bootstrapped');
+    const report = restore && (await paste(restore, folder));
     const value = await (await start()).db.get('a');
     const files = readdirSync(dir, { recursive: true, encoding: 'utf8' });
     expect(files).toContainEqual(expect.stringMatching(`^corrupt-.*${name}`));

@@ -1,41 +1,64 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts, temporaryFolder, until } from '@quorate/test-kit';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { embed } from '../index.js';
 
-/** Starts a node on a volume with a directory of corrupt files. */
 async function start(dir: string, variables: Record<string, string> = {}) {
-  const aside = join(dir, 'corrupt-1');
-  mkdirSync(aside, { recursive: true });
-  const lines: string[] = [];
-  const print = (line: string) => void lines.push(line);
-  const logger = { info: print, warn: print, error: print };
-  const app = await embed({ variables: { RAFT_VOLUME_DIR: dir, ...variables }, logger });
+  const app = await embed({ variables: { RAFT_VOLUME_DIR: dir, ...variables } });
   onTestFinished(() => app.close({ timeoutMs: 0 }));
-  await app.ready();
-  await app.db.set('a', '1');
-  const warning = `new, empty cluster. Its old data is in ${aside}.`;
-  return { app, hasWarned: () => lines.some((line) => line.includes(warning)) };
+  return app;
 }
 
-it('a single node that bootstraps beside corrupt files says where they are, but not after a restart', async () => {
-  const dir = temporaryFolder(onTestFinished);
-  const first = await start(dir);
-  await until('the warning', first.hasWarned);
-  await first.app.close();
-  expect((await start(dir)).hasWarned()).toBe(false);
-});
+/** Leaves a volume as the command in the corruption error does. Returns the reason that a node then gives. */
+function moveAside(dir: string): string {
+  rmSync(dir, { recursive: true, force: true });
+  mkdirSync(join(dir, 'corrupt-1'), { recursive: true });
+  return `was moved aside to ${join(dir, 'corrupt-*')}.`;
+}
 
-it('each node that bootstraps beside corrupt files warns, but one that rejoins its cluster does not', async () => {
+async function threeMembers() {
   const [dir, port] = [temporaryFolder(onTestFinished), await freePorts(3)];
   const ids = ['n1', 'n2', 'n3'];
   const RAFT_INITIAL_MEMBERS = ids.map((id, n) => `${id}=127.0.0.1:${port + n}`).join();
   const member = (id: string) => start(join(dir, id), { RAFT_NODE_ID: id, RAFT_INITIAL_MEMBERS });
-  const nodes = await Promise.all(ids.map(member));
-  await until('all warnings', () => nodes.every(({ hasWarned }) => hasWarned()));
+  return { dir, member, all: () => Promise.all(ids.map(member)) };
+}
 
-  await nodes[2]!.app.close();
-  rmSync(join(dir, 'n3'), { recursive: true });
-  expect((await member('n3')).hasWarned()).toBe(false);
+describe('beside corrupt files that were moved aside', () => {
+  it('a lone node fails to start, until they have left the volume', async () => {
+    const dir = temporaryFolder(onTestFinished);
+    const reason = moveAside(dir);
+    await expect(start(dir)).rejects.toThrow(reason);
+    rmSync(join(dir, 'corrupt-1'), { recursive: true });
+    await (await start(dir)).ready();
+  });
+
+  it('neither RAFT_BOOTSTRAP nor a call bootstraps a cluster', async () => {
+    const dir = temporaryFolder(onTestFinished);
+    const reason = moveAside(dir);
+    const RAFT_SERVER_PORT = String(await freePorts(1));
+    const app = await start(dir, { RAFT_BOOTSTRAP: 'on', RAFT_SERVER_PORT });
+    expect(app.unreadiness).toContain(reason);
+    await expect(app.node.bootstrap()).rejects.toThrow(reason);
+  });
+
+  it('all listed nodes wait and say why, even if the first has no such files', async () => {
+    const { dir, all } = await threeMembers();
+    const reason = moveAside(join(dir, 'n3'));
+    const nodes = await all();
+    await until('all say why', () => nodes.every((one) => one.unreadiness?.includes(reason)));
+  });
+
+  it('a node rejoins its cluster', async () => {
+    const { dir, member, all } = await threeMembers();
+    const [n1, , n3] = await all();
+    await n1!.ready();
+    await n1!.db.set('a', 'kept');
+    await n3!.close();
+    moveAside(join(dir, 'n3'));
+    const returned = await member('n3');
+    await returned.ready();
+    expect(await returned.db.get('a')).toBe('kept');
+  });
 });

@@ -2,10 +2,9 @@ import { createReadStream, existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import { moveIntoNewFolder, shellWord, withVariables } from '@quorate/contract';
-import { RaftError, type RaftNode, readBackup, StorageError } from '@quorate/raft';
+import { RaftError, readBackup, StorageError } from '@quorate/raft';
 import { snapshotFileName, snapshotsAmong } from '@quorate/raft/internals';
 import type { Config } from '../config/config.js';
-import type { Log } from '../log/log.js';
 import { snapshotsIn } from './raft-options.js';
 
 const volumeContents = ['identity.json', 'notes.json', 'log', 'snapshots'];
@@ -42,34 +41,12 @@ async function repairSteps({ id, volumeDir }: Config): Promise<string> {
   );
 }
 
-/** Warns if this node bootstraps a cluster beside files that were moved aside. The cluster would look repaired. */
-export async function warnOfEmptyCluster(
-  node: RaftNode<unknown>,
-  { placement, volumeDir }: Config,
-  log: Log,
-): Promise<void> {
-  if (placement === 'memory' || !(await isFoundingMember(node))) return;
-  const names = await readdir(volumeDir).catch(() => []);
-  const paths = names
-    .filter((name) => name.startsWith(asidePrefix))
-    .map((name) => resolve(volumeDir, name));
-  if (paths.length === 0) return;
-  log.warn(
-    `This node has bootstrapped a new, empty cluster. Its old data is in ${paths.join(', ')}. If you need that data, stop all nodes before clients write, and restore a snapshot from there or a backup: see "Corrupt volume" in docs/operations/repair.md.`,
-  );
-}
-
-/** Whether an empty volume is a voter in its first configuration. A node that joins a cluster begins as a learner. */
-async function isFoundingMember(node: RaftNode<unknown>): Promise<boolean> {
-  for await (const event of node.events({ since: 1 })) {
-    if (event.type === 'started' && event.lastIndex > 0) break;
-    if (event.type !== 'configuration-changed') continue;
-    const own = event.configuration.members.find(
-      ({ incarnation }) => incarnation === node.status.incarnation,
-    );
-    return own?.role === 'voter';
-  }
-  return false;
+/** A pattern for the directories into which the repair commands have moved this volume's files; undefined if there is none. */
+export async function formerDataOf({ placement, volumeDir }: Config): Promise<string | undefined> {
+  // Opening the volume creates a missing directory, and reports an unreadable one.
+  const names = placement === 'memory' ? [] : await readdir(volumeDir).catch(() => []);
+  const isAside = names.some((name) => name.startsWith(asidePrefix));
+  return isAside ? resolve(volumeDir, `${asidePrefix}*`) : undefined;
 }
 
 async function newestSnapshot(dir: string): Promise<string | null> {

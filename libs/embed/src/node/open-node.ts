@@ -2,7 +2,7 @@ import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sizeText } from '@quorate/contract';
 import type { KvResult, KvStateMachine } from '@quorate/kv';
-import { type LocalIdentity, type Marks, RaftError, RaftNode } from '@quorate/raft';
+import { type LocalIdentity, type Marks, RaftError, RaftNode, StorageError } from '@quorate/raft';
 import { History } from '@quorate/services';
 import type { Config } from '../config/config.js';
 import { historyBytes } from '../config/memory.js';
@@ -15,7 +15,7 @@ import * as realTimers from '../real-timers.js';
 import type { NodeMachine } from '../states/node-machine.js';
 import type { Certificates } from '../tls/certificate.js';
 import { version } from '../version.js';
-import { warnOfEmptyCluster, withRepairSteps } from './corrupt-volume.js';
+import { formerDataOf, withRepairSteps } from './corrupt-volume.js';
 import { DelayWatch } from './delay-watch.js';
 import { skipAdvice } from './failures.js';
 import { HealthWatch } from './health-watch.js';
@@ -52,9 +52,11 @@ export async function openNode(
   const quota = new HeapQuota(config.memory);
   machine.ownQuota = quota;
   const history = new History(machine.store, historyBytes(config.memory));
+  const formerData = await formerDataOf(config);
   const opening = RaftNode.open({
     ...placement,
     ...settingsOf(config, server !== undefined),
+    formerData,
     stateMachine: machine,
   }).catch(async (error: unknown) => {
     throw await withRepairSteps(error, config);
@@ -62,6 +64,12 @@ export async function openNode(
   logProgress(opening, machine.store, log, ended);
   // The services propose only commands of the store.
   const node = (await opening) as RaftNode<KvResult>;
+  const { awaited, lastIndex } = node.status;
+  if (config.placement === 'alone' && formerData && lastIndex === 0 && awaited !== null) {
+    // No peer can end this wait.
+    await node.close();
+    throw new StorageError('corrupt', awaited);
+  }
   history.startAt(node.status.snapshotIndex);
   machine.attach(node, { clock: placement.clock, timeoutMs });
   // Only a list that the user has set needs advice.
@@ -90,7 +98,6 @@ export async function openNode(
     }),
   });
   void logEvents(node, log);
-  void warnOfEmptyCluster(node, config, log);
   void offerRescue(node, config, log, server !== undefined);
   const shortage = new HeapShortage(node, machine.store);
   const look = () =>

@@ -20,7 +20,8 @@ export type FoundingObstacle =
   | 'not-a-member'
   | 'several-clusters'
   | 'restored-beside-cluster'
-  | 'different-backups';
+  | 'different-backups'
+  | 'former-data';
 
 /** The step that failed in `snapshot-failed`. */
 export type SnapshotAttempt = 'take' | 'send' | 'receive' | 'restore' | 'compact';

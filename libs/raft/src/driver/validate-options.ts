@@ -33,6 +33,7 @@ export const nodeOptions: Names<
   timing: true,
   initialMembers: true,
   foundingWaitMs: true,
+  formerData: true,
   elections: true,
   limits: true,
   leaseReads: true,

@@ -244,13 +244,14 @@ function acknowledgedOf(value: unknown): Acknowledged {
 }
 
 function claimOf(value: unknown, name: string): FoundingClaim {
-  const { initialMembers, contactedBy, restored } = objectOf(value, name);
+  const { initialMembers, contactedBy, restored, formerData } = objectOf(value, name);
   return {
     initialMembers: listOf(initialMembers, `${name}.initialMembers`).map((member) =>
       initialMemberOf(member, `${name}.initialMembers`),
     ),
     contactedBy: contactedBy === null ? null : idOf(contactedBy, `${name}.contactedBy`),
     ...(restored === undefined ? {} : { restored: restoredOf(restored, `${name}.restored`) }),
+    ...(formerData !== undefined && { formerData: stringOf(formerData, `${name}.formerData`) }),
   };
 }
 

@@ -50,6 +50,11 @@ export interface FoundingClaim {
   readonly contactedBy: string | null;
   /** Present if the node has the data of a backup: the id of that backup, and the index at which the node has it. */
   readonly restored?: { readonly backup: string; readonly index: number };
+  /**
+   * See `RaftNodeOptions.formerData`.
+   * @internal
+   */
+  readonly formerData?: string;
 }
 
 /** A member in the list with which nodes bootstrap a cluster. */

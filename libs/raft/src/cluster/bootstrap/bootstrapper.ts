@@ -34,6 +34,7 @@ export class Bootstrapper {
   private readonly list: readonly InitialMember[];
   private readonly others: readonly InitialMember[];
   private readonly waitMs: number;
+  private readonly formerData: string | undefined;
   /** The latest reply of each of the other listed members. */
   private readonly replies = new Map<NodeId, Reply>();
   /** null until the node listens, and after it has stopped. */
@@ -53,6 +54,7 @@ export class Bootstrapper {
     settings: {
       readonly initialMembers: readonly InitialMember[];
       readonly foundingWaitMs: number;
+      readonly formerData: string | undefined;
     },
     private readonly driver: Driver,
     private readonly caller: Caller<unknown>,
@@ -63,12 +65,17 @@ export class Bootstrapper {
     this.list = this.foundingList(settings.initialMembers);
     this.others = this.list.filter(({ id }) => id !== driver.id);
     this.waitMs = settings.foundingWaitMs;
+    this.formerData = settings.formerData;
+    if (this.formerData !== undefined && driver.core.configuration.restored === undefined) {
+      this.obstacle = { type: 'former-data', id: driver.id, path: this.formerData };
+    }
     this.reasons = new RepeatFilter(() => driver.clock.now());
   }
 
-  /** Why this node has not joined a cluster yet. null if it has a log, or no list of initial members. */
+  /** Why this node has not joined a cluster yet. null if it has a log, or only waits for a call or a leader. */
   get awaited(): string | null {
-    if (this.list.length === 0 || !this.driver.core.isBlank) return null;
+    const isHeld = this.obstacle.type === 'former-data' && this.identity.clusterId === null;
+    if (!this.driver.core.isBlank || (this.list.length === 0 && !isHeld)) return null;
     return inWords(this.obstacle, this.driver.id, this.list);
   }
 
@@ -120,6 +127,8 @@ export class Bootstrapper {
       if (otherCluster !== null) {
         throw refusal('already-bootstrapped', knownElsewhere(id, otherCluster));
       }
+      const { awaited } = this;
+      if (awaited !== null) throw refusal('already-bootstrapped', awaited);
     }
     await caller.prepare(identity.found(), terms, 'unknown').catch((cause: unknown) => {
       throw cause instanceof RaftError ? cause : notStored(id, cause);
@@ -238,6 +247,7 @@ export class Bootstrapper {
       initialMembers: this.list,
       contactedBy: this.claims.otherCluster,
       ...(restored && { restored: { backup: restored.backup, index } }),
+      ...(this.formerData !== undefined && { formerData: this.formerData }),
     };
   }
 

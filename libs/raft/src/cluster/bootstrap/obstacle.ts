@@ -28,7 +28,9 @@ export type Obstacle =
   | { readonly type: 'several-clusters'; readonly members: readonly MemberCluster[] }
   /** This node has the data of a backup, and members of a cluster that knows it or its list still have theirs. */
   | { readonly type: 'restored-beside-cluster'; readonly clusterId: string }
-  | { readonly type: 'different-backups'; readonly ids: readonly [NodeId, NodeId] };
+  | { readonly type: 'different-backups'; readonly ids: readonly [NodeId, NodeId] }
+  /** The volume of a node is empty, because its data was moved aside to `path`. */
+  | { readonly type: 'former-data'; readonly id: NodeId; readonly path: string };
 
 /** The cluster runs, and has not contacted this node. It is no member, or the members cannot reach it yet. */
 export interface NotAMember {
@@ -98,6 +100,8 @@ export function inWords(obstacle: Obstacle, id: NodeId, list: List): string {
       return `${id} was restored from a backup, but the cluster ${obstacle.clusterId} still has members. To return ${id} to that cluster, stop ${id} and start it with an empty volume. To roll back to the backup, stop all nodes, copy the volumes to keep their newer data, empty all volumes, restore the backup again and start the nodes.`;
     case 'different-backups':
       return `${obstacle.ids.join(' and ')} were restored from different backups. Stop the one whose backup you do not want, and start it with an empty volume.`;
+    case 'former-data':
+      return `No empty cluster is bootstrapped, because the data of ${obstacle.id} was moved aside to ${obstacle.path}. Let ${obstacle.id} rejoin its cluster, or restore a backup: see "Corrupt volume" in docs/operations/repair.md. To start an empty cluster instead, move that data out of the volume, and restart ${obstacle.id}.`;
     case 'several-clusters': {
       const members = obstacle.members.map((each) => `${each.id} to ${each.clusterId}`).join(', ');
       return `The initial members belong to different clusters: ${members}. Empty the volumes of those whose data is not needed, and start them again.`;

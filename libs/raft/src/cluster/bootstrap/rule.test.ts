@@ -54,6 +54,14 @@ describe('decideFounding', () => {
     ]);
   });
 
+  it('founds no empty cluster if any listed member has moved its data aside, but a restored one', () => {
+    const others = { n2: empty('n2'), n3: empty('n3', { formerData: '/aside' }) };
+    const obstacle = { type: 'former-data', id: 'n3', path: '/aside' } as const;
+    expect(decide(empty('n1'), others)).toEqual(waitsFor(obstacle));
+    const restored = { backup: 'b', index: 7 };
+    expect(decide(empty('n1', { restored }), others)).toMatchObject({ type: 'found' });
+  });
+
   it('lets no other member than the first found the cluster', () => {
     const decision = decide(empty('n2'), { n1: empty('n1'), n3: empty('n3') });
     expect(decision).toEqual(waitsFor({ type: 'first-founds', first: 'n1' }));

@@ -60,6 +60,8 @@ export function decideFounding(view: FoundingView): FoundingDecision {
   if (other !== undefined) {
     return wait({ type: 'different-backups', ids: [founder.nodeId, other.nodeId] });
   }
+  const hidden = backup === undefined ? withFormerData(listed) : null;
+  if (hidden !== null) return wait(hidden);
   const { incarnation: clusterId } = founder;
   const bound = boundToOther(clusterId, [...nodes.values()]);
   if (bound !== null) return wait({ type: 'bound', ...bound });
@@ -79,6 +81,15 @@ export function decideFounding(view: FoundingView): FoundingDecision {
 function founderOf(listed: readonly EmptyNode[]): EmptyNode | undefined {
   const indexOf = ({ founding }: EmptyNode) => founding.restored?.index ?? 0;
   return listed.toSorted((one, other) => indexOf(other) - indexOf(one))[0];
+}
+
+/** An empty cluster would look like a repair to the operator who has moved a node's data aside. */
+function withFormerData(listed: readonly EmptyNode[]): Obstacle | null {
+  for (const { nodeId: id, founding } of listed) {
+    const { formerData: path } = founding;
+    if (path !== undefined) return { type: 'former-data', id, path };
+  }
+  return null;
 }
 
 /** A restored node cannot join a cluster that was founded without it. */

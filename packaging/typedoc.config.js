@@ -31,7 +31,10 @@ function arrange(context) {
     .withScope(raft)
     .createDeclarationReflection(ReflectionKind.Namespace, undefined, undefined, 'Other exports');
   others.comment = new Comment([
-    { kind: 'text', text: 'Supporting types and helpers. Import them from quorate/raft.' },
+    {
+      kind: 'text',
+      text: 'Supporting types and helpers. Import them from quorate/raft. Those that the manual does not name may change in any release.',
+    },
   ]);
   for (const child of raft.children.filter((child) => child !== others)) {
     const category = Object.keys(mainExports).find((name) => mainExports[name].test(child.name));

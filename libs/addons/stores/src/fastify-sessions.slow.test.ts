@@ -132,6 +132,28 @@ it.each([true, false])(
   },
 );
 
+it('without maxAge, a login lasts a day from its last request, also in an outage', async () => {
+  const send = await replica(newClient(), { cookie: { secure: false } });
+  const { cookie } = await send(visit);
+  const found = [];
+  for (const hours of [23, 23, 25]) {
+    advanceClock(hours * hourMs);
+    found.push((await send(visits, cookie)).result);
+  }
+  expect(found).toEqual([1, 1, 0]);
+});
+
+it('renews a stored session without a deadline in a full prefix', async () => {
+  const db = newClient();
+  const send = await replica(db, { cookie: { secure: false } });
+  const { cookie } = await send(visit);
+  const { key, value } = await onlySession(db);
+  await db.set(key, value.replace(/,"endsAt":\d+/, ''), { ttlMs: hourMs });
+  await db.setLimit('sessions/', 0);
+  expect(await send(visits, cookie)).toEqual({ result: 1, cookie });
+  expect(hoursOf((await onlySession(db)).ttlMs!)).toBe(24);
+});
+
 it("an active user stays logged in beyond the cookie's first expiry", async () => {
   const send = await replica(newClient());
   const { cookie } = await send(visit);
@@ -152,16 +174,20 @@ it('a session without the metadata of version 11.2 lasts as long as its key, whi
   expect((await send(visits, cookie)).result).toBe(1);
 });
 
-it('Express finds a shared login while its key lasts, and renews it for Fastify too', async () => {
+it('Express renews a shared login for Fastify too, and ends it at the same time', async () => {
   const db = newClient();
   const [send, express] = [await replica(db), sessionStore(db, expressSession)];
   const { cookie } = await send(visit);
   const id = (await onlySession(db)).key.slice('sessions/'.length);
-  advanceClock(3 * hourMs);
-  const loaded = await promisify(express.get.bind(express))(id);
+  advanceClock(1.5 * hourMs);
+  const loaded = await promisify(express.load.bind(express))(id);
   expect(loaded).toMatchObject({ visits: 1 });
+  (loaded as expressSession.Session).touch();
   await new Promise<void>((resolve) => express.touch(id, loaded!, resolve));
+  advanceClock(1.5 * hourMs);
   expect((await send(visits, cookie)).result).toBe(1);
+  advanceClock(3 * hourMs);
+  expect(await promisify(express.get.bind(express))(id)).toBeNull();
 });
 
 it('ends a session whose cookie a request lets expire', async () => {

@@ -1,6 +1,7 @@
 import type { Client } from '@quorate/client';
 import { checkStoreOptions, type StoreOptions } from './options.js';
-import { type Session, Sessions } from './sessions.js';
+import type { Session } from './session-deadline.js';
+import { Sessions } from './sessions.js';
 
 export interface SessionStoreOptions extends StoreOptions {
   /** How long a session whose cookie has no expiry lasts after its last request. Default one day. */
@@ -54,8 +55,7 @@ export function sessionStore(
   checkStoreOptions('sessionStore', options, 'ttlMs');
   const Base = storeClassOf(session);
   const db = client.withPrefix(options.prefix ?? 'sessions/');
-  const isFastify = !('createSession' in Base.prototype);
-  const sessions = new Sessions(db, options.ttlMs ?? dayMs, options.timeoutMs, isFastify);
+  const sessions = new Sessions(db, options.ttlMs ?? dayMs, options.timeoutMs);
   /** The id of each session object that `express-session` has read from the store. */
   const loaded = new WeakMap<object, string>();
 

@@ -1,37 +1,29 @@
 import type { Client, Entry } from '@quorate/client';
-import { closestTtl } from '@quorate/client/internals';
+import { closestTtl, hasCode } from '@quorate/client/internals';
 import { isHash, storedNameOf } from './key-names.js';
-import { withTimeout } from './options.js';
-
-/** The fields of a login session that the store reads. */
-export interface Session {
-  id?: unknown;
-  readonly cookie?: {
-    expires?: Date | string | null | undefined;
-    originalExpires?: unknown;
-    readonly originalMaxAge?: number | null | undefined;
-  };
-  /** `@fastify/session` keeps the key at `regenerate`, and changes this generation. */
-  readonly __fastifySessionMetadata?: { readonly generation?: string };
-}
+import { type TimeLeft, withTimeout } from './options.js';
+import {
+  deadlineOf,
+  hasExactExpiry,
+  isDeadlineCurrent,
+  type Session,
+  withDeadline,
+} from './session-deadline.js';
 
 /** If the key is a hash, the stored field `id` holds the id of the session. An application's own field `id` then moves to `#id`. */
 type Stored = Session & { '#id'?: unknown };
 
-/** Stores each login session in one key, which expires with the session's cookie. */
+/** Stores each login session in one key, which expires with the session's cookie. A session also ends at its deadline. */
 export class Sessions {
   constructor(
     private readonly db: Client,
     private readonly defaultTtlMs: number,
     private readonly timeoutMs: number | undefined,
-    private readonly isFastify: boolean,
   ) {}
 
   async get(id: string): Promise<Session | null> {
     const entry = await this.db.getEntry(await storedNameOf(id), { timeoutMs: this.timeoutMs });
-    const session = entry && this.#sessionIn(entry);
-    // `@fastify/session` would regenerate an expired session, which fails for all but one of a browser's concurrent requests.
-    return session && this.isFastify && this.#leftMs(session) <= 0 ? null : session;
+    return entry && sessionIn(entry);
   }
 
   /** @param wasLoaded if true, the write never creates the key, so a request that began before a logout does not undo the logout */
@@ -39,14 +31,17 @@ export class Sessions {
     const json = JSON.stringify(session);
     const leftMs = this.#leftMs(session);
     if (leftMs <= 0) return this.destroy(id);
-    const key = await storedNameOf(id);
-    const value = isHash(key) ? JSON.stringify(withStoredId(json, id)) : json;
-    await this.db.txn(
-      {
-        if: wasLoaded ? [{ key, exists: true }] : [],
-        then: [{ type: 'set', key, value, ttlMs: closestTtl(leftMs) }],
-      },
-      { timeoutMs: this.timeoutMs },
+    const [key, ttlMs] = [await storedNameOf(id), closestTtl(leftMs)];
+    await withTimeout(this.timeoutMs, (timeLeft) =>
+      this.#save(key, storedFormOf(json, key, id), ttlMs, timeLeft, (next) =>
+        this.db.txn(
+          {
+            if: wasLoaded ? [{ key, exists: true }] : [],
+            then: [{ type: 'set', key, value: JSON.stringify(next), ttlMs }],
+          },
+          timeLeft(),
+        ),
+      ),
     );
   }
 
@@ -57,21 +52,23 @@ export class Sessions {
   async replaceGeneration(id: string, generation: string, session: Session): Promise<void> {
     const json = JSON.stringify(session);
     const leftMs = this.#leftMs(session);
-    const key = await storedNameOf(id);
-    const replace = (stored: Stored | undefined): Stored => {
-      if (stored === undefined || generationOf(stored, id) !== generation) throw endedError();
-      const next = isHash(key) ? withStoredId(json, id) : (JSON.parse(json) as Stored);
-      // Each load computes this field from `expires`. With it, the first renewal would need more room, and fail in a full prefix.
-      delete next.cookie?.originalExpires;
-      return next;
-    };
+    const [key, ttlMs] = [await storedNameOf(id), closestTtl(leftMs)];
+    const changed = storedFormOf(json, key, id);
+    // Each load computes this field from `expires`. With it, the first renewal would need more space, and fail in a full prefix.
+    delete changed.cookie?.originalExpires;
     await withTimeout(this.timeoutMs, async (timeLeft) => {
-      await this.db.update(key, replace, { ttlMs: closestTtl(leftMs), ...timeLeft() });
+      await this.#save(key, changed, ttlMs, timeLeft, (next) => {
+        const replace = (stored: Stored | undefined): Stored => {
+          if (stored === undefined || generationOf(stored, id) !== generation) throw endedError();
+          return next;
+        };
+        return this.db.update(key, replace, { ttlMs, ...timeLeft() });
+      });
       if (leftMs <= 0) await this.db.remove(key, timeLeft());
     });
   }
 
-  /** Renews the TTL of the key. Writes the value only if the cookie's settings have changed, or its stored expiry counts. */
+  /** Renews the TTL of the key. Writes the value only if the cookie's settings have changed, or its deadline must move. */
   async touch(id: string, session: Session): Promise<void> {
     const leftMs = this.#leftMs(session);
     if (leftMs <= 0) return this.destroy(id);
@@ -84,13 +81,19 @@ export class Sessions {
       const entry = (await this.db.txn({ then }, timeLeft())).results.at(-1)?.found;
       if (!entry) return;
       const stored = entry.json() as Stored;
-      if (!hasExactExpiry(stored) && cookieSettingsOf(stored) === cookieSettingsOf(session)) return;
+      const hasSameCookie = cookieSettingsOf(stored) === cookieSettingsOf(session);
+      if (hasSameCookie && isDeadlineCurrent(stored, ttlMs)) return;
       // `express-session` calls no `set` for a request that changes only the cookie, such as its maxAge.
       // If another request has written the session since the read, its cookie is newer and stays.
-      const value = JSON.stringify({ ...stored, cookie: session.cookie });
-      await this.db.txn(
-        { if: [{ key, index: entry.index }], then: [{ type: 'set', key, value, ttlMs }] },
-        timeLeft(),
+      const renewed = JSON.parse(JSON.stringify({ ...stored, cookie: session.cookie })) as Stored;
+      await this.#save(key, renewed, ttlMs, timeLeft, (next) =>
+        this.db.txn(
+          {
+            if: [{ key, index: entry.index }],
+            then: [{ type: 'set', key, value: JSON.stringify(next), ttlMs }],
+          },
+          timeLeft(),
+        ),
       );
     });
   }
@@ -103,7 +106,8 @@ export class Sessions {
     const all: [string, unknown][] = [];
     for await (const entry of this.db.list('', { timeoutMs: this.timeoutMs })) {
       const id = isHash(entry.key) ? (entry.json() as { id?: string }).id : undefined;
-      all.push([id ?? entry.key, this.#sessionIn(entry)]);
+      const session = sessionIn(entry);
+      if (session !== null) all.push([id ?? entry.key, session]);
     }
     return Object.fromEntries(all);
   }
@@ -116,18 +120,22 @@ export class Sessions {
     await this.db.removePrefix('', { all: true, timeoutMs: this.timeoutMs });
   }
 
-  /** `touch` usually changes only the TTL of the key, so the expiry of the cookie is computed from that TTL. */
-  #sessionIn(entry: Entry): Session {
-    const stored = entry.json() as Stored;
-    const { cookie } = stored;
-    const isExact = this.isFastify && hasExactExpiry(stored);
-    // A cookie with an expiry and without a maxAge ends at a fixed date, which no request renews.
-    if (!isExact && cookie?.expires && cookie.originalMaxAge !== null) {
-      // The stored expiry is the later one if it lies beyond the longest TTL.
-      const expires = Math.max(new Date(cookie.expires).getTime(), Date.now() + (entry.ttlMs ?? 0));
-      cookie.expires = new Date(expires).toISOString();
+  /** Writes a session with its deadline. In a full prefix, a stored session that has none stays without, so that its user can go on. */
+  async #save(
+    key: string,
+    session: Stored,
+    ttlMs: number,
+    timeLeft: TimeLeft,
+    write: (next: Stored) => Promise<unknown>,
+  ): Promise<void> {
+    try {
+      await write(withDeadline(session, ttlMs));
+    } catch (error) {
+      if (!hasCode(error, 'quota-exceeded')) throw error;
+      const stored = await this.db.getJson<Stored>(key, timeLeft());
+      if (!stored || deadlineOf(stored) !== Infinity) throw error;
+      await write(session);
     }
-    return isHash(entry.key) ? withoutStoredId(stored) : stored;
   }
 
   #leftMs({ cookie }: Session): number {
@@ -135,23 +143,35 @@ export class Sessions {
   }
 }
 
-function withStoredId(json: string, id: string): Stored {
+/** Returns null after the session's deadline. */
+function sessionIn(entry: Entry): Session | null {
+  const stored = entry.json() as Stored;
+  if (deadlineOf(stored) <= Date.now()) return null;
+  const { cookie } = stored;
+  delete cookie?.endsAt;
+  // `touch` usually changes only the TTL of the key, so the expiry of the cookie is computed from that TTL.
+  if (cookie?.expires && !hasExactExpiry(stored)) {
+    // The stored expiry is the later one if it lies beyond the longest TTL.
+    const expires = Math.max(new Date(cookie.expires).getTime(), Date.now() + (entry.ttlMs ?? 0));
+    cookie.expires = new Date(expires).toISOString();
+  }
+  return isHash(entry.key) ? withoutStoredId(stored) : stored;
+}
+
+function storedFormOf(json: string, key: string, id: string): Stored {
   const session = JSON.parse(json) as Session;
-  return { ...session, '#id': session.id, id };
+  return isHash(key) ? { ...session, '#id': session.id, id } : session;
 }
 
 function withoutStoredId({ id: _, '#id': ownId, ...session }: Stored): Session {
   return ownId === undefined ? session : { ...session, id: ownId };
 }
 
-/** From version 11.2, `@fastify/session` stores each new expiry. Unlike the key's TTL, that date does not pause in an outage. */
-function hasExactExpiry(session: Session): boolean {
-  return session.__fastifySessionMetadata !== undefined;
-}
-
 /** The result is equal for cookies that differ only in their expiry. */
 function cookieSettingsOf({ cookie }: Session): string {
-  return JSON.stringify(cookie, (name, value: unknown) => (name === 'expires' ? null : value));
+  return JSON.stringify(cookie, (name, value: unknown) =>
+    name === 'expires' || name === 'endsAt' ? undefined : value,
+  );
 }
 
 /** A session that `@fastify/session` wrote before version 11.2 has no metadata. Its id is then its generation. */

@@ -9,43 +9,53 @@ export interface Hits {
   resetTime: Date;
 }
 
-/** The prefixes that the limiters of each client use, to warn of duplicates. Each set is bounded, because an application may keep creating limiters. */
-const usedPrefixes = new WeakMap<Client, Set<string>>();
-const maxUsedPrefixes = 1000;
+/** The limiters that have the default prefix and equal settings. */
+interface Group {
+  size: number;
+  hasHits: boolean;
+}
+
+const defaultPrefix = 'rate-limit/';
+/** The groups of each client, by their prefix. Each map is bounded, because an application may keep creating limiters. */
+const groupsOfClients = new WeakMap<Client, Map<string, Group>>();
+const maxGroups = 1000;
 
 /**
- * A store for `rateLimit({ store })` of `express-rate-limit`. Call this function once for each limiter. The default prefix is
- * `rate-limit/`. Limiters with the same prefix, `windowMs` and `limit` share their counters.
+ * A store for `rateLimit({ store })` of `express-rate-limit`. Call this function once for each limiter, at startup. The default prefix is
+ * `rate-limit/`. Limiters that are given the same `prefix`, `windowMs` and `limit` share their counters.
  */
 export function rateLimitStore(db: Client, options: StoreOptions = {}): RateLimitStore {
   checkStoreOptions('rateLimitStore', options);
-  return new RateLimitStore(db, options.prefix ?? 'rate-limit/', options.timeoutMs);
+  return new RateLimitStore(db, options.prefix, options.timeoutMs);
 }
 
 /** The `Store` of `express-rate-limit`. */
 export class RateLimitStore {
   /** `express-rate-limit` reads this, and warns if two stores with the same prefix count one request. */
   prefix: string;
-  readonly #prefix: string;
+  readonly #givenPrefix: string | undefined;
   readonly #client: Client;
   readonly #callOptions: CallOptions;
   #db: Client;
   #windowMs = 60_000;
+  #group: Group | undefined;
 
-  constructor(db: Client, prefix: string, timeoutMs?: number) {
+  constructor(db: Client, prefix?: string, timeoutMs?: number) {
     this.#callOptions = { timeoutMs };
-    this.prefix = this.#prefix = prefix;
+    this.#givenPrefix = prefix;
+    this.prefix = prefix ?? defaultPrefix;
     this.#client = db;
-    this.#db = db.withPrefix(prefix);
+    this.#db = db.withPrefix(this.prefix);
   }
 
   /** Limiters that differ in `windowMs` or `limit` have separate counters, even if they have the same prefix. */
   init({ windowMs, limit }: { readonly windowMs: number; readonly limit?: unknown }): void {
-    const settings = `${typeof limit === 'number' ? limit : 'n'}-per-${windowMs}/`;
-    this.prefix = this.#prefix + settings;
+    const settings = `${typeof limit === 'number' ? limit : 'n'}-per-${windowMs}`;
+    const name = (this.#givenPrefix ?? defaultPrefix) + settings;
+    if (this.#givenPrefix === undefined) this.#group = groupOf(this.#client, name);
+    this.prefix = `${name}${this.#group ? nextSuffix(this.#group, name) : ''}/`;
     this.#db = this.#client.withPrefix(this.prefix);
     this.#windowMs = windowMs;
-    warnIfPrefixIsUsed(this.#client, this.prefix);
   }
 
   async get(key: string): Promise<Hits | undefined> {
@@ -54,6 +64,7 @@ export class RateLimitStore {
   }
 
   async increment(key: string): Promise<Hits> {
+    if (this.#group) this.#group.hasHits = true;
     const then = countHit(await storedNameOf(key), this.#windowMs);
     const { hits, leftMs } = await counterAfter(this.#db, { then }, this.#callOptions);
     return hitsOf(hits, leftMs);
@@ -88,14 +99,24 @@ export class RateLimitStore {
   }
 }
 
-function warnIfPrefixIsUsed(client: Client, prefix: string): void {
-  const used = usedPrefixes.get(client) ?? new Set();
-  if (used.has(prefix)) {
-    warnOnce(
-      `Two rate limiters have the same windowMs and limit, so they share the counters under '${prefix}'. ` +
-        "Give each its own option prefix, as in rateLimitStore(db, { prefix: 'login-limit/' }).",
-    );
-  } else if (used.size < maxUsedPrefixes) usedPrefixes.set(client, used.add(prefix));
+function groupOf(client: Client, name: string): Group {
+  const groups = groupsOfClients.get(client) ?? new Map<string, Group>();
+  const group = groups.get(name) ?? { size: 0, hasHits: false };
+  if (groups.size < maxGroups) groupsOfClients.set(client, groups.set(name, group));
+  return group;
+}
+
+/**
+ * Numbers the limiters of a group from the second on. All replicas create them in the same order at startup. A later limiter may be
+ * created for each request, and would limit nothing with counters of its own.
+ */
+function nextSuffix(group: Group, name: string): string {
+  if (!group.hasHits) return ++group.size === 1 ? '' : `-${group.size}`;
+  warnOnce(
+    `Two rate limiters have the same windowMs and limit, and one was created after the first hit, so they share the counters under '${name}/'. ` +
+      "Give each its own option prefix, as in rateLimitStore(db, { prefix: 'login-limit/' }).",
+  );
+  return '';
 }
 
 function warnOfFailedDecrease({ code }: QuorateError): void {

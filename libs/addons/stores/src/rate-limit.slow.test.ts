@@ -114,16 +114,46 @@ test.prop([settings, someKeys, sequencesOf(calls)], sampling(6, [example]))(
   },
 );
 
-it('warns of two limiters that share their counters, and names the option prefix', async () => {
+/** Sends a request through each limiter in turn, and returns the status codes. */
+async function statusesOf(...limiters: RequestHandler[]) {
+  const statuses = [];
+  for (const limiter of limiters) statuses.push((await send([limiter, ok])).statusCode);
+  return statuses;
+}
+
+it('limiters with equal settings count separately, and each together with its twin at another replica', async () => {
   const [db, warned] = [newClient(), warnings()];
+  const limiter = () => rateLimit({ limit: 1, store: rateLimitStore(db) });
+  const [search, login] = [limiter(), limiter()];
+  expect(await statusesOf(search, login, search, login)).toEqual([200, 200, 429, 429]);
+  expect(warned).toEqual([]);
+  // The names depend only on the settings and the order, so they are the same at all replicas.
+  const count = (name: string) => db.count(`rate-limit/${name}/`);
+  expect([await count('1-per-60000'), await count('1-per-60000-2')]).toEqual([1, 1]);
+});
+
+it('limiters that are given the same prefix share their counters, without a warning', async () => {
+  const [db, warned] = [newClient(), warnings()];
+  const limiter = () => rateLimit({ limit: 1, store: rateLimitStore(db, { prefix: 'both/' }) });
+  expect([await statusesOf(limiter(), limiter()), warned]).toEqual([[200, 429], []]);
+});
+
+it('a limiter that is created for each request still limits, with a warning that names the option prefix', async () => {
+  const [db, warned] = [newClient(), warnings()];
+  const limiter: RequestHandler = (...args) =>
+    rateLimit({ limit: 2, validate: false, store: rateLimitStore(db) })(...args);
+  expect(await statusesOf(limiter, limiter, limiter)).toEqual([200, 200, 429]);
+  expect(warned).toEqual([expect.stringMatching(/'rate-limit\/2-per-60000\/'.* option prefix/)]);
+});
+
+it('two limiters of one request cause no complaint of express-rate-limit', async () => {
+  const db = newClient();
   const complaints = vi.spyOn(console, 'error');
   onTestFinished(() => complaints.mockRestore());
   const limiter = (limit: number, prefix?: string) =>
     rateLimit({ limit, store: rateLimitStore(db, { prefix }) });
-  await send([limiter(7), limiter(8), limiter(7, 'other/'), ok]);
-  expect([warned, complaints.mock.calls]).toEqual([[], []]);
-  limiter(7);
-  expect(warned).toEqual([expect.stringMatching(/'rate-limit\/7-per-60000\/'.* option prefix/)]);
+  await send([limiter(7), limiter(7), limiter(8), limiter(7, 'other/'), ok]);
+  expect(complaints.mock.calls).toEqual([]);
 });
 
 it('leaves no rejection unhandled when it cannot take back hits, and warns once', async () => {

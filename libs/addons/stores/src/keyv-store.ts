@@ -18,7 +18,7 @@ interface Write {
 export interface KeyvStoreOptions extends StoreOptions {
   /**
    * With true, a rejected write removes the old entry if both have a TTL, so that no read returns a stale value.
-   * Otherwise the old entry stays. Without this option, the process then gets a warning.
+   * Otherwise the old entry stays. Without this option, a rejected write that has a TTL also causes a warning.
    */
   readonly cache?: boolean | undefined;
 }
@@ -40,12 +40,10 @@ export class KeyvStore {
   readonly #isCache: boolean | undefined;
   readonly #timeoutMs: number | undefined;
   #namespace: string | undefined;
-  /** Whether the latest assignment of `namespace` has changed its value. */
-  #hasNewNamespace = false;
+  /** The value of `namespace` before its latest assignment, until a Keyv 5 has been added with the new value. */
+  #formerNamespace: string | undefined;
   #keyv5Count = 0;
   #hasKeyv6 = false;
-  /** Whether several instances of Keyv 5 use this store with different namespaces. */
-  #isShared = false;
 
   constructor(db: Client, isCache?: boolean, timeoutMs?: number) {
     this.#allNamespaces = db;
@@ -61,15 +59,15 @@ export class KeyvStore {
     });
   }
 
-  /** Set by Keyv 5. If several Keyv instances share a store, they all use the namespace that was set last. */
+  /** Set by Keyv 5. A store has one namespace, because Keyv 5 does not say which of its instances makes a call. */
   get namespace(): string | undefined {
     return this.#namespace;
   }
 
   set namespace(namespace: string | undefined) {
-    this.#hasNewNamespace = namespace !== this.#namespace;
+    this.#formerNamespace = this.#namespace;
     this.#namespace = namespace;
-    this.#warnIfShared();
+    if (this.#keyv5Count > 1) this.#rejectNewNamespace();
   }
 
   async get<Value>(key: string): Promise<Value | undefined> {
@@ -94,7 +92,6 @@ export class KeyvStore {
   }
 
   async clear(): Promise<void> {
-    if (this.#isShared) throw new TypeError(sharedStoreMessage(this.#namespace));
     const db = await this.#ownNamespace();
     await db.removePrefix('', { all: true, timeoutMs: this.#timeoutMs });
   }
@@ -114,14 +111,22 @@ export class KeyvStore {
 
   /** A new Keyv 5 has already set its namespace when this runs. Returns the dialect. */
   #addKeyv5(): string {
+    if (this.#keyv5Count > 0) this.#rejectNewNamespace();
     this.#keyv5Count++;
-    this.#warnIfShared();
+    this.#formerNamespace = this.#namespace;
     return 'etcd';
   }
 
-  #warnIfShared(): void {
-    this.#isShared ||= this.#keyv5Count > 1 && this.#hasNewNamespace;
-    if (this.#isShared) warnOnce(sharedStoreMessage(this.#namespace));
+  /** Undoes the latest assignment of `namespace`, so that the other instances still find their keys. */
+  #rejectNewNamespace(): void {
+    const [former = '', rejected = ''] = [this.#formerNamespace, this.#namespace];
+    if (rejected === former) return;
+    this.#namespace = this.#formerNamespace;
+    throw new TypeError(
+      `One keyvStore cannot serve the Keyv namespaces '${former}' and '${rejected}'. Call keyvStore(db) once for each Keyv. ` +
+        `Keys that were written through a shared store are all in the namespace that was set last, such as '${this.#allNamespaces.prefix}${rejected}/'. ` +
+        `To reach them, assign that namespace to each store after new Keyv(), as in store.namespace = '${rejected}'. clear() then removes the keys of all these instances.`,
+    );
   }
 
   /**
@@ -205,12 +210,5 @@ function keptWithoutTtlMessage(prefix: string): string {
   return (
     `A cache write under '${prefix}' was rejected. Reads still return the old value, if there is one, ` +
     'because that value or the new one has no TTL. Set ttl for each entry of a cache.'
-  );
-}
-
-function sharedStoreMessage(namespace = ''): string {
-  return (
-    `One keyvStore serves several Keyv namespaces, and keeps the keys of all in the namespace '${namespace}'. ` +
-    'So clear() fails and removes nothing. Call keyvStore(db) once for each Keyv.'
   );
 }

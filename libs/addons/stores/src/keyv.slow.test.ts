@@ -19,17 +19,21 @@ import {
   type Step,
 } from './test/sequences.js';
 
-const { beforeAll, beforeEach, describe, expect, it } = vitest;
+const { beforeAll, describe, expect, it } = vitest;
 const newClient = oneNode();
 
 describe('@keyv/test-suite', () => {
   let db: Client;
   beforeAll(() => void (db = newClient()));
-  // One of its tests gives one store to two namespaces.
-  beforeEach(() => void warnings());
   const store = (): KeyvStoreAdapter => keyvStore(db);
   describe('adapter', () => keyvTestSuite(vitest, Keyv, store));
-  describe('iterator', () => keyvIteratorTests(vitest, Keyv, store));
+  /** One iterator test gives one store to two namespaces, which the store rejects. */
+  class WithOwnStore<Value> extends Keyv<Value> {
+    constructor(options?: object) {
+      super({ ...options, store: store() });
+    }
+  }
+  describe('iterator', () => keyvIteratorTests(vitest, WithOwnStore, store));
 });
 
 /** The methods that both versions of Keyv have. */
@@ -130,18 +134,30 @@ test.prop([version, twoNamespaces, jsonKeys, sequencesOf(calls)], sampling(10, [
   },
 );
 
-it('warns of one store for two namespaces of Keyv 5, and refuses to clear them', async () => {
-  const [store, warned] = [keyvStore(newClient()), warnings()];
+it('rejects a second Keyv 5 with another namespace, and keeps serving the first', async () => {
+  const store = keyvStore(newClient());
   // The store must not mistake a new listener or a changed namespace for a second Keyv.
   const one = new Keyv(store.on(), { throwOnErrors: true });
   one.namespace = 'one';
-  await one.clear();
-  expect(warned).toEqual([]);
-  const other = new Keyv(store, { namespace: 'other' });
-  expect(warned).toEqual([expect.stringContaining('once for each Keyv')]);
-  await other.set('key', 1);
-  await expect(one.clear()).rejects.toThrow('once for each Keyv');
-  expect(await other.get('key')).toBe(1);
+  await one.set('key', 1);
+  expect(() => new Keyv(store, { namespace: 'other' })).toThrow('once for each Keyv');
+  expect(await one.get('key')).toBe(1);
+  const same = new Keyv(store, { namespace: 'one' });
+  expect(await same.get('key')).toBe(1);
+  expect(() => (same.namespace = 'other')).toThrow('once for each Keyv');
+  expect(await one.get('key')).toBe(1);
+});
+
+it('the error for a shared store says how to reach the keys that such a store has written', async () => {
+  const db = newClient();
+  await db.setJson('keyv/flags/users:ann', { value: '{"value":"Ann"}' });
+  const shared = keyvStore(db);
+  const share = () => ['users', 'flags'].map((namespace) => new Keyv(shared, { namespace }));
+  expect(share).toThrow(/keyv\/flags\/'.* store\.namespace = 'flags'/);
+  const store = keyvStore(db);
+  const users = new Keyv(store, { namespace: 'users' });
+  store.namespace = 'flags';
+  expect(await users.get('ann')).toBe('Ann');
 });
 
 it('clears a Keyv 5 that has changed its namespace after a listener was added to its store', async () => {

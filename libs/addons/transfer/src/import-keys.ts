@@ -1,6 +1,7 @@
 import type { Client } from '@quorate/client';
 import { BadLine } from './bad-line.js';
-import { itemsIn, type Item } from './items.js';
+import { checkEntries } from './check-entries.js';
+import { entriesIn, itemsIn, type Item } from './items.js';
 
 /** The input is held as one string, and a string in V8 must be shorter than 512 MiB. */
 export const maxImportBytes = 500 * 2 ** 20;
@@ -29,7 +30,7 @@ export interface CheckedImport {
   readonly text: string;
   /** The number of keys in the input. */
   readonly total: number;
-  /** Messages for the user, such as which parts of the input are not imported. */
+  /** Messages for the user, which say that the input may be incomplete. */
   readonly warnings: readonly string[];
 }
 
@@ -37,12 +38,7 @@ export interface CheckedImport {
 export function checkImport(bytes: Uint8Array): CheckedImport {
   refuseSnapshot(bytes);
   const text = decodeText(bytes);
-  const warnings = new Set<string>();
-  const items = itemsIn(text, warnings);
-  let total = 0;
-  while (!items.next().done) total += 1;
-  if (total === 0) warnings.add('The input has no keys. Has its export failed?');
-  return { text, total, warnings: [...warnings] };
+  return { text, ...checkEntries(entriesIn(text)) };
 }
 
 /** Writes the keys in groups. After each group, yields the number written so far and the errors. Leave the loop to stop. */

@@ -1,8 +1,7 @@
-// Import, export and backup, for the command line and the dashboard. Not part of `quorate/client`.
+// Import and export, for the command line and the dashboard. Not part of `quorate/client`.
 
 export { BadLine } from './bad-line.js';
 export { decodeText } from './import-keys.js';
-export { type BackupDownload, downloadBackup } from './download-backup.js';
 export { exportLines } from './export-keys.js';
 export { type CheckedImport, checkImport, maxImportBytes, writeImport } from './import-keys.js';
 export { itemsIn } from './items.js';

@@ -1,10 +1,11 @@
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { decodeValue } from '@quorate/client/internals';
 import { anyCharacter, fc, runs, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
 import { BadLine } from './bad-line.js';
-import { checkImport, decodeText } from './import-keys.js';
+import { checkImport } from './import-keys.js';
 import { itemsIn } from './items.js';
 import { jsonOf } from './text.js';
 
@@ -35,9 +36,7 @@ function pairOf({ key, value = '' }: Pair) {
   return { key, value };
 }
 
-const read = (input: string | Uint8Array, warnings?: Set<string>) => [
-  ...itemsIn(decodeText(Buffer.from(input)), warnings),
-];
+const read = (input: string | Uint8Array) => [...itemsIn(checkImport(Buffer.from(input)).text)];
 const asLines = (records: unknown) => (records as unknown[]).map(jsonOf).join('\n');
 
 describe.each([
@@ -96,33 +95,65 @@ test.each([
   ['line 1: the field "encodng" is unknown', own.replace('encoding', 'encodng')],
   ['line 1: entry 1: the value may be text or base64', '[{"key":"a","value":"test"}]'],
   ['line 1: entry 1: the keys look like base64', jsonOf(etcdPairs)],
+  ['line 1: the keys look like base64', asLines(etcdPairs)],
+  ['line 1: the values look like base64', asLines(consulPairs.slice(1))],
   ['line 1: entry 1: if it is from Consul', '[{"Key":"a","Value":"test"}]'],
   ['line 12: entry 3: "value" is not base64', consul.replace('aMOp', 'a b')],
   ['line 10: it is not valid JSON', consul.replace('""', 'none')],
   ['line 1: entry 1: "key" is not text', etcd.replace('ZXRj', '////')],
-  ['line 1: no key has a value', etcd.replaceAll(/,"value":"[^"]*"/g, '')],
   ['line 1: it is not valid JSON', '['.repeat(100_000)],
 ])('reports `%s`', (message, input) => {
   expect(() => read(input)).toThrow(message);
 });
 
-test.each([
-  ['flags', consul.replace('"flags": 0', '"flags": 7')],
-  ['leases', etcd.replace('"version"', '"lease":5914249594383274253,"version"')],
-  ['--limit', etcd.replace('"count"', '"more":true,"count"')],
-])('warns about %s, and reads all keys', (word, text) => {
-  const warnings = new Set<string>();
-  expect(read(text, warnings)).toHaveLength(3);
-  expect([...warnings]).toEqual([expect.stringContaining(word)]);
+test('warns that etcdctl ran with --limit', () => {
+  const { warnings } = checkImport(Buffer.from(etcd.replace('"count"', '"more":true,"count"')));
+  expect(warnings).toEqual([expect.stringContaining('--limit')]);
 });
 
-test.each([
-  ['etcd', etcdPairs],
-  ['Consul', consulPairs.slice(1)],
-])('reads pairs that were cut from an export of %s as text, with a warning', (source, pairs) => {
-  const warnings = new Set<string>();
-  expect(read(asLines(pairs), warnings).map(({ key }) => key)).toEqual(pairs.map(({ key }) => key));
-  expect([...warnings]).toEqual([expect.stringContaining(source)]);
+const etcdRecords = (JSON.parse(etcd) as { kvs: object[] }).kvs;
+const shapes = {
+  'one object': (kvs: object[]) => jsonOf({ header: {}, kvs }),
+  'an array': jsonOf,
+  lines: asLines,
+};
+const hasJq = spawnSync('jq', ['--version']).status === 0;
+
+test.each(Object.entries(shapes))('rejects the output of --keys-only as %s', (_, shape) => {
+  const keysOnly = etcdRecords.map((record) => ({ ...record, value: undefined }));
+  expect(() => read(shape(keysOnly))).toThrow('no key has a value');
+});
+
+describe.each([
+  ['an etcd lease', 'one object', etcdRecords, { lease: 2 ** 62 }, { lease: 0 }],
+  ['an etcd lease', 'an array', etcdRecords, { lease: '7587' }, { lease: '0' }],
+  ['an etcd lease', 'lines', etcdRecords, { lease: 7587 }, {}],
+  ['a Consul session', 'an array', consulAnswer, { Session: 'adf4238a' }, { Session: '' }],
+  ['a Consul session', 'lines', consulAnswer, { Session: 'adf4238a' }, {}],
+  ["Consul's flags", 'an array', JSON.parse(consul) as object[], { flags: 7 }, {}],
+  ["Consul's flags", 'lines', consulAnswer, { Flags: 7 }, {}],
+] as const)('keys with %s in %s', (_, shape, records, set, unset) => {
+  const input = shapes[shape](records.map((one, at) => ({ ...one, ...(at < 2 ? set : unset) })));
+
+  test('are rejected by name', () => {
+    expect(() => read(input)).toThrow(/: "\w+\/bytes", "\w+\/empty" are /);
+  });
+
+  test.runIf(hasJq)('are left out by the first filter in the error, and kept by the second', () => {
+    let message = '';
+    try {
+      read(input);
+    } catch (error) {
+      message = String(error);
+    }
+    const filters = [...message.matchAll(/`(jq .*?)`/g)].map(([, command]) => command!);
+    const outputs = filters.map((command) => spawnSync(command, { shell: true, input }).stdout);
+    expect(outputs.map((output) => read(output).length)).toEqual([1, 3]);
+  });
+});
+
+test('a key on a lease of Quorate keeps its remaining time', () => {
+  expect(read('{"key":"a","value":"1","lease":7,"ttlMs":5000}')).toMatchObject([{ ttlMs: 5000 }]);
 });
 
 test.each([
@@ -131,9 +162,10 @@ test.each([
     'numbers',
     Array.from({ length: 900 }, (_, n) => ({ key: `${1000 + n}`, value: `${1000 + n}` })),
   ],
+  ['one short word', [{ key: 'type', value: 'ITEM' }]],
   ['lines with an encoding', etcdPairs.map((pair) => ({ ...pair, encoding: 'utf8' }))],
 ])('does not take %s for base64', (_, pairs) => {
-  expect(checkImport(Buffer.from(asLines(pairs))).warnings).toEqual([]);
+  expect(read(asLines(pairs))).toHaveLength(pairs.length);
 });
 
 test.each([
@@ -149,8 +181,9 @@ test.prop([fc.string({ unit: anyCharacter, minLength: 1 }), fc.string({ unit: an
   'reads any text as it was exported',
   (key, value) => {
     const item = { key, value: decodeValue(value) };
-    expect(read(jsonOf({ key, value }))).toEqual([item]);
-    expect(read(`${JSON.stringify({ key, value }, null, 2)}\n`.repeat(2))).toEqual([item, item]);
+    const record = { key, value, encoding: 'utf8' };
+    expect(read(jsonOf(record))).toEqual([item]);
+    expect(read(`${JSON.stringify(record, null, 2)}\n`.repeat(2))).toEqual([item, item]);
   },
 );
 

@@ -1,6 +1,6 @@
 import { connect } from '@quorate/client';
 import { ManagedQueue, type QueueAddress } from '@quorate/job-admin';
-import { type CheckedImport, downloadBackup, exportLines, writeImport } from '@quorate/transfer';
+import { type CheckedImport, exportLines, writeImport } from '@quorate/transfer';
 import { clientOptions, leadsToSupervisor } from '../../../api/request.js';
 import type { Cluster } from '../../../state/cluster.svelte.js';
 import { download } from '../../../ui/download.js';
@@ -77,7 +77,8 @@ export async function* changeFailedJobs(
 
 /** Yields the number of bytes. */
 export async function* saveBackup(source: Source): AsyncGenerator<number> {
-  const { body } = await downloadBackup(clientOf(source), source.consistency === 'local');
+  const consistency = source.consistency === 'local' ? 'local' : 'linearizable';
+  const { body } = await clientOf(source).backup({ consistency });
   const reader = body.getReader();
   const parts: Blob[] = [];
   let bytes = 0;

@@ -55,8 +55,10 @@ spec:
   serviceName: quorate
   replicas: 3
   # The cluster is bootstrapped, and a pod is ready, only when all listed nodes run.
-  # An automatic rollout can then lose the quorum: follow "Rolling upgrade" in deploy.md for each change to the template.
   podManagementPolicy: Parallel
+  # An automatic rollout could then lose the quorum: follow "Rolling upgrade" in deploy.md for each change to the template.
+  # `null` clears the defaults of a StatefulSet that was created with RollingUpdate.
+  updateStrategy: { type: OnDelete, rollingUpdate: null }
   selector:
     matchLabels: { app: quorate }
   template:

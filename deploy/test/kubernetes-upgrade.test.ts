@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { Commands } from './shipped.js';
+import { parseAllDocuments } from 'yaml';
+import { Commands, textOf } from './shipped.js';
 
 const loop = new Commands('../docs/operations/deploy.md').with('--for=create');
 
@@ -12,6 +13,12 @@ kubectl() {
     *=Ready*"$UNREADY"*) [ "$deleted" -lt "$AFTER" ] ;;
   esac
 }`;
+
+it('applying the manifest restarts no pod', () => {
+  const documents = parseAllDocuments(textOf('kubernetes.yaml'));
+  const nodes = documents.find((document) => document.get('kind') === 'StatefulSet');
+  expect(nodes?.getIn(['spec', 'updateStrategy', 'type'])).toBe('OnDelete');
+});
 
 it.each([
   ['replaces every pod of a healthy cluster', 'none', 0, '210', 0],

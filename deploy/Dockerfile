@@ -9,7 +9,7 @@ FROM node:24-alpine
 COPY --from=build /quorate/package.json /quorate/LICENSE /quorate/deploy/healthcheck.cjs /quorate/
 COPY --from=build /quorate/built /quorate/built
 RUN ln -s /quorate/built/cli/bin/quorate.js /usr/local/bin/quorate \
-  && ln -s built/node/dist/main.js built/node/dist/precompiled.cjs /quorate/ \
+  && ln -s built/node/dist/main.js /quorate/ \
   && mkdir -m 700 /data && chown 1000:1000 /data
 VOLUME /data
 USER 1000:1000

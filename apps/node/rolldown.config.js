@@ -9,19 +9,6 @@ const unused = [
   /^(file-type|light-my-request|pino)$/,
 ];
 
-/** Deprecated names under which scripts start a node. */
-const otherEntries = {
-  name: 'other-entries',
-  generateBundle() {
-    this.emitFile({ type: 'asset', fileName: 'precompiled.js', source: "import './main.js';\n" });
-    this.emitFile({
-      type: 'asset',
-      fileName: 'precompiled.cjs',
-      source: "exports.started = import('./main.js');\n",
-    });
-  },
-};
-
 /**
  * The server also runs inside applications. It must not load their packages, and their bundlers must find nothing that is
  * missing. It requires only modules of Node.js, so it needs no `import.meta`, which a CommonJS bundle lacks.
@@ -44,7 +31,7 @@ export default [
   // main.js works without any other file.
   {
     ...node,
-    plugins: [...program.plugins, ...lean.plugins, otherEntries],
+    plugins: [...program.plugins, ...lean.plugins],
     output: { ...program.output, codeSplitting: false },
   },
   // The same program as `quorate node` runs it. V8 needs much memory to compile one large file, and the process keeps it.

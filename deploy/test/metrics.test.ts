@@ -38,8 +38,7 @@ describe('the metrics that a node exports', () => {
 async function exportedMetrics(): Promise<string[]> {
   const port = await freePorts(2);
   copy('../package.json', 'package.json');
-  copy('main.js');
-  const program = copy('precompiled.cjs');
+  const program = copy('main.js');
   await using node = Program.node([program], {
     env: {
       HTTP_SERVER_PORT: String(port),

@@ -86,8 +86,6 @@ export async function openNode(
       config.placement === 'cluster' ? findPeer(node, address, log) : Promise.reject(noPeerPort()),
     status: () => ({
       faults: faults === null ? null : [...faults.list()],
-      isUnprotected: config.isUnprotected,
-      isPeerPortOpen: config.isPeerPortOpen,
       memberAdvice: [...memberAdvice(listed, node.status), ...skipAdvice(config)],
       certificateWarnings: certificates.warnings,
       isCertificateFileInvalid: certificates.isFileInvalid,

@@ -1,4 +1,5 @@
 import type { Client } from '@quorate/client';
+import { shellSafeJson } from '@quorate/contract';
 import { jsonOf } from '@quorate/transfer';
 import { CommandError, exitCodeOf, exitCodes, messageOf } from './errors.js';
 import type { Output } from './output.js';
@@ -18,7 +19,7 @@ export interface Context extends Printer {
 
 /** Prints a result as one line of JSON or, by default, as this text. */
 export function show(printer: Printer, result: unknown, text: string): Promise<void> {
-  return printer.print(`${printer.json ? jsonOf(result) : text}\n`);
+  return printer.print(`${printer.json ? jsonFor(result) : text}\n`);
 }
 
 /** Prints the result of a change. If that fails, the exit code does not say that nothing was changed. */
@@ -30,4 +31,9 @@ export async function showChange(printer: Printer, result: unknown, text: string
     const message = `${messageOf(cause)} The command itself has succeeded: ${text}.`;
     throw new CommandError(exitCodes.unknownOutcome, message, { cause });
   }
+}
+
+/** The line that `--json` prints for a result. */
+export function jsonFor(result: unknown): string {
+  return shellSafeJson(jsonOf(result));
 }

@@ -46,11 +46,29 @@ export function addSynonymHints(program: Command): void {
   }
 }
 
-/** The next step after one of Commander's errors: a whole line, or empty. */
-export function usageHint(error: string, args: readonly string[]): string {
-  if (/unknown option '--token['=]/.test(error)) {
-    return 'Pass the token with --token-file or QUORATE_TOKEN. Other users can read arguments.\n';
+/** The name of an option without its value; undefined for other text, which may be a secret that begins with a dash. */
+export function optionNameIn(argument: string): string | undefined {
+  return /^(-[a-z]|--[a-z][a-z-]*)(?==|$)/.exec(argument)?.[0];
+}
+
+/** One of Commander's errors with the next step. An unknown option loses all that may be a value. */
+export function usageError(error: string, args: readonly string[]): string {
+  const [, argument, suggestion] = /^error: unknown option '(.*)'(.*)$/s.exec(error) ?? [];
+  if (argument === undefined) return error + surplusHint(error, args);
+  const name = optionNameIn(argument);
+  if (name === '--token') {
+    return "error: unknown option '--token'\nPass the token with --token-file or QUORATE_TOKEN. Other users can read arguments.\n";
   }
-  const hasSecondUrl = /--(url|connect)[= ]\S+ (https?:|\S+:\d)/.test(args.join(' '));
-  return hasSecondUrl ? 'Separate several URLs with commas, and without spaces.\n' : '';
+  const problem = name
+    ? `unknown option '${name}'`
+    : "an argument begins with '-', but is no option";
+  const hint = 'If it is a key or a value, put -- before it, as in: quorate set KEY -- VALUE\n';
+  return `error: ${problem}${suggestion}${name && !args.includes('set') ? '' : hint}`;
+}
+
+function surplusHint(error: string, args: readonly string[]): string {
+  if (/--(url|connect)[= ]\S+ (https?:|\S+:\d)/.test(args.join(' '))) {
+    return 'Separate several URLs with commas, and without spaces.\n';
+  }
+  return error.includes("too many arguments for 'set'") ? 'Put the value in quotes.\n' : '';
 }

@@ -10,7 +10,7 @@ import { withLostVoters } from './commands/diagnosis.js';
 import { addCompletionCommand } from './completion.js';
 import type { Context } from './context.js';
 import { CommandError, escaped, exitCodeOf, exitCodes, messageOf } from './errors.js';
-import { addSynonymHints, groupCommands, usageHint } from './help.js';
+import { addSynonymHints, groupCommands, optionNameIn, usageError } from './help.js';
 import { addInitCommand } from './init/init-command.js';
 import { refuseUsedInput } from './input.js';
 import { addLocalCommands, type LocalProgram } from './local-commands.js';
@@ -65,7 +65,7 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
   const program = rootCommand().configureOutput({
     writeOut: (text) => (help += text),
     writeErr: (text) => io.printError(text),
-    outputError: (text, write) => write(text + usageHint(text, args)),
+    outputError: (text, write) => write(usageError(text, args)),
   });
   program.on('option:url', (list: string) => program.setOptionValue('lastUrls', urlsIn(list)));
   const warn = (text: string) => io.printError(`quorate: warning: ${text}\n`);
@@ -250,7 +250,7 @@ function checkSeparator(
       return;
     } else if (!optionPattern.test(arg)) words.push(arg);
     else if (isInCommand) {
-      const message = `The option ${arg} could be meant for quorate or for '${command}'. Nothing was started. ${advice}`;
+      const message = `The option ${optionNameIn(arg) ?? 'after the command'} could be meant for quorate or for '${command}'. Nothing was started. ${advice}`;
       throw new CommandError(exitCodes.usage, message);
     } else isValue = withValue.some(({ long, short }) => arg === long || arg === short);
   }

@@ -8,7 +8,7 @@ import { Program, temporaryFolder } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { isDeep } from '@quorate/test-kit/properties';
-import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { containing, listening, passOn, refuse, serving } from './fixtures.js';
 import { quorateAt, script } from './quorate.js';
 
@@ -40,6 +40,67 @@ it('`get` prints exactly the bytes that `set` has written', async () => {
   const json = JSON.parse((await quorate(['get', 'bytes', '--json'])).output) as object;
   expect(json).toMatchObject({ key: 'bytes', value: 'AP8KDQA=', encoding: 'base64' });
 });
+
+it('`set KEY -` stores standard input', async () => {
+  await quorate(['set', 'piped', '-'], { input: 'port: 80\n' });
+  expect(await quorate(['get', 'piped'])).toMatchObject({ output: 'port: 80\n' });
+});
+
+it("`set` rejects an empty input, and stores '' as an empty value", async () => {
+  await quorate(['set', 'blanked', 'old']);
+  for (const args of [['blanked'], ['blanked', '-'], ['blanked=new']]) {
+    const outcome = await quorate(['set', ...args]);
+    expect(outcome).toMatchObject({ code: 2, errors: containing("pass ''") });
+  }
+  expect(await quorate(['list', 'blanked'])).toMatchObject({ output: 'blanked\t"old"\n' });
+  await quorate(['set', 'blanked', '']);
+  expect(await quorate(['get', 'blanked'])).toMatchObject({ code: 0, output: '' });
+});
+
+it.each([
+  '-----BEGIN PRIVATE KEY-----\ns3cret\n-----END PRIVATE KEY-----',
+  '-s3cret',
+  '--password=s3cret',
+])('the error for the value %j does not print it, and its advice works', async (value) => {
+  const { code, errors } = await quorate(['set', 'dashed', value]);
+  expect([code, errors]).toEqual([2, containing('quorate set KEY -- VALUE')]);
+  expect(errors).not.toContain('s3cret');
+  await quorate(['set', 'dashed', '--', value]);
+  expect(await quorate(['get', 'dashed'])).toMatchObject({ output: value });
+});
+
+it.each(['get a --token=s3cret', 'lock a mysql -ps3cret', 'set a my s3cret'])(
+  'the error for `%s` prints no value',
+  async (args) => {
+    const { code, errors } = await quorate(args.split(' '));
+    expect([code, errors]).toEqual([2, expect.not.stringContaining('s3cret')]);
+  },
+);
+
+it.each(['list', 'remove --prefix', 'export', 'usage', 'locks'])(
+  '`%s` says that * is no wildcard, if the prefix matches nothing',
+  async (command) => {
+    const { errors } = await quorate([...command.split(' '), 'fir*']);
+    expect(errors).toContain('a prefix is not a pattern');
+  },
+);
+
+it('`list` gives no hint for keys that contain *', async () => {
+  await quorate(['set', '*.example.com', '1']);
+  expect(await quorate(['list', '*.'])).toMatchObject({ errors: '' });
+});
+
+it.each(['export Köln', 'list Köln --json', 'get Köln --json'])(
+  'on Windows, `%s` prints only ASCII, which PowerShell cannot garble',
+  async (args) => {
+    await quorate(['set', 'Köln', '5 € 😀']);
+    const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+    onTestFinished(() => platform.mockRestore());
+    const { output } = await quorate(args.split(' '));
+    expect(output).toMatch(/^[ -~]+\n$/);
+    expect(JSON.parse(output)).toMatchObject({ key: 'Köln', value: '5 € 😀' });
+  },
+);
 
 it('`list` prints the keys with a prefix, one per line', async () => {
   await quorate(['set', 'list/a', 'one\ntwo']);
@@ -197,17 +258,6 @@ it('an answer of another server is an error, and never a value', async () => {
   expect(await readdir(dir)).not.toContain(file);
 });
 
-it('`usage` says that a node without its route needs an upgrade', async () => {
-  const urls = await serving((request, response) => {
-    if (request.url === '/status') passOn(request, response, url);
-    else refuse(response, 404, 'not-found');
-  });
-  expect(await quorate(['usage'], { urls })).toMatchObject({
-    code: 1,
-    errors: containing('Upgrade'),
-  });
-});
-
 it('reads --token-file again after a refusal, so a command outlasts a rotation', async () => {
   const file = join(temporaryFolder(onTestFinished), 'token');
   await writeFile(file, 'old\n');
@@ -349,7 +399,7 @@ describe('`import`', () => {
       'copy/empty': '',
     };
     for (const [key, value] of Object.entries(values)) {
-      await quorate(['set', key], { input: Buffer.from(value, 'latin1') });
+      await quorate(['set', key, value && '-'], { input: Buffer.from(value, 'latin1') });
     }
     const file = join(temporaryFolder(onTestFinished), 'keys.jsonl');
     const exported = await quorate(['export', 'copy/']);

@@ -72,10 +72,10 @@ it.each([
   ['two full followers', null],
   ['a follower that catches up', 0],
   ['a follower that cannot connect to the leader', 0],
-])('`status` sees %s under a leader of 0.6', (name, tolerance) => {
+])('`status` sees %s even if the leader reports no impaired follower', (name, tolerance) => {
   const [leader, ...followers] = statusesWith(name);
-  const older = { ...leader, stalled: undefined, lagging: undefined, cutOff: undefined };
-  expect(quorumOf(older, [older, ...followers]).failureTolerance).toBe(tolerance);
+  const silent = { ...leader, stalled: undefined, lagging: undefined, cutOff: undefined };
+  expect(quorumOf(silent, [silent, ...followers]).failureTolerance).toBe(tolerance);
 });
 
 it('`health --writes` waits for the pending entries, and fails if they do not commit', async () => {

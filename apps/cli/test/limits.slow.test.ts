@@ -138,17 +138,3 @@ it('a limit that was set counts as done, even if it cannot be read afterwards', 
     errors: containing('could not be read afterwards'),
   });
 });
-
-it.each(['set a/ 1MiB', 'list', 'remove a/'])(
-  '`limit %s` at an older node asks for an upgrade',
-  async (line) => {
-    const address = await serving((request, response) => {
-      if (request.url === '/status') passOn(request, response, node.url);
-      else refuse(response, 404, 'not-found');
-    });
-    expect(await quorateAt(address, ['limit', ...line.split(' ')])).toMatchObject({
-      code: 1,
-      errors: containing('Nothing was changed. Upgrade all members.'),
-    });
-  },
-);

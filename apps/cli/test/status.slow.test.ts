@@ -6,19 +6,17 @@ import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { expiringCertificate } from '@quorate/test-kit/expiring-certificate';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { status, tokenAdvice } from '../src/commands/cluster.js';
-import { containing, listening, serving } from './fixtures.js';
+import { status, tokenAdvice, versionAdvice } from '../src/commands/cluster.js';
+import { containing, listening } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 
-/** Passes reads on to the node, and leaves out the field that an older node lacks. */
-function asOlderNode(url: string): Promise<string> {
-  return serving((request, response) => {
-    void fetch(`${url}${request.url}`).then(async (answer) => {
-      const body = JSON.stringify({ ...((await answer.json()) as object), awaited: undefined });
-      response.writeHead(answer.status).end(body);
-    });
-  });
-}
+const silentContext = () => ({
+  print: vi.fn(),
+  printError: vi.fn(),
+  progress: vi.fn(),
+  input: vi.fn(),
+  isTerminal: false,
+});
 
 it('`status` fails at a node that waits, and names the missing founder or the way to add it', async () => {
   await using cluster = await Cluster.prepare(HostedNode, 3);
@@ -31,9 +29,31 @@ it('`status` fails at a node that waits, and names the missing founder or the wa
   });
   const advice = { code: 1, errors: containing('quorate members add n3') };
   expect(await quorateAt(n3.url, ['status'])).toMatchObject(advice);
+});
 
-  expect(await quorateAt(await asOlderNode(n3.url), ['status'])).toMatchObject(advice);
-  expect((await quorateAt(await asOlderNode(n1.url), ['status'])).errors).toContain('n2');
+it('`status` warns of a member that is older than the previous release', async () => {
+  await using cluster = await Cluster.start(HostedNode, 1);
+  const client = connect(cluster.nodes[0]!.url);
+  onTestFinished(() => client.close());
+  const reports = (await client.memberStatuses()).map((one) =>
+    'status' in one ? { ...one, status: { ...one.status, version: '0.9.0' } } : one,
+  );
+  vi.spyOn(client, 'memberStatuses').mockResolvedValue(reports);
+  const context = silentContext();
+  await status({ ...context, client, json: false });
+  expect(context.printError.mock.calls).toEqual([[containing('n1 runs 0.9.0, which is older')]]);
+});
+
+it.each([
+  ['0.17.0', '0.15.9', 1],
+  ['0.17.0', undefined, 1],
+  ['0.17.3', '0.16.0', 0],
+  ['0.17.0', '0.18.0', 0],
+  ['0.18.0', '0.16.0', 1],
+  ['1.0.0', '0.30.0', 0],
+  ['1.1.0', '0.30.0', 1],
+])('version %s gives a member with version %s %i warnings', (own, version, warnings) => {
+  expect(versionAdvice([{ id: 'n1', version }], own)).toHaveLength(warnings);
 });
 
 it('`status` prints its table without a leader, too, and names the silent members', async () => {
@@ -58,19 +78,12 @@ it('`status` shows the leader that was elected while it waited for a hanging mem
     one.member.id === leader.id ? { member: one.member, error } : one,
   );
   await leader.stop();
-  const print = vi.fn();
-  const context = {
-    print,
-    printError: vi.fn(),
-    progress: vi.fn(),
-    input: vi.fn(),
-    isTerminal: false,
-  };
+  const context = silentContext();
 
   await eventually(async () => {
     vi.spyOn(client, 'memberStatuses').mockResolvedValueOnce(before);
     await status({ ...context, client, json: false });
-    expect(print).toHaveBeenLastCalledWith(expect.stringMatching(/^n\d +leader /m));
+    expect(context.print).toHaveBeenLastCalledWith(expect.stringMatching(/^n\d +leader /m));
   });
 });
 
@@ -163,6 +176,7 @@ const startWith = ({ cert, key }: { cert: string; key: string }) =>
     RAFT_TLS_CA_FILE: cert,
     RAFT_TLS_CERT_FILE: cert,
     RAFT_TLS_KEY_FILE: key,
+    RAFT_TLS_ALLOWED_PEERS: 'n1',
   });
 
 it("`status` succeeds and shows the log's one warning about a certificate that expires", async () => {

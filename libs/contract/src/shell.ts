@@ -21,6 +21,15 @@ export function powerShellString(text: string): string {
   return `'${text.replaceAll(/['\u2018-\u201b]/g, '$&$&')}'`;
 }
 
+/** The same JSON for standard output. PowerShell decodes a program's output with a legacy code page, which only ASCII survives. */
+export function shellSafeJson(json: string): string {
+  if (!isWindows()) return json;
+  return json.replaceAll(
+    /[\u0080-\uffff]/g,
+    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+}
+
 /** In Windows PowerShell, `curl` is an alias of Invoke-WebRequest, which has other options. */
 export function curlProgram(): string {
   return isWindows() ? 'curl.exe' : 'curl';

@@ -4,7 +4,6 @@ import { pipeline } from 'node:stream/promises';
 import { QuorateError } from '@quorate/client';
 import { lastBackupKey } from '@quorate/contract';
 import { meantPath } from '@quorate/http';
-import { downloadBackup, jsonOf } from '@quorate/transfer';
 import {
   checkBackup,
   createFile,
@@ -13,7 +12,7 @@ import {
   refuseExisting,
   removeOldBackups,
 } from '../backup-files.js';
-import { type Context, type Printer, show, showChange } from '../context.js';
+import { jsonFor, type Context, type Printer, show, showChange } from '../context.js';
 import { CommandError, exitCodes, hasCode, messageOf } from '../errors.js';
 import { bytesOf } from '../input.js';
 import { keyCount } from '../output.js';
@@ -87,7 +86,7 @@ async function printBackup(context: Context, { stale = false, keep, record }: Sn
     throw new CommandError(exitCodes.failed, message, { cause });
   });
   const text = savedLine(content.index, 'standard output', stale);
-  context.printError(`${context.json ? jsonOf({ file: '-', ...content }) : text}\n`);
+  context.printError(`${context.json ? jsonFor({ file: '-', ...content }) : text}\n`);
 }
 
 function savedLine(index: number, place: string, stale: boolean): string {
@@ -111,7 +110,7 @@ async function saveInto(context: Context, folder: string, time: Date) {
   await createFolder(folder);
   return createFile(folder, async (partial) => {
     const { content, configuration } = await download(context, partial, false);
-    // The backup of an older node does not name its cluster.
+    // `firstClusterId` is optional in a stored configuration.
     const first = configuration.firstClusterId ?? (await context.client.status()).clusterId;
     // A restored cluster counts as another cluster: its backups must not replace earlier backups, which have the data that it lost.
     const origin = `${first} ${configuration.replacedAt ?? 0}`;
@@ -156,7 +155,9 @@ export async function verify(io: Omit<Context, 'client'>, file: string): Promise
 
 async function* chunksOfBackup(context: Context, stale: boolean): AsyncGenerator<Uint8Array> {
   context.progress('waiting for the snapshot');
-  const { body, bytes } = await downloadBackup(context.client, stale);
+  const { body, bytes } = await context.client.backup({
+    consistency: stale ? 'local' : 'linearizable',
+  });
   const megabytes = (count: number) => `${(count / 1e6).toFixed(1)} MB`;
   const total = bytes === null ? '' : ` of ${megabytes(bytes)}`;
   let received = 0;

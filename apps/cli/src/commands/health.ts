@@ -36,7 +36,7 @@ export async function health(context: Context, { writes }: { writes?: true }): P
 
 /**
  * A member that cannot store entries still confirms reads. So a quorum must be able to store entries, and the entries that
- * wait now must commit. The second check also covers leaders of earlier releases, which report no stalled followers.
+ * wait now must commit.
  */
 async function untilWritable(context: Context, deadline: number): Promise<NodeStatus[]> {
   const awaited = { leader: Infinity, follower: Infinity };

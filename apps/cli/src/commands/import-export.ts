@@ -1,4 +1,4 @@
-import { Access, isWithin } from '@quorate/contract';
+import { Access, isWithin, shellSafeJson } from '@quorate/contract';
 import {
   BadLine,
   type CheckedImport,
@@ -14,6 +14,7 @@ import { type Context, showChange } from '../context.js';
 import { CommandError, exitCodeOf, exitCodes, hasCode, messageOf } from '../errors.js';
 import { bytesOf, readAll } from '../input.js';
 import { keyCount } from '../output.js';
+import { explainWildcard } from './literal-prefix.js';
 
 const accessTimeoutMs = 3000;
 
@@ -21,12 +22,13 @@ const accessTimeoutMs = 3000;
 export async function exportKeys(context: Context, prefix = ''): Promise<void> {
   let keys = 0;
   for await (const line of exportLines(context.client, prefix)) {
-    await context.print(line);
+    await context.print(shellSafeJson(line));
     keys += 1;
     context.progress(`exported ${keyCount(keys)}`);
   }
   if (keys === 0 && prefix !== '') {
     context.printError(`quorate: warning: No key begins with ${jsonOf(prefix)}.\n`);
+    explainWildcard(context, prefix);
   }
 }
 
@@ -58,7 +60,7 @@ async function readAndCheck(context: Context, file: string) {
 
 /** Refuses an input with keys that the token may not write. Otherwise the import would write the other keys, and could never be completed. */
 async function checkLimits({ client }: Context, { text }: CheckedImport): Promise<void> {
-  // An older node has no such route, and no limits. The writes report every other failure.
+  // A proxy may hide this route. The writes report every other failure.
   const access = await client
     .request({ path: '/access' }, Access, { timeoutMs: accessTimeoutMs })
     .catch(() => null);

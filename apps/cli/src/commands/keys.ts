@@ -1,10 +1,11 @@
 import type { Change, FencedOptions, SetOptions, WatchEvent } from '@quorate/client';
 import { type Consistency, type KeyValue, maxValueBytes } from '@quorate/contract';
 import { jsonOf, printable } from '@quorate/transfer';
-import { type Context, show, showChange } from '../context.js';
+import { type Context, jsonFor, show, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { readAll } from '../input.js';
 import { keyCount } from '../output.js';
+import { explainWildcard } from './literal-prefix.js';
 
 /** Prints only the bytes of the value, without a newline, so that a stored file is returned unchanged. */
 export async function get(
@@ -16,25 +17,29 @@ export async function get(
   if (entry === null) throw new CommandError(exitCodes.notFound, `There is no key ${jsonOf(key)}.`);
   const { value, encoding, index, ttlMs, lease } = entry;
   await context.print(
-    context.json ? `${jsonOf({ key, value, encoding, index, ttlMs, lease })}\n` : entry.bytes(),
+    context.json ? `${jsonFor({ key, value, encoding, index, ttlMs, lease })}\n` : entry.bytes(),
   );
 }
 
-/** Writes `value`, or standard input if there is none. */
+/** Writes `value`, or standard input for `-`. */
 export async function set(
   context: Context,
   key: string,
   value: string | undefined,
   { ttl, ...options }: SetOptions & { ttl?: number },
 ): Promise<void> {
-  const body = value ?? (await readAll(context.input(), maxValueBytes, 'Store a smaller value.'));
+  const body = value === undefined || value === '-' ? await valueInInput(context) : value;
   const answer = await context.client.set(key, body, { ...options, ttlMs: ttl });
-  if (value === undefined && body.length === 0 && key.includes('=')) {
-    context.printError(
-      `quorate: warning: The key ${jsonOf(key)} was set to an empty value. Separate key and value with a space: quorate set KEY VALUE\n`,
-    );
-  }
   await showChange(context, answer, `written by entry ${answer.index}`);
+}
+
+/** A failed command in a pipe and an unset shell variable both leave the input empty. */
+async function valueInInput(context: Context): Promise<Buffer> {
+  const bytes = await readAll(context.input(), maxValueBytes, 'Store a smaller value.');
+  if (bytes.length > 0) return bytes;
+  const message =
+    "There is no value, because standard input is empty. Nothing was changed. The usage is: quorate set KEY VALUE. For an empty value, pass ''.";
+  throw new CommandError(exitCodes.usage, message);
 }
 
 export async function remove(
@@ -59,12 +64,16 @@ async function removePrefix(
   }
   const answer = await context.client.removePrefix(prefix, options);
   await showChange(context, answer, `removed ${keyCount(answer.removed)}`);
+  if (answer.removed === 0) explainWildcard(context, prefix);
 }
 
 export async function list(context: Context, prefix = ''): Promise<void> {
+  let isEmpty = true;
   for await (const entry of context.client.list(prefix)) {
+    isEmpty = false;
     await show(context, entry, entryLine(entry));
   }
+  if (isEmpty) explainWildcard(context, prefix);
 }
 
 /** Prints the present state and then each change, until the process is interrupted. */
@@ -80,6 +89,9 @@ export async function watch(
   for await (const event of context.client.watch(watched, { after, onDisconnect })) {
     const lines = linesOf(event).map((line) => `${event.index}\t${line}`);
     await show(context, event, lines.join('\n'));
+    if (event.type === 'reset' && event.items.length === 0 && 'prefix' in watched) {
+      for (const name of names) explainWildcard(context, name);
+    }
   }
 }
 

@@ -10,6 +10,7 @@ import {
 import { printable } from '@quorate/transfer';
 import { type Context, show, showChange } from '../context.js';
 import { table } from '../output.js';
+import { explainWildcard } from './literal-prefix.js';
 
 export async function listLocks(context: Context, prefix = ''): Promise<void> {
   const locks = await allPages(context.client, { path: '/locks', query: { prefix } }, LockList);
@@ -19,6 +20,7 @@ export async function listLocks(context: Context, prefix = ''): Promise<void> {
     ),
   );
   await show(context, { locks }, table(['LOCK', 'TOKEN', 'LEASE', 'WAITERS', 'VALUE'], rows));
+  if (locks.length === 0) explainWildcard(context, prefix);
 }
 
 export async function unlock(

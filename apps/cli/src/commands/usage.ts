@@ -1,9 +1,9 @@
 import { QuotaParts, sizeText, Usage } from '@quorate/contract';
 import { printable } from '@quorate/transfer';
 import { type Context, show } from '../context.js';
-import { CommandError, exitCodes, hasCode } from '../errors.js';
 import { keyCount, table } from '../output.js';
 import { limitTable } from './limits.js';
+import { explainWildcard } from './literal-prefix.js';
 
 const partNames: Readonly<Record<keyof QuotaParts, string>> = {
   keys: 'keys',
@@ -19,18 +19,14 @@ export async function usage(
   { top }: { top?: number } = {},
 ): Promise<void> {
   const request = { path: '/usage', query: { prefix, limit: top } };
-  const found = await context.client.request(request, Usage).catch((cause: unknown) => {
-    if (!hasCode(cause, 'not-found')) throw cause;
-    const message =
-      'The node does not report its usage. Upgrade all members, or check the path in --url.';
-    throw new CommandError(exitCodes.failed, message, { cause });
-  });
+  const found = await context.client.request(request, Usage);
   const total = `${printable(prefix)}: ${sizeText(found.usedBytes)} in ${keyCount(found.keys)}`;
   const sections = [prefix === '' ? quotaTable(found) : total];
   if (found.limits.length > 0) sections.push(limitTable(found.limits));
   if (found.largestFolders.length > 0) sections.push(folderTable(found));
   if (found.largestKeys.length > 0) sections.push(keyTable(found));
   await show(context, found, sections.join('\n\n'));
+  if (found.keys === 0) explainWildcard(context, prefix);
 }
 
 function quotaTable({ quota: { usedBytes, limitBytes, parts } }: Usage): string {

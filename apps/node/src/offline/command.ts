@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { parseArgs } from 'node:util';
+import { shellSafeJson } from '@quorate/contract';
 import type { Config, Log } from '@quorate/embed/internals';
 import { meantPath } from '@quorate/http';
 import { forget } from './forget.js';
@@ -67,5 +68,5 @@ function logChange(log: Log, what: string): void {
 }
 
 function print({ facts, text: report }: Report, asJson: boolean): string {
-  return asJson ? `${JSON.stringify(facts)}\n` : report;
+  return asJson ? `${shellSafeJson(JSON.stringify(facts))}\n` : report;
 }

@@ -1,9 +1,9 @@
 import { lstatSync, statSync } from 'node:fs';
 import type { TokenLine } from '@quorate/http';
-import type { Draft } from '../init/draft.js';
-import { firstNames, tokenLinesIn } from '../init/tokens-file.js';
+import type { Draft } from './draft.js';
+import { firstNames, tokenLinesIn } from './tokens-file.js';
 
-// `n1/tokens` is a link to `tokens`. It is a copy in a folder whose `cluster.json` had version 1, and after an editor has
+// `n1/tokens` is a link to `tokens`. It is a copy in a folder whose `cluster.json` has version 1, and after an editor has
 // replaced the link.
 
 /**

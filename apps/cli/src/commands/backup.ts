@@ -159,11 +159,10 @@ async function* chunksOfBackup(context: Context, stale: boolean): AsyncGenerator
     consistency: stale ? 'local' : 'linearizable',
   });
   const megabytes = (count: number) => `${(count / 1e6).toFixed(1)} MB`;
-  const total = bytes === null ? '' : ` of ${megabytes(bytes)}`;
   let received = 0;
   for await (const chunk of body) {
     received += chunk.length;
-    context.progress(`received ${megabytes(received)}${total}`);
+    context.progress(`received ${megabytes(received)} of ${megabytes(bytes)}`);
     yield chunk;
   }
 }

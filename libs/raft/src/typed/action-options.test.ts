@@ -82,8 +82,8 @@ test('a spy that is set after the start passes a call with a key on', async () =
 });
 
 test.each([
-  [{ idempotencyKey: 'k' }, 'the option idempotencyKey of with()'],
-  [{ lock: 'a', token: 1 }, 'the option lock of with()'],
+  [{ idempotencyKey: 'k' }, 'with() has no option idempotencyKey'],
+  [{ lock: 'a', token: 1 }, 'with() has no option lock'],
   [{ fence: 7 }, 'fence must be { lock, token }'],
   [{ fence: { lock: 'a', token: 1 } }, 'on an embedded node'],
   [{ signal: new AbortController() }, 'an AbortSignal'],

@@ -1,3 +1,4 @@
+import { checkOptions, type OptionNames } from '../check-options.js';
 import { checkKey, checkTimeout, must } from '../driver/settings.js';
 import { isObject } from './calls.js';
 
@@ -18,14 +19,20 @@ export interface ActionOptions {
 
 export type Fence = NonNullable<ActionOptions['fence']>;
 
-/** A copy without undefined options. A misspelt option is refused, because the call would lose its key or its fence. */
+const actionOptions: OptionNames<ActionOptions> = {
+  fence: true,
+  key: true,
+  signal: true,
+  timeoutMs: true,
+};
+/** The grant of a lock can be passed whole. */
+const grantOptions = { ...actionOptions, token: 'internal' } as const;
+
+/** A copy without undefined options. @throws RaftError `invalid-argument` */
 export function checkedOptions(given: ActionOptions): ActionOptions {
-  const usage = '{ fence, key, signal, timeoutMs }';
-  must(isObject(given), 'the argument of with()', `an object: ${usage}`);
-  const { fence, key, signal, timeoutMs, ...others } = given;
-  // The grant of a lock can be passed whole.
-  const unknown = Object.keys(others).find((name) => name !== 'token' || fence === undefined);
-  must(unknown === undefined, `the option ${unknown} of with()`, `one of ${usage}`);
+  must(isObject(given), 'the argument of with()', 'an object: { fence, key, signal, timeoutMs }');
+  const { fence, key, signal, timeoutMs } = given;
+  checkOptions('with()', given, fence === undefined ? actionOptions : grantOptions);
   const isFence = typeof fence?.lock === 'string' && Number.isSafeInteger(fence.token);
   must(fence === undefined || isFence, 'fence', '{ lock, token }, as the work of a lock gets it');
   must(

@@ -1,4 +1,4 @@
-import { warnOfUnknown } from '../driver/validate-options.js';
+import { checkOptions, type OptionNames } from '../check-options.js';
 import { must } from '../driver/settings.js';
 import { copy } from '../values/copy.js';
 import { isScalar } from '../values/kinds.js';
@@ -48,6 +48,9 @@ export interface Definition {
 /** A method `then` would make the state look like a promise. */
 const reservedNames = ['read', 'onChange', 'withKey', 'then', 'constructor'];
 
+const replicatedOptions: OptionNames<ReplicatedOptions<never>> = { name: true, migrations: true };
+const migrationOptions: OptionNames<CheckedMigration> = { migrate: true, stopsOlderPrograms: true };
+
 const migrationsExample = '{ migrations: { 1: (state) => { … }, 2: … } }';
 
 /** A name is part of log entries and of URLs. @throws RaftError `invalid-argument` */
@@ -68,10 +71,9 @@ export function definitionOf(
 ): Definition {
   must(!isScalar(initial), 'the initial state', 'an object, such as { count: 0 }');
   checkedJson('the initial state', () => encode(initial, 'state'));
-  // A migration that is ignored would let the actions run on data of another shape.
-  const { name, migrations: given = {}, ...others } = { ...options };
-  const isRight = isObject(options) && isObject(given) && Object.keys(others).length === 0;
-  must(isRight, 'the options of Replicated', `${migrationsExample}, or with a name`);
+  checkOptions('Replicated', options, replicatedOptions);
+  const { name, migrations: given = {} } = options;
+  must(isObject(given), 'migrations', `an object: ${migrationsExample}`);
   if (name !== undefined) checkStateName(name);
   const migrations = migrationsOf(given);
   return {
@@ -115,7 +117,7 @@ function migrationsOf(migrations: Readonly<Record<number, unknown>>): Definition
       `migration ${number}`,
       'a function that is not async, or { migrate, stopsOlderPrograms }',
     );
-    warnOfUnknown(`Migration ${number}`, details, { migrate: true, stopsOlderPrograms: true });
+    checkOptions(`Migration ${number}`, details, migrationOptions);
     checked.set(number, details);
   }
   return checked;

@@ -279,21 +279,47 @@ test('a merge that tests the constructor of a new empty object gets one warning'
 
 type Counts = Record<string, number>;
 
-test.each<[string, (state: { stats: Counts; page?: Counts }) => Counts]>([
-  ['an object of the state', (s) => s.stats],
-  ['a new object', (s) => (s.page = {})],
+const numbers = () => ({
+  stats: { total: 100 } as Counts,
+  map: new Map<string, number>(),
+  list: [1],
+  pages: {} as Record<string, Counts>,
+});
+type Numbers = ReturnType<typeof numbers>;
+
+test.each<[string, Act<Numbers>]>([
+  ['in a field', (s) => ((s.stats.points! += 5), s.stats.points)],
+  ['in a Map', (s) => void s.map.set('a', s.map.get('a')! + 1)],
+  ['in an array', (s) => s.list[1]!++],
+  ['for another field', (s) => (s.stats.twice = s.stats.points! * s.stats.total!)],
+  ['of an argument', (s, text) => (s.stats.total! -= (text as unknown as Counts).amount!)],
+  ['for a new object', (s) => (s.pages.a ??= { sum: s.stats.price! * 2 })],
+  ['of an object stored empty', (s) => (s.pages.a ??= {}).views!++],
+  ['of an object stored with fields', (s) => (s.pages.a ??= { size: 1 }).views!++],
 ])(
-  'arithmetic on a missing field of %s gets a warning only if NaN remains',
-  async (field, place) => {
-    const { act, warnings } = await start({ stats: {} }, (s, word) => {
-      const counts = place(s);
-      return word === '' ? ++counts[field]! : (counts[word] = ++counts[word]! || 1);
-    });
-    expect([await act('tea'), warnings()]).toEqual([1, []]);
-    expect(await act()).toBeNaN();
-    expect(warnings()).toEqual([expect.stringContaining(`NaN from the missing field ${field}`)]);
+  'an action that computes NaN from a missing value %s fails, and rolls back',
+  async (_, action) => {
+    const { act, all } = await start(numbers(), (s, text) =>
+      text === 'other' ? s.map.set('other', 1).size : (s.map.set('first', 1), action(s, text)),
+    );
+    await Promise.all([expect(act()).rejects.toThrow(/computed NaN.*default with/), act('other')]);
+    expect(await all()).toEqual({ ...numbers(), map: new Map([['other', 1]]) });
   },
 );
+
+test.each<[string, Act<Numbers>, unknown?]>([
+  ['replaces', (s) => (s.stats.visits = ++s.stats.visits! || 1)],
+  ['replaces in a new object', (s) => ((s.pages.a ??= {}).n = ++s.pages.a.n! || 1)],
+  ['assigns', (s) => ((s.stats.resets = (s.stats.resets ?? 0) + 1), (s.stats.total = NaN))],
+  ['has in a default', (s) => (s.pages.a ??= { last: NaN })],
+  ['moves', (s) => (s.list.unshift(NaN), s.list.unshift(2))],
+  ['gets as an argument', (s, n) => s.stats.total !== +n && (s.stats.total = +n), NaN],
+  ['finds in the state', (s) => ((s.stats.total = NaN), (s.stats.total += 1))],
+])('an action can store a NaN that it %s', async (_name, action, argument) => {
+  const { act } = await start(numbers(), action);
+  const calls = [act(argument as string), act(argument as string)];
+  await expect(Promise.all(calls)).resolves.toHaveLength(2);
+});
 
 const newCart = () => ({
   items: [] as string[],
@@ -343,13 +369,38 @@ test.each<[string, (state: Carts, user: string, cart: Cart) => Cart]>([
   },
 );
 
-test('a constant that an action changes before it stores it gets one warning', async () => {
-  const emptyCart = newCart();
-  const { name, act, warnings } = await start(noCarts, (s, user) => {
-    s.byId[user] = fill(s.byId[user] ?? emptyCart, user);
+test.each<[string, (state: Carts, user: string, cart: Cart) => unknown]>([
+  ['a field', (s, user, cart) => (s.byId[user] = cart)],
+  ['a shallow copy', (s, user, cart) => (s.byId[user] = { ...cart })],
+  ['a new array', (s, _user, cart) => (s.list = [...s.list]).push(cart)],
+  [
+    'a large change',
+    (s, _user, cart) => s.list.push(...Array.from({ length: 1000 }, newCart), cart),
+  ],
+])(
+  'an action fails if it changes a constant, and then stores it in %s, however much it has stored before',
+  async (_name, store) => {
+    const emptyCart = newCart();
+    const { act, all } = await start(noCarts, (s, user) => {
+      if (user === '') s.list = Array.from({ length: 500 }, newCart);
+      else if (user === 'other') s.map.set(user, newCart());
+      else store(s, user, fill(emptyCart, user));
+    });
+    for (const user of ['', 'ann']) await act(user);
+    const before = await all();
+    const fails = () => expect(act('bob')).rejects.toThrow(/outside the state.*plainCopy/);
+    await Promise.all([fails(), act('other'), fails()]);
+    expect(await all()).toEqual({ ...before, map: new Map([['other', newCart()]]) });
+  },
+);
+
+test('a sealed constant can be stored until it has changed', async () => {
+  const constant = Object.seal({ owner: '' });
+  const { act } = await start({ list: [] as object[] }, (s, owner) => {
+    s.list.push(Object.assign(constant, { owner }));
   });
-  for (const user of ['a', 'b', 'c']) await act(user);
-  expect(warnings()).toEqual([expect.stringMatching(`${name} stores an object.*plainCopy`)]);
+  await Promise.all([act('ann'), act('ann')]);
+  await expect(act('bob')).rejects.toThrow('plainCopy');
 });
 
 test('an action that returns a large collection of the state keeps its result, and gets one warning', async () => {
@@ -374,15 +425,10 @@ test.each([
   ['a new entry of a Record', withRecord((s) => ({ ...s, a: 1 }))],
   ['a longer array', withList((s) => [...s, 3])],
   ['a larger Map', () => start(new Map<number, number>(), (s) => new Map(s).set(1, 2))],
-  ['a count of an empty Record', withRecord((s) => ({ removed: Object.keys(s).length }))],
-  ['some fields', withCounter((s) => ({ n: s.n + 1 }))],
-  ['one more field', withCounter((s) => ({ ...s, total: 2 }))],
-  ['a shorter array', withList((s) => s.filter((n) => n > 1))],
-  ['a change beside it', withCounter((s) => (s.list.push(2), { ...s, n: 0 }))],
-])('a result that may be a new state is returned with one warning: %s', async (_name, begin) => {
-  const { name, act, warnings } = await begin();
-  await Promise.all([act(), act()]);
-  expect(warnings()).toEqual([expect.stringMatching(`${name} seems to return.*in place`)]);
+  ['an empty array', () => start([] as string[], (s, text) => [...s, text])],
+])('an action that returns a new state fails: %s', async (_name, begin) => {
+  const { act } = await begin();
+  await expect(act()).rejects.toThrow(/returns a new state.*in place.*read/);
 });
 
 test.each([
@@ -391,6 +437,12 @@ test.each([
   ['a copy after a change', withCounter((s) => (s.n++, { ...s, isDone: true }))],
   ['a summary', withCounter((s) => ({ ...s, list: s.list.length }))],
   ['other fields', withCounter((s) => ({ count: s.n }))],
+  ['a count of an empty Record', withRecord((s) => ({ removed: Object.keys(s).length }))],
+  ['the problems of an empty array', () => start([] as number[], (s) => [`has ${[...s].length}`])],
+  ['some fields', withCounter((s) => ({ n: s.n + 1 }))],
+  ['one more field', withCounter((s) => ({ ...s, total: 2 }))],
+  ['some items', withList((s) => s.filter((n) => n > 1))],
+  ['the state before its change', withCounter((s) => [{ ...s }, s.n++][0])],
   ['removed items', withList((s) => s.splice(0))],
 ])('an action can return %s', async (_name, begin) => {
   const { act, warnings } = await begin();
@@ -398,7 +450,7 @@ test.each([
   expect(warnings()).toEqual([]);
 });
 
-test('a call in a log of version 0.1 has the effect that it had there', () => {
+test('a call in a call log keeps its effect, even one that an action may not have', () => {
   const act = (s: Record<string, Record<string, unknown>>, word: string) => {
     (s.stats!.refunds as number)++;
     s.stats!.inherits = (s.page = {} as Record<string, unknown>)[word] !== undefined;

@@ -13,6 +13,15 @@ const fail = () => {
 };
 class List extends Replicated([] as unknown[], { push, fail }) {}
 
+test.each(['stateMachine', 'results', 'timeout'])(
+  'replicate rejects the option %s',
+  async (name) => {
+    await expect(open(new List(), { ...inMemory(), [name]: {} })).rejects.toThrow(
+      `replicate has no option ${name}`,
+    );
+  },
+);
+
 test('actions are typed, and arguments and results are copies', async () => {
   const { state: list } = await open(new List());
   expectTypeOf(list.push).toEqualTypeOf<(item: unknown) => Promise<number>>();

@@ -1,9 +1,10 @@
 import { runInContext } from '../caller-context.js';
+import { checkOptions } from '../check-options.js';
 import type { LogIndex } from '../core/entry.js';
 import { RaftError } from '../errors.js';
 import { defaultTimeoutMs } from '../driver/calls/caller.js';
 import { schedulerOf, systemClock } from '../driver/clock.js';
-import { plainOptions } from '../driver/validate-options.js';
+import { nodeOptions, plainOptions } from '../driver/validate-options.js';
 import type { RaftNodeOptions, ReadOptions } from '../driver/options.js';
 import { assignIdentity, identityOf } from '../identity.js';
 import { RaftNode } from '../node/raft-node.js';
@@ -81,6 +82,12 @@ export interface ReplicateOptions extends Omit<
   /** The timeout of an action or a read, including retries. An action that waits behind others can take twice as long. Default 5000. */
   readonly timeoutMs?: number;
 }
+
+const replicateOptions = Object.fromEntries(
+  Object.entries({ ...nodeOptions, timeoutMs: true } as const).filter(
+    ([name]) => name !== 'stateMachine' && name !== 'results',
+  ),
+);
 
 // Outside of the instances, so that actions and subclasses can use all other names.
 const machines = new WeakMap<object, TypedMachine>();
@@ -170,6 +177,7 @@ export async function replicate(
   state: Pick<ReplicatedState, 'read'>,
   given: ReplicateOptions,
 ): Promise<RaftNode<unknown>> {
+  checkOptions('replicate', given, replicateOptions);
   const { timeoutMs = defaultTimeoutMs, ...options } = plainOptions(given);
   const stateMachine = machineOf(state);
   checkTimeout(timeoutMs);

@@ -100,6 +100,10 @@ export function kindOf(value: unknown): KindName | null {
   return isBuiltIn && isKindName(tag) ? tag : null;
 }
 
+export function itemsOf(value: object): unknown[] {
+  return kinds[kindOf(value) ?? 'Object'].itemsOf(value);
+}
+
 export function isKindName(name: string): name is KindName {
   return Object.hasOwn(kinds, name);
 }

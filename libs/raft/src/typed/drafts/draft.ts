@@ -1,5 +1,6 @@
 import type { Edit } from './content.js';
 import type { HeapGuard } from './heap-guard.js';
+import type { NaNGuard } from './nan-guard.js';
 
 /** Collects the changes to one object of the state, its base, and leaves that object as it is. */
 export interface Draft {
@@ -20,9 +21,8 @@ export interface Run {
   /** A library has asked a proxy for its type. @throws to start the run again with real collections */
   needsRealCollections(): void;
   readonly heap: HeapGuard;
+  readonly nan: NaNGuard;
   wrote(value: unknown): void;
-  /** A field that was missing when it was read gets a value. */
-  filled(object: object, name: string | symbol, value: unknown): void;
   /** All content of this object was asked for, as `...` does. */
   listed(base: object): void;
 }

@@ -1,4 +1,4 @@
-import { type Fields, kindOf, kinds } from '../../values/kinds.js';
+import { type Fields, itemsOf, kindOf, kinds } from '../../values/kinds.js';
 import { isObject } from '../calls.js';
 import type { Dictionaries } from './dictionaries.js';
 import type { Run } from './draft.js';
@@ -6,7 +6,6 @@ import { isInherited } from './inherited-part.js';
 
 /** The instance whose action is running. One prototype serves all, because V8 is slow with many. */
 let active: NewObjects | null = null;
-let missingName: string | symbol | null = null;
 /** `for…in` lists the guard's keys and then asks for its prototype, which adds no keys. */
 let isListing = false;
 
@@ -40,7 +39,6 @@ const guard: object = new Proxy(guardTarget, {
   },
   get(_target, name, receiver: object): unknown {
     if (receiver === guard || active === null) return Reflect.get(Object.prototype, name);
-    missingName = name;
     if (active.hasFields(receiver)) {
       if (name === '__proto__') active.dictionaries.usedUnsafeKey();
       else active.dictionaries.read(name);
@@ -48,7 +46,6 @@ const guard: object = new Proxy(guardTarget, {
     return active.dictionaries.inherited.get(name);
   },
   set(target, name, value, receiver: object) {
-    if (name === missingName) active?.run.filled(receiver, name, value);
     if (isInherited(name) && active?.hasFields(receiver)) active.dictionaries.usedUnsafeKey();
     if (isObject(value)) active?.add(value);
     return Reflect.set(target, name, value, receiver);
@@ -61,16 +58,17 @@ const guard: object = new Proxy(guardTarget, {
  * the changes.
  */
 export class NewObjects {
-  private readonly items = new Map<object, unknown[]>();
+  /** What each object held when the action stored it. */
+  readonly items = new Map<object, unknown[]>();
   private readonly prototypes: [object, object | null][] = [];
   private readonly outer = active;
 
   constructor(
     private readonly views: ReadonlyMap<unknown, object>,
     readonly dictionaries: Dictionaries,
-    readonly run: Run,
+    private readonly run: Run,
   ) {
-    [active, missingName, isListing] = [this, null, false];
+    [active, isListing] = [this, false];
   }
 
   /** Also adds the objects inside the value. */
@@ -96,7 +94,7 @@ export class NewObjects {
     active = this.outer;
     for (const [object, prototype] of this.prototypes) Reflect.setPrototypeOf(object, prototype);
     this.items.forEach((items, object) => {
-      if (!hasItems(object, items)) putBack(object, items);
+      if (!areSame(itemsOf(object), items)) putBack(object, items);
     });
   }
 
@@ -106,13 +104,8 @@ export class NewObjects {
   }
 }
 
-export function itemsOf(object: object): unknown[] {
-  return kinds[kindOf(object) ?? 'Object'].itemsOf(object);
-}
-
-export function hasItems(object: object, items: readonly unknown[]): boolean {
-  const present = itemsOf(object);
-  return present.length === items.length && present.every((item, at) => Object.is(item, items[at]));
+export function areSame(one: readonly unknown[], other: readonly unknown[]): boolean {
+  return one.length === other.length && one.every((item, at) => Object.is(item, other[at]));
 }
 
 function putBack(object: object, items: readonly unknown[]): void {

@@ -9,7 +9,6 @@ const target: Fields = shownAs({}, (view) => ({ ...view }));
 export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<Fields> {
   readonly view: object;
   private readonly changes: KeyedChanges;
-  private missingName: string | symbol | null = null;
 
   constructor(
     readonly base: Fields,
@@ -26,9 +25,7 @@ export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<F
   }
 
   get(_target: object, name: string | symbol): unknown {
-    const value = this.changes.get(name);
-    if (value === undefined) this.missingName = name;
-    return value;
+    return this.changes.get(name);
   }
 
   has(_target: object, name: string | symbol): boolean {
@@ -36,7 +33,6 @@ export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<F
   }
 
   set(_target: object, name: string | symbol, value: unknown): boolean {
-    if (name === this.missingName) this.views.run?.filled(this.view, name, value);
     this.changes.set(name, value);
     return true;
   }

@@ -1,13 +1,14 @@
-import { warnOnce } from '../../warn-once.js';
 import { copy } from '../../values/copy.js';
-import { type Fields, isScalar, kindOf } from '../../values/kinds.js';
+import { type Fields, isScalar, itemsOf, kindOf } from '../../values/kinds.js';
 import { isObject } from '../calls.js';
 import { ArrayDraft } from './array-draft.js';
 import { mapDraft, setDraft } from './collection-drafts.js';
+import { mustBeConstant } from './constants.js';
 import { type Contents, type Edit, type Leaf, ownContents } from './content.js';
 import { Dictionaries } from './dictionaries.js';
 import type { Draft, Run, Views } from './draft.js';
 import { HeapGuard } from './heap-guard.js';
+import { NaNGuard } from './nan-guard.js';
 import { NewObjects } from './new-objects.js';
 import { ObjectDraft } from './object-draft.js';
 
@@ -30,9 +31,7 @@ export function transact<T>(
     const run = transaction.begin(root, attempts);
     try {
       const result = work(transaction.viewOf(root), transaction);
-      if (run.startsAgain()) continue;
-      run.warnOfNaN();
-      return result;
+      if (!run.startsAgain()) return result;
     } catch (error) {
       if (!run.startsAgain()) throw error;
     } finally {
@@ -53,7 +52,7 @@ class ActiveRun implements Run {
   newObjects: NewObjects | null = null;
   readonly heap = new HeapGuard();
   readonly hasRealCollections: boolean;
-  private filledWithNaN: [object, string | symbol][] | undefined;
+  readonly nan: NaNGuard;
 
   constructor(
     private readonly root: object,
@@ -61,6 +60,7 @@ class ActiveRun implements Run {
     private readonly attempts: Attempts,
   ) {
     this.hasRealCollections = attempts.hasRealCollections;
+    this.nan = new NaNGuard(attempts.call);
   }
 
   get markedCall(): string | undefined {
@@ -85,20 +85,10 @@ class ActiveRun implements Run {
     (this.newObjects ??= new NewObjects(this.views, dictionaries, this)).add(value);
   }
 
-  filled(object: object, name: string | symbol, value: unknown): void {
-    if (Number.isNaN(value)) (this.filledWithNaN ??= []).push([object, name]);
-  }
-
-  /** An older release may have made an object without the field. Only the end counts, because of `n = ++n || 1`. */
-  warnOfNaN(): void {
-    const field = this.filledWithNaN?.find(([object, name]) =>
-      Number.isNaN(Reflect.get(object, name)),
-    );
-    if (field === undefined) return;
-    warnOnce(
-      `An action has computed NaN from the missing field ${String(field[1])}. Give the field a default with ??, or add it in a migration.`,
-    );
-  }
+  readonly copies = (part: unknown): void => {
+    this.heap.stores(part);
+    this.nan.copied(part);
+  };
 
   listed(base: object): void {
     if (base === this.root) this.hasListedRoot = true;
@@ -124,20 +114,12 @@ export class Transaction implements Views {
   end(): void {
     this.run?.newObjects?.restore();
     this.run = null;
-    // The workspace needs this memory, and a review still holds the transaction.
+    // The workspace needs this memory.
     if (this.bases.size > largeCount) for (const map of [this.drafts, this.bases]) map.clear();
   }
 
-  get hasCopies(): boolean {
-    return this.bases.size > this.drafts.size;
-  }
-
-  /** After `edits`: the application's objects of which the state gets copies. */
-  copiedObjects(): object[] {
-    return [...this.bases.keys()].slice(this.drafts.size) as object[];
-  }
-
   viewOf(stored: unknown): unknown {
+    if (this.run !== null && Number.isNaN(stored)) this.run.nan.hasOwnNaN = true;
     if (typeof stored !== 'object' || stored === null) return stored;
     let draft = this.drafts.get(stored);
     if (draft === undefined) {
@@ -160,13 +142,13 @@ export class Transaction implements Views {
       value,
       `the state's ${isScalar(key) ? String(key) : 'entry'}`,
       this.bases,
-      this.run?.heap.stores,
+      this.run?.copies,
     );
   }
 
   /**
    * The objects that were changed, each with its edit.
-   * @throws TypeError if something cannot be stored
+   * @throws TypeError if something cannot be stored, or must not be: see `NaNGuard` and `mustBeConstant`
    */
   edits(): [object, Edit][] {
     const edits: [object, Edit][] = [];
@@ -175,7 +157,19 @@ export class Transaction implements Views {
       const edit = draft.edit();
       if (edit !== null) edits.push([draft.base, edit]);
     }
+    if (this.run !== null) this.checkNewValues(this.run);
     return edits;
+  }
+
+  private checkNewValues({ nan, newObjects }: ActiveRun): void {
+    // After the views come the application's objects of which the state gets copies.
+    const { bases, drafts } = this;
+    const copied =
+      bases.size > drafts.size ? ([...bases.keys()].slice(drafts.size) as object[]) : [];
+    nan.check(copied, newObjects?.items);
+    for (const object of copied) {
+      mustBeConstant(object, newObjects?.items.get(object) ?? itemsOf(object));
+    }
   }
 }
 

@@ -92,17 +92,18 @@ class Batch {
   }
 
   private run({ action, act, call, args: scalars }: Waiting): CallReply {
+    const perform = (state: unknown, marked?: string) => {
+      const args =
+        marked === undefined && scalars ? scalars : argumentsOf(JSON.parse(marked ?? call) as Call);
+      return synchronous(act(state, ...args));
+    };
+    const { initial } = this.parts.machine.definition;
     try {
       const { result: review, hasChanged } = this.workspace.run((state, transaction) => {
-        const marked = transaction.run?.markedCall;
-        const args =
-          marked === undefined && scalars
-            ? scalars
-            : argumentsOf(JSON.parse(marked ?? call) as Call);
-        const result = synchronous(act(state, ...args));
-        return new ActionReview(this.parts.machine.definition, action, transaction, state, result);
+        const result = perform(state, transaction.run?.markedCall);
+        return new ActionReview(action, initial, transaction, state as object, result);
       }, call);
-      const answer = review.finish(hasChanged);
+      const answer = review.finish(hasChanged, perform);
       if (typeof answer === 'string') this.characters += answer.length;
       if (hasChanged) this.reports.push(call, JSON.stringify(answer));
       return { answer };

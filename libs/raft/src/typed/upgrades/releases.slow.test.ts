@@ -254,10 +254,14 @@ test.each<[string, unknown]>([
   ['numbered without gaps', { migrations: { first: toCents } }],
   ['migration 1 must be a function', { migrations: { 1: { up: toCents } } }],
   ['migration 1 must be a function', { migrations: { 1: async () => await Promise.resolve() } }],
-  ['the options of Replicated must be', { 1: toCents }],
-  ['the options of Replicated must be', { migrations: toCents }],
-  ['the options of Replicated must be', { migrations: null }],
-  ['the options of Replicated must be', null],
+  ['Replicated has no option 1', { 1: toCents }],
+  ['migrations must be', { migrations: toCents }],
+  ['migrations must be', { migrations: null }],
+  ['The options of Replicated must be', null],
+  [
+    'Migration 1 has no option stopOlder',
+    { migrations: { 1: { migrate: toCents, stopOlder: true } } },
+  ],
 ])('a wrong list of migrations is refused with: %s', (message, options) => {
   expect(() => Replicated({}, {}, options as object)).toThrow(message);
 });

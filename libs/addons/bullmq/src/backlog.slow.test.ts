@@ -3,6 +3,7 @@ import { eventually } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import type { JobsOptions, Processor, Queue } from 'bullmq';
 import { describe, expect, it } from 'vitest';
+import { createBackend } from './index.js';
 import { jobs, newProcess } from './test/in-process.js';
 import { fill, smallStore } from './test/small-store.js';
 
@@ -53,8 +54,9 @@ describe.each(['app/bullmq/', folder])('a backlog under the limited prefix %s', 
     await queue.add('job', text(50_000));
   });
 
-  it('is finished although its results and logs exceed the room, by removing old jobs early', async () => {
-    const { queue, work, hasCounts } = await limited();
+  it('is finished although its results and logs exceed the space, with `removeJobsWhenFull`', async () => {
+    const { root, queue, hasCounts } = await limited();
+    const { work } = newProcess(root, 'q', (db) => createBackend(db, { removeJobsWhenFull: true }));
     const count = await addBacklog(queue, 10_000, { removeOnComplete: 1000 });
     let completed = 0;
     const processor: Processor = async (job) => {

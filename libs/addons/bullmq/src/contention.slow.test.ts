@@ -14,7 +14,7 @@ function dependsOn({ if: conditions = [] }: Transaction, key: string): boolean {
 
 const recordOf = ({ id = '' }: Job) => `bullmq/v1/queues/bull:q/jobs/${id}`;
 
-/** Changes the job before each transaction that depends on it, as a fast worker of release 0.4 would, which knows no turns. */
+/** Changes the job before each transaction that depends on it, as a fast worker would that ignores turns. */
 function keepWinning(db: Client, job: Job) {
   const rival = { wins: 0, hasStopped: false };
   const key = recordOf(job);

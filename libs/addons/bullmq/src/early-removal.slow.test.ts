@@ -41,85 +41,89 @@ async function retaining({ forever = 0, failed = 0, completed = 0, removeJobsWhe
 }
 
 describe('a worker whose result does not fit', () => {
-  it('removes only the jobs that it needs, oldest first and failed ones last, and reports how many', async () => {
-    const texts = warnings();
-    const { root, queue, runLarge } = await retaining({ forever: 17, failed: 4, completed: 2 });
+  it('removes no job although its own queue has filled the store, and goes on after `clean`', async () => {
+    const { root, queue, waitsBecause, hasCounts } = await retaining({ completed: 23 });
     await fill(root, undefined, folder);
-    runLarge();
-    await eventually(async () => expect(await queue.getJobState('large')).toBe('completed'));
-    expect(await queue.getFailed()).toMatchObject([{ id: 'failed-3' }, { id: 'failed-2' }]);
-    expect(await queue.getCompletedCount()).toBe(17 + 1);
-    expect(texts).toContainEqual(expect.stringContaining('2 completed and 2 failed jobs'));
+    await waitsBecause('Call clean');
+    await hasCounts({ completed: 23, active: 1 });
+    await queue.clean(0, 10, 'completed');
+    await hasCounts({ completed: 14, active: 0 });
   });
 
   it.each(['', 'app/bullmq/'])('removes no job if another workload fills "%s"', async (prefix) => {
-    const { root, errors, waitsBecause, hasCounts } = await retaining({ failed: 4, completed: 16 });
+    const { root, waitsBecause, hasCounts } = await retaining({ failed: 4, completed: 16 });
     if (prefix) await root.setLimit(prefix, 900_000);
     await fill(root, undefined, prefix);
-    await waitsBecause('other data');
-    expect(errors[0]?.message).toContain('removeJobsWhenFull: true');
+    await waitsBecause('removeJobsWhenFull: true');
     await hasCounts({ failed: 4, completed: 16, active: 1 });
     await root.removePrefix(`${prefix}filler/`);
     await hasCounts({ failed: 4, completed: 17 });
   });
 
-  it('removes no job for a limit below the current usage', async () => {
-    const { root, waitsBecause, hasCounts } = await retaining({ completed: 15 });
-    await root.setLimit('app/bullmq/', 400_000);
-    await waitsBecause('set below the usage');
-    await hasCounts({ completed: 15, active: 1 });
-  });
-
-  it('keeps jobs after usage has dropped just below a limit that was set too low, until it is raised', async () => {
-    const { root, db, waitsBecause, hasCounts } = await retaining({ completed: 15 });
-    await root.set(`${folder}filler`, text(30_000));
-    const { usedBytes } = await root.usage('app/bullmq/');
-    await root.setLimit('app/bullmq/', usedBytes - 10_000);
-    const usage = db.usage.bind(db);
-    // The space is freed just before the worker considers a removal, as it is when events are evicted.
-    vi.spyOn(db, 'usage').mockImplementation(async (...args) => {
-      await root.remove(`${folder}filler`);
-      return usage(...args);
-    });
-    await waitsBecause('set below the usage');
-    await hasCounts({ completed: 15, active: 1 });
-    await root.setLimit('app/bullmq/', usedBytes + 10_000);
-    await hasCounts({ active: 0, waiting: 0, failed: 0 });
-  });
-
   it('reports no error if another workload has just freed the space', async () => {
     const { root, db, errors, runLarge, hasCounts } = await retaining({ completed: 2 });
     await fill(root);
-    const usage = db.usage.bind(db);
-    vi.spyOn(db, 'usage').mockImplementation(async (prefix, ...rest) => {
-      if (prefix?.endsWith('bull:q/')) await root.removePrefix('filler/');
-      return usage(prefix, ...rest);
+    let isRejected = false;
+    intercept(db, (send, sent) =>
+      send().catch((error: unknown) => {
+        isRejected ||= writes(sent, 'set', '/completed/');
+        throw error;
+      }),
+    );
+    const limits = db.limits.bind(db);
+    vi.spyOn(db, 'limits').mockImplementation(async (prefix, ...rest) => {
+      if (isRejected && prefix?.endsWith('bull:q/')) await root.removePrefix('filler/');
+      return limits(prefix, ...rest);
     });
     runLarge();
     await hasCounts({ completed: 3 });
     expect(errors).toEqual([]);
   });
-
-  it('removes no job if the result would still not fit', async () => {
-    const { root, waitsBecause, hasCounts } = await retaining({ forever: 20, completed: 2 });
-    await fill(root, undefined, folder);
-    await waitsBecause('would not free enough');
-    await hasCounts({ completed: 22, active: 1 });
-  });
-
-  it('stops removing jobs if another workload takes the freed space', async () => {
-    const { root, db, waitsBecause, hasCounts } = await retaining({ completed: 28 });
-    intercept(db, async (send, sent) => {
-      if (writes(sent, 'set', '/completed/')) await fill(root);
-      return send();
-    });
-    await waitsBecause('other data');
-    await hasCounts({ completed: 24, active: 1 });
-  });
 });
 
 describe('with `removeJobsWhenFull`', () => {
   const removeJobsWhenFull = true;
+
+  it('a worker removes only the jobs that it needs, oldest first and failed ones last, and reports that', async () => {
+    const texts = warnings();
+    const { root, queue, hasCounts } = await retaining({ forever: 17, failed: 4, completed: 2 });
+    const { usedBytes } = await root.usage('app/bullmq/');
+    // Three and a half jobs lie above three quarters of this limit.
+    await root.setLimit('app/bullmq/', Math.round((usedBytes - 110_000) / 0.75));
+    newProcess(root, 'q', removing).work(null, {
+      removeOnComplete: { age: 3600 },
+      removeOnFail: { count: 1000 },
+    });
+    await hasCounts({ completed: 17, failed: 2 });
+    expect(await queue.getFailed()).toMatchObject([{ id: 'failed-3' }, { id: 'failed-2' }]);
+    expect(texts).toContainEqual(expect.stringContaining('removed 1 completed and 0 failed jobs'));
+  });
+
+  it('a worker waits if removing its jobs does not make the result fit', async () => {
+    const { root, waitsBecause, hasCounts } = await retaining({ forever: 20, removeJobsWhenFull });
+    await fill(root, undefined, folder);
+    await waitsBecause('would not free enough');
+    await hasCounts({ completed: 20, active: 1 });
+  });
+
+  it('a worker keeps jobs after usage has dropped just below a limit that was set too low, until it is raised', async () => {
+    const { root, db, waitsBecause, hasCounts } = await retaining({
+      completed: 15,
+      removeJobsWhenFull,
+    });
+    await root.set(`${folder}filler`, text(30_000));
+    const { usedBytes } = await root.usage('app/bullmq/');
+    await root.setLimit('app/bullmq/', usedBytes - 10_000);
+    const limits = db.limits.bind(db);
+    // The space is freed just after the worker has first seen the limit, as it is when events are evicted.
+    vi.spyOn(db, 'limits').mockImplementation((...args) =>
+      limits(...args).finally(() => root.remove(`${folder}filler`)),
+    );
+    await waitsBecause('set below the usage');
+    await hasCounts({ completed: 15, active: 1 });
+    await root.setLimit('app/bullmq/', usedBytes + 10_000);
+    await hasCounts({ active: 0, waiting: 0, failed: 0 });
+  });
 
   it.each(['', 'app/bullmq/'])(
     'a worker removes its oldest jobs although another workload fills "%s"',

@@ -14,8 +14,8 @@ export interface BackendOptions {
   /**
    * Workers keep space free for new jobs. Above three quarters of a prefix limit or seven eighths of the storage quota, each removes
    * the oldest finished jobs of its own queue that have a count or an age in `removeOnComplete` or `removeOnFail`, whatever else
-   * uses the space. Set it for queues that share a prefix limit.
-   * Default: false, so a worker removes jobs early only if its own write does not fit and its queue has filled the space by itself.
+   * uses the space. The id of a removed job can run again.
+   * Default: false, so no job is removed early, and a full queue reports an error until `clean` frees it.
    */
   readonly removeJobsWhenFull?: boolean | undefined;
 }

@@ -1,5 +1,5 @@
 import type { QuorateError } from '@quorate/client';
-import { checkContent, checkJson, isRefusal, kindOf } from '@quorate/client/internals';
+import { checkContent, checkJson, isObject, isRefusal, kindOf } from '@quorate/client/internals';
 import type { JobJson, JobProgress, JobsOptions, JobState, ParentKeys } from 'bullmq';
 import { escapedName } from './layout.js';
 
@@ -82,8 +82,19 @@ export function checkNewJob({ id, name, opts, data, parent }: NewJob): void {
   if (parent) escapedName(parent.queueKey);
   checkSize('name with the options', [name, opts]);
   checkSize('data', data);
-  // Redis also rejects an option such as `attempts: Infinity`. A retention of Infinity becomes null, which keeps the job too.
-  checkJson({ ...opts, removeOnComplete: null, removeOnFail: null });
+  // Redis also rejects an option such as `attempts: Infinity`.
+  const [removeOnComplete, removeOnFail] = [opts.removeOnComplete, opts.removeOnFail].map(
+    storedRetention,
+  );
+  checkJson({ ...opts, removeOnComplete, removeOnFail });
+}
+
+/** JSON stores Infinity as null, which in a retention means no limit too. */
+function storedRetention(option: unknown): unknown {
+  if (!isObject(option)) return option === Infinity ? null : option;
+  return Object.fromEntries(
+    Object.entries(option).map(([name, value]) => [name, storedRetention(value)]),
+  );
 }
 
 /** @throws QuorateError `payload-too-large` */

@@ -16,7 +16,7 @@ import * as giveBack from '../rules/give-back.js';
 import { limitedMs } from '../rules/limits.js';
 import type { QueueDraft } from '../rules/queue-draft.js';
 import { isStoreFull } from '../steps/retry-policy.js';
-import { keepOf } from '../tasks/retention.js';
+import { keepOf, removalOptions } from '../tasks/retention.js';
 import type { Connection } from './connection.js';
 import type { JobFetcher } from './job-fetcher.js';
 
@@ -43,18 +43,14 @@ export class ActiveJobs {
   ) {}
 
   async complete(request: FinishRequest, result: unknown) {
-    const removal = request.removal ?? this.options.removeOnComplete;
     const { interruptedJobs } = this.connection;
     const { id = '' } = request.job;
     // The processor has succeeded despite a timeout, which may have hit another job.
     if (!isStoreFull(interruptedJobs.get(id))) interruptedJobs.delete(id);
     try {
       const json = jsonOf('result', result);
-      return await this.#finish(
-        'completed',
-        { ...request, removal },
-        json.length,
-        (queue, options) => complete(queue, options, json),
+      return await this.#finish('completed', request, json.length, (queue, options) =>
+        complete(queue, options, json),
       );
     } catch (error) {
       throw isForbidden(error) || isTooLarge(error) ? withoutRetry(error) : error;
@@ -63,11 +59,8 @@ export class ActiveJobs {
 
   fail(request: FinishRequest, failure: Failure) {
     const length = failure.stacktrace?.length ?? 0;
-    const removal = request.removal ?? this.options.removeOnFail;
     return storeFailure(failure, (allowed) =>
-      this.#finish('failed', { ...request, removal }, length, (queue, options) =>
-        fail(queue, options, allowed),
-      ),
+      this.#finish('failed', request, length, (queue, options) => fail(queue, options, allowed)),
     );
   }
 
@@ -119,7 +112,7 @@ export class ActiveJobs {
   ) {
     const { connection, fetcher } = this;
     const { id = '' } = job;
-    const keep = keepOf(removal);
+    const keep = keepOf(removal, this.options[removalOptions[state]]);
     const options = { id, token, keepsJob: keep.count !== 0, metrics: this.options.metrics };
     if (fetchNext) fetcher.promoteManyDue();
     const { next, finishedOn } = await this.#release({ id, token }, (queue, claimNext) => {

@@ -110,7 +110,7 @@ export class Connection {
   async run<T>(step: Step<T>, purpose?: Purpose, access = this.access): Promise<T> {
     const attempt = () => this.queues.eviction.withRoom(() => access.run(step, purpose));
     const earlyRemoval = purpose === 'work' ? this.#earlyRemoval : undefined;
-    const result = await (earlyRemoval ? earlyRemoval.withRoom(step, attempt) : attempt());
+    const result = await (earlyRemoval ? earlyRemoval.withRoom(attempt) : attempt());
     this.queue.cleanup.afterEvents();
     return result;
   }

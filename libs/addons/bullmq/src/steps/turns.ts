@@ -43,7 +43,7 @@ export class Turns {
   /** Records a conflict, and returns the keys whose turns the step should take. */
   noteConflict(step: Step, outdatedKeys: readonly string[]): string[] {
     const { draft, lostKeys: before } = step;
-    // A turn lasts for one attempt. Earlier releases ignore it, so keeping it would only block the processes that respect it.
+    // A turn lasts for one attempt. A write that has won despite the turn may win again, so keeping it would only block the processes that wait.
     step.lostKeys = step.turns.length > 0 ? [] : outdatedKeys.filter((key) => !isTurn(key));
     this.end(step);
     if (draft === undefined || before.length === 0 || step.lostKeys.length === 0) return [];

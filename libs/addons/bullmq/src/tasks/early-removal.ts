@@ -17,10 +17,6 @@ const pageLength = 16;
 /** Measuring a queue visits all its keys, so writes share the result for this long. */
 const usageMs = 1000;
 const msBetweenWarnings = 60_000;
-/** Other data includes the shared reserve and the receipts, which may grow by this much without another workload. */
-const toleratedBytes = 80 * 1024;
-/** Beyond that, a queue has filled a space itself only if other data takes less than this share of it. */
-const shareOfOthers = 1 / 8;
 const hasSpace = 'space has just become available';
 /** With `removeJobsWhenFull`, workers keep this share of a limit free for new jobs, in addition to the headroom. */
 const shareForNewJobs = 1 / 8;
@@ -36,16 +32,14 @@ type Tickets = Record<FinishedStatus, string[]>;
 export type RemovalOptions = Partial<WorkerOptions> & { readonly removeJobsWhenFull: boolean };
 
 /**
- * Removes the oldest finished jobs of a queue that has filled its space itself. Otherwise, the queue would stop forever if fewer
- * jobs fit than `removeOnComplete` or `removeOnFail` allows. These jobs are users' data, so other data displaces them only with
- * `removeJobsWhenFull`. That setting also frees space in advance, because a worker does not learn that a producer was rejected.
+ * With `removeJobsWhenFull`, removes a queue's oldest finished jobs when space is low, also in advance, because a worker does not
+ * learn that a producer was rejected. Without that setting, it only explains why a write waits: a finished job is users' data, and its
+ * id keeps the job from running again.
  */
 export class EarlyRemoval {
   /** Rejected writes are retried one at a time, so that each gets the space that was freed for it. */
   #line: Promise<unknown> = Promise.resolve();
   #measured: { readonly usage: Usage; readonly at: number } | undefined;
-  /** The size of all other data at the first removal for a step. If it grows, another workload is taking the freed space. */
-  readonly #otherBytes = new WeakMap<object, number>();
   /** The jobs up to these tickets are kept forever, so they are not read again. */
   readonly #keptUntil: Partial<Record<FinishedStatus, string | undefined>> = {};
   readonly #removed = { completed: 0, failed: 0 };
@@ -63,11 +57,11 @@ export class EarlyRemoval {
   }
 
   /** Retries the call of a step that does not fit, as long as finished jobs may be removed for it. */
-  withRoom<T>(step: object, call: () => Promise<T>): Promise<T> {
+  withRoom<T>(call: () => Promise<T>): Promise<T> {
     const retry = (hadSpace = false): Promise<T> =>
       call().catch(async (error: unknown) => {
         if (!this.#mayHelp(error)) throw error;
-        const obstacle = await this.#removeFor(step, error).catch(
+        const obstacle = await this.#removeFor(error).catch(
           (cause: unknown) => `a call has failed (${String(cause)})`,
         );
         if (obstacle === undefined) return retry();
@@ -127,25 +121,17 @@ export class EarlyRemoval {
   }
 
   /** Returns why no job may be removed, or undefined after a removal. */
-  async #removeFor(step: object, { neededBytes }: NoSpaceError): Promise<string | undefined> {
-    const otherBefore = this.#otherBytes.get(step);
-    const own = await this.#usage(otherBefore === undefined ? usageMs : 0);
+  async #removeFor({ neededBytes }: NoSpaceError): Promise<string | undefined> {
     const full = await this.#spacesWithout(neededBytes);
     if (full[0] === undefined) return hasSpace;
     if (full.some((one) => one.isLowered)) return 'the limit was set below the usage at that time';
-    // Both sizes must come from one response, or the queue's own changes would count as other data.
-    const outermost = own.limits?.find(({ prefix }) => prefix === full[0]?.prefix) ?? own.quota;
-    const otherBytes = outermost.usedBytes - own.usedBytes;
-    const allowedBytes = Math.min(full[0].limitBytes * shareOfOthers, otherBefore ?? Infinity);
-    const isShared = otherBytes >= Math.min(own.usedBytes, allowedBytes + toleratedBytes);
-    if (isShared && !this.options.removeJobsWhenFull) {
-      return 'other data is filling the space. To let the worker remove the oldest ones anyway, pass removeJobsWhenFull: true to createBackend or QuorateBullModule';
+    if (!this.options.removeJobsWhenFull) {
+      return 'removeOnComplete and removeOnFail have not removed them yet. Call clean, or keep fewer jobs. To let the worker remove the oldest ones early, pass removeJobsWhenFull: true to createBackend or QuorateBullModule';
     }
     const { tickets, isEnough } = await this.#choose(
       Math.max(...full.map((one) => one.missingBytes)),
     );
     if (!isEnough) return 'removing those with a count or an age would not free enough';
-    this.#otherBytes.set(step, otherBefore ?? otherBytes);
     await this.#remove(tickets);
     return undefined;
   }
@@ -162,8 +148,8 @@ export class EarlyRemoval {
     return true;
   }
 
-  async #usage(maxAgeMs: number): Promise<Usage> {
-    if (this.#measured === undefined || performance.now() - this.#measured.at >= maxAgeMs) {
+  async #usage(): Promise<Usage> {
+    if (this.#measured === undefined || performance.now() - this.#measured.at >= usageMs) {
       const usage = await this.access.store.db.usage(this.access.keys.root);
       this.#measured = { usage, at: performance.now() };
     }
@@ -177,7 +163,7 @@ export class EarlyRemoval {
     const lowered = trackLoweredLimits(store.db, items);
     // Leases, locks and transaction results may exceed the quota, so they do not show that it was lowered.
     const isAboveQuota = quota.usedBytes > (quota.limitBytes ?? Infinity);
-    const parts = isAboveQuota ? (await this.#usage(usageMs)).quota.parts : undefined;
+    const parts = isAboveQuota ? (await this.#usage()).quota.parts : undefined;
     const storedBytes = parts ? parts.keys + parts.states : 0;
     return [{ ...quota, prefix: '' }, ...items].flatMap(({ prefix, usedBytes, limitBytes }) => {
       if (limitBytes === null || !this.#isUnder(prefix)) return [];
@@ -212,7 +198,7 @@ export class EarlyRemoval {
         const jobs = await Promise.all(page.map((ticket) => access.job(keys.idIn(ticket))));
         for (const job of jobs) {
           if (job?.state !== state) continue;
-          if (isForEver(keepOf(job.opts[option] ?? this.options[option]))) continue;
+          if (isForEver(keepOf(job.opts[option], this.options[option]))) continue;
           chosen[state].push(keys.ticket(job));
           leftBytes -= await this.#sizeOf(job);
           if (leftBytes <= 0) return { tickets: chosen, isEnough: true };

@@ -20,8 +20,14 @@ const tolerance = 1.1;
 const busyMs = 100;
 const minListedForAge = 32;
 
-/** @param option `removeOnComplete` or `removeOnFail`. A stored job has null in place of Infinity. */
-export function keepOf(option: boolean | number | KeepJobs | null | undefined): Keep {
+type Option = boolean | number | KeepJobs | null | undefined;
+
+/**
+ * @param ofJob the job's `removeOnComplete` or `removeOnFail`. A stored job has null in place of Infinity.
+ * @param ofWorker applies only if the job lacks the option, as on Redis
+ */
+export function keepOf(ofJob: Option, ofWorker?: Option): Keep {
+  const option = ofJob === undefined ? ofWorker : ofJob;
   const given: { count?: number; age?: number; limit?: number } =
     typeof option === 'object' ? (option ?? {}) : { count: option === true ? 0 : countIn(option) };
   const [count, age] = [given.count ?? -1, given.age ?? Infinity];

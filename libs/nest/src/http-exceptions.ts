@@ -38,26 +38,36 @@ const programmingErrors: readonly unknown[] = [
 
 /**
  * The HTTP exception for a RaftError or QuorateError, for your own filters. An HttpException that an action threw keeps its
- * status and body.
+ * status and body. Other responses have a general message from status 500 on, so log the error itself.
  */
 export function httpExceptionOf(error: RaftError | QuorateError): HttpException {
   if (error instanceof QuorateError) return clientExceptionOf(error);
-  const { code, outcome } = error;
   const thrown = thrownAnswerOf(error);
   if (thrown !== null) return new HttpException(thrown.response, thrown.status, { cause: error });
-  const retryable = error.retryable || aboutThisReplica.includes(code);
-  const [statusCode, message] = isProgrammingError(error)
-    ? [500, 'Internal server error']
-    : [statuses[code] ?? (retryable ? 503 : 409), error.message];
-  return new HttpException({ statusCode, code, message, outcome, retryable }, statusCode, {
-    cause: error,
-  });
+  const { code, outcome } = error;
+  const statusCode = statusOf(error);
+  const general = statusCode === 500 ? 'Internal server error' : STATUS_CODES[statusCode];
+  const message = hidesMessage(error) ? general : error.message;
+  const body = { statusCode, code, message, outcome, retryable: isRetryable(error) };
+  return new HttpException(body, statusCode, { cause: error });
 }
 
-/**
- * The cluster's HTTP status is not passed on: if the cluster rejects the application's token, the caller is not at fault. The
- * message is only logged, because it names keys and nodes.
- */
+/** Whether the response has a general message, because the error's own may name keys, nodes, addresses or the application's code. */
+export function hidesMessage(error: RaftError | QuorateError): boolean {
+  if (error instanceof QuorateError) return true;
+  return thrownAnswerOf(error) === null && statusOf(error) >= 500;
+}
+
+function statusOf(error: RaftError): number {
+  if (isProgrammingError(error)) return 500;
+  return statuses[error.code] ?? (isRetryable(error) ? 503 : 409);
+}
+
+function isRetryable({ code, retryable }: RaftError): boolean {
+  return retryable || aboutThisReplica.includes(code);
+}
+
+/** The cluster's HTTP status is not passed on: if the cluster rejects the application's token, the caller is not at fault. */
 function clientExceptionOf(error: QuorateError): HttpException {
   const { code, outcome, retryable, about } = error;
   const usual = about === 'call' && code !== 'closed' ? 500 : 503;
@@ -66,8 +76,8 @@ function clientExceptionOf(error: QuorateError): HttpException {
   return new HttpException(body, statusCode, { cause: error });
 }
 
-/** Whether the error shows a bug in the application's code. Its message is not meant for clients. */
-export function isProgrammingError({ code, cause }: RaftError): boolean {
+/** Whether the error shows a bug in the application's code. */
+function isProgrammingError({ code, cause }: RaftError): boolean {
   if (code === 'migration-failed') return true;
   const { name } = (cause ?? {}) as { name?: unknown };
   return code === 'command-failed' && programmingErrors.includes(name);

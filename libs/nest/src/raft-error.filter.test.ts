@@ -35,11 +35,27 @@ class Refusing {
 
 const controllers = [Refusing];
 
-test('a RaftError is answered with its code and outcome', async () => {
-  const imports = [RaftModule.forRoot({ state: Counter, ...members('a', 'b')[0], timeoutMs: 500 })];
-  const answer = await fetch((await start({ imports, controllers })).url);
+test("an outage is answered with its code and outcome, and only the log names the cluster's nodes", async () => {
+  const logger = { log: vi.fn(), warn: vi.fn(), error: vi.fn() };
+  const [member] = members('shop-0', 'shop-1');
+  const imports = [RaftModule.forRoot({ state: Counter, ...member, timeoutMs: 500 })];
+  const answer = await fetch((await start({ imports, controllers }, logger)).url);
   expect(answer.status).toBe(503);
-  expect(await answer.json()).toMatchObject({ code: 'not-bootstrapped', outcome: 'not-applied' });
+  expect(await answer.json()).toMatchObject({
+    code: 'not-bootstrapped',
+    outcome: 'not-applied',
+    message: 'Service Unavailable',
+  });
+  expect(logger.error.mock.calls[0]?.[0]).toContain('shop-1');
+});
+
+test.each([
+  ['deadline', 'Gateway Timeout'],
+  ['quota-exceeded', 'Insufficient Storage'],
+  ['command-failed', 'its own'],
+] as const)('the message for %s is "%s"', (code, message) => {
+  const error = new RaftError(code, 'its own', { outcome: 'not-applied', retryable: false });
+  expect(httpExceptionOf(error).getResponse()).toMatchObject({ message });
 });
 
 test('an HttpException of an action keeps its status and body', async () => {

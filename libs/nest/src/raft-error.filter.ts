@@ -3,7 +3,7 @@ import { ApplicationConfig, BaseExceptionFilter } from '@nestjs/core';
 import { QuorateError } from '@quorate/client';
 import { RaftError } from '@quorate/raft';
 import { throwError } from 'rxjs';
-import { httpExceptionOf, isProgrammingError } from './http-exceptions.js';
+import { hidesMessage, httpExceptionOf } from './http-exceptions.js';
 
 /** Sends the response for a RaftError or QuorateError that no filter of the application catches. */
 @Catch(RaftError, QuorateError)
@@ -17,10 +17,10 @@ export class RaftErrorFilter extends BaseExceptionFilter {
   }
 
   override catch(error: RaftError | QuorateError, host: ArgumentsHost): unknown {
-    if (error instanceof QuorateError) {
-      this.#logger.error(error.message, error.stack);
-    } else if (isProgrammingError(error)) {
-      this.#logger.error(error.message, (error.cause as Error | undefined)?.stack ?? error.stack);
+    if (hidesMessage(error)) {
+      // The cause of a RaftError shows where an action has failed.
+      const cause = error instanceof RaftError ? (error.cause as Error | undefined) : undefined;
+      this.#logger.error(error.message, cause?.stack ?? error.stack);
     }
     const exception = httpExceptionOf(error);
     if (host.getType() === 'rpc') return throwError(() => exception.getResponse());

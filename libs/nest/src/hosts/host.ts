@@ -81,6 +81,12 @@ export abstract class Host {
     );
   }
 
+  /** Whether the state machine lists the feature that `runOnce` needs. The cluster may not have enabled it yet. */
+  get supportsJobs(): boolean {
+    const { enabled, waiting } = this.node.features.status;
+    return [...enabled, ...waiting.map(({ feature }) => feature)].includes('once-per-period');
+  }
+
   /** Runs the work if this replica wins the period. */
   runOnce(period: Period, work: () => unknown): Promise<unknown> {
     return this.node.oncePerPeriod(period, work, { timeoutMs: claimTimeoutMs });

@@ -42,6 +42,10 @@ export class RemoteHost extends Host {
     return waitAtMost(timeoutMs, this.db.close());
   }
 
+  override get supportsJobs(): boolean {
+    return true;
+  }
+
   override async runOnce(period: Period, work: () => unknown): Promise<unknown> {
     const { job, start, end, waitForCompletion } = period;
     const ttlMs = Math.min(Math.ceil(end - start) + clockDifferenceMs, maxTtlMs);

@@ -1,4 +1,10 @@
-import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
+import {
+  Inject,
+  Injectable,
+  Logger,
+  type OnApplicationBootstrap,
+  type OnModuleInit,
+} from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import type { Period } from '@quorate/raft';
 import { identityOf } from '@quorate/raft/internals';
@@ -11,9 +17,10 @@ const minifiedLength = 2;
 
 /** Connects the methods that have `@OncePerCluster` with the cluster. */
 @Injectable()
-export class ClusterJobs implements OnModuleInit {
+export class ClusterJobs implements OnModuleInit, OnApplicationBootstrap {
   /** True until all startup hooks have run. The scheduler registers its jobs in one of them. */
   isStarting = true;
+  #hasJobs = false;
   readonly #running = new Set<Promise<unknown>>();
 
   constructor(
@@ -33,15 +40,31 @@ export class ClusterJobs implements OnModuleInit {
       if (first.marked !== marked) {
         throw new Error(`Two jobs are named ${name}. Pass another name to @OncePerCluster.`);
       }
+      if (Reflect.getPrototypeOf(first.instance) !== Reflect.getPrototypeOf(instance)) {
+        throw new Error(
+          `${first.instance.constructor.name} and ${instance.constructor.name} share the job ${name}, so each run would go to only one of them. Give each class its own method with @OncePerCluster and another name.`,
+        );
+      }
       byName.set(name, first);
-      if (!isSameProvider(first, job)) shared.add(name);
+      // Two modules that list one class have two instances, which do the same work.
+      if (!first.tokens.some((token) => job.tokens.includes(token))) shared.add(name);
       const period = periodOf(name, Reflect.get(instance, marked.key) as object, registries);
       const guard = this.#guard(() => period(this.isStarting), registries.length > 0);
       marked.guards.set(instance, guard).set(identityOf(instance), guard);
     }
+    this.#hasJobs = byName.size > 0;
     for (const name of shared) {
       new Logger('Raft').warn(
-        `Several providers share the job ${name}, so each run goes to only one of them. To run all, give each its own class, with its own decorated method and job name.`,
+        `Several instances of one class share the job ${name}, so each run goes to only one of them. To run all, give each its own class, with its own decorated method and job name.`,
+      );
+    }
+  }
+
+  /** The node of a custom state machine may open only after `onModuleInit`. */
+  onApplicationBootstrap(): void {
+    if (this.#hasJobs && !this.host.supportsJobs) {
+      throw new Error(
+        "@OncePerCluster could run a job twice with this state machine. Add 'once' and 'once-per-period' to its raftExtensions.features.",
       );
     }
   }
@@ -66,12 +89,6 @@ export class ClusterJobs implements OnModuleInit {
       return running;
     };
   }
-}
-
-/** Two modules that list one class have two instances, which do the same work. */
-function isSameProvider(a: Provided, b: Provided): boolean {
-  const hasSameClass = a.instance.constructor === b.instance.constructor;
-  return hasSameClass && a.tokens.some((token) => b.tokens.includes(token));
 }
 
 /** Detects minification: this class has another name after a minifier has processed this library. */

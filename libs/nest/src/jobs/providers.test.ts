@@ -3,7 +3,7 @@ import { Cron, ScheduleModule, SchedulerRegistry } from '@nestjs/schedule';
 import { proxies } from '@quorate/test-kit/proxies';
 import { describe, expect, test, vi } from 'vitest';
 import { OncePerCluster, RaftModule, RaftService } from '../index.js';
-import { start } from '../test/application.js';
+import { members, start } from '../test/application.js';
 
 class Importer {
   @Cron('0 0 29 2 *', { disabled: true })
@@ -57,16 +57,39 @@ describe('a job that several providers have', () => {
 
   test.each<[string, Provider[][]]>([
     ['subclasses', [[Importer, Orders, Invoices]]],
-    ['one class under two tokens', [[named('a'), named('b')]]],
     ['two classes under one token', [[named('a', Orders)], [named('a', Invoices)]]],
-  ])('gets one warning: %s', async (_, lists) => {
-    const { warnings } = await startWith(...lists);
+  ])('fails the startup for %s', async (_, lists) => {
+    await expect(startWith(...lists)).rejects.toThrow(/Orders.* share the job import/);
+  });
+
+  test('gets one warning for one class under two tokens', async () => {
+    const { warnings } = await startWith([named('a'), named('b')]);
     expect(warnings).toEqual([[expect.stringContaining('share the job import'), 'Raft']]);
   });
 
   test('gets no warning for an alias, or for one class in two modules', async () => {
     const alias = { provide: 'alias', useExisting: Importer };
     expect((await startWith([alias, Importer], [Importer])).warnings).toEqual([]);
+  });
+});
+
+describe('an application with a job and a custom state machine', () => {
+  const startListing = (features: string[], providers = [Importer]) => {
+    const stateMachine = { apply: () => undefined, raftExtensions: { features } };
+    // The other member never starts, so the cluster enables no feature.
+    const { snapshots: _, ...member } = members('a', 'b')[0]!;
+    const raft = RaftModule.forRoot({ ...member, stateMachine });
+    return start({ imports: [raft, ScheduleModule.forRoot()], providers });
+  };
+
+  test('does not start unless the state machine lists once-per-period', async () => {
+    await expect(startListing(['once'])).rejects.toThrow("'once-per-period' to its raftExtensions");
+    await startListing([], []);
+  });
+
+  test('starts while that feature is still disabled', async () => {
+    const { app } = await startListing(['once', 'once-per-period']);
+    expect(app.get(RaftService).node.features.has('once-per-period')).toBe(false);
   });
 });
 

@@ -5,7 +5,7 @@ import { MailModule } from './mail.module.js';
 
 @Module({
   imports: [
-    RaftModule.forRoot({ url: process.env.QUORATE_URL, strict: true, drainMs: 20_000 }),
+    RaftModule.forRoot({ url: process.env.QUORATE_URL, drainMs: 20_000 }),
     QuorateBullModule.forRoot({ defaultJobOptions: { removeOnComplete: 100, removeOnFail: 1000 } }),
     MailModule,
   ],

@@ -10,11 +10,20 @@ import {
   QueueEventsListener,
   WorkerHost,
 } from '@nestjs/bullmq';
-import { Controller, Get, Inject, Injectable, type INestApplicationContext } from '@nestjs/common';
+import {
+  Controller,
+  type DynamicModule,
+  Get,
+  Inject,
+  Injectable,
+  type INestApplicationContext,
+  type Provider,
+} from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { freePorts, temporaryFolder, until } from '@quorate/test-kit';
 import { type FlowProducer, type Job, Queue, QueueEvents, Worker } from 'bullmq';
-import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Host } from '../hosts/host.js';
 import { Client, RaftModule, RaftService } from '../index.js';
 import { start, twoPlaces } from '../test/application.js';
 import { QuorateBullModule } from './index.js';
@@ -74,6 +83,52 @@ it('gives a named configuration only to the queues that name it', async () => {
   expect(await own.getWaiting()).toMatchObject([{ name: 'bob' }]);
   expect(await app.get(Client).count('other/bullmq/')).toBeGreaterThan(0);
   await own.close();
+});
+
+describe('a leftover connection beside a configKey', () => {
+  const mail = { name: 'mail', configKey: 'other' };
+  const startWith = (keyPrefix: string, queue: DynamicModule, providers: Provider[] = []) => {
+    const imports = [
+      RaftModule.forTest(),
+      QuorateBullModule.forRoot({ keyPrefix: 'shop/' }),
+      QuorateBullModule.forRoot('other', { keyPrefix }),
+      queue,
+    ];
+    // An application that fails to be created cannot be closed, and its connections would serve the queues of later tests.
+    const useFactory = (host: Host) =>
+      onTestFinished(async () => {
+        await Promise.all([...host.clientUsers].map((user) => user.close()));
+        await host.close(0);
+      });
+    const cleanup = { provide: 'cleanup', inject: [Host], useFactory };
+    return start({ imports, providers: [cleanup, ...providers] });
+  };
+  @Processor('mail', { connection } as object)
+  class Connected extends Mailer {}
+
+  it.each([
+    ['registerQueue', BullModule.registerQueue({ ...mail, connection }), []],
+    [
+      'registerQueueAsync',
+      BullModule.registerQueueAsync({
+        ...mail,
+        useFactory: () => ({ connection, sharedConnection: true }),
+      }),
+      [],
+    ],
+    ['registerFlowProducer', BullModule.registerFlowProducer({ ...mail, connection }), []],
+    ['@Processor', BullModule.registerQueue(mail), [Connected]],
+  ])('in %s fails the startup, and says where the stored jobs are', async (_, queue, providers) => {
+    await expect(startWith('other/', queue, providers)).rejects.toThrow(
+      /configuration 'other'.* are under 'shop\/bullmq\/'\. Remove connection/,
+    );
+  });
+
+  it('is ignored if both configurations have the same prefix', async () => {
+    const queue = BullModule.registerQueue({ ...mail, connection });
+    const { app } = await startWith('shop/', queue, providers);
+    expect(await resultOf(app, await mailOf(app).add('ann', {}))).toBe('sent to ann');
+  });
 });
 
 it('passes removeJobsWhenFull to the workers', async () => {

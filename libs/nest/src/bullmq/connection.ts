@@ -6,8 +6,10 @@ import { Workers } from './workers.js';
 
 type FactoryArguments = Parameters<bullmq.BackendFactory>;
 
-/** The open connections of this process. The first one serves queues whose `connection` option is not one of them. */
+/** The open connections of this process. The first one serves queues that belong to no configuration. */
 let open: readonly Connection[] = [];
+
+const configured = Symbol('configured connection');
 
 /**
  * Replaces BullMQ's default backend: from now on, each new queue of this process uses a `Connection` or throws, unless its
@@ -20,20 +22,36 @@ export function replaceRedis(): void {
   // BullMQ calls the factory as a method of the new object. Nothing else reveals the workers that are not providers.
   bullmq.setDefaultBackendFactory(function (this: unknown, ...args: FactoryArguments) {
     const [name, options] = args;
-    const connection = options.connection instanceof Connection ? options.connection : open[0];
-    if (connection === undefined) {
-      throw new Error(
-        `The queue '${name}' was created while no QuorateBullModule was running. Replace each BullModule.forRoot with QuorateBullModule.forRoot, and do not call BullMQ's constructors before onModuleInit.`,
-      );
-    }
-    // Nest passes this option of a queue on to its workers and listeners.
-    Object.assign(options, { connection });
+    const connection = connectionOf(name, options);
+    Object.assign(options, connection.options);
     return connection.backendFor(this, args);
   });
 }
 
+function connectionOf(name: string, options: FactoryArguments[1]): Connection {
+  if (options.connection instanceof Connection) return options.connection;
+  const [first] = open;
+  if (first === undefined) {
+    throw new Error(
+      `The queue '${name}' was created while no QuorateBullModule was running. Replace each BullModule.forRoot with QuorateBullModule.forRoot, and do not call BullMQ's constructors before onModuleInit.`,
+    );
+  }
+  const { [configured]: ofQueue, sharedConnection } = options as Partial<Connection['options']>;
+  const own = [ofQueue, sharedConnection].find((one) => one instanceof Connection) ?? first;
+  // A queue with these options may have jobs under the first connection's prefix, which no worker would find any more.
+  if (own.configKey !== undefined && own.keyPrefix !== first.keyPrefix) {
+    throw new Error(
+      `The queue '${name}' names the configuration '${own.configKey}', whose keys are under '${own.keyPrefix}bullmq/', but the queue or its processor or listener also has the option connection. ` +
+        `The jobs that it has stored with both options are under '${first.keyPrefix}bullmq/'. Remove connection. To go on using those jobs, also remove configKey.`,
+    );
+  }
+  return own;
+}
+
 /** BullMQ's option `connection`. It binds a queue to its application, because a process has only one default backend. */
 export class Connection implements ClientUser {
+  readonly configKey: string | undefined;
+  readonly keyPrefix: string;
   readonly #createBackend: bullmq.BackendFactory;
   readonly #workers: Workers;
   readonly #listeners = new Set<Pick<bullmq.QueueEvents, 'close'>>();
@@ -41,18 +59,28 @@ export class Connection implements ClientUser {
   constructor(
     host: Host,
     {
-      keyPrefix,
-      isNamed,
+      keyPrefix = '',
+      configKey,
       ...settings
-    }: BackendOptions & { keyPrefix: string | undefined; isNamed: boolean },
+    }: BackendOptions & { keyPrefix: string | undefined; configKey: string | undefined },
   ) {
     const { db, clientUsers } = host;
+    this.configKey = configKey;
+    this.keyPrefix = keyPrefix;
     this.#createBackend = createBackend(keyPrefix ? db.withPrefix(keyPrefix) : db, settings);
     this.#workers = new Workers(host);
     // A Redis client that gets this object reads `host`. The getter throws, so that the client does not connect to localhost.
     Object.defineProperty(this, 'host', { enumerable: true, get: refuseRedis });
     clientUsers.add(this);
-    open = isNamed ? [...open, this] : [this, ...open];
+    open = configKey === undefined ? [this, ...open] : [...open, this];
+  }
+
+  /**
+   * The options that bind a queue to this connection. The application's own `connection` replaces the first of them. The symbol then
+   * remains in a queue's options, and Nest passes `sharedConnection`, which BullMQ ignores, on to the queue's workers and listeners.
+   */
+  get options(): Record<'connection' | 'sharedConnection' | typeof configured, Connection> {
+    return { connection: this, sharedConnection: this, [configured]: this };
   }
 
   backendFor(owner: unknown, args: FactoryArguments): bullmq.IQueueBackend {

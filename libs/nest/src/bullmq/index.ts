@@ -59,9 +59,8 @@ function moduleOf(configKey: string | undefined, options: QuorateBullAsyncOption
         );
       }
       const { keyPrefix, removeJobsWhenFull, ...shared } = given;
-      const isNamed = configKey !== undefined;
-      const connection = new Connection(host, { keyPrefix, isNamed, removeJobsWhenFull });
-      return { ...shared, connection };
+      const connection = new Connection(host, { keyPrefix, configKey, removeJobsWhenFull });
+      return { ...shared, ...connection.options };
     },
   };
   return {

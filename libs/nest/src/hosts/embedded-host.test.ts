@@ -8,7 +8,7 @@ import {
   Module,
   Param,
 } from '@nestjs/common';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { Client, RaftModule, RaftService, Replicated } from '../index.js';
 import { Counter, members, start } from '../test/application.js';
 
@@ -102,19 +102,6 @@ test('errors of Client and of named states get a status, and show no key', async
   expect(bodies.join()).not.toContain('secret');
 });
 
-test('a state whose constructor has a parameter works, with a warning', async () => {
-  class Labelled extends counter('labelled') {
-    constructor(readonly label?: string) {
-      super();
-    }
-  }
-  const logger = { log: vi.fn(), warn: vi.fn(), error: vi.fn() };
-  const imports = [RaftModule.forTest(), RaftModule.forFeature([Labelled])];
-  const { app } = await start({ imports }, logger);
-  expect(await app.get(Labelled).next()).toBe(1);
-  expect(logger.warn).toHaveBeenCalledWith(expect.stringContaining('has parameters'), 'Raft');
-});
-
 test.each([
   ['needs a name', inMemory, [Counter]],
   ['Two states are named stock', inMemory, [Stock, counter('stock')]],
@@ -138,22 +125,19 @@ test('without a store, Client says which option is missing', async () => {
 const remote = { url: 'http://n1', fetch: () => Promise.reject(new Error('unused')) };
 
 test.each([inMemory, remote])(
-  'strict makes the injected client reject an unknown option with %j',
+  'the injected client rejects an unknown option with %j',
   async (options) => {
-    const { app } = await start({ imports: [RaftModule.forRoot({ ...options, strict: true })] });
-    await expect(app.get(Client).set('a', '', { NX: true } as never)).rejects.toThrow('ifAbsent');
+    const { app } = await start({ imports: [RaftModule.forRoot(options)] });
+    await expect(app.get(Client).set('a', '', { NX: true } as never)).rejects.toThrow('NX');
   },
 );
 
-test('strict rejects a state whose constructor has parameters', async () => {
+test('a state whose constructor has parameters fails the startup', async () => {
   class Needy extends counter('needy') {
     constructor(readonly service: unknown) {
       super();
     }
   }
-  const imports = [
-    RaftModule.forRoot({ ...inMemory, strict: true }),
-    RaftModule.forFeature([Needy]),
-  ];
+  const imports = [RaftModule.forRoot(inMemory), RaftModule.forFeature([Needy])];
   await expect(start({ imports })).rejects.toThrow('constructor of Needy has parameters');
 });

@@ -1,4 +1,3 @@
-import { Logger } from '@nestjs/common';
 import type { Client } from '@quorate/client';
 import { embed, type Embedded } from '@quorate/embed';
 import type { Period, RaftNode } from '@quorate/raft';
@@ -19,7 +18,7 @@ export class EmbeddedHost extends Host {
     classes: readonly StateClass[],
   ) {
     super(options);
-    for (const one of new Set(classes)) this.#states.set(one, instanceOf(one, options.strict));
+    for (const one of new Set(classes)) this.#states.set(one, instanceOf(one));
   }
 
   get db(): Client {
@@ -79,11 +78,11 @@ export class EmbeddedHost extends Host {
   }
 }
 
-function instanceOf(State: StateClass, strict = false): State {
+function instanceOf(State: StateClass): State {
   if (State.length > 0) {
-    const message = `The constructor of ${State.name} has parameters, but gets no arguments, because a state exists before all providers. Inject providers into a service that also injects ${State.name}.`;
-    if (strict) throw new TypeError(message);
-    new Logger('Raft').warn(message);
+    throw new TypeError(
+      `The constructor of ${State.name} has parameters, but gets no arguments, because a state exists before all providers. Remove the parameters, and inject providers into a service that also injects ${State.name}.`,
+    );
   }
   const state = new State();
   mapFailures(state, rethrowWithStatus);

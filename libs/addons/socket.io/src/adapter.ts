@@ -114,7 +114,7 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
   }
 
   override serverCount(): Promise<number> {
-    return this.#relay.requests.serverCount(this.nsp.name);
+    return this.#relay.requests.serverCount();
   }
 
   override async fetchSockets(opts: BroadcastOptions): Promise<unknown[]> {
@@ -123,7 +123,7 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     const send = (requestId: string) =>
       this.publish({ type: MessageType.FETCH_SOCKETS, data: { requestId, opts: listsOf(opts) } });
     const timeoutMs = opts.flags?.timeout === 0 ? undefined : opts.flags?.timeout;
-    const { error, values } = await this.#relay.requests.ask(this.nsp.name, send, timeoutMs);
+    const { error, values } = await this.#relay.requests.ask(send, timeoutMs);
     if (error) throw error;
     return [...(await local), ...values];
   }
@@ -137,7 +137,7 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     }
     const send = (requestId: string) =>
       this.publish({ type, data: { requestId, packet: args.slice(0, -1) } });
-    const { error, values } = await this.#relay.requests.ask(this.nsp.name, send);
+    const { error, values } = await this.#relay.requests.ask(send);
     try {
       (acknowledge as (...results: unknown[]) => void)(error, values);
     } catch (thrown) {

@@ -1,5 +1,4 @@
 import { MessageType } from 'socket.io-adapter';
-import { placeOfOlderOffset } from './legacy/offsets.js';
 import type { Arrival } from './inbox.js';
 import { type KeptMessage, MessageLog } from './message-log.js';
 import {
@@ -98,10 +97,7 @@ export class History {
     const offset = session.silences?.find(({ from }) => from === given)?.to ?? given;
     const [readId = '', sentId = '', place, index] = offset.split(' ');
     const [sender = '', sentNumber] = sentId.split(':');
-    const start =
-      place === undefined
-        ? placeOfOlderOffset(this.#read, readId, sender)
-        : this.#verifiedPlace(Number(place), readId, Number(index));
+    const start = this.#verifiedPlace(Number(place), readId, Number(index));
     // A browser keeps the offset of its previous session until it gets an event.
     if (start === null || start < (session.since ?? 0)) return null;
     if (this.#sent.floor > this.#returnedNumber) return null;

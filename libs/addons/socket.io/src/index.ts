@@ -60,7 +60,7 @@ export function createAdapter(
         'keepMs is below maxDisconnectionDuration, so a new server cannot recover all sockets. Leave keepMs out.',
       );
     }
-    const settings = { name, keepMs, maxAwayMs, leaseMs, heartbeatInterval, heartbeatTimeout };
+    const settings = { name, keepMs, maxAwayMs, leaseMs };
     return new Relay(db, settings, reporter(onError));
   }
 

@@ -40,7 +40,7 @@ export interface SavedSession extends Omit<Session, 'missedPackets'> {
 export interface LossNotice {
   readonly type: 'omitted';
   readonly nsp: string;
-  /** The sockets that need the message. `all` includes other namespaces. Servers of release 0.3 leave this out. */
+  /** The sockets that need the message. `all` includes other namespaces. A stored notice without it counts as `all` in a recovery. */
   readonly audience?: Audience | 'all' | 'none';
 }
 
@@ -63,10 +63,10 @@ export interface Envelope {
   readonly from: string;
   /** Rises by one with each message of the sender, so that readers can find gaps. */
   readonly number: number;
-  /** The time of sending, by the sender's `Date.now`. Servers of release 0.3 leave this out. */
+  /** The time of sending, by the sender's `Date.now`. The first format of the envelope lacks it. */
   readonly time?: number;
   readonly message: Message;
-  /** Set on a notice of loss whose sender has skipped one number. Servers of release 0.3 close their connections only after such a gap. */
+  /** The sender has skipped the number before this one, which is no gap. The previous release sends this with a notice of loss. */
   readonly skips?: true;
   readonly part?: Part;
 }

@@ -1,7 +1,6 @@
 import { QuorateError } from '@quorate/client';
 import { asQuorateError, backoffMs, kindOf, pause, Waiters } from '@quorate/client/internals';
 import type { Topic } from '@quorate/topic';
-import { isHeartbeat } from './legacy/heartbeats.js';
 import {
   allSockets,
   encode,
@@ -48,8 +47,8 @@ export class Outbox {
   #storedNumber = 0;
   /** The number of the last message whose loss would affect sockets at other servers. */
   #lastEventNumber = 0;
-  /** The number of the last message that is not a heartbeat. */
-  #lastNonHeartbeatNumber = 0;
+  /** The number of the last message that is not a probe. */
+  #lastContentNumber = 0;
   /** The number of this server's last message that it has read back from the topic. */
   #readNumber = 0;
   #state: 'held' | 'idle' | 'storing' = 'held';
@@ -66,9 +65,9 @@ export class Outbox {
     private readonly ended: AbortSignal,
   ) {}
 
-  /** Whether no message waits, apart from heartbeats for servers of release 0.3. */
+  /** Whether no message waits, apart from a probe. */
   get isIdle(): boolean {
-    return this.#storedNumber >= this.#lastNonHeartbeatNumber;
+    return this.#storedNumber >= this.#lastContentNumber;
   }
 
   get hasWaitingEvents(): boolean {
@@ -83,7 +82,7 @@ export class Outbox {
   /** @throws TypeError if the message has no JSON */
   send(message: Message): SentMessage {
     const sent = this.#enqueue(message);
-    if (!isHeartbeat(message)) this.#lastNonHeartbeatNumber = this.lastNumber;
+    if (message.type !== 'probe') this.#lastContentNumber = this.lastNumber;
     return sent;
   }
 
@@ -163,7 +162,7 @@ export class Outbox {
       this.#bytes -= bytesOf(this.#waiting.splice(-1));
     }
     const notice: LossNotice = isFull ? { ...given, audience: 'all' } : given;
-    const envelope: Envelope = { ...this.#envelope(++this.lastNumber + 1, notice), skips: true };
+    const envelope = this.#envelope(this.lastNumber + 1, notice);
     const text = encode(envelope);
     this.#add(text, notice);
     return { envelope, text };
@@ -228,8 +227,6 @@ export class Outbox {
 
   /** Returns the notices that take the place of these messages. */
   #replaceByNotices(messages: readonly WaitingMessage[]): WaitingMessage[] {
-    // This notice skips a number. Servers of release 0.3 close their connections only after such a gap.
-    this.#sendNotice({ type: 'omitted', nsp: '', audience: 'none' });
     return messages.map((one) => ({
       ...one,
       text: encode(this.#envelope(one.number, one.notice)),

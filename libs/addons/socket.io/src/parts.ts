@@ -1,4 +1,4 @@
-// The adapter splits large messages itself, because servers of release 0.4 cannot read the large messages of a topic.
+// A large message is compressed, and sent as several messages of the topic. Each of them carries a notice of loss.
 
 import { deflateSync, inflateSync } from 'node:zlib';
 import { QuorateError } from '@quorate/client';

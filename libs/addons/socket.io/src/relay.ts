@@ -4,8 +4,6 @@ import { type AdapterTopic, adapterTopic } from '@quorate/topic/internals';
 import { type ClusterMessage, type ClusterResponse, MessageType } from 'socket.io-adapter';
 import { AnswerReader } from './answers/reader.js';
 import { AnswerSender } from './answers/sender.js';
-import { OlderServers } from './legacy/heartbeats.js';
-import { newServerId, readsAnswersFromTopic } from './legacy/server-ids.js';
 import { History } from './history.js';
 import { type Arrival, Inbox, type Reader } from './inbox.js';
 import {
@@ -13,6 +11,7 @@ import {
   type Audience,
   type Envelope,
   type Message,
+  randomId,
   type SavedSession,
 } from './messages.js';
 import { Outbox } from './outbox.js';
@@ -35,8 +34,6 @@ export interface Settings {
   /** The option `maxDisconnectionDuration` of socket.io; undefined without connection state recovery. */
   readonly maxAwayMs: number | undefined;
   readonly leaseMs: number;
-  readonly heartbeatInterval: number;
-  readonly heartbeatTimeout: number;
 }
 
 /** What the relay needs from the adapter of one namespace. */
@@ -50,12 +47,11 @@ export interface Receiver {
 
 /** Connects all namespaces of one server to the other servers, with one subscription and one lease. */
 export class Relay implements Reader {
-  readonly id = newServerId();
+  /** The suffix tells the previous release to send its answers directly, and not through the topic. */
+  readonly id = `${randomId()}.2`;
   /** The recent messages for connection state recovery; null if recovery is off. */
   readonly history: History | null;
-  readonly requests = new Requests((nsp) =>
-    this.#isAlone ? [] : (this.#presence.others?.concat(this.#olderServers.idsIn(nsp)) ?? null),
-  );
+  readonly requests = new Requests(() => (this.#isAlone ? [] : this.#presence.others));
   readonly #receivers = new Map<string, Receiver>();
   /** The callbacks of returning sockets, by the number of their `resume` message. Each waits until that message is read from the topic. */
   readonly #resuming = new Map<number, (session: SavedSession | null) => void>();
@@ -66,7 +62,6 @@ export class Relay implements Reader {
   readonly #outbox: Outbox;
   readonly #answers: AnswerSender;
   readonly #presence: Presence;
-  readonly #olderServers: OlderServers;
   /** Resolves when this server has left the list of servers. */
   #presenceEnded: Promise<void> = Promise.resolve();
   /** Whether a full store or prefix has ever refused a write of this server. */
@@ -101,26 +96,20 @@ export class Relay implements Reader {
       },
       onWriteFailed,
     );
-    this.#olderServers = new OlderServers({
-      ...settings,
-      namespaces: this.#receivers,
-      send: (type, nsp) => this.send({ type, nsp, uid: id }),
-      onChange,
-    });
+    // This first message shows whether the store has space. Reading it back gives the history a place that sockets can recover from.
+    this.send({ type: 'probe', nsp: '' });
     void this.#run(inbox, messages);
   }
 
   add(nsp: string, receiver: Receiver): void {
     this.#receivers.get(nsp)?.onLost(allSockets);
     this.#receivers.set(nsp, receiver);
-    this.#olderServers.onAdded(nsp);
   }
 
   /** Removes a namespace. For the last namespace, it also stores the waiting messages, and ends the subscription and the lease. */
   async remove(nsp: string, receiver: Receiver): Promise<void> {
     if (this.#receivers.get(nsp) !== receiver) return;
     this.#receivers.delete(nsp);
-    this.#olderServers.onRemoved(nsp);
     if (this.#receivers.size > 0) return;
     const wasIdle = this.#outbox.isIdle;
     const [isFlushed] = await Promise.all([
@@ -156,7 +145,6 @@ export class Relay implements Reader {
 
   /** Sends an answer to the server that has asked. Never throws. */
   answer(askerId: string, message: Message): void {
-    if (readsAnswersFromTopic(askerId)) return void this.send(message);
     try {
       this.#answers.send(askerId, message);
     } catch (error) {
@@ -208,7 +196,6 @@ export class Relay implements Reader {
     // Only the sender's clock shows whether an earlier event was sent after this server had started.
     const isEvent = message.type === MessageType.BROADCAST || message.type === 'omitted';
     if (isPast && !(isEvent && time >= this.#startTime)) return;
-    this.#olderServers.onRead(envelope);
     this.#dispatch(envelope, before);
   }
 
@@ -247,7 +234,6 @@ export class Relay implements Reader {
     // If the subscription never began, the outbox still holds its messages. They get one attempt, and a failure is reported.
     this.#outbox.open();
     clearInterval(timer);
-    this.#olderServers.close();
     for (const end of this.#resuming.values()) end(null);
   }
 

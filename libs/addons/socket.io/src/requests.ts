@@ -20,29 +20,25 @@ export class Requests {
   readonly #open = new Map<string, OpenRequest>();
   readonly #serverListWaiters = new Waiters();
 
-  /** @param othersIn returns the ids of the servers that answer for a namespace; null while they are not known */
-  constructor(private readonly othersIn: (nsp: string) => readonly string[] | null) {}
+  /** @param others returns the ids of the other servers; null while they are not known */
+  constructor(private readonly others: () => readonly string[] | null) {}
 
   /** Never rejects, because socket.io would not catch it. */
-  async serverCount(nsp: string): Promise<number> {
-    await this.#serverListWaiters.until(() => this.othersIn(nsp) !== null, defaultTimeoutMs);
-    return 1 + (this.othersIn(nsp)?.length ?? 0);
+  async serverCount(): Promise<number> {
+    await this.#serverListWaiters.until(() => this.others() !== null, defaultTimeoutMs);
+    return 1 + (this.others()?.length ?? 0);
   }
 
-  ask(
-    nsp: string,
-    send: (requestId: string) => void,
-    timeoutMs = defaultTimeoutMs,
-  ): Promise<Answers> {
-    return withDeadline(timeoutMs, (deadline) => this.#ask(nsp, send, deadline));
+  ask(send: (requestId: string) => void, timeoutMs = defaultTimeoutMs): Promise<Answers> {
+    return withDeadline(timeoutMs, (deadline) => this.#ask(send, deadline));
   }
 
-  async #ask(nsp: string, send: (requestId: string) => void, deadline: Deadline): Promise<Answers> {
+  async #ask(send: (requestId: string) => void, deadline: Deadline): Promise<Answers> {
     // A server that starts after the request was sent never answers it. So the list of servers must be known before sending.
-    if (this.othersIn(nsp) === null) {
-      await this.#serverListWaiters.until(() => this.othersIn(nsp) !== null, deadline.leftMs);
+    if (this.others() === null) {
+      await this.#serverListWaiters.until(() => this.others() !== null, deadline.leftMs);
     }
-    const asked = this.othersIn(nsp);
+    const asked = this.others();
     if (asked === null) {
       const problem = 'timeout reached: the cluster has not named the other servers yet';
       return { error: new QuorateError('timeout', problem, { retryable: true }), values: [] };
@@ -51,7 +47,7 @@ export class Requests {
     const requestId = randomId();
     const open: OpenRequest = { answers: new Map(), waiters: new Waiters() };
     const missing = () => {
-      const present = this.othersIn(nsp);
+      const present = this.others();
       return asked.filter((id) => !open.answers.has(id) && present?.includes(id)).length;
     };
     this.#open.set(requestId, open);

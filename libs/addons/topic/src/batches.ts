@@ -2,11 +2,10 @@
 // - `[MESSAGE, ...]` holds messages in JSON.
 // - `{"bytes":[BASE64, ...]}` holds messages that are bytes.
 // - `{"kind":KIND,"parts":COUNT}` stands for one large message, whose content is in keys of its own.
-// Subscribers before release 0.5 read only the first form. For the other forms they report `missed`.
 
 import type { Entry } from '@quorate/client';
 import { checkContent, decodeValue, jsonOf, maxValueBytes } from '@quorate/client/internals';
-import { bufferFromJson, isBatchOfBuffers, isBuffer } from './legacy/buffers.js';
+import { bufferFromJson, isBatchOfBuffers, isBuffer } from './buffers.js';
 import { type Kind, LargeMessage, maxMessageBytes, partBytes } from './parts.js';
 
 /** The largest size of a message, as JSON, that fits into the value of a batch. A larger message is stored in parts. */

@@ -29,7 +29,7 @@ export function isTopicKey(key: string): boolean {
   return /topics\/[^/]+\/v1\/(?:count$|(?:messages|parts|publishers|servers|answers)\/)/.test(key);
 }
 
-/** Reads the number of messages from a batch's name. Returns undefined for a batch of release 0.3, whose name lacks it. */
+/** Reads the number of messages from a batch's name. Returns undefined for a name of the form PUBLISHER-NUMBER. */
 export function messageCountIn(key: string): number | undefined {
   const count = /\/\d+-\d+-(\d+)$/.exec(key)?.[1];
   return count === undefined ? undefined : Number(count);

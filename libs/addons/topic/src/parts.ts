@@ -3,7 +3,7 @@
 
 import type { Client } from '@quorate/client';
 import { partsPrefixOf, type TopicKeys } from './keys.js';
-import { asBuffer } from './legacy/buffers.js';
+import { asBuffer } from './buffers.js';
 
 export const maxMessageBytes = 32 * 1024 * 1024;
 /** A request with one part in base64 stays below 1 MB, which is the default limit of many proxies. */

@@ -11,7 +11,7 @@ import {
 } from '@quorate/client/internals';
 import { type EncodedMessage, listOf } from './batches.js';
 import { costOf, partsPrefixOf, type TopicKeys } from './keys.js';
-import { buffersFolder } from './legacy/buffers.js';
+import { buffersFolder } from './buffers.js';
 import { maxMessageBytes, type Part, partsOf } from './parts.js';
 import type { Trimmer } from './trimmer.js';
 

@@ -145,7 +145,7 @@ describe('a subscriber', () => {
     expect(onDisconnect.mock.calls).toEqual([[outage]]);
   });
 
-  it('from the oldest gets all kept messages, also those of version 0.3, and has missed nothing', async () => {
+  it('from the oldest gets all kept messages, also those whose batch name has no count, and has missed nothing', async () => {
     const db = newClient();
     const news = topic(db, 'news');
     await topic(db, 'news', { keepMs: 1 }).publish('expired');

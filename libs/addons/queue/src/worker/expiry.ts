@@ -7,7 +7,6 @@ const maxOpenRemovals = 500;
 
 /**
  * Removes the jobs that failed more than `keepMs` ago, until the worker ends. It uses no TTL, which would need room in a full store.
- * A TTL would also stay on the data of a job that an earlier release retries.
  */
 export async function expireFailedJobs(context: WorkerContext, keepMs: number): Promise<void> {
   while (!context.ended.aborted) {

@@ -1,5 +1,4 @@
-// Releases before 0.5 store a Buffer as its JSON, `{ type: 'Buffer', data: [1, 2] }`, and give that object to subscribers.
-// A Buffer that fits a batch is still stored so, because subscribers of those releases must be able to read it.
+// A Buffer that fits a batch is stored as its JSON, `{ type: 'Buffer', data: [1, 2] }`.
 
 /** Batches of Buffers are stored in this subfolder, so that a subscriber can tell them from JSON that looks the same. */
 export const buffersFolder = 'buffers/';
@@ -19,8 +18,6 @@ export function isBatchOfBuffers(key: string): boolean {
   return key.endsWith(`/${buffersFolder}`, key.lastIndexOf('/') + 1);
 }
 
-/** The result also has the fields `type` and `data`, because programs written for earlier releases may read them. */
 export function bufferFromJson({ data }: { data: number[] }): Uint8Array {
-  const fields = { type: { value: 'Buffer' }, data: { value: data } };
-  return Object.defineProperties(asBuffer(Uint8Array.from(data)), fields);
+  return asBuffer(Uint8Array.from(data));
 }

@@ -108,7 +108,7 @@ export abstract class ClusterCalls {
     return this.#download(request, options, (response, node) => ({
       index: node.numberIn(response, 'quorate-index'),
       term: node.numberIn(response, 'quorate-term'),
-      // A proxy may drop `content-length`, but older nodes send only that.
+      // A proxy may drop `content-length`, but the node in this process sends only that.
       bytes: node.numberIn(
         response,
         response.headers.has('quorate-bytes') ? 'quorate-bytes' : 'content-length',
@@ -126,7 +126,7 @@ export abstract class ClusterCalls {
       'The second argument must be the schema of the response, such as a zod schema.',
     );
     // With `fetch`, because the method, the headers and the body can be all that it accepts.
-    return this.call(request, this.terms(options), async (node, signal) =>
+    return this.#call(request, this.terms(options), async (node, signal) =>
       node.read(await node.send(request, signal), schema),
     );
   }
@@ -143,7 +143,7 @@ export abstract class ClusterCalls {
   }
 
   protected json<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions): Promise<T> {
-    return this.call(request, this.terms(options), (node, signal) =>
+    return this.#call(request, this.terms(options), (node, signal) =>
       node.json(request, schema, signal),
     );
   }
@@ -156,7 +156,7 @@ export abstract class ClusterCalls {
     // A healthy node is silent while it takes a snapshot, and a second request would wait for another snapshot.
     const terms = { ...this.terms(options), waitMs: maxTimeoutMs };
     const outcome = effectOf(request) === 'read' ? 'not-applied' : 'unknown';
-    return this.call(request, terms, async (node, signal) => {
+    return this.#call(request, terms, async (node, signal) => {
       const response = await node.send(request, signal);
       const head = headOf(response, node);
       return {
@@ -166,7 +166,7 @@ export abstract class ClusterCalls {
     });
   }
 
-  protected call<T>(
+  #call<T>(
     request: HttpRequest,
     terms: CallTerms,
     send: (node: KnownNode, signal: AbortSignal) => Promise<T>,

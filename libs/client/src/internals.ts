@@ -21,7 +21,7 @@ export { checkNames, isObject, tagOf } from './arguments/check-options.js';
 export { warnOnce } from './arguments/warn-once.js';
 export { connectDirect } from './direct/connect-direct.js';
 export type { OwnNode } from './direct/direct-node.js';
-export { ownReplicaOf, setOwnReplica } from './direct/own-replica.js';
+export { nodesOf, ownReplicaOf, setOwnReplica } from './direct/own-replica.js';
 export {
   asQuorateError,
   closedError,

@@ -10,7 +10,8 @@ it('writes and warnings work in the Edge Runtime, where the functions of Node.js
   vi.stubGlobal('EdgeRuntime', 'edge-runtime').stubGlobal('setImmediate', refuse);
   onTestFinished(() => void vi.unstubAllGlobals().restoreAllMocks());
   for (const db of [cluster.connect(), connectNode('http://n1', { fetch: cluster.fetch })]) {
-    expect(await after(100, db.set('a', '1', { edge: 1 } as never))).toMatchObject({ index: 1 });
+    expect(await after(100, db.set('a', '1'))).toMatchObject({ index: 1 });
+    await after(100, db.setLimit('edge/*', '1MiB'));
   }
   expect(warn).toHaveBeenCalledOnce();
 });

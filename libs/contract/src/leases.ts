@@ -49,7 +49,7 @@ export const RenewalList = z.object({
     }),
   ),
   /** As in the status. While it and the term stay the same, a client need not look for new members. */
-  configurationIndex: z.int().optional(),
+  configurationIndex: z.int(),
 });
 export type RenewalList = z.infer<typeof RenewalList>;
 

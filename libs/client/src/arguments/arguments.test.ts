@@ -76,7 +76,7 @@ it('each method of the client has a list of its options', () => {
   );
   const others = methods.filter((name) => !Object.hasOwn(knownOptions, name));
   expect(new Set(others)).toEqual(
-    new Set(['constructor', 'withPrefix', 'keepOpen', 'prefix', 'close', 'json', 'call', 'terms']),
+    new Set(['constructor', 'withPrefix', 'keepOpen', 'prefix', 'close', 'json', 'terms']),
   );
 });
 
@@ -162,6 +162,7 @@ it('the index null is the condition that the key does not exist', async () => {
 it.each<[CallName, object]>([
   ['set', { ttl: undefined, ifIndex: undefined, ifAbsent: true }],
   ['set', { token: fence.token, fence }],
+  ['set', new AbortController()],
   ['connect', { strict: true }],
 ])('%s accepts %j, because nothing is ignored', async (name, options) => {
   expect(await setUp().call(name, options)).not.toBeInstanceOf(Error);

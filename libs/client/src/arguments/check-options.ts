@@ -26,7 +26,9 @@ function problemWith(
   if (type === undefined) {
     // The argument of a lock's callback is valid as options, and repeats the token of its fence.
     const isInFence = name === 'token' && value === (options.fence as Fence | undefined)?.token;
-    if (value === undefined || isInFence) return null;
+    // So is an AbortController, which inherits the enumerable method `abort`.
+    const isMethod = typeof value === 'function' && !Object.hasOwn(options, name);
+    if (value === undefined || isInFence || isMethod) return null;
     return `${call} has no option ${name}. Its options are ${namesOf(call)}.`;
   }
   if (value === undefined) {

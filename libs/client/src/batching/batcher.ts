@@ -20,7 +20,6 @@ import {
   type KeySender,
 } from '../keys/key-call.js';
 import { sendSingly } from '../keys/single-requests.js';
-import { batchFailed } from '../legacy/older-node.js';
 import type { Effect } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Router } from '../routing/router.js';
@@ -149,16 +148,13 @@ class Batch {
     private readonly query: Query,
   ) {}
 
-  async attempt(node: KnownNode, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
+  attempt(node: KnownNode, signal: AbortSignal, calls: readonly KeyCall[]): Promise<void> {
     // Over HTTP, a request without a body is cheaper for both sides.
     const isLoneRead = calls.length === 1 && calls[0]?.operation.type === 'get';
     const isCheaperAlone = isLoneRead && node.isRemote && !node.hasChannel;
-    if (isCheaperAlone || !node.hasBatch) return sendSingly(node, signal, calls);
-    try {
-      await this.#sendInParts(node, signal, calls);
-    } catch (error) {
-      batchFailed(node, error as QuorateError, calls);
-    }
+    return isCheaperAlone
+      ? sendSingly(node, signal, calls)
+      : this.#sendInParts(node, signal, calls);
   }
 
   /** Call this when all calls have ended. */
@@ -166,10 +162,7 @@ class Batch {
     for (const session of this.#sessions.values()) this.pool.release(session);
   }
 
-  /**
-   * Sends the calls together or, if their size is refused, in halves that keep their sessions. An older node refuses a
-   * body above 64 KiB before it looks for the route.
-   */
+  /** Sends the calls together or, if a proxy rejects their size, in halves that keep their sessions. */
   async #sendInParts(
     node: KnownNode,
     signal: AbortSignal,

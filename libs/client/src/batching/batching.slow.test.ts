@@ -319,62 +319,22 @@ describe('sessions', () => {
   });
 });
 
-describe('a node without /batch', () => {
-  const noRoute = () => refusal(404, 'not-found');
+describe('a write whose batch is too large for a proxy', () => {
+  const tooLarge = () => new Response('<html>', { status: 413 });
 
-  it('gets single requests, and a write whose answer is lost is not repeated', async () => {
+  it('is sent singly, and not repeated if that response is lost', async () => {
     const cluster = new FakeCluster();
-    cluster.intercept = ({ route }) => (route.startsWith('POST') ? noRoute() : undefined);
-    const db = cluster.connect();
-    expect(await after(100, db.set('a', '1'))).toEqual(written);
-    cluster.answer('PUT /kv', lost);
-    expect(await after(100, db.set('b', '1'))).toMatchObject({ outcome: 'unknown' });
-    expect(cluster.to('PUT /kv')).toMatchObject([{ query: '?key=a' }, { query: '?key=b' }]);
+    cluster.intercept = ({ route }) => ({ 'POST /batch': tooLarge(), 'PUT /kv': lost })[route];
+    expect(await after(100, cluster.connect().set('a', '1'))).toMatchObject({ outcome: 'unknown' });
+    expect(cluster.to('PUT /kv')).toMatchObject([{ query: '?key=a' }]);
   });
 
-  it('has at most 64 requests in flight', async () => {
+  it('is never sent singly if an earlier attempt may have been applied', async () => {
     const cluster = new FakeCluster();
-    cluster.intercept = ({ route }) =>
-      ({ 'POST /sessions': noRoute(), 'PUT /kv': 'silence' as const })[route];
-    const db = cluster.connect();
-    await after(
-      100,
-      times(4500, () => db.set('a', '1')),
-    );
-    expect(cluster.to('PUT /kv')).toHaveLength(64);
-  });
-
-  it('is recognized when it refuses the size of a batch', async () => {
-    const cluster = new FakeCluster();
-    cluster.intercept = ({ route }) =>
-      ({
-        'POST /batch': refusal(413, 'payload-too-large'),
-        'GET /kv': refusal(404, 'key-not-found'),
-      })[route];
-    const db = cluster.connect();
-    expect(await after(100, Promise.all([db.get('a'), db.get('b')]))).toEqual([null, null]);
-  });
-
-  it('never gets a write that a newer node may have applied', async () => {
-    const cluster = new FakeCluster();
-    cluster.answer('POST /batch', lost, noRoute(), noRoute(), noRoute());
+    cluster.answer('POST /batch', lost, tooLarge(), tooLarge(), tooLarge());
     expect(await after(1000, cluster.connect().set('a', '1', { timeoutMs: 1000 }))).toMatchObject({
       outcome: 'unknown',
     });
     expect(cluster.to('PUT /kv')).toEqual([]);
   });
-});
-
-it('a node that does not know touch and keepTtl fails only these calls of a batch', async () => {
-  const cluster = new FakeCluster();
-  const db = cluster.connect();
-  cluster.intercept = ({ operations }) =>
-    /touch|keepTtl/.test(JSON.stringify(operations)) ? refusal(400, 'bad-request') : undefined;
-  const calls = [db.set('a', ''), db.set('b', '', { keepTtl: true }), db.touch('c', { ttlMs: 1 })];
-  const older = { reason: { code: 'older-member', outcome: 'not-applied' } };
-  expect(await after(1000, Promise.allSettled(calls))).toMatchObject([
-    { status: 'fulfilled' },
-    older,
-    older,
-  ]);
 });

@@ -65,13 +65,13 @@ export class SessionPool {
 
   async #openSpare(): Promise<void> {
     const node = this.nodes.best('leader');
-    if (node.mayServeOtherCluster) return;
+    if (node.isOfOtherCluster) return;
     try {
       const signal = AbortSignal.timeout(backgroundTimeoutMs);
       const spare = await open(node, { ttlMs: maxSessionTtlMs }, signal);
       this.#keep(spare, usableMs(spare), () => void this.#end(spare));
     } catch {
-      // An older node refuses the parameter. The next write then opens its session itself.
+      // The next write then opens its session itself.
     }
   }
 

@@ -42,7 +42,7 @@ describe('a lease', () => {
   it('aborts at 90 % of its TTL from the sending of a renewal, however late the answer was', async () => {
     const { cluster, lease } = await withLease();
     const items = [{ id: 1, ttlMs: 10_000, index: 1, term: 1, requests: [] }];
-    cluster.answer(renewal, later(6500, Response.json({ items })));
+    cluster.answer(renewal, later(6500, Response.json({ items, configurationIndex: 1 })));
     await pass(2500);
     cluster.intercept = () => 'silence';
     await pass(8999);
@@ -75,19 +75,15 @@ describe('a lease', () => {
     expect(lease.signal.aborted).toBe(true);
   });
 
-  it.each([false, true])(
-    'aborts alone at the first renewal after its end in the cluster (older nodes: %s)',
-    async (isOlder) => {
-      const { cluster, db, lease } = await withLease();
-      const other = (await after(0, db.lease())) as Lease;
-      cluster.locks.isOlder = isOlder;
-      cluster.locks.leases.delete(lease.id);
-      await pass(2500);
-      expect(lease.signal.aborted).toBe(true);
-      await pass(20_000);
-      expect(other.signal.aborted).toBe(false);
-    },
-  );
+  it('aborts alone at the first renewal after its end in the cluster', async () => {
+    const { cluster, db, lease } = await withLease();
+    const other = (await after(0, db.lease())) as Lease;
+    cluster.locks.leases.delete(lease.id);
+    await pass(2500);
+    expect(lease.signal.aborted).toBe(true);
+    await pass(20_000);
+    expect(other.signal.aborted).toBe(false);
+  });
 
   it('keeps Node.js running', async () => {
     await withLease();
@@ -112,12 +108,10 @@ describe('a lease', () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it("is refused at once during an upgrade, in a newer node's words", async () => {
+  it("is refused at once while its feature is disabled, in the node's words", async () => {
     const cluster = new FakeCluster();
     cluster.answer(
       'POST /leases',
-      refusal(404, 'not-found'),
-      refusal(503, 'older-member', { retryable: true, message: 'Upgrade n2.' }),
       refusal(503, 'older-member', { retryable: true, message: 'Upgrade n2.' }),
     );
     expect(await after(100, cluster.connect().lease())).toMatchObject({ message: 'Upgrade n2.' });

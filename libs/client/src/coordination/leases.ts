@@ -2,9 +2,7 @@ import { LeaseGranted, maxRenewals, maxTtlMs, minLeaseTtlMs, RenewalList } from 
 import { closedError, isWholeNumber, must, type QuorateError } from '../error.js';
 import { isTemporary } from '../failures/failure-kind.js';
 import { retry } from '../failures/retry.js';
-import { checkLocksByName, newOrOlder, renewEach } from '../legacy/older-node.js';
 import type { CallTerms } from '../routing/call.js';
-import type { KnownNode } from '../routing/known-node.js';
 import type { Scope } from '../scope/scope.js';
 import { onAbort } from '../time/on-abort.js';
 import { maxTimeoutMs } from '../time/pause.js';
@@ -94,11 +92,6 @@ function stopInTime(working: readonly LeasedRequest[]): Promise<boolean> {
   });
 }
 
-interface Renewed extends Omit<RenewalList, 'items'> {
-  /** An older node does not name the requests for locks. */
-  readonly items: (LeaseGranted & { readonly requests?: readonly number[] })[];
-}
-
 /** Renews the leases with one TTL together. The same request finds the locks that were taken from them. */
 class Renewals {
   readonly leases = new Set<RenewedLease>();
@@ -154,7 +147,7 @@ class Renewals {
     const terms = { timeoutMs: 2 * this.#intervalMs, signal: this.#ended.signal };
     const send = (each: CallTerms) => this.#send(leases, each);
     const sent = await retry(send, { ...terms, mayRepeat: isTemporary }).catch(() => null);
-    if (sent === null) return;
+    if (!sent?.answer) return;
     const { items, configurationIndex } = sent.answer;
     this.requests.router.compareVersion?.({ term: items[0]?.term ?? 0, configurationIndex });
     for (const { lease, held } of checks) {
@@ -164,13 +157,8 @@ class Renewals {
         continue;
       }
       lease.renewed(sent.sentAt);
-      if (renewal.requests !== undefined) {
-        const open = new Set(renewal.requests);
-        for (const lock of held) lock.checked(open.has(lock.number), renewal.index);
-      } else if (held.length > 0) {
-        // The next renewal is followed by another check.
-        checkLocksByName(this.requests, lease, held, terms).catch(() => undefined);
-      }
+      const open = new Set(renewal.requests);
+      for (const lock of held) lock.checked(open.has(lock.number), renewal.index);
     }
   }
 
@@ -181,8 +169,10 @@ class Renewals {
       async (node, signal) => {
         // A lease that the client has given up must expire.
         const ids = leases.filter((lease) => !lease.signal.aborted).map(({ id }) => id);
+        if (ids.length === 0) return null;
+        const request = { method: 'POST', path: '/leases/renew', json: { ids } } as const;
         try {
-          return await renewAt(node, ids, signal);
+          return await node.json(request, RenewalList, signal);
         } catch (error) {
           for (const lease of leases) lease.lastFailure = error as QuorateError;
           throw error;
@@ -196,15 +186,4 @@ class Renewals {
 function paceOf(leases: readonly RenewedLease[]): number {
   const spareMs = Math.min(...leases.map(({ trustedMs }) => trustedMs)) - urgentMs;
   return Math.min(Math.max(spareMs / 2, 0), maxPaceMs);
-}
-
-/** Resolves with the leases that have not ended. */
-async function renewAt(node: KnownNode, ids: number[], signal: AbortSignal): Promise<Renewed> {
-  if (ids.length === 0) return { items: [] };
-  const all = { method: 'POST', path: '/leases/renew', json: { ids } } as const;
-  return newOrOlder<Renewed>(
-    node,
-    () => node.json(all, RenewalList, signal),
-    async () => ({ items: await renewEach(node, ids, signal) }),
-  );
 }

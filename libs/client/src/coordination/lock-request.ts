@@ -6,7 +6,7 @@ import type { CallTerms } from '../routing/call.js';
 import { Deadline } from '../time/deadline.js';
 import { onAbort } from '../time/on-abort.js';
 import { lockHeld } from './local-queues.js';
-import { holderRequest, lockIn, sendNamed } from './lock-names.js';
+import { holderRequest, lockIn } from './lock-names.js';
 import { lostInCluster, type RenewedLease, type LeasedRequest } from './renewed-lease.js';
 import type { Requests } from './requests.js';
 
@@ -75,14 +75,14 @@ export class LockRequest implements LeasedRequest {
     return ending.value;
   }
 
-  checked(isHeld: boolean, index = 0): void {
+  checked(isHeld: boolean, index: number): void {
     // The release ends the grant as well.
     if (!this.isWorking) return;
     if (isHeld) this.#heldAt = Math.max(this.#heldAt, index);
     else this.#lose(grantEnded());
   }
 
-  async isHolder(terms: CallTerms): Promise<boolean> {
+  async #isHolder(terms: CallTerms): Promise<boolean> {
     const { answer } = await this.requests.send(holderRequest(this.name), LockList, terms);
     return lockIn(answer, this.name)?.token === this.#token;
   }
@@ -139,11 +139,11 @@ export class LockRequest implements LeasedRequest {
 
   async #ask(value: string, leftMs: number, terms: CallTerms): Promise<number> {
     const waitMs = Math.min(leftMs, pollMs);
-    const query = { lease: this.lease.id, request: this.number, waitMs };
+    const query = { name: this.name, lease: this.lease.id, request: this.number, waitMs };
     const request = { method: 'POST', path: '/locks', query, body: value || null } as const;
     const { answer } = await this.requests.call('read', { ...terms, waitMs }, (node, signal) => {
       this.#attempts.acquire++;
-      return sendNamed(node, this.name, request, LockHolder, signal);
+      return node.json(request, LockHolder, signal);
     });
     return answer.token;
   }
@@ -151,8 +151,6 @@ export class LockRequest implements LeasedRequest {
   #notAcquired(error: QuorateError): QuorateError {
     const { code, status, url } = error;
     if (code === 'lease-not-found') this.lease.end(lostInCluster, error);
-    // The name cannot be sent to this node, neither for the lock nor for its release.
-    if (code === 'older-member') this.#attempts.acquire--;
     if (this.loss) return this.loss;
     if (code === 'lock-waiting' || code === 'lock-held') {
       return lockHeld(this.name, { status, url });
@@ -188,10 +186,10 @@ export class LockRequest implements LeasedRequest {
     // A waiter's place ends with its lease. A holder still has to learn whether its grant held.
     const signal = this.hasWorked ? undefined : this.lease.signal;
     const options = { timeoutMs: this.terms.timeoutMs, signal, mayRepeat: isTemporary };
-    // An older cluster cannot say afterwards whether an operator or an earlier attempt has ended the grant.
+    // Without the feature `evictions`, a cluster cannot say afterwards whether an operator or an earlier attempt has ended the grant.
     let isChecked = knowsEvictions || !isInQuestion();
     const release = async (terms: CallTerms) => {
-      if (!isChecked && !(await this.isHolder(terms))) this.loss = grantEnded();
+      if (!isChecked && !(await this.#isHolder(terms))) this.loss = grantEnded();
       isChecked = true;
       return this.#sendRelease(terms);
     };
@@ -203,11 +201,11 @@ export class LockRequest implements LeasedRequest {
   }
 
   async #sendRelease(terms: CallTerms): Promise<LockReleased> {
-    const query = { lease: this.lease.id, request: this.number };
+    const query = { name: this.name, lease: this.lease.id, request: this.number };
     const request = { method: 'DELETE', path: '/locks', query } as const;
     const { answer } = await this.requests.call('idempotent-write', terms, (node, signal) => {
       this.#attempts.release++;
-      return sendNamed(node, this.name, request, LockReleased, signal);
+      return node.json(request, LockReleased, signal);
     });
     this.lease.lockRequests.delete(this);
     return answer;

@@ -13,9 +13,9 @@ const lost = systemError('ECONNRESET');
 const lockLost = { code: 'lock-lost', outcome: 'unknown' };
 const done = () => 'done';
 
-function connected({ isOlder = false } = {}) {
+function connected({ recordsEvictions = true } = {}) {
   const cluster = new FakeCluster();
-  cluster.locks.isOlder = isOlder;
+  cluster.locks.recordsEvictions = recordsEvictions;
   return { cluster, db: cluster.connect() };
 }
 
@@ -214,11 +214,11 @@ describe('a lock', () => {
 });
 
 describe.each([
-  ['nodes of this version', false],
-  ['older nodes', true],
-])('a lock at %s', (_nodes, isOlder) => {
+  ['with', true],
+  ['without', false],
+])('a lock in a cluster %s the feature evictions', (_, recordsEvictions) => {
   it('succeeds although the answer of its release is lost', async () => {
-    const { cluster, db } = connected({ isOlder });
+    const { cluster, db } = connected({ recordsEvictions });
     loseAnswerOfRelease(cluster);
     expect(await after(1000, db.lock('a', done))).toBe('done');
   });
@@ -226,7 +226,7 @@ describe.each([
   it.each(['arrives', 'is lost'])(
     'is reported as lost after an eviction just before its release, whose answer %s',
     async (fate) => {
-      const { cluster, db } = connected({ isOlder });
+      const { cluster, db } = connected({ recordsEvictions });
       if (fate === 'is lost') loseAnswerOfRelease(cluster);
       expect(
         await after(
@@ -238,7 +238,7 @@ describe.each([
   );
 
   it('is not affected by an earlier eviction of another lock on its lease', async () => {
-    const { cluster, db } = connected({ isOlder });
+    const { cluster, db } = connected({ recordsEvictions });
     const [kept, taken] = [db.lock('a', () => later(5000, 'done')), db.lock('b', untilAborted)];
     await pass(100);
     cluster.locks.evict('b');
@@ -248,7 +248,7 @@ describe.each([
   });
 
   it('aborts its work at the next renewal after an operator has passed it to a call of the same client', async () => {
-    const { cluster, db } = connected({ isOlder });
+    const { cluster, db } = connected({ recordsEvictions });
     const [first, second] = [db.lock('a', untilAborted), db.lock('a', untilAborted)];
     await pass(100);
     cluster.locks.evict('a');
@@ -367,25 +367,5 @@ describe('the name of a lock', () => {
       ),
     ).toMatchObject({ name });
     expect(cluster.received.filter(({ route }) => route.includes('crawl'))).toEqual([]);
-  });
-
-  it('goes into the path for an older node, if it arrives there as it is', async () => {
-    const { db } = connected({ isOlder: true });
-    expect(
-      await after(
-        0,
-        db.lock(name, () => db.holder(name)),
-      ),
-    ).toMatchObject({ name });
-  });
-
-  it('is refused if a proxy would alter it on its way to an older node', async () => {
-    const { cluster, db } = connected({ isOlder: true });
-    cluster.intercept = ({ route }) =>
-      route === 'GET /locks/..%2Fversion' ? Response.json({ version: '0.1.0' }) : undefined;
-    const other = db.lock('a/b', () => later(5000, 'done'));
-    expect(await after(0, db.lock(name, done))).toMatchObject({ code: 'older-member' });
-    expect(cluster.received.filter(({ route }) => route.includes('crawl'))).toEqual([]);
-    expect(await after(5000, other)).toBe('done');
   });
 });

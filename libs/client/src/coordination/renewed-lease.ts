@@ -16,10 +16,8 @@ export interface LeasedRequest {
   readonly running: Promise<unknown> | null;
   /** The release while the call waits for it. Never rejects. */
   readonly releasing: Promise<unknown> | null;
-  readonly name: string;
   /** Takes the result of a check that began during the work, and has seen the entry at `index`. */
-  checked(isHeld: boolean, index?: number): void;
-  isHolder(terms: CallTerms): Promise<boolean>;
+  checked(isHeld: boolean, index: number): void;
 }
 
 /** The share of the TTL that the client relies on. The rest covers clock drift and the time that work needs to stop. */
@@ -40,7 +38,7 @@ export class RenewedLease implements Lease {
   readonly ttlMs: number;
   readonly #control = new AbortController();
   readonly signal: AbortSignal = this.#control.signal;
-  /** Whether the cluster has recorded each eviction since the start of this lease. Older ones record none. */
+  /** Whether the cluster has recorded each eviction since the start of this lease. That needs the feature `evictions`. */
   readonly knowsEvictions: boolean;
   /** The requests that may hold a lock or wait for one. */
   readonly lockRequests = new Set<LeasedRequest>();

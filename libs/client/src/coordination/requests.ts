@@ -34,7 +34,7 @@ export class Requests {
     const allTerms = { timeoutMs: this.timeoutMs, signal: undefined, ...terms };
     return callAlone(this.router, { target: 'leader', effect }, allTerms, async (node, signal) => {
       const sentAt = now();
-      return { answer: await node.ifUpgraded(attempt(node, signal)), sentAt };
+      return { answer: await attempt(node, signal), sentAt };
     });
   }
 

@@ -15,11 +15,12 @@ export interface OwnReplica {
   finishing(work: Promise<unknown>): void;
 }
 
-/** By the nodes of a client, which the results of `withPrefix` share. */
+/** By the nodes of a client. */
 const replicas = new WeakMap<object, OwnReplica>();
 
+/** Identifies a client's connections, which the results of `withPrefix` share. */
 // oxlint-disable-next-line typescript/dot-notation -- The member is protected, to keep it out of the public API.
-const nodesOf = (db: Client) => db['nodes'];
+export const nodesOf = (db: Client): object => db['nodes'];
 
 export function setOwnReplica(db: Client, replica: OwnReplica): void {
   replicas.set(nodesOf(db), replica);

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { QuorateError } from '../error.js';
-import { after, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
+import { after, FakeCluster, systemError } from '../test/fake-cluster.js';
 import type { Terms } from '../time/deadline.js';
 import { isRefusal, kindOf } from './failure-kind.js';
 import { retry } from './retry.js';
@@ -98,13 +98,4 @@ describe("the words of an error's message", () => {
       expect(error).toMatchObject({ code: 'unreachable', outcome: 'unknown' });
     },
   );
-
-  it("do not make a node older if they come from the user's request", async () => {
-    const cluster = new FakeCluster();
-    const message = "This route has no parameter 'no parameter 'reverse''.";
-    cluster.answer('GET /kv', refusal(400, 'bad-request', { message }));
-    const request = { path: '/kv', query: { "no parameter 'reverse'": 1 } };
-    const error = await after(100, cluster.connect().download(request));
-    expect(error).toMatchObject({ code: 'bad-request' });
-  });
 });

@@ -14,7 +14,7 @@ import { frameOf, MessageReader, opcodes, type Socket, upgrade } from './web-soc
 /** A program that makes only a call or two would gain nothing from a channel. */
 const answersBeforeOpening = 4;
 const openingMs = 2000;
-/** The pause after an opening that has led to no usable channel, for example at an older node or behind a proxy without WebSockets. */
+/** The pause after an opening that has led to no usable channel, for example behind a proxy without WebSockets. */
 const retryMs = 30_000;
 /** At this age, a channel's successor is opened. */
 const replaceMs = maxChannelAgeMs - 15_000;

@@ -7,9 +7,6 @@ import type { Router } from '../routing/router.js';
 import { isRead, type KeyCall, type KeySender, targetOf } from './key-call.js';
 import { decodeValue, encodeValue } from './values.js';
 
-/** Each request in flight needs a connection. */
-const maxRequests = 16;
-
 /** Sends each call as a request of its own. */
 export function singleRequests(router: Router): KeySender {
   return {
@@ -25,14 +22,9 @@ export async function sendSingly(
   calls: readonly KeyCall[],
 ): Promise<void> {
   if (!calls.every(({ operation }) => isRead(operation))) await noticeClosedConnections();
-  const waiting = calls.values();
-  const work = async () => {
-    for (const call of waiting) {
-      if (signal.aborted) return;
-      if (call.isOpen && !call.isInDoubt) await sendOne(node, call, signal);
-    }
-  };
-  await Promise.all(Array.from({ length: Math.min(calls.length, maxRequests) }, work));
+  for (const call of calls) {
+    if (!signal.aborted && call.isOpen && !call.isInDoubt) await sendOne(node, call, signal);
+  }
 }
 
 async function sendOne(node: KnownNode, call: KeyCall, signal: AbortSignal): Promise<void> {
@@ -41,9 +33,8 @@ async function sendOne(node: KnownNode, call: KeyCall, signal: AbortSignal): Pro
   call.sending(isRead(call.operation) ? 'read' : 'write');
   try {
     if (type === 'get') call.resolve(await foundIn(node, await node.send(request, signal)));
-    else if (type === 'txn') {
-      call.resolve(await node.ifUpgraded(node.json(request, TxnAnswer, signal)));
-    } else call.resolve(await node.json(request, type === 'set' ? Written : Removed, signal));
+    else if (type === 'txn') call.resolve(await node.json(request, TxnAnswer, signal));
+    else call.resolve(await node.json(request, type === 'set' ? Written : Removed, signal));
   } catch (error) {
     const failure = error as QuorateError;
     if (failure.code === 'key-not-found') call.resolve(null);

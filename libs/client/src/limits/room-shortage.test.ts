@@ -1,4 +1,4 @@
-import type { NodeStatus, PrefixLimitList } from '@quorate/contract';
+import type { PrefixLimitList } from '@quorate/contract';
 import { expect, it } from 'vitest';
 import { after, FakeCluster, refusal } from '../test/fake-cluster.js';
 import { roomShortage } from './room-shortage.js';
@@ -33,18 +33,7 @@ it.each<[string, Room, Record<string, Room>, unknown]>([
   expect(cluster.to('GET /limits').map(({ query }) => query)).toEqual(['?prefix=app%2Fevents%2F']);
 });
 
-it.each([
-  ['its quota', { usedBytes: 7000, limitBytes: 9000 }, { excessBytes: 1000, keepBytes: 450 }],
-  ['no shortage if it has no quota', undefined, null],
-])('at a node without limits, reports %s', async (_, quota, expected) => {
-  const cluster = new FakeCluster();
-  cluster.answer('GET /limits', refusal(404, 'not-found'));
-  const db = cluster.connect();
-  db.status = () => Promise.resolve({ quota } as NodeStatus);
-  expect(await after(100, roomShortage(db, 'events/'))).toEqual(expected);
-});
-
-it('rejects if the node refuses the question for another reason', async () => {
+it('rejects if the node refuses the request', async () => {
   const cluster = new FakeCluster();
   cluster.answer('GET /limits', refusal(401, 'unauthorized'));
   const shortage = roomShortage(cluster.connect(), 'events/');

@@ -1,5 +1,4 @@
 import type { Client } from '../client.js';
-import { roomWithoutLimits } from '../legacy/no-limits.js';
 import type { CallOptions } from '../options.js';
 
 /** What an add-on stores for itself gives way when a room is fuller than this. */
@@ -23,9 +22,7 @@ export async function roomShortage(
   prefix: string,
   options: CallOptions = {},
 ): Promise<RoomShortage | null> {
-  const { items, quota } = await db
-    .limits(prefix, options)
-    .catch((error: unknown) => roomWithoutLimits(db, error, options));
+  const { items, quota } = await db.limits(prefix, options);
   const rooms = [quota, ...items.filter((limit) => (db.prefix + prefix).startsWith(limit.prefix))];
   const short = rooms.flatMap(({ usedBytes, limitBytes }) => {
     if (limitBytes === null) return [];

@@ -52,14 +52,6 @@ describe('a client that only renews a lease', () => {
     expect(isProbeBeside).toEqual(Array(6).fill(false));
   });
 
-  it('probes with each renewal if the response lacks the configuration index', async () => {
-    const { cluster } = await withLease();
-    const items = [{ id: 1, ttlMs: 10_000, index: 1, term: 1, requests: [] }];
-    cluster.intercept = ({ route }) => (route === renewal ? Response.json({ items }) : undefined);
-    await pass(25_100);
-    expect(cluster.to(probe)).toHaveLength(3 * 10);
-  });
-
   it('probes once when the term changes, and then renews at the new leader', async () => {
     const { cluster } = await withLease();
     Object.assign(cluster, { leader: 'n3', term: 2 });

@@ -1,5 +1,5 @@
 import { BatchFailure, clusterHeader, isCarried, isKeptResult } from '@quorate/contract';
-import { asQuorateError, hasCode, QuorateError } from '../error.js';
+import { asQuorateError, hasCode, type QuorateError } from '../error.js';
 import { Channels } from '../http/channel.js';
 import { noticeClosedConnections } from '../http/closed-connections.js';
 import { type Connection, Endpoint, type HttpRequest, type Schema } from '../http/endpoint.js';
@@ -7,14 +7,6 @@ import { isAnyLookupPending, untilLookupQueueIsShort } from '../http/lookup-queu
 import { isConnectTimeout } from '../http/network-error.js';
 import { RequestDeadline } from '../http/request-deadline.js';
 import { queryText } from '../http/urls.js';
-import {
-  explainMissingReverse,
-  hasIgnoredReverse,
-  lacksReverse,
-  mayLackParameter,
-  refuseIfOlder,
-  upgradeMs,
-} from '../legacy/older-node.js';
 import { type OwnCluster, Report } from './own-cluster.js';
 import { UrlCheck } from './url-check.js';
 
@@ -41,7 +33,6 @@ export class KnownNode extends Endpoint {
   readonly #channels: Channels | null;
   readonly #closed = new AbortController();
   #probeDeadline: RequestDeadline | undefined;
-  #lacksBatchUntil = -Infinity;
   #probe: { readonly ended: Promise<void>; readonly control: AbortController } | null = null;
 
   /** @param isGiven false for a URL that a member publishes */
@@ -67,12 +58,6 @@ export class KnownNode extends Endpoint {
     return this.cluster.isOther(this.report);
   }
 
-  /** Whether the client has to check the cluster before it sends a request here. */
-  get mayServeOtherCluster(): boolean {
-    const { cluster, report } = this;
-    return cluster.id !== null && (cluster.isOther(report) || !cluster.isCheckedBy(report));
-  }
-
   /** Unlike `isResolving`, this ends with the lookup. */
   get isLookupPending(): boolean {
     return this.isResolving && !this.#probeDeadline?.hasResolved && isAnyLookupPending();
@@ -87,21 +72,13 @@ export class KnownNode extends Endpoint {
     return this.report?.leader ? this.report.term : 0;
   }
 
-  get hasBatch(): boolean {
-    return performance.now() >= this.#lacksBatchUntil;
-  }
-
-  foundNoBatch(): void {
-    this.#lacksBatchUntil = performance.now() + upgradeMs;
-  }
-
   override async json<T>(request: HttpRequest, schema: Schema<T>, signal: AbortSignal): Promise<T> {
     const { method = 'GET', path, headers, body, json } = request;
     const fits = isCarried(method, path) && headers === undefined && !(body instanceof Uint8Array);
     const channel = fits && this.#channels?.open;
     if (!channel) return super.json(request, schema, signal);
     const query = queryText(request.query).slice(1);
-    const message = { method, path, query, cluster: this.#clusterToName, body, json };
+    const message = { method, path, query, cluster: this.cluster.id ?? undefined, body, json };
     const { status, json: answer } = await this.receive(channel.send(message, signal));
     if (status === undefined) return super.json(request, schema, signal);
     if (status < 300) return this.checked(answer, schema, status);
@@ -114,7 +91,7 @@ export class KnownNode extends Endpoint {
     // Each node refuses the writes to a full prefix, and the client's other calls need the channel.
     const isOfStore = isKeptResult(error.code);
     if (error.about !== 'call' && failure.status >= 421 && !isOfStore) this.#channels?.end();
-    return explainMissingReverse(error);
+    return error;
   }
 
   override async send(request: HttpRequest, signal: AbortSignal): Promise<Response> {
@@ -124,25 +101,12 @@ export class KnownNode extends Endpoint {
       channels?.answeredByFetch();
       // Below the path `/kv`, the status is the value of a key.
       const isKey = request.path === '/status' && response.headers.has('quorate-created-index');
-      if (!isKey && !hasIgnoredReverse(request, response)) return response;
+      if (!isKey) return response;
       await response.body?.cancel();
-      throw isKey ? this.urlCheck.foundWrong(response.status) : lacksReverse(this.url);
+      throw this.urlCheck.foundWrong(response.status);
     } catch (error) {
       if (hasCode(error, 'key-not-found')) channels?.answeredByFetch();
-      if (mayLackParameter(request, error)) await refuseIfOlder(this, signal);
       throw error;
-    }
-  }
-
-  /** Waits for the response of a route that older nodes lack. */
-  async ifUpgraded<T>(answer: Promise<T>): Promise<T> {
-    try {
-      return await answer;
-    } catch (cause) {
-      if (!hasCode(cause, 'not-found')) throw cause;
-      this.foundNoBatch();
-      const message = `${this.url} has no transactions, expiry, leases, locks or watches. Check the URL, and upgrade all members.`;
-      throw new QuorateError('older-member', message, { about: 'node', url: this.url, cause });
     }
   }
 
@@ -167,15 +131,10 @@ export class KnownNode extends Endpoint {
     this.#probe?.control.abort('cancelled');
   }
 
-  /** A browser cannot send the header to an older node, which does not allow it. */
-  get #clusterToName(): string | undefined {
-    return this.cluster.isCheckedBy(this.report) ? (this.cluster.id ?? undefined) : undefined;
-  }
-
   /** The status shows the cluster of any node. */
   #namingCluster(request: HttpRequest): HttpRequest {
-    const id = this.#clusterToName;
-    if (id === undefined || request.path === '/status') return request;
+    const { id } = this.cluster;
+    if (id === null || request.path === '/status') return request;
     return { ...request, headers: { ...request.headers, [clusterHeader]: id } };
   }
 

@@ -4,8 +4,7 @@ import { collect, reset, Stream } from '../test/fake-stream.js';
 
 interface Identity {
   readonly clusterId: string;
-  /** undefined for an older node. */
-  readonly firstClusterId: string | null | undefined;
+  readonly firstClusterId: string | null;
   readonly commitIndex: number;
 }
 
@@ -14,7 +13,6 @@ const restored: Identity = { clusterId: 'b', firstClusterId: 'a', commitIndex: 2
 const restoredAgain: Identity = { clusterId: 'c', firstClusterId: 'a', commitIndex: 3e9 };
 const fresh: Identity = { clusterId: 'x', firstClusterId: 'x', commitIndex: 90 };
 const restoredStranger: Identity = { clusterId: 'y', firstClusterId: 'x', commitIndex: 2e9 };
-const older = (identity: Identity): Identity => ({ ...identity, firstClusterId: undefined });
 
 const namedIn = ({ init }: Received) => new Headers(init.headers).get('quorate-cluster');
 
@@ -31,7 +29,7 @@ async function setUp(first: Identity, urls?: string) {
     if (!identity) return systemError('ECONNREFUSED');
     if (route === 'GET /status') return cluster.status(node, identity);
     const isOwn = (namedIn(request) ?? identity.clusterId) === identity.clusterId;
-    if (!isOwn && identity.firstClusterId !== undefined) {
+    if (!isOwn) {
       return refusal(421, 'wrong-cluster', { retryable: true });
     }
     if (route === 'POST /batch') written.push(identity.clusterId);
@@ -56,8 +54,6 @@ describe('a client follows', () => {
       { ...restored, firstClusterId: null },
     ],
     ['a restore of such a restored cluster', { ...restored, firstClusterId: null }, restoredAgain],
-    ['a restored cluster of older nodes', older(original), older(restored)],
-    ['a cluster that was upgraded and restored', older(original), restored],
   ])('%s', async (_, first, next) => {
     const { db, written, replaceAll } = await setUp(first);
     replaceAll(next);
@@ -72,8 +68,6 @@ describe('a client does not write to', () => {
     ['a restored cluster with other data', original, restoredStranger],
     ['the cluster that its own has replaced', restored, original],
     ['an earlier restore of the same data', restoredAgain, restored],
-    ['a new cluster of older nodes', older(original), older(fresh)],
-    ['the older nodes that its cluster has replaced', older(restored), older(original)],
   ])('%s, and names the cause', async (_, first, next) => {
     const { db, written, replaceAll } = await setUp(first);
     replaceAll(next);
@@ -123,11 +117,6 @@ it('a watch waits while only the replaced cluster answers', async () => {
   await vi.advanceTimersByTimeAsync(40_000);
   replaceAll(restored);
   expect([await after(3000, ended), streams.length]).toEqual(['open', 2]);
-});
-
-it('older nodes do not get the header, because a browser could not send it to them', async () => {
-  const { cluster } = await setUp(older(original));
-  expect(cluster.received.filter(namedIn)).toEqual([]);
 });
 
 it('a leftover node without a leader does not decide the cluster of a new client', async () => {

@@ -1,8 +1,5 @@
 import { NodeStatus } from '@quorate/contract';
 
-/** A restored or recovered cluster continues at least this far above the indexes of the one that it replaces. */
-const leastGap = 1_000_000_000;
-
 /**
  * The cluster that a client keeps to: the first that has a leader or serves a call. Only a successor replaces it, which
  * is a cluster that was restored or recovered from the same data, and whose indexes are higher. So the client never
@@ -14,11 +11,6 @@ export class OwnCluster {
 
   get id(): string | null {
     return this.#latest?.clusterId ?? null;
-  }
-
-  /** Whether the node with this report rejects requests for another cluster. Without a report, it is like the others. */
-  isCheckedBy(report: Report | null): boolean {
-    return (report ?? this.#latest)?.firstClusterId !== undefined;
   }
 
   /** Takes the cluster of this node, unless the client has one. */
@@ -49,22 +41,16 @@ export class OwnCluster {
   }
 
   #isSuccessor(report: Report): boolean {
-    const isReplacement = report.clusterId !== null && firstOf(report) !== report.clusterId;
+    const isReplacement = report.clusterId !== null && report.firstClusterId !== report.clusterId;
     return isReplacement && report.leader !== null && this.#isRelated(report);
   }
 
   /** If a restored cluster does not know its first one, it may be related to any other. */
   #isRelated(report: Report): boolean {
-    const [own, other] = [this.#latest && firstOf(this.#latest), firstOf(report)];
+    const [own, other] = [this.#latest?.firstClusterId, report.firstClusterId];
     if (other === null || other === own || other === this.id) return true;
     return own === null && other !== report.clusterId;
   }
-}
-
-/** An older node does not name the first cluster, but its indexes show whether it was restored or recovered. */
-function firstOf({ firstClusterId, clusterId, commitIndex }: Report): string | null {
-  if (firstClusterId !== undefined) return firstClusterId;
-  return commitIndex < leastGap ? clusterId : null;
 }
 
 export const Report = NodeStatus.pick({
@@ -78,6 +64,6 @@ export const Report = NodeStatus.pick({
   members: true,
   configurationIndex: true,
   storageFault: true,
-}).partial({ configurationIndex: true, storageFault: true });
+});
 
 export type Report = ReturnType<typeof Report.parse>;

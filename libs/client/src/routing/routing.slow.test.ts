@@ -1,5 +1,4 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { Client } from '../client.js';
 import { connect, connectNode } from '../connect.js';
 import { after, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
 
@@ -227,39 +226,6 @@ describe('the client', () => {
     const node = connectNode('http://n1', { fetch: cluster.fetch });
     expect(await after(1000, node.set('a', '1'))).toMatchObject({ code: 'no-leader', status: 503 });
     expect(cluster.received).toHaveLength(1);
-  });
-});
-
-describe('a call that a node refuses', () => {
-  const fence = { lock: 'a', token: 1 };
-  const calls: [string, (db: Client) => Promise<unknown>][] = [
-    ['ttlMs', (db) => db.set('a', '1', { ttlMs: 1000 })],
-    ['once()', (db) => db.once('a')],
-    ['lease', (db) => db.set('a', '1', { lease: 1 })],
-    ['the fence of a removal', (db) => db.remove('a', { fence })],
-    ['the fence of a prefix', (db) => db.removePrefix('a', { fence })],
-    ['holder()', (db) => db.holder('a')],
-  ];
-
-  it.each(calls)('gives older-member for %s if the node is older', async (_, call) => {
-    const cluster = new FakeCluster();
-    cluster.intercept = ({ route }) => {
-      if (route === 'GET /status') return undefined;
-      return route.endsWith(' /kv') ? refusal(400, 'bad-request') : refusal(404, 'not-found');
-    };
-    for (const db of [cluster.connect(), connectNode('http://n1', { fetch: cluster.fetch })]) {
-      expect(await after(100, call(db))).toMatchObject({
-        code: 'older-member',
-        outcome: 'not-applied',
-      });
-    }
-  });
-
-  it('stays a bad request if the node has leases', async () => {
-    const cluster = new FakeCluster();
-    cluster.answer('DELETE /kv', refusal(400, 'bad-request'));
-    const call = cluster.connect().removePrefix('a', { fence });
-    expect(await after(100, call)).toMatchObject({ code: 'bad-request' });
   });
 });
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Client } from '../client.js';
 import { after, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
 
 const notANode = { code: 'not-a-node', outcome: 'not-applied', retryable: false };
@@ -25,7 +26,7 @@ it('a wrong path receives no write if its node starts after the first call', asy
   expect(await after(0, db.set('a', '1'))).toMatchObject(notANode);
 });
 
-it('a server without the routes of a node is not taken for an older node', async () => {
+it('a server without the routes of a node is reported as no node', async () => {
   const cluster = new FakeCluster();
   cluster.intercept = () => refusal(404, 'not-found');
   const client = () => cluster.connect('http://n1');
@@ -60,6 +61,20 @@ it('a write to a URL without a path does not wait for the status', async () => {
   const cluster = new FakeCluster();
   cluster.answer('GET /status', 'silence');
   expect(await after(0, cluster.connect('http://n1').set('a', '1'))).toMatchObject({ index: 1 });
+});
+
+it.each<[string, (db: Client) => Promise<unknown>]>([
+  ['a write', (db) => db.set('a', '1')],
+  ['a lease', (db) => db.lease()],
+])('%s that a wrong URL gets first goes to the right one', async (_, call) => {
+  const cluster = new FakeCluster();
+  cluster.intercept = ({ node, route }) => {
+    if (node === 'dashboard') return refusal(404, 'not-found');
+    return route === 'GET /status' ? 'silence' : undefined;
+  };
+  const result = await after(3000, call(cluster.connect('http://dashboard,http://n1')));
+  expect(result).toBeTypeOf('object');
+  expect(result).not.toBeInstanceOf(Error);
 });
 
 it('a wrong URL beside a right one is skipped, also while the node restarts', async () => {

@@ -83,6 +83,7 @@ export class FakeCluster {
       leader: member(this.leader),
       members: this.members.map(member),
       configurationIndex: this.configurationIndex,
+      storageFault: null,
       ...more,
     });
   }

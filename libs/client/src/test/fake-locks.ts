@@ -12,8 +12,8 @@ type Outcome = object | [status: number, code: string];
 
 /** The leases and locks of a `FakeCluster`. No lease expires, and each request gets its lock at once. */
 export class FakeLocks {
-  /** Whether the nodes take a name only in the path, renew one lease at a time, and record no evictions. */
-  isOlder = false;
+  /** Whether the feature `evictions` is enabled. */
+  recordsEvictions = true;
   holders: Holder[] = [];
   readonly leases = new Map<number, { ttlMs: number; lastEviction: number }>();
   #lastLease = 0;
@@ -39,12 +39,9 @@ export class FakeLocks {
 
   answer({ route, query, init }: { route: string; query: string; init: RequestInit }): Outcome {
     const given = new URLSearchParams(query);
-    const [, method, kind, part, rest = ''] = /^(\w+) \/(\w+)(?:\/([^/]+))?(.*)/.exec(route)!;
+    const [, method, kind, part] = /^(\w+) \/(\w+)(?:\/([^/]+))?/.exec(route)!;
     const id = Number(kind === 'leases' ? part : given.get('lease'));
-    const name = given.get('name') ?? decodeURIComponent(part ?? '');
     const request = Number(given.get('request'));
-    const isNew = route === 'POST /leases/renew' || given.has('name');
-    if (this.isOlder && isNew) return [405, 'method-not-allowed'];
     switch (route) {
       case 'POST /leases':
         this.leases.set(++this.#lastLease, { ttlMs: Number(given.get('ttlMs')), lastEviction: 0 });
@@ -67,12 +64,8 @@ export class FakeLocks {
     if (method === 'DELETE') {
       return kind === 'leases' ? this.#revoke(id) : this.#release(id, request);
     }
-    if (method === 'GET' && kind === 'locks') return [404, 'lock-not-held'];
     if (!this.leases.has(id)) return [404, 'lease-not-found'];
-    if (kind === 'locks') return this.#acquire(name, id, request);
-    if (rest === '/renew') return this.#renew(id);
-    const locks = this.#heldBy(id).map((holder) => holder.name);
-    return { id, ttlMs: 1000, remainingMs: 1000, keys: [], locks };
+    return this.#acquire(given.get('name')!, id, request);
   }
 
   #acquire(name: string, lease: number, request: number): Outcome {
@@ -106,7 +99,7 @@ export class FakeLocks {
   }
 
   #evictionsOf(id: number) {
-    return this.isOlder ? {} : { lastEviction: this.leases.get(id)?.lastEviction };
+    return this.recordsEvictions ? { lastEviction: this.leases.get(id)?.lastEviction } : {};
   }
 }
 

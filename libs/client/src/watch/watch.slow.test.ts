@@ -306,13 +306,3 @@ it('watches that a proxy finds too large for one stream get several, and only a 
   expect(endings).toMatchObject(['open', 'open', 'open', { code: 'not-a-node', status: 414 }]);
   expect(open().flatMap(({ query }) => query.getAll('prefix'))).toEqual(names.slice(0, 3));
 });
-
-it('a watch without a cursor begins with a reset, also with reset: false', async () => {
-  const { db, last } = setUp();
-  const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-  onTestFinished(() => warned.mockRestore());
-  const { seen } = await collect(db.watch('a', { reset: false }));
-  await last().send(reset(1));
-  expect(seen).toMatchObject([{ type: 'reset' }]);
-  expect(warned).toHaveBeenCalledOnce();
-});

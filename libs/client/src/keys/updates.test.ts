@@ -10,6 +10,36 @@ it('an update whose change outlasts the time limit sends no write', async () => 
   expect(cluster.to('POST /batch')).toEqual([]);
 });
 
+// The fake cluster returns each key as its value.
+it.each([
+  '{"id":1311768467463790321,"views":1}',
+  '[-9007199254740993]',
+  '["\\\\",1152921504606846976]',
+  '99999999999999.99',
+  '0.12345678901234567890123',
+  '1.311768467463790321E18',
+  '1e400',
+  '1e-400',
+])('an update of %s fails and writes nothing, because a number would be rounded', async (json) => {
+  const cluster = new FakeCluster();
+  const error = await after(
+    100,
+    cluster.connect().update(json, (value) => value),
+  );
+  expect(error).toMatchObject({ code: 'invalid-argument', outcome: 'not-applied' });
+  expect(String(error)).toContain('would round');
+  expect(cluster.to('POST /batch')).toEqual([]);
+});
+
+it.each([
+  JSON.stringify([2 ** 60, 2 ** 53 - 1, -1 / 3, 1e21, 5e-324, Number.MAX_VALUE, 0]),
+  JSON.stringify({ '1311768467463790321': 'a \\" 1311768467463790321' }),
+  '[0.10000000000000001,1.500000000000000000000,-0,-0.0000000000000000,1E+100]',
+])('an update of %s succeeds, because each number keeps its value', async (json) => {
+  const update = new FakeCluster().connect().update(json, (value) => value);
+  expect(await after(100, update)).toEqual(JSON.parse(json));
+});
+
 describe('an update whose change hangs', () => {
   const hang = () => new Promise<number>(() => undefined);
 

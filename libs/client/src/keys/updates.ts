@@ -4,6 +4,7 @@ import type { UpdateOptions, ReadOptions, SetOptions } from '../options.js';
 import { Call, type CallTerms, type KnowsOutage } from '../routing/call.js';
 import { type Deadline, withDeadline } from '../time/deadline.js';
 import type { Entry } from './entry.js';
+import { hasRoundedNumber } from './rounding.js';
 
 /** Returns the new value for the current one, which is undefined if there is no such key. It may run several times. */
 export type Update<T> = (value: T | undefined) => T | Promise<T>;
@@ -58,7 +59,7 @@ export function readAndWrite<T>(
   const attempt = async () => {
     const entry = await db.getEntry(key, deadline.terms(signal));
     const whyLate = () => last.conflict ?? tooSlow(key);
-    const changing = change(entry?.json() as T | undefined);
+    const changing = change(entry === null ? undefined : (exactValueOf(entry) as T));
     const value = await inTime(changing, deadline.terms(signal), whyLate);
     // A write without time for its answer would leave the outcome unknown.
     if (deadline.leftMs === 0) throw whyLate();
@@ -79,6 +80,16 @@ export function readAndWrite<T>(
   // An error of `change` ends the update, whatever its code.
   const mayRepeat = (error: unknown) => error !== undefined && error === last.conflict;
   return retry(attempt, { ...deadline.terms(signal), mayRepeat });
+}
+
+/** An update writes the whole value back, so it would also round a number that it does not change. */
+function exactValueOf(entry: Entry): unknown {
+  const value = entry.json();
+  must(
+    !hasRoundedNumber(entry.value),
+    `The value of '${entry.key}' has a number that JavaScript would round. Nothing was changed. Store that number as a string, or change the text with getEntry, and set with ifIndex.`,
+  );
+  return value;
 }
 
 /** Waits for the result of a user's function, but ends at the time limit or the signal. A later result is ignored. */

@@ -1,4 +1,4 @@
-import { QuorateError } from '../error.js';
+import { isError, QuorateError } from '../error.js';
 
 /**
  * Why a call has failed. Whether it may have been applied is another question, which the error's `outcome` answers.
@@ -51,6 +51,21 @@ export function kindOf(error: unknown): FailureKind {
 
 export function isOutage(error: unknown): boolean {
   return kindOf(error) === 'outage';
+}
+
+/**
+ * Whether an application's callback has failed because of an outage. It may have wrapped the error, or have called a typed state,
+ * whose `RaftError` has the same codes.
+ */
+export function isCausedByOutage(thrown: unknown): boolean {
+  const seen = new Set<Error>();
+  for (let error = thrown; isError(error) && !seen.has(error); error = error.cause) {
+    seen.add(error);
+    const isOfRaft = error.name === 'RaftError';
+    const { code } = error as QuorateError;
+    if (isOutage(isOfRaft ? new QuorateError(code, error.message) : error)) return true;
+  }
+  return false;
 }
 
 /** Whether the call was refused for what it contains, and none of its attempts has changed anything. */

@@ -1,7 +1,8 @@
 import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { createConnection } from 'node:net';
 import { connect } from '@quorate/client';
-import { freePorts, Program, samplesOf, until } from '@quorate/test-kit';
+import { freePorts, listenOnFreePort, Program, samplesOf, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
@@ -40,6 +41,39 @@ it.runIf(hasNginx)(
     const stream = io(proxy, { transports: ['websocket'], extraHeaders: { origin: proxy } });
     onTestFinished(() => void stream.close());
     await until('the stream is connected', () => stream.connected);
+  },
+);
+
+it.runIf(hasNginx).each([
+  ['PUT', '/kv/once'],
+  ['DELETE', '/kv/once'],
+  ['GET', '/set?key=once&value=first'],
+])(
+  "with the manual's settings, nginx does not repeat %s %s when its response is lost",
+  async (method, path) => {
+    await success(fetch(`${url}/kv/once`, { method: 'PUT', body: 'later' }));
+    const failing = createServer((request) => request.socket.destroy());
+    onTestFinished(() => void failing.close());
+    const others = [`http://127.0.0.1:${await listenOnFreePort(failing)}`, url];
+    // The request is first passed on from a stopped node.
+    const stopped = `http://127.0.0.1:${await freePorts(1)}`;
+    for (const [first = '', ...rest] of [others, [stopped, ...others]]) {
+      const address = await nginxBefore(first, settingsOfManual, rest);
+      expect((await fetch(`http://${address}${path}`, { method })).status).toBe(502);
+      expect(await (await fetch(`${url}/kv/once`)).text()).toBe('later');
+    }
+  },
+);
+
+it.runIf(hasNginx)(
+  "with the manual's settings, nginx passes a write on past two stopped nodes",
+  async () => {
+    const port = await freePorts(2);
+    const others = [`http://127.0.0.1:${port + 1}`, url];
+    const address = await nginxBefore(`http://127.0.0.1:${port}`, settingsOfManual, others);
+    const body = 'x'.repeat(100_000);
+    await success(fetch(`http://${address}/kv/passed`, { method: 'POST', body }));
+    expect(await (await fetch(`${url}/kv/passed`)).text()).toBe(body);
   },
 );
 

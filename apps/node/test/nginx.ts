@@ -28,11 +28,12 @@ export async function nginxBefore(
        access_log off; ${paths.join(' ')}
        upstream quorate { ${servers} }
        upstream quorate_sticky { ip_hash; ${servers} }
-       server { listen ${address}; ${settings} }
+       server { listen ${address}; location = /started { return 204; } ${settings} }
      }`,
   );
   const nginx = new Program('nginx', ['-p', dir, '-c', 'nginx.conf', '-e', 'stderr']);
   onTestFinished(() => nginx[Symbol.asyncDispose]());
-  await eventually(() => fetch(`http://${address}/status`));
+  // A request to a node would use up the first server's turn.
+  await eventually(() => fetch(`http://${address}/started`));
   return address;
 }

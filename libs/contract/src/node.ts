@@ -166,7 +166,7 @@ export const NodeStatus = z.object({
   unreadiness: z.string().nullable().optional(),
   /** One for each other member, a few seconds old. Missing likewise, and on a node without tokens. */
   tokenChecks: z.array(TokenCheck).optional(),
-  /** The node cannot use its changed tokens file, and keeps its former tokens. Missing likewise. */
+  /** The node cannot use its changed tokens file. It has revoked the tokens that are no longer there, and keeps the others as they were. Missing likewise. */
   isTokensFileInvalid: z.boolean().optional(),
   /** The numbers of the first lines in its tokens file that give no access, because of a slip. Missing likewise. */
   ignoredTokenLines: z.array(z.number().int()).optional(),

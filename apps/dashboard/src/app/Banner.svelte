@@ -30,13 +30,6 @@
       `${list(unreadable)} ${use} a protocol version that this page cannot read.`,
     ];
   });
-  /** The warnings about access do not apply to a recording. */
-  const nodesWith = (risk: 'isUnprotected' | 'isPeerPortOpen') =>
-    cluster.recording === null
-      ? view.nodes.filter(({ status }) => status?.[risk] === true).map(({ id }) => id)
-      : [];
-  const unprotected = $derived(nodesWith('isUnprotected'));
-  const openToPeers = $derived(nodesWith('isPeerPortOpen'));
   const age = $derived.by(() => {
     const ages = view.nodes.flatMap(({ ageMs }) => (ageMs === null ? [] : [ageMs]));
     return ages.length === 0 ? null : Math.min(...ages);
@@ -81,23 +74,6 @@
           : 'The nodes of this cluster need a token.'}
       </p>
       <button type="button" class="button" onclick={access.ask}>Enter a token</button>
-    </div>
-  {/if}
-  {#if unprotected.length > 0}
-    <div class="warn">
-      <p>
-        Everybody in the network can change and delete all data of {list(unprotected)}, and remove
-        members. To prevent this, set QUORATE_TOKENS_FILE. If it is intended, set
-        QUORATE_INSECURE=on.
-      </p>
-    </div>
-  {/if}
-  {#if openToPeers.length > 0}
-    <div class="warn">
-      <p>
-        The peer port of {list(openToPeers)} has no TLS. Everybody who reaches it can read and change
-        all data without a token. To create certificates, see <code>npx quorate init --help</code>.
-      </p>
     </div>
   {/if}
   {@render check('certificates', ({ id, certificateWarnings = [] }) =>

@@ -37,26 +37,6 @@ test('a healthy page shows no banner', () => {
   expect(document.body.textContent.trim()).toBe('');
 });
 
-test('the banner says what everybody in the network can do to nodes without tokens', () => {
-  const view = observed();
-  const nodes = view.nodes.map((node) => ({
-    ...node,
-    status: node.status && { ...node.status, isUnprotected: node.id !== 'n2' },
-  }));
-  renderWith(servicesSeeing({ ...view, nodes }), Banner, {});
-  expect(screen.getByText(/^Everybody in the network can .* all data of n1 and n3/)).toBeTruthy();
-});
-
-test('the banner names the nodes whose peer port is on the network without TLS', () => {
-  const view = observed();
-  const nodes = view.nodes.map((node) => ({
-    ...node,
-    status: node.status && { ...node.status, isPeerPortOpen: node.id === 'n2' },
-  }));
-  renderWith(servicesSeeing({ ...view, nodes }), Banner, {});
-  expect(screen.getByText(/^The peer port of n2 has no TLS/)).toBeTruthy();
-});
-
 test('the banner names the nodes whose certificates expire, and quotes the first warning', () => {
   const view = observed();
   const nodes = view.nodes.map((node) => ({

@@ -103,7 +103,7 @@ const reasons: Sentences<Reason> = {
     `This page gets no response from ${list(nodes)} either. Unless ${verb(nodes, 'it works', 'they work')} behind a partition, nothing can be written.`,
   'other-tokens': ({ nodes, than }) => `The tokens of ${list(nodes)} differ from those of ${than}.`,
   'tokens-file-refused': ({ node }) =>
-    `The tokens file of ${node} was rejected, so its previous tokens stay valid.`,
+    `The tokens file of ${node} was rejected, so new tokens and roles have no effect there.`,
   'token-lines-ignored': ({ node, lines }) =>
     `The tokens file of ${node} gives no access in ${lines.length === 1 ? 'line' : 'lines'} ${list(lines.map(String))}.`,
   'tls-files-refused': ({ node }) => `The changed TLS files of ${node} were rejected.`,

@@ -307,7 +307,7 @@ test('a node that may be stopping is not taken for a broken link', () => {
 
 test.each([
   [{ ignoredTokenLines: [2, 5] }, 'gives no access in lines 2 and 5.'],
-  [{ isTokensFileInvalid: true }, 'was rejected, so its previous tokens stay valid.'],
+  [{ isTokensFileInvalid: true }, 'was rejected, so new tokens and roles have no effect there.'],
 ])('a tokens file with %j puts the cluster at risk, and the node is named', (fields, text) => {
   const verdict = verdictSaid(observed({ n2: { words: status('n2', fields) } }));
   expect(verdict.headline).toBe(`At risk: the tokens file of n2 ${text}`);

@@ -85,18 +85,41 @@ test('a typed address that redirects can neither join a node nor write through t
   await expectUnchanged(cluster);
 });
 
-test('the address bar writes at a node, and reads there and through the proxy', async ({
+test('the address bar changes a key only after a click on a page that shows the change as text', async ({
   page,
   cluster,
 }) => {
   const node = await cluster.urlOf('n1');
-  await page.goto(`${node}/set?key=set&value=typed`);
-  for (const url of [`${node}/get?key=set`, `${cluster.url}/nodes/n1/kv/set`]) {
-    await page.goto(url);
-    await expect(page.locator('body')).toHaveText('typed');
+  const [key, value] = ['<b>key</b>', '</dd><button>a + b &amp; Köln</button>\nsecond line'];
+  await page.goto(`${node}/set?${new URLSearchParams({ key, value })}`);
+  await expect(page.getByRole('definition')).toHaveText([key, value]);
+  const read = `/get?${new URLSearchParams({ key })}`;
+  expect((await fetch(node + read)).status).toBe(404);
+  await page.getByRole('button').click();
+  await expect(page.locator('body')).toContainText('"index"');
+  expect(await (await fetch(node + read)).text()).toBe(value);
+
+  for (const url of [node, `${cluster.url}/nodes/n1`]) {
+    await page.goto(url + read);
+    await expect(page.locator('body')).toHaveText(value);
   }
-  await page.goto(`${node}/remove?key=set`);
-  expect(await cluster.get('n1', 'set')).toBeNull();
+
+  await page.goto(`${node}/remove?${new URLSearchParams({ key })}`);
+  expect((await fetch(node + read)).status).toBe(200);
+  await page.getByRole('button', { name: 'Remove this key' }).click();
+  await expect(page.locator('body')).toContainText('"existed":true');
+});
+
+test('a typed address that redirects to a node changes no key', async ({
+  page,
+  cluster,
+  serve,
+}) => {
+  const location = `${await cluster.urlOf('n1')}/set?key=foreign&value=1`;
+  const site = await serve((_, response) => response.writeHead(302, { location }).end());
+  await page.goto(`http://127.0.0.1:${site}/`);
+  await expect(page.getByRole('heading')).toHaveText('Set this key?');
+  expect(await cluster.get('n1', 'foreign')).toBeNull();
 });
 
 test("a joined member can neither run scripts on the dashboard's origin nor redirect its requests", async ({

@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { connectNode } from '@quorate/client';
 import { eventually, freePorts } from '@quorate/test-kit';
 import { Dashboard } from '../support/dashboard.js';
-import { ownPrograms, supervisor } from '../support/own-programs.js';
+import { loginLinkOf, ownPrograms, supervisor } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
 import { ReverseProxy } from '../support/reverse-proxy.js';
 
@@ -14,6 +14,7 @@ const { newFolder, start } = ownPrograms();
 let supervisorUrl: string;
 /** Of a dashboard that connects to the cluster with the reader's token. */
 let url: string;
+let loginLink: string;
 let nodePorts: number[];
 
 test.beforeAll(async () => {
@@ -36,15 +37,18 @@ test.beforeAll(async () => {
     { QUORATE_TOKENS_FILE: tokens, QUORATE_TOKEN: operator, QUORATE_QUOTA: '1MiB' },
   );
   await eventually(() => connectNode(nodeUrl, { token: operator }).set('greeting', 'hello'));
-  start([supervisor, `--connect=${nodeUrl}`, `--port=${port + 1}`], { QUORATE_TOKEN: reader });
-  await eventually(() => connectNode(`${url}/nodes/n3`).get('greeting'));
+  const options = [`--connect=${nodeUrl}`, `--port=${port + 1}`];
+  loginLink = await loginLinkOf(start([supervisor, ...options], { QUORATE_TOKEN: reader }));
+  await eventually(() => connectNode(`${url}/nodes/n3`, { token: reader }).get('greeting'));
 });
+
+test.beforeEach(({ page }) => page.request.get(loginLink));
 
 test("a reader sees why actions are disabled, enters an operator's token, and forgets it again", async ({
   page,
 }) => {
   const button = (name: string) => page.getByRole('button', { name });
-  await page.goto(`${url}/#/members`);
+  await page.goto(`${url}/#/nodes`);
   await expect(button('Take a snapshot on n2')).toHaveAttribute('title', /the role operator/);
   await expect(button('Take a snapshot on n2')).toBeDisabled();
 
@@ -84,10 +88,11 @@ test("a node that is killed elsewhere causes no errors in the browser's console"
   page.on('console', (message) => {
     if (message.type() === 'error') errors.push(message.text());
   });
-  await fetch(`${supervisorUrl}/api/nodes/n3/kill`, { method: 'POST' });
+  const control = { method: 'POST', headers: { authorization: `Bearer ${operator}` } };
+  await fetch(`${supervisorUrl}/api/nodes/n3/kill`, control);
   for (let probe = 0; probe < 3; probe += 1) await page.waitForResponse('**/n3/health/live');
   await dashboard.expectHealth('at-risk');
-  await fetch(`${supervisorUrl}/api/nodes/n3/start`, { method: 'POST' });
+  await fetch(`${supervisorUrl}/api/nodes/n3/start`, control);
   await dashboard.expectHealthy();
   expect(errors).toEqual([]);
 });
@@ -124,8 +129,8 @@ test('a load balancer is not taken for one of the nodes behind it', async ({ pag
   const balancer = await ReverseProxy.start(nodePorts);
   const port = await freePorts(1);
   const dashboard = new Dashboard(page, `http://127.0.0.1:${port}`);
-  start([supervisor, `--connect=${balancer.url}`, `--port=${port}`], { QUORATE_TOKEN: reader });
-  await expect(() => dashboard.open()).toPass({ timeout: 90_000 });
+  const options = [`--connect=${balancer.url}`, `--port=${port}`];
+  await page.goto(await loginLinkOf(start([supervisor, ...options], { QUORATE_TOKEN: reader })));
   for (let load = 0; load < 3; load += 1) {
     await page.reload();
     await expect(dashboard.banner.getByTitle('3 of 3 nodes connected')).toBeVisible();

@@ -7,7 +7,7 @@ import { queue } from '@quorate/queue';
 import { eventually, freePorts, Program } from '@quorate/test-kit';
 import { accessibilityViolations } from '../support/accessibility.js';
 import { Dashboard } from '../support/dashboard.js';
-import { ownPrograms, supervisor } from '../support/own-programs.js';
+import { loginLinkOf, ownPrograms, supervisor } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
 import { CopyDialog } from '../support/pages/copy-dialog.js';
 
@@ -21,6 +21,7 @@ let admin: Client;
 let dir: string;
 /** Of a dashboard that connects to the cluster with the team's token. */
 let url: string;
+let loginLink: string;
 
 /** Each node has its own file, as on separate machines. */
 const tokensOf = (id: string) => join(dir, `${id}.tokens`);
@@ -47,11 +48,14 @@ test.beforeAll(async () => {
     await eventually(() => admin.set(key, 'hello'));
   }
   url = `http://127.0.0.1:${port + 6}`;
-  start([supervisor, `--connect=${nodeUrl}`, `--port=${port + 6}`], {
+  const server = start([supervisor, `--connect=${nodeUrl}`, `--port=${port + 6}`], {
     QUORATE_TOKEN: team,
   });
-  await eventually(() => connectNode(`${url}/nodes/n3`).get('shared-motd'));
+  loginLink = await loginLinkOf(server);
+  await eventually(() => connectNode(`${url}/nodes/n3`, { token: team }).get('shared-motd'));
 });
+
+test.beforeEach(({ page }) => page.request.get(loginLink));
 
 test('a limited token sees the cluster and its own data, and no request of the page is refused', async ({
   page,
@@ -59,7 +63,7 @@ test('a limited token sees the cluster and its own data, and no request of the p
   const dashboard = new Dashboard(page, url);
   const { main } = dashboard;
   const button = (name: string) => page.getByRole('button', { name, exact: true });
-  const db = connectNode(`${url}/nodes/n1`);
+  const db = connectNode(`${url}/nodes/n1`, { token: team });
   const refused: string[] = [];
   page.on('response', (answer) => answer.status() === 403 && refused.push(answer.url()));
   await dashboard.open();

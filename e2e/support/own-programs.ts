@@ -4,6 +4,14 @@ import { Program, temporaryFolder } from '@quorate/test-kit';
 
 export const supervisor = createRequire(import.meta.url).resolve('@quorate/supervisor');
 
+/** The login link that a dashboard server with a token prints. */
+export async function loginLinkOf(server: Program): Promise<string> {
+  const printed = () => /(?<=localhost|127\.0\.0\.1):\d+\/login\?\S+(?=\n)/.exec(server.output);
+  const [rest] = await server.until('it prints its login link', printed);
+  // A cookie belongs to one host name, and the tests use this one.
+  return `http://127.0.0.1${rest}`;
+}
+
 /** For a file that does not use the shared cluster. Its programs and folders are removed after its last test. */
 export function ownPrograms() {
   const ends: (() => Promise<unknown>)[] = [];

@@ -161,6 +161,30 @@ it('a request is checked for access, then for its cluster, and then for its para
   await failure(send(path, {}, 'POST'), 400, 'bad-request');
 });
 
-it('a request from the address bar of a browser is accepted', async () => {
-  await success(send('/set?key=typed&value=1', { 'sec-fetch-site': 'none' }));
+describe('a navigation', () => {
+  const typed = { 'sec-fetch-site': 'none', 'sec-fetch-mode': 'navigate' };
+
+  it.each(['/set?key=typed&value=2', '/remove?key=typed'])(
+    'from the address bar to %s changes nothing, and gets a page that cannot be framed',
+    async (path) => {
+      await success(send('/set?key=typed&value=1', {}));
+      const answer = await send(path, typed);
+      expect(await answer.text()).toContain('<form method="post">');
+      expect(answer.headers.get('content-security-policy')).toContain("frame-ancestors 'none'");
+      expect(await (await node.fetch('/kv/typed')).text()).toBe('1');
+    },
+  );
+
+  it('from the address bar gets the error of a wrong parameter, and no page', async () => {
+    await failure(send('/set?key=typed&value=1&ttl=5', typed), 400, 'bad-request');
+  });
+
+  it.each([
+    ['/join?nodeId=n9&raftPort=1', {}],
+    ['/set?key=evil&value=1', { 'sec-purpose': 'prefetch;prerender' }],
+    ['/set?key=evil&value=1', { 'sec-fetch-site': 'cross-site' }],
+    ['/set?key=evil&value=1', { 'sec-fetch-site': 'same-origin' }],
+  ])('to %s with %j gets 403', async (path, headers) => {
+    await failure(send(path, { ...typed, ...headers }), 403, 'forbidden');
+  });
 });

@@ -30,7 +30,9 @@ const shown = samplesOf('docs/reference/rest.md', 'output').map(
 /** What each sample prints, in the order of the page. */
 const outputs = [
   ...shown,
+  /^\{"index":\d+,"term":\d+\}\+1 555 0100$/,
   /^\{"index":\d+,"term":\d+\}hello$/,
+  /"removed":1\b/,
   /^\{"index":\d+,"term":\d+\}$/,
   /"key":"greeting".*"value":"hello".*"next":null/,
   /"succeeded":true/,
@@ -62,6 +64,8 @@ it('each curl sample in docs/reference/rest.md gets the answer that the page des
   // The samples add the other two nodes.
   await cluster.form(nodes.slice(0, 1));
   await stock.add('tea', 5);
+  // A prefix that is cut at its `#` would remove this key too.
+  await nodes[0]!.fetch('/kv/users', { method: 'PUT' });
   const lease = await newLease(nodes[0]!);
 
   for (const [at, sample] of samples.entries()) {

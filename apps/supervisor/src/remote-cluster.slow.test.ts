@@ -1,6 +1,7 @@
 import { createServer } from 'node:http';
 import { eventually, listenOnFreePort, temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { Login } from './api/login.js';
 import { serve } from './api/server.js';
 import { supervisorInfo } from './info.js';
 import { RemoteCluster } from './remote-cluster.js';
@@ -136,7 +137,7 @@ it('keeps the path of its address, also for the requests of the page', async () 
     },
     failed: vi.fn(),
   };
-  const app = await serve({ ...init, fleet, port: 0, token: null });
+  const app = await serve({ ...init, fleet, port: 0, login: new Login(null) });
   onTestFinished(() => app.close());
   const answer = await fetch(`${app.listeningOrigin}/nodes/staging/kv/..data?a=1`);
   expect(await answer.json()).toMatchObject({ path: '/staging/kv/..data?a=1' });

@@ -63,6 +63,15 @@ export class RemoteCluster {
     this.#schedule();
   }
 
+  /** The ids of the nodes that respond without a token. If this server needs none itself, that also counts for those that are down. */
+  async nodesWithoutTokens(): Promise<string[]> {
+    const nodes = this.#nodes;
+    const answers = await Promise.allSettled(nodes.map(({ url }) => statusAt(url, null)));
+    return nodes
+      .filter((_, at) => this.token === null || answers[at]?.status === 'fulfilled')
+      .map(({ id }) => id);
+  }
+
   stop(): void {
     clearTimeout(this.#timer);
   }

@@ -107,6 +107,22 @@ it('prints commands that send the token if the nodes require one', async () => {
   const supervisor = await ready([...args, '--nodes=1'], env);
   await expectCommandsWork(supervisor, env);
   expect(supervisor.output).not.toContain(env.QUORATE_TOKEN);
+  expect(supervisor.output).toMatch(/Dashboard +http:\S+\/login\?secret=\w{48}\n/);
+});
+
+/** A reserved address that no machine has, so that the test opens no port to the network. */
+const networkHost = '--host=192.0.2.1';
+
+it.each([
+  [{}, 'QUORATE_INSECURE=on'],
+  [{ QUORATE_TOKEN: 'unused' }, 'QUORATE_INSECURE=on'],
+  [{ QUORATE_INSECURE: 'on' }, 'EADDRNOTAVAIL'],
+])('with %j and nodes without tokens, a network --host ends with %s', async (env, text) => {
+  await ready([...args, '--nodes=1']);
+  const options = [`--connect=127.0.0.1:${port + 1}`, `--port=${port + 2}`, networkHost];
+  const dashboard = startSupervisor(options, dataDir, env);
+  await dashboard.exit;
+  expect(dashboard.output).toContain(text);
 });
 
 it.runIf(hasIpv6)('links to 127.0.0.1 when another program holds its ports on ::1', async () => {
@@ -123,7 +139,7 @@ it.runIf(hasIpv6)('links to the address in --host', async () => {
   await ready([...args, '--nodes=1']);
   const options = [`--connect=127.0.0.1:${port + 1}`, `--port=${port + 2}`, '--host=::1'];
   const dashboard = startSupervisor(options, dataDir);
-  await dashboard.printed('without a password');
+  await dashboard.printed('The dashboard of');
   expect(dashboard.output).toContain(`http://[::1]:${port + 2}\n`);
   expect((await fetch(`http://[::1]:${port + 2}/nodes/n1/status`)).status).toBe(200);
   await dashboard.stop();

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { Member, type NodeEvent, Role } from './node.js';
 import { Index as index, Term as term } from './numbers.js';
-import { FaultRequest } from './requests.js';
+import { faultFields } from './requests.js';
 
 // Causes and reasons are any text, because a later version of a node can add some.
 const text = z.string();
@@ -79,8 +79,8 @@ export const eventFields = {
   'connection-refused': { remote: text, reason },
   'slow-lookup': { host: text },
   'bad-message': { peer, reason },
-  'fault-injected': { ...FaultRequest.shape, id },
-  'fault-healed': { ...FaultRequest.shape, id, why: text },
+  'fault-injected': { ...faultFields, id },
+  'fault-healed': { ...faultFields, id, why: text },
 
   // The disk
   'storage-fault': { fault: text.nullable() },

@@ -1,8 +1,9 @@
 import { z } from 'zod';
-import { FaultRequest } from './requests.js';
+import { faultFields } from './requests.js';
 
 /** An active fault. `DELETE /faults/{id}` ends one fault, `DELETE /faults` ends all faults of the node. */
-export const Fault = FaultRequest.extend({
+export const Fault = z.object({
+  ...faultFields,
   id: z.string(),
   /** Milliseconds until the fault ends by itself. */
   leftMs: z.number(),

@@ -16,7 +16,7 @@ const maxChanges = 32;
 
 /** One change of an atomic request. Before a node is added, the server asks it for its id. */
 export const MemberChange = z.discriminatedUnion('type', [
-  z.object({
+  z.strictObject({
     type: z.literal('add'),
     id: z.string(),
     /** Peer address, `host:port`. */
@@ -24,7 +24,7 @@ export const MemberChange = z.discriminatedUnion('type', [
     /** Whether the member stays a learner instead of becoming a voter once it has caught up. */
     learner: z.boolean().exactOptional(),
   }),
-  z.object({ type: z.enum(['promote', 'demote', 'remove']), id: z.string() }),
+  z.strictObject({ type: z.enum(['promote', 'demote', 'remove']), id: z.string() }),
 ]);
 export type MemberChange = z.infer<typeof MemberChange>;
 
@@ -32,7 +32,7 @@ export type MemberChange = z.infer<typeof MemberChange>;
  * `POST /members/changes`: makes all changes or none. Uses joint consensus when more than one voter
  * changes. Answers with the index and term of the new configuration once it is committed.
  */
-export const MemberChanges = z.object({
+export const MemberChanges = z.strictObject({
   changes: z.array(MemberChange).min(1).max(maxChanges),
   /** If set, nothing is changed unless `configurationIndex` of the status still has this value. */
   expectedIndex: Index.exactOptional(),
@@ -44,7 +44,7 @@ export const MembersChanged = Written.extend({ warnings: z.array(z.string()).opt
 export type MembersChanged = z.infer<typeof MembersChanged>;
 
 /** `POST /probe`: this node connects to a peer address and returns the identity of the node there. */
-export const ProbeRequest = z.object({ address: z.string() });
+export const ProbeRequest = z.strictObject({ address: z.string() });
 export type ProbeRequest = z.infer<typeof ProbeRequest>;
 
 /** The effect of a fault on the messages of a connection. */
@@ -64,8 +64,8 @@ export const FaultEffect = z.discriminatedUnion('type', [
 ]);
 export type FaultEffect = z.infer<typeof FaultEffect>;
 
-/** `POST /faults` of a node: a fault between it and one peer. Only with `QUORATE_CHAOS=on`. */
-export const FaultRequest = z.object({
+/** A fault between a node and one peer. */
+export const faultFields = {
   peer: z.string().min(1),
   /** Direction of the affected messages, seen from the node that gets this request. */
   direction: z.enum(['out', 'in', 'both']),
@@ -74,6 +74,19 @@ export const FaultRequest = z.object({
   owner: z.string().min(1).max(64),
   /** Milliseconds until the fault ends by itself, at most one hour. */
   ttlMs: z.number().positive().max(3_600_000),
+};
+
+const [cut, delay, loss, flap] = FaultEffect.options;
+
+/** `POST /faults`, only with `QUORATE_CHAOS=on`. Unlike a fault in a response, it may have no unknown fields. */
+export const FaultRequest = z.strictObject({
+  ...faultFields,
+  effect: z.discriminatedUnion('type', [
+    cut.strict(),
+    delay.strict(),
+    loss.strict(),
+    flap.strict(),
+  ]),
 });
 export type FaultRequest = z.infer<typeof FaultRequest>;
 

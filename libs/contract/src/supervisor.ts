@@ -62,7 +62,7 @@ export const ProcessAction = z.enum([
 export type ProcessAction = z.infer<typeof ProcessAction>;
 
 /** `POST /api/nodes`: starts a node without a cluster. `/join` at any member adds it to that cluster. */
-export const AddNode = z.object({ id: z.string().optional() });
+export const AddNode = z.strictObject({ id: z.string().optional() });
 export type AddNode = z.infer<typeof AddNode>;
 
 /** `GET /api/nodes/{id}/log?lines=`: the last lines of output, oldest first. Default 200 lines. */

@@ -1,7 +1,7 @@
 export * from './browser.js';
 export { type ClientToken, followedToken } from './client-token.js';
 export { durationIn } from './duration.js';
-export { OriginGuard, originIn, withoutFinalDot } from './origin-guard.js';
+export { isFromAddressBar, OriginGuard, originIn, withoutFinalDot } from './origin-guard.js';
 export type { GuardedRequest, OriginPolicy } from './origin-guard.js';
 export { LineOutput } from './line-output.js';
 export { OpenConnections } from './open-connections.js';

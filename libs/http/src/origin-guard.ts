@@ -15,6 +15,7 @@ export interface OriginPolicy {
 
 /** The parts of a request that the guard checks. An `http.IncomingMessage` has them. */
 export interface GuardedRequest {
+  readonly method?: string | undefined;
   readonly url?: string | undefined;
   readonly headers: {
     readonly host?: string | undefined;
@@ -41,6 +42,18 @@ export function originIn(text: string): string | null {
   if (!URL.canParse(text)) return null;
   const { href, origin } = new URL(text);
   return href === `${origin}/` ? origin : null;
+}
+
+/** Whether the user has typed the address, or another address that has redirected here. */
+export function isFromAddressBar(request: GuardedRequest): boolean {
+  const { 'sec-fetch-mode': mode, 'sec-fetch-site': site } = request.headers;
+  return mode === 'navigate' && site === 'none' && !isPrefetch(request);
+}
+
+function isPrefetch({ headers }: GuardedRequest): boolean {
+  return purposeHeaders.some((name) =>
+    /prefetch|prerender|preview/.test(String(headers[name] ?? '')),
+  );
 }
 
 /**
@@ -84,23 +97,17 @@ export class OriginGuard {
   /**
    * Returns why a change is rejected although `refusal` accepts it, or null. Browsers send `Sec-Fetch-Site: none` for the
    * address bar, but also for another site's prefetch, and after a typed address has redirected here.
-   * @param acceptsAddressBar whether the change is minor enough to accept that redirect
    */
-  unintendedChange(
-    { headers, url = '' }: GuardedRequest,
-    acceptsAddressBar: boolean,
-  ): string | null {
-    if (
-      purposeHeaders.some((name) => /prefetch|prerender|preview/.test(String(headers[name] ?? '')))
-    ) {
+  unintendedChange(request: GuardedRequest): string | null {
+    const { method, headers, url = '' } = request;
+    if (isPrefetch(request)) {
       return 'A prefetch or prerender may not change anything on this server.';
     }
-    const isFromOutside =
-      headers['sec-fetch-mode'] === 'navigate' && headers['sec-fetch-site'] === 'none';
-    if (acceptsAddressBar || !isFromOutside) return null;
+    const isLink = method === 'GET' && headers['sec-fetch-mode'] === 'navigate';
+    if (!isLink && headers['sec-fetch-site'] !== 'none') return null;
     const address = `${this.#protocol}://${headers.host ?? ''}${url}`;
     const curl = `${curlProgram()} ${/[[{]/.test(address) ? '--globoff ' : ''}${shellWord(address)}`;
-    return `The address bar cannot make this change, because another site can redirect to it. Nothing was changed. If you meant to make it, run: ${curl}`;
+    return `A link or the address bar cannot make this change, because another site can redirect to it. Nothing was changed. If you meant to make it, run: ${curl}`;
   }
 
   /** Headers that let an allowed page, and no other, read the answer. */

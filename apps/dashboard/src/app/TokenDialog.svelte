@@ -22,6 +22,9 @@
 <Dialog title="Enter your token" onclose={access.cancel}>
   <form {onsubmit}>
     <p>{reason}</p>
+    {#if access.isRefused && !access.hasOwnToken}
+      <p>If the dashboard server has printed a login link, you can open that link instead.</p>
+    {/if}
     <label class="field">
       Token
       <!-- svelte-ignore a11y_autofocus -->

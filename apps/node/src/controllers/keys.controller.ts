@@ -85,7 +85,7 @@ export class KeysController {
   }
 
   @Post('kv/*')
-  @Endpoint(routes.setKeyByPost, 'Write a key with curl -d', setting)
+  @Endpoint(routes.setKeyByPost, 'Write a key with POST', setting)
   @ApiParam(keyInPath)
   @ApiWrite()
   setKeyByPost(
@@ -139,7 +139,7 @@ export class KeysController {
   }
 
   @Post('kv')
-  @Endpoint(routes.setNamedKeyByPost, 'Write a key with curl -d (key in the query)', setting)
+  @Endpoint(routes.setNamedKeyByPost, 'Write a key with POST (key in the query)', setting)
   @ApiWrite()
   setNamedKeyByPost(
     @Value() value: Uint8Array,

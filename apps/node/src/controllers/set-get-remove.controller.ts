@@ -1,4 +1,4 @@
-import { Controller, Delete, Get, Post, Query, Req, Res } from '@nestjs/common';
+import { Controller, Delete, Get, Post, Query, Req, Res, UseFilters } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import {
   type GetQuery,
@@ -14,6 +14,7 @@ import { routes } from '@quorate/services/routes';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { writeOptionsOf } from '../access/caller.js';
 import { formBody } from '../http/bodies.js';
+import { ConfirmationPage } from '../http/confirmation-page.js';
 import { Endpoint } from '../http/endpoint.js';
 import { withMemory } from '../http/request-memory.js';
 import { sendValue } from '../http/value.js';
@@ -21,8 +22,7 @@ import { ApiRead, ApiWrite, storedValue } from '../openapi/descriptions.js';
 
 /** In a form or in JSON, one byte of a key or value can take up to six bytes (`\u0001`). */
 const setting = { body: formBody(6 * (maxValueBytes + maxKeyBytes)), errors: [507] } as const;
-const getting = { body: formBody(), answer: storedValue };
-const removing = { body: formBody() };
+const getting = { answer: storedValue };
 
 /** The short forms, for example `/set?key=a&value=1`, with parameters in the query or in the body. */
 @ApiTags('short forms')
@@ -42,6 +42,7 @@ export class SetGetRemoveController {
 
   @Get('set')
   @Endpoint(routes.setByGet, 'Write a key', setting)
+  @UseFilters(new ConfirmationPage('Set this key', routes.setByGet.query))
   @ApiWrite()
   setByGet(
     @Query({ schema: routes.setByGet.query }) query: SetQuery,
@@ -71,7 +72,7 @@ export class SetGetRemoveController {
   }
 
   @Post('remove')
-  @Endpoint(routes.removeByPost, 'Remove a key', removing)
+  @Endpoint(routes.removeByPost, 'Remove a key')
   @ApiWrite()
   removeByPost(
     @Query({ schema: routes.removeByPost.query }) query: RemoveQuery,
@@ -81,7 +82,8 @@ export class SetGetRemoveController {
   }
 
   @Get('remove')
-  @Endpoint(routes.removeByGet, 'Remove a key', removing)
+  @Endpoint(routes.removeByGet, 'Remove a key')
+  @UseFilters(new ConfirmationPage('Remove this key', routes.removeByGet.query))
   @ApiWrite()
   removeByGet(
     @Query({ schema: routes.removeByGet.query }) query: RemoveQuery,
@@ -91,7 +93,7 @@ export class SetGetRemoveController {
   }
 
   @Delete('remove')
-  @Endpoint(routes.removeByDelete, 'Remove a key', removing)
+  @Endpoint(routes.removeByDelete, 'Remove a key')
   @ApiWrite()
   removeByDelete(
     @Query({ schema: routes.removeByDelete.query }) query: RemoveQuery,

@@ -1,7 +1,7 @@
 import { type CanActivate, type ExecutionContext, Inject, Injectable } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
 import type { OpenNode } from '@quorate/embed/internals';
-import { errorBody, HttpError, OriginGuard, type Token } from '@quorate/http';
+import { errorBody, HttpError, isFromAddressBar, OriginGuard, type Token } from '@quorate/http';
 import { checkPermission, type RoutePermission } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 import { Audit, type AuditedRequest } from '../access/audit.js';
@@ -28,6 +28,9 @@ export const ServesHealthChecks = Reflector.createDecorator<true | undefined>();
 export function isChanging({ role }: RoutePermission): boolean {
   return role === 'writer' || role === 'operator';
 }
+
+/** The 403 for the address bar on a node without tokens. A route may ask the user for a confirmation instead. */
+export class UnconfirmedChange extends HttpError {}
 
 type CheckedRequest = AuditedRequest & Pick<FastifyRequest, 'headers'>;
 
@@ -70,9 +73,7 @@ export class AccessGuard implements CanActivate {
     request.senderAddress = request.ip;
     const changesState = isChanging(permission) || !safeMethods.has(request.method);
     this.admit(request, permission, changesState);
-    const unintended =
-      changesState && this.origins.unintendedChange(request, permission.role !== 'operator');
-    if (unintended) throw forbidden(unintended);
+    if (changesState) this.#checkIntended(request);
 
     // Fastify handles HEAD like GET, but HEAD must not change anything, and some GET routes do.
     if (request.method === 'HEAD' && isChanging(permission)) throw this.methods.refusal(request);
@@ -93,6 +94,14 @@ export class AccessGuard implements CanActivate {
       if (request.token !== undefined) this.audit.recordFailure(request, error);
       throw error;
     }
+  }
+
+  #checkIntended(request: FastifyRequest): void {
+    const refusal = this.origins.unintendedChange(request);
+    if (refusal === null) return;
+    throw this.tokens === null && isFromAddressBar(request)
+      ? new UnconfirmedChange(403, errorBody('forbidden', refusal))
+      : forbidden(refusal);
   }
 
   /** A health checker discards the advice in the response. All hosts share one warning, so that strangers cannot fill the log. */

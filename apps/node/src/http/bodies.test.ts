@@ -1,12 +1,10 @@
 import { EventEmitter, once } from 'node:events';
-import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { type AddressInfo, connect, type Socket } from 'node:net';
-import { text } from 'node:stream/consumers';
 import { NodeBudget } from '@quorate/services';
 import Fastify from 'fastify';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { installRequestMemory } from './request-memory.js';
-import { installRawBodies, readBody, readTinyBody } from './bodies.js';
+import { installRawBodies, readBody } from './bodies.js';
 
 const large = 1024 * 1024;
 const roomForOne = () => new NodeBudget(4 * large);
@@ -65,17 +63,4 @@ it('a complete body counts towards the memory limit until its request is answere
   expect(await put('/')).toBe(429);
   cluster.emit('committed');
   expect([await slow, await put('/')]).toEqual([200, 200]);
-});
-
-it('a tiny body is read even if the budget is exhausted, and it arrives byte by byte', async () => {
-  await using server = Fastify({ forceCloseConnections: true });
-  installRequestMemory(server, new NodeBudget(0));
-  installRawBodies(server);
-  server.put('/', { config: { takesBody: true } }, readTinyBody);
-  const url = await server.listen({ port: 0, host: '127.0.0.1' });
-  const body = '0123456789'.repeat(10);
-  const outgoing = httpRequest(url, { method: 'PUT' });
-  for (const byte of body) outgoing.write(byte);
-  const [response] = (await once(outgoing.end(), 'response')) as [IncomingMessage];
-  expect(await text(response)).toBe(body);
 });

@@ -1,15 +1,15 @@
 import { METHODS, type IncomingMessage } from 'node:http';
-import { promisify } from 'node:util';
 import { inTurn } from '@quorate/embed/internals';
 import {
   badRequest,
   decodePairs,
   errorBody,
   HttpError,
+  isEmptyBody,
   queryOf,
   type RawQuery,
 } from '@quorate/http';
-import { type RequestMemory, TINY_REQUEST_BYTES } from '@quorate/services';
+import type { RequestMemory } from '@quorate/services';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import { ParsesBody } from './body.guard.js';
@@ -46,14 +46,14 @@ export function installRawBodies(server: FastifyInstance): void {
       server.addHttpMethod(method, { hasBody: false, overrideExisting: true });
     }
   }
-  // A route that takes no body also waits for its end: until then, the request can be refused as not applied.
+  // An unknown route also waits for the end of the body, because the client might lose an earlier response.
   server.addHook('onRequest', (request, _reply, done) => {
     if (!hasBody(request) || settingsOf(request.routeOptions).takesBody === true) done();
     else whenComplete(request.raw.resume(), done);
   });
 }
 
-/** @throws HttpError 413 for a body over the limit, 429 if the budget has no room for it */
+/** @throws HttpError 400 for a fragment, 413 for a body over the limit, 429 if the budget has no room for it */
 export function readBody({ request }: FastifyReply, limit = DEFAULT_MAX_BYTES): Promise<Buffer> {
   return receive(request, limit, VALUE_COPIES, (body) =>
     body.bytes > DEFAULT_MAX_BYTES ? inTurn(() => body.take()) : body.take(),
@@ -70,18 +70,6 @@ async function parseBody<T>(
   return inTurn(() => parse((request.rawBody = body.take())));
 }
 
-/** Reads a body that the reservation of its connection covers, so also on an overloaded node. Discards a larger one. */
-export async function readTinyBody({ raw }: FastifyRequest): Promise<Buffer> {
-  const body = Buffer.alloc(TINY_REQUEST_BYTES);
-  let bytes = 0;
-  raw.on('data', (piece: Buffer) => {
-    piece.copy(body, bytes);
-    bytes += piece.length;
-  });
-  await promisify(whenComplete)(raw);
-  return body.subarray(0, bytes > body.length ? 0 : bytes);
-}
-
 function receive<T>(
   request: FastifyRequest,
   limit: number,
@@ -95,11 +83,19 @@ function receive<T>(
       if (body.refusal !== null && body.bytes > limit + MAX_IGNORED_BYTES) reject(body.refusal);
     });
     whenComplete(request.raw, (error) => {
-      const refusal = error ?? body.refusal;
+      const refusal = error ?? body.refusal ?? fragmentRefusal(request);
       if (refusal === null) resolve(finish(body));
       else reject(refusal);
     });
   });
+}
+
+/** A fragment, as `curl -C` sends it, would replace the whole value (RFC 9110, section 14.5). */
+function fragmentRefusal({ headers }: FastifyRequest): HttpError | null {
+  if (headers['content-range'] === undefined) return null;
+  return badRequest(
+    'Partial writes are not supported. Nothing was changed. Send the whole body, without Content-Range.',
+  );
 }
 
 /** The content type without its parameters, for example `application/json`. */
@@ -112,8 +108,8 @@ export function unsupportedType(message: string): HttpError {
   return new HttpError(415, errorBody('unsupported-media-type', message));
 }
 
-export function hasBody({ headers }: FastifyRequest): boolean {
-  return headers['content-length'] !== undefined || headers['transfer-encoding'] !== undefined;
+function hasBody({ headers }: FastifyRequest): boolean {
+  return Number(headers['content-length']) > 0 || headers['transfer-encoding'] !== undefined;
 }
 
 /** Reports an error if the connection has ended first. The rest of a request can still arrive after its answer 408. */
@@ -196,13 +192,13 @@ const SPACE = 0x20;
 const AMPERSAND = 0x26;
 
 /** Refuses numbers with a fraction, because the original text is lost: 1.50 would be stored as 1.5. */
-export const JsonFields = z.record(
+const JsonFields = z.record(
   z.string(),
   z.union([z.string().refine(isText), z.int(), z.boolean()]).transform(String),
 );
 
 /**
- * Adds the fields of a form or of JSON to the parameters for `@Query({ schema })`.
+ * Adds the fields of a form or of JSON to the parameters for `@Query({ schema })`, which rejects unknown ones.
  * @param maxBytes default 64 KiB
  */
 export function formBody(maxBytes?: number): MethodDecorator {
@@ -214,7 +210,7 @@ export function formBody(maxBytes?: number): MethodDecorator {
 }
 
 function fieldsOf(body: Uint8Array, type: string): [name: string, value: string | null][] {
-  if (body.length === 0) return [];
+  if (isEmptyBody(body)) return [];
   if (type === 'application/x-www-form-urlencoded') return decodePairs(formText(body));
   if (type === 'application/json') return Object.entries(jsonFields(body));
   throw unsupportedType(
@@ -228,7 +224,9 @@ function jsonFields(body: Uint8Array): Record<string, string> {
   const [name] = parsed.error.issues[0]?.path ?? [];
   throw badRequest(
     'The body must be a JSON object whose values are strings, whole numbers, true or false' +
-      (name === undefined ? '.' : `. The value of '${String(name)}' is not.`),
+      (name === undefined
+        ? '.'
+        : `. The value of '${String(name)}' is not. Put a fraction, or a number beyond ±${Number.MAX_SAFE_INTEGER}, in quotes.`),
   );
 }
 

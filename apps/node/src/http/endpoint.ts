@@ -2,18 +2,18 @@ import { applyDecorators, HttpCode, Query, UseGuards, UseInterceptors } from '@n
 import { RouteConfig } from '@nestjs/platform-fastify';
 import { ApiBearerAuth, ApiExtension, ApiOperation, ApiResponse } from '@nestjs/swagger';
 import { ConditionFailedBody, ErrorBody, NoQuery, QuotaExceededBody } from '@quorate/contract';
+import { EMPTY_BODY_BYTES } from '@quorate/http';
 import type { Route } from '@quorate/services/routes';
 import type { z } from 'zod';
 import { AuditInterceptor } from '../access/audit.js';
 import { isChanging, NeedsRole } from './access.guard.js';
-import { jsonBody } from './bodies.js';
+import { formBody, jsonBody } from './bodies.js';
 import { lastingGuard } from './connection-limit.js';
-import { fenceInBody } from './fence-in-body.js';
 import type { RouteSettings } from './route-settings.js';
 
 /** What only HTTP needs to know about a route. */
 interface HttpDetails {
-  /** How the body is read. Default: `jsonBody()` if the route has a schema for it. Otherwise all but a fence is discarded. */
+  /** How the body is read. Default: `jsonBody()` if the route has a schema for it, and otherwise `formBody()`. */
   readonly body?: MethodDecorator;
   /** Describes the answer of a route that has no schema for it, for example `content('text/plain')`. */
   readonly answer?: z.ZodType | MethodDecorator;
@@ -40,11 +40,10 @@ export function Endpoint(
 ): MethodDecorator {
   const { permission, status = 200 } = route;
   const { role, limited } = permission;
-  const { body = route.body && jsonBody(), answer = route.answer, errors = [] } = details;
-  const bodyReader = body ?? fenceInBody(route);
+  const { body = defaultBody(route), answer = route.answer, errors = [] } = details;
   const settings: RouteSettings = {
     changesState: isChanging(permission),
-    takesBody: bodyReader !== undefined,
+    takesBody: true,
     isAudited: role === 'operator',
   };
   const decorators: MethodDecorator[] = [
@@ -60,15 +59,20 @@ export function Endpoint(
     typeof answer === 'function'
       ? answer
       : ApiResponse({ status, description: 'Success.', ...(answer && { standardSchema: answer }) }),
-    ApiErrors(400, 403, 408, 429, 431, ...errors),
+    ApiErrors(400, 403, 408, 413, 415, 429, 431, ...errors),
   ];
   if (role !== 'anyone') decorators.push(ApiBearerAuth(), ApiErrors(401));
   if (limited !== undefined) decorators.push(ApiExtension('x-limited', limited));
   if (details.lasts === true) decorators.push(UseGuards(lastingGuard));
   if (settings.isAudited) decorators.push(UseInterceptors(AuditInterceptor));
-  if (bodyReader !== undefined) decorators.push(bodyReader);
-  if (body !== undefined) decorators.push(ApiErrors(413, 415));
-  return applyDecorators(...decorators);
+  return applyDecorators(...decorators, body);
+}
+
+/** No body is discarded, because it may hold a condition, such as a fence. */
+function defaultBody({ body, permission }: Route): MethodDecorator {
+  if (body !== undefined) return jsonBody();
+  // A stranger's body must take no memory from the budget.
+  return permission.role === 'anyone' ? formBody(EMPTY_BODY_BYTES) : formBody();
 }
 
 /** For a route without parameters, so that the pipe refuses all of them. */

@@ -3,6 +3,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { OriginGuard } from '@quorate/http';
 import Fastify from 'fastify';
 import { expect, it, onTestFinished } from 'vitest';
+import { Login } from './login.js';
 import { proxyNodes } from './node-proxy.js';
 
 it.each([
@@ -19,7 +20,7 @@ it.each([
   });
   await proxyNodes(
     app,
-    { fleet: { targetOf: () => ({ url, kind: 'elsewhere' }) }, token: null },
+    { fleet: { targetOf: () => ({ url, kind: 'elsewhere' }) }, login: new Login(null) },
     new OriginGuard({ hosts: [], origins: [] }),
   );
   await app.listen({ port: 0, host: '127.0.0.1' });

@@ -5,17 +5,18 @@ import { unescape } from 'node:querystring';
 import { type Duplex, pipeline } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { pageTokenHeader, probeHeader } from '@quorate/contract';
-import { type ClientToken, errorBody, HttpError, type OriginGuard } from '@quorate/http';
+import { errorBody, HttpError, type OriginGuard } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
 import { directAgent } from '../fleet/direct-http.js';
 import type { Nodes, Target } from '../fleet/fleet.js';
+import { type Login, tokenOfPage } from './login.js';
 
 /** `/nodes/n1/status` is `/status` of n1. */
 const proxiedPath = /^\/nodes\/([^/]+)(\/.*)$/;
 /** These headers describe one connection, so they are not passed on. */
 const connectionHeaders = ['connection', 'keep-alive', 'transfer-encoding'];
-/** Not passed on either. `Authorization` may have the password of a reverse proxy. */
-const pageHeaders = ['origin', 'referer', 'authorization', pageTokenHeader];
+/** Not passed on either. `Authorization` may have the password of a reverse proxy, and `Cookie` has the login secret. */
+const pageHeaders = ['origin', 'referer', 'authorization', 'cookie', pageTokenHeader];
 /**
  * The only response headers that a joined member may set. With others, such as `Location`, it could make the dashboard
  * send a request to a node that gets the supervisor's token.
@@ -31,8 +32,7 @@ const linkedPath = /^\/nodes\/[\w.-]+\/(metrics|openapi\.json|docs|docs\/swagger
 
 interface ProxyInit {
   readonly fleet: Pick<Nodes, 'targetOf'>;
-  /** null if the nodes need none. */
-  readonly token: ClientToken;
+  readonly login: Login;
 }
 
 /**
@@ -54,15 +54,15 @@ export function changesNode(url: string): boolean {
 
 /**
  * Passes requests and WebSockets on to the nodes. A browser needs this if it can reach the supervisor, but not the
- * ports of the nodes: through an SSH tunnel or a reverse proxy. A request without a token gets the one of the
- * supervisor, unless it goes to a joined member.
+ * ports of the nodes: through an SSH tunnel or a reverse proxy. A logged-in browser's request without a token gets
+ * the supervisor's token, unless it goes to a joined member.
  *
  * `@fastify/http-proxy` does not fit. It buffers a WebSocket without a limit when the page reads slowly, refuses keys
  * such as `..data` in a path, and keeps a request to a paused node open after the page has given it up.
  */
 export async function proxyNodes(
   app: FastifyInstance,
-  { fleet, token }: ProxyInit,
+  { fleet, login }: ProxyInit,
   guard: OriginGuard,
 ): Promise<void> {
   await app.register((routes, _options, done) => {
@@ -76,7 +76,7 @@ export async function proxyNodes(
     });
     routes.all<{ Params: { id: string } }>('/nodes/:id/*', async ({ params, raw }, reply) => {
       const node = fleet.targetOf(params.id);
-      const answer = await forward(raw, params.id, node, token, reply.raw);
+      const answer = await forward(raw, params.id, node, login, reply.raw);
       const headers = Object.entries(answer.headers).filter(([name]) =>
         node.kind === 'joined' ? harmlessHeader.test(name) : !connectionHeaders.includes(name),
       );
@@ -101,7 +101,7 @@ export async function proxyNodes(
     }
     const node = findTarget(fleet, id);
     if (node === null) socket.end('HTTP/1.1 404 Not Found\r\n\r\n');
-    else connectToNode(incoming, socket, head, { ...node, url: below(node.url, path) }, token);
+    else connectToNode(incoming, socket, head, { ...node, url: below(node.url, path) }, login);
   });
   app.addHook('preClose', (done) => {
     for (const socket of sockets) socket.destroy();
@@ -114,7 +114,7 @@ function forward(
   incoming: IncomingMessage,
   id: string,
   node: Target,
-  token: ClientToken,
+  login: Login,
   client: NodeJS.WritableStream,
 ): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
@@ -122,7 +122,7 @@ function forward(
     const target = below(node.url, url.replace(proxiedPath, '$2'));
     const isSecure = target.protocol === 'https:';
     const request = isSecure ? requestHttps : requestHttp;
-    const headers = headersFor(node, incoming.headers, token);
+    const headers = headersFor(node, incoming.headers, login);
     const agent = isSecure || node.kind === 'elsewhere' ? undefined : directAgent;
     const outgoing = request(target, { method, headers, agent }, resolve);
     let wasConnected = false;
@@ -158,7 +158,7 @@ function connectToNode(
   client: Duplex,
   head: Buffer,
   target: Target,
-  token: ClientToken,
+  login: Login,
 ): void {
   const { hostname, protocol, pathname, search } = target.url;
   const host = hostname.replace(/^\[(.*)\]$/, '$1');
@@ -167,7 +167,7 @@ function connectToNode(
   // TLS does not allow an IP address as the name of a server.
   const named = isIP(host) === 0 && { servername: host };
   const node = isSecure ? connectTls({ host, port, ...named }) : connectTcp(port, host);
-  const lines = Object.entries(headersFor(target, headers, token)).map(
+  const lines = Object.entries(headersFor(target, headers, login)).map(
     ([name, value]) => `${name}: ${String(value)}\r\n`,
   );
   node.write(`${method} ${pathname}${search} HTTP/1.1\r\n${lines.join('')}\r\n`);
@@ -184,24 +184,18 @@ function connectToNode(
 function headersFor(
   { url, kind }: Target,
   headers: IncomingHttpHeaders,
-  token: ClientToken,
+  login: Login,
 ): IncomingHttpHeaders {
   const kept = Object.entries(headers).filter(
     ([name]) => !pageHeaders.includes(name) && !name.startsWith('sec-fetch-'),
   );
-  const own = kind === 'joined' ? null : token;
-  const sent = tokenOfPage(headers) ?? (typeof own === 'function' ? own() : own);
+  const sent = tokenOfPage(headers) ?? (kind === 'joined' ? null : login.lentToken(headers));
   return {
     ...(sent !== null && { authorization: `Bearer ${sent}` }),
     ...Object.fromEntries(kept),
     host: url.host,
     'user-agent': 'quorate',
   };
-}
-
-function tokenOfPage(headers: IncomingHttpHeaders): string | undefined {
-  const { [pageTokenHeader]: token, authorization = '' } = headers;
-  return typeof token === 'string' ? token : /^bearer\b *(.*)$/i.exec(authorization)?.[1];
 }
 
 /** A browser would take a node's 401 for a refusal of the reverse proxy's password. */

@@ -18,6 +18,7 @@ import { io } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { configuration, fakeFleet, startAll, type AtEnd } from '../../test/fixtures.js';
 import { supervisorInfo } from '../info.js';
+import { Login } from './login.js';
 import { asHttpError, serve } from './server.js';
 
 async function supervisor(nodes = 1, atEnd: AtEnd = onTestFinished, token: ClientToken = null) {
@@ -26,12 +27,20 @@ async function supervisor(nodes = 1, atEnd: AtEnd = onTestFinished, token: Clien
   const info = supervisorInfo('/data', 8080, token);
   const start = async () => {
     const failed = (error: unknown) => expect.unreachable(String(error));
-    const app = await serve({ fleet, info, port: 0, token, pageDirs, failed });
+    const login = new Login(token);
+    const app = await serve({ fleet, info, port: 0, login, pageDirs, failed });
     atEnd(() => app.close());
     const { port } = app.server.address() as AddressInfo;
-    return { url: `http://localhost:${port}`, port, close: () => app.close() };
+    const url = `http://localhost:${port}`;
+    return { url, link: login.linkTo(url), port, close: () => app.close() };
   };
   return { fleet, data, pageDirs, ...(await start()), again: start };
+}
+
+/** Opens a login link, and returns the header that a browser sends afterwards. */
+async function logIn(link: string) {
+  const { headers } = await fetch(link, { redirect: 'manual' });
+  return { cookie: headers.get('set-cookie')?.split(';')[0] ?? '' };
 }
 
 /** Shared by all tests that only read. n1 runs, n2 does not. */
@@ -174,6 +183,17 @@ it.each(['..', 'a/b', ''])('refuses to add a node with the id %j', async (id) =>
   expect(response.status).toBe(400);
   expect(ErrorBody.parse(await response.json()).message).toContain('id');
 });
+
+it.each(['/api/nodes', '/api/nodes/n2/stop'])(
+  'rejects an unknown field in the body of POST %s',
+  async (path) => {
+    const response = await post(shared.url + path, { typo: 1 });
+    expect([response.status, await response.text()]).toEqual([
+      400,
+      expect.stringContaining('typo'),
+    ]);
+  },
+);
 
 it('refuses requests from other origins and with an unknown Host header', async () => {
   const { url, port, fleet } = await supervisor();
@@ -330,36 +350,94 @@ it('reports an unknown outcome for an action that another action interrupts half
 
 it('passes on the cluster that a request names, with the token that its file has now', async () => {
   let token = 'old';
-  const { url, fleet } = await supervisor(1, onTestFinished, () => token);
+  const { url, link, fleet } = await supervisor(1, onTestFinished, () => token);
   await startAll(fleet);
   token = 'new';
-  const answer = await fetch(`${url}/nodes/n1/echo`, { headers: { 'quorate-cluster': 'c1' } });
+  const headers = { ...(await logIn(link)), 'quorate-cluster': 'c1' };
+  const answer = await fetch(`${url}/nodes/n1/echo`, { headers });
   expect(await answer.json()).toMatchObject({ cluster: 'c1', authorization: 'Bearer new' });
 });
 
-it('adds its token to requests for a node, unless the page has sent its own token', async () => {
-  const { url, port, fleet } = await supervisor(1, onTestFinished, 'ours');
+async function tokenAtNode(url: string, headers: Record<string, string>) {
+  const answer = await fetch(`${url}/nodes/n1/echo`, { headers });
+  return ((await answer.json()) as { authorization?: string }).authorization;
+}
+
+async function handshakeAtNode(port: number, cookie: string): Promise<string> {
+  const socket = connect(port, '127.0.0.1').setEncoding('utf8');
+  const headers = `host: localhost\r\nconnection: upgrade\r\nupgrade: websocket\r\ncookie: ${cookie}`;
+  socket.write(`GET /nodes/n1/socket.io/ HTTP/1.1\r\n${headers}\r\n\r\n`);
+  return String((await once(socket, 'data'))[0]);
+}
+
+it('responds to the login link with a cookie that scripts and other sites cannot use, and a redirect without the secret', async () => {
+  const { link } = await supervisor(1, onTestFinished, 'ours');
+  const { headers } = await fetch(link, { redirect: 'manual' });
+  expect(headers.get('location')).toBe('./');
+  expect(headers.get('set-cookie')).toMatch(/; HttpOnly; SameSite=Strict$/);
+  for (const wrong of [`${link}0`, link.replace(/\?.*/, '')]) {
+    const answer = await fetch(wrong, { redirect: 'manual' });
+    expect([answer.status, answer.headers.has('set-cookie')]).toEqual([403, false]);
+  }
+});
+
+it('lends its token neither to a visitor without a login, nor for the login of an earlier start', async () => {
+  const { link, fleet, again } = await supervisor(1, onTestFinished, 'ours');
   await startAll(fleet);
-  const tokenOf = async (headers: Record<string, string>) =>
-    ((await (await fetch(`${url}/nodes/n1/echo`, { headers })).json()) as typeof headers)
-      .authorization;
+  const earlier = await logIn(link);
+  const { url, port } = await again();
+  for (const cookie of ['', earlier.cookie]) {
+    expect(await tokenAtNode(url, { cookie })).toBeUndefined();
+    expect(await handshakeAtNode(port, cookie)).toMatch(/^HTTP\/1.1 101(?!.*ours)/s);
+  }
+  expect(await tokenAtNode(url, { 'quorate-token': 'theirs' })).toBe('Bearer theirs');
+});
+
+it('with a token, lets only a login or that token control the processes and read their output', async () => {
+  const { url, link, fleet } = await supervisor(1, onTestFinished, 'ours');
+  await startAll(fleet);
+  await eventually(() => expect(fleet.list()[0]!.log).not.toHaveLength(0));
+  const outputsFor = async (headers: Record<string, string>) => {
+    const { lists } = readerOf(url, headers);
+    await eventually(() => expect(lists).not.toHaveLength(0));
+    const listed = await (await fetch(`${url}/api/processes`, { headers })).json();
+    const log = await fetch(`${url}/api/nodes/n1/log`, { headers });
+    return [JSON.stringify(lists), JSON.stringify(listed), await log.text()];
+  };
+  for (const headers of [{}, { authorization: 'Bearer theirs' }]) {
+    expect((await outputsFor(headers)).join()).not.toContain('listening');
+    for (const line of ['POST ', 'POST /n1/kill', 'POST /n1/wipe', 'DELETE /n1']) {
+      const [method = '', path] = line.split(' ');
+      expect((await fetch(`${url}/api/nodes${path}`, { method, headers })).status).toBe(403);
+    }
+  }
+  for (const headers of [await logIn(link), { authorization: 'Bearer ours' }]) {
+    for (const output of await outputsFor(headers)) expect(output).toContain('listening');
+    expect((await post(`${url}/api/nodes/n1/restart`, undefined, headers)).status).toBe(200);
+  }
+});
+
+it('adds its token to the requests of a browser that has logged in, unless the page has sent its own token', async () => {
+  const { url, link, port, fleet } = await supervisor(1, onTestFinished, 'ours');
+  await startAll(fleet);
+  const { cookie } = await logIn(link);
+  const tokenOf = (headers: object) => tokenAtNode(url, { cookie: `a=b; ${cookie}`, ...headers });
   expect(await tokenOf({})).toBe('Bearer ours');
   expect(await tokenOf({ authorization: 'Bearer theirs' })).toBe('Bearer theirs');
   const ofProxy = { authorization: `Basic ${btoa('user:password')}` };
   expect(await tokenOf(ofProxy)).toBe('Bearer ours');
   expect(await tokenOf({ ...ofProxy, 'quorate-token': 'theirs' })).toBe('Bearer theirs');
-  const socket = connect(port, '127.0.0.1').setEncoding('utf8');
-  const headers = 'host: localhost\r\nconnection: upgrade\r\nupgrade: websocket';
-  socket.write(`GET /nodes/n1/socket.io/ HTTP/1.1\r\n${headers}\r\n\r\n`);
-  expect(String((await once(socket, 'data'))[0])).toContain('Bearer ours');
+  expect(await handshakeAtNode(port, cookie)).toContain('Bearer ours');
   const { origins } = (await (await fetch(`${url}/api/supervisor`)).json()) as SupervisorInfo;
   expect(origins).toEqual([]);
 });
 
-/** A supervisor with a token, and the joined member `guest`, which responds with the token that it gets. */
+/** A supervisor with a token, and the joined member `guest`, which responds with the token or cookie that it gets. */
 async function withGuest(headers: Record<string, string> = {}) {
   const guest = createServer((incoming, response) => {
-    response.writeHead(200, headers).end(incoming.headers.authorization ?? 'no token');
+    response
+      .writeHead(200, headers)
+      .end(incoming.headers.authorization ?? incoming.headers.cookie ?? 'no token');
   }).listen(0, '127.0.0.1');
   onTestFinished(() => void guest.close());
   await once(guest, 'listening');
@@ -369,15 +447,16 @@ async function withGuest(headers: Record<string, string> = {}) {
   return served;
 }
 
-it("sends a joined member the page's token, but never its own", async () => {
-  const { url, port } = await withGuest();
+it("sends a joined member the page's token, but never its own or the login cookie", async () => {
+  const { url, link, port } = await withGuest();
+  const { cookie } = await logIn(link);
   const tokenOf = async (headers = {}) =>
-    (await fetch(`${url}/nodes/guest/status`, { headers })).text();
+    (await fetch(`${url}/nodes/guest/status`, { headers: { cookie, ...headers } })).text();
   expect(await tokenOf()).toBe('no token');
   expect(await tokenOf({ 'quorate-token': 'theirs' })).toBe('Bearer theirs');
   const socket = connect(port, '127.0.0.1').setEncoding('utf8');
   const headers = 'host: localhost\r\nconnection: upgrade\r\nupgrade: websocket';
-  socket.write(`GET /nodes/guest/socket.io/ HTTP/1.1\r\n${headers}\r\n\r\n`);
+  socket.write(`GET /nodes/guest/socket.io/ HTTP/1.1\r\ncookie: ${cookie}\r\n${headers}\r\n\r\n`);
   let received = '';
   socket.on('data', (text: string) => (received += text));
   await eventually(() => expect(received).toContain('no token'));

@@ -20,7 +20,6 @@ import {
   plainValue,
   toHttpError,
   WebRequest,
-  type ClientToken,
 } from '@quorate/http';
 import Fastify, { type FastifyInstance } from 'fastify';
 import { Server, type Socket } from 'socket.io';
@@ -29,6 +28,7 @@ import { PlaceId } from '../data/place.js';
 import { SupervisorError } from '../errors.js';
 import type { Nodes } from '../fleet/fleet.js';
 import { loopback } from '../fleet/ports.js';
+import type { Login } from './login.js';
 import { changesNode, mayChangeNode, proxyNodes } from './node-proxy.js';
 import { servePages, type PageDirs } from './pages.js';
 
@@ -39,8 +39,7 @@ export interface ApiInit {
   host?: string | undefined;
   /** 0 chooses a free port. */
   port: number;
-  /** Added to requests for nodes that have none; null if the nodes need no token. */
-  token: ClientToken;
+  login: Login;
   pageDirs: PageDirs;
   /** Called for unexpected errors, which clients see only as status 500. */
   failed: (error: unknown) => void;
@@ -54,6 +53,7 @@ const maxBodyBytes = 16 * 1024;
 const closeLimitMs = 1000;
 
 const NewNode = AddNode.extend({ id: PlaceId.optional() });
+const NoBody = z.strictObject({}).or(z.literal('')).nullish();
 const LogQuery = z.object({ lines: z.coerce.number().int().min(1).max(maxLogLines).default(200) });
 
 interface OneNode {
@@ -78,7 +78,8 @@ export async function serve(init: ApiInit): Promise<FastifyInstance> {
   answerFailures(app, init.failed);
   await proxyNodes(app, init, guard);
   publish(app, guard, init);
-  addRoutes(app, init.fleet, init.info);
+  init.login.addRoute(app);
+  await addRoutes(app, init);
   await servePages(app, init.pageDirs);
 
   await app.listen({ port: init.port, host: init.host ?? loopback });
@@ -103,7 +104,7 @@ function guardRequests(app: FastifyInstance, guard: OriginGuard): void {
     const refusal =
       guard.refusal(request, !isRead || mayChangeNode(request.url)) ??
       // The proxy strips the browser's headers and may add a token, so the node cannot check this.
-      (!isRead || changesNode(request.url) ? guard.unintendedChange(request, false) : null);
+      (!isRead || changesNode(request.url) ? guard.unintendedChange(request) : null);
     if (refusal === null) done();
     else done(new HttpError(403, errorBody('forbidden', refusal)));
   });
@@ -122,7 +123,7 @@ function answerFailures(app: FastifyInstance, failed: (error: unknown) => void):
   });
 }
 
-function publish(app: FastifyInstance, guard: OriginGuard, { fleet, info }: ApiInit): void {
+function publish(app: FastifyInstance, guard: OriginGuard, init: ApiInit): void {
   const io: PublisherServer = new Server(app.server, {
     transports: ['websocket'],
     serveClient: false,
@@ -135,7 +136,7 @@ function publish(app: FastifyInstance, guard: OriginGuard, { fleet, info }: ApiI
       decide(refusal, refusal === null);
     },
   });
-  const publisher = new Publisher(fleet, info, io);
+  const publisher = new Publisher(init, io);
   const connections = new OpenConnections(app.server);
   app.addHook('preClose', async () => {
     // socket.io closes the server and waits for every request, even for one that never arrives completely.
@@ -146,33 +147,48 @@ function publish(app: FastifyInstance, guard: OriginGuard, { fleet, info }: ApiI
 }
 
 /** The REST API for the node processes of this machine. */
-function addRoutes(app: FastifyInstance, fleet: Nodes, info: SupervisorInfo): void {
-  const list = (): ProcessList => fleet.report();
+async function addRoutes(app: FastifyInstance, { fleet, info, login }: ApiInit): Promise<void> {
   app.get('/api/supervisor', () => info);
-  app.get('/api/processes', list);
-
-  app.post('/api/nodes', async (request, reply): Promise<NodeProcess> => {
-    const { id } = valid(NewNode, request.body ?? {});
-    void reply.code(201);
-    return fleet.add(id);
-  });
-
-  app.get<OneNode>('/api/nodes/:id/log', ({ params, query }): NodeLog => {
-    return fleet.logOf(params.id, valid(LogQuery, query).lines);
-  });
-
-  app.delete<OneNode>('/api/nodes/:id', async ({ params }): Promise<ProcessList> => {
-    await fleet.forget(params.id);
-    return list();
-  });
-
-  app.post<{ Params: { id: string; action: string } }>(
-    '/api/nodes/:id/:action',
-    (request): Promise<NodeProcess> => {
-      const { id, action } = request.params;
-      return fleet.perform(id, valid(ProcessAction, action));
-    },
+  app.get('/api/processes', ({ headers }): ProcessList =>
+    login.isTrusted(headers) ? fleet.report() : withoutOutput(fleet.report()),
   );
+
+  await app.register((control, _options, done) => {
+    control.addHook('onRequest', ({ headers }, _reply, proceed) => {
+      login.checkTrusted(headers);
+      proceed();
+    });
+
+    control.post('/api/nodes', async (request, reply): Promise<NodeProcess> => {
+      const { id } = valid(NewNode, request.body ?? {});
+      void reply.code(201);
+      return fleet.add(id);
+    });
+
+    control.get<OneNode>('/api/nodes/:id/log', ({ params, query }): NodeLog => {
+      return fleet.logOf(params.id, valid(LogQuery, query).lines);
+    });
+
+    control.delete<OneNode>('/api/nodes/:id', async ({ params, body }): Promise<ProcessList> => {
+      valid(NoBody, body);
+      await fleet.forget(params.id);
+      return fleet.report();
+    });
+
+    control.post<{ Params: { id: string; action: string } }>(
+      '/api/nodes/:id/:action',
+      ({ params, body }): Promise<NodeProcess> => {
+        valid(NoBody, body);
+        return fleet.perform(params.id, valid(ProcessAction, params.action));
+      },
+    );
+    done();
+  });
+}
+
+/** The output of a node can name keys and tokens' owners. */
+function withoutOutput(list: ProcessList): ProcessList {
+  return { ...list, processes: list.processes.map((process) => ({ ...process, log: [] })) };
 }
 
 function valid<T>(schema: z.ZodType<T>, value: unknown): T {
@@ -208,13 +224,15 @@ const maxPastLists = 200;
  */
 class Publisher {
   readonly #fleet: Nodes;
+  readonly #login: Login;
   readonly #behind = new Set<Reader>();
   readonly #past: PastProcesses = [];
   #timer: NodeJS.Timeout | null = null;
   #due = Infinity;
 
-  constructor(fleet: Nodes, info: SupervisorInfo, server: PublisherServer) {
+  constructor({ fleet, info, login }: ApiInit, server: PublisherServer) {
     this.#fleet = fleet;
+    this.#login = login;
     this.#record();
     server.on('connection', (reader) => {
       reader.emit('supervisor', { ...info, time: Date.now() });
@@ -235,9 +253,7 @@ class Publisher {
   }
 
   #record(): void {
-    const list = this.#fleet.report();
-    const processes = list.processes.map((process) => ({ ...process, log: [] }));
-    this.#past.push({ time: Date.now(), list: { ...list, processes } });
+    this.#past.push({ time: Date.now(), list: withoutOutput(this.#fleet.report()) });
     if (this.#past.length > maxPastLists) this.#past.shift();
   }
 
@@ -257,7 +273,8 @@ class Publisher {
     for (const reader of this.#behind) {
       if (!reader.conn.transport.writable) continue;
       this.#behind.delete(reader);
-      reader.emit('processes', list);
+      const isTrusted = this.#login.isTrusted(reader.request.headers);
+      reader.emit('processes', isTrusted ? list : withoutOutput(list));
     }
     if (this.#behind.size > 0) this.#schedule(retryMs);
   }

@@ -22,7 +22,7 @@ export const optionList = /** @type {const} */ ({
   'data-dir': { type: 'string', value: '<dir>', text: 'data directory (.quorate)' },
   container: {
     type: 'boolean',
-    text: 'run in a container: the dashboard listens on all addresses, and the default data directory is /data. The dashboard has no authentication, so publish its port on 127.0.0.1 only',
+    text: 'run in a container: the dashboard listens on all addresses, and the default data directory is /data. Without tokens, anyone can use the dashboard, so publish its port on 127.0.0.1 only',
   },
   connect: {
     type: 'string',
@@ -32,12 +32,12 @@ export const optionList = /** @type {const} */ ({
   host: {
     type: 'string',
     value: '<address>',
-    text: 'with --connect or --container: IP address on which the dashboard listens (127.0.0.1, or 0.0.0.0 with --container). The dashboard has no authentication',
+    text: 'with --connect or --container: IP address on which the dashboard listens (127.0.0.1, or 0.0.0.0 with --container). With --connect, a network address requires nodes with tokens, or QUORATE_INSECURE=on',
   },
   'token-file': {
     type: 'string',
     value: '<f>',
-    text: "file with the access token, if the nodes require one; or set QUORATE_TOKEN. The dashboard gets this token's permissions",
+    text: "file with the access token, if the nodes require one; or set QUORATE_TOKEN. A browser that opens the printed login link gets this token's permissions",
   },
   help: { type: 'boolean', short: 'h', text: 'show this help' },
 });

@@ -7,6 +7,8 @@ interface ReadyCluster {
   /** Of the leader, or of one of its followers. */
   status: Status;
   dashboardUrl: string;
+  /** What users open in place of `dashboardUrl`. */
+  loginUrl?: string;
   needsToken: boolean;
   /** Whether users reach the nodes only through the dashboard's port. */
   isProxied?: boolean;
@@ -17,6 +19,7 @@ export function readyText({
   nodes,
   status,
   dashboardUrl,
+  loginUrl = dashboardUrl,
   needsToken,
   isProxied,
 }: ReadyCluster): string {
@@ -31,7 +34,7 @@ export function readyText({
   const token = isWindows() ? '$env:QUORATE_TOKEN' : '$QUORATE_TOKEN';
   const curl = curlProgram() + (needsToken ? ` -H "Authorization: Bearer ${token}"` : '');
   const rows = [
-    ['Dashboard', dashboardUrl],
+    ['Dashboard', loginUrl],
     ['Playground', `${dashboardUrl}/playground/`],
     ['Raft lab', `${dashboardUrl}/playground/?lab`],
     // The dashboard's proxy lets no page of a node run scripts.

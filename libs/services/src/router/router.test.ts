@@ -61,3 +61,16 @@ it('takes a star in the path as a key', async () => {
   await ask(writer, 'PUT /kv/*');
   expect(await ask(reader, 'GET /kv')).toMatchObject({ json: { items: [{ key: '*' }] } });
 });
+
+it('rejects a body that its route would ignore, but accepts an empty one', async () => {
+  const send = await open();
+  const fenced = send(writer, 'DELETE /kv/a', { lock: 'job', token: 1 });
+  await expect(fenced).rejects.toMatchObject({ status: 400 });
+  expect(await send(writer, 'DELETE /kv/a', {})).toMatchObject({ status: 200 });
+});
+
+it('stores JSON that is sent as a value, as the server does', async () => {
+  const send = await open();
+  await send(writer, 'PUT /kv/a', { b: 1 });
+  expect(await send(writer, 'GET /kv/a')).toMatchObject({ body: '{"b":1}' });
+});

@@ -5,7 +5,14 @@ import {
   NoQuery,
   type TransferQuery,
 } from '@quorate/contract';
-import { badRequest, checked, errorBody, HttpError, type RawQuery } from '@quorate/http';
+import {
+  badRequest,
+  checked,
+  errorBody,
+  HttpError,
+  isEmptyBody,
+  type RawQuery,
+} from '@quorate/http';
 import type { RaftError } from '@quorate/raft';
 import type { z } from 'zod';
 import { batchAnswer, type Outcome } from '../batch/batch-answer.js';
@@ -82,7 +89,7 @@ export async function route(
     name,
     params: found.params && checked({ [param]: name }, found.params),
     query: Object.assign({}, query, { caller, memory, onEnded }),
-    body: found.body && jsonIn(request, found.body),
+    body: bodyIn(request, found),
     request,
     sender,
   });
@@ -243,11 +250,20 @@ function decoded(text: string): string {
 }
 
 /** A copy, so that the sender can use its bytes again. */
-function bytesIn({ body }: RoutedRequest): Uint8Array {
+function bytesIn({ body, json }: RoutedRequest): Uint8Array {
+  if (json !== undefined) return Buffer.from(JSON.stringify(json));
   return typeof body === 'string' ? Buffer.from(body) : new Uint8Array(body ?? []);
 }
 
-/** @throws HttpError 400 */
+/** The JSON of a route that has a schema for it. @throws HttpError 400, also for a body that the route would ignore */
+function bodyIn(request: RoutedRequest, { at, body, takesValue }: Route): unknown {
+  if (body !== undefined) return jsonIn(request, body);
+  if (takesValue || isEmptyBody(bytesIn(request))) return undefined;
+  throw badRequest(
+    `${at} takes no body here. Nothing was changed. Send its parameters in the query.`,
+  );
+}
+
 function jsonIn(request: RoutedRequest, schema: z.ZodType): unknown {
   let { json } = request;
   try {

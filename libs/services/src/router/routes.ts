@@ -12,6 +12,8 @@ export interface Route {
   readonly query?: z.ZodType;
   /** The schema of a JSON body. */
   readonly body?: z.ZodType;
+  /** The body is the value of a key or lock. */
+  readonly takesValue?: true;
   /** Missing unless each successful answer is JSON. */
   readonly answer?: z.ZodType;
   /** The status of a successful answer. Default 200. */
@@ -31,8 +33,20 @@ const onProcess = { query: api.ProcessQuery, answer: api.ProcessAccepted, status
 export const routes = {
   // Keys
   getKey: { at: 'GET /kv/*', permission: readers, query: api.ReadQuery },
-  setKey: { at: 'PUT /kv/*', permission: writers, query: api.PutQuery, answer: api.Written },
-  setKeyByPost: { at: 'POST /kv/*', permission: writers, query: api.PutQuery, answer: api.Written },
+  setKey: {
+    at: 'PUT /kv/*',
+    permission: writers,
+    query: api.PutQuery,
+    takesValue: true,
+    answer: api.Written,
+  },
+  setKeyByPost: {
+    at: 'POST /kv/*',
+    permission: writers,
+    query: api.PutQuery,
+    takesValue: true,
+    answer: api.Written,
+  },
   removeKey: {
     at: 'DELETE /kv/*',
     permission: writers,
@@ -44,12 +58,14 @@ export const routes = {
     at: 'PUT /kv',
     permission: writers,
     query: api.WriteKeyQuery,
+    takesValue: true,
     answer: api.Written,
   },
   setNamedKeyByPost: {
     at: 'POST /kv',
     permission: writers,
     query: api.WriteKeyQuery,
+    takesValue: true,
     answer: api.Written,
   },
   removeKeys: {
@@ -201,12 +217,14 @@ export const routes = {
     at: 'POST /locks/*',
     permission: writers,
     query: api.AcquireQuery,
+    takesValue: true,
     answer: api.LockHolder,
   },
   setLockValue: {
     at: 'PUT /locks/*',
     permission: writers,
     query: api.LockValueQuery,
+    takesValue: true,
     answer: api.Written,
   },
   releaseLock: {
@@ -225,12 +243,14 @@ export const routes = {
     at: 'POST /locks',
     permission: writers,
     query: api.NamedAcquireQuery,
+    takesValue: true,
     answer: api.LockHolder,
   },
   setNamedLockValue: {
     at: 'PUT /locks',
     permission: writers,
     query: api.NamedLockValueQuery,
+    takesValue: true,
     answer: api.Written,
   },
   releaseNamedLock: {

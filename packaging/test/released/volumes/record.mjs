@@ -1,41 +1,50 @@
-// `npm run volumes`: each release that has no stored volume writes one with its own code.
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+// `npm run volumes [-- VERSION COMMIT]`: a release writes its missing files with its own code. By default, that is the previous release.
+import assert from 'node:assert/strict';
+import { cpSync, existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { releasedCheckout, releasesSince } from '@quorate/test-kit';
-import { archiveOf, hasQueue, places, startApplication } from './application.mjs';
+import { previousRelease, releasedCheckout, root } from '@quorate/test-kit';
+import { fillAddons } from './addons.mjs';
+import { fillVolume, startApplication } from './application.mjs';
+import { isSince, pack, pathOf, unpack } from './archives.mjs';
 
-/** Cluster time stands still while no node runs, so nothing expires in an archive. */
-const ttlMs = 600_000;
+const [version = previousRelease.version, commit = previousRelease.commit] = process.argv.slice(2);
+const scratch = mkdtempSync(join(tmpdir(), 'quorate-volumes-'));
+const newFolder = () => mkdtempSync(join(scratch, 'folder-'));
 
-async function fill(volumeDir, { version, commit }) {
-  const folder = await releasedCheckout(commit);
-  const { app, stock, mail, send, countOnce } = await startApplication(folder, volumeDir);
-  for (const place of places) {
-    const lease = await send('POST', `/leases?ttlMs=${ttlMs}`);
-    await send('POST', `/locks/${place}?lease=${lease.id}`);
-    await send('PUT', `/kv/${place}/leased?lease=${lease.id}`, 'é');
-    await send('PUT', `/kv/${place}/ttl?ttlMs=${ttlMs}`, 'tea');
-    await send('PUT', `/kv/${place}/version`, (await send('GET', '/version')).version);
-    await countOnce(place);
-    await stock.put(place, new Map([['tea', 3n]]));
-    if (hasQueue(version)) await mail().add({ place });
-    if (place === 'snapshot') await app.node.snapshot();
+/** A copy of the release beside our node_modules, in which an add-on finds its library. */
+async function installRelease() {
+  const [checkout, folder] = [await releasedCheckout(commit), newFolder()];
+  for (const name of ['package.json', 'built']) {
+    cpSync(join(checkout, name), join(folder, name), { recursive: true });
   }
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+  return folder;
+}
+
+async function recordVolume(name, fill, release) {
+  if (existsSync(pathOf(`${name}.tar.gz`))) return;
+  const volumeDir = newFolder();
+  await fill(release, volumeDir, version);
+  pack(name, volumeDir);
+}
+
+async function recordBackup(release) {
+  const file = pathOf(`${version}.snapshot`);
+  if (existsSync(file)) return;
+  const { app, url } = await startApplication(release, unpack(version, newFolder()));
+  const response = await fetch(`${url}/backup`);
+  assert.ok(response.ok);
+  writeFileSync(file, new Uint8Array(await response.arrayBuffer()));
   await app.close();
 }
 
-for (const release of releasesSince('0.2')) {
-  const archive = archiveOf(release.version);
-  if (existsSync(archive)) continue;
-  const volumeDir = mkdtempSync(join(tmpdir(), 'quorate-volume-'));
-  try {
-    await fill(volumeDir, release);
-    const anonymous = ['--owner=0', '--group=0', '--numeric-owner'];
-    execFileSync('tar', ['-czf', archive, ...anonymous, '-C', volumeDir, '.']);
-    process.stdout.write(`Recorded ${archive}\n`);
-  } finally {
-    rmSync(volumeDir, { recursive: true });
-  }
+try {
+  const release = await installRelease();
+  await recordVolume(version, fillVolume, release);
+  await recordBackup(release);
+  if (isSince('0.3', version)) await recordVolume(`addons/${version}`, fillAddons, release);
+  process.stdout.write(`The files of ${version} are in ${pathOf('')}.\n`);
+} finally {
+  rmSync(scratch, { recursive: true });
 }

@@ -19,3 +19,5 @@ export function openPage(
   const app = mount(App, { target, context: new Map([[embeddingKey, embedding]]) });
   return () => unmount(app);
 }
+
+export { routeOf } from './state/route.js';

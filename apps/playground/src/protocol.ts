@@ -65,10 +65,6 @@ export interface Moment {
   readonly puzzle?: Attempt;
   /** A run of the lab, which the worker checks and plays to its end. It replaces all other fields. */
   readonly lab?: unknown;
-  /** The run began in a link of 0.8. See `legacy/earlier-repairs.ts`. */
-  readonly hasEarlierRepairs?: boolean;
-  /** The run began in a link of 0.8 to 0.12, whose election timers did not grow. */
-  readonly hasEarlierElections?: boolean;
   readonly actions: readonly RecordedAction[];
   /** Milliseconds since the start. */
   readonly until: number;

@@ -65,40 +65,6 @@ export const visits: Readonly<Record<string, Moment>> = {
   ),
 };
 
-/** Adds one action every 50 ms. */
-function followedBy(moment: Moment, actions: readonly Action[]): Moment {
-  const last = moment.actions.at(-1)?.at ?? 0;
-  const added = actions.map((action, i) => ({ ...action, at: last + (i + 1) * 50 }));
-  return { ...moment, actions: [...moment.actions, ...added] };
-}
-
-/** Runs in which the rules of 0.8 have another result. */
-export const repairs = {
-  promotion: followedBy(
-    visit(
-      request(null, 'POST /api/nodes'),
-      fault('n1', 'n4', { type: 'delay', ms: 100 }, 9_000),
-      request('n1', 'POST /members/changes', {
-        changes: [{ type: 'add', id: 'n4', address: 'localhost:9003' }],
-      }),
-    ),
-    Array.from({ length: 40 }, () => request('n1', 'PUT /kv/a', {})),
-  ),
-  transfer: followedBy(
-    visit(
-      fault('n1', 'n2', { type: 'delay', ms: 150 }),
-      request('n1', 'POST /leadership/transfer'),
-    ),
-    [machine('n2', 'kill')],
-  ),
-};
-
-/** The votes on a slow link arrive after their election, for which 0.12 did not allow. */
-export const lateVotes = visit(
-  fault('n2', 'n3', { type: 'delay', ms: 450 }, 9_000),
-  machine('n1', 'kill'),
-);
-
 /** A run of each kind that a link can contain. */
 export const sampleRuns: Readonly<Record<string, Moment>> = {
   ...visits,

@@ -18,4 +18,3 @@ export { SimMachine, volumePlace } from './world/machine.js';
 export { Network } from './world/network.js';
 export type { Process } from './world/world.js';
 export type { Spectator } from './world/cluster.js';
-export { ignoreSlowVotes } from './planted/ignore-slow-votes.js';

@@ -1,5 +1,3 @@
-import type { RaftCore } from '@quorate/raft/internals';
-import { withRulesOf } from '../legacy/earlier-rules.js';
 import type { Moment } from '../protocol.js';
 import type { Attempt } from '../puzzles/board.js';
 import type { Run } from './run.js';
@@ -18,16 +16,13 @@ export async function createRun(moment: Moment, settled?: () => Promise<void>): 
     const puzzle = findPuzzle(attempt.id);
     if (puzzle !== undefined) return new PuzzleSimulation(puzzle, attempt.hasRule, settled);
   }
-  const legacy = { adaptCore: (core: RaftCore) => withRulesOf(moment, core) };
   if (script !== undefined) {
     const { findLesson } = await import('../lessons/catalogue.js');
     const { ScriptedSimulation } = await import('../scripts/scripted-simulation.js');
     const lesson = findLesson(script);
-    if (lesson !== undefined) {
-      return new ScriptedSimulation({ ...lesson, setup: { ...lesson.setup, ...legacy } }, settled);
-    }
+    if (lesson !== undefined) return new ScriptedSimulation(lesson, settled);
   }
-  if (job === null) return new Simulation({ seed, fault, ...legacy }, settled);
+  if (job === null) return new Simulation({ seed, fault }, settled);
   // Most visitors never need the simulator.
   const { SimulatorRun } = await import('./simulator-run.js');
   return new SimulatorRun(job, settled);

@@ -1,11 +1,11 @@
 import type { Run } from '@quorate/raft-sim/lab';
-import { withMatchIndex } from '../legacy/earlier-lab-links.js';
 import { unpackWork, type Work } from '../links/lab-link.js';
 import { keepAddress, replaceAddress } from '../page/address.js';
 import type { Playground } from '../page/playground.svelte.js';
 import { exercises, rulesOf } from './exercises/catalogue.js';
 import { grantVote } from './exercises/elections.js';
 import type { Exercise } from './exercises/exercise.js';
+import { matchIndex } from './exercises/logs.js';
 import { Workbench } from './workbench.svelte.js';
 
 const linkProblems = {
@@ -56,6 +56,12 @@ class Lab {
     replaceAddress(addressOf(exercise));
     await this.followAddress(playground);
   }
+}
+
+/** A link to the last exercise may lack matchIndex. The solution keeps such a link's verdict about its own code. */
+function withMatchIndex(link: Work): Work {
+  const code = `// The link lacks this function, so this is the lab’s solution.\n${matchIndex.answer}`;
+  return { ...link, codes: { matchIndex: code, ...link.codes } };
 }
 
 /** A link must have each function of its exercise. */

@@ -1,3 +1,4 @@
+import replays from '@quorate/raft-sim/replay-version.json' with { type: 'json' };
 import { fc, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
 import { replayed } from '../../test/replayed.js';
@@ -105,6 +106,17 @@ test('a link to a run of the simulator names its seed', async () => {
 test('a link of another version keeps its actions, but is not taken as exact', async () => {
   expect(await read(await linkQuery(moment, '0'))).toEqual({ type: 'other-version', moment });
   expect(await read('seed=77&version=0.1.0')).toMatchObject({ type: 'other-version' });
+});
+
+test.each([
+  { version: '11' },
+  { version: '12' },
+  { hasEarlierRepairs: true },
+  { hasEarlierElections: true },
+])('a link with other rules of Raft opens, but is not taken as exact: %j', async (fields) => {
+  const run = { ...moment, actions: moment.actions.slice(2) };
+  const packed = await pack({ ...run, version: replays.version, ...fields });
+  expect(await read(`replay=${packed}`)).toEqual({ type: 'other-version', moment: run });
 });
 
 async function repeated(query: string) {

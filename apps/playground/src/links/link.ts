@@ -16,12 +16,6 @@ export type LinkProblem =
 
 export type ReadLink = { readonly type: 'exact'; readonly moment: Moment } | LinkProblem;
 
-/** The rules with which the links of an earlier version replay as they did. */
-const earlierRules = new Map<string, Partial<Moment>>([
-  ['11', { hasEarlierElections: true, hasEarlierRepairs: true }],
-  ['12', { hasEarlierElections: true }],
-]);
-
 const Time = z.number().check(z.nonnegative());
 const Bytes = z.pipe(
   z.object({ bytes: z.array(z.int()) }),
@@ -50,12 +44,13 @@ const Link = z.object({
   ...common,
   script: z.exactOptional(z.string()),
   puzzle: z.exactOptional(Attempt),
+  /** These two mark a run under other rules of Raft than those of its version. */
   hasEarlierRepairs: z.exactOptional(z.boolean()),
   hasEarlierElections: z.exactOptional(z.boolean()),
   actions: z.array(Action),
 });
-/** Version 0.1.0 recorded only requests, and had no checksum. */
-const FirstLink = z.object({ ...common, acts: z.array(z.object({ at: Time, request: Request })) });
+/** The format of `?run=`, which holds only requests, and has no checksum. */
+const RunLink = z.object({ ...common, acts: z.array(z.object({ at: Time, request: Request })) });
 
 /** The query of an address that replays a run. */
 export async function linkQuery(
@@ -73,16 +68,22 @@ export async function readLink(query: URLSearchParams): Promise<ReadLink> {
   const { version, ...moment } = parsed;
   const name = unknownFault(moment);
   if (name !== null) return { type: 'unknown-fault', name };
-  const rules = earlierRules.get(version);
-  if (rules && moment.job === null) return { type: 'exact', moment: { ...moment, ...rules } };
   return { type: version === replays.version ? 'exact' : 'other-version', moment };
 }
 
-async function parse(query: URLSearchParams): Promise<(Moment & { version: string }) | null> {
-  const [packed, first] = [query.get('replay'), query.get('run')];
-  if (packed !== null) return { ...Link.parse(await unpack(packed, 'gzip')), job: null };
-  if (first !== null) {
-    const { acts, ...rest } = FirstLink.parse(await unpack(first, 'deflate-raw'));
+async function parse(
+  query: URLSearchParams,
+): Promise<(Moment & { version: string | null }) | null> {
+  const [packed, run] = [query.get('replay'), query.get('run')];
+  if (packed !== null) {
+    const { hasEarlierRepairs, hasEarlierElections, ...link } = Link.parse(
+      await unpack(packed, 'gzip'),
+    );
+    const version = hasEarlierRepairs || hasEarlierElections ? null : link.version;
+    return { ...link, version, job: null };
+  }
+  if (run !== null) {
+    const { acts, ...rest } = RunLink.parse(await unpack(run, 'deflate-raw'));
     return { ...rest, job: null, actions: acts.map((act) => ({ ...act, type: 'request' })) };
   }
   const paused = jobIn(query);

@@ -1,13 +1,15 @@
 import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { isDeepStrictEqual } from 'node:util';
 import replays from '@quorate/raft-sim/replay-version.json' with { type: 'json' };
-import { assert, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { isDeep } from '@quorate/test-kit/properties';
 import { replayed } from '../../test/replayed.js';
-import { lateVotes, repairs, sampleRuns, visits } from '../../test/sample-runs.js';
+import { sampleRuns, visits } from '../../test/sample-runs.js';
 import type { Run } from '../cluster/run.js';
 import { linkQuery, readLink } from './link.js';
+import puzzleLinks from './puzzle-links.json' with { type: 'json' };
 import recorded from './recorded-links.json' with { type: 'json' };
 
 const advice =
@@ -31,6 +33,24 @@ async function fingerprintOf(query: string): Promise<string> {
   const hash = createHash('sha256');
   await replayed(link.moment, 130, (run) => hash.update(stateOf(run)));
   return hash.digest('hex').slice(0, 16);
+}
+
+/** The result of a link, and a hash of the nodes, messages and confirmations after each move. Wording is no part of it. */
+async function outcomeOf(query: string): Promise<string> {
+  const link = await readLink(new URLSearchParams(query));
+  if (!('moment' in link)) return link.type;
+  const hash = createHash('sha256');
+  const { board: end } = await replayed(link.moment, undefined, ({ machines, board }) => {
+    const nodes = machines.map(({ node }) => {
+      if (node === null) return null;
+      const { role, term, votedFor, commitIndex } = node.raft.status;
+      return [role, term, votedFor, commitIndex, node.raft.marks.last, node.raft.marks.lastTerm];
+    });
+    const messages = board?.messages.map(({ move }) => move);
+    const calls = board?.calls.map(({ value, state }) => [value, state === 'confirmed']);
+    hash.update(JSON.stringify([nodes, messages, calls]));
+  });
+  return `${end?.isWon ? 'won' : 'open'} after ${end?.count} moves, ${hash.digest('hex').slice(0, 16)}`;
 }
 
 /** Recording and `test:long` replay all links. `test:all` replays the five of free play, and a sample of the others. */
@@ -58,7 +78,9 @@ test.skipIf(isRecording)('recorded links of this version replay as they did', as
 test.runIf(isRecording)(
   'records the links, with a new version if any of them replays differently',
   async () => {
-    const hasChanged = (await changedRuns()).length > 0;
+    const puzzles = [];
+    for (const link of puzzleLinks) puzzles.push({ ...link, outcome: await outcomeOf(link.query) });
+    const hasChanged = (await changedRuns()).length > 0 || !isDeepStrictEqual(puzzles, puzzleLinks);
     const version = String(Number(replays.version) + (hasChanged ? 1 : 0));
     const links = [];
     for (const [name, moment] of Object.entries(sampleRuns)) {
@@ -67,21 +89,14 @@ test.runIf(isRecording)(
     }
     write('@quorate/raft-sim/replay-version.json', { version });
     write('./recorded-links.json', links);
+    write('./puzzle-links.json', puzzles);
   },
 );
 
-// The fingerprints are those of the releases, so never record them again.
-test.each([
-  ['0.8 with a promotion', '11', repairs.promotion, 'a3fe64bb30bc26d2'],
-  ['0.8 with a transfer', '11', repairs.transfer, '5b112a02659a7e78'],
-  ['0.12 with late votes', '12', lateVotes, 'c842ec487808890a'],
-] as const)(
-  'a link of %s replays as it did, also when it is copied',
-  async (_, version, moment, fingerprint) => {
-    const link = await readLink(new URLSearchParams(await linkQuery(moment, version)));
-    assert(link.type === 'exact');
-    expect(await fingerprintOf(await linkQuery(link.moment))).toBe(fingerprint);
-    expect(await fingerprintOf(await linkQuery(moment))).not.toBe(fingerprint);
+test.skipIf(isRecording).each(puzzleLinks)(
+  'a submitted link to a puzzle, also to a retired one, replays as it did: $name',
+  async ({ query, outcome }) => {
+    expect(await outcomeOf(query), advice).toBe(outcome);
   },
 );
 

@@ -1,5 +1,5 @@
 import type { Embedding } from '@quorate/dashboard/embedding';
-import { openPage } from '@quorate/dashboard/page';
+import { openPage, routeOf } from '@quorate/dashboard/page';
 import type { Job } from '@quorate/raft-sim/job';
 import type { Component } from 'svelte';
 import type { LinkProblem } from '../links/link.js';
@@ -152,10 +152,12 @@ export class Playground implements Embedding {
   /** Opens what the address names: a run, a lesson, a puzzle, an exercise, or else a new cluster. */
   async openAddress(): Promise<void> {
     const query = new URLSearchParams(location.search);
-    const isOldLessonLink = /[?&]lessons=/.test(location.hash);
+    const { missing, params } = routeOf(location.hash);
+    // A link opens its run or lesson even if it names a page that the dashboard lacks.
+    if (missing !== undefined) replaceAddress(`${location.search}#/cluster`);
     if (['replay', 'run', 'seed'].some((name) => query.has(name))) await this.#openLink(query);
     else if (query.has('lab')) await this.openLab(this);
-    else if (query.has('lesson') || isOldLessonLink) {
+    else if (query.has('lesson') || params.lessons !== undefined) {
       await this.#showLesson(query.get('lesson') ?? '', Number(query.get('step')) - 1);
     } else if (query.has('puzzle')) {
       const id = query.get('puzzle') ?? '';

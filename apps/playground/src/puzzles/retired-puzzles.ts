@@ -1,7 +1,7 @@
-import { everything, isLeader, leadersOf, moves, n1Leads, type Puzzle } from '../puzzles/puzzle.js';
+import { everything, isLeader, leadersOf, moves, n1Leads, type Puzzle } from './puzzle.js';
 
-/** Puzzles that only links of earlier releases open. Each lists how it differs from its successor. */
-export const earlierPuzzles: readonly (Partial<Puzzle> & { id: string; successor: string })[] = [
+/** Puzzles that are in no list, but in links that students may have submitted. Each lists how it differs from its successor. */
+export const retiredPuzzles: readonly (Partial<Puzzle> & { id: string; successor: string })[] = [
   {
     id: 'two-leaders',
     successor: 'old-and-new-leader',

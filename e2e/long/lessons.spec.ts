@@ -215,7 +215,7 @@ test('a node that crashes before the first stop is shown with its last entry', a
   await expect(page.getByTestId('logs').getByText('term 3', { exact: true })).toHaveCount(1);
 });
 
-test('the former address and an unknown lesson lead to the list', async ({ page }) => {
+test('a link with lessons=open and an unknown lesson lead to the list', async ({ page }) => {
   await page.goto(`${server.url}#/overview?lessons=open`);
   await expect(panel(page).getByRole('listitem')).toHaveCount(lessonCount);
   await page.goto(`${server.url}?lesson=nope&step=x`);

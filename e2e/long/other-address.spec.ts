@@ -56,7 +56,7 @@ test('a dashboard can show a cluster that runs elsewhere, given the address of o
   await dialog.getByRole('button', { name: `Confirm transfer to ${next}` }).click();
   await dashboard.expectHealthy(next);
 
-  await page.goto(`http://localhost:${port}/#/overview`);
+  await page.goto(`http://localhost:${port}/#/cluster`);
   await cluster.act('n3', 'kill');
   await dashboard.expectHealth('at-risk');
   expect(await program.end('SIGTERM')).toEqual({ code: 0, signal: null });

@@ -66,7 +66,7 @@ test('the dashboard opens a recording from a static server, without cluster and 
 }) => {
   const server = await StaticServer.start();
   try {
-    await page.goto(`${server.url}#/timeline`);
+    await page.goto(`${server.url}#/cluster?lanes=open`);
     await expect(page.getByText('No cluster is responding.')).toBeVisible();
     const chooser = page.waitForEvent('filechooser');
     await page

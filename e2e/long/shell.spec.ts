@@ -21,13 +21,8 @@ test('the first Esc closes the palette, also when it contains text', async ({ da
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('the Lessons button and the former address of the lessons open the playground', async ({
-  cluster,
-  dashboard,
-}) => {
+test('the Lessons button opens the playground', async ({ dashboard }) => {
   const { banner, page } = dashboard;
   await banner.getByRole('link', { name: 'Lessons' }).click();
-  await expect(page).toHaveURL(/\/playground\/\?lesson/);
-  await page.goto(`${cluster.url}/#/overview?lessons=open`, { waitUntil: 'commit' });
   await expect(page).toHaveURL(/\/playground\/\?lesson/);
 });

@@ -11,7 +11,7 @@
   import Overlays from './Overlays.svelte';
   import TopBar from './TopBar.svelte';
   import TimeBar from '../features/playback/TimeBar.svelte';
-  import { href, lessonsUrl } from '../state/route.js';
+  import { href } from '../state/route.js';
   import { loadPage } from './pages.js';
   import { createServices, provideServices } from './services.js';
   import { clusterName, pageName } from './shown-name.js';
@@ -69,13 +69,6 @@
   // Follow links that contain a time, and keep the address up to date.
   $effect(() => timeInAddress.read());
   $effect(() => timeInAddress.write());
-
-  // Earlier versions opened the lessons with `#/overview?lessons=open`.
-  $effect(() => {
-    if (router.params.lessons !== undefined) {
-      location.replace(backend().isSimulated ? '?lesson' : lessonsUrl);
-    }
-  });
 
   $effect(() => {
     Object.assign(document.documentElement.dataset, appearance.attributes);

@@ -74,16 +74,6 @@ test('a key pressed in the panel of a node acts on that node', () => {
   expect(nodeOf(document.body)).toBeNull();
 });
 
-test.each([
-  ['o', 'page'],
-  ['s', 'page'],
-  ['e', 'metrics'],
-])('the earlier shortcut g %s still works', (key, id) => {
-  const keyboard = new Keyboard();
-  keyboard.press(press('g'), actions, 0);
-  expect(keyboard.press(press(key), actions, 1)?.id).toBe(id);
-});
-
 test('two keys in quick succession are one shortcut', () => {
   const keyboard = new Keyboard();
   const at = (key: string, now: number) => keyboard.press(press(key), actions, now)?.id ?? null;

@@ -39,9 +39,6 @@ function keyOf({ key, shiftKey }: KeyPress): string {
 /** Maximum time between two keys of one shortcut, ms. */
 const chordMs = 1_500;
 
-/** Shortcuts of earlier versions, and those that replace them. */
-const replacements: Readonly<Record<string, string>> = { 'g o': 'g c', 'g s': 'g c', 'g e': 'g m' };
-
 /** Recognizes shortcuts of one key, or of two in succession, for example `g c`. */
 export class Keyboard {
   #first: { readonly key: string; readonly at: number } | null = null;
@@ -56,7 +53,7 @@ export class Keyboard {
     const first = this.#first && now - this.#first.at < chordMs ? this.#first.key : null;
     this.#first = null;
     const keys = first === null ? key : `${first} ${key}`;
-    const found = actions.find((action) => action.key === (replacements[keys] ?? keys)) ?? null;
+    const found = actions.find((action) => action.key === keys) ?? null;
     const begins = first === null && actions.some((one) => one.key?.startsWith(`${key} `));
     if (!found && begins) this.#first = { key, at: now };
     return found;

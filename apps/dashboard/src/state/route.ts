@@ -11,16 +11,6 @@ export interface Route {
   readonly missing?: string;
 }
 
-/** The pages of earlier versions. Links to them keep working, with their parameters. */
-const formerPages = new Map<string, Page>([
-  ['overview', 'cluster'],
-  ['stage', 'cluster'],
-  ['chaos', 'cluster'],
-  ['timeline', 'cluster'],
-  ['members', 'nodes'],
-  ['membership', 'nodes'],
-]);
-
 /** For example `#/nodes/n1?t=5`. A fragment, so that the page works on any server and from a file. */
 export function href(page: Page, item: string | null = null, params: Route['params'] = {}): string {
   const query = new URLSearchParams(params).toString();
@@ -31,13 +21,12 @@ export function href(page: Page, item: string | null = null, params: Route['para
 export function routeOf(hash: string): Route {
   const [path = '', query = ''] = hash.replace(/^#\/?/, '').split('?');
   const [name = '', item] = path.split('/');
-  const page = pages.find((candidate) => candidate === name) ?? formerPages.get(name);
-  const params = Object.fromEntries(new URLSearchParams(query));
+  const page = pages.find((candidate) => candidate === name);
   return {
     page: page ?? 'cluster',
     ...(page === undefined && name !== '' ? { missing: decoded(name) } : {}),
     item: item ? decoded(item) : null,
-    params: name === 'timeline' ? { ...params, lanes: 'open' } : params,
+    params: Object.fromEntries(new URLSearchParams(query)),
   };
 }
 

@@ -86,9 +86,7 @@
 <p id="incidents" hidden>{incidentsInWords(incidents)}</p>
 
 {#if empty}
-  <p class="card note">
-    No data in this period. Nodes keep their last minutes, unless they have an older version.
-  </p>
+  <p class="card note">No data in this period. Nodes keep their last minutes.</p>
 {:else}
   <div class="charts">
     {#each charts as { measure, curves } (measure)}

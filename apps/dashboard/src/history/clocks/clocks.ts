@@ -8,7 +8,7 @@ export interface KnownClocks {
   /** Page time minus the monotonic clock of each machine, before its first correction. */
   readonly offsets: Readonly<Record<string, number>>;
   readonly runs: Readonly<Record<string, NodeClock>>;
-  /** Missing in recordings before 0.12. */
+  /** Recordings may lack this. */
   readonly corrections?: Readonly<Record<string, readonly Correction[]>>;
 }
 

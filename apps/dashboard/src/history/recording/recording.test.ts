@@ -171,12 +171,12 @@ async function faultOf(file: Blob): Promise<RecordingProblem['fault']> {
   throw new Error('it was opened');
 }
 
-test('a recording omits an expired login, which 0.11 would reject as corrupt', async () => {
+test('a recording keeps an expired login', async () => {
   const closed = { t: now, link: 'closed', refusal: 'login' } as const;
   const history = historyOf([
     { kind: 'supervisor', ...closed },
     { kind: 'link', node: 'n1', problem: null, ...closed },
   ]);
   const text = gunzipSync(await (await packed(history)).arrayBuffer()).toString();
-  expect(text.match(/closed|login/g)).toEqual(['closed', 'closed']);
+  expect(text.match(/closed|login/g)).toEqual(['closed', 'login', 'closed', 'login']);
 });

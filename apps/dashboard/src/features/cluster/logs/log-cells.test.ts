@@ -88,7 +88,7 @@ test.each([
   expect(summaryOf({ ...described, text: 'any', subject: { kind, names, more } })).toBe(summary);
 });
 
-test('a renewal is folded by its kind, and an entry of an older node shows its text', () => {
+test('a renewal is folded by its kind, and a recorded entry without one shows its text', () => {
   const older = { ...described, text: 'renew lease 3' };
   const subject = { kind: 'renew-lease', names: [], more: false };
   expect([keepsTime({ ...older, subject }), keepsTime(older)]).toEqual([true, false]);

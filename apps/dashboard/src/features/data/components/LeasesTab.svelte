@@ -34,7 +34,6 @@
             {#if owner !== undefined}<p class="eyebrow">owned by {owner}</p>{/if}
           </th>
           <td>
-            {#if !contents}<p class="note">unknown: the node is older</p>{/if}
             {#each contents?.keys ?? [] as key (key)}<p class="mono">{visible(key)}</p>{/each}
             <AndMore all={contents?.keyCount} shown={contents?.keys} />
             {#each contents?.locks ?? [] as { name, isHeld, holder }, position (position)}

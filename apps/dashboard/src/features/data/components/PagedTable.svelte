@@ -34,9 +34,7 @@
   const next = $derived(String(answer?.value.next ?? after));
 </script>
 
-{#if problem?.code === 'not-found'}
-  <p class="note">This node has no leases or locks. Upgrade it, or read from another node.</p>
-{:else if problem}
+{#if problem}
   <ReadProblem {problem} />
 {:else if answer?.value.items.length}
   <table class="rows" aria-label={name}>

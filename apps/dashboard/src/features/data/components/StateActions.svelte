@@ -24,9 +24,7 @@
 </script>
 
 <h3>{from ? 'Older' : 'Latest'} actions{place.path ? ' that changed this value' : ''}</h3>
-{#if read.problem?.code === 'not-found'}
-  <p class="note">This node cannot list actions. Upgrade it, or read from another node.</p>
-{:else if read.problem}
+{#if read.problem}
   <ReadProblem problem={read.problem} />
 {:else if page}
   <p class="note">

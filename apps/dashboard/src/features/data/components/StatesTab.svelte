@@ -38,11 +38,11 @@
   }
 </script>
 
-{#if problem && problem.code !== 'not-found'}
+{#if problem}
   <div class="card pane"><ReadProblem {problem} /></div>
-{:else if problem || !shown}
+{:else if !shown}
   <p class="card pane note">
-    {problem || answer
+    {answer
       ? 'No states. The state of an application appears here with its first action.'
       : 'Reading…'}
   </p>

@@ -9,10 +9,9 @@ import Data from '../Data.svelte';
 
 type Value = string | number | Value[] | { [key: string]: Value };
 
-/** null for a node without the route. */
-let states: Record<string, { index: number; root: Value }> | null;
+let states: Record<string, { index: number; root: Value }>;
 let asked: string[];
-/** By the `path` and `from` of the request. A node without any is older. */
+/** By the `path` and `from` of the request. */
 let histories: Record<string, StateHistory>;
 
 function described(value: Value, path: string): Omit<StateChild, 'key' | 'keyPath'> {
@@ -25,12 +24,8 @@ function answer({ pathname, searchParams }: URL): Response {
   const [name, path] = [pathname.split('/')[2], searchParams.get('path') ?? ''];
   const isHistory = pathname.endsWith('/history');
   const history = histories[path + (searchParams.get('from') ?? '')];
-  if (isHistory && history) return Response.json(history);
-  if (!isHistory) asked.push(name === undefined ? 'list' : name + path);
-  if (states === null || isHistory) {
-    const error = { message: '', outcome: 'not-applied', retryable: false, leader: null };
-    return Response.json({ code: 'not-found', ...error }, { status: 404 });
-  }
+  if (isHistory) return Response.json(history ?? page([]));
+  asked.push(name === undefined ? 'list' : name + path);
   if (name === undefined) {
     const items = Object.entries(states).map(([one, { index }]) => ({ name: one, index }));
     return Response.json({ items: items.map((item) => ({ ...item, bytes: 9, migration: 0 })) });
@@ -69,11 +64,8 @@ function visit(hash: string, view = observed()): void {
 const row = (name: RegExp) => screen.findByRole('treeitem', { name });
 const press = (key: string) => fireEvent.keyDown(screen.getByRole('tree'), { key });
 
-test.each([
-  ['without states', {}],
-  ['without their route', null],
-])('a node %s gives a note and no error', async (_, given) => {
-  states = given;
+test('a node without states gives a note and no error', async () => {
+  states = {};
   visit('#/data/states');
   await screen.findByText(/^No states/);
   expect(screen.queryByRole('alert')).toBeNull();
@@ -146,13 +138,6 @@ test('the first click on an open state selects it, and the second closes it', as
     await fireEvent.click(stock);
     expect(stock.getAttribute('aria-expanded')).toBe(isOpen);
   }
-});
-
-test('an older node shows a state without its actions', async () => {
-  states = { stock: { index: 5, root: { a: 1 } } };
-  visit('#/data/states');
-  await row(/^a ?: 1/);
-  await screen.findByText(/cannot list actions/);
 });
 
 test('markup in a state and its actions stays text', async () => {

@@ -30,9 +30,8 @@
   const usage = $derived(read.problem ? undefined : read.answer?.value);
 </script>
 
-{#if usage?.quota}
-  {const { largestFolders = [], largestKeys = [], usedBytes = 0 } = $derived(usage)}
-  {const quota = $derived(usage.quota)}
+{#if usage}
+  {const { largestFolders, largestKeys, usedBytes, quota } = $derived(usage)}
   {const rest = $derived(
     largestFolders.reduce((left, folder) => left - folder.usedBytes, usedBytes),
   )}
@@ -59,5 +58,5 @@
 {:else if read.problem}
   <ReadProblem problem={read.problem} again={store.refresh} />
 {:else}
-  <p class="note">{usage ? 'This node is too old to report sizes.' : 'Reading…'}</p>
+  <p class="note">Reading…</p>
 {/if}

@@ -10,7 +10,7 @@ const keys = fc.uniqueArray(fc.stringMatching(/^[a-d]{1,2}$/)).map((all) => all.
 test.prop([fc.array(keys), fc.integer({ min: 1, max: 4 })])(
   'after any changes, reading the outdated pages gives the keys of the node',
   (states, limit) => {
-    const branch = new Branch('');
+    const branch = new Branch('', false);
     for (const [revision, stored] of states.entries()) {
       for (let at = 0; at <= branch.items.length; at++) {
         const after = branch.pageFor(at, revision);
@@ -30,7 +30,7 @@ test.prop([fc.array(keys), fc.integer({ min: 1, max: 4 })])(
 );
 
 test('a tree says when it is full, and reads again only near the visible row', () => {
-  const branch = new Branch('');
+  const branch = new Branch('', false);
   branch.replace(
     '',
     Array.from({ length: maxItems }, (_, at) => item(String(100_000 + at))),

@@ -32,10 +32,11 @@ export class Branch {
   /** Why the latest read failed. */
   problem: Problem | null = null;
 
-  /** Otherwise the items are in key order, as from a search or an older node. */
-  #hasFoldersFirst = false;
-
-  constructor(readonly prefix: string) {}
+  /** @param hasFoldersFirst otherwise the items are in key order, as from a search */
+  constructor(
+    readonly prefix: string,
+    private readonly hasFoldersFirst = true,
+  ) {}
 
   /**
    * The name after which to read, so that a position becomes current; null if nothing needs to be read.
@@ -53,16 +54,7 @@ export class Branch {
   }
 
   /** Replaces the items that a page covers: those after `after`, up to `next`. */
-  replace(
-    after: string,
-    items: readonly TreeItem[],
-    next: string | null,
-    hasFoldersFirst = false,
-  ): void {
-    if (hasFoldersFirst !== this.#hasFoldersFirst) {
-      [this.#hasFoldersFirst, this.items, this.next] = [hasFoldersFirst, [], ''];
-      if (after !== '') return;
-    }
+  replace(after: string, items: readonly TreeItem[], next: string | null): void {
     const following = next === null ? [] : this.items.slice(this.#countUpTo(next));
     this.items = this.items.slice(0, this.#countUpTo(after)).concat(items, following);
     if (following.length === 0) this.next = next;
@@ -70,7 +62,7 @@ export class Branch {
 
   /** The position of a name, or where it would be inserted. */
   find(name: string): { readonly at: number; readonly there: TreeItem | null } {
-    const compare = this.#hasFoldersFirst && name !== '' ? compareInFolder : compareKeys;
+    const compare = this.hasFoldersFirst && name !== '' ? compareInFolder : compareKeys;
     let low = 0;
     let high = this.items.length;
     while (low < high) {

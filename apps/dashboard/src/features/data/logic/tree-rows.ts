@@ -69,7 +69,7 @@ export class TreeRows {
 
   /** The results of a search, each with its whole name. */
   static found(items: readonly Hit[]): TreeRows {
-    const branch = new Branch('');
+    const branch = new Branch('', false);
     branch.replace(
       '',
       items.map((item) => ({ kind: 'key', revision: 0, ...item })),

@@ -79,10 +79,9 @@ export class KeyBrowser {
         const ttlMs = item.kind === 'key' ? item.ttlMs : undefined;
         return { ...item, revision, ...(ttlMs !== undefined && { expiresAt: pageTime() + ttlMs }) };
       });
-      const visitedKeys = 'visitedKeys' in result.value ? result.value.visitedKeys : null;
-      branch.replace(after, items, result.value.next, visitedKeys !== null);
+      branch.replace(after, items, result.value.next);
       this.#resting.set(branch, source);
-      setTimeout(() => this.#resting.delete(branch), restMsAfterVisiting(visitedKeys ?? 0));
+      setTimeout(() => this.#resting.delete(branch), restMsAfterVisiting(result.value.visitedKeys));
     }
     if (branch.prefix === this.root) this.problem = branch.problem;
     this.rows = TreeRows.of(this.#branches);

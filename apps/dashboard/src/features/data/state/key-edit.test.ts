@@ -101,18 +101,6 @@ test('an edit keeps the TTL that the key has now, unless the user removes it', a
   expect(store.lifetimeOf('k')).toEqual({});
 });
 
-test.each(['bad-request', 'older-member'] as const)(
-  'where keepTtl is refused with %s, the key gets the TTL or lease that the node reports',
-  async (code) => {
-    store.withoutKeepTtl = code;
-    for (const lifetime of [{ ttlMs: '5000' }, { lease: '7' }, {}]) {
-      store.set('k', 'v', `?${new URLSearchParams(lifetime).toString()}`);
-      expect(await (await editOf('k')).save(source.address)).toBe(true);
-      expect(store.lifetimeOf('k')).toEqual(lifetime);
-    }
-  },
-);
-
 test.each([{ ttlMs: '5000' }, { lease: '7' }])(
   'a key with %o that is gone is created again only after the question, and then has the same',
   async (lifetime) => {

@@ -1,4 +1,4 @@
-import { QuorateError, type Schema } from '@quorate/client';
+import type { Schema } from '@quorate/client';
 import {
   type Consistency,
   PrefixRemoved,
@@ -28,30 +28,18 @@ export interface Source {
   readonly consistency: Consistency;
 }
 
-export async function writeKey(
+export function writeKey(
   address: Address,
   operation: WriteOperation,
   replaced: Replaced,
 ): Promise<Written> {
-  try {
-    return await send(address, operation, Written, conditionOf(replaced));
-  } catch (error) {
-    if (operation.verb !== 'set' || operation.keepTtl !== true || !lacksKeepTtl(error)) throw error;
-    // The key gets the time that the node reports now, so it expires a little later, and never earlier.
-    const found = await readKey({ address, consistency: 'linearizable' }, operation.key);
-    const again = { ...operation, keepTtl: false, ttlMs: found?.ttlMs, lease: found?.lease };
-    return writeKey(address, again, replaced);
-  }
+  return send(address, operation, Written, conditionOf(replaced));
 }
 
 function conditionOf(replaced: Replaced): Record<string, string> {
   if (replaced === null) return { 'if-none-match': '*' };
   return { 'if-match': replaced === 'any' ? '*' : `"${replaced.index}"` };
 }
-
-/** Whether the node, or another member, may be too old for `keepTtl`. A request with another fault fails again. */
-const lacksKeepTtl = (error: unknown): boolean =>
-  error instanceof QuorateError && ['older-member', 'bad-request'].includes(error.code);
 
 /** null if there is no such key. */
 export async function readKey(

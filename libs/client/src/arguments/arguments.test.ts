@@ -113,6 +113,7 @@ it.each<[CallName, object, string]>([
   ['connectNode', { strict: false }, 'always strict'],
   ['set', { ifIndex: undefined }, 'entry?.index ?? null'],
   ['unlock', { ifToken: undefined }, 'any holder'],
+  ['unlock', { ifToken: null }, 'any holder'],
   ['get', { maxStaleMs: 10 }, 'bounded'],
   ['watch', { reset: false }, 'the option after'],
   ['txn', { fence: null }, 'fence must be'],

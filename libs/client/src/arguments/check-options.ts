@@ -31,10 +31,10 @@ function problemWith(
     if (value === undefined || isInFence || isMethod) return null;
     return `${call} has no option ${name}. Its options are ${namesOf(call)}.`;
   }
+  if (name === 'ifToken' && (value === undefined || value === null)) {
+    return `unlock with ifToken: ${value} would take the lock from any holder. If you mean that, omit the option.`;
+  }
   if (value === undefined) {
-    if (name === 'ifToken') {
-      return 'unlock with ifToken: undefined would take the lock from any holder. If you mean that, omit the option.';
-    }
     if (name !== 'ifIndex' || options.ifAbsent === true) return null;
     return 'A write with ifIndex: undefined would have no condition. For a key that may be missing, pass ifIndex: entry?.index ?? null. For no condition, omit the option.';
   }

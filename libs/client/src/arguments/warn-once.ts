@@ -4,10 +4,10 @@ const maxWarnings = 1000;
 const warned = new Set<string>();
 
 /** Names a likely mistake, once in a process. The call continues. */
-export function warnOnce(message: string): void {
+export function warnOnce(message: string, show = warn): void {
   if (warned.has(message) || warned.size >= maxWarnings) return;
   warned.add(message);
-  warn(message);
+  show(message);
   if (warned.size === maxWarnings) warn(`After ${maxWarnings} warnings, no more are shown.`);
 }
 

@@ -1,4 +1,4 @@
-/** Likely mistakes in a limit. They are guesses, so the limit is set anyway, also by a strict client. */
+/** Likely mistakes in a limit. They are guesses, so the limit is set anyway. */
 export function limitWarnings(prefix: string, size: number | string): string[] {
   return [
     prefix.includes('*') && 'matches a literal *, because a prefix is not a pattern. Omit the *.',

@@ -41,7 +41,7 @@ export class Subscription {
   }
 
   get takesResets(): boolean {
-    return this.options.reset !== false || this.options.after === undefined;
+    return this.options.reset !== false;
   }
 
   get isFull(): boolean {

@@ -77,8 +77,8 @@ describe('an application with a job and a custom state machine', () => {
   const startListing = (features: string[], providers = [Importer]) => {
     const stateMachine = { apply: () => undefined, raftExtensions: { features } };
     // The other member never starts, so the cluster enables no feature.
-    const { snapshots: _, ...member } = members('a', 'b')[0]!;
-    const raft = RaftModule.forRoot({ ...member, stateMachine });
+    const { id, initialMembers, log, transport } = members('a', 'b')[0]!;
+    const raft = RaftModule.forRoot({ id, initialMembers, log, transport, stateMachine });
     return start({ imports: [raft, ScheduleModule.forRoot()], providers });
   };
 

@@ -1,5 +1,5 @@
 import type { CallOptions, Client, QuorateError } from '@quorate/client';
-import { warnOnce } from '@quorate/client/internals';
+import { nodesOf, warnOnce } from '@quorate/client/internals';
 import { countHit, counterAfter } from './hits.js';
 import { storedNameOf } from './key-names.js';
 import { checkStoreOptions, type StoreOptions } from './options.js';
@@ -16,8 +16,8 @@ interface Group {
 }
 
 const defaultPrefix = 'rate-limit/';
-/** The groups of each client, by their prefix. Each map is bounded, because an application may keep creating limiters. */
-const groupsOfClients = new WeakMap<Client, Map<string, Group>>();
+/** The groups of each connection, by their full prefix. Each map is bounded, because an application may keep creating limiters. */
+const groupsOfConnections = new WeakMap<object, Map<string, Group>>();
 const maxGroups = 1000;
 
 /**
@@ -100,9 +100,10 @@ export class RateLimitStore {
 }
 
 function groupOf(client: Client, name: string): Group {
-  const groups = groupsOfClients.get(client) ?? new Map<string, Group>();
-  const group = groups.get(name) ?? { size: 0, hasHits: false };
-  if (groups.size < maxGroups) groupsOfClients.set(client, groups.set(name, group));
+  const [connection, prefix] = [nodesOf(client), client.prefix + name];
+  const groups = groupsOfConnections.get(connection) ?? new Map<string, Group>();
+  const group = groups.get(prefix) ?? { size: 0, hasHits: false };
+  if (groups.size < maxGroups) groupsOfConnections.set(connection, groups.set(prefix, group));
   return group;
 }
 

@@ -123,12 +123,12 @@ async function statusesOf(...limiters: RequestHandler[]) {
 
 it('limiters with equal settings count separately, and each together with its twin at another replica', async () => {
   const [db, warned] = [newClient(), warnings()];
-  const limiter = () => rateLimit({ limit: 1, store: rateLimitStore(db) });
+  const limiter = () => rateLimit({ limit: 1, store: rateLimitStore(db.withPrefix('shop/')) });
   const [search, login] = [limiter(), limiter()];
   expect(await statusesOf(search, login, search, login)).toEqual([200, 200, 429, 429]);
   expect(warned).toEqual([]);
   // The names depend only on the settings and the order, so they are the same at all replicas.
-  const count = (name: string) => db.count(`rate-limit/${name}/`);
+  const count = (name: string) => db.count(`shop/rate-limit/${name}/`);
   expect([await count('1-per-60000'), await count('1-per-60000-2')]).toEqual([1, 1]);
 });
 

@@ -3,8 +3,7 @@
  * application's method to `super`. An asynchronous context carries them, because the method may await, and may need its own `this`.
  */
 import { overrideContext as context } from '../caller-context.js';
-import { RaftError } from '../errors.js';
-import { warnOnce } from '../warn-once.js';
+import { RaftError, refusal } from '../errors.js';
 import { sha256 } from '../platform.js';
 import type { ActionOptions } from './action-options.js';
 
@@ -36,7 +35,10 @@ export function followOverride(state: object, action: string): void {
   Reflect.set(state, action, new Proxy(Reflect.get(state, action) as Method, { apply }));
 }
 
-/** Calls the override of an action with these options, or `send` if that override is the caller. */
+/**
+ * Calls the override of an action with these options, or `send` if that override is the caller.
+ * @throws RaftError `invalid-argument` without an asynchronous context
+ */
 export function callOverride(
   state: object,
   action: string,
@@ -45,9 +47,10 @@ export function callOverride(
   send: () => unknown,
 ): unknown {
   if (context === null) {
-    warnOnce(`In a browser, with() skips the subclass's ${action}. Give that method another name.`);
+    const message = `In a browser, with() cannot pass its options through the subclass's ${action}. Give that method another name.`;
+    throw refusal('invalid-argument', message);
   }
-  if (context === null || runningAt(state)?.action === action) return send();
+  if (runningAt(state)?.action === action) return send();
   return runAs(state, action, options, () =>
     (Reflect.get(state, action) as Method).apply(state, args),
   );

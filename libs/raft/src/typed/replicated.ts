@@ -77,7 +77,7 @@ export type ReplicatedClass<State, A> = new () => ReplicatedState<State, A> & Ac
 /** The options of a node with typed state. `fromEnvironment` and `inMemory` return the required ones. */
 export interface ReplicateOptions extends Omit<
   RaftNodeOptions<unknown>,
-  'stateMachine' | 'results' | 'failedCommands'
+  'stateMachine' | 'results'
 > {
   /** The timeout of an action or a read, including retries. An action that waits behind others can take twice as long. Default 5000. */
   readonly timeoutMs?: number;

@@ -1,6 +1,6 @@
 /**
  * A field at the top that a migration has removed is a new field again for later releases. `StoredState.fields` never loses
- * a name, so it gets one mark for the removal, and one for the return. To earlier versions, marks are names of fields that they lack.
+ * a name, so it gets one mark for the removal, and one for the return.
  */
 import { warnOnce } from '../../warn-once.js';
 import type { Definition } from '../definition.js';

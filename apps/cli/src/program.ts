@@ -87,7 +87,7 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
   groupCommands(program);
   handleRepeatedOptions(program, warn);
 
-  checkSeparator(program, args, (text) => io.printError(text));
+  checkSeparator(program, args);
   try {
     await program.parseAsync(args, { from: 'user' });
   } catch (error) {
@@ -203,7 +203,7 @@ const takesList = /<(list|urls|hosts|ids)>$/;
 
 /**
  * The rule for an option that is given more than once: lists add up, and otherwise the last value counts, with a warning.
- * Call this when the program has all of its commands.
+ * A second fence is an error, because the write would lose the first one's protection. Call this when the program has all of its commands.
  */
 function handleRepeatedOptions(command: Command, warn: (text: string) => void): void {
   for (const option of command.options) {
@@ -211,6 +211,10 @@ function handleRepeatedOptions(command: Command, warn: (text: string) => void): 
     command.on(`option:${option.name()}`, (value?: string) => {
       values.add(value);
       if (values.size === 1) return;
+      if (option.name() === 'fence') {
+        const message = 'A write can check only one --fence. Nothing was changed.';
+        throw new CommandError(exitCodes.usage, message);
+      }
       if (takesList.test(option.flags)) setList(command, option, [...values].join(','));
       else warn(`--${option.name()} is given more than once. Only its last value counts.`);
     });
@@ -227,31 +231,23 @@ function setList(command: Command, option: Option, list: string): void {
 const optionPattern = /^-(?![\d.]+$)./;
 
 /**
- * Refuses `quorate lock NAME COMMAND --option`. Commander would take the option from the command, and act on `--help`
+ * Refuses `quorate lock NAME COMMAND --option`. Commander would take the option, or a `--`, from the command, and act on `--help`
  * before any hook, so this reads the arguments first.
  */
-function checkSeparator(
-  program: Command,
-  args: readonly string[],
-  warn: (text: string) => void,
-): void {
+function checkSeparator(program: Command, args: readonly string[]): void {
   const lockOptions = program.commands.find((each) => each.name() === 'lock')?.options ?? [];
   const withValue = [...program.options, ...lockOptions].filter(({ required }) => required);
   const words: string[] = [];
   let isValue = false;
   for (const arg of args) {
     const [subcommand, name, command] = words;
-    const isInCommand = subcommand === 'lock' && command !== undefined;
-    const advice = `Put -- before the command: quorate lock [options] ${name} -- ${command} …`;
     if (isValue) isValue = false;
-    else if (arg === '--') {
-      const warning = `quorate: warning: '${command}' does not get the argument --. ${advice}\n`;
-      if (isInCommand) warn(warning);
-      return;
-    } else if (!optionPattern.test(arg)) words.push(arg);
-    else if (isInCommand) {
-      const message = `The option ${optionNameIn(arg) ?? 'after the command'} could be meant for quorate or for '${command}'. Nothing was started. ${advice}`;
+    else if (!optionPattern.test(arg)) words.push(arg);
+    else if (subcommand === 'lock' && command !== undefined) {
+      const what = arg === '--' ? arg : (optionNameIn(arg) ?? 'An option');
+      const message = `${what} could be meant for quorate or for '${command}'. Nothing was started. Put -- before the command: quorate lock [options] ${name} -- ${command} …`;
       throw new CommandError(exitCodes.usage, message);
-    } else isValue = withValue.some(({ long, short }) => arg === long || arg === short);
+    } else if (arg === '--') return;
+    else isValue = withValue.some(({ long, short }) => arg === long || arg === short);
   }
 }

@@ -97,7 +97,9 @@ async function startUnprotected(network: Network): Promise<Host[]> {
   await admin.run(docs.with('init --members'));
   for (const node of nodes) {
     await install(node);
-    node.start('grep -v _FILE /etc/quorate/node.env > open.env; quorate node --config open.env');
+    await node.run('grep -v _FILE /etc/quorate/node.env > open.env');
+    await node.run('echo QUORATE_INSECURE=on >> open.env');
+    node.start('quorate node --config open.env');
   }
   await eventually(() => admin.run('quorate set greeting hello --url n1.example:8000'));
   return nodes;
@@ -151,8 +153,14 @@ async function setUp() {
   await ready(n1, n2, n3);
   expect(await admin.run(docs.with('set greeting'))).toContain('leader');
 
-  admin.start(`. quorate-cluster/client.sh\n${docs.with('quorate dashboard')}`);
-  await admin.reaches('http://localhost:8080/nodes/n3/kv/greeting');
+  const dashboard = admin.start(`. quorate-cluster/client.sh\n${docs.with('quorate dashboard')}`);
+  const [link] = await dashboard.until('it prints its login link', () =>
+    /http\S+login\?secret=\w+/.exec(dashboard.stdout),
+  );
+  const key = 'http://localhost:8080/nodes/n3/kv/greeting';
+  expect(await admin.run(`curl -s ${key}`)).toContain('unauthorized');
+  await admin.run(`curl -sSf --cookie-jar cookies '${link}'`);
+  await admin.reaches(`--cookie cookies ${key}`);
   await admin.stop();
 }
 
@@ -164,7 +172,7 @@ async function refuseStrangers() {
     grep -v RAFT_TLS /etc/quorate/node.env > /etc/quorate/plain.env`);
   const foreign =
     'RAFT_TLS_CERT_FILE=quorate-cluster/n3/n3.pem RAFT_TLS_KEY_FILE=quorate-cluster/n3/n3.key RAFT_TLS_CA_FILE=quorate-cluster/ca.pem';
-  for (const variables of ['', foreign]) {
+  for (const variables of ['QUORATE_INSECURE=on', foreign]) {
     n3.start(`${variables} RAFT_VOLUME_DIR=empty quorate node --config /etc/quorate/plain.env`);
     await admin.reaches(`${urlOf(n3)}/health/live`);
     expect(await operator(`'${urlOf(n1)}/join?nodeId=n3&host=n3.example&raftPort=9000'`)).toContain(

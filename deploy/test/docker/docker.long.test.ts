@@ -109,7 +109,7 @@ describe('the image', () => {
       await sh(`docker rm --force --volumes ${node}`);
     });
     const settings =
-      'HTTP_SERVER_PORT=7000 RAFT_BOOTSTRAP=on HTTP_ADVERTISE_HOST=localhost RAFT_ADVERTISE_HOST=localhost';
+      'HTTP_SERVER_PORT=7000 QUORATE_INSECURE=on RAFT_BOOTSTRAP=on HTTP_ADVERTISE_HOST=localhost RAFT_ADVERTISE_HOST=localhost';
     await sh(
       `docker run --detach --init --name ${node} ${settings.replaceAll(/\S+/g, '--env $&')} ${image}`,
     );
@@ -188,6 +188,11 @@ describe('Compose', () => {
   const nodes = ['n1', 'n2', 'n3'];
   const of = (service: string) => `$(docker compose ps --all --quiet ${service})`;
   const pageKey = 'localhost:8080/nodes/n2/kv/greeting';
+  /** curl with the cookie of the dashboard's latest login link. */
+  const loggedIn = () =>
+    `path=$({ ${checkout.documented('logs dashboard').trim()}; } | grep -o '/login?secret=[0-9a-f]*' | tail -n 1)
+    curl -sf -o /dev/null --cookie-jar ../cookies "localhost:8080$path"
+    curl -s --cookie ../cookies`;
   /** The lines of the manual that give a shell the client settings. */
   const client = () =>
     checkout
@@ -224,9 +229,10 @@ describe('Compose', () => {
     expect(await nextCheck(of('n1'))).toMatchObject({ ExitCode: 0, Output: '' });
   });
 
-  it('has a dashboard that can only read', async () => {
-    await prints(`curl -s ${pageKey}`, 'hello');
-    expect(await sh(`curl -s -X DELETE ${pageKey}`)).toContain('needs-writer');
+  it('has a dashboard that can only read, and only after its login link', async () => {
+    await prints(statusOf(pageKey), '401');
+    await prints(`${loggedIn()} ${pageKey}`, 'hello');
+    expect(await sh(`${loggedIn()} -X DELETE ${pageKey}`)).toContain('needs-writer');
   });
 
   it('starts its dashboard, and shows the status, while n1 is down', async () => {
@@ -236,7 +242,7 @@ describe('Compose', () => {
     await sh('docker compose stop n1');
     expect(await sh(inspect(of('n1'), '.State.ExitCode'))).toBe('0');
     await sh('docker compose rm --stop --force dashboard; docker compose up --detach dashboard');
-    await prints(`curl -s ${pageKey}`, 'hello');
+    await prints(`${loggedIn()} ${pageKey}`, 'hello');
     expect(await sh(inspect(of('n1'), '.State.Status'))).toBe('exited');
     expect(await sh(inspect(of('dashboard'), '.RestartCount'))).toBe('0');
     await eventually(async () =>
@@ -295,7 +301,7 @@ describe('Compose', () => {
     for (const [crashes, action] of ['restart', 'kill'].entries()) {
       expect(await ask(action)).toBe('202');
       await prints('docker compose logs n2 | grep -c listening:', String(2 + crashes));
-      await prints(`curl -s ${pageKey}`, 'hello');
+      await prints(`${loggedIn()} ${pageKey}`, 'hello');
       expect(await sh(inspect(of('n2'), '.RestartCount'))).toBe(String(crashes));
     }
   });
@@ -305,7 +311,7 @@ describe('Compose', () => {
     await operate('quorate set greeting later');
     await operate(checkout.documented('down --volumes'));
     for (const node of nodes) {
-      await prints(`curl -s localhost:8080/nodes/${node}/kv/greeting`, 'hello');
+      await prints(`${loggedIn()} localhost:8080/nodes/${node}/kv/greeting`, 'hello');
     }
   });
 
@@ -320,7 +326,7 @@ describe('Compose', () => {
     await sh('cp quorate-cluster/reader.token old.token');
     await sh('quorate init --replace-tokens monitoring; quorate init --withdraw-tokens');
     await responds('old.token', '401');
-    await prints(`curl -s ${pageKey}`, 'hello');
+    await prints(`${loggedIn()} ${pageKey}`, 'hello');
     await responds('quorate-cluster/writer.token', '200');
     await sh(`grep -v ' app$' quorate-cluster/tokens > edited; mv edited quorate-cluster/tokens`);
     await responds('quorate-cluster/writer.token', '401');

@@ -1,8 +1,17 @@
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { createConnection } from 'node:net';
+import { join } from 'node:path';
 import { connect } from '@quorate/client';
-import { freePorts, listenOnFreePort, Program, samplesOf, until } from '@quorate/test-kit';
+import {
+  freePorts,
+  listenOnFreePort,
+  Program,
+  samplesOf,
+  temporaryFolder,
+  until,
+} from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
@@ -19,7 +28,10 @@ beforeAll(async () => {
   return () => cluster[Symbol.asyncDispose]();
 });
 
-const [settingsOfManual] = samplesOf('docs/operations/reverse-proxy.md', 'nginx');
+const [settingsOfManual = '', httpsSettings = ''] = samplesOf(
+  'docs/operations/reverse-proxy.md',
+  'nginx',
+);
 
 it.runIf(hasNginx)(
   "with the manual's settings, nginx passes on channels, large bodies, watches and the stream",
@@ -74,6 +86,32 @@ it.runIf(hasNginx)(
     const body = 'x'.repeat(100_000);
     await success(fetch(`http://${address}/kv/passed`, { method: 'POST', body }));
     expect(await (await fetch(`${url}/kv/passed`)).text()).toBe(body);
+  },
+);
+
+it.runIf(hasNginx)(
+  "with the manual's settings for HTTPS, nginx accepts only a node whose certificate it trusts",
+  async () => {
+    const [trusted = '', other = ''] = [1, 2].map(() => {
+      const cwd = temporaryFolder(onTestFinished);
+      const command =
+        'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost -keyout key -out ca.pem';
+      execFileSync('openssl', command.split(' '), { cwd, stdio: 'pipe' });
+      return cwd;
+    });
+    await using cluster = await Cluster.prepare(HostedNode, 1);
+    const [node] = cluster.nodes as [HostedNode];
+    await node.start({
+      QUORATE_TLS_CERT_FILE: join(trusted, 'ca.pem'),
+      QUORATE_TLS_KEY_FILE: join(trusted, 'key'),
+    });
+    const statusTrusting = async (folder: string) => {
+      const settings =
+        settingsOfManual.replaceAll('http://', 'https://') +
+        httpsSettings.replace('/etc/quorate', folder);
+      return (await fetch(`http://${await nginxBefore(node.url, settings)}/health/live`)).status;
+    };
+    expect([await statusTrusting(trusted), await statusTrusting(other)]).toEqual([200, 502]);
   },
 );
 
@@ -156,7 +194,7 @@ it.runIf(hasNginx).each([
 ])(
   "behind nginx's limit of 1 MB, a refusal fails only the call that caused it, %s",
   async (name, waitsForChannel) => {
-    const withDefaultLimit = settingsOfManual!.replace(/^client_max_body_size .*/, '');
+    const withDefaultLimit = settingsOfManual.replace(/^client_max_body_size .*/, '');
     const address = await nginxBefore(url, waitsForChannel ? withDefaultLimit : undefined);
     const root = connect(`http://${address}`, { discover: false });
     onTestFinished(() => root.close());

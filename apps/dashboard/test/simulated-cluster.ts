@@ -1,13 +1,12 @@
 import type { NodeProcess } from '@quorate/contract';
 import {
-  type FaultyTransport,
-  faultyTransport,
   memoryLog,
   memoryNetwork,
   memorySnapshots,
   RaftNode,
   type RaftNodeOptions,
 } from '@quorate/raft';
+import { type FaultyTransport, faultyTransport } from '@quorate/raft/internals';
 import { eventBatch, nodeStatus, TraceService } from '@quorate/services';
 import * as fc from 'fast-check';
 import { vi } from 'vitest';

@@ -26,27 +26,26 @@ export type {
 } from './core/entry.js';
 export type { LogWrite } from './core/effects.js';
 export type { CoreEvent, ProgressState, Role, StepDownReason } from './core/event.js';
-export {
-  isResponse,
-  type AppendRequest,
-  type AppendResponse,
-  type Heartbeat,
-  type HeartbeatResponse,
-  type MembershipRequest,
-  type MembershipResponse,
-  type Message,
-  type MessageType,
-  type ProposeRequest,
-  type ProposeResponse,
-  type ReadRequest,
-  type ReadResponse,
-  type Refusal,
-  type SnapshotRequest,
-  type SnapshotResponse,
-  type TimeoutNow,
-  type VoteRefusal,
-  type VoteRequest,
-  type VoteResponse,
+export type {
+  AppendRequest,
+  AppendResponse,
+  Heartbeat,
+  HeartbeatResponse,
+  MembershipRequest,
+  MembershipResponse,
+  Message,
+  MessageType,
+  ProposeRequest,
+  ProposeResponse,
+  ReadRequest,
+  ReadResponse,
+  Refusal,
+  SnapshotRequest,
+  SnapshotResponse,
+  TimeoutNow,
+  VoteRefusal,
+  VoteRequest,
+  VoteResponse,
 } from './core/message.js';
 export type { Elections, Limits, Timing, Tuning } from './core/options.js';
 export type { LogBase, SnapshotInfo, SnapshotMeta } from './core/snapshot.js';
@@ -112,14 +111,13 @@ export type { Features, FeaturesStatus } from './cluster/features.js';
 export { Deadlines, type Urgency } from './replica/time/deadlines.js';
 export type { LaterEvents } from './driver/observability/event-ring.js';
 export type { LoggedEntry, LogRun, LogView } from './node/log-view.js';
-export {
-  type HistogramData,
-  type PeerTraffic,
-  quantile,
-  type RaftMetrics,
-  type Tally,
+export type {
+  HistogramData,
+  PeerTraffic,
+  RaftMetrics,
+  Tally,
 } from './driver/observability/metrics.js';
-export { isSeldom, type Marks, type Tap } from './driver/observability/tap.js';
+export type { Marks, Tap } from './driver/observability/tap.js';
 export { memoryLog, type MemoryLogOptions } from './storage/memory-log.js';
 export type { Acknowledged } from './core/acknowledgements.js';
 export type { Rollback } from './core/options.js';
@@ -140,18 +138,11 @@ export {
 export type { TransportCounters } from './transport/counters.js';
 export type {
   Direction,
-  Fault,
   FaultEffect,
   FaultEvent,
   FaultRequest,
   InjectedFault,
 } from './transport/faults/fault.js';
-export {
-  type FaultyTransport,
-  faultyTransport,
-  type FaultyTransportOptions,
-} from './transport/faults/faulty-transport.js';
-export type { Faults } from './transport/faults/faults.js';
 export { type MemoryNetwork, memoryNetwork } from './transport/memory-transport.js';
 export type { HelloRefusal } from './transport/handshake.js';
 export type { PeerDirectory } from './transport/peer-directory.js';

@@ -29,6 +29,12 @@ export function checkOptions(
   }
 }
 
+/** For an object that implements an interface. Only a literal is checked, because an instance of a class has members of its own. */
+export const checkLiteral: typeof checkOptions = (owner, given, known, advice) => {
+  const isLiteral = given instanceof Object && Object.getPrototypeOf(given) === Object.prototype;
+  if (isLiteral) checkOptions(owner, given, known, advice);
+};
+
 /** The names of options that all have a default. */
 export function namesOf<Options extends object>(defaults: Options): OptionNames<Options> {
   const names = Object.keys(defaults).map((name) => [name, true]);

@@ -112,7 +112,7 @@ export class RefusedCommandError extends Error {
 
 /**
  * Throw this from `apply` when this node cannot apply a command, but other members may be able to: for example a
- * command of a newer version. It stops the node, regardless of `failedCommands`.
+ * command of a newer version. It stops the node.
  */
 export class CannotApplyError extends Error {
   constructor(message: string, cause?: unknown) {

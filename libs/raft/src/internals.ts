@@ -30,11 +30,15 @@ export type { CoreStatus } from './core/status.js';
 export { handleAppendResponse } from './core/replication.js';
 export type { ReadNeeds } from './driver/calls/call.js';
 export { systemClock } from './driver/clock.js';
+export { quantile } from './driver/observability/metrics.js';
+export { isSeldom } from './driver/observability/tap.js';
 export { type ItemsAfter, Ring } from './driver/observability/ring.js';
 export { AddressBook } from './cluster/address-book.js';
 export { exchangeDigests } from './node/exchange-digests.js';
 export { setElectionDeadline } from './node/election-deadline.js';
 export { type AsyncRestoration, isThenable } from './replica/async-methods.js';
+export { checkMachine } from './replica/check-machine.js';
+export { checkedChunks } from './replica/checked-snapshots.js';
 export { assignIdentity, identityOf } from './identity.js';
 export { warnOnce } from './warn-once.js';
 export type { Applied } from './replica/sessions/applied.js';
@@ -48,6 +52,7 @@ export { applyWith } from './replica/sessions/replica.js';
 export { Replica } from './replica/sessions/replica.js';
 export { decodeSessionEntry, encodeSessionEntry } from './replica/sessions/session-entry.js';
 export type { Reply } from './cluster/bootstrap/rule.js';
+export { loneClusterFault, openPeerPortFault, sharedCaFault } from './placement/start-rules.js';
 export { realClock } from './placement/test-clock.js';
 export { heapUse, sha256 } from './platform.js';
 export { FileLog } from './storage/file-log.js';
@@ -73,6 +78,8 @@ export {
   readMessageFrame,
   type TracedMessage,
 } from './transport/frame.js';
+export type { Faults } from './transport/faults/faults.js';
+export { type FaultyTransport, faultyTransport } from './transport/faults/faulty-transport.js';
 export { unreachable } from './transport/failures.js';
 export type { Verdict } from './transport/handshake.js';
 export { laneOf, type Lane as TransportLane } from './transport/lane.js';
@@ -97,5 +104,5 @@ export {
 export { machineOf, mapFailures, nameOf, refusalOf, releaseOnFailure } from './typed/replicated.js';
 export type { TypedMachine } from './typed/typed-machine.js';
 export type { TypedReplica } from './typed/typed-replica.js';
-export { checkOptions, type OptionNames } from './check-options.js';
+export { checkLiteral, checkOptions, type OptionNames } from './check-options.js';
 export { plainOptions } from './driver/validate-options.js';

@@ -158,7 +158,7 @@ test('a backup of replicate moves after it was restored', async () => {
   await old.stock.add(3);
   const cluster = new Cluster('a');
   const source = old.node.exportSnapshot();
-  await RaftNode.restore({ ...(await cluster.optionsOf('a')), source });
+  await cluster.restore('a', source);
   await expect(cluster.start('a')).rejects.toThrow(/option formerState/);
   await untilReady(await cluster.start('a', { stock: new Stock() }, moving));
   const stock = new Stock();

@@ -225,7 +225,7 @@ describe('the tools', () => {
 
     const cluster = new Cluster('a');
     const source = member.node.exportSnapshot();
-    await RaftNode.restore({ ...(await cluster.optionsOf('a')), source });
+    await cluster.restore('a', source);
     const restored = await cluster.start('a', { stock: after });
     expect([await after.add(1), restored.machine.store.size]).toEqual([3, 1]);
   });

@@ -33,7 +33,7 @@ test.each(['log', 'snapshot', 'backup'])(
     if (place === 'backup') {
       cluster = new Cluster('a');
       const source = old.node.exportSnapshot();
-      await RaftNode.restore({ ...(await cluster.optionsOf('a')), source });
+      await cluster.restore('a', source);
     }
 
     const { table, machine, node } = await start(cluster);

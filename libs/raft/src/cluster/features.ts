@@ -1,3 +1,4 @@
+import { checkOptions } from '../check-options.js';
 import { everyMember, type PlacedConfiguration } from '../core/configuration.js';
 import type { NodeId } from '../core/entry.js';
 import { RaftError } from '../errors.js';
@@ -7,6 +8,7 @@ import { sleep } from '../driver/clock.js';
 import type { Driver } from '../driver/driver.js';
 import type { CallOptions } from '../driver/options.js';
 import { checkedNeeds, must } from '../driver/settings.js';
+import { callOptions } from '../driver/validate-options.js';
 import type { Peers, Program } from './peers.js';
 import { lacking, notPostponed } from '../replica/features.js';
 
@@ -66,6 +68,7 @@ export class FeatureSwitch implements Features {
   }
 
   async require(name: string, options: CallOptions = {}): Promise<void> {
+    checkOptions('features.require', options, callOptions);
     if (this.has(name)) return;
     const { program, caller } = this;
     const { clock } = this.driver;

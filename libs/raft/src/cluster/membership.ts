@@ -1,3 +1,4 @@
+import { checkOptions, type OptionNames } from '../check-options.js';
 import type { ChangeRequest, MembershipChange } from '../core/configuration.js';
 import type { LogIndex, NodeId, Term } from '../core/entry.js';
 import { RaftError, refusal } from '../errors.js';
@@ -10,6 +11,7 @@ import type { ClusterIdentity } from './cluster-identity.js';
 import { sleep } from '../driver/clock.js';
 import type { CallOptions, Clock } from '../driver/options.js';
 import { checkAddress, checkId, checkUnique } from '../driver/settings.js';
+import { callOptions } from '../driver/validate-options.js';
 
 /** How long a change waits for a new member to hear from the leader, and the time between two probes. */
 const adoption = { limitMs: 2000, probeMs: 10 };
@@ -48,6 +50,15 @@ export interface ChangeOptions extends CallOptions {
    */
   readonly expectedIndex?: LogIndex;
 }
+
+const memberFields: OptionNames<NewMember> = { id: true, address: true, learner: true };
+const changeKinds: OptionNames<MembershipChanges> = {
+  add: true,
+  promote: true,
+  demote: true,
+  remove: true,
+};
+const changeOptions: OptionNames<ChangeOptions> = { expectedIndex: true, ...callOptions };
 
 export interface MembershipPeers extends Pick<Transport, 'probe'> {
   /** Resolves with the rejection if the server runs on a copy of a member's volume, otherwise with null. */
@@ -90,6 +101,7 @@ export class Membership {
     changes: MembershipChanges,
     options: ChangeOptions = {},
   ): Promise<MembershipChanged> {
+    checkOptions('a membership change', options, changeOptions);
     checkChanges(changes);
     const terms = this.caller.begin(options);
     const placed = await this.commit(changes, options, terms);
@@ -130,7 +142,8 @@ export class Membership {
    * Resolves with the identity of the node that responds at an address, `host:port`. Changes nothing.
    * @throws RaftError `peer-unreachable`, `peer-mismatch`, `invalid-argument`
    */
-  probe(address: string, options: CallOptions = {}): Promise<LocalIdentity> {
+  async probe(address: string, options: CallOptions = {}): Promise<LocalIdentity> {
+    checkOptions('membership.probe', options, callOptions);
     return this.ask(address, this.caller.begin(options));
   }
 
@@ -245,15 +258,13 @@ function refusesCalls({ clusterId, isRemoved }: LocalIdentity): boolean {
 }
 
 /** @throws RaftError `invalid-argument` */
-function checkChanges({
-  add = [],
-  promote = [],
-  demote = [],
-  remove = [],
-}: MembershipChanges): void {
-  for (const { id, address } of add) {
-    checkId('id', id);
-    checkAddress('address', address);
+function checkChanges(changes: MembershipChanges): void {
+  checkOptions('the first argument of membership.change', changes, changeKinds);
+  const { add = [], promote = [], demote = [], remove = [] } = changes;
+  for (const member of add) {
+    checkOptions('a new member', member, memberFields);
+    checkId('id', member.id);
+    checkAddress('address', member.address);
   }
   for (const id of [...promote, ...demote, ...remove]) checkId('id', id);
   checkUnique('add and remove', [...add.map(({ id }) => id), ...remove]);

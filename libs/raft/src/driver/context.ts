@@ -4,7 +4,6 @@ import type { Input } from '../core/input.js';
 import type { Message } from '../core/message.js';
 import type { Tuning } from '../core/options.js';
 import type { RaftCore } from '../core/raft-core.js';
-import type { FailedEntry } from '../errors.js';
 import type { Replica } from '../replica/sessions/replica.js';
 import type { Failures } from './calls/failures.js';
 import type { Scheduler } from './clock.js';
@@ -37,7 +36,7 @@ export interface NodeContext {
   /** Reports an event. */
   tell(event: CoreEvent | RunnerEvent): void;
   /** Stops the node. @param what threw the error */
-  fail(what: string, cause: unknown, entry?: FailedEntry): void;
+  fail(what: string, cause: unknown): void;
   /** The greatest possible age of this node's state, in milliseconds. */
   staleness(): number;
 }

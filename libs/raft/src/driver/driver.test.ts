@@ -180,7 +180,8 @@ describe('Driver', () => {
       message: { type: 'timeout-now', term: 1, lastIndex: 0 },
     });
     propose();
-    const cause = 'the state machine at entry 1 of term 1 threw: division by zero';
+    const cause =
+      'the state machine at entry 1 of term 1 threw: division by zero (To reject a command without stopping, apply must throw a RefusedCommandError.)';
     expect(told).toEqual([
       expect.stringContaining('n1 is stopped: the request may have been applied'),
       `failed: n1 has stopped, because ${cause}`,

@@ -1,3 +1,4 @@
+import { messageOf } from '../any-error.js';
 import { everyMember, type Member, type PlacedConfiguration } from '../core/configuration.js';
 import type { Effects } from '../core/effects.js';
 import type { Entry, LogIndex, NodeId } from '../core/entry.js';
@@ -7,9 +8,9 @@ import type { Message } from '../core/message.js';
 import type { Tuning } from '../core/options.js';
 import type { RaftCore } from '../core/raft-core.js';
 import type { SnapshotInfo } from '../core/snapshot.js';
-import type { FailedEntry, RaftError } from '../errors.js';
+import type { RaftError } from '../errors.js';
 import type { Applied } from '../replica/sessions/applied.js';
-import type { Replica } from '../replica/sessions/replica.js';
+import { failureAt, type Replica } from '../replica/sessions/replica.js';
 import { ClusterClock } from './cluster-clock.js';
 import type { LogStore } from '../storage/log-store.js';
 import type { Received } from '../transport/transport.js';
@@ -335,8 +336,11 @@ export class Driver<Result = unknown> implements NodeContext {
     this.events.push(event);
   }
 
-  fail(what: string, cause: unknown, entry?: FailedEntry): void {
-    const error = this.failures.fatal(what, cause, entry);
+  fail(what: string, cause: unknown): void {
+    this.stopWith(this.failures.fatal(`${what} threw: ${messageOf(cause)}`, cause));
+  }
+
+  private stopWith(error: RaftError): void {
     this.stop(error);
     this.node.failed(error);
   }
@@ -375,7 +379,7 @@ export class Driver<Result = unknown> implements NodeContext {
       applied = this.replica.apply(entry);
     } catch (cause) {
       const { index, term } = entry;
-      this.fail(`the state machine at entry ${index} of term ${term}`, cause, { index, term });
+      this.stopWith(this.failures.fatal(failureAt(entry, cause), cause, { index, term }));
       return;
     }
     this.meters.applied(entry);

@@ -58,8 +58,9 @@ export interface RaftNodeOptions<Result> extends FailureOptions {
    */
   readonly initialMembers?: readonly InitialMember[];
   /**
-   * How long a node waits for contact from an existing cluster before it creates a new cluster, in milliseconds. Applies to a node
-   * with `initialMembers`, and to a restored node. If an existing cluster knows this node, its members contact the node every second.
+   * How long a node waits for contact from an existing cluster before it creates a new cluster, in milliseconds. Applies to
+   * `bootstrap`, to a node with `initialMembers`, and to a restored node.
+   * If an existing cluster knows this node, its members contact the node every second.
    * Default 2000. Use less only in tests.
    */
   readonly foundingWaitMs?: number;
@@ -137,9 +138,8 @@ export interface CallOptions {
 /** How a node becomes the first member of a new cluster. */
 export interface BootstrapOptions extends CallOptions {
   /**
-   * How long this node listens before it bootstraps a cluster, in milliseconds. Members of an existing cluster that know
-   * this node contact it every second. If one does, no second cluster is bootstrapped. The wait cannot detect members that are down
-   * or unreachable. It counts from the node's start, and towards `timeoutMs`. Default 0; use 2000 or more with a durable log.
+   * Replaces the node's `foundingWaitMs` for this call. The wait counts from the node's start, and towards `timeoutMs`, whose default
+   * is longer by this time. It cannot detect members that are down or unreachable.
    */
   readonly listenMs?: number;
 }

@@ -79,11 +79,11 @@ describe('checkedSettings', () => {
     expect(() => checkedSettings(wrong)).toThrow('timing.electionMs must be');
     const unchangeable: [string, object][] = [
       ['id', { id: 'n2' }],
-      ['timing.patience', { timing: { patience: 1 } }],
-      ['limits.toString', { limits: { toString: 1 } }],
+      ['patience', { timing: { patience: 1 } }],
+      ['toString', { limits: { toString: 1 } }],
     ];
     for (const [name, changes] of unchangeable) {
-      expect(() => reconfigured(options, changes)).toThrow(`${name} must be left out`);
+      expect(() => reconfigured(options, changes)).toThrow(`has no option ${name}.`);
     }
   });
 

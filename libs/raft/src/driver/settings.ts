@@ -1,3 +1,4 @@
+import { checkOptions, namesOf, type OptionNames } from '../check-options.js';
 import type { NodeId } from '../core/entry.js';
 import {
   defaultElections,
@@ -11,7 +12,7 @@ import {
 } from '../core/options.js';
 import { RaftError } from '../errors.js';
 import type { InitialMember } from '../transport/hello-parts.js';
-import { nodeOptions, warnOfUnknown, warnOfUnusedExtensions } from './validate-options.js';
+import { nodeAdvice, nodeOptions } from './validate-options.js';
 import type { ReadNeeds } from './calls/call.js';
 import {
   type AutopilotOptions,
@@ -22,6 +23,7 @@ import {
   type RaftNodeOptions,
   type ReadOptions,
 } from './options.js';
+import { checkMachine } from '../replica/check-machine.js';
 import type { FailureOptions } from '../replica/failure-options.js';
 import { isKey } from '../replica/sessions/session-entry.js';
 import { maxKeyBytes, maxTtlMs, minTtlMs } from '../replica/sessions/session-rules.js';
@@ -38,6 +40,11 @@ const defaultMaxStaleMs = 1000;
 /** The maximum size of a command, and of the entries in one request, so that any transport can send them. */
 const maxCommandBytes = 8 * 1024 * 1024;
 const commandRule = `a Uint8Array of at most ${maxCommandBytes} bytes`;
+const autopilotOptions: OptionNames<AutopilotOptions> = {
+  removeDeadAfterMs: true,
+  minVoters: true,
+  ...namesOf(defaultAutopilot),
+};
 
 export interface Settings extends Tuning {
   readonly elections: Elections;
@@ -61,12 +68,12 @@ export interface Reconfiguration {
 
 /** Checks the options and fills in the defaults. @throws RaftError `invalid-argument`, which names the option */
 export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
-  warnOfUnknown('A node', options, nodeOptions);
-  warnOfUnknown('timing', options.timing, defaultTiming);
-  warnOfUnknown('elections', options.elections, defaultElections);
-  warnOfUnknown('limits', options.limits, defaultLimits);
+  checkOptions('RaftNode.open', options, nodeOptions, nodeAdvice);
+  checkTuning(options);
+  checkOptions('elections', options.elections, namesOf(defaultElections));
+  checkOptions('autopilot', options.autopilot, autopilotOptions);
   checkId('id', options.id);
-  warnOfUnusedExtensions(options.stateMachine);
+  checkMachine(options.stateMachine);
   const timing = timingOf(options.timing);
   const elections = { ...defaultElections, ...options.elections };
   const limits = limitsOf(options.limits);
@@ -89,6 +96,7 @@ export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
   const autopilot = rulesOf(options.autopilot, timing);
   const { initialMembers = [], foundingWaitMs = quietMs, holdFeatures = false } = options;
   must(typeof holdFeatures === 'boolean', 'holdFeatures', 'true or false');
+  must(typeof (options.leaseReads ?? false) === 'boolean', 'leaseReads', 'true or false');
   must(Number.isFinite(foundingWaitMs) && foundingWaitMs >= 0, 'foundingWaitMs', '0 or more');
   checkInitialMembers(initialMembers);
   const machine = snapshotMachine(options);
@@ -118,9 +126,10 @@ function checkedFeatures(features: readonly string[] = []): readonly string[] {
 }
 
 function checkInitialMembers(members: readonly InitialMember[]): void {
-  for (const { id, address } of members) {
-    checkId('initialMembers.id', id);
-    checkAddress('initialMembers.address', address);
+  for (const member of members) {
+    checkOptions('a member in initialMembers', member, { id: true, address: true });
+    checkId('initialMembers.id', member.id);
+    checkAddress('initialMembers.address', member.address);
   }
   checkUnique('initialMembers', [...members.map(({ id }) => id)]);
   checkUnique('initialMembers', [...members.map(({ address }) => address)]);
@@ -155,10 +164,9 @@ export function reconfigured<Result>(
   options: RaftNodeOptions<Result>,
   changes: Reconfiguration,
 ): RaftNodeOptions<Result> {
-  const { timing, limits, ...others } = changes;
-  refuseOthers('', Object.keys(others));
-  refuseOthers('timing.', unknownTo({ ...defaultTiming }, timing));
-  refuseOthers('limits.', unknownTo({ ...defaultLimits }, limits));
+  checkOptions('reconfigure', changes, { timing: true, limits: true });
+  checkTuning(changes);
+  const { timing, limits } = changes;
   return {
     ...options,
     timing: { ...options.timing, ...timing },
@@ -166,13 +174,9 @@ export function reconfigured<Result>(
   };
 }
 
-function unknownTo(settings: object, given: object = {}): string[] {
-  return Object.keys(given).filter((name) => !Object.hasOwn(settings, name));
-}
-
-function refuseOthers(prefix: string, [name]: readonly string[]): void {
-  const rule = 'left out, because it cannot be changed while the node runs';
-  if (name !== undefined) must(false, `${prefix}${name}`, rule);
+function checkTuning({ timing, limits }: Reconfiguration): void {
+  checkOptions('timing', timing, namesOf(defaultTiming));
+  checkOptions('limits', limits, namesOf(defaultLimits));
 }
 
 /** The settings of `after` whose values differ from those in `before`. */
@@ -222,8 +226,7 @@ function checkElections({ preVote, priority }: Elections): void {
   must(isPriority, 'elections.priority', `a whole number from 0 to ${maxPriority}`);
 }
 
-function checkFailures({ failedCommands = 'stop', skipCommands = [] }: FailureOptions): void {
-  must(['stop', 'reject'].includes(failedCommands), 'failedCommands', 'stop or reject');
+function checkFailures({ skipCommands = [] }: FailureOptions): void {
   for (const { index, term } of skipCommands) {
     checkCounter('skipCommands.index', index);
     checkCounter('skipCommands.term', term);

@@ -2,7 +2,6 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { RefusedCommandError } from '../errors.js';
 import { inMemory } from '../placement/in-memory.js';
 import { RaftNode } from '../node/raft-node.js';
-import { Deadlines } from '../replica/time/deadlines.js';
 
 const command = Uint8Array.of(1);
 
@@ -16,33 +15,6 @@ async function open<Result>(apply: () => Result, more: object = {}) {
   onTestFinished(() => node.close());
   return node;
 }
-
-test('an async apply and misspelt options each get one warning, and the node continues', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
-  const node = await open(() => Promise.resolve(1), { failedCommand: 'reject' });
-  const options = { idempotencyKey: 'k', forward: true };
-  await node.propose(command, options);
-  await node.propose(command, options);
-  expect(warn.mock.calls.map(([message]) => message)).toEqual([
-    'A node has no option failedCommand, and ignores it. Did you mean failedCommands?',
-    'propose has no option idempotencyKey, and ignores it. Did you mean key?',
-    expect.stringContaining('apply is async'),
-  ]);
-});
-
-test('deadlines outside of raftExtensions get a warning, and a mere method `expired` does not', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
-  const openWith = (members: object) =>
-    open(vi.fn(), { snapshots: undefined, stateMachine: { apply: vi.fn(), ...members } });
-  const timed = { deadlines: new Deadlines(), expired: vi.fn() };
-  await openWith({ expired: vi.fn() });
-  await openWith({ ...timed, raftExtensions: timed });
-  expect(warn).not.toHaveBeenCalled();
-  await openWith(timed);
-  expect(warn.mock.lastCall?.[0]).toContain('has deadlines and expired, but its raftExtensions');
-});
 
 test('a kept result that JSON cannot hold fails the snapshot with the remedy', async () => {
   const node = await open(() => 1n);

@@ -1,5 +1,5 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { CannotApplyError, type FailedEntry } from '../errors.js';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { CannotApplyError, type FailedEntry, RefusedCommandError } from '../errors.js';
 import type { FailureOptions } from '../replica/failure-options.js';
 import {
   failoverElections,
@@ -11,15 +11,26 @@ import {
   Words,
 } from './test/cluster.js';
 
-/** Cannot apply some words. At the word `half`, it changes its list before it throws. */
+/** Rejects some words, and cannot apply others. At the word `half`, it changes its list before it throws. */
 class PickyWords extends Words {
   override apply(command: { readonly data: Uint8Array }): number {
     const text = new TextDecoder().decode(command.data);
     if (text === 'half') this.list.push('half of it');
-    if (text === 'half' || text === 'bad') throw new TypeError(`no such word: ${text}`);
-    if (text === 'memory-card') throw new RangeError(`too few of ${text}`);
+    if (text === 'half') throw new TypeError(`no such word: ${text}`);
+    if (text === 'bad') throw new RefusedCommandError(`no such word: ${text}`);
     if (text in machineErrors) throw machineErrors[text]!;
     return super.apply(command);
+  }
+}
+
+/** Continues after every error of `PickyWords`, with the changes that it has made before. */
+class ForgivingWords extends PickyWords {
+  override apply(command: { readonly data: Uint8Array }): number {
+    try {
+      return super.apply(command);
+    } catch (cause) {
+      throw new RefusedCommandError(String(cause), { cause });
+    }
   }
 }
 
@@ -37,8 +48,11 @@ beforeEach(() => {
 
 afterEach(() => cluster[Symbol.asyncDispose]());
 
-async function openPicky(id: string, options: FailureOptions & Partial<Pick<TestNode, 'log'>>) {
-  const stateMachine = new PickyWords();
+async function openPicky(
+  id: string,
+  options: FailureOptions & Partial<Pick<TestNode, 'log'>>,
+  stateMachine = new PickyWords(),
+) {
   return { ...(await cluster.open(id, { stateMachine, ...options })), words: stateMachine };
 }
 
@@ -48,55 +62,70 @@ async function formPicky(options: FailureOptions): Promise<[TestNode, TestNode]>
   return [first, await cluster.join(await openPicky('n2', options), first)];
 }
 
-const failed = { code: 'command-failed', outcome: 'unknown', retryable: false };
+const failed = { code: 'command-failed', outcome: 'not-applied', retryable: false };
 
-describe('a command at which the state machine throws, with `failedCommands: reject`', () => {
-  it('a failed command rejects with its error and log entry at any member, and all members continue', async () => {
-    const [n1, n2] = await formPicky({ failedCommands: 'reject' });
+describe('a command that the state machine rejects', () => {
+  it('a rejected command fails with its error and log entry at any member, and all members continue', async () => {
+    const [n1, n2] = await formPicky({});
     const { index, term } = await n1.node.propose(word('a'));
-    const bad = n2.node.propose(word('bad'));
-    await expect(bad).rejects.toMatchObject({
+    await expect(n2.node.propose(word('bad'))).rejects.toMatchObject({
       ...failed,
-      cause: { name: 'TypeError', message: 'no such word: bad' },
+      cause: { name: 'RefusedCommandError', message: 'no such word: bad' },
       entry: { index: index + 1, term },
     });
-    await expect(n1.node.propose(word('half'))).rejects.toMatchObject(failed);
     const next = await n1.node.propose(word('b'));
     await until(n2, hasApplied(next.index));
-    expect(n1.words.list).toEqual(['a', 'half of it', 'b']);
+    expect(n1.words.list).toEqual(['a', 'b']);
     expect(n2.words.list).toEqual(n1.words.list);
   });
 
-  it('the words in the message of an error do not stop the node', async () => {
-    const [n1] = await formPicky({ failedCommands: 'reject' });
-    await expect(n1.node.propose(word('memory-card'))).rejects.toMatchObject(failed);
-    expect((await n1.node.propose(word('a'))).result).toBe(1);
-  });
-
-  it('a failed command fails in the same way when it is repeated with the same session or key', async () => {
-    const [n1, n2] = await formPicky({ failedCommands: 'reject' });
+  it('a rejected command fails in the same way when it is repeated with the same session or key', async () => {
+    const [n1, n2] = await formPicky({});
+    const apply = vi.spyOn(n1.words, 'apply');
     const session = await n1.node.openSession();
-    const first = await session.propose(word('half')).catch((error: unknown) => error);
+    const first = await session.propose(word('bad')).catch((error: unknown) => error);
     expect(first).toMatchObject(failed);
-    const again = n2.node.session({ id: session.id, nextSequence: 1 }).propose(word('half'));
+    const again = n2.node.session({ id: session.id, nextSequence: 1 }).propose(word('bad'));
     const { entry } = first as { entry: object };
     await expect(again).rejects.toMatchObject({ ...failed, entry });
     for (const { node } of [n1, n2, n1]) {
-      await expect(node.propose(word('half'), { key: 'k' })).rejects.toMatchObject(failed);
+      await expect(node.propose(word('bad'), { key: 'k' })).rejects.toMatchObject(failed);
     }
-    expect(n1.words.list).toEqual(['half of it', 'half of it']);
+    expect(apply).toHaveBeenCalledTimes(2);
   });
 
   it.each(Object.keys(machineErrors))(
-    'an error that may concern only this machine still stops the node: %s',
+    'an error that may concern only this machine stops the node, even as the cause of a rejection: %s',
     async (text) => {
-      const { node } = await openPicky('n1', { failedCommands: 'reject' });
+      const { node } = await openPicky('n1', {}, new ForgivingWords());
       await node.bootstrap();
-      const closed = expect(node.closed).rejects.toMatchObject({ entry: { index: 3, term: 2 } });
+      const closed = node.closed.catch((error: unknown) => error);
       await expect(node.propose(word(text))).rejects.toMatchObject({ code: 'stopped' });
-      await closed;
+      expect(await closed).toMatchObject({ entry: { index: 3, term: 2 } });
+      expect(String(await closed)).not.toContain('RefusedCommandError');
     },
   );
+});
+
+describe('a log with a command that threw', () => {
+  it('the node stops with an error that names RefusedCommandError, and a state machine that throws it replays the log', async () => {
+    const { node, log } = await openPicky('n1', {});
+    await node.bootstrap();
+    await node.propose(word('a'));
+    const closed = expect(node.closed).rejects.toThrow(/no such word: half.*RefusedCommandError/);
+    await Promise.allSettled(['half', 'b'].map((text) => node.propose(word(text))));
+    await closed;
+
+    const again = await openPicky('n1', { log }, new ForgivingWords());
+    expect(await again.node.read(() => again.words.list)).toEqual(['a', 'half of it', 'b']);
+  });
+
+  it('the option failedCommands is rejected with the step that replaces it', async () => {
+    const options: object = { failedCommands: 'reject' };
+    await expect(openPicky('n1', options)).rejects.toThrow(
+      /no option failedCommands.*catch that error in apply, and throw a RefusedCommandError/,
+    );
+  });
 });
 
 describe('a command that stops every node', () => {

@@ -1,5 +1,6 @@
+import { checkOptions, type OptionNames } from '../check-options.js';
 import type { Features } from '../cluster/features.js';
-import { callOptions, warnOfUnknown } from '../driver/validate-options.js';
+import { callOptions } from '../driver/validate-options.js';
 import { warnOnce } from '../warn-once.js';
 import type { NodeParts } from './node-parts.js';
 import type { CallOptions } from '../driver/options.js';
@@ -29,6 +30,13 @@ export interface Period {
   readonly waitForCompletion?: boolean | undefined;
 }
 
+const periodFields: OptionNames<Period> = {
+  job: true,
+  start: true,
+  end: true,
+  waitForCompletion: true,
+};
+
 /** See `RaftNode.oncePerPeriod`. */
 export async function oncePerPeriod<Result, T>(
   node: { readonly features: Features; barrier(options: CallOptions): Promise<unknown> },
@@ -48,7 +56,8 @@ export async function oncePerPeriod<Result, T>(
   must(Number.isInteger(start) && start >= 0 && start <= maxTime, 'start', 'a whole number of ms');
   must(end >= start, 'end', 'a time from start on');
   must(typeof work === 'function', 'work', 'a function');
-  warnOfUnknown('oncePerPeriod', options, callOptions);
+  checkOptions('the period', period, periodFields);
+  checkOptions('oncePerPeriod', options, callOptions);
 
   const claimant = newClaimant();
   const isOn = () => node.features.has(oncePerPeriodFeature);

@@ -1,3 +1,4 @@
+import { checkOptions } from '../check-options.js';
 import type { LogIndex, NodeId, Term } from '../core/entry.js';
 import type { Tuning } from '../core/options.js';
 import type { SnapshotInfo } from '../core/snapshot.js';
@@ -8,7 +9,7 @@ import type { Features } from '../cluster/features.js';
 import { outsideOfOverrides } from '../caller-context.js';
 import type { NodeInternals } from './internals.js';
 import { LogView } from './log-view.js';
-import { plainOptions, readOptions, warnOfUnknown } from '../driver/validate-options.js';
+import { callOptions, plainOptions, readOptions } from '../driver/validate-options.js';
 import { NodeParts } from './node-parts.js';
 import { oncePerPeriod, type Period } from './once-per-period.js';
 import type {
@@ -154,7 +155,7 @@ export class RaftNode<Result> implements AsyncDisposable {
 
   /**
    * Makes this blank node the first voter of a new cluster. Resolves when the node leads and its first entry is committed.
-   * A member that has lost its volume is blank too, so pass `listenMs`: without it, that member can bootstrap a second cluster.
+   * A member that has lost its volume is blank too, so the node first listens for its cluster: see `foundingWaitMs`.
    * @throws RaftError `already-bootstrapped` if the node has a log, belongs to a cluster, or was contacted by a cluster that lists it;
    * `not-bootstrapped` if the node has `initialMembers`, because those members create the cluster automatically; `storage-fault`
    */
@@ -247,10 +248,11 @@ export class RaftNode<Result> implements AsyncDisposable {
    */
   async whileLeading(
     work: (leading: Leading) => unknown,
-    { signal }: { readonly signal?: AbortSignal } = {},
+    options: { readonly signal?: AbortSignal } = {},
   ): Promise<void> {
+    checkOptions('whileLeading', options, { signal: true });
     const ended = new AbortController();
-    const signals = [this.parts.closing.signal, ended.signal, signal ?? ended.signal];
+    const signals = [this.parts.closing.signal, ended.signal, options.signal ?? ended.signal];
     await whileLeading(this, work, AbortSignal.any(signals)).finally(() => ended.abort());
   }
 
@@ -269,8 +271,8 @@ export class RaftNode<Result> implements AsyncDisposable {
     const { caller, core, driver, replica } = this.parts;
     // One promise for each read, because there are many. It rejects with whatever is thrown here.
     return new Promise((resolve, reject) => {
+      checkOptions('read', options, readOptions);
       const terms = caller.begin(options);
-      warnOfUnknown('read', options, readOptions);
       const checked = checkedNeeds(options);
       // A member that was just added has no state until it has applied an entry.
       const awaitsLog = core.lastIndex === 0 && this.parts.identity.awaitedLog !== null;
@@ -296,12 +298,14 @@ export class RaftNode<Result> implements AsyncDisposable {
    * Resolves when this node has applied everything that was committed before the call, with the index of the last
    * applied entry.
    */
-  barrier(options: CallOptions = {}): Promise<LogIndex> {
+  async barrier(options: CallOptions = {}): Promise<LogIndex> {
+    checkOptions('barrier', options, callOptions);
     return this.read(() => this.parts.driver.appliedIndex, options);
   }
 
   /** Resolves when this node has applied the entry at `index`. */
-  waitForApplied(index: LogIndex, options: CallOptions = {}): Promise<void> {
+  async waitForApplied(index: LogIndex, options: CallOptions = {}): Promise<void> {
+    checkOptions('waitForApplied', options, callOptions);
     return this.read(() => undefined, { ...options, consistency: 'local', minIndex: index });
   }
 
@@ -310,6 +314,7 @@ export class RaftNode<Result> implements AsyncDisposable {
    * @throws RaftError `not-leader`; `transfer-failed` if this node still leads, or another one has won the election
    */
   async transferLeadership(to?: NodeId, options: CallOptions = {}): Promise<void> {
+    checkOptions('transferLeadership', options, callOptions);
     const terms = this.parts.caller.begin({ ...options, forward: false });
     await this.parts.caller.order({ type: 'transfer-leadership', to: to ?? null }, terms);
   }
@@ -321,6 +326,7 @@ export class RaftNode<Result> implements AsyncDisposable {
    * @throws RaftError `not-a-voter`, `not-bootstrapped`, `removed`, `storage-fault`
    */
   async campaign(options: CallOptions = {}): Promise<Term> {
+    checkOptions('campaign', options, callOptions);
     const terms = this.parts.caller.begin({ ...options, forward: false });
     await this.parts.caller.order({ type: 'campaign' }, terms);
     const { role, term } = this.parts.core;
@@ -371,6 +377,7 @@ export class RaftNode<Result> implements AsyncDisposable {
    * ```
    */
   watch(options: { readonly signal?: AbortSignal } = {}): AsyncIterableIterator<RaftStatus> {
+    checkOptions('watch', options, { signal: true });
     return this.parts.statuses.read(options.signal);
   }
 
@@ -388,6 +395,7 @@ export class RaftNode<Result> implements AsyncDisposable {
   events(
     options: { readonly signal?: AbortSignal; readonly since?: number } = {},
   ): AsyncIterableIterator<RaftEvent | DroppedEvents> {
+    checkOptions('events', options, { signal: true, since: true });
     return this.parts.ring.read(options.since, options.signal);
   }
 

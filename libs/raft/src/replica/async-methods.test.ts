@@ -21,20 +21,24 @@ test('a restoration gets a warning after 10 s of waiting, and the wait continues
   expect(resumed).not.toHaveBeenCalled();
 });
 
-test.each(['expired', 'sessionEnded', 'clusterReplaced'])('an async %s gets a warning', (name) => {
-  const warned = expectWarnings();
-  const deadlines = new Deadlines();
-  const raftExtensions = { deadlines, [name]: () => Promise.resolve() };
-  const replica = new Replica({ stateMachine: { apply: vi.fn(), raftExtensions }, tell: vi.fn() });
-  const data = encodeConfiguration({ members: [], outgoing: null, replacedAt: 1 });
-  replica.apply({ index: 1, term: 1, type: 'configuration', data });
-  deadlines.set('lease', 0);
-  const hour = { type: 'time', elapsedMs: 3_600_000 } as const;
-  const entries: SessionEntry[] = [{ type: 'register', ttlMs: 1000 }, hour, hour];
-  for (const [at, entry] of entries.entries()) {
-    replica.apply({ index: at + 2, term: 1, type: 'session', data: encodeSessionEntry(entry) });
-  }
-  expect(warned.mock.calls.map(([message]) => message)).toEqual([
-    expect.stringContaining(`raftExtensions.${name} is async`),
-  ]);
-});
+test.each(['expired', 'sessionEnded', 'clusterReplaced'])(
+  'a promise from %s is an error',
+  (name) => {
+    const deadlines = new Deadlines();
+    const raftExtensions = { deadlines, [name]: () => Promise.resolve() };
+    const replica = new Replica({
+      stateMachine: { apply: vi.fn(), raftExtensions },
+      tell: vi.fn(),
+    });
+    const data = encodeConfiguration({ members: [], outgoing: null, replacedAt: 1 });
+    deadlines.set('lease', 0);
+    const hour = { type: 'time', elapsedMs: 3_600_000 } as const;
+    const entries: SessionEntry[] = [{ type: 'register', ttlMs: 1000 }, hour, hour];
+    expect(() => {
+      replica.apply({ index: 1, term: 1, type: 'configuration', data });
+      for (const [at, entry] of entries.entries()) {
+        replica.apply({ index: at + 2, term: 1, type: 'session', data: encodeSessionEntry(entry) });
+      }
+    }).toThrow(`raftExtensions.${name} returned a promise`);
+  },
+);

@@ -1,5 +1,5 @@
+import { CannotApplyError } from '../errors.js';
 import { warn } from '../platform.js';
-import { warnOnce } from '../warn-once.js';
 
 const slowRestorationMs = 10_000;
 const slowRestoration = `A restoration's write or finish has not settled for ${slowRestorationMs / 1000} s. Quorate keeps waiting, and applies no entries meanwhile. Check that the restoration does not wait for its own node.`;
@@ -34,13 +34,13 @@ export async function restorationStep(result: unknown, stopped?: AbortSignal): P
   }
 }
 
-/** Calls a method that changes the state at a log entry, and warns if the method is async. */
-export function callSynchronous<T>(name: string, method: () => T): T {
-  const result = method();
-  if (result instanceof Promise) {
-    warnOnce(
-      `${name} is async. The node does not wait for it, so commands overlap and the states of members can differ. Make it synchronous.`,
-    );
-  }
-  return result;
+export const makeSynchronous =
+  'The node does not wait for it, so commands would overlap, and updates would be lost. Make it synchronous, and do asynchronous work before propose or after it.';
+
+/** Returns the result of a state machine's method. @throws CannotApplyError if it is a promise */
+export function synchronous<T>(method: string, result: T): T {
+  if (!isThenable(result)) return result;
+  // Its rejection would end the process before the error below is reported.
+  if (result instanceof Promise) result.catch(() => undefined);
+  throw new CannotApplyError(`${method} returned a promise. ${makeSynchronous}`);
 }

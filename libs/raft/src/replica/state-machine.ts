@@ -60,9 +60,8 @@ export interface StateMachine<Result> {
   readonly hasStableSnapshots?: boolean;
 
   /**
-   * Returns the current state in chunks of about 64 KiB. The node reads the first chunk immediately. It reads the others
-   * later, and applies commands in between: these must not change any chunk. So a generator copies the state before
-   * its first `yield`. This method cannot be async.
+   * Returns the current state in chunks of about 64 KiB. This method cannot be async. The node applies no command between the
+   * first chunk and the last, unless the machine has `hasStableSnapshots`.
    *
    * The node takes one snapshot at a time, and calls the iterator's `return` if it stops early. Without this method the
    * log is never compacted.
@@ -209,4 +208,5 @@ export interface Restoration {
 }
 
 /** A state machine that can save and restore its state. */
-export type SnapshotMachine = Required<Pick<StateMachine<unknown>, 'snapshot' | 'restore'>>;
+export type SnapshotMachine = Required<Pick<StateMachine<unknown>, 'snapshot' | 'restore'>> &
+  Pick<StateMachine<unknown>, 'hasStableSnapshots'>;

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { resolve } from 'node:path';
+import { checkOptions, type OptionNames } from '../check-options.js';
 import { FileLog } from './file-log.js';
 import { diskFiles } from './files/disk-files.js';
 import { poll, recheckWhileMissing } from './files/poll.js';
@@ -24,6 +25,7 @@ export interface FileLogOptions {
 
 /** A log store on disk: the write-ahead log. `volume/volume.ts` describes its files. */
 export function fileLog(options: FileLogOptions): LogStore {
+  checkOptions('fileLog', options, { dir: true } satisfies OptionNames<FileLogOptions>);
   const dir = resolve(options.dir);
   const watch = new LogWatch(logPath(dir));
   return new FileLog({
@@ -48,7 +50,10 @@ export interface FileSnapshotsOptions {
 }
 
 /** A snapshot store on disk, with one file for each snapshot (snapshot-directory.ts, format.ts). */
-export function fileSnapshots({ dir, retain = 2 }: FileSnapshotsOptions): SnapshotStore {
+export function fileSnapshots(options: FileSnapshotsOptions): SnapshotStore {
+  const known: OptionNames<FileSnapshotsOptions> = { dir: true, retain: true };
+  checkOptions('fileSnapshots', options, known);
+  const { dir, retain = 2 } = options;
   const path = resolve(dir);
   // The store recreates a missing directory with its parents. So it must not notice a missing volume before the log does.
   const pollPatiently: typeof poll = (check, report) =>

@@ -1,3 +1,4 @@
+import { checkOptions, type OptionNames } from '../check-options.js';
 import { randomUUID } from '../platform.js';
 import type { LogWrite } from '../core/effects.js';
 import type { Entries, LogIndex } from '../core/entry.js';
@@ -20,6 +21,8 @@ export interface MemoryLogOptions {
  * opened again, but only as long as the process runs.
  */
 export function memoryLog(options: MemoryLogOptions = {}): LogStore {
+  const known: OptionNames<MemoryLogOptions> = { newIncarnation: true };
+  checkOptions('memoryLog', options, known);
   return new MemoryLog(options.newIncarnation ?? randomUUID);
 }
 

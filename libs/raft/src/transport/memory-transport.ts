@@ -1,3 +1,4 @@
+import { checkOptions } from '../check-options.js';
 import type { NodeId } from '../core/entry.js';
 import { isResponse } from '../core/message.js';
 import type { Message } from '../core/message.js';
@@ -29,8 +30,10 @@ export interface MemoryNetwork {
 export function memoryNetwork(): MemoryNetwork {
   const wire = new MemoryWire<MemoryTransport>();
   return {
-    transport: (address, { protocol } = {}) =>
-      new MemoryTransport(address, wire, protocolRange(protocol)),
+    transport: (address, options = {}) => {
+      checkOptions('network.transport', options, { protocol: true });
+      return new MemoryTransport(address, wire, protocolRange(options.protocol));
+    },
     cut: (one, other) => wire.cut(one, other),
     heal: () => wire.heal(),
   };

@@ -1,3 +1,4 @@
+import { checkOptions, namesOf } from '../check-options.js';
 import { failure } from './failures.js';
 
 /** The protocol versions that a node speaks. Two nodes use the newest version that both speak. */
@@ -18,21 +19,16 @@ export function agreedProtocol(one: ProtocolRange, other: ProtocolRange): number
   return agreed >= Math.max(one.oldest, other.oldest) ? agreed : null;
 }
 
-/**
- * Completes a range and limits it to the versions that exist. Versions 1 and 2 were never released: both mean
- * the oldest version that exists.
- * @throws RaftError `invalid-argument`
- */
+/** Completes a range. @throws RaftError `invalid-argument` if it has a version that this library does not speak */
 export function protocolRange(part: Partial<ProtocolRange> = {}): ProtocolRange {
-  const given = { ...PROTOCOLS, ...part };
-  const oldest = Math.max(given.oldest, PROTOCOLS.oldest);
-  const newest = Math.max(given.newest, PROTOCOLS.oldest);
-  const isVersion = (value: number) => Number.isSafeInteger(value) && value >= 1;
-  const isValid = isVersion(given.oldest) && isVersion(given.newest);
-  if (isValid && oldest <= newest && newest <= PROTOCOLS.newest) return { oldest, newest };
+  checkOptions('protocol', part, namesOf(PROTOCOLS));
+  const { oldest, newest } = { ...PROTOCOLS, ...part };
+  const isSpoken = (version: number) =>
+    Number.isInteger(version) && version >= PROTOCOLS.oldest && version <= PROTOCOLS.newest;
+  if (isSpoken(oldest) && isSpoken(newest) && oldest <= newest) return { oldest, newest };
   throw failure(
     'invalid-argument',
-    `the option protocol must be within 1 to ${PROTOCOLS.newest}, not ${inWords(given)}`,
+    `the option protocol must be within the supported versions, ${inWords(PROTOCOLS)}, not ${inWords({ oldest, newest })}. Remove the option`,
   );
 }
 

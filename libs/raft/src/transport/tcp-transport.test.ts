@@ -75,23 +75,12 @@ describe('a TCP transport', () => {
     );
   });
 
-  test.each([{ newest: 4 }, { oldest: 0 }, { oldest: 4 }, { newest: 1.5 }])(
+  test.each([{ newest: 4 }, { oldest: 1 }, { newest: 2 }, { oldest: 4 }, { newest: 1.5 }])(
     'refuses the invalid protocol range %j',
     (protocol) => {
-      expect(() => transport({ protocol })).toThrow('protocol must be within 1 to 3');
-    },
-  );
-
-  test.each([{ newest: 1 }, { newest: 2 }, { oldest: 1 }, { oldest: 1, newest: 2 }])(
-    'speaks protocol 3 when it is created with the unreleased versions in %j',
-    async (protocol) => {
-      const [old, current] = [transport({ protocol }), transport()];
-      const peerState = vi.fn();
-      await old.listen({ ...handler(), peerState });
-      const address = await current.listen(handler());
-      old.setPeers([{ id: 'n1', address, incarnation: 'a' }]);
-      const connected = { connected: true, error: null, protocol: 3 };
-      await eventually(() => expect(peerState).toHaveBeenLastCalledWith('n1', connected));
+      expect(() => transport({ protocol })).toThrow(
+        'protocol must be within the supported versions, 3,',
+      );
     },
   );
 

@@ -4,7 +4,7 @@ import type { LogIndex } from '../core/entry.js';
 import { RaftError } from '../errors.js';
 import { defaultTimeoutMs } from '../driver/calls/caller.js';
 import { schedulerOf, systemClock } from '../driver/clock.js';
-import { nodeOptions, plainOptions } from '../driver/validate-options.js';
+import { nodeAdvice, nodeOptions, plainOptions } from '../driver/validate-options.js';
 import type { RaftNodeOptions, ReadOptions } from '../driver/options.js';
 import { assignIdentity, identityOf } from '../identity.js';
 import { RaftNode } from '../node/raft-node.js';
@@ -177,7 +177,7 @@ export async function replicate(
   state: Pick<ReplicatedState, 'read'>,
   given: ReplicateOptions,
 ): Promise<RaftNode<unknown>> {
-  checkOptions('replicate', given, replicateOptions);
+  checkOptions('replicate', given, replicateOptions, nodeAdvice);
   const { timeoutMs = defaultTimeoutMs, ...options } = plainOptions(given);
   const stateMachine = machineOf(state);
   checkTimeout(timeoutMs);

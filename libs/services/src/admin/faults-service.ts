@@ -1,6 +1,6 @@
 import type { Fault, FaultList, FaultRequest } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
-import type { Faults } from '@quorate/raft';
+import type { Faults } from '@quorate/raft/internals';
 
 /** Injects faults between a node and its peers. */
 export class FaultsService {

@@ -52,6 +52,11 @@ export class Cluster {
     };
   }
 
+  async restore(id: string, source: AsyncIterable<Uint8Array>): Promise<void> {
+    const { log, snapshots } = await this.optionsOf(id);
+    await RaftNode.restore({ id, log, snapshots, source });
+  }
+
   track(node: RaftNode<unknown>): RaftNode<unknown> {
     this.#running.set(node.status.id, node);
     onTestFinished(() => node.close());

@@ -201,13 +201,30 @@ describe('a node that founds a cluster alone', () => {
   it('refuses to do so if an existing cluster knows it with another volume', async () => {
     const [first, second] = await cluster.form(3);
     await first.node.close();
-    const emptied = await cluster.open('n1', { timing });
-    await expect(emptied.node.bootstrap({ listenMs: 200 })).rejects.toMatchObject({
+    const emptied = await cluster.open('n1', { timing, foundingWaitMs: 2000 });
+    await expect(emptied.node.bootstrap()).rejects.toMatchObject({
       code: 'already-bootstrapped',
       outcome: 'not-applied',
       message: expect.stringContaining(second!.node.status.clusterId ?? '') as string,
     });
     expect(emptied.node.status.clusterId).toBeNull();
+  });
+
+  it('names the wait and how to skip it, if the timeout ends first', async () => {
+    const { node } = await cluster.open('n1', { timing, foundingWaitMs: 600_000 });
+    await expect(node.bootstrap({ timeoutMs: 1 })).rejects.toMatchObject({
+      code: 'deadline',
+      outcome: 'not-applied',
+      message: expect.stringContaining('foundingWaitMs: 0') as string,
+    });
+    await node.bootstrap({ listenMs: 0 });
+  });
+
+  it('stops listening when it closes', async () => {
+    const { node } = await cluster.open('n1', { timing, foundingWaitMs: 600_000 });
+    const stopped = expect(node.bootstrap()).rejects.toMatchObject({ code: 'stopped' });
+    await node.close();
+    await stopped;
   });
 
   it('refuses all requests if an existing cluster that knows it contacts it later', async () => {

@@ -1,11 +1,15 @@
+import { checkOptions, type OptionNames } from '../../check-options.js';
 import { messageOf } from '../../any-error.js';
 import type { NodeId } from '../../core/entry.js';
 import { RaftError, refusal } from '../../errors.js';
-import type { Caller } from '../../driver/calls/caller.js';
+import type { CallTerms } from '../../driver/calls/call.js';
+import { type Caller, defaultTimeoutMs } from '../../driver/calls/caller.js';
 import { sleep } from '../../driver/clock.js';
 import type { Driver } from '../../driver/driver.js';
 import { type BootstrapOptions, quietMs } from '../../driver/options.js';
 import { RepeatFilter } from '../../driver/observability/repeat-filter.js';
+import { must } from '../../driver/settings.js';
+import { callOptions } from '../../driver/validate-options.js';
 import { notPostponed } from '../../replica/features.js';
 import type {
   FoundingClaim,
@@ -23,6 +27,8 @@ import { decideFounding, type FoundingDecision, type Reply } from './rule.js';
 const roundMs = 1000;
 /** A shorter delay is not reported, because nodes that are started together do not all run at the same moment. */
 const reportAfterMs = 1000;
+
+const bootstrapOptions: OptionNames<BootstrapOptions> = { listenMs: true, ...callOptions };
 
 type Founding = Extract<FoundingDecision, { type: 'found' }>;
 
@@ -107,10 +113,13 @@ export class Bootstrapper {
   }
 
   /** See `RaftNode.bootstrap`. */
-  async bootstrap({ listenMs = 0, ...options }: BootstrapOptions): Promise<void> {
+  async bootstrap(options: BootstrapOptions): Promise<void> {
+    checkOptions('bootstrap', options, bootstrapOptions);
     const { identity, caller } = this;
-    const { id, core, clock } = this.driver;
-    const terms = caller.begin({ ...options, forward: true });
+    const { id, core } = this.driver;
+    const { listenMs = this.waitMs, timeoutMs = listenMs + defaultTimeoutMs } = options;
+    must(Number.isFinite(listenMs) && listenMs >= 0, 'listenMs', '0 or more');
+    const terms = caller.begin({ ...options, timeoutMs, forward: true });
     if (core.configuration.restored !== undefined) {
       throw refusal(
         'already-bootstrapped',
@@ -121,8 +130,7 @@ export class Bootstrapper {
       if (this.list.length > 0) {
         throw refusal('not-bootstrapped', foundedFromList(id, this.awaited));
       }
-      const leftMs = listenMs - this.listeningMs;
-      await caller.prepare(leftMs > 0 ? sleep(clock, leftMs) : Promise.resolve(), terms);
+      await this.listenFor(listenMs, terms);
       const { otherCluster } = this.claims;
       if (otherCluster !== null) {
         throw refusal('already-bootstrapped', knownElsewhere(id, otherCluster));
@@ -137,6 +145,19 @@ export class Bootstrapper {
     const member = { id, address, incarnation, attributes, role: 'voter', promote: false } as const;
     const features = this.holdsFeatures ? [] : identity.features;
     await caller.order({ type: 'bootstrap', member, features }, terms);
+  }
+
+  /** Resolves when a cluster that lists this node has had this time to contact it. */
+  private async listenFor(listenMs: number, terms: CallTerms): Promise<void> {
+    const { id, clock, failures } = this.driver;
+    const { signal } = this.stopped;
+    const leftMs = listenMs - this.listeningMs;
+    const listened = leftMs > 0 ? sleep(clock, leftMs, signal) : Promise.resolve();
+    await this.caller.prepare(listened, terms).catch((error: unknown) => {
+      const isLate = error instanceof RaftError && error.code === 'deadline';
+      throw isLate ? stillListening(id, listenMs) : error;
+    });
+    if (signal.aborted) throw failures.stopped({ outcome: 'not-applied' });
   }
 
   /** Only restored data has a previous release to return to. It keeps the features of its backup. */
@@ -280,6 +301,11 @@ function foundedFromList(id: NodeId, awaited: string | null): string {
 
 function knownElsewhere(id: NodeId, clusterId: string): string {
   return `The cluster ${clusterId} has ${id} as a member with another volume, so ${id} does not bootstrap a new one. Add ${id} again at one of its members. If you no longer need that cluster, stop all its members. Then ${howToForget(id, clusterId)}.`;
+}
+
+function stillListening(id: NodeId, listenMs: number): RaftError {
+  const message = `${id} listens for ${listenMs} ms before it bootstraps a cluster, in case it already belongs to one. No cluster was bootstrapped. Pass a longer timeoutMs. In a test, open the node with foundingWaitMs: 0.`;
+  return new RaftError('deadline', message, { outcome: 'not-applied', retryable: true });
 }
 
 function notStored(id: NodeId, cause: unknown): RaftError {

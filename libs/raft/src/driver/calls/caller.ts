@@ -1,3 +1,5 @@
+import { checkOptions } from '../../check-options.js';
+import { synchronous } from '../../replica/async-methods.js';
 import type { Proposed } from '../../replica/proposed.js';
 import { retryKeyOf } from './appended-commands.js';
 import { bounded } from './bounded.js';
@@ -14,7 +16,7 @@ import {
 import type { RaftError } from '../../errors.js';
 import type { Failures } from './failures.js';
 import type { Driver } from '../driver.js';
-import { proposeOptions, warnOfUnknown } from '../validate-options.js';
+import { proposeOptions } from '../validate-options.js';
 import type { CallOptions, Clock, ProposeOptions } from '../options.js';
 import type { CommandList, ListOutcomes } from '../../replica/sessions/command-list.js';
 import { encodeSessionEntry, type SessionEntry } from '../../replica/sessions/session-entry.js';
@@ -53,13 +55,17 @@ export class Caller<Result> {
   /** @throws if this command must not be proposed */
   check(command: Uint8Array): void {
     checkCommand(command);
-    this.extensions?.checkProposal?.(command);
+    this.checkProposal(command);
+  }
+
+  private checkProposal(command: Uint8Array): void {
+    synchronous('raftExtensions.checkProposal', this.extensions?.checkProposal?.(command));
   }
 
   /** Not `async`, because that creates two more promises for each of the many proposals. */
   propose(command: Uint8Array, options: ProposeOptions): Promise<Proposed<Result>> {
     return new Promise((resolve, reject) => {
-      warnOfUnknown('propose', options, proposeOptions);
+      checkOptions('propose', options, proposeOptions);
       checkCommand(command);
       const entry = sessionEntryOf(command, options);
       const placed = options.placed && orElse(reject, options.placed);
@@ -69,7 +75,7 @@ export class Caller<Result> {
         ? sessionProposal(entry, terms, settle, placed)
         : new Proposal({ type: 'command', data: command }, terms, settle, { placed });
       const send = () => {
-        this.extensions?.checkProposal?.(command);
+        this.checkProposal(command);
         this.driver.calls.submit(proposal);
       };
       const delay = this.extensions?.delayProposal?.(command);

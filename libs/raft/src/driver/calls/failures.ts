@@ -16,7 +16,6 @@ import {
   droppedResult,
   refusalPrefix,
 } from '../../replica/sessions/command-failure.js';
-import { messageOf } from '../../any-error.js';
 
 /** The properties of a call that its error message contains. */
 interface FailedCall {
@@ -123,8 +122,8 @@ export class Failures {
   }
 
   /** The node had to stop. @param entry the command that the state machine could not apply */
-  fatal(what: string, cause: unknown, entry: FailedEntry | null = null): RaftError {
-    const message = `${this.id} has stopped, because ${what} threw: ${messageOf(cause)}`;
+  fatal(reason: string, cause: unknown, entry: FailedEntry | null = null): RaftError {
+    const message = `${this.id} has stopped, because ${reason}`;
     return this.error('stopped', 'unknown', false, message, cause, entry);
   }
 

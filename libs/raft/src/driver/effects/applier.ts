@@ -12,7 +12,7 @@ import type { Scheduler } from '../clock.js';
 import type { NodeContext } from '../context.js';
 
 /** Time to apply entries without a break, so that a long backlog does not delay heartbeats and votes. */
-const sliceMs = 5;
+export const sliceMs = 5;
 /** Code runs slowly at first, so a starting node applies this many small entries however long they take. */
 const shortLogEntries = 32;
 
@@ -32,6 +32,8 @@ export class Applier {
   private position = 0;
   private applied: LogIndex = 0;
   private paused = false;
+  /** Set while a snapshot reads the live state: see `freeze`. */
+  private frozen: { replaced(): void } | null = null;
   private stopped = false;
 
   constructor(
@@ -57,7 +59,21 @@ export class Applier {
     if (entries.length === 0) return;
     this.backlog.push(entries);
     this.waitingBytes += EntryList.of(entries).size;
-    if (!this.paused && !this.isHeld) this.runSlice();
+    if (this.mayApply) this.runSlice();
+  }
+
+  /**
+   * Keeps the state as it is until `unfreeze`, so that a snapshot can read it. Committed entries wait in the backlog.
+   * @param replaced is called if a leader's snapshot is about to replace the state all the same
+   */
+  freeze(replaced: () => void): void {
+    this.frozen = { replaced };
+  }
+
+  /** Continues in a later turn, because the caller may be in the middle of a step or of a snapshot. */
+  unfreeze(): void {
+    this.frozen = null;
+    if (!this.paused) this.pause();
   }
 
   /** Stops applying before the state is replaced by a snapshot. Drops the backlog, because the snapshot covers it. */
@@ -66,18 +82,23 @@ export class Applier {
     this.backlog = [];
     this.waitingBytes = 0;
     this.position = 0;
+    this.frozen?.replaced();
   }
 
   /** The state now includes all entries up to `index`. Continues with the next entry. */
   resumeAt(index: LogIndex): void {
     this.isHeld = false;
     this.applied = index;
-    if (!this.paused) this.runSlice();
+    if (this.mayApply) this.runSlice();
   }
 
   stop(): void {
     this.stopped = true;
     this.backlog = [];
+  }
+
+  private get mayApply(): boolean {
+    return !this.paused && !this.isHeld && this.frozen === null;
   }
 
   private runSlice(): void {
@@ -114,7 +135,7 @@ export class Applier {
     this.clock.soon(() => {
       if (this.stopped) return;
       this.paused = false;
-      if (!this.isHeld) this.runSlice();
+      if (this.mayApply) this.runSlice();
     });
   }
 }

@@ -20,7 +20,7 @@ export interface Marks {
 export interface Tap {
   /**
    * Until this time, in milliseconds of the node's clock, the tap gets fewer callbacks: none of `changed`, and
-   * only messages that have a trace id, are rare (`isSeldom`) or are sent as responses. A busy node has
+   * only messages that have a trace id, are rare (votes, rejections, snapshots) or are sent as responses. A busy node has
    * thousands of others per second, which `RaftNode.traffic` still counts. Default: all callbacks.
    */
   readonly restsUntil?: number;

@@ -4,6 +4,7 @@ import { failoverElections, TestCluster, word } from '../../node/test/cluster.js
 import { KeptWords, TestSnapshots } from '../../node/test/snapshots.js';
 
 class GeneratedWords extends KeptWords {
+  readonly hasStableSnapshots = true;
   cleanUps = 0;
 
   override *snapshot(): Iterable<Uint8Array> {
@@ -60,4 +61,36 @@ it.each([
   const { volume, node } = await founded(Object.assign(new KeptWords(), { snapshot }));
   await expect(node.snapshot()).rejects.toThrow('It cannot be async');
   expect(volume.snapshots.latest).toBeNull();
+});
+
+it.each([
+  ['one Buffer', () => Buffer.from('a'), 'it returned one Uint8Array'],
+  ['an empty Buffer', () => Buffer.alloc(0), 'it returned one Uint8Array'],
+  ['a string', () => 'a', 'it returned one String'],
+  ['nothing', () => undefined, 'it returned one Undefined'],
+  ['a string as a later chunk', () => [word('a'), 'b'], 'a chunk has the type String'],
+  ['an ArrayBuffer as a chunk', () => [new ArrayBuffer(1)], 'a chunk has the type ArrayBuffer'],
+])('a snapshot that is %s fails, and the log keeps the state', async (_kind, snapshot, reason) => {
+  const { cluster, volume, node } = await founded(Object.assign(new KeptWords(), { snapshot }));
+  node.reconfigure({ limits: { trailingEntries: 0 } });
+  await expect(node.snapshot()).rejects.toThrow(new RegExp(`each a Uint8Array.*${reason}`));
+  await node.close();
+
+  const stateMachine = new KeptWords();
+  const again = await cluster.open('n1', { ...volume, stateMachine });
+  expect(await again.node.read(() => stateMachine.list)).toEqual(['a', 'b']);
+});
+
+it.each([
+  ['nothing', () => undefined],
+  ['a promise', () => Promise.resolve(new KeptWords().restore())],
+  ['an object without finish', () => ({ write: vi.fn() })],
+])('a restore that returns %s is named in the error', async (_kind, restore) => {
+  const { cluster, volume, node } = await founded(new KeptWords());
+  await node.snapshot();
+  await node.close();
+  const stateMachine = Object.assign(new KeptWords(), { restore });
+  await expect(cluster.open('n1', { ...volume, stateMachine })).rejects.toThrow(
+    'stateMachine.restore must return a restoration',
+  );
 });

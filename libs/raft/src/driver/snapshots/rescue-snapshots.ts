@@ -1,10 +1,9 @@
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { StorageError } from '../../errors.js';
-import { StartedChunks } from '../../replica/started-chunks.js';
 import { memorySnapshots } from '../../storage/snapshots/memory-snapshots.js';
 import type { NodeContext } from '../context.js';
-import type { Applier } from '../effects/applier.js';
 import { type SnapshotOptions, withFirstCluster } from './snapshot-taker.js';
+import { type FreezableApplier, StateReader } from './state-reader.js';
 
 /**
  * Takes snapshots in memory after the volume is lost, so that the state can still be exported. They are not durable, so the
@@ -16,15 +15,13 @@ export class RescueSnapshots {
   /** A state machine supports one snapshot at a time. */
   private previous: Promise<unknown>;
 
-  /** @param idle resolves when the last snapshot for the disk has ended */
   constructor(
     private readonly options: Omit<SnapshotOptions, 'store'>,
-    private readonly driver: Pick<NodeContext, 'id' | 'core'>,
-    private readonly applier: Pick<Applier, 'appliedIndex' | 'isHeld'>,
-    idle: Promise<void>,
+    private readonly driver: Pick<NodeContext, 'id' | 'core' | 'clock' | 'tell'>,
+    private readonly applier: FreezableApplier,
   ) {
     const identity = { nodeId: driver.id, incarnation: 'memory', clusterId: null };
-    this.previous = idle.then(() => this.store.open(identity));
+    this.previous = this.store.open(identity);
   }
 
   /** Resolves with a snapshot that includes everything applied so far. */
@@ -42,8 +39,16 @@ export class RescueSnapshots {
     }
     if (this.latest?.index === applier.appliedIndex) return this.latest;
     const meta = driver.core.snapshotMeta(applier.appliedIndex);
-    const chunks = new StartedChunks(options.machine.snapshot());
-    this.latest = await this.store.save(withFirstCluster(meta, options.identity.clusterId), chunks);
-    return this.latest;
+    const reader = new StateReader(options.machine, driver, applier);
+    try {
+      if (reader.isLive) await reader.readAhead();
+      this.latest = await this.store.save(
+        withFirstCluster(meta, options.identity.clusterId),
+        reader,
+      );
+      return this.latest;
+    } finally {
+      reader.close();
+    }
   }
 }

@@ -7,10 +7,9 @@ import { sectorBytes } from '../../storage/segments/sectors.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
 import type { Settle } from '../calls/call.js';
 import type { NodeContext } from '../context.js';
-import type { Applier } from '../effects/applier.js';
 import type { LogWriter } from '../effects/log-writer.js';
 import type { SnapshotMachine } from '../../replica/state-machine.js';
-import { StartedChunks } from '../../replica/started-chunks.js';
+import { type FreezableApplier, StateReader, StateReplacedError } from './state-reader.js';
 
 const firstRetryMs = 1000;
 const lastRetryMs = 60_000;
@@ -42,6 +41,7 @@ export class SnapshotTaker {
   private saving: readonly Settle<SnapshotInfo>[] | null = null;
   /** Requests that wait for the next snapshot. */
   private asking: Settle<SnapshotInfo>[] = [];
+  private reader: StateReader | null = null;
   private lastSaveEnded = Promise.resolve();
   private retryMs = firstRetryMs;
   private cancelRetry: (() => void) | null = null;
@@ -51,7 +51,7 @@ export class SnapshotTaker {
     private readonly options: SnapshotOptions,
     private readonly driver: NodeContext,
     private readonly writer: Pick<LogWriter, 'whenDurable' | 'durableBatches'>,
-    private readonly applier: Pick<Applier, 'appliedIndex' | 'isHeld'>,
+    private readonly applier: FreezableApplier,
   ) {
     this.lastReplayed = driver.core.lastIndex;
   }
@@ -112,8 +112,10 @@ export class SnapshotTaker {
     if (this.cancelRetry === null) this.take();
   }
 
+  /** Closes the state machine's snapshot immediately, even if the store does not respond. */
   stop(cause: unknown): void {
     this.stopped.abort();
+    this.reader?.close(cause);
     this.cancelRetry?.();
     for (const request of [...(this.saving ?? []), ...this.asking]) request.reject(cause);
     this.asking = [];
@@ -159,6 +161,12 @@ export class SnapshotTaker {
     } catch (error) {
       if (this.stopped.signal.aborted) return;
       this.saving = null;
+      if (error instanceof StateReplacedError) {
+        // The leader's snapshot includes all that these requests have asked for.
+        this.asking.push(...requests);
+        this.takeIfWanted();
+        return;
+      }
       this.retryLater();
       driver.tell({ type: 'snapshot-failed', attempt: 'take', error: messageOf(error) });
       for (const request of requests) request.reject(error);
@@ -181,19 +189,16 @@ export class SnapshotTaker {
   /** The log goes first, so that a log that is older than a snapshot can be detected (storage/snapshots/snapshot-directory.ts). */
   private async write(meta: SnapshotMeta): Promise<SnapshotInfo> {
     const { machine, store, identity } = this.options;
-    // The first chunk fixes the state. It is read before any `await`, while the state is still that of `meta`.
-    const chunks = new StartedChunks(untilAborted(machine.snapshot(), this.stopped.signal));
+    // Before any `await`, while the state is still that of `meta`.
+    const reader = new StateReader(machine, this.driver, this.applier);
+    this.reader = reader;
     try {
+      if (reader.isLive) await reader.readAhead();
       if (!(await this.writer.whenDurable())) throw new Error('the node is stopped');
-      return await store.save(withFirstCluster(meta, identity.clusterId), chunks);
-    } catch (error) {
-      try {
-        // The store may have failed before it read any chunk.
-        chunks.return();
-      } catch (cause) {
-        this.driver.tell({ type: 'snapshot-failed', attempt: 'take', error: messageOf(cause) });
-      }
-      throw error;
+      return await store.save(withFirstCluster(meta, identity.clusterId), reader);
+    } finally {
+      reader.close();
+      this.reader = null;
     }
   }
 
@@ -230,14 +235,6 @@ export class SnapshotTaker {
     if (this.latestIndex < upTo) return this.takeEarly();
     this.droppedUpTo = upTo;
     driver.clock.soon(() => driver.step({ type: 'drop-entries', upTo }));
-  }
-}
-
-/** Throws after the current chunk when the signal aborts, so that closing a node does not wait for a long snapshot. */
-function* untilAborted(chunks: Iterable<Uint8Array>, signal: AbortSignal): Generator<Uint8Array> {
-  for (const chunk of chunks) {
-    signal.throwIfAborted();
-    yield chunk;
   }
 }
 

@@ -13,6 +13,7 @@ import { type AsyncRestoration, isThenable, restorationStep } from '../../replic
 import { RescueSnapshots } from './rescue-snapshots.js';
 import { pieceBytes } from './snapshot-stream.js';
 import { type SnapshotOptions, SnapshotTaker } from './snapshot-taker.js';
+import type { FreezableApplier } from './state-reader.js';
 
 type Task<T extends SnapshotTask['type']> = Extract<SnapshotTask, { readonly type: T }>;
 
@@ -47,7 +48,7 @@ export class Snapshots {
     private readonly driver: NodeContext,
     private readonly writer: Pick<LogWriter, 'whenDurable' | 'durableBatches'>,
     private readonly log: Pick<LogStore, 'compact' | 'readEntries'>,
-    private readonly applier: Pick<Applier, 'appliedIndex' | 'isHeld' | 'hold'>,
+    private readonly applier: FreezableApplier & Pick<Applier, 'hold'>,
     private readonly stateRestored: (snapshot: SnapshotInfo) => void,
   ) {
     this.taker = new SnapshotTaker(options, driver, writer, applier);
@@ -77,7 +78,7 @@ export class Snapshots {
   /** Stops saving snapshots, because the directory may now belong to another volume. `cause` rejects the open requests. */
   volumeLost(cause: unknown): void {
     this.taker.stop(cause);
-    this.rescue = new RescueSnapshots(this.options, this.driver, this.applier, this.taker.idle());
+    this.rescue = new RescueSnapshots(this.options, this.driver, this.applier);
   }
 
   /** @param cause rejects the open requests for a snapshot */

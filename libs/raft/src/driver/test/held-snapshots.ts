@@ -31,6 +31,7 @@ export function heldSnapshots(limits: Partial<Limits> = {}, lastIndex = 0) {
     new Promise<T>((resolve, reject) => work.push({ name, resolve, reject }));
 
   const machine: SnapshotMachine = {
+    hasStableSnapshots: true,
     snapshot: () => {
       if (state.refuses) throw new Error('not now');
       return [new Uint8Array(10)];
@@ -94,6 +95,8 @@ export function heldSnapshots(limits: Partial<Limits> = {}, lastIndex = 0) {
     get isHeld() {
       return state.isHeld;
     },
+    freeze: vi.fn(),
+    unfreeze: vi.fn(),
     hold: () => {
       state.isHeld = true;
       told.push('restoring');

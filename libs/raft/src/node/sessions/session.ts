@@ -1,7 +1,8 @@
+import { checkOptions } from '../../check-options.js';
 import { RaftError } from '../../errors.js';
 import type { Caller } from '../../driver/calls/caller.js';
 import { maxTimerMs } from '../../driver/clock.js';
-import { callOptions, warnOfUnknown } from '../../driver/validate-options.js';
+import { callOptions } from '../../driver/validate-options.js';
 import type { CallOptions, Clock } from '../../driver/options.js';
 import type { Proposed } from '../../replica/proposed.js';
 import { defaultTtlMs, sessionRules } from '../../replica/sessions/session-rules.js';
@@ -80,7 +81,7 @@ export class Session<Result> implements AsyncDisposable {
    */
   async propose(command: Uint8Array, options: CallOptions = {}): Promise<Proposed<Result>> {
     this.caller.check(command);
-    warnOfUnknown('session.propose', options, callOptions);
+    checkOptions('session.propose', options, callOptions);
     const terms = this.caller.begin(options);
     const acknowledgedBelow = this.oldestUnanswered();
     if (this.next - acknowledgedBelow >= sessionRules.maxKeptResults) {
@@ -99,6 +100,7 @@ export class Session<Result> implements AsyncDisposable {
 
   /** Removes the session and its results from the cluster. Calls in flight may fail. */
   async close(options: CallOptions = {}): Promise<void> {
+    checkOptions('session.close', options, callOptions);
     this.stop();
     const terms = this.caller.begin(options);
     await this.caller.appendOnce({ type: 'close', session: this.id }, terms);

@@ -1,14 +1,22 @@
+import { checkOptions, type OptionNames } from '../../check-options.js';
 import { RaftError } from '../../errors.js';
 import type { CallTerms } from '../../driver/calls/call.js';
 import type { Caller } from '../../driver/calls/caller.js';
 import type { Features } from '../../cluster/features.js';
-import { callOptions, warnOfUnknown } from '../../driver/validate-options.js';
+import { callOptions } from '../../driver/validate-options.js';
 import type { CallOptions, Clock } from '../../driver/options.js';
 import { checkCounter, checkKey, checkTtl } from '../../driver/settings.js';
 import { newClaimant, onceFeature } from '../../replica/sessions/claims.js';
 import { Session, type SessionOptions, type SessionPlace } from './session.js';
 import type { SessionEntry } from '../../replica/sessions/session-entry.js';
 import { defaultTtlMs } from '../../replica/sessions/session-rules.js';
+
+const sessionOptions: OptionNames<SessionOptions> = {
+  ttlMs: true,
+  owner: 'internal',
+  ...callOptions,
+};
+const placeFields: OptionNames<SessionPlace> = { id: true, nextSequence: true, ttlMs: true };
 
 /** The sessions that clients use through this node. */
 export class Sessions<Result> {
@@ -21,14 +29,11 @@ export class Sessions<Result> {
   ) {}
 
   /** If the registration has to be sent twice, it may open a second session. That one is unused and expires. */
-  async open({
-    ttlMs = defaultTtlMs,
-    owner,
-    ...options
-  }: SessionOptions): Promise<Session<Result>> {
+  async open(options: SessionOptions): Promise<Session<Result>> {
+    checkOptions('openSession', options, sessionOptions);
+    const { ttlMs = defaultTtlMs, owner } = options;
     checkTtl(ttlMs);
     if (owner !== undefined) checkKey(owner);
-    warnOfUnknown('openSession', options, { ttlMs, ...callOptions });
     const terms = this.caller.begin(options);
     const { index } = await this.caller.appendOnce({ type: 'register', ttlMs, owner }, terms);
     return this.resume({ id: index, nextSequence: 1, ttlMs });
@@ -36,6 +41,7 @@ export class Sessions<Result> {
 
   /** @throws RaftError `invalid-argument` */
   resume(place: SessionPlace): Session<Result> {
+    checkOptions('session', place, placeFields);
     checkCounter('id', place.id);
     checkCounter('nextSequence', place.nextSequence);
     if (place.ttlMs !== undefined) checkTtl(place.ttlMs);
@@ -49,7 +55,7 @@ export class Sessions<Result> {
   /** See `RaftNode.once`. */
   async claim(key: string, options: CallOptions, features: Features): Promise<boolean> {
     checkKey(key);
-    warnOfUnknown('once', options, callOptions);
+    checkOptions('once', options, callOptions);
     const terms = this.caller.begin(options);
     await features.require(onceFeature, options);
     return this.wins({ type: 'claim', key, claimant: newClaimant() }, terms);

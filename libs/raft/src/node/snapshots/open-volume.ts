@@ -1,10 +1,9 @@
-import { messageOf } from '../../any-error.js';
 import type { Entry, NodeId, Term } from '../../core/entry.js';
 import { RaftLog } from '../../core/log.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { RaftError } from '../../errors.js';
 import { type AsyncRestoration, restorationStep } from '../../replica/async-methods.js';
-import { Replica } from '../../replica/sessions/replica.js';
+import { failureAt, Replica } from '../../replica/sessions/replica.js';
 import type { LogStore, StoredState } from '../../storage/log-store.js';
 import { reconcile } from '../../storage/reconcile.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
@@ -96,8 +95,8 @@ export async function skipIndexes<Result>(
   return openVolume(options.id, options.log, snapshots);
 }
 
-function applyFailure(id: NodeId, { index, term }: Entry, cause: unknown): RaftError {
-  const message = `${id} cannot start, because the state machine at entry ${index} of term ${term} threw: ${messageOf(cause)}`;
-  const entry = { index, term };
+function applyFailure(id: NodeId, failed: Entry, cause: unknown): RaftError {
+  const message = `${id} cannot start, because ${failureAt(failed, cause)}`;
+  const entry = { index: failed.index, term: failed.term };
   return new RaftError('stopped', message, { outcome: 'unknown', retryable: false, cause, entry });
 }

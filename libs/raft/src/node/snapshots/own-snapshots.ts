@@ -1,3 +1,4 @@
+import { checkOptions, type OptionNames } from '../../check-options.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { RaftError } from '../../errors.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
@@ -5,6 +6,7 @@ import type { Caller } from '../../driver/calls/caller.js';
 import type { Driver } from '../../driver/driver.js';
 import type { CallOptions } from '../../driver/options.js';
 import { exported, exportedBytes } from '../../driver/snapshots/snapshot-stream.js';
+import { callOptions } from '../../driver/validate-options.js';
 
 const snapshotMs = 600_000;
 
@@ -12,6 +14,8 @@ export interface ExportOptions extends CallOptions {
   /** Called before the first bytes, with the description of the snapshot and the length of the whole export. */
   readonly chosen?: (snapshot: SnapshotInfo, bytes: number) => void;
 }
+
+const exportOptions: OptionNames<ExportOptions> = { chosen: true, ...callOptions };
 
 /** Takes and exports snapshots on request. */
 export class OwnSnapshots {
@@ -23,6 +27,7 @@ export class OwnSnapshots {
   ) {}
 
   async take(options: CallOptions): Promise<SnapshotInfo> {
+    checkOptions('snapshot', options, callOptions);
     const { driver, caller } = this;
     const terms = caller.begin({ timeoutMs: snapshotMs, ...options });
     const { snapshots } = driver;
@@ -31,7 +36,9 @@ export class OwnSnapshots {
     return caller.prepare((snapshots.rescue ?? snapshots.taker).ask(), terms, 'unknown');
   }
 
-  async *export({ chosen, ...options }: ExportOptions): AsyncGenerator<Uint8Array> {
+  async *export(given: ExportOptions): AsyncGenerator<Uint8Array> {
+    checkOptions('exportSnapshot', given, exportOptions);
+    const { chosen, ...options } = given;
     const { core, snapshots, isVolumeLost } = this.driver;
     const store = snapshots?.rescue?.store ?? this.store;
     const snapshot = (isVolumeLost ? null : core.snapshot) ?? (await this.take(options));

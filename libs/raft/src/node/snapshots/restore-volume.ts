@@ -1,3 +1,4 @@
+import { checkOptions, type OptionNames } from '../../check-options.js';
 import { noConfiguration, withFeatures } from '../../core/configuration.js';
 import type { LogIndex, NodeId } from '../../core/entry.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
@@ -17,8 +18,6 @@ import { imported, readExport } from '../../driver/snapshots/snapshot-stream.js'
 /** The source and the target of a restore. */
 export interface RestoreOptions extends OwnAddress {
   readonly id: NodeId;
-  /** @deprecated Ignored. Pass `attributes` when you open the node: the cluster records those attributes. */
-  readonly attributes?: Readonly<Record<string, string>>;
   /** An empty log. */
   readonly log: LogStore;
   readonly snapshots: SnapshotStore;
@@ -27,6 +26,18 @@ export interface RestoreOptions extends OwnAddress {
   /** What errors call the source, for example the name of its file. */
   readonly name?: string;
 }
+
+const restoreOptions: OptionNames<RestoreOptions> = {
+  id: true,
+  log: true,
+  snapshots: true,
+  source: true,
+  name: true,
+  address: true,
+  fallbackAddress: true,
+};
+const passToOpen = 'Pass it to RaftNode.open instead.';
+const restoreAdvice = { attributes: passToOpen, initialMembers: passToOpen };
 
 /** The result of a restore. */
 export interface RestoredVolume {
@@ -45,6 +56,7 @@ export interface RestoredVolume {
  * @throws RaftError `already-bootstrapped`, `invalid-argument`: no cluster was created; StorageError
  */
 export async function restoreVolume(options: RestoreOptions): Promise<RestoredVolume> {
+  checkOptions('RaftNode.restore', options, restoreOptions, restoreAdvice);
   const { id, log, snapshots } = options;
   checkId('id', id);
   checkAddresses(options);

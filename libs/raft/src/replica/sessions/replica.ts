@@ -3,8 +3,8 @@ import { mustSupport } from '../features.js';
 import { decodeConfiguration, type Configuration } from '../../core/configuration.js';
 import type { Entry } from '../../core/entry.js';
 import { CannotApplyError, RefusedCommandError } from '../../errors.js';
-import { warnOnce } from '../../warn-once.js';
-import { type AsyncRestoration, callSynchronous, isThenable } from '../async-methods.js';
+import { type AsyncRestoration, isThenable, synchronous } from '../async-methods.js';
+import { checkedChunks, checkedRestoration } from '../checked-snapshots.js';
 import type { FailureOptions } from '../failure-options.js';
 import type { Proposed } from '../proposed.js';
 import { StartedChunks } from '../started-chunks.js';
@@ -15,13 +15,11 @@ import { Deadlines } from '../time/deadlines.js';
 import type { Applied } from './applied.js';
 import { CommandFailure, droppedResult, refusalPrefix } from './command-failure.js';
 import { jsonResults, type ResultCodec } from './kept-result.js';
+import { isTimeEntry } from './session-entry.js';
 import type { SessionEvent } from './session-event.js';
 import { encodeImage, ImageReader } from './session-snapshot.js';
 import type { SessionRules } from './session-rules.js';
 import { SessionTable, type SessionTablePorts } from './session-table.js';
-
-const rejectedError =
-  "stateMachine.apply threw, and the node continues because of failedCommands: 'reject'. If only this machine had the error, its state now differs. Remove the option, and throw RefusedCommandError to reject a command.";
 
 export interface ReplicaOptions<Result> extends FailureOptions {
   readonly stateMachine: StateMachine<Result>;
@@ -60,10 +58,12 @@ export class Replica<Result> {
       tell: (event) => options.tell(event),
       timePassed: (at) =>
         this.deadlines.advance(at.clusterTimeMs, (names) =>
-          callSynchronous('raftExtensions.expired', () => extensions.expired?.(names, at)),
+          synchronous('raftExtensions.expired', extensions.expired?.(names, at)),
         ),
       resultBytes: (result) =>
-        result instanceof CommandFailure ? 0 : (extensions.resultBytes?.(result) ?? 0),
+        result instanceof CommandFailure
+          ? 0
+          : (synchronous('raftExtensions.resultBytes', extensions.resultBytes?.(result)) ?? 0),
       droppedResult,
     };
     this.sessions = new SessionTable(ports, rules);
@@ -74,7 +74,7 @@ export class Replica<Result> {
         const image = this.sessions.image();
         const keys = image.keys.map((kept) => ({ ...kept, key: nameOf(kept.key) }));
         this.sessions.replaceBy({ ...image, keys });
-        extensions.keptResultsCounted?.(this.sessions.keptBytes);
+        this.reportKeptResults();
       },
     });
   }
@@ -88,15 +88,16 @@ export class Replica<Result> {
         return { index, term, result: this.perform({ index, term, data, clusterTimeMs }) };
       case 'session': {
         const applied = this.sessions.apply(entry);
-        this.extensions.keptResultsCounted?.(this.sessions.keptBytes);
+        this.reportKeptResults();
         return applied;
       }
       case 'configuration': {
         const configuration = decodeConfiguration(data);
         mustSupport('this node', this.extensions, configuration);
-        this.extensions.configurationApplied?.(configuration);
+        this.reportConfiguration(configuration);
         if (configuration.replacedAt === index) {
-          callSynchronous('raftExtensions.clusterReplaced', () =>
+          synchronous(
+            'raftExtensions.clusterReplaced',
             this.extensions.clusterReplaced?.({ index, term, clusterTimeMs }),
           );
         }
@@ -110,20 +111,31 @@ export class Replica<Result> {
   /** Call this with the configuration of a snapshot, after the state was restored from it. */
   restored(configuration: Configuration): void {
     this.isBeingReplaced = false;
-    this.extensions.configurationApplied?.(configuration);
-    this.extensions.keptResultsCounted?.(this.sessions.keptBytes);
+    this.reportConfiguration(configuration);
+    this.reportKeptResults();
   }
 
   /** Snapshots of the sessions and deadlines, followed by those of the state machine. */
   snapshots(machine: SnapshotMachine): SnapshotMachine {
     return {
+      hasStableSnapshots: machine.hasStableSnapshots === true,
       snapshot: () =>
         chained(
           encodeImage({ ...this.sessions.image(), deadlines: this.deadlines.all() }, this.results),
           machine.snapshot(),
         ),
-      restore: () => this.restoration(machine.restore()),
+      restore: () => this.restoration(checkedRestoration(machine.restore())),
     };
+  }
+
+  private reportConfiguration(configuration: Configuration): void {
+    const result = this.extensions.configurationApplied?.(configuration);
+    synchronous('raftExtensions.configurationApplied', result);
+  }
+
+  private reportKeptResults(): void {
+    const result = this.extensions.keptResultsCounted?.(this.sessions.keptBytes);
+    synchronous('raftExtensions.keptResultsCounted', result);
   }
 
   private restoration(state: AsyncRestoration): AsyncRestoration {
@@ -148,12 +160,7 @@ function* chained(
   sessions: Iterable<Uint8Array>,
   state: Iterable<Uint8Array>,
 ): Generator<Uint8Array> {
-  if (!(Symbol.iterator in state)) {
-    throw new TypeError(
-      'stateMachine.snapshot must return an array or a generator of chunks. It cannot be async, because commands would change the state while it waits',
-    );
-  }
-  const chunks = new StartedChunks(state);
+  const chunks = new StartedChunks(checkedChunks(state));
   try {
     yield* sessions;
     yield* chunks;
@@ -162,10 +169,10 @@ function* chained(
   }
 }
 
-/** Wraps the state machine's `apply` so that failures are handled as the options say. If it throws, the node stops. */
+/** Wraps the state machine's `apply` so that a rejected or skipped command has a result. If it throws, the node stops. */
 export function applyWith<Result>(
   machine: Pick<StateMachine<Result>, 'apply'>,
-  { failedCommands = 'stop', skipCommands = [] }: FailureOptions,
+  { skipCommands = [] }: FailureOptions,
 ): (command: Command) => Result | CommandFailure {
   const termsByIndex = new Map(skipCommands.map(({ index, term }) => [index, term]));
   return (command) => {
@@ -173,17 +180,19 @@ export function applyWith<Result>(
       return new CommandFailure('SkippedCommand', 'the operators of this cluster skip it');
     }
     try {
-      return callSynchronous('stateMachine.apply', () => machine.apply(command));
+      return synchronous('stateMachine.apply', machine.apply(command));
     } catch (error) {
-      if (isFromThisMachine(error)) throw error;
-      if (error instanceof RefusedCommandError) {
-        return new CommandFailure(refusalPrefix + error.name, error.message);
-      }
-      if (failedCommands === 'stop') throw error;
-      warnOnce(rejectedError);
-      return new CommandFailure(isError(error) ? error.name : 'Error', messageOf(error));
+      if (!(error instanceof RefusedCommandError) || isFromThisMachine(error)) throw error;
+      return new CommandFailure(refusalPrefix + error.name, error.message);
     }
   };
+}
+
+/** Why the node stops at this entry. Where the error may be meant to reject a command, the text says how to do that. */
+export function failureAt(entry: Entry, cause: unknown): string {
+  const text = `the state machine at entry ${entry.index} of term ${entry.term} threw: ${messageOf(cause)}`;
+  if (entry.type === 'configuration' || isTimeEntry(entry) || isFromThisMachine(cause)) return text;
+  return `${text} (To reject a command without stopping, apply must throw a RefusedCommandError.)`;
 }
 
 /**

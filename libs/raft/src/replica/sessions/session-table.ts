@@ -1,5 +1,5 @@
 import type { Entry } from '../../core/entry.js';
-import { callSynchronous } from '../async-methods.js';
+import { synchronous } from '../async-methods.js';
 import type { Proposed } from '../proposed.js';
 import type { Command, LogPlace, RaftExtensions } from '../state-machine.js';
 import { AppliedList, type Applied } from './applied.js';
@@ -294,7 +294,8 @@ export class SessionTable<Result> {
     this.ownerBytes -= session.owner?.length ?? 0;
     this.sessionTtlMs = null;
     for (const { answer } of session.kept) this.large.release(answer);
-    callSynchronous('raftExtensions.sessionEnded', () =>
+    synchronous(
+      'raftExtensions.sessionEnded',
       this.ports.extensions.sessionEnded?.(id, { ...place, clusterTimeMs: this.clusterTime }),
     );
     return true;

@@ -1,3 +1,4 @@
+import { checkLiteral } from '../../check-options.js';
 import type { Deadline } from './deadline-records.js';
 import { DeadlineTable, type SavedDeadlines } from './deadline-table.js';
 
@@ -27,6 +28,7 @@ export class Deadlines {
   private table: DeadlineTable;
 
   constructor(private readonly urgency?: Urgency) {
+    checkLiteral('Deadlines', urgency, { isUrgent: true, isOn: true });
     this.table = this.emptyTable();
   }
 

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { checkOptions, type OptionNames } from '../../check-options.js';
 import type { NodeId } from '../../core/entry.js';
 import { StorageError } from '../../errors.js';
 import { diskFiles } from '../files/disk-files.js';
@@ -25,6 +26,8 @@ export interface ForgetOptions {
  * also `failed` if the given cluster does not claim the node.
  */
 export async function forgetCluster(options: ForgetOptions): Promise<readonly string[]> {
+  const known: OptionNames<ForgetOptions> = { dir: true, id: true, clusterId: true };
+  checkOptions('forgetCluster', options, known);
   const { id, clusterId } = options;
   const dir = resolve(options.dir);
   const identity = await readIdentity(diskFiles, dir);

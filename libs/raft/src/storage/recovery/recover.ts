@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { resolve } from 'node:path';
+import { checkOptions, type OptionNames } from '../../check-options.js';
 import { encodeConfiguration, withFeatures, type Member } from '../../core/configuration.js';
 import type { LogWrite } from '../../core/effects.js';
 import type { NodeId } from '../../core/entry.js';
@@ -38,12 +39,24 @@ export interface RecoverOptions extends RecoveryOptions, OwnAddress {
   readonly attributes?: Readonly<Record<string, string>>;
 }
 
+/** `planRecovery` accepts them all, so that one object serves both calls. */
+const recoverOptions: OptionNames<RecoverOptions> = {
+  id: true,
+  dir: true,
+  snapshots: true,
+  reason: true,
+  attributes: true,
+  address: true,
+  fallbackAddress: true,
+};
+
 /**
  * Returns the state from which `recoverVolume` would start. Changes the volume no more than a normal start of the
  * node does.
  * @throws StorageError like `recoverVolume`
  */
-export function planRecovery(options: RecoveryOptions): Promise<RecoveryPlan> {
+export async function planRecovery(options: RecoveryOptions): Promise<RecoveryPlan> {
+  checkOptions('planRecovery', options, recoverOptions);
   return withVolume(diskFiles, options, ({ plan }) => Promise.resolve(plan));
 }
 
@@ -63,7 +76,8 @@ export function planRecovery(options: RecoveryOptions): Promise<RecoveryPlan> {
  * @throws StorageError `in-use` while the node runs, `foreign` for another node's volume, `corrupt`, `full`, or
  *   `failed`, also when there is nothing to recover
  */
-export function recoverVolume(options: RecoverOptions): Promise<RecoveryRecord> {
+export async function recoverVolume(options: RecoverOptions): Promise<RecoveryRecord> {
+  checkOptions('recoverVolume', options, recoverOptions);
   return recoverOn(diskFiles, options, { at: new Date().toISOString(), clusterId: randomUUID() });
 }
 

@@ -1,3 +1,4 @@
+import { checkOptions, type OptionNames } from '../../check-options.js';
 import { MemoryFiles } from '../files/memory-files.js';
 import type { SnapshotStore } from '../snapshot-store.js';
 import { FileSnapshots } from './file-snapshots.js';
@@ -12,6 +13,9 @@ export interface MemorySnapshotsOptions {
  * A snapshot store in memory, for tests, examples and simulations. It keeps its content when it is closed
  * and opened again, but only as long as the process runs.
  */
-export function memorySnapshots({ retain = 2 }: MemorySnapshotsOptions = {}): SnapshotStore {
+export function memorySnapshots(options: MemorySnapshotsOptions = {}): SnapshotStore {
+  const known: OptionNames<MemorySnapshotsOptions> = { retain: true };
+  checkOptions('memorySnapshots', options, known);
+  const { retain = 2 } = options;
   return new FileSnapshots({ dir: '/memory', files: new MemoryFiles(), retain });
 }

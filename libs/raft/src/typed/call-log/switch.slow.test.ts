@@ -170,7 +170,12 @@ const backup = [
 test('a backup of version 0.1 opens whole in a release with other actions and a migration', async () => {
   const options = inMemory();
   const source = Readable.from([gunzipSync(Buffer.from(backup, 'base64'))]);
-  await RaftNode.restore({ ...options, source });
+  await RaftNode.restore({
+    id: options.id,
+    log: options.log,
+    snapshots: options.snapshots,
+    source,
+  });
   const Later = Replicated(initial, { add }, { migrations: { 1: (s) => add(s, 'y', 1) } });
   const { state } = await open(new Later(), options);
   expect(await state.withKey('order-1').add('x', 40)).toBe(100);

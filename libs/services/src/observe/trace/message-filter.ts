@@ -1,5 +1,6 @@
 import { answeredKey, requestKeys } from '@quorate/contract';
-import { isResponse, isSeldom, type Message } from '@quorate/raft';
+import type { Message } from '@quorate/raft';
+import { isResponse, isSeldom } from '@quorate/raft/internals';
 import { RateLimit } from './rate-limit.js';
 import { tracedMessage } from './traced-message.js';
 

@@ -1,13 +1,13 @@
 import type { TraceRecord } from '@quorate/contract';
-import {
-  isResponse,
-  type AppendRequest,
-  type LostMessage,
-  type Marks,
-  type Message,
-  type PeerTraffic,
-  type Received,
+import type {
+  AppendRequest,
+  LostMessage,
+  Marks,
+  Message,
+  PeerTraffic,
+  Received,
 } from '@quorate/raft';
+import { isResponse } from '@quorate/raft/internals';
 import { MessageFilter, REQUESTS_PER_SECOND } from './message-filter.js';
 import { tracedMessage } from './traced-message.js';
 

@@ -1,5 +1,6 @@
 import type { MetricsSample } from '@quorate/contract';
-import { quantile, type HistogramData, type RaftMetrics, type Tally } from '@quorate/raft';
+import type { HistogramData, RaftMetrics, Tally } from '@quorate/raft';
+import { quantile } from '@quorate/raft/internals';
 import type { StoreMetrics } from './store-metrics.js';
 
 const INTERVAL_MS = 1000;

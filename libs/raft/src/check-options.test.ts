@@ -1,0 +1,144 @@
+import { Readable } from 'node:stream';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import {
+  Deadlines,
+  fileLog,
+  fileSnapshots,
+  forgetCluster,
+  inMemory,
+  memoryLog,
+  memoryNetwork,
+  memorySnapshots,
+  planRecovery,
+  RaftNode,
+  recoverVolume,
+  tcpTransport,
+} from './index.js';
+import { KeptWords } from './node/test/snapshots.js';
+
+const command = Uint8Array.of(1);
+const wrong: object = { wrong: 1 };
+const listen = { host: '127.0.0.1', port: 0 };
+const tls = { ca: '', cert: '', key: '' };
+const member = { id: 'n2', address: 'n2:1' };
+const period = { job: 'job', start: 0, end: 1 };
+const volume = { id: 'n1', dir: 'no-volume' };
+const place = { id: 1, nextSequence: 1 };
+
+async function open(more: object = {}) {
+  const node = await RaftNode.open({ ...inMemory(), stateMachine: new KeptWords(), ...more });
+  onTestFinished(() => node.close());
+  return node;
+}
+
+function restore(more: object) {
+  const stores = { log: memoryLog(), snapshots: memorySnapshots() };
+  return RaftNode.restore({ id: 'n1', ...stores, source: Readable.from([]), ...more });
+}
+
+const unknown = {
+  code: 'invalid-argument',
+  message: expect.stringContaining('has no option wrong.') as string,
+};
+
+const returnPromises: Record<string, (node: RaftNode<number>) => Promise<unknown>> = {
+  open: () => open(wrong),
+  timing: () => open({ timing: wrong }),
+  limits: () => open({ limits: wrong }),
+  elections: () => open({ elections: wrong }),
+  autopilot: () => open({ autopilot: { removeDeadAfterMs: 60_000, ...wrong } }),
+  initialMembers: () => open({ initialMembers: [{ ...member, ...wrong }] }),
+  raftExtensions: () =>
+    open({ stateMachine: Object.assign(new KeptWords(), { raftExtensions: wrong }) }),
+  restore: () => restore(wrong),
+  planRecovery: () => planRecovery({ ...volume, ...wrong }),
+  recoverVolume: () => recoverVolume({ ...volume, reason: 'a test', ...wrong }),
+  forgetCluster: () => forgetCluster({ ...volume, clusterId: 'c', ...wrong }),
+  bootstrap: (node) => node.bootstrap(wrong),
+  propose: (node) => node.propose(command, wrong),
+  read: (node) => node.read(vi.fn(), wrong),
+  barrier: (node) => node.barrier(wrong),
+  waitForApplied: (node) => node.waitForApplied(1, wrong),
+  openSession: (node) => node.openSession(wrong),
+  'session.propose': (node) => node.session(place).propose(command, wrong),
+  'session.close': (node) => node.session(place).close(wrong),
+  once: (node) => node.once('key', wrong),
+  oncePerPeriod: (node) => node.oncePerPeriod(period, vi.fn(), wrong),
+  'a period': (node) => node.oncePerPeriod({ ...period, ...wrong }, vi.fn()),
+  whileLeading: (node) => node.whileLeading(vi.fn(), wrong),
+  transferLeadership: (node) => node.transferLeadership('n2', wrong),
+  campaign: (node) => node.campaign(wrong),
+  snapshot: (node) => node.snapshot(wrong),
+  exportSnapshot: (node) => node.exportSnapshot(wrong).next(),
+  'features.require': (node) => node.features.require('feature', wrong),
+  'membership.change': (node) => node.membership.change({}, wrong),
+  'the changes of membership.change': (node) => node.membership.change(wrong),
+  'membership.add': (node) => node.membership.add(member, wrong),
+  'a new member': (node) => node.membership.add({ ...member, ...wrong }),
+  'membership.promote': (node) => node.membership.promote('n2', wrong),
+  'membership.demote': (node) => node.membership.demote('n2', wrong),
+  'membership.remove': (node) => node.membership.remove('n2', wrong),
+  'membership.probe': (node) => node.membership.probe('n2:1', wrong),
+};
+
+const returnDirectly: Record<string, (node: RaftNode<number>) => unknown> = {
+  tcpTransport: () => tcpTransport({ listen, ...wrong }),
+  listen: () => tcpTransport({ listen: { ...listen, ...wrong } }),
+  'the limits of tcpTransport': () => tcpTransport({ listen, limits: wrong }),
+  protocol: () => tcpTransport({ listen, protocol: wrong }),
+  tls: () => tcpTransport({ listen, tls: { ...tls, ...wrong } }),
+  setTls: () => tcpTransport({ listen, tls }).setTls({ ...tls, ...wrong }),
+  'network.transport': () => memoryNetwork().transport('n1:1', wrong),
+  fileLog: () => fileLog({ dir: 'log', ...wrong }),
+  fileSnapshots: () => fileSnapshots({ dir: 'snapshots', ...wrong }),
+  memoryLog: () => memoryLog(wrong),
+  memorySnapshots: () => memorySnapshots(wrong),
+  Deadlines: () => new Deadlines({ isUrgent: () => true, ...wrong }),
+  session: (node) => node.session({ ...place, ...wrong }),
+  reconfigure: (node) => node.reconfigure(wrong),
+  watch: (node) => node.watch(wrong),
+  events: (node) => node.events(wrong),
+};
+
+test.each(Object.entries(returnPromises))('%s rejects an unknown option', async (_, call) => {
+  await expect(call(await open())).rejects.toMatchObject(unknown);
+});
+
+test.each(Object.entries(returnDirectly))('%s throws for an unknown option', async (_, call) => {
+  const node = await open();
+  expect(() => call(node)).toThrow(expect.objectContaining(unknown));
+});
+
+test('the error lists the public options, and the command is not applied', async () => {
+  const stateMachine = new KeptWords();
+  const node = await open({ stateMachine });
+  const options: object = { idempotencyKey: 'k' };
+  await expect(node.propose(command, options)).rejects.toThrow(
+    'propose has no option idempotencyKey. Pass only key, session, placed, signal, timeoutMs, forward. Nothing was changed.',
+  );
+  expect(await node.read(() => stateMachine.list)).toEqual([]);
+});
+
+test('an option that is undefined counts as left out', async () => {
+  const options: object = { wrong: undefined };
+  expect((await (await open()).propose(command, options)).result).toBe(1);
+});
+
+test.each(['key', 5000, null, AbortSignal.abort()])(
+  '%s in place of the options is rejected',
+  async (options) => {
+    const proposed = (await open()).propose(command, options as object);
+    await expect(proposed).rejects.toMatchObject({ code: 'invalid-argument' });
+  },
+);
+
+test('a misplaced option is rejected with its right place', async () => {
+  expect(() => tcpTransport({ listen, ...tls })).toThrow('as tls: { ca, cert, key }');
+  await expect(open({ tls })).rejects.toThrow('Pass it to tcpTransport');
+  await expect(restore({ attributes: {} })).rejects.toThrow('Pass it to RaftNode.open');
+});
+
+test('TLS without a CA is rejected, because Node.js would trust its default CAs', () => {
+  const options: object = { tls: { ...tls, ca: undefined } };
+  expect(() => tcpTransport({ listen, ...options })).toThrow('tls.ca is missing');
+});

@@ -1,0 +1,50 @@
+import type { Restoration } from './state-machine.js';
+
+const chunksRule =
+  'stateMachine.snapshot must return an array or a generator of chunks, each a Uint8Array, such as [Buffer.from(text)]';
+
+/**
+ * The chunks of a state machine. A store would save any other value as an empty or wrong chunk, and the log would then be compacted.
+ * @throws TypeError
+ */
+export function* checkedChunks(chunks: unknown): Generator<Uint8Array> {
+  if (!isIterable(chunks) || ArrayBuffer.isView(chunks)) {
+    const type = typeOf(chunks);
+    const isAsync = type === 'Promise' || type === 'AsyncGenerator';
+    const advice = isAsync ? ' It cannot be async.' : '';
+    throw new TypeError(
+      `${chunksRule}, but it returned one ${type}.${advice} No snapshot was saved.`,
+    );
+  }
+  for (const chunk of chunks) {
+    if (!isBytes(chunk)) {
+      throw new TypeError(
+        `${chunksRule}, but a chunk has the type ${typeOf(chunk)}. No snapshot was saved.`,
+      );
+    }
+    yield chunk;
+  }
+}
+
+/** @throws TypeError */
+export function checkedRestoration(restoration: Partial<Restoration> | undefined): Restoration {
+  if (typeof restoration?.write === 'function' && typeof restoration.finish === 'function') {
+    return restoration as Restoration;
+  }
+  throw new TypeError(
+    'stateMachine.restore must return a restoration: an object with the methods write(chunk) and finish(). Those may be async, but restore itself may not, and it gets no arguments.',
+  );
+}
+
+function isIterable(value: unknown): value is Iterable<unknown> {
+  return typeof value === 'object' && value !== null && Symbol.iterator in value;
+}
+
+/** Unlike `instanceof`, this accepts the bytes of another realm, as in Jest. */
+function isBytes(value: unknown): value is Uint8Array {
+  return ArrayBuffer.isView(value) && typeOf(value) === 'Uint8Array';
+}
+
+function typeOf(value: unknown): string {
+  return Object.prototype.toString.call(value).slice('[object '.length, -1);
+}

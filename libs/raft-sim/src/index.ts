@@ -1,5 +1,5 @@
 export { type Counts } from './journal.js';
-export { type FaultKind, faultKinds } from './faults/fault-kinds.js';
+export type { FaultKind } from './faults/fault-kinds.js';
 export { type Violation } from './journal.js';
 export { type Rule } from './oracles/rules.js';
 export { formatReport, type SimulationReport, type Verdict } from './report.js';

@@ -1,5 +1,5 @@
 import type { Member, StateMachine } from '@quorate/raft';
-import { isQuorum } from '@quorate/raft/internals';
+import { checkOptions, isQuorum, type OptionNames } from '@quorate/raft/internals';
 import { RollbackTrial, tryCopiedVolume, tryToFoundAgain } from './trials.js';
 import { CostTrial } from './distant/cost-trial.js';
 import { DistantLinks } from './distant/distant-links.js';
@@ -24,7 +24,7 @@ import { trySlowDisks } from './slow-disks-trial.js';
 import { Random, type Span } from './time/random.js';
 import { Timeline } from './time/timeline.js';
 import { randomRunConfig, healedDiskMs, type RunConfig } from './run-config.js';
-import type { Workload } from './workload/workload.js';
+import { checkWorkload, type Workload } from './workload/workload.js';
 import { WorkloadRun } from './workload/workload-run.js';
 import { LinkConditions } from './world/link-conditions.js';
 import { Cluster, type Spectator } from './world/cluster.js';
@@ -59,6 +59,18 @@ export interface SimulationOptions<Machine extends StateMachine<unknown> = State
   readonly spectator?: Spectator | undefined;
 }
 
+const simulationOptions: OptionNames<SimulationOptions> = {
+  seed: true,
+  workload: true,
+  nodes: true,
+  durationMs: true,
+  steps: true,
+  storyLines: true,
+  weather: 'internal',
+  product: 'internal',
+  spectator: 'internal',
+};
+
 /**
  * Runs a cluster in this process with virtual time, disks and network, with clients and faults, while oracles
  * check each step. Then heals all faults and checks that the cluster works again. The same options always
@@ -67,6 +79,8 @@ export interface SimulationOptions<Machine extends StateMachine<unknown> = State
 export async function simulate<Machine extends StateMachine<unknown>>(
   options: SimulationOptions<Machine>,
 ): Promise<SimulationReport> {
+  checkOptions('simulate', options, simulationOptions);
+  for (const each of [options.workload ?? []].flat()) checkWorkload(each);
   const { seed, nodes = 3, durationMs = 20_000, steps = Infinity, storyLines = 50 } = options;
   const { spectator = null } = options;
   const random = new Random(seed);

@@ -119,7 +119,8 @@ export class Administrator {
     const founder = this.cluster.nodes[0]?.process;
     if (!founder || founder.core.lastIndex > 0) return;
     const options = { timeoutMs };
-    const found = () => founder.raft.bootstrap(options);
+    // No cluster exists yet, so listening for one would only shorten the run.
+    const found = () => founder.raft.bootstrap({ ...options, listenMs: 0 });
     this.caller.order(founder, 'bootstrap', options, found, this.beBusy());
   }
 

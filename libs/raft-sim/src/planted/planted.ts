@@ -133,7 +133,7 @@ export interface PrivateNodeParts {
   readonly driver: {
     needsLink(): boolean;
     step(input: Input): void;
-    readonly applier: { resumeAt(index: LogIndex): void };
+    readonly applier: { resumeAt(index: LogIndex): void; freeze(): void };
     readonly clusterClock: { intervalMs(): number };
     readonly outbox: { hold(outbound: Outbound): void; release(write: number): void };
     readonly writer: { readonly log: LogStore; whenDurable(): Promise<boolean> };

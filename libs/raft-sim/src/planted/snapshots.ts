@@ -85,6 +85,15 @@ export const snapshotFaults: readonly Planted[] = [
     breaks: ['appliedInOrder'],
   },
   {
+    name: 'applies-during-a-live-snapshot',
+    what: 'applies commands between the chunks of a state machine that does not copy its state',
+    product: withDriver(({ applier }) => {
+      applier.freeze = () => undefined;
+    }),
+    breaks: ['linearizable', 'acknowledged'],
+    weather: { ...startsFromSnapshots, hasLiveSnapshots: true },
+  },
+  {
     name: 'counts-wrong-after-a-restore',
     what: 'the applied index is one too high after a snapshot is restored',
     product: withDriver(({ applier }) => {

@@ -3,6 +3,7 @@ import {
   argumentsOf,
   type Call,
   callsText,
+  checkOptions,
   encodeCall,
   machineOf,
   type TypedMachine,
@@ -33,6 +34,7 @@ export function workloadOf<State, A>(
   Class: new () => ReplicatedState<State, A>,
   options: TypedWorkload<State, A>,
 ): Workload {
+  checkOptions('workloadOf', options, { command: true, invariant: true });
   const { command, invariant } = options;
   const workload: Workload<TypedMachine> = {
     create() {

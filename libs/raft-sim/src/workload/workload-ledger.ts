@@ -1,5 +1,12 @@
 import type { Command, Restoration, StateMachine } from '@quorate/raft';
-import { applyWith, type AsyncRestoration, isThenable, warnOnce } from '@quorate/raft/internals';
+import {
+  applyWith,
+  type AsyncRestoration,
+  checkedChunks,
+  checkMachine,
+  isThenable,
+  warnOnce,
+} from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
 import { rules } from '../oracles/rules.js';
 import {
@@ -48,8 +55,10 @@ export class WorkloadLedger extends Ledger {
   constructor(private readonly run: SharedByLedgers) {
     super();
     const machine = run.withOwnGlobals(() => run.workload.create());
+    checkMachine(machine);
     this.machine = machine;
-    this.perform = applyWith(machine, run.workload);
+    this.perform = applyWith(machine, {});
+    this.hasStableSnapshots = machine.hasStableSnapshots === true;
     const extensions = machine.raftExtensions ?? {};
     this.hooks = {
       features: extensions.features ?? [],
@@ -79,7 +88,7 @@ export class WorkloadLedger extends Ledger {
   override *snapshot(): Generator<Uint8Array> {
     const ledger = Array.from(super.snapshot(), (chunk) => Buffer.from(chunk).toString());
     const head = [Buffer.from(JSON.stringify({ ledger, state: this.state() } satisfies Head))];
-    for (const chunk of this.machine.snapshot?.() ?? []) {
+    for (const chunk of this.chunks()) {
       yield* head.splice(0);
       yield chunk;
     }
@@ -132,9 +141,14 @@ export class WorkloadLedger extends Ledger {
     );
   }
 
+  private chunks(): Iterable<Uint8Array> {
+    const { machine } = this;
+    return machine.snapshot === undefined ? [] : checkedChunks(machine.snapshot());
+  }
+
   private state(): string {
     const { machine, run } = this;
     if (run.workload.state !== undefined) return textOf(run.workload.state(machine));
-    return textOf(Buffer.concat([...(machine.snapshot?.() ?? [])]).toString('latin1'));
+    return textOf(Buffer.concat([...this.chunks()]).toString('latin1'));
   }
 }

@@ -129,7 +129,13 @@ export class WorkloadRun implements WorkloadCommands, SharedByLedgers {
     this.restored?.apply(entry);
     if (entry.type === 'configuration') this.configuration = decodeConfiguration(entry.data);
     if (entry.index % restoreEvery === 0) {
-      const rest = this.twin.snapshots(this.twin.ledger).snapshot()[Symbol.iterator]();
+      const { ledger } = this.twin;
+      const chunks = this.twin.snapshots(ledger).snapshot();
+      // Like a node, apply entries between the chunks only if the machine has promised that they stay the same.
+      const safe = ledger.hasStableSnapshots
+        ? chunks
+        : Array.from(chunks, (one) => Buffer.from(one));
+      const rest = safe[Symbol.iterator]();
       const first = rest.next();
       this.reading = {
         configuration: this.configuration,

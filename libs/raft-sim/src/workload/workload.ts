@@ -1,13 +1,12 @@
-import type { FailureOptions, LogIndex, StateMachine } from '@quorate/raft';
+import type { LogIndex, StateMachine } from '@quorate/raft';
+import { checkLiteral, type OptionNames } from '@quorate/raft/internals';
 import type { Caller } from '../load/caller.js';
 import type { Client } from '../load/client.js';
 import type { Random } from '../time/random.js';
 import type { Cluster } from '../world/cluster.js';
 
 /** A state machine to test, and the commands for it. */
-export interface Workload<
-  Machine extends StateMachine<unknown> = StateMachine<unknown>,
-> extends Pick<FailureOptions, 'failedCommands'> {
+export interface Workload<Machine extends StateMachine<unknown> = StateMachine<unknown>> {
   /** Returns a new state machine in its initial state. It must share nothing with the others. */
   create(): Machine;
   /**
@@ -29,6 +28,23 @@ export interface Workload<
    * @internal
    */
   clients?(cluster: Cluster, caller: Caller, random: Random): Client[];
+}
+
+const workloadNames: OptionNames<Workload> = {
+  create: true,
+  command: true,
+  invariant: true,
+  state: true,
+  inspect: 'internal',
+  clients: 'internal',
+};
+const workloadAdvice = {
+  failedCommands: 'Remove it, and throw a RefusedCommandError in apply to reject a command.',
+};
+
+/** A misspelt `invariant` would pass every run. @throws RaftError `invalid-argument` */
+export function checkWorkload(workload: Workload): void {
+  checkLiteral('the workload', workload, workloadNames, workloadAdvice);
 }
 
 export interface AppliedCommand {

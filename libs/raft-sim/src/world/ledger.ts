@@ -22,7 +22,12 @@ export class Ledger implements StateMachine<Observation> {
   checkpoint: Checkpoint = { index: 0, digest: 0 };
   /** What a replica passes on besides commands. */
   hooks: RaftExtensions = {};
+  /** Whether its node is between the first and the last chunk of a snapshot of the live values. */
+  isBeingRead = false;
   private values = new Map<number, number>();
+
+  /** @param hasStableSnapshots if false, a snapshot loops over the live values, which only the node can keep from changing */
+  constructor(public hasStableSnapshots = true) {}
 
   apply({ index, data }: Command): Observation {
     let digest = mixed(this.checkpoint.digest, index);
@@ -37,7 +42,12 @@ export class Ledger implements StateMachine<Observation> {
 
   /** One chunk for the digest, then one for each key. */
   snapshot(): Iterable<Uint8Array> {
-    return encoded([this.checkpoint, ...this.values]);
+    return encoded(this.hasStableSnapshots ? [...this.parts()] : this.parts());
+  }
+
+  private *parts(): Generator {
+    yield this.checkpoint;
+    yield* this.values;
   }
 
   restore(): Restoration {
@@ -73,7 +83,7 @@ export class Ledger implements StateMachine<Observation> {
   }
 }
 
-function* encoded(chunks: readonly unknown[]): Generator<Uint8Array> {
+function* encoded(chunks: Iterable<unknown>): Generator<Uint8Array> {
   for (const chunk of chunks) yield Buffer.from(JSON.stringify(chunk));
 }
 

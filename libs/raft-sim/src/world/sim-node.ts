@@ -2,6 +2,7 @@ import {
   RaftNode,
   StorageError,
   type AutopilotOptions,
+  type Clock,
   type Elections,
   type InitialMember,
   type NodeId,
@@ -30,6 +31,8 @@ const restartMs: Span = [100, 500];
 const noticeMs: Span = [50, 1500];
 /** The other processes have a log store that cannot read entries. */
 const readsLogChance = 0.8;
+/** The time of one turn of a snapshot that holds commands back. */
+const encodingMs: Span = [1, 40];
 const namesPlace = /\/volume\/\S+ (is corrupt at byte \d+|is missing): /;
 
 /** A machine of the simulator. It reports everything to the journal and the oracles. */
@@ -178,7 +181,7 @@ export class SimNode extends SimMachine<Process> {
     const { id, world } = this;
     const { product, programs, timing, limits, leaseReads } = world;
     const random = world.random.fork();
-    const ledger = world.workload?.newLedger() ?? new Ledger();
+    const ledger = world.workload?.newLedger() ?? new Ledger(world.hasLiveSnapshots !== true);
     let core!: RaftCore;
     const options: NodeOptions = {
       id,
@@ -190,7 +193,7 @@ export class SimNode extends SimMachine<Process> {
       elections: this.elections,
       initialMembers: this.initialMembers,
       ...(world.hasAutopilot && { autopilot: quickAutopilot(world) }),
-      clock: lifetime.clock(),
+      clock: slowWhileRead(lifetime.clock(), ledger, random),
       random: () => random.next(),
       createCore: (coreOptions) => (core = product.core(coreOptions)),
       beforeStart: (parts) => {
@@ -271,19 +274,35 @@ function quickAutopilot({ timing }: World): AutopilotOptions {
   return { removeDeadAfterMs: timing.electionMs[1], stabilizationMs: 500, intervalMs: 200 };
 }
 
+/** Encoding takes no virtual time. So the turns of a snapshot of live state are slow instead, and entries are committed meanwhile. */
+function slowWhileRead(clock: Clock, ledger: Ledger, random: Random): Clock {
+  return {
+    ...clock,
+    soon: (fire) => void clock.setTimer(ledger.isBeingRead ? random.between(encodingMs) : 0, fire),
+  };
+}
+
 /** A ledger as the state machine of a node. Calls `changed` after each command and each restored snapshot. */
 function watchedLedger(
   ledger: Ledger,
   changed: () => void,
-): Required<Omit<StateMachine<Observation>, 'hasImmutableResults' | 'hasStableSnapshots'>> {
+): Required<Omit<StateMachine<Observation>, 'hasImmutableResults'>> {
   return {
+    hasStableSnapshots: ledger.hasStableSnapshots,
     raftExtensions: ledger.hooks,
     apply: (command) => {
       const observation = ledger.apply(command);
       changed();
       return observation;
     },
-    snapshot: () => ledger.snapshot(),
+    *snapshot() {
+      try {
+        ledger.isBeingRead = !ledger.hasStableSnapshots;
+        yield* ledger.snapshot();
+      } finally {
+        ledger.isBeingRead = false;
+      }
+    },
     restore: () => {
       const state = ledger.restore();
       return {

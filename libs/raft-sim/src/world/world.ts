@@ -30,6 +30,8 @@ export interface NodeSettings {
    * bootstraps it.
    */
   readonly hasInitialMembers: boolean;
+  /** Whether the ledgers lack `hasStableSnapshots`, and do not copy their state. A workload decides this itself. */
+  readonly hasLiveSnapshots?: boolean;
   /** Call timeouts. By default, each kind of client has its own. */
   readonly callTimeoutMs?: Span;
 }

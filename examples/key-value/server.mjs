@@ -20,8 +20,8 @@ const node = await RaftNode.open({
 });
 
 if (args.values.bootstrap && node.status.lastIndex === 0) {
-  // A member that has lost its volume is blank too. Its cluster contacts it within `listenMs`.
-  await node.bootstrap({ listenMs: 3000, timeoutMs: 30_000 }).catch((error) => {
+  // A member that has lost its volume is blank too. So the node first listens for its cluster.
+  await node.bootstrap({ timeoutMs: 30_000 }).catch((error) => {
     if (error.code !== 'already-bootstrapped') throw error;
     console.warn(error.message);
   });

@@ -1,3 +1,5 @@
+import { CannotApplyError, RefusedCommandError } from 'quorate/raft';
+
 /** @typedef {{ type: 'set', key: string, value: string } | { type: 'remove', key: string }} Change */
 
 export const encode = (/** @type {unknown} */ value) => Buffer.from(JSON.stringify(value));
@@ -18,14 +20,18 @@ export class Store {
     const change = /** @type {Change} */ (decode(data));
     const previous = this.get(change.key);
     if (change.type === 'set') this.#values.set(change.key, change.value);
-    else if (change.type === 'remove') this.#values.delete(change.key);
-    // Newer nodes may apply this change, so skipping it would make the states diverge.
-    else throw new Error('Unknown change type. Upgrade this node.');
+    else if (change.type === 'remove') {
+      // Rejects only this command. Any other error stops the node.
+      if (previous === null) throw new RefusedCommandError('There is no such key.');
+      this.#values.delete(change.key);
+    } else {
+      // Newer nodes may apply this change, so rejecting it would make the states diverge.
+      throw new CannotApplyError('Unknown change type. Upgrade this node.');
+    }
     return { previous };
   }
 
   *snapshot() {
-    // Copy before the first `yield`: after it, `apply` runs again.
     const entries = [...this.#values];
     for (let at = 0; at < entries.length; at += 100) yield encode(entries.slice(at, at + 100));
   }

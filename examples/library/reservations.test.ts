@@ -9,6 +9,7 @@ test('a seat is reserved until its deadline passes', async () => {
     stateMachine: new Reservations(),
     log: memoryLog(),
     transport,
+    foundingWaitMs: 0,
   });
   onTestFinished(() => node.close());
   await node.bootstrap();

@@ -35,7 +35,6 @@ export class WordCount implements StateMachine<number> {
   }
 
   *snapshot(): Iterable<Uint8Array> {
-    // Copy before the first `yield`: after it, `apply` runs again.
     const entries = [...this.#counts];
     for (let from = 0; from < entries.length; from += 1000) {
       yield new TextEncoder().encode(JSON.stringify(entries.slice(from, from + 1000)));

@@ -27,6 +27,8 @@ const SQLITE_CONSTRAINT = 19;
 
 /** The state machine. It starts empty, and the node rebuilds it from its snapshot and log. */
 export class Bank {
+  /** The database file keeps its content during a snapshot, so commands need not wait. */
+  hasStableSnapshots = true;
   #path;
   /** @type {Database | undefined} */
   #opened;

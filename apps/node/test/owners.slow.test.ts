@@ -20,7 +20,7 @@ writer:shared/ ann-token-of-spring ann
 writer:shared/ ann-token-of-summer ann
 writer:shared/ bob-token-of-spring bob
 operator operator-token-0001 root
-writer nameless-token-0001 0123456789abcdef0123456789
+writer nameless-3f9c0a7b1d2e 0123456789abcdef0123456789
 `;
 
 class GuardedNode extends HostedNode {
@@ -51,7 +51,7 @@ const ann = sender('ann-token-of-spring');
 const rotated = sender('ann-token-of-summer');
 const bob = sender('bob-token-of-spring');
 const root = sender('operator-token-0001');
-const nameless = sender('nameless-token-0001');
+const nameless = sender('nameless-3f9c0a7b1d2e');
 
 const leaseOf = async (who: Sender) =>
   (await success<LeaseGranted>(who('POST /leases?ttlMs=600000'))).id;

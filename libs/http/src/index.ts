@@ -18,6 +18,12 @@ export {
 } from './settings.js';
 export { decodeText, readTextFile, refuseFolder } from './text-file.js';
 export { toHttpError } from './to-http-error.js';
-export { digestOf, digestOfAll, parseTokenLines, parseTokens } from './tokens/parse-tokens.js';
+export {
+  digestOf,
+  digestOfAll,
+  parseTokenLines,
+  parseTokens,
+  tokensLeftIn,
+} from './tokens/parse-tokens.js';
 export type { Token, TokenLine } from './tokens/parse-tokens.js';
 export { WebRequest } from './web-request.js';

@@ -7,6 +7,7 @@ import {
   parseTokens,
   readSecretFile,
   type Token,
+  tokensLeftIn,
 } from '@quorate/http';
 import { includesRole, mayWrite } from '@quorate/services';
 
@@ -30,7 +31,7 @@ export class Tokens {
     private readonly log: Log,
     ended: AbortSignal,
   ) {
-    this.#read();
+    this.#use(this.#parse(textOf(path)));
     onFileChange([path], () => this.#reload(), ended);
   }
 
@@ -48,7 +49,7 @@ export class Tokens {
     return this.#ignoredLines.slice(0, MAX_IGNORED_LINES);
   }
 
-  /** The file is missing or wrong, so the tokens are those from before its change. */
+  /** The file is missing or invalid, so its new tokens do not count, and the next start fails. */
   get isFileInvalid(): boolean {
     return this.#isFileInvalid;
   }
@@ -85,38 +86,50 @@ export class Tokens {
     return () => void this.#listeners.delete(listener);
   }
 
-  /** Keeps the present tokens if the file is wrong. */
   #reload(): void {
+    let text = '';
     try {
-      this.#read();
+      text = textOf(this.path);
+      this.#use(this.#parse(text));
       this.#isFileInvalid = false;
+      this.log.info(`QUORATE_TOKENS_FILE has changed: ${this.#tokens.length} tokens are valid now`);
     } catch (error) {
+      const before = this.#tokens.length;
+      this.#use(tokensLeftIn(text, this.#tokens));
       this.#isFileInvalid = true;
-      this.log.error(`${(error as Error).message}. The tokens from before the change stay valid.`);
-      return;
+      this.log.error(
+        `${(error as Error).message}. Of the ${before} tokens from before the change, ${this.#tokens.length} stay valid. New tokens do not count until you correct the file.`,
+      );
     }
-    this.log.info(`QUORATE_TOKENS_FILE has changed: ${this.#tokens.length} tokens are valid now`);
     for (const listener of this.#listeners) listener();
   }
 
-  #read(): void {
+  #parse(text: string): readonly Token[] {
     this.#ignoredLines = [];
-    this.#tokens = readTokens(this.path, (doubt, ignoredLine) => {
+    return tokensIn(this.path, text, (doubt, ignoredLine) => {
       this.log.warn(`QUORATE_TOKENS_FILE='${this.path}': ${doubt}.`);
       if (ignoredLine !== undefined) this.#ignoredLines.push(ignoredLine);
     });
-    this.#digest = digestOfAll(this.#tokens);
+  }
+
+  #use(tokens: readonly Token[]): void {
+    this.#tokens = tokens;
+    this.#digest = digestOfAll(tokens);
   }
 }
 
 /** @throws Error that names the file, and says what is wrong with it */
-export function readTokens(
-  path: string,
-  warn?: Parameters<typeof parseTokens>[1],
-): readonly Token[] {
-  const text = decodeText(readSecretFile('QUORATE_TOKENS_FILE', path));
+export function readTokens(path: string): readonly Token[] {
+  return tokensIn(path, textOf(path));
+}
+
+function textOf(path: string): string {
+  return decodeText(readSecretFile('QUORATE_TOKENS_FILE', path));
+}
+
+function tokensIn(path: string, ...args: Parameters<typeof parseTokens>): readonly Token[] {
   try {
-    return parseTokens(text, warn);
+    return parseTokens(...args);
   } catch (cause) {
     throw new Error(`QUORATE_TOKENS_FILE='${path}': ${(cause as Error).message}`, { cause });
   }

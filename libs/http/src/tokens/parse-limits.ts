@@ -1,6 +1,5 @@
 import { compareKeys, type TokenScope, maxKeyBytes } from '@quorate/contract';
 
-// Limits take the place of the role, so that a release without them refuses the line.
 // No message has a word of the line, which could be the token.
 
 /** Each key of a request is compared with all of them. */

@@ -36,6 +36,8 @@ type Warn = (message: string, ignoredLine?: number) => void;
 /** Every request compares its token with all of them. */
 const MAX_TOKENS = 1000;
 const MAX_OWNER_BYTES = 100;
+const lineEnd = /\r\n|\r|\n/;
+const comment = /(^|\s)#.*$/;
 const example = 'Write a role, a token and a name, for example: reader 3f9c0a… alice';
 
 export function digestOf(token: string): Buffer {
@@ -57,7 +59,41 @@ export function digestOfAll(tokens: readonly Token[]): string {
  * @throws Error that names the wrong line. It never contains a word of that line, which could be the token
  */
 export function parseTokens(text: string, warn?: Warn): readonly Token[] {
-  return parseTokenLines(text, warn).map(({ number, role, token, name, limits, isNameSafe }) => ({
+  return parseTokenLines(text, warn).map(tokenOf);
+}
+
+/**
+ * What remains of the tokens in use when `parseTokens` rejects their changed file. An error in one line must not keep another line's
+ * old rights. So a token gets what its line says now, and is revoked if it has no line. Only a token whose own line cannot be read
+ * stays as it is, and no new token counts. A text without any of the tokens is probably another file, and changes nothing.
+ */
+export function tokensLeftIn(text: string, inUse: readonly Token[]): readonly Token[] {
+  const known = new Map(inUse.map((token) => [token.digest.toString('hex'), token]));
+  // A slip can be a quote or a comma that touches the token.
+  const knownIn = (part: string) =>
+    [/\S+/g, /[^\s"',;]+/g]
+      .flatMap((word) => part.match(word) ?? [])
+      .flatMap((word) => known.get(digestOf(word).toString('hex')) ?? []);
+  if (knownIn(text).length === 0) return inUse;
+  const readable: Line[] = [];
+  const unreadable = new Set<Token>();
+  for (const [index, whole] of text.split(lineEnd).entries()) {
+    try {
+      const line = parseLine(whole, index + 1);
+      if (line !== null) readable.push(line);
+    } catch {
+      for (const token of knownIn(whole.replace(comment, ''))) unreadable.add(token);
+    }
+  }
+  const listed = withNameSafety(readable).map(tokenOf);
+  return inUse.flatMap((token) => {
+    const lines = listed.filter(({ digest }) => digest.equals(token.digest));
+    return unreadable.has(token) || lines.length > 1 ? token : lines;
+  });
+}
+
+function tokenOf({ number, role, token, name, limits, isNameSafe }: TokenLine): Token {
+  return {
     role,
     name: isNameSafe ? name : `line ${number}`,
     // A line gets another number when the file changes, so that number must own nothing. A limited token needs an owner for its leases.
@@ -68,31 +104,15 @@ export function parseTokens(text: string, warn?: Warn): readonly Token[] {
         : hash('sha256', name).slice(0, 32),
     limits,
     digest: digestOf(token),
-  }));
+  };
 }
 
 /** Like `parseTokens`, for a program that edits the file. */
 export function parseTokenLines(text: string, warn?: Warn): TokenLine[] {
   const lines = new Map<string, Line>();
-  for (const [index, whole] of text.split(/\r\n|\r|\n/).entries()) {
-    const number = index + 1;
-    const { limits, rest } = takeLimits(whole, number, warn);
-    const content = rest.replace(/(^|\s)#.*$/, '');
-    if (hidesLine(rest.slice(content.length))) {
-      warn?.(
-        `line ${number} seems to lack a line end after its comment. A token in a comment is not valid`,
-      );
-    }
-    const words = Array.from(content.match(/\S+/g) ?? []);
-    if (limits === null && words.length === 0) continue;
-    const role = limits === null ? parseRole(words.shift(), number) : roleOf(limits);
-    const rights = limits === null ? role : whole.slice(0, whole.length - rest.length).trim();
-    const slip = slipIn(rights, words);
-    if (slip !== null) {
-      warn?.(`line ${number} gives no access, because ${slip}`, number);
-      continue;
-    }
-    const line = { number, role, rights, limits, ...parseWords(words, number) };
+  for (const [index, whole] of text.split(lineEnd).entries()) {
+    const line = parseLine(whole, index + 1, warn);
+    if (line === null) continue;
     const earlier = lines.get(line.token);
     if (earlier !== undefined) {
       throw new Error(`line ${line.number} has the same token as line ${earlier.number}`);
@@ -101,9 +121,31 @@ export function parseTokenLines(text: string, warn?: Warn): TokenLine[] {
   }
   if (lines.size === 0) throw new Error(`there is no valid token in it. ${example}`);
   if (lines.size > MAX_TOKENS) throw new Error(`it has more than ${MAX_TOKENS} tokens`);
+  return withNameSafety([...lines.values()], warn);
+}
 
-  const tokens = new Set(lines.keys());
-  return [...lines.values()].map((line) => {
+/** null if the line gives no access. */
+function parseLine(whole: string, number: number, warn?: Warn): Line | null {
+  const { limits, rest } = takeLimits(whole, number, warn);
+  const content = rest.replace(comment, '');
+  if (hidesLine(rest.slice(content.length))) {
+    warn?.(
+      `line ${number} seems to lack a line end after its comment. A token in a comment is not valid`,
+    );
+  }
+  const words = Array.from(content.match(/\S+/g) ?? []);
+  if (limits === null && words.length === 0) return null;
+  const role = limits === null ? parseRole(words.shift(), number) : roleOf(limits);
+  const rights = limits === null ? role : whole.slice(0, whole.length - rest.length).trim();
+  const slip = slipIn(rights, words);
+  if (slip === null) return { number, role, rights, limits, ...parseWords(words, number) };
+  warn?.(`line ${number} gives no access, because ${slip}`, number);
+  return null;
+}
+
+function withNameSafety(lines: readonly Line[], warn?: Warn): TokenLine[] {
+  const tokens = new Set(lines.map(({ token }) => token));
+  return lines.map((line) => {
     const doubt = doubtAbout(line, tokens);
     if (doubt !== null) warn?.(`line ${line.number} ${doubt.text}`);
     return { ...line, isNameSafe: doubt?.nameMayBeSecret !== true };

@@ -24,20 +24,27 @@ export function slipIn(rights: string, [token = '', ...name]: readonly string[])
   if (/^\W*(reader|writer|operator)\W*$/i.test(token)) {
     return 'its token looks like a role. Write one role, or a prefix after each role. To read every key, write reader:*';
   }
-  return isPrefix(token, name)
-    ? 'its token looks like a prefix. Join each prefix to a role with a colon, and put one with spaces in double quotes: writer:team-a/ 3f9c0a… team-a. If it is the token, replace it by a longer one'
+  if (isPrefix(token, name)) {
+    return 'its token looks like a prefix. Join each prefix to a role with a colon, and put one with spaces in double quotes: writer:team-a/ 3f9c0a… team-a. If it is the token, replace it by a longer one';
+  }
+  if (isPlaceholder(token)) {
+    return 'its token is a variable or placeholder, which is not replaced. Write the token itself';
+  }
+  if (name.some(looksLikeLimit)) {
+    return 'it has a prefix after its token, where it limits nothing. Join role and prefix with a colon: writer:team-a/ 3f9c0a… team-a. If that word is part of the name, change the name';
+  }
+  return isSwapped(token, name)
+    ? 'its token and name seem to be swapped. The order is role, token, name. If the order is right, use a random token or a plainer name'
     : null;
 }
 
 /** @param tokens all tokens of the file */
 export function doubtAbout(
-  { token, name, limits }: { token: string; name: string; limits: object | null },
+  { token, name }: { token: string; name: string },
   tokens: ReadonlySet<string>,
 ): TokenWarning | null {
   const text = doubtAboutName(token, name, tokens);
-  const texts = [doubtAboutLimits(name, limits !== null), text, doubtAboutToken(token)].filter(
-    (each) => each !== null,
-  );
+  const texts = [text, doubtAboutToken(token)].filter((each) => each !== null);
   return texts.length === 0
     ? null
     : { text: texts.join('. It also '), nameMayBeSecret: text !== null };
@@ -65,12 +72,6 @@ function isPrefix(token: string, name: readonly string[]): boolean {
   return secretAt < name.length - 1 || /\/|[._-]["']?$/.test(token);
 }
 
-function doubtAboutLimits(name: string, hasLimits: boolean): string | null {
-  if (!name.split(' ').some(looksLikeLimit)) return null;
-  const effect = hasLimits ? ' and allows nothing' : ': THIS TOKEN CAN USE EVERY KEY';
-  return `seems to have a prefix after its token, where it limits nothing${effect}. Join role and prefix with a colon, as in: writer:team-a/ 3f9c0a… team-a`;
-}
-
 function doubtAboutName(token: string, name: string, tokens: ReadonlySet<string>): string | null {
   if (/(reader|writer|operator)(:\S+)? \S+ \S/i.test(name)) {
     return 'looks like two lines without a line end between them. Only the first token is valid';
@@ -82,9 +83,6 @@ function doubtAboutName(token: string, name: string, tokens: ReadonlySet<string>
 }
 
 function doubtAboutToken(token: string): string | null {
-  if (/^(\$|`|\{\{|%.*%$|<.*>$)/.test(token)) {
-    return 'has a variable or placeholder as its token. It is not replaced: that very text gives access';
-  }
   if (/^["']|["',;]$/.test(token)) {
     return 'has quotes or a separator that count as part of the token';
   }
@@ -93,14 +91,37 @@ function doubtAboutToken(token: string): string | null {
     : null;
 }
 
+/** A random token may begin with `$` too. */
+function isPlaceholder(token: string): boolean {
+  if (/\$\{\w+(:?[-?].*)?\}|^["']?\$[A-Z_\d]+["']?$/.test(token)) return true;
+  return /^["']?(\$|`|\{\{|%.*%["']?$|<.*>["']?$)/.test(token) && !isSurelyRandom(token);
+}
+
+/** Whether the name makes a clearly better secret than the token. */
+function isSwapped(token: string, name: readonly string[]): boolean {
+  if (isSurelyRandom(token)) return false;
+  if (name.some(looksRandom(token) ? isSurelyRandom : looksRandom)) return true;
+  const isLong = (word: string) => word.length >= MIN_TOKEN_LENGTH;
+  return !isLong(token) && readsLikeName(token) && name.some(isLong);
+}
+
 /** Unlike `prometheus-eu-west-1`, a random word has a long unbroken part, or often changes its kind of character. */
 function looksRandom(word: string): boolean {
+  return isSurelyRandom(word) || /[a-z\d]{20}/i.test(word);
+}
+
+/** Unlike `BillingServiceProd01`. */
+function isSurelyRandom(word: string): boolean {
   const changes = word.match(/\d(?=[a-zA-Z])|[a-zA-Z](?=\d)|[a-z](?=[A-Z])/g) ?? [];
-  return changes.length >= 5 || /[a-z\d]{20}|[a-f\d]{12}/i.test(word);
+  return changes.length >= 5 || /[a-f\d]{12}/i.test(word);
+}
+
+function readsLikeName(word: string): boolean {
+  return !looksRandom(word) && /^[a-z][\w.@-]*$/i.test(word);
 }
 
 /** Whether the token reads like a name, and the name would make at least as good a password. */
 function looksSwapped(token: string, name: string): boolean {
-  if (looksRandom(token) || !/^[a-z][\w.@-]*$/i.test(token)) return false;
+  if (!readsLikeName(token)) return false;
   return /^[a-z]+\d*$/i.test(token) || name.length > token.length || /[^\p{Ll} .@-]/u.test(name);
 }

@@ -1,5 +1,5 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
 import { readNodeConfig, splitConfigOption, variablesIn } from './config-file.js';
@@ -42,7 +42,7 @@ it.each([
 
 it.each([
   ['HTTP_PORT=1', /^HTTP_PORT is not a setting.* mean HTTP_SERVER_PORT\?$/],
-  ['TOKENS_FILE=t', /^TOKENS_FILE is not a setting.* mean QUORATE_TOKENS_FILE\?$/],
+  ['ALLOWED_HOSTS=a', /^ALLOWED_HOSTS is not a setting.* mean QUORATE_ALLOWED_HOSTS\?$/],
   ['log_level=warn', /mean LOG_LEVEL\?$/],
   ['HTTP_HOTS=a', /mean HTTP_HOST\?$/],
   ['TZ=UTC', /^TZ is not a setting and has no effect\.$/],
@@ -54,9 +54,9 @@ it.each([
 
 it('warns about a shortened name in the environment, unless its setting is set too', () => {
   const warningsOf = (env: NodeJS.ProcessEnv) => readNodeConfig(null, env, false).warnings;
-  const env = { HTTP_PORT: '1', TOKENS_FILE: 't', HOST: 'a', TZ: 'UTC' };
-  expect(warningsOf(env).map((text) => text.split(' ')[0])).toEqual(['HTTP_PORT', 'TOKENS_FILE']);
-  expect(warningsOf({ ...env, HTTP_SERVER_PORT: '2', QUORATE_TOKENS_FILE: 't' })).toEqual([]);
+  const env = { HTTP_PORT: '1', ALLOWED_HOSTS: 'a', HOST: 'a', TZ: 'UTC' };
+  expect(warningsOf(env).map((text) => text.split(' ')[0])).toEqual(['HTTP_PORT', 'ALLOWED_HOSTS']);
+  expect(warningsOf({ ...env, HTTP_SERVER_PORT: '2', QUORATE_ALLOWED_HOSTS: 'a' })).toEqual([]);
 });
 
 it('says that --config names a folder', () => {
@@ -69,9 +69,84 @@ it.each([
   ['QUORATE_TOKENS_FILE=team #a/tokens', /# starts a comment/],
   ['RAFT_VOLUME_DIR=“/srv/my data”', /line 1: RAFT_VOLUME_DIR has curly quotes/],
   ['RAFT_VOLUME_DIR=‘data’ # n1', /curly quotes/],
-])('warns that the path in %j is not read as it was meant', (content, warning) => {
-  const { warnings } = readNodeConfig(fileWith(content), {}, false);
-  expect(warnings).toEqual([expect.stringMatching(warning)]);
+  ['# n1\nRAFT_INITIAL_MEMBERS="n1=a:1","n2=b:1"', /line 2: RAFT_INITIAL_MEMBERS has text after/],
+  ['RAFT_NODE_ID="n1" QUORATE_TOKENS_FILE="tokens"', /text after its closing quote/],
+  ['RAFT_VOLUME_DIR="my data"/n1', /text after its closing quote.*own line\.$/],
+  ['RAFT_VOLUME_DIR="data', /no closing quote/],
+  ['RAFT_VOLUME_DIR=data QUORATE_TOKENS_FILE=tokens', /another setting follows/],
+])('rejects %j, which would not be read as it was meant', (content, error) => {
+  expect(() => readNodeConfig(fileWith(content), {}, false)).toThrow(error);
+});
+
+it('a backslash is literal, also in double quotes', () => {
+  expect(variablesIn(fileWith(String.raw`A="data\n1\"`))).toEqual({ A: 'data\\n1\\' });
+});
+
+function createVolume(dir: string): void {
+  mkdirSync(dir, { recursive: true });
+  writeFileSync(join(dir, 'identity.json'), '');
+}
+
+it.each([
+  [String.raw`"data\n1"`, 'data\n1', String.raw`data\n1`],
+  ['"my data"/n1', 'my data', 'my data/n1'],
+  ['c#/data', 'c', 'c#/data'],
+  ['“data” # n1', '“data”', 'data'],
+])('with RAFT_VOLUME_DIR=%s, a volume in %j must be moved to %j', (text, stored, meant) => {
+  const file = fileWith(`RAFT_VOLUME_DIR=${text}`);
+  const pathOf = (name: string) => join(dirname(file), name);
+  createVolume(pathOf(stored));
+  expect(() => variablesIn(file)).toThrow(
+    `in "${pathOf(stored).replace('\n', '<line break>')}", but RAFT_VOLUME_DIR means "${pathOf(meant)}". Move`,
+  );
+});
+
+it('a node uses a path with a backslash once its volume has been moved there', () => {
+  const file = fileWith(String.raw`RAFT_VOLUME_DIR="data\n1"`);
+  const [stored, meant] = [join(file, '../data\n1'), join(file, '../data\\n1')];
+  createVolume(stored);
+  renameSync(stored, meant);
+  expect(readNodeConfig(file, {}, false).volumeDir).toBe(meant);
+});
+
+it.each([
+  ['QUORATE_TOKEN_FILE', 'QUORATE_TOKENS_FILE'],
+  ['QUORATE_TOKENS', 'QUORATE_TOKENS_FILE'],
+  ['QUORATE_TOKENS_PATH', 'QUORATE_TOKENS_FILE'],
+  ['QUORAT_TOKENS_FILE', 'QUORATE_TOKENS_FILE'],
+  ['RAFT_TOKENS_FILE', 'QUORATE_TOKENS_FILE'],
+  ['TOKENS_FILE', 'QUORATE_TOKENS_FILE'],
+  ['quorate_tokens_file', 'QUORATE_TOKENS_FILE'],
+  ['QUORATE_TLS_CERT', 'QUORATE_TLS_CERT_FILE'],
+  ['RAFT_VOLUMES_DIR', 'RAFT_VOLUME_DIR'],
+  ['QUORATE_DATA_DIR', 'RAFT_VOLUME_DIR'],
+  ['RAFT_ALLOWED_PEERS', 'RAFT_TLS_ALLOWED_PEERS'],
+])('%s is rejected as a near miss of %s, except by a supervised node', (name, setting) => {
+  const error = `"${name}" is not a setting, and ${setting} is not set. Rename it`;
+  expect(() => readNodeConfig(null, { [name]: 'a' }, false)).toThrow(error);
+  expect(() => readNodeConfig(fileWith(`${name}=a`), {}, false)).toThrow(error);
+  expect(readNodeConfig(null, { [name]: 'a', QUORATE_SUPERVISED: 'on' }, false).id).toBe('n1');
+});
+
+it.each([
+  { QUORATE_TOKEN: 'a' },
+  { QUORATE_TOKEN_2: 'a' },
+  { QUORATE_BUILD_NUMBER: '7' },
+  { QUORATE_DIR: 'a', QUORATE_LOG_FILE: 'a' },
+  { SSL_CERT_FILE: 'a', TOKEN_FILE: 'a', DATA_DIR: 'a' },
+  { QUORATE_TOKEN_FILE: 'a', QUORATE_TOKENS_FILE: 'b' },
+])('%j does not stop a node', (env) => {
+  expect(readNodeConfig(null, env, false).id).toBe('n1');
+});
+
+it('the error for a misspelt RAFT_VOLUME_DIR says where the data is', () => {
+  const [dir, before] = [temporaryFolder(onTestFinished), process.cwd()];
+  onTestFinished(() => process.chdir(before));
+  process.chdir(dir);
+  const read = () => readNodeConfig(null, { RAFT_VOLUMES_DIR: 'data' }, false);
+  expect(read).toThrow('holds no data');
+  createVolume('.quorate/n1');
+  expect(read).toThrow(`its data in the default directory, ${join(process.cwd(), '.quorate/n1')}.`);
 });
 
 it.each(['"c#/data"', 'data # see c#/docs', 'data #comment', '"data"#comment', 'node’s/data'])(

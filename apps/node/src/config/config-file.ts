@@ -1,12 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { parseArgs, parseEnv } from 'node:util';
-import { type Config, ConfigError, readConfig, shortenedNames } from '@quorate/embed/internals';
+import { parseArgs } from 'node:util';
+import {
+  type Config,
+  ConfigError,
+  holdsVolume,
+  nearMisses,
+  readConfig,
+  shortenedNames,
+} from '@quorate/embed/internals';
 import { decodeText, meantPath, readTextFile } from '@quorate/http';
-
-const pathName = /_(FILE|DIR)$/;
-/** An unquoted `#` that does not look like a comment: in `c#/data`, `node #1` or `team #a/tokens`. */
-const cutPath = /^(?!["'`])[^#]*(?:(?<!\s)#|#\d|#\S+\/)/;
+import { dotenvValue, pathName, readValue } from './config-value.js';
 
 /** Takes `--config FILE` out of the arguments. */
 export function splitConfigOption(args: readonly string[]) {
@@ -41,6 +45,9 @@ export function readNodeConfig(
   const meant = [...Object.keys(ofFile), ...shortenedNames(variables)];
   try {
     const config = readConfig(variables, terminal, meant);
+    // The nodes of a local cluster inherit the variables of a developer's shell.
+    const misses = config.isSupervised ? [] : nearMisses(variables, meant);
+    if (misses.length > 0) throw new ConfigError(misses.map((miss) => missError(miss, config)));
     return { ...config, warnings: [...warnings, ...config.warnings] };
   } catch (error) {
     // A warning may name the cause.
@@ -48,9 +55,18 @@ export function readNodeConfig(
   }
 }
 
+function missError({ name, setting }: { name: string; setting: string }, config: Config): string {
+  const error = `${JSON.stringify(name)} is not a setting, and ${setting} is not set. Rename it to ${setting}, or remove it.`;
+  if (setting !== 'RAFT_VOLUME_DIR') return error;
+  const dir = resolve(config.volumeDir);
+  return holdsVolume(dir)
+    ? `${error} This node has stored its data in the default directory, ${dir}. Set RAFT_VOLUME_DIR to that directory, or move the data first. If the other directory holds a volume too, do not merge them.`
+    : `${error} The default directory, ${dir}, holds no data.`;
+}
+
 /**
  * Reads lines of `NAME=value`. Paths are relative to the file, so its folder can be copied anywhere.
- * @throws ConfigError for any other line, which may be meant to protect the node. It does not quote the line
+ * @throws ConfigError for any other line, which may be meant to protect the node. It quotes no value but the path of a volume
  */
 export function variablesIn(file: string, warnings: string[] = []): Record<string, string> {
   const variables: Record<string, string> = {};
@@ -62,14 +78,18 @@ export function variablesIn(file: string, warnings: string[] = []): Record<strin
     if (/^(NODE|UV)_/.test(name)) {
       throw new ConfigError([`${place}: Node.js reads ${name} only from the environment`]);
     }
-    const { value = '' } = parseEnv(`value=${text}\n`) as { value?: string };
-    const isPath = pathName.test(name) && /^[^~]/.test(value);
-    const mistake = quotingMistake(name, text, value);
-    if (mistake !== null) warnings.push(`${place}: ${mistake}`);
+    const { value, fault } = readValue(name, text);
+    const located = (given: string) =>
+      pathName.test(name) && /^[^~]/.test(given) ? resolve(dirname(file), given) : given;
+    const move =
+      name === 'RAFT_VOLUME_DIR' ? moveAdvice(located(dotenvValue(text)), located(value)) : null;
+    if (fault !== null || move !== null) {
+      throw new ConfigError([`${place}: ${[fault, move].join(' ').trim()}`]);
+    }
     if (Object.hasOwn(variables, name)) {
       warnings.push(`${place}: ${name} is set more than once. Only its last value counts.`);
     }
-    variables[name] = isPath ? resolve(dirname(file), value) : value;
+    variables[name] = located(value);
   }
   if (Object.keys(variables).length === 0) {
     throw new ConfigError([`--config ${file} has no settings`]);
@@ -77,16 +97,10 @@ export function variablesIn(file: string, warnings: string[] = []): Record<strin
   return variables;
 }
 
-/** Does not repeat the value, which may be a secret in the wrong place. */
-function quotingMistake(name: string, text: string, value: string): string | null {
-  const keepData = name.endsWith('_DIR')
-    ? ' That changes the directory, so first stop the node and move any existing data there.'
-    : '';
-  if (/^[“”„‘’‚]|[“”‘’]$/.test(value)) {
-    return `${name} has curly quotes, which become part of its value. Use straight quotes (").${keepData}`;
-  }
-  if (!pathName.test(name) || !cutPath.test(text)) return null;
-  return `# starts a comment, so the path in ${name} ends before it. If # is part of the path, put the path in quotes (").${keepData}`;
+/** Starting in the new directory would serve an empty store. */
+function moveAdvice(misread: string, meant: string): string | null {
+  if (misread === meant || misread === '' || !holdsVolume(meantPath(misread))) return null;
+  return `This node has stored its data in "${misread.replaceAll('\n', '<line break>')}", but RAFT_VOLUME_DIR means "${meant}". Move the data there before you start the node.`;
 }
 
 function linesOf(file: string): string[] {

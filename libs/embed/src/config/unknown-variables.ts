@@ -6,7 +6,7 @@ const prefix = /^(RAFT|QUORATE)_/;
 
 /** A node may inherit these from Quorate's other programs, its scripts and its image. */
 const ofOtherPrograms =
-  /^QUORATE_(URL|TOKEN|SUPERVISED|IMAGE|FENCE|FENCING_TOKEN|RUN|NPM_CA_CERTS|OLDER_CHECKOUT)$/;
+  /^QUORATE_(URL|TOKEN|SUPERVISED|IMAGE|FENCE|FENCING_TOKEN|RUN|NPM_CA_CERTS)$/;
 
 /**
  * A warning for each variable that looks like a setting, but is none. It omits the value, which may be a secret.
@@ -14,8 +14,7 @@ const ofOtherPrograms =
  */
 export function unknownVariables(env: NodeJS.ProcessEnv, meant: readonly string[]): string[] {
   return Object.entries(env).flatMap(([name, value]) => {
-    const upper = name.toUpperCase();
-    const word = meant.includes(name) ? upper : /\b(RAFT|QUORATE)_\w*/.exec(upper)?.[0];
+    const word = wordIn(name, meant);
     if (word === undefined || value === undefined) return [];
     if (settings.includes(name) || ofOtherPrograms.test(name) || isFromKubernetes(name, value)) {
       return [];
@@ -27,6 +26,44 @@ export function unknownVariables(env: NodeJS.ProcessEnv, meant: readonly string[
     const nearest = nearestSetting(word);
     return [`${fault} and has no effect.${nearest === null ? '' : ` Did you mean ${nearest}?`}`];
   });
+}
+
+/** Without one of these, a node is open to more clients or peers than intended, or uses another volume. */
+const vital = settings.filter((name) => /_(FILE|DIR|PEERS)$/.test(name));
+const pathSuffix = /_?(FILES?|PATH|DIR(ECTORY)?|FOLDER)$/;
+
+/**
+ * Each name that was almost surely meant as one of the vital settings, which is not set. Other unknown names must not stop a node,
+ * because a downgrade leaves the settings of a newer release.
+ * @param meant as for `unknownVariables`
+ */
+export function nearMisses(env: NodeJS.ProcessEnv, meant: readonly string[]) {
+  return Object.entries(env).flatMap(([name, value]) => {
+    if (value === undefined || settings.includes(name) || ofOtherPrograms.test(name)) return [];
+    const word = wordIn(name, meant);
+    const near = vital.filter(
+      (setting) =>
+        distance(name.toUpperCase(), setting) <= 2 || (word !== undefined && isNear(word, setting)),
+    );
+    const setting = near.length === 0 ? null : closest(word ?? name, near);
+    return setting === null || env[setting] !== undefined ? [] : [{ name, setting }];
+  });
+}
+
+/** Allows for another prefix, another word for a path, a typo before that word, and a missing word. */
+function isNear(name: string, setting: string): boolean {
+  const stemOf = (text: string) => text.replace(prefix, '').replace(pathSuffix, '');
+  const isPath = pathSuffix.test(name);
+  const stem = isPath ? stemOf(name).replace(/^DATA$/, 'VOLUME') : stemOf(name);
+  if (distance(stem, stemOf(setting)) <= (isPath ? 2 : 0)) return true;
+  const words = name.replace(prefix, '').split('_');
+  return words.length > 1 && words.every((word) => setting.split('_').includes(word));
+}
+
+/** The part of a name that was meant as a setting, in upper case. */
+function wordIn(name: string, meant: readonly string[]): string | undefined {
+  const upper = name.toUpperCase();
+  return meant.includes(name) ? upper : /\b(RAFT|QUORATE)_\w*/.exec(upper)?.[0];
 }
 
 /** The names that are a setting without its prefix or `SERVER`, such as TOKENS_FILE, while no such setting is set. */

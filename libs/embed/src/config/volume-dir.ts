@@ -9,8 +9,8 @@ export interface VolumeDir {
 }
 
 /**
- * Finds the volume, whatever an env file has left in the value. Earlier versions took quotes, a CR and `~` as part of the
- * name, so a volume with such a name is still used.
+ * Finds the volume, whatever an env file has left in the value. An existing volume may have quotes, a CR or `~` as part of its
+ * directory's name.
  */
 export function volumeDirOf(given: string, home?: string): VolumeDir {
   const meant = expandHome(unquoted(given), home);
@@ -28,6 +28,10 @@ export function volumeDirOf(given: string, home?: string): VolumeDir {
   if (literal === undefined) return { path, warning: null };
   const warning = `RAFT_VOLUME_DIR='${path}': ${literal.trim()} is taken as part of the directory's name. If that is not intended, write the plain path.`;
   return { path, warning };
+}
+
+export function holdsVolume(dir: string): boolean {
+  return existsSync(join(dir, 'identity.json'));
 }
 
 /** What a shell makes of the value, and what the value may have been before its env file was corrected. */

@@ -1,0 +1,45 @@
+import { parseEnv } from 'node:util';
+
+export const pathName = /_(FILE|DIR)$/;
+
+/** An unquoted `#` that does not look like a comment: in `c#/data`, `node #1` or `team #a/tokens`. */
+const cutPath = /^[^#]*(?:(?<!\s)#|#\d|#\S+\/)/;
+
+/** The text after the `=` of a line, as the node reads it. */
+export interface ConfigValue {
+  /** With a fault, what its author probably meant. */
+  readonly value: string;
+  /** Why the line is rejected; null if it is valid. It does not repeat the value, which may be a secret in the wrong place. */
+  readonly fault: string | null;
+}
+
+/** All characters between quotes are literal, also a backslash. Outside of quotes, `#` starts a comment. */
+export function readValue(name: string, text: string): ConfigValue {
+  const [, , quoted] = /^(["'`])((?:(?!\1).)*)\1\s*(?:#.*)?$/.exec(text) ?? [];
+  if (quoted !== undefined) return { value: quoted, fault: null };
+  const plain = text.replace(/\s*#.*$/, '');
+  const fault = faultOf(name, text, plain);
+  const meant = text.replace(/\s+(#\s|\w+=).*$/, '').replaceAll(/["'`“”„‘’‚]/g, '');
+  return { value: fault === null ? plain : meant, fault };
+}
+
+function faultOf(name: string, text: string, plain: string): string | null {
+  if (/^["'`]/.test(text)) {
+    return `${name} has text after its closing quote, or no closing quote. Put one pair of quotes around the whole value, and each setting on its own line.`;
+  }
+  if (/^[“”„‘’‚]|[“”‘’]$/.test(plain)) return `${name} has curly quotes. Use straight quotes (").`;
+  if (/\s(RAFT|QUORATE|HTTP)_\w+=/.test(plain)) {
+    return `another setting follows ${name}. Put each setting on its own line.`;
+  }
+  return pathName.test(name) && cutPath.test(text)
+    ? `# starts a comment inside the path of ${name}. Put the path in quotes (").`
+    : null;
+}
+
+/**
+ * The value in the dotenv format of Node.js, which ends it at the first closing quote or `#`, and reads `\n` in double quotes as a line
+ * break. A volume may be stored under that name.
+ */
+export function dotenvValue(text: string): string {
+  return parseEnv(`value=${text}\n`).value ?? '';
+}

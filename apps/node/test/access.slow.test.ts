@@ -295,18 +295,6 @@ it('a new volume is readable by its owner only', async () => {
   expect(readable).toEqual([]);
 });
 
-it('a node with tokens reports a peer port without TLS in its log and its status', async () => {
-  await using alone = await Cluster.prepare(GuardedNode, 1);
-  const open = alone.nodes[0]!;
-  await open.start({
-    QUORATE_TOKENS_FILE: file,
-    RAFT_HOST: '0.0.0.0',
-    RAFT_ADVERTISE_HOST: '127.0.0.1',
-  });
-  expect(open.output).toMatch(/WARN .* the peer port \d+ has no TLS/);
-  expect(await open.status()).toMatchObject({ isPeerPortOpen: true, isUnprotected: false });
-});
-
 it('members with one tokens file report that their tokens are the same', async () => {
   await expect
     .poll(async () => (await node.status()).tokenChecks, { timeout: 20_000 })
@@ -340,10 +328,10 @@ it('requests are counted for each name in the tokens file, but no secret is show
     return Object.fromEntries([...samples].map(([, name = '', count]) => [name, Number(count)]));
   };
   const shop = `reader ${secret}0 shop\nreader ${secret}1 shop\n`;
-  writeFileSync(file, `${everyone}${shop}reader:a/ swapped ${secret}\n`);
+  writeFileSync(file, `${everyone}${shop}reader:a/ ${secret}2 ${secret}\n`);
   await until('a new name starts at 0', async () => (await counts()).shop === 0);
   for (const token of [`${secret}0`, `${secret}1`]) await counts(token);
-  expect(await counts('swapped')).toEqual({});
+  expect(await counts(`${secret}2`)).toEqual({});
   expect(await counts()).toMatchObject({ shop: 2, 'line 6': 1 });
 
   writeFileSync(file, everyone + shop);

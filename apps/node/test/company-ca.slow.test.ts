@@ -16,6 +16,7 @@ const page = join(root, 'docs/operations/secure.md');
 const [documented] = /(?<=```ini\n)[^`]+/.exec(readFileSync(page, 'utf8'))!;
 const earlierProgram = await olderProgram();
 const noList = { RAFT_TLS_ALLOWED_PEERS: undefined };
+const anyPeer = { RAFT_TLS_ALLOWED_PEERS: '*' };
 
 /** Three nodes of the cluster, and n4, whose certificate is from the other intermediate. */
 async function prepare() {
@@ -74,7 +75,7 @@ it("with the manual's command, a dedicated intermediate admits no certificate of
   const { ca, n1, n4, start, form } = await prepare();
   ca.run(samplesOf(page, 'shell').find((sample) => sample.includes('-addtrust'))!);
   const dedicated = { ...noList, RAFT_TLS_CA_FILE: join(ca.dir, 'peer-ca.pem') };
-  await Promise.all([form(dedicated), start(n4, noList)]);
+  await Promise.all([form(dedicated), start(n4, anyPeer)]);
   await failure(probe(n4, n1), 422, 'peer-unreachable');
   await logs(n1, /the certificate of n4 is not trusted/);
 });
@@ -83,8 +84,8 @@ it("an empty CA file trusts no peer in either direction, not even of Node.js's d
   const { ca, n1, n4, start } = await prepare();
   const [rootFile, emptyFile] = [join(ca.dir, 'ca.pem'), join(ca.dir, 'empty.pem')];
   writeFileSync(emptyFile, '');
-  const empty = { ...noList, RAFT_TLS_CA_FILE: emptyFile, NODE_EXTRA_CA_CERTS: rootFile };
-  await Promise.all([start(n1, empty), start(n4, noList)]);
+  const empty = { ...anyPeer, RAFT_TLS_CA_FILE: emptyFile, NODE_EXTRA_CA_CERTS: rootFile };
+  await Promise.all([start(n1, empty), start(n4, anyPeer)]);
   await failure(probe(n4, n1), 422, 'peer-unreachable');
   await failure(probe(n1, n4), 422, 'peer-unreachable');
 

@@ -169,7 +169,7 @@ describe('a restart', () => {
     const [tokens, token] = [`${dir}/tokens`, '3f9c'.repeat(12)];
     await writeFile(tokens, `operator ${token} admin\n`);
     const files = { QUORATE_TOKENS_FILE: tokens, RAFT_TLS_CERT_FILE: cert, RAFT_TLS_KEY_FILE: key };
-    await node.start({ ...files, RAFT_TLS_CA_FILE: cert });
+    await node.start({ ...files, RAFT_TLS_CA_FILE: cert, RAFT_TLS_ALLOWED_PEERS: 'n1' });
     const operator = { headers: { authorization: `Bearer ${token}` } };
     for (const [variable, file] of Object.entries(files)) {
       const valid = await readFile(file);
@@ -193,7 +193,12 @@ describe('a restart', () => {
       const next = expiringCertificate(dir, id, 99);
       await Promise.all([copyFile(next.cert, cert), copyFile(next.key, key)]);
     };
-    await node.start({ RAFT_TLS_CERT_FILE: cert, RAFT_TLS_KEY_FILE: key, RAFT_TLS_CA_FILE: cert });
+    await node.start({
+      RAFT_TLS_CERT_FILE: cert,
+      RAFT_TLS_KEY_FILE: key,
+      RAFT_TLS_CA_FILE: cert,
+      RAFT_TLS_ALLOWED_PEERS: 'n1',
+    });
     await ask(node, 'restart');
     await logs(node, 'listening:', 2);
 

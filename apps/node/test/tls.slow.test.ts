@@ -38,6 +38,7 @@ const tlsOf = (id: string) => ({
   RAFT_TLS_CERT_FILE: join(certificates, `${id}.pem`),
   RAFT_TLS_KEY_FILE: join(certificates, `${id}.key`),
   RAFT_TLS_CA_FILE: join(certificates, 'ca.pem'),
+  RAFT_TLS_ALLOWED_PEERS: 'n*',
 });
 
 describe('TLS between nodes', () => {

@@ -1,8 +1,9 @@
 import { sizeText } from '@quorate/contract';
 import { type BootstrapOptions, RaftError, type RaftNode, StorageError } from '@quorate/raft';
 import { releaseOnFailure } from '@quorate/raft/internals';
-import { type Config, networkWarning, peerPortWarning } from '../config/config.js';
+import type { Config } from '../config/config.js';
 import { describeMemory } from '../config/memory.js';
+import { checkPorts } from '../config/open-ports.js';
 import type { Log } from '../log/log.js';
 import type { EmbedOptions, Logger, RunningServer, Server } from '../options.js';
 import { pause } from '../real-timers.js';
@@ -35,9 +36,8 @@ export async function startNode(
   log: Log,
   options: StartOptions,
 ): Promise<RunningNode> {
-  for (const warning of [...config.warnings, networkWarning(config), peerPortWarning(config)]) {
-    if (warning !== null) log.warn(warning);
-  }
+  for (const warning of config.warnings) log.warn(warning);
+  checkPorts(config);
   const states = Object.values(options.states ?? {});
   const attempt = () => releaseOnFailure(states, () => startOnce(config, log, options));
   return waitingForVolume(attempt, log, options.volumeWaitMs ?? 0);

@@ -60,11 +60,11 @@ export function loneClusterFault(
   nodeEnv: string | undefined,
   read: typeof readFileSync,
 ): string | null {
-  if ((nodeEnv ?? process.env.NODE_ENV) !== 'production' || hasCluster(volumeDir, read))
-    return null;
+  const isProduction = (nodeEnv ?? process.env.NODE_ENV) === 'production';
+  if (!isProduction || hasCluster(volumeDir, read)) return null;
   return (
     `NODE_ENV is production, and this node has no cluster variables. It would create a new cluster in ${volumeDir}, whose writes no other replica sees. ` +
-    'Nothing was created. A replica needs RAFT_NODE_ID and RAFT_INITIAL_MEMBERS. ' +
+    'A replica needs RAFT_NODE_ID and RAFT_INITIAL_MEMBERS. ' +
     "A seed command or a cron job must connect to your cluster, with connect(url) or RaftModule's option url. " +
     'To run a single node on purpose, set RAFT_BOOTSTRAP=on.'
   );

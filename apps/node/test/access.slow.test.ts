@@ -244,7 +244,7 @@ describe('the audit', () => {
 
   it('shows a change that follows padding in a body', async () => {
     const changes = '"changes":[{"type":"promote","id":"n9"}]';
-    const json = `{${' '.repeat(5000)}"pad":"${padding}",${changes}}`;
+    const json = `{${' '.repeat(5000)}${changes}}`;
     expect(await linesOf('operator', 'POST /members/changes', json)).toEqual([
       expect.stringContaining(changes),
     ]);

@@ -14,9 +14,6 @@ import { type OpenNode, openNode, type NodeEnvironment } from './open-node.js';
 import { checkOwnName } from './own-name.js';
 import { ownUrl } from './raft-options.js';
 
-/** Members that know an earlier volume of this node connect every second. So a node listens for this long before it founds a cluster. */
-const listenMs = 2000;
-
 /** What a server gets. It checks its own files before it opens the node, and answers probes meanwhile. */
 export interface StartingNode extends NodeEnvironment {
   /** Every call returns the same node. */
@@ -98,7 +95,7 @@ function logStart(config: Config, log: Log, hasServer: boolean): void {
 /** A node that has lost its volume does not create a cluster, but still starts: a member can add it again. */
 async function bootstrap(node: RaftNode<unknown>, log: Log): Promise<void> {
   try {
-    await bootstrapIfBlank(node, { listenMs, timeoutMs: 10_000 });
+    await bootstrapIfBlank(node, { timeoutMs: 10_000 });
   } catch (error) {
     if (!(error instanceof RaftError && error.code === 'already-bootstrapped')) throw error;
     log.warn(error.message);
@@ -106,9 +103,8 @@ async function bootstrap(node: RaftNode<unknown>, log: Log): Promise<void> {
 }
 
 /**
- * Makes this node the first member of a new cluster, unless it belongs to one already. Without `listenMs`, a member that has lost its
- * volume can bootstrap a second cluster.
- * @throws RaftError `already-bootstrapped` if this node is blank, and a cluster that lists it makes contact within `listenMs`
+ * Makes this node the first member of a new cluster, unless it belongs to one already.
+ * @throws RaftError `already-bootstrapped` if this node is blank, and a cluster that lists it makes contact within `foundingWaitMs`
  */
 export async function bootstrapIfBlank(
   node: RaftNode<unknown>,

@@ -55,6 +55,8 @@ describe.each(['0.3', '0.4', '0.5', '0.6', ...releasesSince('0.16')])(
       const stop = new AbortController();
       const working = jobs.work(({ data, attempt }) => runs.push(`${String(data)} ${attempt}`), {
         signal: stop.signal,
+        // It reports the job whose worker is gone.
+        onError: () => undefined,
       });
       await until('all jobs have run', () => runs.length === 5);
       stop.abort();

@@ -100,7 +100,12 @@ it.each([
 ])('a log from before a feature is replayed by its own rules: %s', async (_, name) => {
   const { node, seen } = await open(name, 'volume');
   await expectContent(node, seen, 'volume');
-  expect(await success(send(node, 'GET /leases'))).not.toHaveProperty('items.0.lastEviction');
+  for (const { id } of seen.leases) {
+    const renewed = await success<{ lastEviction?: number }>(
+      send(node, `POST /leases/${id}/renew`),
+    );
+    expect(renewed.lastEviction ?? 0).toBe(0);
+  }
 });
 
 it('a volume of 0.4 gets a new feature only when RAFT_HOLD_FEATURES is removed from the last member', async () => {

@@ -196,3 +196,12 @@ it('a state machine whose commands threw in 0.1b gets the same state and errors 
   }
   expect(words).toEqual(places);
 });
+
+it('a log of 0.1c opens with its notes of a rollback and of another cluster', async () => {
+  const { log } = storesIn(join(await volumesOf('0.1c-notes'), 'n1'));
+  onTestFinished(() => log.close());
+  expect((await log.open('n1')).notes).toEqual({
+    rollback: { term: 3, index: 7 },
+    claimants: [{ nodeId: 'n2', clusterId: 'c2', address: 'n2.invalid:9000' }],
+  });
+});

@@ -89,7 +89,11 @@ describe.each(['volume', 'backup'])('the %s of a node', (source) => {
     await expectContent(node, seen, source);
     await success(send(node, 'PUT /kv/new', 'plain'));
     await expectLocksWork(node);
-    await failure(send(node, 'PUT /kv/new', '', { 'if-match': '*' }), 503, 'older-member');
+    await failure(
+      send(node, 'PUT /kv/new', '', { ...operator, 'if-match': '*' }),
+      503,
+      'older-member',
+    );
     await failure(send(node, 'POST /touch/new?ttlMs=1000'), 503, 'older-member');
   });
 });
@@ -97,14 +101,15 @@ describe.each(['volume', 'backup'])('the %s of a node', (source) => {
 it.each([
   ['a full store had no reserve for leases, and an eviction left no mark', '0.1c-full'],
   ['a lease ended only after the keys that had expired before it', '0.1c-expiry'],
-])('a log from before a feature is replayed by its own rules: %s', async (_, name) => {
+  ['a recovery revoked the leases', '0.1c-recovered'],
+  ['`touch` was logged as JSON', '0.2-upgraded'],
+])('an old log is replayed by its own rules: %s', async (_, name) => {
   const { node, seen } = await open(name, 'volume');
   await expectContent(node, seen, 'volume');
   for (const { id } of seen.leases) {
-    const renewed = await success<{ lastEviction?: number }>(
-      send(node, `POST /leases/${id}/renew`),
-    );
-    expect(renewed.lastEviction ?? 0).toBe(0);
+    const release = send(node, `DELETE /locks/other?lease=${id}`);
+    const released = await success<{ lastEviction?: number }>(release);
+    expect(released.lastEviction ?? 0).toBe(0);
   }
 });
 

@@ -1,4 +1,4 @@
-import { Logger, Module, type DynamicModule, type FactoryProvider } from '@nestjs/common';
+import { Module, type DynamicModule, type FactoryProvider } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import { Client } from '@quorate/client';
 import { checkPeers } from '@quorate/client/internals';
@@ -33,10 +33,7 @@ const ofStore = ['server', 'variables', 'formerState', 'inMemory'];
 
 /** The option of a node with one state and no store. */
 export interface WithState {
-  /**
-   * The one state of a node without the store. All modules can inject this class.
-   * @deprecated Use `store: true` and `RaftModule.forFeature`. `formerState` moves the data.
-   */
+  /** The one state of a node without the store, as with `replicate`. All modules can inject this class. */
   readonly state?: StateClass | undefined;
 }
 
@@ -193,10 +190,7 @@ async function chooseHost(
   const { store = false, url } = given;
   if (store === false && !('url' in options)) {
     if (given.urls !== undefined) {
-      // A process warning is printed in a later turn, so it would be lost if the start fails.
-      new Logger('Raft').warn(
-        'RaftModule has no option urls, and ignores it. Use url, which also takes a list.',
-      );
+      throw new TypeError('RaftModule has no option urls. Use url, which also takes a list.');
     }
     const misplaced = ofStore.find((name) => given[name] !== undefined);
     if (misplaced !== undefined) throw new TypeError(`The option ${misplaced} needs store: true.`);

@@ -62,9 +62,8 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
   }
 
   /**
-   * Makes this node the first member of a new cluster, unless it belongs to one already. Without `listenMs`, a member that has lost its
-   * volume can bootstrap a second cluster.
-   * @throws RaftError `already-bootstrapped` if this node is blank, and a cluster that lists it makes contact within `listenMs`
+   * Makes this node the first member of a new cluster, unless it belongs to one already.
+   * @throws RaftError `already-bootstrapped` if this node is blank, and a cluster that lists it makes contact within `foundingWaitMs`
    */
   async bootstrapIfBlank(options?: BootstrapOptions): Promise<void> {
     await bootstrapIfBlank(this.#source.node, options);

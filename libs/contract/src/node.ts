@@ -148,13 +148,7 @@ export const NodeStatus = z.object({
   /** The file system of the volume, about a second ago. Missing without a volume, and in old recordings. */
   disk: z.object({ freeBytes: z.number(), sizeBytes: z.number() }).optional(),
   keys: z.number().int(),
-  /**
-   * Whether everybody in the network can change this node, because it has no tokens. Missing in old recordings.
-   */
-  isUnprotected: z.boolean().optional(),
-  /** Whether everybody in the network can act as a member, because the peer port has no TLS. Missing likewise. */
-  isPeerPortOpen: z.boolean().optional(),
-  /** What to do if this node's `RAFT_INITIAL_MEMBERS` differs from the members, or it has `RAFT_SKIP_COMMANDS`. Missing likewise. */
+  /** What to do if this node's `RAFT_INITIAL_MEMBERS` differs from the members, or it has `RAFT_SKIP_COMMANDS`. Missing in old recordings. */
   memberAdvice: z.array(z.string()).optional(),
   /** A warning for each certificate of this node that expires soon, or whose changed files it rejects. Missing likewise. */
   certificateWarnings: z.array(z.string()).optional(),

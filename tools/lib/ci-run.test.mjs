@@ -12,7 +12,13 @@ const installs = `while [ "$1" != --prefix ]; do shift; done
 /** Runs `.ci/run` with stand-ins for the programs that it calls. Returns each call of npm, with its version of Node.js. */
 function runCi(programs) {
   const bin = temporaryFolder(after);
-  const all = { npm: 'echo "npm $* under $(node)"', 'redis-server': '', nginx: '', ...programs };
+  const all = {
+    npm: 'echo "npm $* under $(node)"',
+    'redis-server': '',
+    nginx: '',
+    jq: '',
+    ...programs,
+  };
   for (const [name, script] of Object.entries(all)) {
     writeFileSync(join(bin, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   }

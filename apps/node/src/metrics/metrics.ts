@@ -410,7 +410,7 @@ export function metricsOf(sources: Sources): Metric[] {
     ),
     gauge(
       'quorate_tokens_file_invalid',
-      '1 while this node cannot use its changed tokens file, and keeps its previous tokens.',
+      '1 while this node cannot use its changed tokens file, and accepts no new tokens.',
       Number(isTokensFileInvalid),
     ),
     gauge(

@@ -32,7 +32,7 @@ export const loadCode = ({ id, start }: Rule): string => load(`code.${id}`) ?? s
 /** @returns whether the browser keeps the code */
 export const saveCode = ({ id }: Rule, code: string): boolean => save(`code.${id}`, code);
 
-/** The verdict of the latest check. Release 0.5 stored only that an exercise was finished. */
+/** The verdict of the latest check. The first format of this entry says only that the exercise is finished. */
 export const loadVerdict = ({ id }: Exercise): string | null =>
   load(`verdict.${id}`) ?? (isFinished(`lab.${id}`) ? 'agrees' : null);
 

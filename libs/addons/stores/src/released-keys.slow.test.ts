@@ -23,12 +23,20 @@ const written = {
   'throttler/default/blocked': '3',
 };
 
+/** What 0.17.0 added: a login's deadline, here a past one, and the folder of a second limiter with equal settings. */
+const added = {
+  'sessions/ended':
+    '{"cookie":{"originalMaxAge":3600000,"expires":"2020-01-01T00:00:00.000Z","httpOnly":true,"path":"/","endsAt":1577836860000}}',
+  'rate-limit/6-per-3600000-2/ip': '4',
+};
+
 const newClient = oneNode();
 let db: Client;
 
 beforeAll(async () => {
   db = newClient();
-  for (const [key, value] of Object.entries(written)) await db.set(key, value, { ttlMs: hourMs });
+  for (const [key, value] of Object.entries({ ...written, ...added }))
+    await db.set(key, value, { ttlMs: hourMs });
 });
 
 it('Keyv reads the values of 0.2.0', async () => {
@@ -54,4 +62,16 @@ it('save() keeps a login of 0.2.0 whose user has only read for longer than maxAg
   await promisify(login.save.bind(login))();
   const saved = await load('#a');
   expect([saved?.changes, hoursOf(saved!.cookie.maxAge!)]).toEqual([1, 1]);
+});
+
+it('a login of 0.17.0 has ended at its deadline, although its key remains', async () => {
+  const store = sessionStore(db, session);
+  expect(await promisify(store.get.bind(store))('ended')).toBeNull();
+});
+
+it('the second of two equal limiters continues its counter of 0.17.0', async () => {
+  const stores = [rateLimitStore(db), rateLimitStore(db)];
+  for (const store of stores) store.init({ windowMs: hourMs, limit: 6 });
+  const hits = await Promise.all(stores.map((store) => store.increment('ip')));
+  expect(hits).toMatchObject([{ totalHits: 1 }, { totalHits: 5 }]);
 });

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { eventually } from '../testing/eventually.js';
 import type { Period } from './once-per-period.js';
 import { listOf, quickElections, TestCluster, type TestNode } from './test/cluster.js';
@@ -52,8 +52,6 @@ test('a node that learns of the switch only with its claim does not repeat a run
   const [a, b] = await Promise.all([open(cluster, 'a', newer), open(cluster, 'b', newer)]);
   expect(await run(a, 1)).toBe('ran');
   vi.spyOn(b.node.features, 'has').mockReturnValueOnce(false).mockReturnValueOnce(false);
-  vi.spyOn(process, 'emitWarning').mockReturnValue();
-  onTestFinished(() => void vi.restoreAllMocks());
   expect(await run(b, 1, { end: 3 })).toBeUndefined();
 });
 
@@ -67,15 +65,22 @@ test('work that fails passes its error on, and does not hold back the next run',
   expect(b.node.status.sessions.count).toBe(0);
 });
 
-test('a state machine that lists only once still runs each period once, and gets a warning', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
+test('a state machine that lists only once still runs each period once', async () => {
   await using cluster = new TestCluster();
   const [a, b] = await Promise.all([open(cluster, 'a', older), open(cluster, 'b', older)]);
   const job = { job: 'unlisted' };
   expect([await run(a, 1, job), await run(b, 1, job)]).toEqual(['ran', undefined]);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('raftExtensions'), 'QuorateWarning']]);
 });
+
+test.each([{ waitForCompletion: true }, { end: 48 * 3_600_000 }])(
+  'while the feature is disabled, the period %j is rejected, because it could run twice',
+  async (more) => {
+    await using cluster = new TestCluster();
+    const [a, b] = await Promise.all([open(cluster, 'a', newer), open(cluster, 'b', older)]);
+    await expect(run(a, 1, more)).rejects.toMatchObject({ code: 'older-member' });
+    await expect(run(b, 1, more)).rejects.toThrow('listed in raftExtensions.features');
+  },
+);
 
 test.each([{ job: '' }, { job: 'x'.repeat(255) }, { start: NaN }, { start: -1 }, { end: 0 }])(
   'the period %j is refused',

@@ -1,7 +1,6 @@
 import { checkOptions, type OptionNames } from '../check-options.js';
 import type { Features } from '../cluster/features.js';
 import { callOptions } from '../driver/validate-options.js';
-import { warnOnce } from '../warn-once.js';
 import type { NodeParts } from './node-parts.js';
 import type { CallOptions } from '../driver/options.js';
 import { newClaimant, onceFeature } from '../replica/sessions/claims.js';
@@ -46,7 +45,7 @@ export async function oncePerPeriod<Result, T>(
   options: CallOptions,
 ): Promise<T | undefined> {
   const { job, start, end, waitForCompletion = false } = period;
-  // Older programs claim a run with `once` and this key.
+  // Without the feature `once-per-period`, a run is claimed with `once` and this key.
   const olderKey = `${job} until ${end}`;
   must(
     isKey(job) && isKey(olderKey) && isKey(runKey(job, start)),
@@ -63,8 +62,11 @@ export async function oncePerPeriod<Result, T>(
   const isOn = () => node.features.has(oncePerPeriodFeature);
   // A node that has just started may not know yet that the feature is on.
   if (!isOn()) await node.barrier(options);
+  // A claim with `once` expires after a day, and does not know whether a run is in progress.
+  if (waitForCompletion || end - start > sessionRules.keyTtlMs) {
+    await node.features.require(oncePerPeriodFeature, options);
+  }
   if (!isOn()) {
-    warnOfMissingFeature(node, period);
     await node.features.require(onceFeature, options);
     const claim = { type: 'claim', key: olderKey, claimant } as const;
     if (!(await sessions.wins(claim, caller.begin(options)))) return undefined;
@@ -80,18 +82,4 @@ export async function oncePerPeriod<Result, T>(
     // A session that cannot be closed expires.
     await session?.close().catch(() => undefined);
   }
-}
-
-function warnOfMissingFeature(
-  { features }: { readonly features: Features },
-  { job, start, end, waitForCompletion }: Period,
-): void {
-  const isListed = features.status.waiting.some(({ feature }) => feature === oncePerPeriodFeature);
-  if (isListed && waitForCompletion !== true && end - start <= sessionRules.keyTtlMs) return;
-  const advice = isListed
-    ? 'Upgrade and start all members. Remove RAFT_HOLD_FEATURES (holdFeatures in the library) if it is set.'
-    : 'Add it to raftExtensions.features of the state machine.';
-  warnOnce(
-    `The feature ${oncePerPeriodFeature} is disabled, so the job ${job} may run twice if its period is longer than a day or its schedule changes, and waitForCompletion does not hold between nodes. ${advice}`,
-  );
 }

@@ -20,14 +20,7 @@ export interface SimulationReport {
 }
 
 /** Formats the report, with the events before a violation. */
-export function formatReport(
-  report: Omit<SimulationReport, 'counts'> & {
-    /** A report of an earlier release lacks the newer kinds of fault. */
-    readonly counts: Omit<Counts, 'faults'> & {
-      readonly faults: Partial<Record<FaultKind, number>>;
-    };
-  },
-): string {
+export function formatReport(report: SimulationReport): string {
   const { seed, nodes, verdict, violation, uncounted, virtualMs, counts } = report;
   const { faults, ...rest } = counts;
   const struck = Object.entries(faults).filter(([, times]) => times > 0);

@@ -11,7 +11,6 @@ import type { NodeSettings } from './world/world.js';
 
 /** Few runs copy volumes, because an operator hardly ever does. */
 const copiesChance = 0.1;
-const liveSnapshotsChance = 0.25;
 /** With the network faults together. The order decides what a seed does, so a change outdates the recorded seeds. */
 const usualKinds = [
   ...new Set(
@@ -80,8 +79,7 @@ export function randomRunConfig(random: Random): RunConfig {
     elections: isNarrow(timing) ? [defaultElections] : elections(random),
     hasAutopilot: random.chance(0.25),
   };
-  const chosen = random.chance(copiesChance) ? withCopies(config) : config;
-  return { ...chosen, hasLiveSnapshots: random.chance(liveSnapshotsChance) };
+  return random.chance(copiesChance) ? withCopies(config) : config;
 }
 
 /** With nearly equal election timeouts, several candidates often campaign at the same time. */

@@ -36,11 +36,15 @@ class SavesTooLittle extends Sum {
   override apply = () => ++this.calls;
 }
 
-class SavesTooLate extends Sum {
+class SavesLiveState extends Sum {
   override *snapshot() {
     yield Buffer.from('0');
     yield* super.snapshot();
   }
+}
+
+class SavesTooLate extends SavesLiveState {
+  readonly hasStableSnapshots = true;
 }
 
 class Subtracts extends Sum {
@@ -65,6 +69,7 @@ function run(create: () => Pick<Sum, 'apply' | 'total'>) {
 
 test.each([
   ['with', () => new Sum()],
+  ['with live', () => new SavesLiveState()],
   [
     'without',
     () => ({
@@ -101,4 +106,12 @@ test.each(['write', 'finish'] as const)("a restoration's async %s gets a warning
   }
   await run(() => new RestoresAsync());
   expect(warned.mock.lastCall?.[0]).toContain(`${name} is async`);
+});
+
+test('a misspelt or removed option is rejected, because its check would never run', async () => {
+  const workload = { create: () => new Sum(), command: () => Uint8Array.of(1) };
+  const runWith = (more: object) => simulate({ seed: 1, workload: { ...workload, ...more } });
+  await expect(runWith({ invariants: vi.fn() })).rejects.toThrow('has no option invariants');
+  await expect(runWith({ failedCommands: 'reject' })).rejects.toThrow('RefusedCommandError');
+  await expect(simulate({ seed: 1, ...workload })).rejects.toThrow('has no option create');
 });

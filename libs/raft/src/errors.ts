@@ -41,7 +41,7 @@ export type RaftErrorCode =
   | 'older-program'
   /** A migration of this program threw. The `cause` is its error. */
   | 'migration-failed'
-  /** At the upgrade from version 0.1, this replica's typed state differed from that of the others. */
+  /** When a log of action calls switched to changes, this replica's typed state differed from that of the others. */
   | 'state-differs'
   /** A change would grow a named state, and the store is full. */
   | 'quota-exceeded'

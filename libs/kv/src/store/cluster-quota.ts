@@ -3,10 +3,10 @@ import type { QuotaCause } from '@quorate/contract';
 import type { Configuration, Member } from '@quorate/raft';
 import { reachedByQuorum } from '@quorate/raft/internals';
 
-/** The feature of the cluster with which writes can be refused. Older programs would apply them. */
+/** The feature of the cluster with which writes can be refused. Entries before it are replayed without a quota. */
 export const quotaFeature = 'quota';
 
-/** The feature with which `heapAttributes` count. Older programs ignore them. */
+/** The feature with which `heapAttributes` count. Entries before it are replayed without them. */
 export const majorityQuotaFeature = 'majority-quota';
 
 export interface ClusterQuota {

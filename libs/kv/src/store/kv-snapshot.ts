@@ -13,7 +13,7 @@ export class KvSnapshotError extends Error {
   }
 }
 
-/** The first byte of a snapshot without leases. Members with an older program can read it. */
+/** The first byte of a snapshot without leases. */
 const KEYS_ONLY = 2;
 const WITH_LEASES = 3;
 /** Only written while a limit exists. */

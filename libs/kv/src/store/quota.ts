@@ -1,4 +1,4 @@
-/** The feature with which leases and locks may exceed the quota. Older programs would refuse them. */
+/** The feature with which leases and locks may exceed the quota. Entries before it are replayed without that reserve. */
 export const reserveFeature = 'lock-reserve';
 
 const KIB = 1024;
@@ -21,7 +21,7 @@ export class Quota {
     return Math.min(this.keptResultBytes, this.#resultShare);
   }
 
-  /** Without a limit, this is what older programs keep. A small store still keeps a few of the largest results. */
+  /** Without a limit, this is the library's default. A small store still keeps a few of the largest results. */
   get maxKeptResultBytes(): number {
     return Math.min(Math.max(this.#resultShare, 8 * MIB), 64 * MIB);
   }

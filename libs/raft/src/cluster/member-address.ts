@@ -20,7 +20,7 @@ export interface CheckedAddress {
   readonly identity: LocalIdentity | null;
 }
 
-/** The process that answers as the member. Its identity has no `run` if it is of an older version. */
+/** The process that answers as the member. `run` is optional in a handshake. */
 interface RunningMember {
   readonly address: string;
   readonly identity: LocalIdentity;
@@ -134,7 +134,7 @@ export class MemberAddress {
 
   judge({ run, address = this.recorded.address }: LocalIdentity): DialerVerdict {
     const { running, recorded } = this;
-    // A process of an older version has no `run`, so it cannot be checked.
+    // A process that sends no `run` cannot be checked.
     if (run === undefined) return { type: 'accepted' };
     const copy = this.copies.find((each) => each.run === run);
     if (copy !== undefined) return { type: 'copy', original: copy.original };

@@ -60,7 +60,7 @@ export function nullable<T>(field: Field<T>): Field<T | null> {
   };
 }
 
-/** The last field of a message, which earlier versions neither write nor read. undefined takes no bytes. */
+/** An optional last field of a message, which a reader may also ignore. undefined takes no bytes. */
 export function trailing<T>(field: Field<T>): Field<T | undefined> {
   return {
     bytes: (value) => (value === undefined ? 0 : field.bytes(value)),

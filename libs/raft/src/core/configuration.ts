@@ -30,7 +30,7 @@ export interface Configuration {
   readonly outgoing: readonly Member[] | null;
   /** The features that are enabled: see `RaftExtensions.features`. Missing if there are none. */
   readonly features?: readonly string[];
-  /** The index of the first entry of a restored or recovered cluster. Missing if an older version restored or recovered the cluster. */
+  /** The index of the first entry of a restored or recovered cluster. A stored configuration of such a cluster may lack it. */
   readonly replacedAt?: LogIndex;
   /** The cluster in which the data began. Snapshots record it, and a restore or recovery passes it on. */
   readonly firstClusterId?: string;
@@ -46,7 +46,7 @@ export interface Configuration {
     readonly at: string;
     readonly reason: string;
     readonly from: string;
-    /** The log continues after this index. Missing after a recovery by an older version. */
+    /** The log continues after this index. A stored recovery without it continues at the next index. */
     readonly continuesAfter?: LogIndex;
   };
 }

@@ -22,7 +22,7 @@ export type VoteRefusal =
   | 'already-voted'
   | 'log-behind'
   | 'leader-alive'
-  /** The voter has no log. Only earlier versions reject for this reason. */
+  /** The voter has no log. The wire format has this reason, but this library never sends it. */
   | 'blank'
   /** The candidate has been removed from the cluster and should not campaign again. */
   | 'not-a-member';

@@ -23,7 +23,7 @@ export class OutgoingSnapshot {
   private inflight: number[] = [];
   /** Number of chunks that may be in flight. */
   private window = 1;
-  /** Lowered by each gap. Followers of earlier releases drop the chunks that arrive while they store one. */
+  /** Lowered by each gap, because the follower or the link may drop chunks that arrive too fast. */
   private maxWindow = Infinity;
   /** The end offset of the chunks that were sent before a retransmission. Late responses to them look like gaps. */
   private repeatsUpTo = 0;

@@ -1,32 +1,31 @@
 import type { Acknowledged } from '../core/acknowledgements.js';
 import type { NodeId } from '../core/entry.js';
 
-/** The identity that a node sends when a connection opens. */
+/** The identity that a node sends when a connection opens. A peer may leave out each optional field. */
 export interface LocalIdentity {
   readonly nodeId: NodeId;
   readonly incarnation: string;
   /** null while the node belongs to no cluster. */
   readonly clusterId: string | null;
   readonly attributes: Readonly<Record<string, string>>;
-  /** The address at which peers reach the node, `host:port`. Missing from nodes of older versions. */
+  /** The address at which peers reach the node, `host:port`. */
   readonly address?: string;
   /**
    * A random id of this start of the node. It tells apart two processes that run on copies of the same data.
-   * Missing from nodes of older versions.
    */
   readonly run?: string;
-  /** Only present while the node knows no members. Missing from nodes of older versions. */
+  /** Only present while the node knows no members. */
   readonly founding?: FoundingClaim;
-  /** What the other members have stored, as far as the node has seen it. Missing from nodes of older versions. */
+  /** What the other members have stored, as far as the node has seen it. */
   readonly acknowledged?: readonly Acknowledged[];
-  /** Whether the node has lost data that it had acknowledged. Missing from nodes of older versions. */
+  /** Whether the node has lost data that it had acknowledged. */
   readonly isRolledBack?: boolean;
   /**
-   * Only present while the node takes itself for removed. Missing from nodes of older versions.
+   * Only present while the node takes itself for removed.
    * @internal
    */
   readonly isRemoved?: true;
-  /** Whether the node knows a leader of its cluster. Missing from nodes of older versions. */
+  /** Whether the node knows a leader of its cluster. */
   readonly hasLeader?: boolean;
   /** See `RaftExtensions.features`. Missing if the node has none. */
   readonly features?: readonly string[];

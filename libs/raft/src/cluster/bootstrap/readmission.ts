@@ -46,7 +46,7 @@ export class Readmission {
 
   /**
    * Whether this node handles the request. Normally the leader does. A follower only does if the leader has not
-   * reacted: the leader may not be in the node's list, or may run an older version.
+   * reacted: the leader may not be in the node's list.
    */
   private isResponsible(prober: NodeId): boolean {
     const { leader } = this.driver.core;

@@ -15,7 +15,7 @@ export interface SessionOptions extends CallOptions {
    */
   readonly ttlMs?: number;
   /**
-   * A name of up to 255 bytes for `RaftNode.findSession`. Older programs drop it, so give one only behind a feature.
+   * A name of up to 255 bytes for `RaftNode.findSession`. Give one only behind a feature, so that every member stores it.
    * @internal
    */
   readonly owner?: string | undefined;

@@ -3,7 +3,7 @@ import { FifoMap } from './fifo-map.js';
 import { fingerprintOf } from './kept-result.js';
 import type { SessionRules } from './session-rules.js';
 
-/** Older programs would skip a claim, so claims wait for this feature. */
+/** A member without this feature would skip a claim, so claims wait for it. */
 export const onceFeature = 'once';
 
 export interface Claim {

@@ -1,7 +1,7 @@
 import { FifoMap } from './fifo-map.js';
 import type { SessionRules } from './session-rules.js';
 
-/** Older programs would skip the claim of a run, so such claims wait for this feature. */
+/** A member without this feature would skip the claim of a run, so such claims wait for it. */
 export const oncePerPeriodFeature = 'once-per-period';
 
 /** More than one, because a replica whose clock is behind may still claim an earlier period. */

@@ -46,7 +46,7 @@ export type SessionEntry =
       readonly data: Uint8Array;
     };
 
-/** In the log, a keyed entry with an owner has a type of its own, because older programs do not know owners. */
+/** In the log, a keyed entry with an owner has a type of its own, because the plain keyed entry has no field for one. */
 type StoredEntry =
   | Exclude<SessionEntry, { type: 'keyed' }>
   | { readonly type: 'keyed'; readonly key: string; readonly data: Uint8Array }

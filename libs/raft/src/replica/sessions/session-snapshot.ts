@@ -22,7 +22,7 @@ export interface SessionSnapshot<Result> {
   readonly deadlines?: SavedDeadlines;
 }
 
-/** Each version adds to the previous version. The oldest version that can hold an image is written, so that older members can read it. */
+/** Each version adds to the previous version. The oldest version that can hold an image is written, so that a rollback stays possible. */
 const versions = {
   plain: 1,
   withFailures: 2,

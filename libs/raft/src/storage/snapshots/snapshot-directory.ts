@@ -309,7 +309,7 @@ type LogReach = 'term' | 'entry';
 /**
  * The file `log-reach` names the latest snapshot and its LogReach. If the log holds less when the node
  * starts, it is an older copy, or the disk has lost writes. Without this file, a crash may be the reason:
- * earlier versions could write a snapshot before the log entries that it covers.
+ * in a volume that lacks it, a snapshot may have been written before the log entries that it covers.
  */
 function reachPath(dir: string): string {
   return join(dir, 'log-reach');

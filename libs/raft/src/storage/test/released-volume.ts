@@ -2,7 +2,7 @@ import { gunzipSync } from 'node:zlib';
 import { FaultyFiles } from '../files/faulty-files.js';
 
 /**
- * The files of a volume that the first released version wrote, with log format 5 and snapshot format 1. It
+ * The files of a volume with log format 5 and snapshot format 1. It
  * belongs to node n1 of cluster c1. Each entry has its index as its term and as the value of all its bytes. The
  * snapshot ends at entry 8, and entries 7 to 14 are still in the log. Some segments are reused files.
  */

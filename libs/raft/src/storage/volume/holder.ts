@@ -9,7 +9,7 @@ import { acceptsConnections } from './liveness-socket.js';
 export interface Holder extends ProcessMark {
   /** Unique for each lock, so that a process recognises its own lock. */
   readonly lock: string;
-  /** null in locks of older versions, which record only the process. */
+  /** null in a lock file that records only the process. */
   readonly place: Place | null;
   /**
    * The device number of the file system with the socket that shows that the holder runs (liveness-socket.ts).

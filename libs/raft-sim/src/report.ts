@@ -1,4 +1,3 @@
-import type { FaultKind } from './faults/fault-kinds.js';
 import type { Counts, Violation } from './journal.js';
 
 /** The result of a run. Only `passed` shows that the product works. */

@@ -48,8 +48,8 @@ export async function findLargest(
   walk: Walk,
   prefix: string,
   limit: number,
-): Promise<Omit<Usage, 'quota'>> {
-  const found: Omit<Usage, 'quota'> = {
+): Promise<Omit<Usage, 'quota' | 'limits'>> {
+  const found: Omit<Usage, 'quota' | 'limits'> = {
     keys: 0,
     usedBytes: 0,
     largestFolders: [],

@@ -8,7 +8,8 @@ export default {
   ...program,
   input: 'src/index.ts',
   external: [/^node:/, library],
-  plugins: [...program.plugins, bundledTypes({ index: 'dist/index.d.ts' }, [library])],
+  // The declarations in `built` lack the internal options, whose types would bring in the whole simulator.
+  plugins: [...program.plugins, bundledTypes({ index: 'built/index.d.ts' }, [library])],
   // Classes keep their names anyway, because nothing is minified.
   output: { ...program.output, dir: '../raft/simulation/dist', keepNames: false, sourcemap: false },
 };

@@ -64,9 +64,9 @@ it('says that --config names a folder', () => {
 });
 
 it.each([
-  ['RAFT_VOLUME_DIR=/srv/c#/data', /line 1: # starts a comment.*RAFT_VOLUME_DIR/],
-  ['RAFT_VOLUME_DIR=/srv/node #1', /# starts a comment/],
-  ['QUORATE_TOKENS_FILE=team #a/tokens', /# starts a comment/],
+  ['RAFT_VOLUME_DIR=/srv/c#/data', /line 1: the path of RAFT_VOLUME_DIR has a #/],
+  ['RAFT_VOLUME_DIR=/srv/node #1', /has a #, which starts a comment/],
+  ['QUORATE_TOKENS_FILE=team #a/tokens', /has a #, which starts a comment/],
   ['RAFT_VOLUME_DIR=“/srv/my data”', /line 1: RAFT_VOLUME_DIR has curly quotes/],
   ['RAFT_VOLUME_DIR=‘data’ # n1', /curly quotes/],
   ['# n1\nRAFT_INITIAL_MEMBERS="n1=a:1","n2=b:1"', /line 2: RAFT_INITIAL_MEMBERS has text after/],

@@ -32,7 +32,7 @@ function faultOf(name: string, text: string, plain: string): string | null {
     return `another setting follows ${name}. Put each setting on its own line.`;
   }
   return pathName.test(name) && cutPath.test(text)
-    ? `# starts a comment inside the path of ${name}. Put the path in quotes (").`
+    ? `the path of ${name} has a #, which starts a comment. Put the path in quotes (").`
     : null;
 }
 

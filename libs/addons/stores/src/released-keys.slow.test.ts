@@ -35,8 +35,9 @@ let db: Client;
 
 beforeAll(async () => {
   db = newClient();
-  for (const [key, value] of Object.entries({ ...written, ...added }))
+  for (const [key, value] of Object.entries({ ...written, ...added })) {
     await db.set(key, value, { ttlMs: hourMs });
+  }
 });
 
 it('Keyv reads the values of 0.2.0', async () => {

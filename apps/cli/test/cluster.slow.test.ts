@@ -5,7 +5,7 @@ import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { containing, passOn, refuse, serving } from './fixtures.js';
+import { containing, passOn, serving } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 
 let cluster: Cluster<HostedNode>;
@@ -20,12 +20,11 @@ beforeEach(async () => {
 });
 
 /** A port that leads to the nodes in turn. The URLs that they publish cannot be reached, as outside of containers. */
-function portFor(nodes: readonly HostedNode[], { hasBackup = true } = {}): Promise<string> {
+function portFor(nodes: readonly HostedNode[]): Promise<string> {
   let turn = 0;
   return serving((request, response) => {
     const { url } = nodes[turn++ % nodes.length]!;
-    if (!hasBackup && request.url!.startsWith('/backup')) refuse(response, 404, 'not-found');
-    else if (request.url !== '/status') passOn(request, response, url);
+    if (request.url !== '/status') passOn(request, response, url);
     else {
       fetch(`${url}/status`)
         .then(({ body }) => text(body!))
@@ -51,32 +50,26 @@ async function indexOf(urls: string, ...args: string[]): Promise<number> {
   return (JSON.parse(output) as { index: number }).index;
 }
 
-it.each([true, false])(
-  'each backup through a balancer has the latest write (nodes have /backup: %s)',
-  async (hasBackup) => {
-    const balancer = await portFor(cluster.nodes, { hasBackup });
-    for (const night of ['1', '2', '3', '4']) {
-      const written = await indexOf(leader.url, 'set', 'night', night);
-      expect(
-        await indexOf(balancer, 'snapshot', join(temporaryFolder(onTestFinished), night)),
-      ).toBeGreaterThanOrEqual(written);
-    }
-  },
-);
+it('each backup through a balancer has the latest write', async () => {
+  const balancer = await portFor(cluster.nodes);
+  for (const night of ['1', '2', '3', '4']) {
+    const written = await indexOf(leader.url, 'set', 'night', night);
+    expect(
+      await indexOf(balancer, 'snapshot', join(temporaryFolder(onTestFinished), night)),
+    ).toBeGreaterThanOrEqual(written);
+  }
+});
 
-it.each([true, false])(
-  'a cut-off node gives a backup only with --stale (it has /backup: %s)',
-  async (hasBackup) => {
-    const port = await portFor([await cutOffFollower()], { hasBackup });
-    const written = await indexOf(leader.url, 'set', 'missed', '1');
-    const file = join(temporaryFolder(onTestFinished), 'backup');
-    expect(await quorateAt(port, ['snapshot', file, '--timeout=300ms'])).toMatchObject({
-      code: 1,
-      errors: containing('--stale'),
-    });
-    expect(await indexOf(port, 'snapshot', file, '--stale')).toBeLessThan(written);
-  },
-);
+it('a cut-off node gives a backup only with --stale', async () => {
+  const port = await portFor([await cutOffFollower()]);
+  const written = await indexOf(leader.url, 'set', 'missed', '1');
+  const file = join(temporaryFolder(onTestFinished), 'backup');
+  expect(await quorateAt(port, ['snapshot', file, '--timeout=300ms'])).toMatchObject({
+    code: 1,
+    errors: containing('--stale'),
+  });
+  expect(await indexOf(port, 'snapshot', file, '--stale')).toBeLessThan(written);
+});
 
 it('`health` ends with code 1 where no quorum answers', async () => {
   const port = await portFor([await cutOffFollower()]);

@@ -52,7 +52,9 @@ export function gapBefore(kept: number, from: Position, end: End): Step | null {
   const count = Math.max(end.count - kept, 0);
   const wasRemoved = from.count > 0 && end.firstIndex > from.index;
   if (count === from.count && !wasRemoved) return null;
-  return { type: 'missed', position: kept <= 0 ? end : { ...from, count } };
+  // With a count, an index before the topic's first write would later look like that of a removed topic.
+  const index = from.count === 0 ? Math.max(from.index, end.firstIndex) : from.index;
+  return { type: 'missed', position: kept <= 0 ? end : { ...from, index, count } };
 }
 
 /** How many messages of the batch with this index come before the position. */

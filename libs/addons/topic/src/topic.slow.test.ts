@@ -70,6 +70,7 @@ describe('a subscriber', () => {
     const db = newClient();
     const news = topic(db, 'news');
     const start = await news.cursor();
+    await db.set('other', 'The topic begins some entries after the cursor.');
     await topic(db, 'news', { keepMs: 1 }).publish('expired');
     await eventually(async () => expect(await batchesOf(db)).toEqual([]));
     await news.publish('kept');

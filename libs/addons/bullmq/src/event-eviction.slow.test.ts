@@ -11,9 +11,9 @@ const text = 'x'.repeat(eventBytes);
 
 /** Writes large events, and leaves the queue idle, without a job and without a process. */
 async function writeEvents(db: Client, name: string, count: number): Promise<void> {
-  const { queue } = newProcess(db, name);
+  const { queue, flows } = newProcess(db, name);
   for (let i = 0; i < count; i++) await queue.getBackend().publishEvent({ event: 'e', text }, 1e4);
-  await queue.close();
+  await Promise.all([queue.close(), flows.close()]);
 }
 
 async function eventCounts(db: Client, ...names: string[]): Promise<number[]> {

@@ -1,4 +1,4 @@
-import { checkOptions, namesOf, type OptionNames } from '../check-options.js';
+import { checkLiteral, checkOptions, namesOf, type OptionNames } from '../check-options.js';
 import type { NodeId } from '../core/entry.js';
 import {
   defaultElections,
@@ -72,6 +72,7 @@ export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
   checkTuning(options);
   checkOptions('elections', options.elections, namesOf(defaultElections));
   checkOptions('autopilot', options.autopilot, autopilotOptions);
+  checkLiteral('results', options.results, { encode: true, decode: true });
   checkId('id', options.id);
   checkMachine(options.stateMachine);
   const timing = timingOf(options.timing);

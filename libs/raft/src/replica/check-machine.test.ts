@@ -22,6 +22,19 @@ test('open rejects an async apply', async () => {
   await expect(open({ apply: later })).rejects.toThrow(/apply is async.*Make it synchronous/);
 });
 
+test('open rejects a generator as apply, whose body would never run', async () => {
+  function* apply() {
+    yield 1;
+  }
+  await expect(open({ apply })).rejects.toThrow('apply is a generator');
+});
+
+test('open rejects a misspelt method of the codec for results', async () => {
+  const results = { encod: vi.fn(), decode: vi.fn() } as never;
+  const opening = RaftNode.open({ ...inMemory(), results, stateMachine: { apply: vi.fn() } });
+  await expect(opening).rejects.toThrow('results has no option encod');
+});
+
 test.each(['expired', 'sessionEnded', 'clusterReplaced', 'checkProposal', 'configurationApplied'])(
   'open rejects an async %s',
   async (name) => {
@@ -63,7 +76,9 @@ test('open rejects deadlines and hooks outside of raftExtensions', async () => {
   await expect(open({ deadlines: new Deadlines(), expired: vi.fn() })).rejects.toThrow(
     /has deadlines and expired, but its raftExtensions does not.*raftExtensions = this/,
   );
-  await expect(open({ sessionEnded: vi.fn() })).rejects.toThrow('{ sessionEnded: undefined }');
+  for (const name of ['sessionEnded', 'checkProposal', 'resultBytes']) {
+    await expect(open({ [name]: vi.fn() })).rejects.toThrow(`{ ${name}: undefined }`);
+  }
 });
 
 test('a state machine may use the names of extensions for other purposes', async () => {

@@ -32,15 +32,17 @@ const distinctiveHooks = [
   'clusterReplaced',
   'configurationApplied',
   'keptResultsCounted',
+  'checkProposal',
+  'resultBytes',
 ];
 
 /** Rejects a state machine with a part that the node would not call, or not wait for. @throws RaftError `invalid-argument` */
 export function checkMachine(machine: StateMachine<unknown>): void {
   const extensions: object = machine.raftExtensions ?? {};
   if (extensions !== machine) checkLiteral('raftExtensions', extensions, extensionNames);
-  mustNotBeAsync('stateMachine', machine, 'apply');
+  mustRunWhenCalled('stateMachine', machine, 'apply');
   for (const [name, kind] of Object.entries(extensionNames)) {
-    if (kind === true) mustNotBeAsync('raftExtensions', extensions, name);
+    if (kind === true) mustRunWhenCalled('raftExtensions', extensions, name);
   }
   const misplaced = extensionsIn(machine).filter((name) => !(name in extensions));
   if (misplaced.length === 0) return;
@@ -51,10 +53,15 @@ export function checkMachine(machine: StateMachine<unknown>): void {
   );
 }
 
-function mustNotBeAsync(owner: string, object: object, name: string): void {
+function mustRunWhenCalled(owner: string, object: object, name: string): void {
   const type = Object.prototype.toString.call(Reflect.get(object, name));
-  if (!type.startsWith('[object Async')) return;
-  throw refusal('invalid-argument', `${owner}.${name} is async. ${makeSynchronous}`);
+  if (type.startsWith('[object Async')) {
+    throw refusal('invalid-argument', `${owner}.${name} is async. ${makeSynchronous}`);
+  }
+  if (type === '[object GeneratorFunction]') {
+    const message = `${owner}.${name} is a generator, so its body would never run. Remove the *.`;
+    throw refusal('invalid-argument', message);
+  }
 }
 
 /** The extensions that the machine has as its own members. */

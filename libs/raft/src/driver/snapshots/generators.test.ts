@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { memoryLog } from '../../storage/memory-log.js';
+import { eventually } from '../../testing/eventually.js';
 import { failoverElections, TestCluster, word } from '../../node/test/cluster.js';
 import { KeptWords, TestSnapshots } from '../../node/test/snapshots.js';
 
@@ -79,6 +80,16 @@ it.each([
   const stateMachine = new KeptWords();
   const again = await cluster.open('n1', { ...volume, stateMachine });
   expect(await again.node.read(() => stateMachine.list)).toEqual(['a', 'b']);
+});
+
+it('an automatic snapshot of the wrong type causes a warning, because no caller gets its error', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  const { node } = await founded(Object.assign(new KeptWords(), { snapshot: () => 7 }));
+  node.reconfigure({ limits: { snapshotEntries: 1 } });
+  await node.propose(word('c'));
+  await eventually(() => expect(warn).toHaveBeenCalled());
+  expect(warn.mock.calls[0]?.[0]).toMatch(/log keeps growing.*each a Uint8Array/);
 });
 
 it.each([

@@ -5,6 +5,7 @@ import type { Limits } from '../../core/options.js';
 import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
 import { sectorBytes } from '../../storage/segments/sectors.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
+import { warnOnce } from '../../warn-once.js';
 import type { Settle } from '../calls/call.js';
 import type { NodeContext } from '../context.js';
 import type { LogWriter } from '../effects/log-writer.js';
@@ -169,6 +170,10 @@ export class SnapshotTaker {
       }
       this.retryLater();
       driver.tell({ type: 'snapshot-failed', attempt: 'take', error: messageOf(error) });
+      // A retry cannot fix a programming error, and no caller gets this one.
+      if (error instanceof TypeError && requests.length === 0) {
+        warnOnce(`${driver.id} cannot take a snapshot, so its log keeps growing: ${error.message}`);
+      }
       for (const request of requests) request.reject(error);
       return;
     }

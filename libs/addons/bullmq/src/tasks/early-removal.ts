@@ -126,7 +126,7 @@ export class EarlyRemoval {
     if (full[0] === undefined) return hasSpace;
     if (full.some((one) => one.isLowered)) return 'the limit was set below the usage at that time';
     if (!this.options.removeJobsWhenFull) {
-      return 'removeOnComplete and removeOnFail have not removed them yet. Call clean, or keep fewer jobs. To let the worker remove the oldest ones early, pass removeJobsWhenFull: true to createBackend or QuorateBullModule';
+      return 'removeOnComplete and removeOnFail have not removed them yet. Call clean, and keep fewer jobs from now on. To let the worker remove the oldest ones early, pass removeJobsWhenFull: true to createBackend or QuorateBullModule';
     }
     const { tickets, isEnough } = await this.#choose(
       Math.max(...full.map((one) => one.missingBytes)),

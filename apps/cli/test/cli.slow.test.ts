@@ -46,6 +46,11 @@ it('`set KEY -` stores standard input', async () => {
   expect(await quorate(['get', 'piped'])).toMatchObject({ output: 'port: 80\n' });
 });
 
+it('`set KEY -- -` stores a dash, and leaves standard input to the calling script', async () => {
+  await quorate(['set', 'dash', '--', '-'], { input: 'the next lines' });
+  expect(await quorate(['get', 'dash'])).toMatchObject({ output: '-' });
+});
+
 it("`set` rejects an empty input, and stores '' as an empty value", async () => {
   await quorate(['set', 'blanked', 'old']);
   for (const args of [['blanked'], ['blanked', '-'], ['blanked=new']]) {

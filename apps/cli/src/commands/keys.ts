@@ -21,14 +21,14 @@ export async function get(
   );
 }
 
-/** Writes `value`, or standard input for `-`. */
+/** Writes `value`, or standard input if there is none. */
 export async function set(
   context: Context,
   key: string,
   value: string | undefined,
   { ttl, ...options }: SetOptions & { ttl?: number },
 ): Promise<void> {
-  const body = value === undefined || value === '-' ? await valueInInput(context) : value;
+  const body = value ?? (await valueInInput(context));
   const answer = await context.client.set(key, body, { ...options, ttlMs: ttl });
   await showChange(context, answer, `written by entry ${answer.index}`);
 }

@@ -74,6 +74,8 @@ it.each([
   ['RAFT_VOLUME_DIR="my data"/n1', /text after its closing quote.*own line\.$/],
   ['RAFT_VOLUME_DIR="data', /no closing quote/],
   ['RAFT_VOLUME_DIR=data QUORATE_TOKENS_FILE=tokens', /another setting follows/],
+  ['RAFT_VOLUME_DIR=data;QUORATE_TOKENS_FILE=tokens', /another setting follows/],
+  ['RAFT_VOLUME_DIR=dataQUORATE_TOKENS_FILE=tokens', /another setting follows/],
 ])('rejects %j, which would not be read as it was meant', (content, error) => {
   expect(() => readNodeConfig(fileWith(content), {}, false)).toThrow(error);
 });
@@ -91,6 +93,7 @@ it.each([
   [String.raw`"data\n1"`, 'data\n1', String.raw`data\n1`],
   ['"my data"/n1', 'my data', 'my data/n1'],
   ['c#/data', 'c', 'c#/data'],
+  ['data;HTTP_HOST=a', 'data;HTTP_HOST=a', 'data'],
   ['“data” # n1', '“data”', 'data'],
 ])('with RAFT_VOLUME_DIR=%s, a volume in %j must be moved to %j', (text, stored, meant) => {
   const file = fileWith(`RAFT_VOLUME_DIR=${text}`);

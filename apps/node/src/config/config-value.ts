@@ -5,6 +5,9 @@ export const pathName = /_(FILE|DIR)$/;
 /** An unquoted `#` that does not look like a comment: in `c#/data`, `node #1` or `team #a/tokens`. */
 const cutPath = /^[^#]*(?:(?<!\s)#|#\d|#\S+\/)/;
 
+/** Without a separator too, as after `>>` to a file that lacks its last line break. */
+const nextSetting = /[\s;,]*(RAFT|QUORATE|HTTP)_\w+=.*$/;
+
 /** The text after the `=` of a line, as the node reads it. */
 export interface ConfigValue {
   /** With a fault, what its author probably meant. */
@@ -19,7 +22,10 @@ export function readValue(name: string, text: string): ConfigValue {
   if (quoted !== undefined) return { value: quoted, fault: null };
   const plain = text.replace(/\s*#.*$/, '');
   const fault = faultOf(name, text, plain);
-  const meant = text.replace(/\s+(#\s|\w+=).*$/, '').replaceAll(/["'`“”„‘’‚]/g, '');
+  const meant = text
+    .replace(nextSetting, '')
+    .replace(/\s+#\s.*$/, '')
+    .replaceAll(/["'`“”„‘’‚]/g, '');
   return { value: fault === null ? plain : meant, fault };
 }
 
@@ -28,7 +34,7 @@ function faultOf(name: string, text: string, plain: string): string | null {
     return `${name} has text after its closing quote, or no closing quote. Put one pair of quotes around the whole value, and each setting on its own line.`;
   }
   if (/^[“”„‘’‚]|[“”‘’]$/.test(plain)) return `${name} has curly quotes. Use straight quotes (").`;
-  if (/\s(RAFT|QUORATE|HTTP)_\w+=/.test(plain)) {
+  if (nextSetting.test(plain)) {
     return `another setting follows ${name}. Put each setting on its own line.`;
   }
   return pathName.test(name) && cutPath.test(text)

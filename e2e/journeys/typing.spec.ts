@@ -14,6 +14,8 @@ for (const [browser, composing] of Object.entries({
     const value = keyForm.getByRole('textbox', { name: 'Value' });
     await keyForm.getByRole('textbox', { name: 'Key' }).fill('pet');
     await value.fill('猫');
+    // Until the page has reached a node, no Enter writes.
+    await expect(keyForm.getByRole('button', { name: 'Write', exact: true })).toBeEnabled();
     await confirm(value);
     await value.fill('猫と犬');
     await value.press('Enter');

@@ -9,11 +9,12 @@ import { fill, quotaBytes, smallStore } from './test/small-store.js';
 const eventBytes = 10_000;
 const text = 'x'.repeat(eventBytes);
 
-/** Writes large events, and leaves the queue idle, without a job and without a process. */
-async function writeEvents(db: Client, name: string, count: number): Promise<void> {
+/** Writes large events, and leaves the queue idle, without a job. Its process ends when the returned producer closes. */
+async function writeEvents(db: Client, name: string, count: number) {
   const { queue, flows } = newProcess(db, name);
   for (let i = 0; i < count; i++) await queue.getBackend().publishEvent({ event: 'e', text }, 1e4);
-  await Promise.all([queue.close(), flows.close()]);
+  await queue.close();
+  return flows;
 }
 
 async function eventCounts(db: Client, ...names: string[]): Promise<number[]> {
@@ -48,8 +49,9 @@ describe("BullMQ's events", () => {
 
   it('of idle queues give way to other data, oldest first, while a process writes nothing', async () => {
     const db = await smallStore();
-    await writeEvents(db, 'z', 20);
-    await writeEvents(db, 'a', 30);
+    // Processes that check at the same moment would each remove the whole excess.
+    await (await writeEvents(db, 'z', 20)).close();
+    await (await writeEvents(db, 'a', 30)).close();
     await newProcess(db).queue.clean(0, 0);
     await db.set('logins', ' '.repeat(230_000));
     await eventually(async () => expect(await usedShare(db)).toBeLessThanOrEqual(2 / 3));

@@ -12,6 +12,7 @@ import { wholeBody, type Download } from './http/download.js';
 import type { Endpoint, HttpRequest, Schema } from './http/endpoint.js';
 import { readQuery, targetOf } from './keys/key-call.js';
 import type { CallOptions, ChangeMembersOptions } from './options.js';
+import { laneOf } from './pacing/pacer.js';
 import type { CallTerms, Effect } from './routing/call.js';
 import type { KnownNode } from './routing/known-node.js';
 import type { Nodes } from './routing/nodes.js';
@@ -171,7 +172,11 @@ export abstract class ClusterCalls {
     terms: CallTerms,
     send: (node: KnownNode, signal: AbortSignal) => Promise<T>,
   ): Promise<T> {
-    const way = { target: targetOf(request.query), effect: effectOf(request) };
+    const way = {
+      target: targetOf(request.query),
+      effect: effectOf(request),
+      lane: laneOf(request),
+    };
     return callAlone(this.router, way, terms, send);
   }
 
@@ -209,8 +214,9 @@ function statusOf(
   router: Router,
   target: 'freshest' | 'first',
   terms: CallTerms,
+  lane = 'status',
 ): Promise<NodeStatus> {
-  return callAlone(router, { target, effect: 'read' }, terms, (node, signal) =>
+  return callAlone(router, { target, effect: 'read', lane }, terms, (node, signal) =>
     node.json({ path: '/status' }, NodeStatus, signal),
   );
 }
@@ -222,8 +228,9 @@ async function memberStatuses(
   terms: CallTerms,
 ): Promise<MemberStatus[]> {
   const { members, clusterId } = await statusOf(router, 'freshest', terms);
+  // Each node has its own lane, so that a silent node does not delay the others.
   const ask = (node: KnownNode) =>
-    statusOf(nodeRouter(node, memberTimeoutMs), 'first', terms).catch(
+    statusOf(nodeRouter(node, memberTimeoutMs, router.pacer), 'first', terms, node.url).catch(
       (error: unknown) => error as QuorateError,
     );
   const answers = await Promise.all(nodes.given.map(ask));

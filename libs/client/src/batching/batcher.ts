@@ -113,7 +113,8 @@ export class Batcher implements KeySender {
   async #deliver(queue: Queue, calls: readonly KeyCall[]): Promise<void> {
     const batch = new Batch(this.sessions, queue.query);
     queue.batches++;
-    await this.router.deliver(calls, targetOf(queue.query), (node, signal, open) => {
+    const way = { target: targetOf(queue.query), lane: 'batch' };
+    await this.router.pacer.deliver(this.router, calls, way, (node, signal, open) => {
       this.#usesChannel = node.hasChannel;
       return batch.attempt(node, signal, open);
     });

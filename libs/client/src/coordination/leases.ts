@@ -164,7 +164,7 @@ class Renewals {
 
   #send(leases: readonly RenewedLease[], terms: CallTerms) {
     return this.requests.call(
-      'read',
+      { effect: 'read', lane: 'renewal' },
       { ...terms, paceMs: () => paceOf(leases) },
       async (node, signal) => {
         // A lease that the client has given up must expire.

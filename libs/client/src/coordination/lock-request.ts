@@ -38,6 +38,7 @@ export class LockRequest implements LeasedRequest {
   releasing: Promise<unknown> | null = null;
   readonly #control = new AbortController();
   readonly #stopListening: (() => void)[] = [];
+  #needsNumber = true;
   #token = 0;
   /** The grant still held after the entry with this index. */
   #heldAt = 0;
@@ -105,13 +106,10 @@ export class LockRequest implements LeasedRequest {
   /** Waits for the lock, and returns the fencing token. */
   async #acquire(value: string, waitMs: number): Promise<number> {
     const wait = new Deadline(waitMs);
-    let needsNumber = true;
     let refusedAt: number | null = null;
-    const ask = (terms: CallTerms) => {
-      if (needsNumber) this.number = ++this.lease.lastRequestNumber;
-      // A wait of 0 takes no place in the queue.
-      return this.#ask(value, waitMs && wait.terms().timeoutMs, terms);
-    };
+    // A wait of 0 takes no place in the queue.
+    const leftMs = () => Math.min(waitMs && wait.terms().timeoutMs, pollMs);
+    const ask = (terms: CallTerms) => this.#ask(value, leftMs, terms);
     const mayRepeat = (error: unknown) => {
       const now = performance.now();
       // A full store ends the request that it refuses.
@@ -119,17 +117,14 @@ export class LockRequest implements LeasedRequest {
       refusedAt = isRefused ? (refusedAt ?? now) : null;
       // A later request of the same lease has ended before this one arrived.
       const isOvertaken = hasCode(error, 'request-ended');
-      needsNumber = isRefused || isOvertaken;
+      this.#needsNumber = isRefused || isOvertaken;
       if (isOvertaken) return true;
       if (wait.leftMs === 0 || now >= (refusedAt ?? Infinity) + this.fullStoreMs) return false;
       return isTemporary(error) || hasCode(error, 'lock-waiting');
     };
     const terms = { timeoutMs: waitMs + this.terms.timeoutMs, signal: this.#control.signal };
     try {
-      return await this.requests.acquisitions.run(
-        () => retry(ask, { ...terms, mayRepeat }),
-        terms.signal,
-      );
+      return await retry(ask, { ...terms, mayRepeat });
     } catch (error) {
       throw this.#notAcquired(error as QuorateError);
     } finally {
@@ -137,12 +132,22 @@ export class LockRequest implements LeasedRequest {
     }
   }
 
-  async #ask(value: string, leftMs: number, terms: CallTerms): Promise<number> {
-    const waitMs = Math.min(leftMs, pollMs);
-    const query = { name: this.name, lease: this.lease.id, request: this.number, waitMs };
-    const request = { method: 'POST', path: '/locks', query, body: value || null } as const;
-    const { answer } = await this.requests.call('read', { ...terms, waitMs }, (node, signal) => {
+  async #ask(value: string, leftMs: () => number, given: CallTerms): Promise<number> {
+    // A waiter that asks again is not paced, because it may hold the lock by now.
+    const way = { effect: 'read', lane: this.#attempts.acquire === 0 ? 'lock' : null } as const;
+    const terms = { ...given, waitMs: leftMs() };
+    const { answer } = await this.requests.call(way, terms, (node, signal) => {
       this.#attempts.acquire++;
+      // Requests are numbered when they are sent, because the end of a request also ends lower numbers that have yet to arrive.
+      if (this.#needsNumber) this.number = ++this.lease.lastRequestNumber;
+      this.#needsNumber = false;
+      const query = {
+        name: this.name,
+        lease: this.lease.id,
+        request: this.number,
+        waitMs: leftMs(),
+      };
+      const request = { method: 'POST', path: '/locks', query, body: value || null } as const;
       return node.json(request, LockHolder, signal);
     });
     return answer.token;
@@ -170,7 +175,7 @@ export class LockRequest implements LeasedRequest {
     if (this.#attempts.acquire === 0) lease.lockRequests.delete(this);
     if (this.isReleased || lease.signal.aborted) return this.loss;
     try {
-      return await this.requests.releases.run(() => this.#releaseAndJudge());
+      return await this.#releaseAndJudge();
     } catch (cause) {
       const options = { signal: lease.signal, mayRepeat: isTemporary };
       retry((terms) => this.#sendRelease(terms), options).catch((error: unknown) =>
@@ -203,7 +208,8 @@ export class LockRequest implements LeasedRequest {
   async #sendRelease(terms: CallTerms): Promise<LockReleased> {
     const query = { name: this.name, lease: this.lease.id, request: this.number };
     const request = { method: 'DELETE', path: '/locks', query } as const;
-    const { answer } = await this.requests.call('idempotent-write', terms, (node, signal) => {
+    const way = { effect: 'idempotent-write', lane: 'release' } as const;
+    const { answer } = await this.requests.call(way, terms, (node, signal) => {
       this.#attempts.release++;
       return node.json(request, LockReleased, signal);
     });

@@ -1,6 +1,7 @@
 import { closedError, hasCode } from '../error.js';
 import { isTemporary } from '../failures/failure-kind.js';
 import type { HttpRequest, Schema } from '../http/endpoint.js';
+import { laneOf, type Way } from '../pacing/pacer.js';
 import type { CallTerms, Effect } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Nodes } from '../routing/nodes.js';
@@ -8,15 +9,8 @@ import { callAlone, type Router } from '../routing/router.js';
 import { onAbort } from '../time/on-abort.js';
 import { now, type Instant } from './instant.js';
 
-const maxStarting = 64;
-/** After this time a task no longer counts, because it may wait for a lock or for the end of an outage. */
-const startingMs = 250;
-
 /** Sends the requests of leases and locks. They need no session, because a second copy changes nothing. */
 export class Requests {
-  readonly acquisitions = new Pacer();
-  /** They have their own queue, so that no waiter delays the release that it waits for. */
-  readonly releases = new Pacer();
   readonly #closed = new AbortController();
 
   constructor(
@@ -27,12 +21,13 @@ export class Requests {
 
   /** `sentAt` is the time at which the answered attempt began. */
   call<T>(
-    effect: Effect,
+    way: Omit<Way, 'target'> & { readonly effect: Effect },
     terms: Partial<CallTerms>,
     attempt: (node: KnownNode, signal: AbortSignal) => Promise<T>,
   ): Promise<{ answer: T; sentAt: Instant }> {
     const allTerms = { timeoutMs: this.timeoutMs, signal: undefined, ...terms };
-    return callAlone(this.router, { target: 'leader', effect }, allTerms, async (node, signal) => {
+    const toLeader = { target: 'leader', isCarried: true, ...way } as const;
+    return callAlone(this.router, toLeader, allTerms, async (node, signal) => {
       const sentAt = now();
       return { answer: await attempt(node, signal), sentAt };
     });
@@ -45,7 +40,9 @@ export class Requests {
   ): Promise<{ answer: T; sentAt: Instant }> {
     // A lease or a grant that the caller never learns of ends without any effect, so it leaves no outcome in doubt.
     const effect = request.method === 'DELETE' ? 'idempotent-write' : 'read';
-    return this.call(effect, terms, (node, signal) => node.json(request, schema, signal));
+    return this.call({ effect, lane: laneOf(request) }, terms, (node, signal) =>
+      node.json(request, schema, signal),
+    );
   }
 
   /** Whether to wait for the end of this error. Waiting would only hide wrong URLs, or the need for an upgrade. */
@@ -87,44 +84,5 @@ export class Requests {
   /** Releases and revocations can still be sent afterwards. */
   close(): void {
     this.#closed.abort();
-  }
-}
-
-/** Starts tasks in order, a few at a time. Thousands of new connections at once would delay all answers and renewals. */
-class Pacer {
-  readonly #queue = new Set<() => void>();
-  #starting = 0;
-
-  /** If the signal aborts, the task starts at once, so that it can report that. */
-  async run<T>(task: () => Promise<T>, signal?: AbortSignal): Promise<T> {
-    if (this.#starting < maxStarting || signal?.aborted === true) this.#starting++;
-    else await this.#turn(signal);
-    let isCounted = true;
-    const passOn = () => {
-      if (!isCounted) return;
-      isCounted = false;
-      const [next] = this.#queue;
-      if (--this.#starting < maxStarting) next?.();
-    };
-    const timer = setTimeout(passOn, startingMs);
-    try {
-      return await task();
-    } finally {
-      clearTimeout(timer);
-      passOn();
-    }
-  }
-
-  #turn(signal: AbortSignal | undefined): Promise<void> {
-    return new Promise((resolve) => {
-      const start = () => {
-        this.#queue.delete(start);
-        stopListening?.();
-        this.#starting++;
-        resolve();
-      };
-      const stopListening = signal && onAbort(signal, start);
-      this.#queue.add(start);
-    });
   }
 }

@@ -10,7 +10,10 @@ import { decodeValue, encodeValue } from './values.js';
 /** Sends each call as a request of its own. */
 export function singleRequests(router: Router): KeySender {
   return {
-    send: (call) => void router.deliver([call], targetOf(call.query), sendSingly),
+    send(call) {
+      const way = { target: targetOf(call.query), lane: call.operation.type };
+      void router.pacer.deliver(router, [call], way, sendSingly);
+    },
     close: () => Promise.resolve(),
   };
 }

@@ -90,7 +90,7 @@ export class FakeCluster {
 
   readonly fetch = (url: string, init: RequestInit): Promise<Response> => {
     const [, base = '', path = '', query = ''] =
-      /^(.*?)(\/(?:leases|locks)\/[^?]+|\/[a-z]+(?:\/\d+)?)(\?.*)?$/.exec(url)!;
+      /^(.*?)(\/(?:leases|locks)\/[^?]+|\/[a-z-]+(?:\/\d+)?)(\?.*)?$/.exec(url)!;
     const operations =
       path === '/batch' ? BatchRequest.parse(JSON.parse(init.body as string)).operations : [];
     const request = {

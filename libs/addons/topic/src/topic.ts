@@ -27,7 +27,7 @@ export interface TopicOptions {
   readonly maxBytes?: number | undefined;
 }
 
-export interface SubscribeOptions extends FollowOptions {
+export interface SubscribeOptions extends Pick<FollowOptions, 'signal' | 'onDisconnect'> {
   /** The `cursor` of an event, or the result of `cursor()`. Without it, the subscription starts when it has connected. */
   readonly after?: string | undefined;
   /** Where to start without `after`. `oldest` also yields all messages that the cluster still keeps. Default `now`. */

@@ -25,6 +25,8 @@ export class Subscription {
   /** Whether it must start on a stream of its own, which shows whether the token allows it. */
   startsAlone = false;
   isEnded = false;
+  /** After a disconnection, the loop's copy is current again once the events that end the gap were queued, taken and handled. */
+  #copy: 'current' | 'stale' | 'queued' | 'taken' = 'current';
   #failure: Error | null = null;
   #queue: WatchEvent[] = [];
   #queuedLength = 0;
@@ -54,6 +56,11 @@ export class Subscription {
     const seen = this.cursor?.index ?? -1;
     if (event.type === 'change' && cursor.index <= seen) return;
     this.cursor = cursor;
+    // A node sends progress only after the changes that a stream has missed.
+    if (this.#copy === 'stale' && event.type !== 'change') {
+      this.#copy = 'queued';
+      this.#wake?.();
+    }
     const own = this.#ownPart(received);
     if (own === null) return;
     this.#queue.push(own);
@@ -62,6 +69,7 @@ export class Subscription {
   }
 
   disconnected(error: QuorateError): void {
+    this.#copy = 'stale';
     try {
       this.options.onDisconnect?.(error);
     } catch (thrown) {
@@ -82,12 +90,20 @@ export class Subscription {
 
   /** Waits for events, and returns all that are queued; null at the end. */
   async take(): Promise<WatchEvent[] | null> {
+    if (this.#copy === 'taken') this.#reconnected();
     while (this.#queue.length === 0 && !this.isEnded) {
       if (this.#failure !== null) throw this.#failure;
-      await new Promise<void>((resolve) => (this.#wake = resolve));
+      if (this.#copy === 'queued') this.#reconnected();
+      else await new Promise<void>((resolve) => (this.#wake = resolve));
     }
+    if (this.#copy === 'queued') this.#copy = 'taken';
     this.#queuedLength = 0;
     return this.isEnded ? null : this.#queue.splice(0);
+  }
+
+  #reconnected(): void {
+    this.#copy = 'current';
+    if (!this.isEnded && this.#failure === null) this.options.onReconnect?.();
   }
 
   #ownPart({ event, cursor: place }: Received): WatchEvent | null {

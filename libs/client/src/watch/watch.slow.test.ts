@@ -45,6 +45,81 @@ it('a stream that is cut at any byte resumes with the whole entry, once', async 
   }
 });
 
+/** A mirror that records its keys after each change, and its callbacks. */
+async function recordedMirror(db: Client, prefix = 'p/') {
+  const log: string[] = [];
+  const onDisconnect = () => log.push('disconnect');
+  const onReconnect = () => log.push('reconnect');
+  const loop = { hold: Promise.resolve() };
+  void (async () => {
+    for await (const keys of db.mirror(prefix, { onDisconnect, onReconnect })) {
+      await loop.hold;
+      log.push(`${keys.size} keys`);
+    }
+  })();
+  await vi.advanceTimersByTimeAsync(10);
+  return { log, loop };
+}
+
+const progress = (index: number) => textOf({ type: 'progress', index });
+
+it.each([
+  ['no change', [progress(1)], []],
+  [
+    'the missed changes',
+    [change(2, ['p/a']), change(3, ['p/b']), progress(3)],
+    ['1 keys', '2 keys'],
+  ],
+  ['a reset', [reset(9)], ['0 keys']],
+])(
+  'onReconnect is called once after %s, also in a client with a prefix',
+  async (_, texts, seen) => {
+    const { db, last } = setUp();
+    const { log } = await recordedMirror(db.withPrefix('p/'), '');
+    await last().send(reset(1) + progress(1));
+    await last().cut();
+    await last().cut();
+    for (const text of texts) await last().send(text);
+    const expected = ['0 keys', 'disconnect', 'disconnect', ...seen, 'reconnect'];
+    expect(log).toEqual(expected);
+    await last().send(progress(10));
+    expect(log).toEqual(expected);
+  },
+);
+
+it('onReconnect waits for a slow loop, and is skipped if the stream is lost again meanwhile', async () => {
+  const { db, last } = setUp();
+  const { log, loop } = await recordedMirror(db);
+  await last().send(reset(1));
+  await last().cut();
+  let resume!: () => void;
+  loop.hold = new Promise((resolve) => (resume = resolve));
+  await last().send(change(2, ['p/a']) + progress(2));
+  await last().cut();
+  resume();
+  await vi.advanceTimersByTimeAsync(10);
+  expect(log).toEqual(['0 keys', 'disconnect', 'disconnect', '1 keys']);
+  await last().send(progress(2));
+  expect(log.slice(4)).toEqual(['reconnect']);
+});
+
+it.each(['watch', 'watchHolder'] as const)(
+  '%s throws the error of its onReconnect',
+  async (method) => {
+    const { db, last, open } = setUp();
+    const error = new Error('of the callback');
+    const onReconnect = () => {
+      throw error;
+    };
+    const { ended } = await collect<unknown>(db[method]('a', { onReconnect }));
+    await last().send(reset(1));
+    await last().cut();
+    await last().send(progress(1));
+    expect(await after(10, ended)).toBe(error);
+    expect(open()).toEqual([]);
+  },
+);
+
 it('twenty watches in a browser share one stream, and each gets its own changes once', async () => {
   vi.stubGlobal('document', {});
   onTestFinished(() => void vi.unstubAllGlobals());

@@ -27,10 +27,43 @@ test('a span is divided at whole seconds, into a limited number of steps', () =>
   expect(timesOf({ from: 0, to: 600_001 }, 300).slice(0, 2)).toEqual([0, 3_000]);
 });
 
-test('a value is the latest sample since the previous time, or null without one', () => {
+test('a sample that comes a little late leaves no hole, but a missing one does', () => {
   const history = sampled(new History(), 'n1', [900, 5], [1_950, 7], [5_900, 9]);
   const { byNode } = curvesOf(history, named('Writes'), [1_000, 2_000, 3_000, 4_000, 6_000]);
   expect(byNode.get('n1')).toEqual([5, 7, 7, null, 9]);
+});
+
+test('a long step has the mean throughput of its samples, and their highest failures and latency', () => {
+  const history = new History();
+  for (let t = 1_000; t <= 8_000; t += 1_000) {
+    const writes =
+      t === 2_000
+        ? { rate: 40, failed: 5, latency: { p50: 200, p99: 400 } }
+        : { rate: 0, failed: 0, latency: { p50: null, p99: null } };
+    history.take({ t, kind: 'metrics', node: 'n1', sample: sample({ at: t, writes }) });
+  }
+  const lineOf = (name: string) => curvesOf(history, named(name), [4_000, 8_000]).cluster;
+  expect(lineOf('Writes')).toEqual([10, 0]);
+  expect(lineOf('Overloaded or failed')).toEqual([5, 0]);
+  expect(lineOf('Write latency')).toEqual([400, null]);
+});
+
+test('a sample counts in a mean by the length of its period', () => {
+  const history = new History();
+  const idle = sample({ at: 5_000, overMs: 5_000, writes: { ...sample().writes, rate: 0 } });
+  history.take({ t: 5_000, kind: 'metrics', node: 'n1', sample: idle });
+  sampled(history, 'n1', [6_000, 60]);
+  expect(curvesOf(history, named('Writes'), [6_000, 12_000]).cluster[0]).toBe(10);
+});
+
+test('a long step has the highest lag that the leader reported in it', () => {
+  const history = new History();
+  for (let t = 1_000; t <= 8_000; t += 1_000) {
+    const leader = leading('n1', { commitIndex: t === 2_000 ? 50 : 10 });
+    history.take({ t, kind: 'frame', node: 'n1', frame: frame(leader) });
+    history.take({ t, kind: 'frame', node: 'n2', frame: frame(status('n2')) });
+  }
+  expect(curvesOf(history, named('Replication lag'), [4_000, 8_000]).cluster).toEqual([40, 0]);
 });
 
 test('the line of the cluster is the sum of the nodes or their highest figure', () => {

@@ -1,6 +1,8 @@
+import type { MetricsSample } from '@quorate/contract';
 import type { NodeHistory, TimedMetrics } from '../../../history/node-history.js';
 import type { History } from '../../../history/history.js';
 import type { Span } from '../../../history/recording/kept-record.js';
+import { lagOf, leaderReportsIn } from './lag.js';
 import type { Measure } from './measures.js';
 
 /** A figure for each time; null where there is no sample. */
@@ -23,58 +25,65 @@ export function timesOf({ from, to }: Span, most: number): number[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, at) => (first + at) * step);
 }
 
-/** A node's figure is its latest sample since the previous time. */
+/** A node's figure stands for all that it reported since the previous time. */
 export function curvesOf(
   history: History,
-  { combination, read }: Measure,
+  { combination, read, isAveraged }: Measure,
   times: readonly number[],
 ): Curves {
   const step = Math.max(sampleMs, (times[1] ?? 0) - (times[0] ?? 0));
-  function figureAt(node: string, t: number): number | null {
-    if (read === 'lag') return lagAt(history, node, t);
-    const found = sampleAt(history.of(node), t, step);
+  const leaders = read === 'lag' ? times.map((t) => leaderReportsIn(history, t, step)) : [];
+  function figureAt(node: NodeHistory, t: number, at: number): number | null {
+    if (read === 'lag') return highest(leaders[at]?.map((report) => lagOf(node, report)) ?? []);
     // A node keeps samples from before the page got its first status.
-    const { frames } = history.of(node);
-    const quota = (frames.at(t) ?? frames.first)?.frame.status.quota;
-    return found && (read(found.sample, quota?.limitBytes ?? null) ?? null);
+    const quota = (node.frames.at(t) ?? node.frames.first)?.frame.status.quota;
+    const samples = samplesIn(node, t, step).map(({ sample }) => sample);
+    const figureOf = (sample: MetricsSample) => read(sample, quota?.limitBytes ?? null) ?? null;
+    return isAveraged ? mean(samples, figureOf) : highest(samples.map(figureOf));
   }
-  const byNode = new Map(history.ids.map((node) => [node, times.map((t) => figureAt(node, t))]));
+  const byNode = new Map(
+    history.ids.map((id) => [id, times.map((t, at) => figureAt(history.of(id), t, at))]),
+  );
   const cluster = times.map((_, at) => {
-    const known = [...byNode.values()].flatMap((figures) => figures[at] ?? []);
-    if (known.length === 0) return null;
-    return combination === 'sum' ? known.reduce((sum, one) => sum + one) : Math.max(...known);
+    const figures = [...byNode.values()].map((line) => line[at] ?? null);
+    return combination === 'sum' ? sum(figures) : highest(figures);
   });
   return { cluster, byNode };
 }
 
-function sampleAt({ metrics }: NodeHistory, t: number, step: number): TimedMetrics | null {
-  const next = metrics.all()[metrics.countUntil(t)];
-  // A node without a client takes a sample only every few seconds.
-  if (next && next.sample.overMs > 2 * sampleMs && t > next.t - next.sample.overMs) {
-    return next;
-  }
-  const found = metrics.at(t);
-  // Allow an interval more, because samples do not arrive exactly once a second.
-  return found && t - found.t < step + sampleMs ? found : null;
+function sum(figures: Figures): number | null {
+  const known = figures.filter((figure) => figure !== null);
+  return known.length === 0 ? null : known.reduce((total, one) => total + one);
 }
 
-/** Without a frame for this long, a node's lag is unknown, ms. */
-const heardWithinMs = 2_000;
+function highest(figures: Figures): number | null {
+  const known = figures.filter((figure) => figure !== null);
+  return known.length === 0 ? null : Math.max(...known);
+}
 
-/** The committed entries that a node lacked. If possible, both indexes are from one report of the leader. */
-function lagAt(history: History, node: string, t: number): number | null {
-  const [leader] = [...history.nodes.values()]
-    .flatMap(({ frames }) => frames.at(t) ?? [])
-    .filter(
-      (timed) =>
-        timed.frame.status.role === 'leader' && t - (timed.until ?? timed.t) <= heardWithinMs,
-    )
-    .map(({ frame }) => frame.status)
-    .sort((one, other) => other.term - one.term);
-  if (leader?.id === node) return 0;
-  const peer = leader?.peers.find(({ id }) => id === node);
-  if (!leader || !peer) return null;
-  // Until its first answer, a leader does not know what a follower has. A node that is cut off never answers.
-  const has = peer.match > 0 ? peer.match : history.of(node).frames.at(t)?.frame.status.commitIndex;
-  return has === undefined ? null : Math.max(0, leader.commitIndex - has);
+/** Each sample counts by the length of its period. */
+function mean(
+  samples: readonly MetricsSample[],
+  figureOf: (sample: MetricsSample) => number | null,
+): number | null {
+  let [total, totalMs] = [0, 0];
+  for (const sample of samples) {
+    const figure = figureOf(sample);
+    if (figure === null) continue;
+    total += figure * sample.overMs;
+    totalMs += sample.overMs;
+  }
+  return totalMs === 0 ? null : total / totalMs;
+}
+
+/** The samples of the step that ends at `t`, or else the one whose period covers it. */
+function samplesIn({ metrics }: NodeHistory, t: number, step: number): TimedMetrics[] {
+  const within = metrics.between(t - step, t);
+  if (within.length > 0) return within;
+  const next = metrics.all()[metrics.countUntil(t)];
+  // A node without a client takes a sample only every few seconds.
+  if (next && next.sample.overMs > 2 * sampleMs && t > next.t - next.sample.overMs) return [next];
+  const last = metrics.at(t);
+  // Allow an interval more, because samples do not arrive exactly once a second.
+  return last && t - last.t < step + sampleMs ? [last] : [];
 }

@@ -5,6 +5,8 @@ export interface Measure {
   readonly unit: string;
   /** How the figures of the nodes become one for the cluster. */
   readonly combination: 'sum' | 'highest';
+  /** Whether a step with several samples shows their mean. Otherwise it shows the highest, so that no peak is lost. */
+  readonly isAveraged?: boolean;
   /** Gives no number if the sample has none. `lag` comes from the leader's status, not from a sample. */
   readonly read:
     | 'lag'
@@ -17,11 +19,18 @@ const mib = 2 ** 20;
 
 /** What an operator asks first: is the cluster used, failing, slow, behind or full? */
 export const measures: readonly Measure[] = [
-  { name: 'Writes', unit: 'per second', combination: 'sum', read: ({ writes }) => writes.rate },
+  {
+    name: 'Writes',
+    unit: 'per second',
+    combination: 'sum',
+    isAveraged: true,
+    read: ({ writes }) => writes.rate,
+  },
   {
     name: 'Reads',
     unit: 'per second, including those of this page',
     combination: 'sum',
+    isAveraged: true,
     read: ({ reads }) => reads.rate,
   },
   {

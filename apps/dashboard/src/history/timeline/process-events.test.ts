@@ -36,3 +36,13 @@ test("an exit while the page was disconnected keeps the supervisor's time", () =
   story.history.take({ t: story.t(600), kind: 'supervisor', link: 'closed' });
   expect(dateOfKill(story, 9_000)).toBe(9_000);
 });
+
+test('an exit comes before the next start, also if it is reported after that start', () => {
+  const story = new Recorded().event('n1', 0, 'started');
+  list(story, 100, {});
+  story.event('n1', 5_000, 'started');
+  list(story, 5_040, { state: 'stopping' });
+  list(story, 5_040, { restarts: 1 });
+  const { processEvents } = timelineOf(story.history);
+  expect(processEvents.map(({ what }) => what)).toEqual(['started', 'stopped', 'started']);
+});

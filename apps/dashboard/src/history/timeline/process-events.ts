@@ -44,11 +44,16 @@ function seenBySupervisor(history: Received, events: readonly ReportedEvent[]): 
   const processEvents: ProcessEvent[] = [];
   const changedAt = new Map<string, number>();
   const spawnedAt = new Map<string, number>();
+  /** When the latest process of each node was first listed as running. */
+  const runningAt = new Map<string, number>();
   const before = new Map<string, NodeProcess>();
   for (const { t, list } of history.processes.all()) {
     for (const process of list.processes) {
       const earlier = before.get(process.id);
       before.set(process.id, process);
+      const earlierRanAt = runningAt.get(process.id) ?? Infinity;
+      if (earlier?.restarts !== process.restarts) runningAt.delete(process.id);
+      if (process.state === 'running' && !runningAt.has(process.id)) runningAt.set(process.id, t);
       // The start is dated by the first list with the process, because a node takes part in Raft before it serves.
       if (process.state === 'starting' && earlier?.state !== 'starting') {
         spawnedAt.set(process.id, t);
@@ -81,11 +86,13 @@ function seenBySupervisor(history: Received, events: readonly ReportedEvent[]): 
         : what === 'resumed'
           ? firstReport(history, node, since)
           : undefined;
+      // The clocks differ a little, so a start belongs to the process whose report is nearer to it.
+      const nextStart = died ? firstStart(events, node, (earlierRanAt + t) / 2) : undefined;
       changedAt.set(node, t);
       processEvents.push({
         key: `${node}/${what}/${t}`,
         node,
-        t: Math.min(t, (effect ?? Infinity) - instantMs),
+        t: Math.min(t, Math.min(effect ?? Infinity, nextStart ?? Infinity) - instantMs),
         listedAt: t,
         what,
         how: died && how !== what && how !== 'SIGKILL' ? how : null,
@@ -117,6 +124,16 @@ function firstMissed(
       (event.type === 'peer-lost' || event.type === 'peer-disconnected') &&
       event.peer === node,
   )?.t;
+}
+
+/** When a node first reported a start after a time. */
+function firstStart(
+  events: readonly ReportedEvent[],
+  node: string,
+  since: number,
+): number | undefined {
+  return events.find((one) => one.node === node && one.event.type === 'started' && one.t > since)
+    ?.t;
 }
 
 function firstReport(history: Received, node: string, since: number): number {

@@ -22,6 +22,17 @@ test('a fast message is slowed down, and its answer leaves after it has arrived'
   expect(tracedAt(recorded, [175, 525])).toEqual(['n1 0.5', 'n2 0.5']);
 });
 
+test('the past of a simulation shows a message only between its departure and its arrival', () => {
+  const recorded = new Recorded();
+  recorded.message({ ...beat, sent: 0, received: 10 });
+  recorded.message({ from: 'n2', to: 'n1', sent: 10, received: 20, message: beatAnswer() });
+  const lost = { at: 100, side: 'out', reason: 'cut' } as const;
+  recorded.message({ ...beat, sent: 100, received: null, lost });
+  const shownAt = (ms: number) =>
+    described(tracedSprites(recorded.history.flights, recorded.t(ms), 1, { isSimulated: true }));
+  expect([5, 15, 21, 120, 140].map(shownAt)).toEqual(['n1 0.5', 'n2 0.5', '', 'n1 0.5 lost', '']);
+});
+
 test('a moving ring shows one heartbeat at a time on a link, and every write; a stopped ring shows all', () => {
   const recorded = new Recorded();
   for (let sent = 0; sent < 3_000; sent += 100) {
@@ -33,7 +44,7 @@ test('a moving ring shows one heartbeat at a time on a link, and every write; a 
   const countsOf = (type: string, isMoving = true) =>
     new Set(
       Array.from({ length: 80 }, (_, at) => recorded.t(1_010 + 20 * at))
-        .map((t) => tracedSprites(recorded.history.flights, t, 1, isMoving))
+        .map((t) => tracedSprites(recorded.history.flights, t, 1, { isMoving }))
         .map((sprites) => sprites.filter(({ message }) => message.type === type).length),
     );
   expect(countsOf('heartbeat')).toEqual(new Set([0, 1]));

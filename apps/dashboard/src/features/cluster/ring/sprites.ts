@@ -20,25 +20,33 @@ export interface Sprite {
 
 /** A traced message is visible for at least this long on the screen, ms: a real one takes less than 1 ms. */
 const minVisibleMs = 350;
+/** A simulated message without an arrival is drawn for at most this long, ms of the cluster's time. */
+const simulatedLossMs = 30;
 
-/**
- * The traced messages at a time, oldest first. A lost one travels half the way, and stays there for a moment.
- * @param isMoving leaves most heartbeats out; a stopped ring has all, because the user steps through them
- */
+interface Viewing {
+  /** Leaves most heartbeats out. A stopped ring has all, because the user steps through them. */
+  readonly isMoving?: boolean;
+  /** Draws each message that arrived at its true times, as the present of a simulation does. */
+  readonly isSimulated?: boolean;
+}
+
+/** The traced messages at a time, oldest first. A lost one travels half the way, and stays there for a moment. */
 export function tracedSprites(
   flights: FlightLog,
   t: number,
   speed: number,
-  isMoving = false,
+  { isMoving, isSimulated }: Viewing = {},
 ): Sprite[] {
-  const minMs = minVisibleMs * speed;
+  const minMs = Math.min(minVisibleMs * speed, isSimulated ? simulatedLossMs : Infinity);
   const roundTripMs = 2 * minMs;
   const recent = flights.all.between(t - flights.longestMs - 2 * roundTripMs, t + minMs);
-  const shown = isMoving ? withSparseHeartbeats(recent, roundTripMs) : recent;
+  const shown = isMoving && !isSimulated ? withSparseHeartbeats(recent, roundTripMs) : recent;
   return shown.flatMap((flight) => {
-    const start = departure(flight, minMs);
-    const share = (t - start) / (arrival(flight, minMs) - start);
-    if (share < 0 || share > 1) return [];
+    const [start, end] = isSimulated
+      ? [flight.t, flight.receivedAt ?? flight.t + minMs]
+      : [departure(flight, minMs), arrival(flight, minMs)];
+    if (t < start || t > end || start === end) return [];
+    const share = (t - start) / (end - start);
     const { key: id, from, to, message, loss } = flight;
     const isLost = loss !== null && share >= 0.5;
     return { id, from, to, message, share: isLost ? 0.5 : share, isLost };

@@ -112,10 +112,13 @@ export interface SafetyViolation {
   readonly at: number;
 }
 
+/** The type of a message. A pre-vote has the types of a vote, so it gets names of its own. */
+export type MessageName = MessageType | `pre-vote-${'request' | 'response'}`;
+
 /** Something that a node has done in a step. */
 export type NodeChange = { readonly node: string } & (
   | { readonly type: 'started' | 'stopped' }
-  | { readonly type: 'received' | 'sent'; readonly peer: string; readonly message: MessageType }
+  | { readonly type: 'received' | 'sent'; readonly peer: string; readonly message: MessageName }
   | { readonly type: 'role'; readonly role: Role; readonly term: number }
   | { readonly type: 'appended'; readonly index: number; readonly term: number }
   | { readonly type: 'stored' | 'committed'; readonly index: number }

@@ -1,3 +1,4 @@
+import type { TraceRecord } from '@quorate/contract';
 import type { MessageType } from '@quorate/raft';
 import type { NodeChange } from '../protocol.js';
 import type { Run, WatchedMachine } from './run.js';
@@ -12,12 +13,30 @@ const longestStepMs = 10_000;
 export async function step(run: Run): Promise<NodeChange[]> {
   const { timeline } = run;
   const changes = watchChanges(run);
+  const traces = new Map(run.machines.map(({ id, node }) => [id, node?.trace.open()]));
   const end = timeline.now + longestStepMs;
   while (changes().length === 0 && timeline.nextAt !== null && timeline.now < end && !run.isOver) {
     await run.runUntil(Math.min(timeline.nextAt, end));
     if (run.progress?.state === 'stopped') break;
   }
-  return changes();
+  const records = new Map([...traces].map(([id, trace]) => [id, trace?.next(Infinity)?.records]));
+  for (const trace of traces.values()) trace?.close();
+  return changes().map((change) => withPreVoteName(change, records.get(change.node) ?? []));
+}
+
+/** A node counts a pre-vote as a vote. Only its trace, which omits no vote, tells them apart. */
+function withPreVoteName(change: NodeChange, trace: readonly TraceRecord[]): NodeChange {
+  if (change.type !== 'sent' && change.type !== 'received') return change;
+  const { type, peer, message } = change;
+  if (message !== 'vote-request' && message !== 'vote-response') return change;
+  const isPreVote = trace.some(
+    (record) =>
+      record.kind === type &&
+      (record.kind === 'sent' ? record.to : record.from) === peer &&
+      record.message.type === message &&
+      record.message.preVote === true,
+  );
+  return isPreVote ? { ...change, message: `pre-${message}` } : change;
 }
 
 /** @returns a function that lists what has changed since this call */

@@ -18,6 +18,23 @@ test('each step of a write has a sentence, with the cause before its effects', a
   );
 });
 
+test('a step tells a pre-vote from a vote, in both directions', async () => {
+  const run = await replayed({ ...visit(request(null, 'POST /api/nodes/n1/kill')), until: 1_000 });
+  let story = '';
+  while (!story.includes('the leader')) story += stepSentence(await step(run));
+  const votes = story.match(/(sends|receives) (a )?RequestVote( \(pre-vote\))?( reply)?/g);
+  expect([...new Set(votes)]).toEqual([
+    'sends RequestVote (pre-vote)',
+    'receives RequestVote (pre-vote)',
+    'sends a RequestVote (pre-vote) reply',
+    'receives a RequestVote (pre-vote) reply',
+    'sends RequestVote',
+    'receives RequestVote',
+    'sends a RequestVote reply',
+    'receives a RequestVote reply',
+  ]);
+});
+
 test('a step ends although all nodes are down', async () => {
   const kills = ['n1', 'n2', 'n3'].map((id) => request(null, `POST /api/nodes/${id}/kill`));
   const run = await replayed(visit(...kills));

@@ -8,6 +8,8 @@ const roles = {
 };
 
 const messages = {
+  'pre-vote-request': 'RequestVote (pre-vote)',
+  'pre-vote-response': 'a RequestVote (pre-vote) reply',
   'vote-request': 'RequestVote',
   'vote-response': 'a RequestVote reply',
   'append-request': 'AppendEntries',

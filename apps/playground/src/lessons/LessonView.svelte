@@ -1,20 +1,14 @@
-<script lang="ts" module>
-  import type { Question } from './lesson.js';
-
-  /** The visitor's latest answers. They outlive the page, which each step back opens anew. */
-  const predictions = new WeakMap<Question, string>();
-</script>
-
 <script lang="ts">
   import { usePlayhead } from '@quorate/dashboard/parts';
   import { exerciseLink } from '../lab/exercises/related.js';
   import { usePlayground } from '../page/context.js';
   import { drawId, puzzles } from '../puzzles/catalogue.js';
   import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
+  import { answerTo, forgetAnswers, questionsOf, saveAnswer } from './answers.js';
   import { lessonAfter, lessonBefore } from './catalogue.js';
   import { rulesId, rulesTitle } from './figure-2.js';
   import { markFinished } from './finished.js';
-  import type { Lesson } from './lesson.js';
+  import type { Lesson, Question } from './lesson.js';
   import { presenterKeys } from './presenter-keys.js';
   import Prose from './Prose.svelte';
 
@@ -35,12 +29,12 @@
   const isWaiting = $derived(progress.state === 'left' || !playhead.isLive);
   const isAtStop = $derived(progress.state === 'stopped' && playhead.isLive);
   const asked = $derived(step && 'question' in step ? step : undefined);
-  const prediction = $derived(asked && predictions.get(asked));
-  const questions = $derived(steps.filter((one) => 'question' in one));
+  const prediction = $derived(asked && answerTo(lesson, asked));
+  const questions = $derived(questionsOf(lesson));
   /** null before the last stop. */
   const rightCount = $derived(
     isAtStop && next === undefined
-      ? questions.filter((one) => predictions.get(one) === one.right).length
+      ? questions.filter((one) => answerTo(lesson, one) === one.right).length
       : null,
   );
   const following = $derived(lessonAfter(lesson));
@@ -58,12 +52,18 @@
 
   $effect(resetView);
 
+  // Each attempt begins at the first stop, however the visitor gets there.
+  const isAtStart = $derived(progress.step === 0);
+  $effect(() => {
+    if (isAtStart) forgetAnswers(lesson);
+  });
+
   $effect(() => {
     if (rightCount === questions.length) markFinished(lesson.id);
   });
 
   function predict(question: Question, answer: string): void {
-    predictions.set(question, answer);
+    saveAnswer(lesson, question, answer);
     play();
   }
 

@@ -63,7 +63,21 @@ export async function linkQuery(
 
 /** Never rejects. */
 export async function readLink(query: URLSearchParams): Promise<ReadLink> {
-  const parsed = await parse(query).catch(() => null);
+  return judged(await parse(query).catch(() => null));
+}
+
+/** Reads the JSON that a `?replay=` link has packed. Never throws. */
+export function readUnpacked(json: string): ReadLink {
+  try {
+    return judged(replayIn(JSON.parse(json)));
+  } catch {
+    return { type: 'damaged' };
+  }
+}
+
+type Parsed = Moment & { readonly version: string | null };
+
+function judged(parsed: Parsed | null): ReadLink {
   if (parsed === null) return { type: 'damaged' };
   const { version, ...moment } = parsed;
   const name = unknownFault(moment);
@@ -71,23 +85,21 @@ export async function readLink(query: URLSearchParams): Promise<ReadLink> {
   return { type: version === replays.version ? 'exact' : 'other-version', moment };
 }
 
-async function parse(
-  query: URLSearchParams,
-): Promise<(Moment & { version: string | null }) | null> {
+async function parse(query: URLSearchParams): Promise<Parsed | null> {
   const [packed, run] = [query.get('replay'), query.get('run')];
-  if (packed !== null) {
-    const { hasEarlierRepairs, hasEarlierElections, ...link } = Link.parse(
-      await unpack(packed, 'gzip'),
-    );
-    const version = hasEarlierRepairs || hasEarlierElections ? null : link.version;
-    return { ...link, version, job: null };
-  }
+  if (packed !== null) return replayIn(await unpack(packed, 'gzip'));
   if (run !== null) {
     const { acts, ...rest } = RunLink.parse(await unpack(run, 'deflate-raw'));
     return { ...rest, job: null, actions: acts.map((act) => ({ ...act, type: 'request' })) };
   }
   const paused = jobIn(query);
   return paused && { ...paused, seed: 0, fault: null, actions: [] };
+}
+
+function replayIn(unpacked: unknown): Parsed {
+  const { hasEarlierRepairs, hasEarlierElections, ...link } = Link.parse(unpacked);
+  const version = hasEarlierRepairs || hasEarlierElections ? null : link.version;
+  return { ...link, version, job: null };
 }
 
 function unknownFault({ fault, job }: Moment): string | null {

@@ -1,12 +1,15 @@
 /** A short link can unpack to gigabytes. */
 const maxTextLength = 8 * 1024 * 1024;
 
-/** A value as text for an address. The format is gzip, because that contains a checksum. */
-export async function pack(value: unknown): Promise<string> {
-  const json = JSON.stringify(value, (_name, part: unknown) =>
+export function jsonOf(value: unknown): string {
+  return JSON.stringify(value, (_name, part: unknown) =>
     part instanceof Uint8Array ? { bytes: [...part] } : part,
   );
-  const packed = new Blob([json]).stream().pipeThrough(new CompressionStream('gzip'));
+}
+
+/** A value as text for an address. The format is gzip, because that contains a checksum. */
+export async function pack(value: unknown): Promise<string> {
+  const packed = new Blob([jsonOf(value)]).stream().pipeThrough(new CompressionStream('gzip'));
   const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');

@@ -6,8 +6,9 @@ import type { LinkProblem } from '../links/link.js';
 import type { NodeChange, Moment, RecordedAction, Report, SafetyViolation } from '../protocol.js';
 import type { Attempt, Board, Move } from '../puzzles/board.js';
 import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
-import { followHistory, keepAddress, replaceAddress } from './address.js';
+import { followHistory, isRevisit, keepAddress, replaceAddress } from './address.js';
 import { tellWorker, worker } from './cluster-worker.js';
+import { loadOwnRun, saveOwnRun } from './own-run.js';
 import { SimulationView } from './simulation-view.svelte.js';
 import { WorkerBackend } from './worker-backend.js';
 
@@ -48,6 +49,8 @@ export class Playground implements Embedding {
   #opened = $state.raw(newCluster());
   #actions: RecordedAction[] = [];
   #run = 0;
+  /** Whether the run is the visitor's own, which no address names. */
+  #isOwn = false;
   #closePage: (() => Promise<void>) | null = null;
 
   /** The components and the lab are passed in, because they import this class. */
@@ -60,6 +63,8 @@ export class Playground implements Embedding {
   ) {
     worker.onerror = ({ message }) => (this.problem = { type: 'failed', reason: message });
     followHistory(() => this.openAddress());
+    // A browser may discard a hidden tab without `pagehide`.
+    for (const type of ['pagehide', 'visibilitychange']) addEventListener(type, () => this.#keep());
   }
 
   /** The fault that all nodes have; null for none. */
@@ -107,7 +112,7 @@ export class Playground implements Embedding {
     void this.openLesson(id);
   }
 
-  /** Opens a lesson at the stop of a step. With any other id, the run of a lesson gives way to a new cluster. */
+  /** Opens a lesson at the stop of a step. With any other id, the run of a lesson gives way to the visitor's own. */
   async openLesson(id: string | null, step?: number): Promise<void> {
     if (id !== this.#lesson) keepAddress();
     await this.#showLesson(id, step);
@@ -129,7 +134,7 @@ export class Playground implements Embedding {
         until: 0,
       });
       if (lesson.isBreakRaft && step === undefined) this.setSpeed(scriptSpeeds.fast);
-    } else if (this.script !== undefined || this.attempt || this.#run === 0) this.start();
+    } else if (this.script !== undefined || this.attempt || this.#run === 0) await this.#resume();
   }
 
   /** @param id of a puzzle that exists */
@@ -149,7 +154,7 @@ export class Playground implements Embedding {
     tellWorker({ type: 'move', move });
   }
 
-  /** Opens what the address names: a run, a lesson, a puzzle, an exercise, or else a new cluster. */
+  /** Opens what the address names: a run, a lesson, a puzzle, an exercise, or else the visitor's own cluster. */
   async openAddress(): Promise<void> {
     const query = new URLSearchParams(location.search);
     const { missing, params } = routeOf(location.hash);
@@ -165,18 +170,52 @@ export class Playground implements Embedding {
       const puzzle = findPuzzle(id);
       if (puzzle) this.#showPuzzle({ id: drawId(puzzle), moves: [], hasRule: false });
       else await this.#showLesson(id);
-    } else if (this.#run === 0) this.start();
-    else await this.#showLesson(null);
+    } else if (this.#run > 0) await this.#showLesson(null);
+    else if (isRevisit()) await this.#resume();
+    else this.start();
   }
 
   /** Starts a new cluster. */
   start(): void {
-    this.open(newCluster());
-    this.setSpeed(initialSpeed);
+    this.#openOwn(newCluster(), initialSpeed);
+  }
+
+  /** Returns to the visitor's own run, or starts one. */
+  async #resume(): Promise<void> {
+    const run = this.#run;
+    const own = await loadOwnRun();
+    if (this.#run !== run) return;
+    if (own?.link.type === 'exact') return this.#openOwn(own.link.moment, own.speed);
+    this.start();
+    if (own?.link.type === 'other-version') this.problem = own.link;
+  }
+
+  #openOwn(moment: Moment, speed: number): void {
+    this.open(moment);
+    this.setSpeed(speed);
+    this.#isOwn = true;
+    saveOwnRun(moment, speed);
+  }
+
+  /** A run that is still being replayed was saved when it was opened. */
+  #keep(): void {
+    if (!this.#isOwn || this.replaying) return;
+    saveOwnRun(this.#momentAt(this.elapsedMs), this.isPaused ? 0 : this.speed);
+  }
+
+  #record(action: RecordedAction): void {
+    this.#actions.push(action);
+    const { script, puzzle, job } = this.#opened;
+    if (script ?? puzzle ?? job ?? this.labPage) return;
+    // A link in the address no longer replays this run.
+    if (this.lesson === null && location.search !== '') this.#writeAddress(0);
+    this.#isOwn = true;
   }
 
   /** Replays a run up to a moment, and pauses there. */
   open(moment: Moment): void {
+    this.#keep();
+    this.#isOwn = false;
     const run = ++this.#run;
     // The old page closes its sockets at once, before the worker begins the next run.
     void this.#closePage?.();
@@ -191,7 +230,7 @@ export class Playground implements Embedding {
     this.problem = null;
     const view = new SimulationView((action) => tellWorker({ type: 'intervene', action }));
     this.simulation = moment.job === null ? view : undefined;
-    const backend = new WorkerBackend(tellWorker, (action) => this.#actions.push(action));
+    const backend = new WorkerBackend(tellWorker, (action) => this.#record(action));
     worker.onmessage = ({ data }: MessageEvent<Report>) => {
       if (data.run !== run) return;
       this.#receive(data);
@@ -218,7 +257,8 @@ export class Playground implements Embedding {
 
   /** Goes back to an earlier time. What follows it now may be different. */
   continueFrom(until: number): void {
-    this.open(this.#momentAt(until));
+    if (this.#isOwn) this.#openOwn(this.#momentAt(until), 0);
+    else this.open(this.#momentAt(until));
   }
 
   /** An address that replays this run up to a time. */
@@ -255,7 +295,8 @@ export class Playground implements Embedding {
     this.#lesson = null;
     if (link.type === 'exact') this.open(link.moment);
     else {
-      this.start();
+      this.open(newCluster());
+      this.setSpeed(initialSpeed);
       this.problem = link;
     }
   }

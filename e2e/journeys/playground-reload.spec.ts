@@ -1,0 +1,100 @@
+import { expect, type Page } from '@playwright/test';
+import { pageTest as test } from '../support/page-test.js';
+import { button, choose, panel, stop } from '../support/pages/lessons.js';
+import { StaticServer } from '../support/static-server.js';
+
+let server: StaticServer;
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+test.beforeAll(async () => {
+  server = await StaticServer.start('playground');
+});
+
+test.afterAll(() => server.stop());
+
+const clock = (page: Page) => page.getByRole('timer');
+const start = (page: Page) => button(page, 'Start n1').first();
+
+async function stopTime(page: Page): Promise<void> {
+  await button(page, 'Stop time').click();
+  await expect(button(page, 'Run')).toBeEnabled();
+}
+
+test('a run returns after a reload, a lesson and another site, until the playground is opened anew', async ({
+  page,
+}) => {
+  await page.goto(server.url);
+  await button(page, 'Kill n1').click();
+  await expect(start(page)).toBeVisible();
+  await stopTime(page);
+  const time = await clock(page).innerText();
+  async function expectRun(): Promise<void> {
+    await expect(clock(page)).toHaveText(time);
+    await expect(start(page)).toBeVisible();
+    await expect(button(page, 'Run')).toBeEnabled();
+  }
+  await page.reload();
+  await expectRun();
+
+  await button(page, 'Lessons').click();
+  await button(page, 'Start lesson 1').click();
+  await expect(stop(page, 0)).toBeVisible();
+  await page.goBack();
+  await expect(button(page, 'Start lesson 1')).toBeVisible();
+  await page.goBack();
+  await expectRun();
+
+  await page.goto('about:blank');
+  await page.goBack();
+  await expectRun();
+
+  await page.goto('about:blank');
+  await page.goto(server.url);
+  await expect(button(page, 'Kill n1')).toBeVisible();
+});
+
+test('the run of a link keeps what the visitor has added, and goes on running', async ({
+  page,
+}) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto(server.url);
+  await button(page, 'Kill n1').click();
+  await expect(start(page)).toBeVisible();
+  await button(page, 'Link and new cluster').click();
+  await button(page, 'Copy link').click();
+  await expect(page.getByText('The link is copied')).toBeVisible();
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await button(page, 'Run').click();
+  await start(page).click();
+  await expect(page).not.toHaveURL(/replay=/);
+  await page.reload();
+  await expect(page.getByRole('region', { name: 'Events' })).toContainText(/n1 (was re)?started/);
+  await expect(button(page, 'Stop time')).toBeEnabled();
+});
+
+test('the score of a lesson survives a reload, and a new attempt starts empty', async ({
+  page,
+}) => {
+  await page.goto(`${server.url}?lesson=split-vote`);
+  await choose(page, 0, 'Neither');
+  await expect(stop(page, 1)).toBeVisible();
+  await page.reload();
+  await choose(page, 1, 'n2');
+  await expect(stop(page, 2)).toContainText('Correct: 1 of 2');
+
+  await button(page, 'Try again').click();
+  await expect(stop(page, 0)).toBeVisible();
+  await page.keyboard.press('ArrowRight');
+  await choose(page, 1, 'n3');
+  await expect(stop(page, 2)).toContainText('Correct: 1 of 2');
+
+  await button(page, 'Try again').click();
+  await choose(page, 0, 'Neither');
+  await expect(stop(page, 1)).toBeVisible();
+  await page.reload();
+  await choose(page, 1, 'n3');
+  await expect(stop(page, 2)).toContainText('Correct: 2 of 2');
+  await button(page, 'Lessons').click();
+  await expect(panel(page).getByRole('link', { name: /finished/ })).toHaveText([/Split vote/]);
+});

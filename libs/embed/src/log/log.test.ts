@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { LogFormat, LogLevel } from '../config/environment.js';
 import { Log, toLines } from './log.js';
 
@@ -21,6 +22,21 @@ it('the JSON format writes an object with the fields on one line', () => {
   expect(lines[0]!.indexOf('\n')).toBe(lines[0]!.length - 1);
   expect(JSON.parse(lines[0]!)).toMatchObject({ level: 'warn', node: 'n1', term: 3 });
 });
+
+it.each(['json', 'pretty'] as const)(
+  'the manual shows an audit line in the %s format',
+  (format) => {
+    vi.setSystemTime('2026-03-02T09:30:00Z');
+    onTestFinished(() => void vi.useRealTimers());
+    const { log, lines } = record('error', format);
+    log.audit({ who: 'alice', address: '10.0.0.7', what: 'DELETE /members/n4', result: 'done' });
+    const page = readFileSync(
+      new URL('../../../../docs/operations/secure.md', import.meta.url),
+      'utf8',
+    );
+    expect(page).toContain(`\n${lines[0]}`);
+  },
+);
 
 it('lines below the log level are not written', () => {
   const { log, lines } = record('warn', 'pretty');

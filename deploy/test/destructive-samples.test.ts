@@ -39,7 +39,8 @@ describe('the restore in a pod', () => {
 it.each([
   ['backup.snapshot.gz', 'snapshot', docs.with('| gzip')],
   ['backup.snapshot.gz', 'verify', docs.with('| gzip')],
-  ['config.jsonl', 'export', docs.with('quorate export')],
+  ['config.jsonl', 'export', docs.with('config.partial')],
+  ['flags.jsonl', 'export', docs.with('flags.partial')],
   ['env', 'cat', docs.with('/etc/quorate-backup/env').replaceAll('/etc/quorate-backup/', '')],
 ])('a sample replaces %s only if `%s` succeeds', (name, command, block) => {
   const folder = temporaryFolder(onTestFinished);

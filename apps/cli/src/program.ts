@@ -70,8 +70,8 @@ async function run(args: readonly string[], io: ProcessIo): Promise<number> {
   program.on('option:url', (list: string) => program.setOptionValue('lastUrls', urlsIn(list)));
   const warn = (text: string) => io.printError(`quorate: warning: ${text}\n`);
   const withClient = withClientOf(program, io, warn);
-  addClientCommands(program, withClient, args);
   const printer = () => ({ ...io, json: program.opts<GlobalOptions>().json ?? false });
+  addClientCommands(program, withClient, printer, args);
   addInitCommand(program, printer, withClient);
   program
     .command('verify <file>')

@@ -435,7 +435,7 @@ describe('`import`', () => {
     const input = linesFor('own/', 1) + linesFor('foreign/', 1);
     expect(await quorate(['import'], { urls, input })).toMatchObject({
       code: 1,
-      errors: containing('may not write the key foreign/0'),
+      errors: containing('may not write the key "foreign/0"'),
     });
     expect(await quorate(['list', 'own/'])).toMatchObject({ output: '' });
   });
@@ -458,8 +458,8 @@ describe('`import`', () => {
         else passOn(request, response, url);
       });
     });
-    const outcome = await quorate(['import'], { urls, input: linesFor('part/', 1).repeat(2) });
-    expect(outcome).toMatchObject({ code: 5, errors: containing('at least 1 of 2 keys') });
+    const outcome = await quorate(['import'], { urls, input: linesFor('part/', 1).repeat(1001) });
+    expect(outcome).toMatchObject({ code: 5, errors: containing('at least 1000 of 1001 keys') });
   });
 
   it('stops at a full prefix, names it, and completes after its limit is raised', async () => {

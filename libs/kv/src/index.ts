@@ -47,6 +47,7 @@ export {
   heapQuotaOf,
   quotaAttributes,
 } from './store/cluster-quota.js';
+export { type SnapshotKey, SnapshotKeys } from './store/snapshot-keys.js';
 export { Store, type TimedValue } from './store/store.js';
 export { bytesOf, encodingOf, type StoredBytes, toJson, toStored } from './store/stored-bytes.js';
 export {

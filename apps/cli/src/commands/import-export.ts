@@ -1,16 +1,23 @@
 import { Access, isWithin, shellSafeJson } from '@quorate/contract';
+import { toJson } from '@quorate/kv';
 import {
   BadLine,
   type CheckedImport,
   checkImport,
+  exportLine,
   exportLines,
   itemsIn,
   jsonOf,
+  type KeyPreview,
   maxImportBytes,
+  previewImport,
   printable,
+  quotedStart,
+  refuseSnapshot,
   writeImport,
 } from '@quorate/transfer';
-import { type Context, showChange } from '../context.js';
+import { keysOfBackup } from '../backup-files.js';
+import { type Context, type Printer, show, showChange } from '../context.js';
 import { CommandError, exitCodeOf, exitCodes, hasCode, messageOf } from '../errors.js';
 import { bytesOf, readAll } from '../input.js';
 import { keyCount } from '../output.js';
@@ -19,25 +26,74 @@ import { explainWildcard } from './literal-prefix.js';
 const accessTimeoutMs = 3000;
 
 /** Prints the keys with the prefix as JSON Lines, for `import`. */
-export async function exportKeys(context: Context, prefix = ''): Promise<void> {
+export function exportKeys(context: Context, prefix: string): Promise<void> {
+  return printExport(context, prefix, exportLines(context.client, prefix));
+}
+
+/** Like `exportKeys`, but reads a backup. It prints nothing until the whole backup is verified. */
+export async function exportBackup(
+  io: Omit<Context, 'client'>,
+  prefix: string,
+  file: string,
+): Promise<void> {
+  io.progress('verifying the backup');
+  const keys = await keysOfBackup(
+    bytesOf(io, file),
+    file === '-' ? 'standard input' : file,
+    prefix,
+  );
+  function* lines() {
+    for (const { value, ...rest } of keys) yield exportLine({ ...rest, ...toJson(value) });
+  }
+  await printExport(io, prefix, lines());
+}
+
+async function printExport(
+  printer: Printer,
+  prefix: string,
+  lines: AsyncIterable<string> | Iterable<string>,
+): Promise<void> {
   let keys = 0;
-  for await (const line of exportLines(context.client, prefix)) {
-    await context.print(shellSafeJson(line));
+  for await (const line of lines) {
+    await printer.print(shellSafeJson(line));
     keys += 1;
-    context.progress(`exported ${keyCount(keys)}`);
+    printer.progress(`exported ${keyCount(keys)}`);
   }
   if (keys === 0 && prefix !== '') {
-    context.printError(`quorate: warning: No key begins with ${jsonOf(prefix)}.\n`);
-    explainWildcard(context, prefix);
+    printer.printError(`quorate: warning: No key begins with ${jsonOf(prefix)}.\n`);
+    explainWildcard(printer, prefix);
   }
 }
 
-/** Checks a whole file, or standard input, and then writes its keys. */
-export async function importKeys(context: Context, file = '-'): Promise<void> {
+/** Checks a whole file, or standard input, and then writes its keys or, in a dry run, compares them. */
+export async function importKeys(
+  context: Context,
+  file = '-',
+  { dryRun }: { dryRun?: true } = {},
+): Promise<void> {
   const input = await readAndCheck(context, file);
+  for (const warning of input.warnings) context.printError(`quorate: warning: ${warning}\n`);
+  await (dryRun ? printPreview(context, input) : write(context, input));
+}
+
+async function printPreview(context: Context, input: CheckedImport): Promise<void> {
+  const counts = { new: 0, changed: 0, identical: 0 };
+  for await (const preview of previewImport(context.client, input)) {
+    counts[preview.status] += 1;
+    if (preview.status !== 'identical') await show(context, preview, previewLine(preview));
+    context.progress(`compared ${keyCount(counts.new + counts.changed + counts.identical)}`);
+  }
+  const text = `${counts.new} new, ${counts.changed} changed, ${counts.identical} identical. Nothing was written.`;
+  await show(context, counts, text);
+}
+
+function previewLine({ key, status, changes }: KeyPreview): string {
+  return [status, printable(key), ...(changes ? [changes.join(', ')] : [])].join('\t');
+}
+
+async function write(context: Context, input: CheckedImport): Promise<void> {
   const { total } = input;
   await checkLimits(context, input);
-  for (const warning of input.warnings) context.printError(`quorate: warning: ${warning}\n`);
   context.progress(`imported 0 of ${keyCount(total)}`);
   for await (const { imported, errors } of writeImport(context.client, input)) {
     if (errors.length > 0) throw failureAfter(imported, total, errors);
@@ -48,13 +104,23 @@ export async function importKeys(context: Context, file = '-'): Promise<void> {
 
 async function readAndCheck(context: Context, file: string) {
   context.progress('checking the input');
-  const bytes = await readAll(bytesOf(context, file), maxImportBytes, 'Import it in parts.');
   try {
-    return checkImport(bytes);
+    const chunks = withoutSnapshot(bytesOf(context, file));
+    return checkImport(await readAll(chunks, maxImportBytes, 'Import it in parts.'));
   } catch (cause) {
     if (!(cause instanceof BadLine)) throw cause;
     const message = `${file === '-' ? 'Standard input' : file}, ${cause.message}. Nothing was changed.`;
     throw new CommandError(exitCodes.failed, message, { cause });
+  }
+}
+
+/** Looks at the first chunk, so that a backup gets its advice even if it is above the size limit. */
+async function* withoutSnapshot(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let isFirst = true;
+  for await (const chunk of chunks) {
+    if (isFirst) refuseSnapshot(chunk);
+    isFirst = false;
+    yield chunk;
   }
 }
 
@@ -68,7 +134,7 @@ async function checkLimits({ client }: Context, { text }: CheckedImport): Promis
   if (prefixes === undefined) return;
   for (const { key } of itemsIn(text)) {
     if (isWithin(prefixes, key)) continue;
-    const message = `Your token may not write the key ${printable(key)}. Nothing was changed. Take such keys out of the input, or use another token.`;
+    const message = `Your token may not write the key ${quotedStart(key)}. Nothing was changed. Take such keys out of the input, or use another token.`;
     throw new CommandError(exitCodes.failed, message);
   }
 }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { decodeValue } from '@quorate/client/internals';
 import { anyCharacter, fc, runs, test } from '@quorate/test-kit/properties';
-import { describe, expect } from 'vitest';
+import { describe, expect, onTestFinished, vi } from 'vitest';
 import { BadLine } from './bad-line.js';
 import { checkImport } from './import-keys.js';
 import { itemsIn } from './items.js';
@@ -101,9 +101,78 @@ test.each([
   ['line 12: entry 3: "value" is not base64', consul.replace('aMOp', 'a b')],
   ['line 10: it is not valid JSON', consul.replace('""', 'none')],
   ['line 1: entry 1: "key" is not text', etcd.replace('ZXRj', '////')],
-  ['line 1: it is not valid JSON', '['.repeat(100_000)],
+  ['line 1: entry 1: it is too large', '['.repeat(100_000)],
+  ['line 1: it is too large', jsonOf({ key: 'a', value: 'x'.repeat(2 ** 23) })],
+  [
+    'line 1: "value" has more than',
+    jsonOf({ key: 'a', value: 'AAAA'.repeat(2e6), encoding: 'base64' }),
+  ],
+  ['line 2: it is not valid JSON', own.replace('""}', '""') + own.repeat(1000)],
+  ['line 2: it is not valid JSON', own.replace('""}', '"}') + own.repeat(1000)],
+  ['line 1: it is not valid JSON (near', '[{"key":"a","value":"","flags":0},]'],
+  ['line 7: it is not valid JSON', consul.replace('},', '}')],
+  ['line 1: it is not valid JSON (it ends too early)', etcd.trim().slice(0, -1)],
+  ['line 1: "kvs" must be an array', '{"header":{},"kvs":1}'],
+  ['line 1: "key" is missing', '{"name":"a","value":"1"}'],
+  ['line 3: "value" is missing', '\r\r\n\r{"key":"a"}'],
 ])('reports `%s`', (message, input) => {
   expect(() => read(input)).toThrow(message);
+});
+
+const manyFields = Object.fromEntries(Array.from({ length: 5000 }, (_, n) => [`flag${n}`, true]));
+
+test.each([
+  ['on one line', '{"port":80,"host":"a"}'],
+  ['on several lines', '{ "port": 80,\n  "tls": { "on": true } }'],
+  ['with thousands of fields', jsonOf(manyFields)],
+  ["with one of etcd's field names", '{"header":"Welcome"}'],
+  ["with etcd's field names and others", '{"header":{},"footer":{}}'],
+  ['with only a count', '{"count":3}'],
+])('recognizes a plain JSON object %s', (_, input) => {
+  expect(() => read(input)).toThrow('line 1: it seems to be a plain JSON object');
+});
+
+test.each([
+  [1, 'PASSWORD=secret\n'],
+  [3, '# database\r\n\r\nexport db.password = "secret"\r\n'],
+])('recognizes a .env file by its line %d, and quotes none of it', (line, input) => {
+  expect(() => read(input)).toThrow(
+    RegExp(`^line ${line}: it seems to be a .env file(?!.*secret)`),
+  );
+});
+
+const long = 'x'.repeat(7e6);
+const leased = (n: number) => ({ key: `${n}${long.slice(0, 1000)}`, value: '', lease: 7 });
+
+test.each([
+  ['an unknown field', jsonOf({ key: 'a', value: '', [long]: 1 })],
+  ['invalid JSON', long],
+  ['keys on a lease', asLines(Array.from({ length: 50 }, (_, n) => leased(n)))],
+])('an error quotes only the start of %s', (_, input) => {
+  expect(() => read(input)).toThrow(/^(?=.*xxx).{0,1500}$/);
+});
+
+test.each([
+  ['an array of numbers', `[${'1,'.repeat(1e6)}1]`],
+  ['an array of objects', `[${'{},'.repeat(1e6)}{}]`],
+  ["etcd's list", `{"header":{},"kvs":[${'{},'.repeat(1e6)}{}]}`],
+  ['a nested array', `{"key":"a","value":[${'[],'.repeat(1e6)}[]]}`],
+  ['a plain object', `{"users":[${'{},'.repeat(1e6)}{}]}`],
+])('parses only the start of a wrong file: %s', (_, input) => {
+  const parse = vi.spyOn(JSON, 'parse');
+  onTestFinished(() => parse.mockRestore());
+  expect(() => read(input)).toThrow(BadLine);
+  expect(parse.mock.calls.reduce((sum, [json]) => sum + json.length, 0)).toBeLessThan(100);
+});
+
+// A search that starts again at each of them would take hours.
+test('counts millions of carriage returns as lines', () => {
+  expect(() => read(`${'\r'.repeat(3e6)}null`)).toThrow('line 3000001: it is not an object');
+});
+
+test('reads the longest value with each byte escaped', () => {
+  const [item] = read(jsonOf({ key: 'a', value: '\0'.repeat(2 ** 20) }));
+  expect(item?.value.length).toBe(2 ** 20);
 });
 
 test('warns that etcdctl ran with --limit', () => {
@@ -170,9 +239,9 @@ test.each([
 
 test.each([
   ['etcdctl get', Buffer.from('00000000000000000400000000000000edda0ced02000000', 'hex')],
-  ['quorate restore', Buffer.from('quorate snapshot 1\n')],
+  ['quorate export PREFIX --from', Buffer.from('quorate snapshot 1\n')],
   ['gunzip', gzipSync(own)],
-  ['quorate restore', Buffer.from('QSNAPSH\n\x01')],
+  ['quorate export PREFIX --from', Buffer.from('QSNAPSH\n\x01')],
 ])('names `%s` as the way to the keys of a file that needs it', (advice, bytes) => {
   expect(() => checkImport(bytes)).toThrow(advice);
 });

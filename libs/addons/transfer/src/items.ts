@@ -1,10 +1,10 @@
 import { isObject } from '@quorate/client/internals';
 import type { z } from 'zod';
-import { BadLine } from './bad-line.js';
 import { etcdKeysAdvice, isEncodedText } from './base64-check.js';
-import { documentsIn, type JsonDocument } from './documents.js';
+import { plainObjectProblem } from './other-files.js';
+import { type PlacedRecord, recordsIn } from './records-in.js';
 import { ConsulAnswerRecord, ConsulRecord, EtcdRecord, OwnRecord, type Fields } from './records.js';
-import { jsonOf } from './text.js';
+import { quotedStart } from './text.js';
 
 export interface Item {
   readonly key: string;
@@ -13,18 +13,15 @@ export interface Item {
 }
 
 /** A record of the input, with its key and value. */
-export interface Entry {
+export interface Entry extends PlacedRecord {
   readonly item: Item;
   readonly record: Fields;
   /** `text` is a line without an `encoding`. */
   readonly format: 'etcd' | 'text' | 'other';
-  /** The JSON value that lists this record; null if the record is a value by itself. */
-  readonly list: JsonDocument | null;
-  /** Makes an error that names this record's line. */
-  readonly bad: (problem: string) => BadLine;
 }
 
-type RecordWithPath = readonly [record: unknown, path: (string | number)[]];
+/** An object without any of these is no attempt at a record. */
+const recordFields = ['key', 'value', 'Key', 'Value'];
 
 /** The keys and values of an input that `checkImport` has accepted. */
 export function* itemsIn(text: string): Generator<Item> {
@@ -37,37 +34,22 @@ export function* itemsIn(text: string): Generator<Item> {
  * @throws BadLine
  */
 export function* entriesIn(text: string): Generator<Entry> {
-  for (const document of documentsIn(text)) {
-    for (const [record, path] of recordsIn(document)) {
-      const list = path.length === 0 ? null : document;
-      const bad = (problem: string) => {
-        const entry = list === null ? '' : `entry ${Number(path.at(-1)) + 1}: `;
-        return new BadLine(document.lineOf(path), entry + problem);
-      };
-      if (!isObject(record)) throw bad('it is not an object such as {"key":"a","value":"1"}');
-      const schema: z.ZodType<Item> | null =
-        path[0] === 'kvs' ? EtcdRecord : formatOf(record, list !== null);
-      if (schema === null) throw bad(whyUnclear(record));
-      const parsed = schema.safeParse(record);
-      if (!parsed.success) throw bad(parsed.error.issues.map(describe).join('; '));
-      const { key, value, ttlMs } = parsed.data;
-      const isText = schema === OwnRecord && !('encoding' in record);
-      const format = schema === EtcdRecord ? 'etcd' : isText ? 'text' : 'other';
-      yield { item: { key, value, ttlMs }, record, format, list, bad };
+  for (const { record, list, bad } of recordsIn(text)) {
+    if (!isObject(record)) throw bad('it is not an object such as {"key":"a","value":"1"}');
+    if (list === null && !recordFields.some((name) => name in record)) {
+      throw bad(plainObjectProblem);
     }
+    const schema: z.ZodType<Item> | null = list?.isOfEtcd
+      ? EtcdRecord
+      : formatOf(record, list !== null);
+    if (schema === null) throw bad(whyUnclear(record));
+    const parsed = schema.safeParse(record);
+    if (!parsed.success) throw bad(parsed.error.issues.map(describe).join('; '));
+    const { key, value, ttlMs } = parsed.data;
+    const isText = schema === OwnRecord && !('encoding' in record);
+    const format = schema === EtcdRecord ? 'etcd' : isText ? 'text' : 'other';
+    yield { item: { key, value, ttlMs }, record, format, list, bad };
   }
-}
-
-function recordsIn(document: JsonDocument): RecordWithPath[] {
-  const { value } = document;
-  if (Array.isArray(value)) return value.map((record, at) => [record, [at]]);
-  const isEtcdOutput =
-    isObject(value) && !('key' in value) && ('header' in value || 'kvs' in value);
-  if (!isEtcdOutput) return [[value, []]];
-
-  const { kvs = [] } = value;
-  if (!Array.isArray(kvs)) throw new BadLine(document.lineOf(['kvs']), '"kvs" must be an array');
-  return kvs.map((record, at) => [record, ['kvs', at]]);
 }
 
 /**
@@ -92,6 +74,8 @@ function whyUnclear(record: Fields): string {
 }
 
 function describe(issue: z.core.$ZodIssue): string {
-  if (issue.code === 'unrecognized_keys') return `the field ${jsonOf(issue.keys[0])} is unknown`;
+  if (issue.code === 'unrecognized_keys') {
+    return `the field ${quotedStart(issue.keys[0] ?? '')} is unknown`;
+  }
   return `"${issue.path.join('.')}" ${issue.message}`;
 }

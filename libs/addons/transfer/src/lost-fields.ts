@@ -1,5 +1,5 @@
 import type { Fields } from './records.js';
-import { jsonOf } from './text.js';
+import { jsonOf, quotedStart } from './text.js';
 
 const hasFlags = "marked with Consul's flags, which Quorate does not store";
 
@@ -12,7 +12,7 @@ const meanings = {
 };
 /** The values that say that a key has no lease, session or flags. etcd's HTTP API writes numbers as strings. */
 const unset: readonly unknown[] = [null, 0, '0', ''];
-const maxNamedKeys = 10;
+export const maxNamedKeys = 10;
 
 export type LostField = keyof typeof meanings;
 
@@ -23,12 +23,16 @@ export function lostFieldOf(record: Fields): LostField | undefined {
 }
 
 /** Names the keys that have the field, and two filters. Each keeps the shape of its input, so that the other checks still apply. */
-export function describeLoss(field: LostField, keys: readonly string[]): string {
-  const others = keys.length > maxNamedKeys ? ` and ${keys.length - maxNamedKeys} more` : '';
-  const names = keys.slice(0, maxNamedKeys).map(jsonOf).join(', ') + others;
+export function describeLoss(
+  field: LostField,
+  firstKeys: readonly string[],
+  count: number,
+): string {
+  const others = count > firstKeys.length ? ` and ${count - firstKeys.length} more` : '';
+  const names = firstKeys.map(quotedStart).join(', ') + others;
   const marked = `.. | objects | select(.${field} | IN(${unset.map(jsonOf).join(', ')}) | not)`;
   return (
-    `${names} ${keys.length === 1 ? 'is' : 'are'} ${meanings[field]}. ` +
+    `${names} ${count === 1 ? 'is' : 'are'} ${meanings[field]}. ` +
     `To leave such keys out, pipe the input through \`jq -c 'del(${marked}) | values'\`. ` +
     `To import them as ordinary keys, use \`jq -c '(${marked}).${field} = 0'\``
   );

@@ -9,6 +9,13 @@ export function jsonOf(value: unknown): string {
   );
 }
 
+const maxQuotedLength = 100;
+
+/** Quotes a text of the input for an error. A long text is cut. */
+export function quotedStart(text: string): string {
+  return jsonOf(text.slice(0, maxQuotedLength)) + (text.length > maxQuotedLength ? '…' : '');
+}
+
 /** Returns text that is safe to print in a terminal: the text itself or, if it has control characters, a JSON string. */
 export function printable(text: string): string {
   return text.search(controls) === -1 ? text : jsonOf(text);

@@ -1,0 +1,20 @@
+import type { Item } from './items.js';
+
+const maxGroupItems = 1000;
+const maxGroupBytes = 4 * 2 ** 20;
+
+/** Divides items into groups whose calls can be concurrent, so that the client sends them in a few batches. */
+export function* groupsOf(items: Iterable<Item>): Generator<Item[]> {
+  let group: Item[] = [];
+  let bytes = 0;
+  for (const item of items) {
+    if (group.length === maxGroupItems || bytes >= maxGroupBytes) {
+      yield group;
+      group = [];
+      bytes = 0;
+    }
+    group.push(item);
+    bytes += item.value.length;
+  }
+  yield group;
+}

@@ -33,6 +33,11 @@ export interface StoreOptions extends ApplicationOptions, Omit<EmbedOptions, 'st
 export interface UrlOptions extends ApplicationOptions, ConnectOptions {
   /** The URL of a node, or the URLs of several nodes. The application does not start without one. */
   readonly url: string | readonly string[] | undefined;
+  /**
+   * The prefix of all keys and locks of the injected `Client`, and of the claims of `@OncePerCluster`. Changing it moves both, so a
+   * job can run twice during that rollout.
+   */
+  readonly prefix?: string | undefined;
 }
 
 /** The options of a node with one typed state and no store. If you omit a required option, `fromEnvironment` provides it. */

@@ -28,6 +28,9 @@ export interface ClientUser {
   close(): Promise<void>;
 }
 
+/** A method with `@OncePerCluster`. */
+export type ScheduledJob = Pick<Period, 'job' | 'waitForCompletion'>;
+
 /** How an application reaches its cluster. The options of `RaftModule` choose the kind. */
 export abstract class Host {
   readonly drainMs: number;
@@ -86,6 +89,12 @@ export abstract class Host {
     const { enabled, waiting } = this.node.features.status;
     return [...enabled, ...waiting.map(({ feature }) => feature)].includes('once-per-period');
   }
+
+  /**
+   * Only for a host whose token may forbid a job. Waits for the cluster, through any outage.
+   * @returns why the job's runs will fail; null if they will not, or if the application stops first
+   */
+  obstacleTo?(job: ScheduledJob): Promise<string | null>;
 
   /** Runs the work if this replica wins the period. */
   runOnce(period: Period, work: () => unknown): Promise<unknown> {

@@ -8,7 +8,7 @@ import {
 import { DiscoveryService } from '@nestjs/core';
 import type { Period } from '@quorate/raft';
 import { identityOf } from '@quorate/raft/internals';
-import { Host } from '../hosts/host.js';
+import { Host, type ScheduledJob } from '../hosts/host.js';
 import { type Provided, providedBy } from './marked-methods.js';
 import { scheduledMethods, type Guard, type MarkedMethod } from './once-per-cluster.js';
 
@@ -20,7 +20,7 @@ const minifiedLength = 2;
 export class ClusterJobs implements OnModuleInit, OnApplicationBootstrap {
   /** True until all startup hooks have run. The scheduler registers its jobs in one of them. */
   isStarting = true;
-  #hasJobs = false;
+  #jobs: readonly ScheduledJob[] = [];
   readonly #running = new Set<Promise<unknown>>();
 
   constructor(
@@ -52,7 +52,10 @@ export class ClusterJobs implements OnModuleInit, OnApplicationBootstrap {
       const guard = this.#guard(() => period(this.isStarting), registries.length > 0);
       marked.guards.set(instance, guard).set(identityOf(instance), guard);
     }
-    this.#hasJobs = byName.size > 0;
+    this.#jobs = [...byName].map(([job, { instance, marked }]) => ({
+      job,
+      waitForCompletion: cronOf(Reflect.get(instance, marked.key) as object)?.waitForCompletion,
+    }));
     for (const name of shared) {
       new Logger('Raft').warn(
         `Several instances of one class share the job ${name}, so each run goes to only one of them. To run all, give each its own class, with its own decorated method and job name.`,
@@ -62,16 +65,23 @@ export class ClusterJobs implements OnModuleInit, OnApplicationBootstrap {
 
   /** The node of a custom state machine may open only after `onModuleInit`. */
   onApplicationBootstrap(): void {
-    if (this.#hasJobs && !this.host.supportsJobs) {
+    if (this.#jobs.length > 0 && !this.host.supportsJobs) {
       throw new Error(
         "@OncePerCluster could run a job twice with this state machine. Add 'once' and 'once-per-period' to its raftExtensions.features.",
       );
     }
+    for (const job of this.#jobs) void this.#check(job);
   }
 
   /** Resolves when the runs that have begun have ended. */
   async ended(): Promise<void> {
     await Promise.allSettled(this.#running);
+  }
+
+  /** The first run may be hours away, when nobody watches the log. */
+  async #check(job: ScheduledJob): Promise<void> {
+    const obstacle = await this.host.obstacleTo?.(job);
+    if (obstacle) new Logger('Raft').error(`The job ${job.job} cannot run. ${obstacle}`);
   }
 
   #guard(period: () => Period, hasScheduler: boolean): Guard {
@@ -153,6 +163,10 @@ function isRegistry(instance: object): instance is SchedulerRegistry {
   return prototype !== null && registryMethods.every((name) => name in prototype);
 }
 
+function cronOf(method: object): CronOptions | undefined {
+  return Reflect.getMetadata('SCHEDULE_CRON_OPTIONS', method) as CronOptions | undefined;
+}
+
 /**
  * Returns a function that gives the current period of a job. Its start and end are the same at all replicas, however their
  * clocks differ, and however late a timer fires within the period.
@@ -173,7 +187,7 @@ function periodOf(
       return { job, start: Math.floor(count * timeout), end: (count + 1) * timeout };
     };
   }
-  const cron = Reflect.getMetadata('SCHEDULE_CRON_OPTIONS', method) as CronOptions | undefined;
+  const cron = cronOf(method);
   if (!cron) throw new Error(`${job} has @OncePerCluster, so it needs @Cron or @Interval.`);
   const { cronTime, waitForCompletion } = cron;
   if (typeof cronTime !== 'string') {

@@ -1,12 +1,14 @@
 import type { Edit, Keyed, WritableKeyed } from './content.js';
 import type { Views } from './draft.js';
+import { RemainingKeys } from './remaining-keys.js';
 
-/** Changes on top of a collection, with the order of keys that the collection itself would have. */
+/** Changes on top of a collection that does not change meanwhile, with the order of keys that the collection itself would have. */
 export class KeyedChanges implements WritableKeyed {
   /** Counted only after its first use, because that costs a lookup for each write. */
   private knownSize: number | null = null;
   private written: Map<unknown, unknown> | undefined;
   private removed: Set<unknown> | undefined;
+  private remaining: RemainingKeys | undefined;
 
   constructor(
     private readonly base: Keyed,
@@ -57,8 +59,12 @@ export class KeyedChanges implements WritableKeyed {
   }
 
   *keys(): Generator {
-    for (const stored of this.base.keys()) {
-      const key = this.views.viewOf(stored);
+    const { base, views, removed } = this;
+    // Only after a removal, because the list takes memory for each key that is read.
+    this.remaining ??=
+      removed && new RemainingKeys(base.keys(), (stored) => removed.has(views.viewOf(stored)));
+    for (const stored of this.remaining ?? base.keys()) {
+      const key = views.viewOf(stored);
       if (!this.removed?.has(key)) yield key;
     }
     for (const key of this.written?.keys() ?? []) if (!this.keepsPlace(key)) yield key;

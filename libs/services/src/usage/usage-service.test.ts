@@ -93,7 +93,7 @@ it('all walks together take one slice in each turn, and go on after writes', asy
   let next = setImmediate(write);
   const [usage, page] = await Promise.all([service.usage(options), service.folder(options)]);
   clearImmediate(next);
-  expect([usage.keys, page.visitedKeys]).toEqual([manyKeys.length, manyKeys.length]);
+  expect([usage, ...page.items]).toMatchObject([{ keys: 2000 }, { keys: 2000 }]);
   expect(turns).toBeGreaterThanOrEqual(30);
 });
 
@@ -102,5 +102,31 @@ it('a walk needs room in the budget, and ends when its request has lost it', asy
   for (let granted of [0, 2]) {
     const memory = { take: () => (granted-- > 0 ? null : overloaded) };
     await expect(service.usage({ ...options, memory })).rejects.toBe(overloaded);
+  }
+});
+
+it('a page of folders visits only their keys, wherever it begins', async () => {
+  const folder = (i: number) => `u/${String(i).padStart(4, '0')}/`;
+  const service = serviceOf(storeWith(manyKeys.map((_, i) => `${folder(i)}profile`)));
+  for (const after of [0, 1900]) {
+    const page = await service.folder({
+      ...options,
+      prefix: 'u/',
+      after: folder(after),
+      limit: 10,
+    });
+    expect([page.next, page.visitedKeys]).toEqual([folder(after + 10), 11]);
+  }
+});
+
+it('a page of keys skips the content of the folders between them', async () => {
+  const service = serviceOf(storeWith(['a', ...manyKeys, 'k0', 'z']));
+  for (const [after, keys] of [
+    ['k/', ['a', 'k0', 'z']],
+    ['a', ['k0', 'z']],
+  ] as const) {
+    const page = await service.folder({ ...options, after });
+    expect(page.items).toMatchObject(keys.map((key) => ({ key })));
+    expect(page.visitedKeys).toBeLessThan(30);
   }
 });

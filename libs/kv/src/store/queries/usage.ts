@@ -1,6 +1,6 @@
-import { compareInFolder, folderOf, type Folder, type Usage } from '@quorate/contract';
+import { folderOf, type Folder, type Usage } from '@quorate/contract';
 import type { Store } from '../store.js';
-import type { Range } from './list-keys.js';
+import { endOfPrefix, type Range } from './list-keys.js';
 
 /** Maximum time of a walk without a break. */
 const SLICE_MS = 4;
@@ -8,9 +8,11 @@ const SLICE_MS = 4;
 const FIRST_SLICE_MS = 0.25;
 /** The clock is only read after this many keys. */
 const KEYS_PER_CHECK = 128;
+/** Skipping the rest of a folder costs about as much as visiting this many keys. */
+const KEYS_PER_SKIP = 16;
 
-/** Returns whether the walk continues. `usedBytes` is what the key counts towards the quota. */
-type Visit = (key: string, usedBytes: number) => boolean;
+/** Returns whether the walk continues, or a later key at which it does. `usedBytes` is what the key counts towards the quota. */
+type Visit = (key: string, usedBytes: number) => boolean | string;
 
 /** Visits the keys with a prefix in their order, from `first` on. */
 export type Walk = (prefix: string, first: string, visit: Visit) => Promise<void>;
@@ -28,12 +30,14 @@ export function walkOf(machine: { readonly store: Store }, pause: () => Promise<
       const { store } = machine;
       const end = performance.now() + sliceMs;
       let visited = 0;
-      for (const [key, usedBytes] of store.costs(from)) {
-        if (!key.startsWith(prefix)) break;
-        if (++visited % KEYS_PER_CHECK === 0 && performance.now() >= end) return key;
-        if (!visit(key, usedBytes)) break;
+      for (let keys = store.costs(from); ;) {
+        const { done, value } = keys.next();
+        if (done === true || !value[0].startsWith(prefix)) return null;
+        if (++visited % KEYS_PER_CHECK === 0 && performance.now() >= end) return value[0];
+        const step = visit(value[0], value[1]);
+        if (step === false) return null;
+        if (step !== true) keys = store.costs(step);
       }
-      return null;
     }
     let next = visitSlice(first, FIRST_SLICE_MS);
     while (next !== null) {
@@ -97,27 +101,21 @@ export interface FolderContent {
 export async function listFolder(walk: Walk, range: Range): Promise<FolderContent> {
   const { prefix, limit } = range;
   const after = range.after?.startsWith(prefix) === true ? range.after : null;
-  const isPastFolders = after !== null && folderOf(after, prefix) === null;
-  const folders: Folder[] = [];
-  const keys: string[] = [];
+  const lastFolder = after === null ? null : folderOf(after, prefix);
+  const isPastFolders = after !== null && lastFolder === null;
   let visitedKeys = 0;
+  const walkFrom = (first: string) => (visit: Visit) =>
+    walk(prefix, first, (key, usedBytes) => {
+      visitedKeys++;
+      return visit(key, usedBytes);
+    });
   // One item more than the limit shows that there is a next page.
-  await walk(prefix, isPastFolders ? `${after}\0` : prefix, (key, usedBytes) => {
-    visitedKeys++;
-    const last = folders.at(-1);
-    if (last !== undefined && key.startsWith(last.prefix)) {
-      last.keys++;
-      last.usedBytes += usedBytes;
-      return true;
-    }
-    const folder = folderOf(key, prefix);
-    if (folder === null) {
-      if (keys.length <= limit) keys.push(key);
-    } else if (after === null || compareInFolder(folder, after, prefix) > 0) {
-      folders.push({ prefix: folder, keys: 1, usedBytes });
-    }
-    return (isPastFolders ? keys : folders).length <= limit;
-  });
+  const count = limit + 1;
+  const firstFolder = after === null ? prefix : lastFolder && endOfPrefix(lastFolder);
+  const folders =
+    firstFolder === null ? [] : await findFolders(walkFrom(firstFolder), prefix, count);
+  const firstKey = isPastFolders ? `${after}\0` : prefix;
+  const keys = await findKeys(walkFrom(firstKey), prefix, count - folders.length);
   const names = [...folders.map((folder) => folder.prefix), ...keys];
   return {
     folders: folders.slice(0, limit),
@@ -125,4 +123,39 @@ export async function listFolder(walk: Walk, range: Range): Promise<FolderConten
     next: names.length > limit ? (names[limit - 1] ?? null) : null,
     visitedKeys,
   };
+}
+
+type StartedWalk = (visit: Visit) => Promise<void>;
+
+/** The first folders directly under the prefix. The size of the one that reaches `count` is incomplete. */
+async function findFolders(walk: StartedWalk, prefix: string, count: number): Promise<Folder[]> {
+  const folders: Folder[] = [];
+  await walk((key, usedBytes) => {
+    const last = folders.at(-1);
+    if (last !== undefined && key.startsWith(last.prefix)) add(last, usedBytes);
+    else {
+      const folder = folderOf(key, prefix);
+      if (folder !== null) folders.push({ prefix: folder, keys: 1, usedBytes });
+    }
+    return folders.length < count;
+  });
+  return folders;
+}
+
+/** The first keys directly under the prefix. It passes each folder between them, but not all keys of a large one. */
+async function findKeys(walk: StartedWalk, prefix: string, count: number): Promise<string[]> {
+  const keys: string[] = [];
+  if (count === 0) return keys;
+  let open: string | null = null;
+  let passed = 0;
+  await walk((key) => {
+    if (open !== null && key.startsWith(open)) {
+      return ++passed < KEYS_PER_SKIP || (endOfPrefix(open) ?? false);
+    }
+    open = folderOf(key, prefix);
+    passed = 1;
+    if (open === null) keys.push(key);
+    return keys.length < count;
+  });
+  return keys;
 }

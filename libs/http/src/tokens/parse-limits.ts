@@ -28,6 +28,7 @@ export function takeLimits(
 ): { readonly limits: TokenScope | null; readonly rest: string } {
   const read: string[] = [];
   const write: string[] = [];
+  const unseparated: string[] = [];
   let rest = line;
   for (let match; (match = limit.exec(rest)) !== null; rest = rest.slice(match[0].length)) {
     const [, role = '', written = ''] = match;
@@ -41,13 +42,16 @@ export function takeLimits(
       throw new Error(`line ${number} has more than ${MAX_PREFIXES} prefixes`);
     }
     const prefix = prefixOf(written, where);
-    if (/[\p{L}\p{N}]$/u.test(written)) {
-      warn?.(
-        `${where} does not end with a separator, so it also covers longer names, as 'app' covers 'apple/'. End it with /, or with * if you mean that`,
-      );
-    }
+    if (/[\p{L}\p{N}]$/u.test(written)) unseparated.push(where);
     read.push(prefix);
     if (/writer/i.test(role)) write.push(prefix);
+  }
+  const [where, ...others] = unseparated;
+  if (where !== undefined) {
+    const more = others.length === 0 ? '' : `. The line has ${unseparated.length} such prefixes`;
+    warn?.(
+      `${where} does not end with a separator, so it also covers longer names, as 'app' covers 'apple/'. End it with /, or with * if you mean that${more}`,
+    );
   }
   const limits = read.length === 0 ? null : { read: shortest(read), write: shortest(write) };
   return { limits, rest };
@@ -89,9 +93,12 @@ function unquoted(written: string, where: string): string {
   }
 }
 
-/** Sorted, and without those that another one covers. */
+/** Sorted, and without those that another one covers. In that order, a prefix is directly followed by all that it covers. */
 function shortest(prefixes: readonly string[]): string[] {
-  return [...new Set(prefixes)]
-    .filter((prefix) => !prefixes.some((other) => other !== prefix && prefix.startsWith(other)))
-    .toSorted(compareKeys);
+  const kept: string[] = [];
+  for (const prefix of prefixes.toSorted(compareKeys)) {
+    const last = kept.at(-1);
+    if (last === undefined || !prefix.startsWith(last)) kept.push(prefix);
+  }
+  return kept;
 }

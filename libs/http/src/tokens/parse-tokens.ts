@@ -74,7 +74,6 @@ export function tokensLeftIn(text: string, inUse: readonly Token[]): readonly To
     [/\S+/g, /[^\s"',;]+/g]
       .flatMap((word) => part.match(word) ?? [])
       .flatMap((word) => known.get(digestOf(word).toString('hex')) ?? []);
-  if (knownIn(text).length === 0) return inUse;
   const readable: Line[] = [];
   const unreadable = new Set<Token>();
   for (const [index, whole] of text.split(lineEnd).entries()) {
@@ -86,6 +85,9 @@ export function tokensLeftIn(text: string, inUse: readonly Token[]): readonly To
     }
   }
   const listed = withNameSafety(readable).map(tokenOf);
+  // Searching the whole text hashes each of its words, so that comes last.
+  const isListed = ({ digest }: Token) => known.has(digest.toString('hex'));
+  if (!listed.some(isListed) && knownIn(text).length === 0) return inUse;
   return inUse.flatMap((token) => {
     const lines = listed.filter(({ digest }) => digest.equals(token.digest));
     return unreadable.has(token) || lines.length > 1 ? token : lines;

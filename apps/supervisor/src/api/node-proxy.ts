@@ -4,7 +4,7 @@ import { connect as connectTcp, isIP } from 'node:net';
 import { unescape } from 'node:querystring';
 import { type Duplex, pipeline } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
-import { pageTokenHeader, probeHeader } from '@quorate/contract';
+import { maxBatchBytes, pageTokenHeader, probeHeader } from '@quorate/contract';
 import { errorBody, HttpError, type OriginGuard } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
 import { directAgent } from '../fleet/direct-http.js';
@@ -29,6 +29,15 @@ const sandbox = {
 };
 /** What the dashboard links to. These paths change nothing. */
 const linkedPath = /^\/nodes\/[\w.-]+\/(metrics|openapi\.json|docs|docs\/swagger-ui\.(js|css))$/;
+
+/** A node's own 413 would not always arrive, because it closes the connection of a body far above its limit. */
+const tooLarge = new HttpError(
+  413,
+  errorBody(
+    'payload-too-large',
+    `The body has more than ${maxBatchBytes} bytes, which no route accepts. Nothing was changed.`,
+  ),
+);
 
 interface ProxyInit {
   readonly fleet: Pick<Nodes, 'targetOf'>;
@@ -109,7 +118,7 @@ export async function proxyNodes(
   });
 }
 
-/** Sends the request to the node. Resolves with its answer. @throws HttpError if there is none */
+/** Sends the request to the node. Resolves with its answer. @throws HttpError if there is none, or the body is too large */
 function forward(
   incoming: IncomingMessage,
   id: string,
@@ -130,8 +139,22 @@ function forward(
       if (outgoing.reusedSocket) wasConnected = true;
       else socket.once(isSecure ? 'secureConnect' : 'connect', () => (wasConnected = true));
     });
-    outgoing.on('error', () => reject(noAnswer(id, wasConnected)));
+    let bytes = 0;
+    outgoing.on('error', () => {
+      if (bytes <= maxBatchBytes) reject(noAnswer(id, wasConnected));
+    });
     client.once('close', () => outgoing.destroy());
+    // This listener precedes that of `pipe`, so the node never gets the end of a body that is too large.
+    incoming.on('data', (piece: Buffer) => {
+      bytes += piece.length;
+      if (bytes <= maxBatchBytes) return;
+      outgoing.destroy();
+      incoming.unpipe(outgoing).resume();
+    });
+    // The client might lose a response that comes before it has sent its whole body.
+    incoming.once('end', () => {
+      if (bytes > maxBatchBytes) reject(tooLarge);
+    });
     incoming.pipe(outgoing);
   });
 }

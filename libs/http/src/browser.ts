@@ -1,5 +1,5 @@
 /** The part that also works in a browser. */
-export { badRequest, errorBody, HttpError } from './http-error.js';
+export { badRequest, errorBody, HttpError, startOf } from './http-error.js';
 export { checked, invalidRequest } from './invalid-request.js';
 export {
   decodePairs,

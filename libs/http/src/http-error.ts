@@ -2,9 +2,30 @@ import type { ErrorBody, ErrorCode } from '@quorate/contract';
 
 type Details = Partial<Pick<ErrorBody, 'outcome' | 'retryable' | 'leader'>>;
 
-/** The body of an error response. By default, nothing was applied and a retry does not help. */
+/** Enough for a message that names two keys of the maximum size. */
+const MAX_MESSAGE_LENGTH = 4096;
+
+/**
+ * The body of an error response. By default, nothing was applied and a retry does not help. The message is cut, because it
+ * may quote an input of any size.
+ */
 export function errorBody(code: ErrorCode, message: string, details: Details = {}): ErrorBody {
-  return { code, message, outcome: 'not-applied', retryable: false, leader: null, ...details };
+  const shown = startOf(message, MAX_MESSAGE_LENGTH);
+  return {
+    code,
+    message: shown,
+    outcome: 'not-applied',
+    retryable: false,
+    leader: null,
+    ...details,
+  };
+}
+
+/** The start of a text, with `…` if there is more. A message that quotes a long input with it keeps its explanation. */
+export function startOf(text: string, maxLength = 100): string {
+  if (text.length <= maxLength) return text;
+  // Not between the halves of a character.
+  return `${text.slice(0, maxLength - 1).replace(/\p{Cs}$/u, '')}…`;
 }
 
 type Headers = Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-import { badRequest, type HttpError } from './http-error.js';
+import { badRequest, type HttpError, startOf } from './http-error.js';
 
 /** What a schema has found wrong. */
 interface Issue {
@@ -7,6 +7,8 @@ interface Issue {
 }
 
 const MAX_ISSUES = 10;
+/** zod's message for unknown fields ends with all their names. */
+const MAX_ISSUE_LENGTH = 200;
 
 /** The answer 400 for parameters or a body that a schema has refused. */
 export function invalidRequest(issues: readonly Issue[]): HttpError {
@@ -33,5 +35,6 @@ export function checked<T>(given: unknown, schema: Schema<T>): T {
 /** The messages of the contract are sentences. Those of zod have no full stop, and do not name their field. */
 function sentenceOf({ message, path = [] }: Issue): string {
   if (message.endsWith('.')) return message;
-  return `${path.length === 0 ? 'the body' : path.join('.')}: ${message}.`;
+  const field = path.length === 0 ? 'the body' : startOf(path.join('.'));
+  return `${field}: ${startOf(message, MAX_ISSUE_LENGTH)}.`;
 }

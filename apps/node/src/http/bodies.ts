@@ -8,6 +8,7 @@ import {
   isEmptyBody,
   queryOf,
   type RawQuery,
+  startOf,
 } from '@quorate/http';
 import type { RequestMemory } from '@quorate/services';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
@@ -226,7 +227,7 @@ function jsonFields(body: Uint8Array): Record<string, string> {
     'The body must be a JSON object whose values are strings, whole numbers, true or false' +
       (name === undefined
         ? '.'
-        : `. The value of '${String(name)}' is not. Put a fraction, or a number beyond ±${Number.MAX_SAFE_INTEGER}, in quotes.`),
+        : `. The value of '${startOf(String(name))}' is not. Put a fraction, or a number beyond ±${Number.MAX_SAFE_INTEGER}, in quotes.`),
   );
 }
 

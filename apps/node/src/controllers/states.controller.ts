@@ -58,7 +58,7 @@ export class StatesController {
     return this.kv.read(
       () => {
         const state = this.#state(name);
-        const level = levelOf(state.root, query);
+        const level = levelOf(state, query);
         if (level === null) throw notFound(`The state '${name}' has nothing at '${query.path}'.`);
         return { index: state.index, ...level };
       },

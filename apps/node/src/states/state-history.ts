@@ -1,4 +1,5 @@
 import type { StateHistory, StateHistoryEntry, StateHistoryQuery } from '@quorate/contract';
+import { startOf } from '@quorate/http';
 import type { LogView } from '@quorate/raft';
 import {
   type PathEdit,
@@ -7,7 +8,7 @@ import {
   type StateSummary,
 } from '@quorate/raft/internals';
 import { namesIn } from './state-level.js';
-import { cut, lineLength, lineOf, pathText } from './state-text.js';
+import { lineLength, lineOf, pathText } from './state-text.js';
 
 /** What one request reads from the log at most. */
 const maxRead = { entries: 1000, bytes: 1024 * 1024 };
@@ -21,7 +22,7 @@ export function historyOf(
   state: Pick<StateSummary, 'name' | 'index' | 'root'>,
   { path = '', from = state.index }: Pick<StateHistoryQuery, 'path' | 'from'>,
 ): StateHistory {
-  const wanted = namesIn(state.root, path);
+  const wanted = namesIn(state, path);
   const items: StateHistoryEntry[] = [];
   let index = Math.min(from, state.index);
   for (let entries = 0, bytes = 0; index > 0; entries++) {
@@ -74,7 +75,7 @@ function described(
       result: result === undefined ? null : lineOf([result]),
     })),
     callCount: calls.length,
-    errors: errors.slice(0, maxListed).map((error) => cut(error, lineLength)),
+    errors: errors.slice(0, maxListed).map((error) => startOf(error, lineLength)),
     changes: edits.slice(0, maxListed).map((edit) => ({
       path: pathText(edit.path),
       type: edit.type,

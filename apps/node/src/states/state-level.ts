@@ -1,16 +1,22 @@
 import type { StateChild, StateLevel, StateQuery } from '@quorate/contract';
 import { previewOf } from './state-text.js';
-import { type Child, isCollection, kindOf, StateValues } from './state-values.js';
+import {
+  type Child,
+  isCollection,
+  kindOf,
+  StateValues,
+  type StateVersion,
+} from './state-values.js';
 
 const previewLength = { own: 4096, child: 120 };
 
 /** The value at a path, with one page of its children. null if the state has nothing there. */
 export function levelOf(
-  root: object,
+  state: StateVersion,
   { path = '', start = 0, limit = 100 }: Pick<StateQuery, 'path' | 'start' | 'limit'>,
 ): Omit<StateLevel, 'index'> | null {
-  const values = new StateValues();
-  const found = valueAt(root, path, values);
+  const values = StateValues.of(state);
+  const found = valueAt(state.root, path, values);
   if (found === null) return null;
   const described = (value: unknown, at: string, maxLength: number) => ({
     path: at,
@@ -76,10 +82,10 @@ function follow(parent: unknown, step: string, values: StateValues): { value: un
 }
 
 /** The names, indexes and keys of a path, as the log has them. They end before a key that is no string or number. */
-export function namesIn(root: object, path: string): string[] {
-  const values = new StateValues();
+export function namesIn(state: StateVersion, path: string): string[] {
+  const values = StateValues.of(state);
   const names: string[] = [];
-  let parent: unknown = root;
+  let parent: unknown = state.root;
   for (const step of path.split('/').slice(1)) {
     const child = follow(parent, step, values)?.value;
     const key =

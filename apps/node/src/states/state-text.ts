@@ -1,4 +1,5 @@
 import type { StateValueKind } from '@quorate/contract';
+import { startOf } from '@quorate/http';
 import { EarlierObject } from '@quorate/raft/internals';
 import { type Child, kindOf, StateValues } from './state-values.js';
 
@@ -18,17 +19,17 @@ const brackets = {
 export function previewOf(value: unknown, maxLength: number, values: StateValues): string {
   const kind = kindOf(value);
   if (kind !== 'object' && kind !== 'array' && kind !== 'map' && kind !== 'set') {
-    return cut(leafText(value, maxLength), maxLength);
+    return startOf(leafText(value, maxLength), maxLength);
   }
   const itemText = ({ key, value: item }: Child) => {
-    if (kind === 'object') return `${cut(String(key), innerLength)}: ${innerText(item)}`;
+    if (kind === 'object') return `${startOf(String(key), innerLength)}: ${innerText(item)}`;
     return kind === 'map' ? `${innerText(key)} => ${innerText(item)}` : innerText(item);
   };
   const items = values
     .childrenOf(value, 0, innerItems + 1)
     .map((child) => (child.position < innerItems ? itemText(child) : '…'));
   const [open, close] = brackets[kind];
-  return cut(`${open}${items.join(', ')}${close}`, maxLength);
+  return startOf(`${open}${items.join(', ')}${close}`, maxLength);
 }
 
 /** Values with all their levels, separated by commas, as far as one line has room. So a cycle ends, too. */
@@ -39,7 +40,7 @@ export function lineOf(items: readonly unknown[]): string {
     for (const { position, key, value } of values.childrenOf(parent, 0, lineLength)) {
       if (line.length > lineLength) return;
       if (position > 0) line += ', ';
-      if (kind === 'object') line += `${cut(String(key), lineLength)}: `;
+      if (kind === 'object') line += `${startOf(String(key), lineLength)}: `;
       if (kind === 'map') add(key, ' => ');
       add(value);
     }
@@ -52,13 +53,13 @@ export function lineOf(items: readonly unknown[]): string {
       addChildren(value, kind);
       line += brackets[kind][1];
     } else {
-      const text = cut(leafText(value, lineLength), lineLength);
+      const text = startOf(leafText(value, lineLength), lineLength);
       line += kind === 'string' ? JSON.stringify(text) : text;
     }
     line += after;
   }
   addChildren(items, 'array');
-  return cut(line, lineLength);
+  return startOf(line, lineLength);
 }
 
 /** A path for people to read, such as `/items/apple`. Nothing in it is escaped. */
@@ -66,13 +67,7 @@ export function pathText(keys: readonly unknown[]): string {
   const steps = keys.map((key) =>
     key instanceof EarlierObject ? '(an object)' : previewOf(key, lineLength, new StateValues()),
   );
-  return cut(['', ...steps].join('/'), lineLength);
-}
-
-export function cut(text: string, maxLength: number): string {
-  if (text.length <= maxLength) return text;
-  // Not between the halves of a character.
-  return `${text.slice(0, maxLength - 1).replace(/\p{Cs}$/u, '')}…`;
+  return startOf(['', ...steps].join('/'), lineLength);
 }
 
 function innerText(value: unknown): string {
@@ -80,7 +75,7 @@ function innerText(value: unknown): string {
   if (kind === 'object' || kind === 'array' || kind === 'map' || kind === 'set') {
     return brackets[kind].join('…');
   }
-  const text = cut(leafText(value, innerLength), innerLength);
+  const text = startOf(leafText(value, innerLength), innerLength);
   return kind === 'string' ? JSON.stringify(text) : text;
 }
 

@@ -1,4 +1,5 @@
 import type { StateValueKind } from '@quorate/contract';
+import type { StateSummary } from '@quorate/raft/internals';
 
 /** A field of an object, an entry of a Map, or an item of an array or a Set, whose key is its position. */
 export interface Child {
@@ -21,53 +22,71 @@ export function isCollection(value: unknown): value is object {
   return ['object', 'array', 'map', 'set'].includes(kindOf(value));
 }
 
-/** Listing the fields of a large object is slow. So a request lists the fields of each object only once. */
+export type StateVersion = Pick<StateSummary, 'root' | 'index'>;
+
+/** The keys of a collection that have been read, and for a Map or Set the way to further ones. */
+interface Listing {
+  readonly keys: unknown[];
+  readonly unread?: Iterator<unknown>;
+}
+
+/** By the root of each state. The references are weak, so the lists never keep memory that the node needs. */
+const latest = new WeakMap<object, { index: number; values: WeakRef<StateValues> }>();
+
+/**
+ * Reads values that do not change. Objects, Maps and Sets have no access by position, so it remembers their keys, and a page
+ * then costs only what it holds.
+ */
 export class StateValues {
-  readonly #fields = new Map<object, string[]>();
+  readonly #listings = new Map<object, Listing>();
+
+  /** The instance that requests share until the state changes. */
+  static of({ root, index }: StateVersion): StateValues {
+    const known = latest.get(root);
+    const values = (known?.index === index ? known.values.deref() : undefined) ?? new StateValues();
+    latest.set(root, { index, values: new WeakRef(values) });
+    return values;
+  }
 
   sizeOf(value: unknown): number | null {
     if (typeof value === 'string' || Array.isArray(value)) return value.length;
     if (value instanceof Map || value instanceof Set) return value.size;
     if (ArrayBuffer.isView(value)) return value.byteLength;
-    return isCollection(value) ? this.#fieldsOf(value).length : null;
+    return isCollection(value) ? this.#listingOf(value).keys.length : null;
   }
 
   childrenOf(parent: unknown, start: number, limit: number): Child[] {
     if (!isCollection(parent)) return [];
-    if (parent instanceof Map || parent instanceof Set) return entriesOf(parent, start, limit);
-    if (Array.isArray(parent)) {
-      const items: unknown[] = parent.slice(start, start + limit);
-      return items.map((value, at) => ({ position: start + at, key: start + at, value }));
-    }
-    const names = this.#fieldsOf(parent).slice(start, start + limit);
-    return names.map((key, at): Child => ({
-      position: start + at,
-      key,
-      value: Reflect.get(parent, key),
-    }));
+    const end = start + limit;
+    const items: unknown[] = Array.isArray(parent) ? parent : this.#keysUpTo(parent, end);
+    return items.slice(start, end).map((item, at): Child => {
+      const position = start + at;
+      if (Array.isArray(parent) || parent instanceof Set) {
+        return { position, key: position, value: item };
+      }
+      const value: unknown =
+        parent instanceof Map ? parent.get(item) : Reflect.get(parent, item as string);
+      return { position, key: item, value };
+    });
   }
 
-  #fieldsOf(object: object): string[] {
-    const fields = this.#fields.get(object) ?? Object.keys(object);
-    this.#fields.set(object, fields);
-    return fields;
-  }
-}
-
-function entriesOf(parent: Map<unknown, unknown> | Set<unknown>, start: number, limit: number) {
-  const children: Child[] = [];
-  let position = 0;
-  for (const key of parent.keys()) {
-    if (position >= start + limit) break;
-    if (position >= start) {
-      const isMap = parent instanceof Map;
-      children.push({
-        position,
-        key: isMap ? key : position,
-        value: isMap ? parent.get(key) : key,
-      });
+  #keysUpTo(collection: object, end: number): unknown[] {
+    const { keys, unread } = this.#listingOf(collection);
+    while (unread !== undefined && keys.length < end) {
+      const next = unread.next();
+      if (next.done === true) break;
+      keys.push(next.value);
     }
-    position++;
+    return keys;
   }
-  return children;
+
+  #listingOf(collection: object): Listing {
+    const listing =
+      this.#listings.get(collection) ??
+      (collection instanceof Map || collection instanceof Set
+        ? { keys: [], unread: collection.keys() }
+        : { keys: Object.keys(collection) });
+    this.#listings.set(collection, listing);
+    return listing;
+  }
 }

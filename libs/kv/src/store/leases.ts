@@ -22,9 +22,14 @@ export interface Lease {
   readonly owner?: string | undefined;
 }
 
+type Owned = readonly [owner: string, id: number];
+
+const compareOwned = (a: Owned, b: Owned) => (a[0] === b[0] ? a[1] - b[1] : a[0] < b[0] ? -1 : 1);
+
 /** The leases, and which keys are bound to them. */
 export class Leases {
   readonly #byId = new sortedBTree.default<number, Lease>();
+  readonly #owned = new sortedBTree.default<Owned, undefined>(undefined, compareOwned);
   readonly #leaseOfKey = new sortedBTree.default<string, number>();
   /** The reverse of `#leaseOfKey`. The order of a set differs on a node that has loaded a snapshot. */
   readonly #keysOfLease = new Map<number, Set<string>>();
@@ -69,6 +74,15 @@ export class Leases {
     return this.#byId.values(id + 1);
   }
 
+  /** Like `after`, for the leases of one owner. */
+  *ownedAfter(owner: string, id: number): Generator<Lease, void, undefined> {
+    for (const owned of this.#owned.keys([owner, id + 1])) {
+      const lease = this.#byId.get(owned[1]);
+      if (lease?.owner !== owner) return;
+      yield lease;
+    }
+  }
+
   remainingMs(id: number): number {
     return this.deadlines.leftMs(leaseDeadline(id)) ?? 0;
   }
@@ -103,6 +117,7 @@ export class Leases {
   add({ id, ttlMs, endedRequest, lastEviction, owner }: Lease): void {
     const isNew = this.#byId.set(id, { id, ttlMs, endedRequest, lastEviction, owner });
     if (!isNew) return;
+    if (owner !== undefined) this.#owned.set([owner, id], undefined);
     this.#deadlineNameLength += leaseDeadline(id).length;
     this.#ownBytes += leaseCost(owner);
   }
@@ -135,6 +150,7 @@ export class Leases {
     const lease = this.#byId.get(id);
     if (lease === undefined) return false;
     this.#byId.delete(id);
+    if (lease.owner !== undefined) this.#owned.delete([lease.owner, id]);
     this.#deadlineNameLength -= leaseDeadline(id).length;
     this.#ownBytes -= leaseCost(lease.owner);
     this.deadlines.delete(leaseDeadline(id));

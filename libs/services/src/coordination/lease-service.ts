@@ -19,7 +19,7 @@ import { RaftError, type RaftNode } from '@quorate/raft';
 import { Budget, overloaded } from '../budget/budget.js';
 import { mayRead } from '../requests/principal.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
-import { checkOwner, mayUse } from '../requests/owners.js';
+import { checkOwner, usableLeases } from '../requests/owners.js';
 import { refusalError } from '../requests/refusals.js';
 import type { RequestOptions, WriteOptions } from '../requests/request-options.js';
 import type { RenewalGroups } from './renewal-groups.js';
@@ -119,8 +119,7 @@ export class LeaseService {
     return this.kv.read(() => {
       const { store } = this.machine;
       const items: LeaseList['items'] = [];
-      for (const lease of store.leases.after(after)) {
-        if (!mayUse(lease, caller)) continue;
+      for (const lease of usableLeases(store.leases, caller, after)) {
         if (items.length === limit) return { items, next: items.at(-1)?.id ?? null };
         const contents = query.contents === true && {
           contents: leaseContents(store, lease.id, isShown),

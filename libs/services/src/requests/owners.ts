@@ -5,6 +5,7 @@ import {
   type KvCommand,
   type KvStateMachine,
   type Lease,
+  type Leases,
 } from '@quorate/kv';
 import type { RaftNode } from '@quorate/raft';
 import { sha256 } from '@quorate/raft/internals';
@@ -98,8 +99,18 @@ export class Owners {
   }
 }
 
-export function mayUse({ owner }: Pick<Lease, 'owner'>, caller: Principal | undefined): boolean {
+function mayUse({ owner }: Pick<Lease, 'owner'>, caller: Principal | undefined): boolean {
   return !caller?.limits || (owner !== undefined && owner === caller.owner);
+}
+
+/** The leases after an id for which `mayUse` holds, in the order of their ids. */
+export function usableLeases(
+  leases: Leases,
+  caller: Principal | undefined,
+  after: number,
+): Iterable<Lease> {
+  if (!caller?.limits) return leases.after(after);
+  return caller.owner === undefined ? [] : leases.ownedAfter(caller.owner, after);
 }
 
 /** @throws HttpError 403 */

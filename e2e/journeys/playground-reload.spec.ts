@@ -73,6 +73,24 @@ test('the run of a link keeps what the visitor has added, and goes on running', 
   await expect(button(page, 'Stop time')).toBeEnabled();
 });
 
+test('a returned run has the whole past of a node that was restarted in it', async ({ page }) => {
+  await page.goto(server.url);
+  await button(page, 'Restart n1').click();
+  const elapsedMs = async () => 1_000 * parseFloat(await clock(page).innerText());
+  const afterRestartMs = (await elapsedMs()) + 2_000;
+  await page.getByLabel('Speed').selectOption('1×');
+  await expect.poll(elapsedMs).toBeGreaterThan(afterRestartMs + 4_000);
+  await stopTime(page);
+  const time = await clock(page).innerText();
+  await page.reload();
+  await expect(clock(page)).toHaveText(time);
+  // The wall clock of each run starts at the same time.
+  await page.goto(`${server.url}#/cluster?t=${Date.UTC(2026, 0, 1, 12) + afterRestartMs}`);
+  await expect(page.getByRole('button', { name: /^Continue from/ })).toBeVisible();
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters');
+  await expect(page.getByTestId('verdict')).not.toContainText('does not report');
+});
+
 test('the score of a lesson survives a reload, and a new attempt starts empty', async ({
   page,
 }) => {

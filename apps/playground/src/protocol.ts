@@ -73,6 +73,8 @@ export interface Moment {
 export type ToWorker =
   /** Replays a run from its start, and pauses at the moment. All its reports have the number `run`. */
   | { readonly type: 'open'; readonly run: number; readonly moment: Moment }
+  /** The page has handled a report of a replay. */
+  | { readonly type: 'seen' }
   | { readonly type: 'intervene'; readonly action: Intervention }
   | { readonly type: 'request'; readonly id: number; readonly request: ClusterRequest }
   /** @param node null for the supervisor */

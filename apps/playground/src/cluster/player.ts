@@ -9,7 +9,7 @@ import type {
 import { step } from './changes.js';
 import { onlyObserves } from './cluster-requests.js';
 import { createRun, replay } from './replay.js';
-import type { Run } from './run.js';
+import type { Run, WatchedNode } from './run.js';
 import { Server } from './server.js';
 import { simulateGlobals } from './simulated-globals.js';
 import { Simulation } from './simulation.js';
@@ -46,26 +46,37 @@ const updateMs = 50;
 const maxCatchUpMs = 4 * frameMs;
 /** How long a run waits for the page to connect to its nodes. */
 const watchedWithinMs = 2_000;
-/** In this last part of a replay the page misses nothing, even if nodes restart. */
+/** The simulator restarts nodes so often that its replay waits for the page only in this last part. */
 const fullyWatchedMs = 3_000;
+/** How many reports a replay may be ahead of the page, which would otherwise stop responding. */
+const maxUnseen = 40;
+
+/** What the worker handles in order. */
+type Command = Exclude<ToWorker, { type: 'seen' }>;
 
 /** Runs one simulation after another, and lets the page control their time. */
 export class Player {
-  #inbox: ToWorker[] = [];
+  #inbox: Command[] = [];
   #outbox: FromWorker[] = [];
   #current: Run = new Simulation({ seed: 0 });
   #server = new Server(this.#current, (message) => this.#outbox.push(message));
   #number = 0;
   #speed = 0;
   #replaying = false;
+  #unseen = 0;
+  /** The page may never connect to a node, so a replay waits for each only once. */
+  readonly #awaited = new WeakSet<WatchedNode>();
   #lastStep: readonly NodeChange[] | null = null;
   #wake: () => void = () => undefined;
 
   constructor(private readonly report: (report: Report) => void) {}
 
   receive(message: ToWorker): void {
-    this.#inbox.push(message);
-    this.#wake();
+    if (message.type === 'seen') this.#unseen -= 1;
+    else {
+      this.#inbox.push(message);
+      this.#wake();
+    }
   }
 
   /** Never ends. */
@@ -97,7 +108,7 @@ export class Player {
     await (this.#speed === 0 ? woken : Promise.race([woken, sleep(ms)]));
   }
 
-  async #handle(message: ToWorker): Promise<void> {
+  async #handle(message: Command): Promise<void> {
     switch (message.type) {
       case 'open':
         return this.#open(message);
@@ -174,6 +185,7 @@ export class Player {
   async #open({ run, moment }: Extract<ToWorker, { type: 'open' }>): Promise<void> {
     this.#outbox = [];
     this.#number = run;
+    this.#unseen = 0;
     this.#current = await createRun(moment, nextTask);
     simulateGlobals(this.#current);
     const current = this.#current;
@@ -191,7 +203,10 @@ export class Player {
     for await (const now of replay(current, moment, updateMs)) {
       if (this.#isReplaced) break;
       await this.#serveObservers();
-      if (moment.until - now < fullyWatchedMs) await this.#untilWatched();
+      while (this.#unseen > maxUnseen && !this.#isReplaced) await sleep(frameMs);
+      if (current instanceof Simulation || moment.until - now < fullyWatchedMs) {
+        await this.#untilWatched();
+      }
     }
     this.#replaying = false;
     this.#setSpeed(0);
@@ -200,10 +215,12 @@ export class Player {
   /** Otherwise the page would miss the first messages of a node. */
   async #untilWatched(): Promise<void> {
     const deadline = realNow() + watchedWithinMs;
-    while (!this.#server.isWatched && !this.#isReplaced && realNow() < deadline) {
+    const missing = () => this.#server.unwatched.filter((node) => !this.#awaited.has(node));
+    while (missing().length > 0 && !this.#isReplaced && realNow() < deadline) {
       await this.#serveObservers();
       await sleep(frameMs);
     }
+    for (const node of missing()) this.#awaited.add(node);
   }
 
   /** Whether the page has opened another run meanwhile. */
@@ -213,7 +230,7 @@ export class Player {
 
   /** During a replay the page can only watch. Its other messages wait. */
   async #serveObservers(): Promise<void> {
-    const others: ToWorker[] = [];
+    const others: Command[] = [];
     for (const message of this.#inbox.splice(0)) {
       // What follows an `open` is for the next run.
       const isForNext = others.some(({ type }) => type === 'open');
@@ -231,6 +248,7 @@ export class Player {
     const replaying = this.#replaying;
     const lastStep = this.#lastStep;
     const current = this.#current;
+    if (replaying) this.#unseen += 1;
     this.report({
       run,
       elapsedMs: current.timeline.now,

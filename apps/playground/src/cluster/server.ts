@@ -3,7 +3,7 @@ import { knownHttpError } from '@quorate/services';
 import type { ClusterAnswer, ClusterRequest, FromWorker } from '../protocol.js';
 import { json } from './messages.js';
 import { NodeSocket } from './node-socket.js';
-import type { Run, WatchedMachine } from './run.js';
+import type { Run, WatchedMachine, WatchedNode } from './run.js';
 import { supervisorInfo } from './cluster-requests.js';
 
 /** A request without an answer ends after this much of the cluster's time. */
@@ -32,11 +32,13 @@ export class Server {
     private readonly send: (message: FromWorker) => void,
   ) {}
 
-  /** Whether the page watches every node that runs. */
-  get isWatched(): boolean {
+  /** The nodes that run, and that the page does not watch. */
+  get unwatched(): WatchedNode[] {
     const watching = [...this.#sockets.values()].filter(({ node }) => node?.isWatching);
     const watched = new Set(watching.map(({ node }) => node?.node));
-    return this.run.machines.every(({ node }) => node === null || watched.has(node));
+    return this.run.machines.flatMap(({ node }) =>
+      node === null || watched.has(node) ? [] : node,
+    );
   }
 
   /** @returns null if nothing answers there, or an update finds that the node has ended or takes too long */

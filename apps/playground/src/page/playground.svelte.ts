@@ -236,6 +236,7 @@ export class Playground implements Embedding {
       this.#receive(data);
       view.receive(data);
       backend.receive(data);
+      if (data.replaying) tellWorker({ type: 'seen' });
     };
     tellWorker({ type: 'open', run, moment });
     this.#closePage = openPage(this.target, backend, this);

@@ -203,13 +203,17 @@ export class Player {
     for await (const now of replay(current, moment, updateMs)) {
       if (this.#isReplaced) break;
       await this.#serveObservers();
-      while (this.#unseen > maxUnseen && !this.#isReplaced) await sleep(frameMs);
+      await this.#untilSeen();
       if (current instanceof Simulation || moment.until - now < fullyWatchedMs) {
         await this.#untilWatched();
       }
     }
     this.#replaying = false;
     this.#setSpeed(0);
+  }
+
+  async #untilSeen(): Promise<void> {
+    while (this.#unseen > maxUnseen && !this.#isReplaced) await sleep(frameMs);
   }
 
   /** Otherwise the page would miss the first messages of a node. */

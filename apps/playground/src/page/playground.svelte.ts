@@ -185,8 +185,8 @@ export class Playground implements Embedding {
     const run = this.#run;
     const own = await loadOwnRun();
     if (this.#run !== run) return;
-    if (own?.link.type === 'exact') return this.#openOwn(own.link.moment, own.speed);
-    this.start();
+    if (own?.link.type === 'exact') this.#openOwn(own.link.moment, own.speed);
+    else this.start();
     if (own?.link.type === 'other-version') this.problem = own.link;
   }
 

@@ -26,6 +26,10 @@ const silentMs = 1000;
 const ping = { method: 'GET', path: '/', query: '' };
 /** Below the 60 s after which a node or nginx closes a silent connection. */
 const idleMs = 30_000;
+/** How long the node may take to confirm a Close frame. */
+const closingMs = 1000;
+/** The status 1000 of a Close frame. */
+const normalClosure = Uint8Array.of(0x03, 0xe8);
 
 /** Decides whether requests to one node travel on a channel. No request ever waits for one to open. */
 export class Channels {
@@ -53,7 +57,10 @@ export class Channels {
 
   /** Call this when the node has reported its status over HTTP. */
   probed(): void {
-    this.#present?.channel.checkSilence();
+    const channel = this.#present?.channel;
+    // The pings would keep a channel open that no call uses.
+    if (performance.now() - (channel?.openedAt ?? Infinity) >= endMs) this.end();
+    else channel?.checkSilence();
   }
 
   /** Call this when a probe has failed, because the same fault may have silenced the channel. */
@@ -115,6 +122,7 @@ export class Channel {
   #pingedAt: number | null = null;
   /** Whether anything has arrived since the last check. */
   #hasReceived = false;
+  #hasSentClose = false;
 
   constructor(private readonly socket: Socket) {
     const reader = new MessageReader((opcode, content) => this.#receive(opcode, content));
@@ -130,7 +138,7 @@ export class Channel {
     socket.on('error', (error) => this.#fail(error));
     socket.on('end', () => this.#fail(new Error('other side closed')));
     socket.on('close', () => this.#fail(new Error('other side closed')));
-    socket.on('timeout', () => this.end());
+    socket.on('timeout', () => (this.#hasSentClose ? socket.destroy() : this.end()));
     socket.setTimeout(idleMs);
     socket.unref();
   }
@@ -171,7 +179,11 @@ export class Channel {
   /** Closes the connection as soon as no request waits. */
   end(): void {
     this.isEnding = true;
-    if (this.#waiting.size === 0) this.socket.destroy();
+    if (this.#waiting.size > 0 || this.#hasSentClose) return;
+    this.#hasSentClose = true;
+    this.socket.end(frameOf(opcodes.close, normalClosure));
+    this.socket.setTimeout(closingMs);
+    this.socket.unref();
   }
 
   /** Requests avoid the channel until it responds. */
@@ -199,5 +211,6 @@ export class Channel {
   #fail(error: Error): void {
     this.end();
     for (const id of this.#waiting.keys()) this.#settle(id, error);
+    this.socket.destroy();
   }
 }

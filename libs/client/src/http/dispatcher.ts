@@ -9,6 +9,8 @@ export interface Dispatcher {
 /** Node.js sets them when it loads `fetch`, and `setGlobalDispatcher` replaces them. They differ in the form of a handler. */
 const versionOne = Symbol.for('undici.globalDispatcher.1');
 const versionTwo = Symbol.for('undici.globalDispatcher.2');
+/** Since undici 8, this class adapts an `Agent` to version 1, which allows only HTTP/1.1. */
+const wrapperName = 'Dispatcher1Wrapper';
 const globals: typeof globalThis & { [versionOne]?: Dispatcher; [versionTwo]?: Dispatcher } =
   globalThis;
 let lastSeen: { readonly fetch: unknown; readonly isOfNode: boolean } | undefined;
@@ -25,9 +27,16 @@ function dispatcherOfFetch(): Dispatcher | undefined {
 function plainDispatcher(): Dispatcher | null {
   const dispatcher = dispatcherOfFetch();
   if (dispatcher === undefined || !isPlain(globals[versionTwo] ?? dispatcher)) return null;
-  return dispatcher.constructor.name === 'Dispatcher1Wrapper' || isPlain(dispatcher)
-    ? dispatcher
-    : null;
+  return dispatcher.constructor.name === wrapperName || isPlain(dispatcher) ? dispatcher : null;
+}
+
+/**
+ * The dispatcher that keeps the `fetch` of Node.js 26 on HTTP/1.1. Over HTTP/2, an aborted request leaves its connection
+ * open, so each retry would use the connection that has become silent.
+ */
+export function withoutHttp2(): Dispatcher | undefined {
+  const dispatcher = plainDispatcher();
+  return dispatcher?.constructor.name === wrapperName ? dispatcher : undefined;
 }
 
 /** The dispatcher for a channel. null if each request has to use `fetch`. */

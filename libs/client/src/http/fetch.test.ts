@@ -62,6 +62,27 @@ it('an empty value is sent without a body, which undici 7 would never end over H
   expect(own.mock.calls[0]?.[1]?.body).toBeNull();
 });
 
+it('a call uses the dispatcher that keeps the fetch of Node.js 26 on HTTP/1.1', async () => {
+  const { url } = await serve((_, response) => response.end(JSON.stringify(written)));
+  const [one, two] = [1, 2].map((version) => Symbol.for(`undici.globalDispatcher.${version}`));
+  new Headers().has('a');
+  const real = Reflect.get(globalThis, one!) as { dispatch: Dispatch };
+  const passOn = vi.fn<Dispatch>(real.dispatch.bind(real));
+  class Agent {
+    dispatch(): void {
+      throw new Error('This request could use HTTP/2.');
+    }
+  }
+  class Dispatcher1Wrapper {
+    readonly dispatch = passOn;
+  }
+  const before = Reflect.get(globalThis, two!) as unknown;
+  Object.assign(globalThis, { [one!]: new Dispatcher1Wrapper(), [two!]: new Agent() });
+  onTestFinished(() => void Object.assign(globalThis, { [one!]: real, [two!]: before }));
+  expect(await connectNode(url).set('a', '1')).toEqual(written);
+  expect(passOn).toHaveBeenCalledOnce();
+});
+
 it('a call uses a global fetch that was replaced, for as long as it is', async () => {
   const { url } = await serve((_, response) => response.end(JSON.stringify(written)));
   const db = connectNode(url);

@@ -1,8 +1,8 @@
 import { finished } from 'node:stream/promises';
 import { fc, runs, test } from '@quorate/test-kit/properties';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import * as ws from 'ws';
-import { frameOf, MessageReader, opcodes } from './web-socket.js';
+import { frameOf, MessageReader, opcodes, upgrade } from './web-socket.js';
 
 /** The library exports them, but its types do not. */
 const { Receiver, Sender } = ws as unknown as {
@@ -123,4 +123,13 @@ it('a message in endless tiny fragments is refused', () => {
 it('a message that is too long is refused at its header', () => {
   const header = Buffer.from([0x81, 127, 0, 0, 0, 1, 0, 0, 0, 0]);
   expect(() => new MessageReader(() => undefined).add(header)).toThrow('too long');
+});
+
+it('an upgrade over HTTP/2 fails, and closes its stream', async () => {
+  const stream = { destroy: vi.fn<() => void>() };
+  const dispatch = (_: object, handler: { onUpgrade(...given: unknown[]): void }) =>
+    handler.onUpgrade(200, {}, stream);
+  const upgraded = upgrade({ dispatch }, 'https://node/channel', '', new AbortController().signal);
+  await expect(upgraded).rejects.toThrow('HTTP/1.1');
+  expect(stream.destroy).toHaveBeenCalledOnce();
 });

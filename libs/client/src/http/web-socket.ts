@@ -10,6 +10,7 @@ export interface Socket {
   on(event: 'error', listener: (error: Error) => void): unknown;
   on(event: 'end' | 'close' | 'timeout', listener: () => void): unknown;
   write(bytes: Uint8Array): unknown;
+  end(bytes: Uint8Array): unknown;
   setTimeout(ms: number): unknown;
   ref(): unknown;
   unref(): unknown;
@@ -40,9 +41,14 @@ export function upgrade(
           if (signal.aborted) abort();
           else stopListening = onAbort(signal, abort);
         },
-        onUpgrade(_status: number, _headers: unknown, socket: Socket) {
+        onUpgrade(status: number, _headers: unknown, socket: Socket) {
           stopListening?.();
-          resolve(socket);
+          if (status === 101) resolve(socket);
+          else {
+            // An HTTP/2 stream has no `unref`, so it would keep the process running.
+            socket.destroy();
+            reject(new Error('a channel needs HTTP/1.1'));
+          }
         },
         onError: reject,
       },

@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { connect } from '../connect.js';
 import type { Lease } from '../coordination/lease.js';
+import { opcodes } from '../http/web-socket.js';
 import { later, pass } from '../test/coordination-helpers.js';
 import { after, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
 import { FakeConnections } from '../test/fake-connections.js';
@@ -146,6 +147,13 @@ describe('a client that renews a lease on a channel', () => {
       expect(lease.signal.aborted).toBe(false);
     },
   );
+
+  it('ends the channel to a former leader with a Close frame within a minute', async () => {
+    const { cluster, connections } = await withChannel(10_000);
+    Object.assign(cluster, { leader: 'n3', term: 2 });
+    await pass(60_000);
+    expect(connections.channels[0]?.lastOpcode).toBe(opcodes.close);
+  });
 
   it('keeps a channel that responds, although its probes fail', async () => {
     const { cluster, connections } = await withChannel(10_000, 'http://n2');

@@ -51,6 +51,8 @@ export class FakeConnections {
 /** A WebSocket that carries renewals, and declines other requests. */
 class FakeChannel extends EventEmitter implements Socket {
   isSilent = false;
+  /** Of the frame with which the client has ended the connection. */
+  lastOpcode: number | null = null;
   renewals = 0;
   readonly setTimeout = () => undefined;
   readonly ref = () => undefined;
@@ -66,6 +68,11 @@ class FakeChannel extends EventEmitter implements Socket {
   write(frame: Uint8Array): void {
     if (this.isSilent) return;
     void this.#respond(requestIn(frame)).then((response) => this.emit('data', frameWith(response)));
+  }
+
+  end(frame: Uint8Array): void {
+    this.lastOpcode = frame[0]! & 0x0f;
+    this.destroy();
   }
 
   destroy(): void {

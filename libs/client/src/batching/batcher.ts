@@ -32,6 +32,8 @@ const maxBatches = 4;
 const large = { characters: 256 * 1024, parts: maxBatchOperations };
 /** With the names of its fields, a batch within these limits usually fits a channel. */
 const small = { characters: 32 * 1024, parts: 256 };
+/** The results of this many calls may stay in an idle session. */
+const fewCalls = 8;
 const maxUnfinishedCalls = 250_000;
 
 const resultSchemas = { get: FoundValue, set: Written, remove: Removed, txn: TxnAnswer };
@@ -118,7 +120,7 @@ export class Batcher implements KeySender {
       this.#usesChannel = node.hasChannel;
       return batch.attempt(node, signal, open);
     });
-    batch.releaseSessions();
+    batch.releaseSessions(calls);
     this.#unfinished -= calls.length;
     if (--queue.batches === 0 && queue.calls.length === 0) this.#queues.delete(queue.name);
   }
@@ -159,8 +161,9 @@ class Batch {
   }
 
   /** Call this when all calls have ended. */
-  releaseSessions(): void {
-    for (const session of this.#sessions.values()) this.pool.release(session);
+  releaseSessions(calls: readonly KeyCall[]): void {
+    const isLarge = calls.length > fewCalls || calls.some(({ operation }) => readsInTxn(operation));
+    for (const session of this.#sessions.values()) this.pool.release(session, isLarge);
   }
 
   /** Sends the calls together or, if a proxy rejects their size, in halves that keep their sessions. */
@@ -269,6 +272,11 @@ function needsSession(
   operation: KeyOperation,
 ): operation is Exclude<KeyOperation, { type: 'get' }> {
   return operation.type !== 'get' && operation.session === undefined && !isRead(operation);
+}
+
+function readsInTxn(operation: KeyOperation): boolean {
+  if (operation.type !== 'txn') return false;
+  return [...(operation.then ?? []), ...(operation.else ?? [])].some(({ type }) => type === 'get');
 }
 
 function hadNoRoom({ isRepeatable, failure }: KeyCall): boolean {

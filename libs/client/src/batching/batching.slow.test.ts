@@ -1,6 +1,7 @@
 import { getEventListeners } from 'node:events';
 import { maxSessionTtlMs } from '@quorate/contract';
 import { describe, expect, it, vi } from 'vitest';
+import type { Client } from '../client.js';
 import { after, errorBody, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
 
 const written = { index: 1, term: 1 };
@@ -256,46 +257,59 @@ describe('sessions', () => {
     expect(cluster.to('DELETE /sessions/2')).toHaveLength(0);
     await vi.advanceTimersByTimeAsync(3000);
     expect(cluster.to('DELETE /sessions/2')).toHaveLength(1);
-    await vi.advanceTimersByTimeAsync(maxSessionTtlMs);
-    expect(cluster.to('DELETE /sessions/3')).toHaveLength(1);
-    expect(cluster.to('POST /sessions')).toHaveLength(3);
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('are opened ahead, so that a write after a pause is the first request', async () => {
+  it('are kept after a pause, so that each later write is one request', async () => {
     const cluster = new FakeCluster();
     const db = cluster.connect();
-    for (const id of [2, 3]) {
-      await after(50 * 60_000, db.set('a', '1'));
-      cluster.received.length = 0;
-      cluster.answer('POST /batch', lost);
-      expect(await after(100, db.set('a', '1'))).toEqual(written);
-      expect(cluster.received[0]?.route).toBe('POST /batch');
-      expect(numbers(cluster)).toEqual(Array(2).fill({ id, sequence: 1 }));
-    }
+    for (let i = 0; i < 2; i++) await after(50 * 60_000, db.set('a', '1'));
+    cluster.received.length = 0;
+    for (let i = 0; i < 2; i++) await after(50 * 60_000, db.set('a', '1'));
+    expect(numbers(cluster)).toEqual([2, 3].map((sequence) => ({ id: 2, sequence })));
+    expect(cluster.received.filter(({ route }) => route.includes('/sessions'))).toEqual([]);
+    await vi.advanceTimersByTimeAsync(maxSessionTtlMs);
+    expect(cluster.to('DELETE /sessions/2')).toHaveLength(1);
+    expect(vi.getTimerCount()).toBe(0);
   });
 
-  it.each([
-    ['refuses', () => refusal(400, 'bad-request')],
-    ['shortens', () => Response.json({ id: 99, ttlMs: 30_000 })],
-  ])('are opened by the write after a pause if the node %s a long one', async (_, answer) => {
+  it.each<[string, (db: Client) => Promise<unknown>]>([
+    ['many writes', (db) => times(9, () => db.set('a', '1'))],
+    [
+      'a transaction that reads',
+      (db) => db.txn({ then: [{ type: 'remove', key: 'a' }], else: [{ type: 'get', key: 'a' }] }),
+    ],
+  ])('are not kept after %s, so that the cluster drops the results', async (_, write) => {
     const cluster = new FakeCluster();
-    cluster.intercept = ({ query }) => (query.includes('ttlMs') ? answer() : undefined);
     const db = cluster.connect();
-    await after(20_000, db.set('a', '1'));
-    expect(await after(0, db.set('a', '1'))).toEqual(written);
-    expect(numbers(cluster)).toMatchObject([{ id: 1 }, { id: 2 }]);
+    await after(6000, db.set('a', '1'));
+    await after(6000, write(db));
+    expect(cluster.to('DELETE /sessions/2')).toHaveLength(1);
   });
 
-  it('are closed with the client while one is being opened ahead', async () => {
+  it('have a long time to live only one at a time', async () => {
     const cluster = new FakeCluster();
     const db = cluster.connect();
-    await after(0, db.set('a', '1'));
-    const answer = Response.json({ id: 99, ttlMs: maxSessionTtlMs });
-    cluster.answer('POST /sessions', new Promise((resolve) => setTimeout(resolve, 5500, answer)));
-    await vi.advanceTimersByTimeAsync(5100);
-    expect(await after(1000, db.close())).toBeUndefined();
-    expect(cluster.received.at(-1)?.route).toBe('DELETE /sessions/99');
+    await after(6000, db.set('a', '1'));
+    await after(
+      0,
+      times(300, () => db.set('a', '1')),
+    );
+    expect(cluster.to('POST /sessions').map(({ query }) => query !== '')).toEqual([
+      false,
+      true,
+      false,
+      false,
+    ]);
+  });
+
+  it('are not kept if the node shortens their time to live', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    await after(6000, db.set('a', '1'));
+    cluster.answer('POST /sessions', Response.json({ id: 99, ttlMs: 30_000 }));
+    expect(await after(6000, db.set('a', '1'))).toEqual(written);
+    expect(cluster.to('DELETE /sessions/99')).toHaveLength(1);
   });
 
   it('are not shared by batches in flight, because the later one would end the numbers of the earlier', async () => {

@@ -1,9 +1,8 @@
 import { maxSessionTtlMs, SessionOpened } from '@quorate/contract';
 import type { Endpoint, Schema } from '../http/endpoint.js';
-import type { Query } from '../http/urls.js';
 import type { Nodes } from '../routing/nodes.js';
 
-/** A session that is not used for this time is closed. So none needs keep-alives, and the cluster drops its results. */
+/** A session that is not kept is closed after this idle time. So none needs keep-alives, and the cluster drops its results. */
 const idleMs = 5000;
 /** A session is used only while it has this much time left, so that it does not expire during the attempts of a call. */
 const leastLeftMs = 20_000;
@@ -21,15 +20,13 @@ export interface Session {
 }
 
 /**
- * The open sessions that no batch is using. When the last one has been idle, a spare with a long time to live replaces
- * it, so that the next write need not wait for a session. A process that ends soon after its writes never has one.
+ * The open sessions that no batch is using. When the last one has been idle, the next gets a long time to live and is kept, so
+ * that a write after a pause needs no new session. A process that ends soon after its writes never has such a session.
  */
 export class SessionPool {
   readonly #idle: { readonly session: Session; readonly timer: ReturnType<typeof setTimeout> }[] =
     [];
-  /** Resolves when the latest spare is in the pool, or has failed. */
-  #opening: Promise<void> = Promise.resolve();
-  #isClosed = false;
+  #wantsLongSession = false;
 
   constructor(private readonly nodes: Nodes) {}
 
@@ -47,39 +44,28 @@ export class SessionPool {
       idle.session.takenAt = takenAt;
       return idle.session;
     }
-    return open(node, {}, signal);
+    const query = this.#wantsLongSession ? { ttlMs: maxSessionTtlMs } : {};
+    this.#wantsLongSession = false;
+    const request = { method: 'POST', path: '/sessions', query } as const;
+    const { id, ttlMs } = await node.json(request, SessionOpened, signal);
+    return { id, ttlMs, nextSequence: 1, takenAt };
   }
 
-  release(session: Session): void {
-    this.#keep(session, idleMs, () => {
+  /** @param hasLargeResults the cluster keeps the results of a session's latest batch until the session is closed */
+  release(session: Session, hasLargeResults: boolean): void {
+    const isOnlyLong = isLong(session) && !this.#idle.some((idle) => isLong(idle.session));
+    const end = () => {
       void this.#end(session);
-      if (this.#idle.length === 0 && !this.#isClosed) this.#opening = this.#openSpare();
-    });
-  }
-
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    await this.#opening;
-    await Promise.all([...this.#idle].map(({ session }) => this.#end(session)));
-  }
-
-  async #openSpare(): Promise<void> {
-    const node = this.nodes.best('leader');
-    if (node.isOfOtherCluster) return;
-    try {
-      const signal = AbortSignal.timeout(backgroundTimeoutMs);
-      const spare = await open(node, { ttlMs: maxSessionTtlMs }, signal);
-      this.#keep(spare, usableMs(spare), () => void this.#end(spare));
-    } catch {
-      // The next write then opens its session itself.
-    }
-  }
-
-  #keep(session: Session, ms: number, afterwards: () => void): void {
-    const timer = setTimeout(afterwards, ms);
+      this.#wantsLongSession = this.#idle.length === 0;
+    };
+    const timer = setTimeout(end, isOnlyLong && !hasLargeResults ? usableMs(session) : idleMs);
     // The timer must not keep Node.js alive. In a browser it is a number.
     if (typeof timer === 'object') timer.unref();
     this.#idle.push({ session, timer });
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#idle].map(({ session }) => this.#end(session)));
   }
 
   /** Takes an idle session out of the pool at once, and closes it. Never rejects. */
@@ -95,11 +81,8 @@ export class SessionPool {
   }
 }
 
-async function open(node: Endpoint, query: Query, signal: AbortSignal): Promise<Session> {
-  const takenAt = Date.now();
-  const request = { method: 'POST', path: '/sessions', query } as const;
-  const { id, ttlMs } = await node.json(request, SessionOpened, signal);
-  return { id, ttlMs, nextSequence: 1, takenAt };
+function isLong({ ttlMs }: Session): boolean {
+  return ttlMs === maxSessionTtlMs;
 }
 
 function usableMs({ ttlMs }: Session): number {

@@ -11,8 +11,6 @@ import { channelDispatcher, type Dispatcher } from './dispatcher.js';
 import type { Tokens } from './tokens.js';
 import { frameOf, MessageReader, opcodes, type Socket, upgrade } from './web-socket.js';
 
-/** A program that makes only a call or two would gain nothing from a channel. */
-const answersBeforeOpening = 4;
 const openingMs = 2000;
 /** The pause after an opening that has led to no usable channel, for example behind a proxy without WebSockets. */
 const retryMs = 30_000;
@@ -34,7 +32,6 @@ const normalClosure = Uint8Array.of(0x03, 0xe8);
 /** Decides whether requests to one node travel on a channel. No request ever waits for one to open. */
 export class Channels {
   #present: { channel: Channel; dispatcher: Dispatcher; token: string } | null = null;
-  #answers = 0;
   #nextOpeningAt = -Infinity;
   #isClosed = false;
 
@@ -70,15 +67,13 @@ export class Channels {
 
   /** Call this when `fetch` has brought an answer that a channel could have brought. */
   answeredByFetch(): void {
-    if (this.#isClosed || this.#present !== null || ++this.#answers < answersBeforeOpening) return;
-    this.#connectIfDue();
+    if (!this.#isClosed && this.#present === null) this.#connectIfDue();
   }
 
   /** Requests that are under way still get their answers. Later ones use `fetch`, until a new channel is open. */
   end(): void {
     this.#present?.channel.end();
     this.#present = null;
-    this.#answers = 0;
   }
 
   close(): void {

@@ -33,10 +33,10 @@ async function withWatch(cluster = new FakeCluster(), db = cluster.connect()) {
 }
 
 describe('a client that only renews a lease', () => {
-  it('probes each node at most every 15 s', async () => {
-    const { cluster } = await withLease();
-    await pass(70_000);
-    expect(cluster.to(probe)).toHaveLength(3 * 4);
+  it('probes each node once a minute, also if it writes now and then', async () => {
+    const { cluster, db } = await withLease();
+    for (let i = 0; i < 13; i++) await after(10_000, db.set('a', '1'));
+    expect(cluster.to(probe)).toHaveLength(3 * 2);
   });
 
   it('sends no probe beside a renewal that takes 1.5 s, because it would need another connection', async () => {
@@ -49,7 +49,7 @@ describe('a client that only renews a lease', () => {
       const response = Response.json(cluster.locks.answer(request));
       return later(1500, response).finally(() => (isRenewing = false));
     };
-    await pass(40_000);
+    await pass(130_000);
     expect(isProbeBeside).toEqual(Array(6).fill(false));
   });
 
@@ -183,10 +183,12 @@ it('a client of the node in its own process retries a renewal without a pace', a
 describe.each([
   ['lease', withLease],
   ['watch', withWatch],
-])('a client with a %s', (_, setUp) => {
+])('a client with a %s', (what, setUp) => {
   it('cancels a slow probe only when it closes', async () => {
     const { cluster, db } = await setUp();
     cluster.intercept = ({ node }) => (node === 'n3' ? 'silence' : undefined);
+    cluster.configurationIndex++;
+    if (what === 'lease') await pass(2000);
     await after(1000, db.get('a'));
     const { signal } = cluster.to(probe).find(({ node }) => node === 'n3')!.init;
     expect(signal?.aborted).toBe(false);

@@ -54,7 +54,7 @@ class FakeChannel extends EventEmitter implements Socket {
   /** Of the frame with which the client has ended the connection. */
   lastOpcode: number | null = null;
   renewals = 0;
-  readonly setTimeout = () => undefined;
+  #idleTimer: NodeJS.Timeout | undefined;
   readonly ref = () => undefined;
   readonly unref = () => undefined;
 
@@ -65,7 +65,13 @@ class FakeChannel extends EventEmitter implements Socket {
     super();
   }
 
+  setTimeout(ms: number): void {
+    clearTimeout(this.#idleTimer);
+    this.#idleTimer = setTimeout(() => this.emit('timeout'), ms);
+  }
+
   write(frame: Uint8Array): void {
+    this.#idleTimer?.refresh();
     if (this.isSilent) return;
     void this.#respond(requestIn(frame)).then((response) => this.emit('data', frameWith(response)));
   }
@@ -76,6 +82,7 @@ class FakeChannel extends EventEmitter implements Socket {
   }
 
   destroy(): void {
+    clearTimeout(this.#idleTimer);
     this.isSilent = true;
   }
 

@@ -1,7 +1,7 @@
 import { QuorateError } from '@quorate/client';
 import { expect, test } from 'vitest';
 import { type RequestKind, problemOf } from './failure.js';
-import { failureText } from '../text/failure.js';
+import { causeText, failureText } from '../text/failure.js';
 
 test('an error says whether the change may have taken effect, and what to do', () => {
   const details = { status: 503, retryable: true };
@@ -36,4 +36,16 @@ test('the error for an unreachable node contains its address', () => {
   const message = 'n1 cannot be reached at http://localhost:8000.';
   const failure = new QuorateError('unreachable', message, { url: 'http://localhost:8000' });
   expect(failureText(problemOf(failure, 'read'))).toContain('http://localhost:8000');
+});
+
+const unknownOutcomes = [
+  'n1 got no response within 5000 ms: the request may have been applied, or may still be. Check before you send it again.',
+  'n1 got no response within 5000 ms. A change may have been applied: check before you retry.',
+  'n1 got no response within 5000 ms. The write may have been applied. Check before you retry.',
+];
+
+test.each(unknownOutcomes)('“%s” gets no second advice, and its cause has none', (message) => {
+  const problem = problemOf(new QuorateError('timeout', message, { outcome: 'unknown' }), 'change');
+  expect(failureText(problem)).toBe(message);
+  expect(causeText(problem)).toBe('n1 got no response within 5000 ms.');
 });

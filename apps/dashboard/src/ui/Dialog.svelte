@@ -42,7 +42,7 @@
 <dialog {@attach open} aria-labelledby="{id}-title" {onclose} {onpointerdown} {onclick}>
   <div>
     <header>
-      <h2 id="{id}-title">{title}</h2>
+      <h2 id="{id}-title" class="clamped" {title}>{title}</h2>
       <button type="button" class="button icon" aria-label="Close" onclick={onclose}>
         <Icon name="close" />
       </button>

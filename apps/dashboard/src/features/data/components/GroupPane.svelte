@@ -57,7 +57,7 @@
       disabled={isSearch || whyNot(prefix) !== null}
       onclick={() => (isRemoving = true)}
     >
-      {removal}…
+      <span class="clamped">{removal}…</span>
     </button>
   </p>
   {#if isSearch}<p class="note">

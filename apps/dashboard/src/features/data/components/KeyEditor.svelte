@@ -64,7 +64,7 @@
 </script>
 
 <form class="pane" aria-labelledby="edit-title" onsubmit={submit} data-testid="editor">
-  <h2 id="edit-title">{edit.isNew ? 'New key' : `Edit ${visible(edit.key)}`}</h2>
+  <h2 id="edit-title" class="clamped">{edit.isNew ? 'New key' : `Edit ${visible(edit.key)}`}</h2>
   {#if edit.isNew}
     <label class="field">
       Key

@@ -25,14 +25,21 @@
         {visible(root) || 'All keys'}
       </button>
       {#each groups as group, at (group)}
-        <button type="button" class="step mono" onclick={() => go({ prefix: group })}>
+        <button
+          type="button"
+          class="step mono"
+          title={visible(group)}
+          onclick={() => go({ prefix: group })}
+        >
           {visible(group.slice((groups[at - 1] ?? root).length))}
         </button>
       {/each}
     </nav>
   {/if}
   <div class="name">
-    <h2 id="key-title" class={{ mono: own !== '' }}>{visible(own) || 'All keys'}</h2>
+    <h2 id="key-title" class={['clamped', { mono: own !== '' }]} title={visible(own)}>
+      {visible(own) || 'All keys'}
+    </h2>
     {@render children?.()}
   </div>
 </header>
@@ -48,6 +55,8 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 2px;
+    max-height: 4rem;
+    overflow-y: auto;
   }
 
   .step {
@@ -57,7 +66,10 @@
     background: none;
     color: var(--ink-soft);
     cursor: pointer;
-    overflow-wrap: anywhere;
+    max-width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
 
   .step:hover {

@@ -44,6 +44,8 @@ for (const [name, path] of Object.entries({ dashboard: '/', playground: '/playgr
     await expect(page.getByRole('heading', { name: 'city' })).toBeVisible();
     await expect(page.locator('mark')).toBeVisible();
     await page.getByRole('searchbox').fill('lim');
+    await expect(page.locator('mark')).toHaveText('Lim');
+    await page.getByRole('button', { name: 'Search names only' }).click();
     await expect(dashboard.main).toContainText('No key has “lim” in its name.');
   });
 }
@@ -118,6 +120,40 @@ test('deleting a key can be undone', async ({ cluster, dashboard }) => {
   await main.getByRole('button', { name: 'Undo the change of stock/pears' }).click();
   await expect(main.getByTestId('key')).toContainText('four');
   expect(await cluster.get('n1', 'stock/pears')).toBe('four');
+});
+
+test('a deletion whose response is lost can be retried at another node, and then undone', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  const button = (name: string) => dashboard.main.getByRole('button', { name });
+  await cluster.set('n1', 'plums', 'six');
+  await dashboard.goTo('data?key=plums');
+  await page.route('**/kv/plums', async (route) => {
+    const isLost = route.request().method() === 'DELETE';
+    await (isLost ? route.fetch().then(() => route.abort()) : route.continue());
+  });
+  await button('Delete plums').click();
+  await button('Confirm delete plums').click();
+  await expect(page.getByTestId('write')).toContainText('may have taken effect');
+  await page.unrouteAll({ behavior: 'wait' });
+  await page.getByLabel('Read from').selectOption(await dashboard.follower());
+  await button('Retry').click();
+  await button('Undo').click();
+  await expect.poll(() => cluster.get('n1', 'plums')).toBe('six');
+});
+
+test('a key of the maximum length leaves its buttons in view', async ({ dashboard, page }) => {
+  const key = `${'folder/'.repeat(70)}${'k'.repeat(534)}`;
+  const expectInView = (name: string) =>
+    expect(page.getByRole('button', { name }).last()).toBeInViewport({ ratio: 1 });
+  await dashboard.set(key, '1');
+  await expectInView('Undo');
+  await dashboard.goTo(`data?key=${key}`);
+  await expectInView('Rename…');
+  await page.getByRole('button', { name: 'Rename…' }).click();
+  await expectInView('Cancel');
 });
 
 test('deleting many keys must be confirmed by typing their number', async ({

@@ -4,6 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { FakeStore } from '../../../test/fake-store.js';
 import { observed } from '../../../test/observed.js';
 import { renderWith, servicesSeeing } from '../../../test/services.js';
+import { nodeToken } from '../../api/node-token.js';
 import QuickWrite from './QuickWrite.svelte';
 
 afterEach(() => vi.unstubAllGlobals());
@@ -45,7 +46,7 @@ test('a write names the entry that has written it', async () => {
   await form();
   await read();
   await write('new');
-  await screen.findByText('Committed at index 2.');
+  await screen.findByText(/^Committed at index 2,/);
 });
 
 test('the result of a read names its key, also after another key was entered', async () => {
@@ -70,7 +71,7 @@ test('a write to a key that exists and was not read asks first, also if it is se
 test('Delete removes a key, and Undo restores it with its lease', async () => {
   const store = await form();
   await fireEvent.click(screen.getByText('Delete'));
-  await screen.findByText('Committed at index 2.');
+  await screen.findByText(/^Committed at index 2,/);
   expect(store.get('k')).toBeFalsy();
   await fireEvent.click(screen.getByText('Undo'));
   await eventually(() => expect(store.get('k')).toBe('old'));
@@ -91,7 +92,7 @@ test('Delete says that a key does not exist, and the key of a queue has a warnin
   await fireEvent.input(screen.getByLabelText('Key'), { target: { value: 'queues/a/v1/bell' } });
   expect(screen.queryByRole('link', { name: 'Jobs' })).not.toBeNull();
   await fireEvent.click(screen.getByText('Delete'));
-  const result = await screen.findByText('There is no such key.');
+  const result = await screen.findByText(/There is no such key/);
   expect(result.parentElement?.textContent).toContain('Delete queues/a/v1/bell');
 });
 
@@ -124,7 +125,7 @@ test.each([
   await change();
   await write('last');
   release();
-  await screen.findByText('Committed at index 4.');
+  await screen.findByText(/^Committed at index 4,/);
   expect([store.get('k'), store.lifetimeOf('k')]).toEqual(['last', lifetime]);
 });
 
@@ -145,7 +146,7 @@ test('a second Delete keeps the Undo of the first', async () => {
   await click('Delete');
   await click('Delete');
   release();
-  await eventually(() => expect(store.asked).toEqual(['GET k', 'DELETE k', 'GET k']));
+  await eventually(() => expect(store.asked).toEqual(['GET k', 'GET k', 'DELETE k', 'GET k']));
   await click('Undo');
   await eventually(() => expect(store.get('k')).toBe('old'));
 });
@@ -170,7 +171,7 @@ test('a write at another node neither waits for those at an isolated leader, nor
   await write('second');
   await fireEvent.change(screen.getByLabelText('Send to'), { target: { value: 'n2' } });
   await write('elsewhere');
-  await screen.findByText('Committed at index 2.');
+  await screen.findByText(/^Committed at index 2,/);
   release();
   await eventually(() => expect(writesTo(store)).toBe(3));
   expect(store.get('k')).toBe('elsewhere');
@@ -184,4 +185,79 @@ test('a held Enter key writes once', async () => {
   await write('last');
   await eventually(() => expect(store.get('k')).toBe('last'));
   expect(writesTo(store)).toBe(2);
+});
+
+const sendTo = (value: string) =>
+  fireEvent.change(screen.getByLabelText('Send to'), { target: { value } });
+
+test('the fields and the target survive while the form is hidden', async () => {
+  const services = servicesSeeing(observed());
+  const { unmount } = renderWith(services, QuickWrite, {});
+  const fields = { Key: 'colour', Value: 'red', 'Send to': 'n2', 'Read consistency': 'local' };
+  for (const [label, value] of Object.entries(fields)) {
+    await fireEvent.input(screen.getByLabelText(label), { target: { value } });
+    await fireEvent.change(screen.getByLabelText(label));
+  }
+  unmount();
+  renderWith(services, QuickWrite, {});
+  for (const [label, value] of Object.entries(fields)) {
+    expect(screen.getByLabelText(label)).toHaveProperty('value', value);
+  }
+});
+
+test('a result names its node, and the leader can be chosen again', async () => {
+  await form();
+  await sendTo('n2');
+  await read();
+  await screen.findByText(/Read from n2/);
+  await write('first');
+  await screen.findByText('Committed at index 2, via n2.');
+  await sendTo(screen.getByText<HTMLOptionElement>('the leader (n1)').value);
+  await write('second');
+  await screen.findByText('Committed at index 3, via n1.');
+});
+
+test('Undo goes back one write at a time, and Redo forward', async () => {
+  const store = await form();
+  await read();
+  for (const value of ['first', 'second']) await write(value);
+  await screen.findByText(/^Committed at index 3,/);
+  for (const [at, [label, value]] of (
+    [
+      ['Undo', 'first'],
+      ['Undo', 'old'],
+      ['Redo', 'first'],
+    ] as const
+  ).entries()) {
+    await click(label);
+    await screen.findByText(`Committed at index ${4 + at}, via n1.`);
+    expect(store.get('k')).toBe(value);
+  }
+});
+
+test('a Delete whose response is lost says so, and Retry leads to its Undo', async () => {
+  const store = await form();
+  store.loses = 'response';
+  await click('Delete');
+  await screen.findByText(/may have taken effect/);
+  await click('Retry');
+  await click('Undo');
+  await eventually(() => expect(store.get('k')).toBe('old'));
+});
+
+test('the curl command has a placeholder for the token, if the nodes need one', async () => {
+  const writeText = vi.fn();
+  vi.stubGlobal('navigator', { clipboard: { writeText } });
+  await form();
+  await read();
+  await write('new');
+  await screen.findByText('Undo');
+  const copy = screen.getByText('curl');
+  await fireEvent.click(copy);
+  nodeToken.accepted(null, { name: 'team', role: 'writer', limits: null });
+  await fireEvent.click(copy);
+  expect(writeText.mock.calls.flat()).toEqual([
+    expect.not.stringContaining('Authorization'),
+    expect.stringContaining('-H "Authorization: Bearer $QUORATE_TOKEN"'),
+  ]);
 });

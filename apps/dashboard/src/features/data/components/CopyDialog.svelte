@@ -10,7 +10,7 @@
   import { useKeySearch } from '../state/key-search.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { startOf } from '../state/previews.js';
-  import { useWhyNot } from '../state/why-not.js';
+  import { useWhyNoSource, useWhyNot } from '../state/why-not.js';
   import QueueWarning from './QueueWarning.svelte';
 
   interface Props {
@@ -23,10 +23,11 @@
   const store = useLiveStore();
   const search = useKeySearch();
   const whyNot = useWhyNot();
+  const whyNoSource = useWhyNoSource();
   const closed = new AbortController();
   onDestroy(() => closed.abort());
   const { verb, from, to, shown, isBusy, isPending } = $derived(copy);
-  const problem = $derived(whyNot(to) ?? (store.source ? copy.failure : 'No node is responding.'));
+  const problem = $derived(whyNot(to) ?? (store.source ? copy.failure : whyNoSource()));
   const isPossible = $derived(!isBusy && to !== '' && to !== from && whyNot(to) === null);
 
   async function onsubmit(event: SubmitEvent): Promise<void> {

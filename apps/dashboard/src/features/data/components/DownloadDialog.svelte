@@ -6,7 +6,7 @@
   import { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
-  import { exportKeys, saveBackup } from '../state/transfers.js';
+  import { exportKeys, maxFileBytes, saveBackup } from '../state/transfers.js';
   import JobDialog from './JobDialog.svelte';
 
   interface Props {
@@ -21,16 +21,25 @@
   const router = useRouter();
   const store = useLiveStore();
   const job = new Job();
+  let exportedBytes = $state(0);
   const start = $derived({
     label: 'Download',
     isPossible: true,
     run: (source: Source) =>
-      job.run(kind === 'export' ? exportKeys(source, prefix) : saveBackup(source), 'read'),
+      job.run(
+        kind === 'export'
+          ? exportKeys(source, prefix, (bytes) => (exportedBytes = bytes))
+          : saveBackup(source),
+        'read',
+      ),
   });
 
   function describe(progress: number): string {
     if (job.state === 'stopped' || job.state === 'failed') return 'No file was saved.';
-    return `${kind === 'export' ? count(progress, 'key') : sizeText(progress)} received.`;
+    const received = `${kind === 'export' ? count(progress, 'key') : sizeText(progress)} received.`;
+    return exportedBytes > maxFileBytes
+      ? `${received} The file has more than ${sizeText(maxFileBytes)}, so this page cannot import it. Use the command line: npx quorate import FILE`
+      : received;
   }
 </script>
 
@@ -45,6 +54,10 @@
     <p class="note">
       Keys, values and TTLs as JSON Lines, for an import. Writes during the export may be included
       in part.
+    </p>
+    <p class="note">
+      Leases are not exported. After an import, a key that had one expires when the lease's
+      remaining time is over, because nothing renews it.
     </p>
     <label class="field">
       Key prefix<input bind:value={prefix} placeholder="All keys" {...verbatim} />

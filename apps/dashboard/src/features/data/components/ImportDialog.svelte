@@ -1,15 +1,16 @@
 <script lang="ts">
-  import { sizeText } from '@quorate/contract';
+  import { isWithin, sizeText } from '@quorate/contract';
   import { type CheckedImport, checkImport, itemsIn } from '@quorate/transfer';
   import { isQueueKey } from '@quorate/job-admin';
   import { problemOf } from '../../../api/failure.js';
-  import { useCluster } from '../../../state/context.js';
+  import { useAccess, useCluster } from '../../../state/context.js';
   import { integer } from '../../../text/notation.js';
   import { count } from '../../../text/phrases.js';
+  import { visible } from '../../../text/visible.js';
   import { Job } from '../state/job.svelte.js';
   import { useKeySearch } from '../state/key-search.svelte.js';
   import type { Source } from '../state/kv-api.js';
-  import { importKeys } from '../state/transfers.js';
+  import { importKeys, maxFileBytes } from '../state/transfers.js';
   import JobDialog from './JobDialog.svelte';
   import KeySample from './KeySample.svelte';
   import QueueWarning from './QueueWarning.svelte';
@@ -17,18 +18,22 @@
 
   const { onclose }: { onclose: () => void } = $props();
 
-  /** The page does not respond while it checks a file. */
-  const maxBytes = 20 * 1024 ** 2;
   const sampleSize = 5;
+  const access = useAccess();
   const cluster = useCluster();
   const search = useKeySearch();
   const job = new Job();
   let input = $state.raw<CheckedImport | null>(null);
   let refusal = $state<string | null>(null);
   const total = $derived(input?.total ?? 0);
+  /** The nodes would reject this key only after others had been overwritten. */
+  const forbidden = $derived.by(() => {
+    const prefixes = access.limits?.write;
+    return input && prefixes && findKey(input, (key) => !isWithin(prefixes, key));
+  });
   const start = $derived({
     label: input ? `Import ${count(total, 'key')}` : 'Import keys',
-    isPossible: total > 0,
+    isPossible: total > 0 && !forbidden,
     loses: true,
     async run(source: Source) {
       if (input) await job.run(importKeys(source, cluster, input), 'change');
@@ -40,8 +45,8 @@
   async function check(file: File | undefined): Promise<void> {
     input = null;
     refusal =
-      file && file.size > maxBytes
-        ? `The file has more than ${sizeText(maxBytes)}. Use the command line: npx quorate import FILE`
+      file && file.size > maxFileBytes
+        ? `The file has more than ${sizeText(maxFileBytes)}. Use the command line: npx quorate import FILE`
         : null;
     if (!file || refusal !== null) return;
     try {
@@ -57,9 +62,9 @@
     return keys;
   }
 
-  function hasQueue({ text }: CheckedImport): boolean {
-    for (const { key } of itemsIn(text)) if (isQueueKey(key)) return true;
-    return false;
+  function findKey({ text }: CheckedImport, matches: (key: string) => boolean): string | null {
+    for (const { key } of itemsIn(text)) if (matches(key)) return key;
+    return null;
   }
 </script>
 
@@ -78,9 +83,15 @@
     />
   </label>
   {#if refusal !== null}<p class="problem" role="alert">{refusal}</p>{/if}
+  {#if forbidden}
+    <p class="problem" role="alert">
+      Your token writes only under {access.limits?.write.map(visible).join(', ')}, but the file has
+      “{visible(forbidden)}”. Remove such keys from the file, or use another token.
+    </p>
+  {/if}
   {#if input}
     <KeySample keys={firstKeys(input)} {total} />
-    <QueueWarning hasQueue={hasQueue(input)} />
+    <QueueWarning hasQueue={findKey(input, isQueueKey) !== null} />
     {#each input.warnings as warning (warning)}<p class="warning" role="status">{warning}</p>{/each}
   {/if}
   <p class="note">Keys with the same names are overwritten. This cannot be undone.</p>

@@ -1,11 +1,12 @@
 <script lang="ts">
   import { onDestroy, type Snippet } from 'svelte';
+  import type { Problem } from '../../../api/failure.js';
   import Dialog from '../../../ui/Dialog.svelte';
   import type { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { placeName } from '../../../text/cluster.js';
-  import { failureText } from '../../../text/failure.js';
+  import { causeText, failureText } from '../../../text/failure.js';
 
   interface Props {
     readonly title: string;
@@ -30,6 +31,18 @@
   const leave = $derived(job.isRunning ? job.stop : onclose);
   onDestroy(() => job.stop());
 
+  /** The request that failed may have done more than the job has counted. */
+  const isInDoubt = $derived(job.problem?.asked === 'change' && job.problem.outcome === 'unknown');
+
+  function explain(problem: Problem): string {
+    if (problem.code === 'quota-exceeded') {
+      return `${placeName(problem.prefix)} is full. Free some space, and run this again.`;
+    }
+    // “Nothing was changed” would be true only of the last request.
+    const isPartial = problem.asked === 'change' && job.progress > 0 && !isInDoubt;
+    return isPartial ? `${causeText(problem)} The changes so far remain.` : failureText(problem);
+  }
+
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
     if (start.isPossible && store.source) void start.run(store.source).then(store.refresh);
@@ -45,16 +58,17 @@
       {:else}
         {#if job.isRunning && total}<progress max={total} value={job.progress} aria-label={title}
           ></progress>{/if}
-        <!-- A job that has done a part of its work has not failed as a whole. -->
-        {const heading = $derived(
-          job.problem && job.progress > 0 ? states.stopped : states[job.state],
-        )}
-        <p role="status"><b>{heading}</b> {describe(job.progress)}</p>
-        {#if job.problem}<p class="problem" role="alert">
-            {job.problem.code === 'quota-exceeded'
-              ? `${placeName(job.problem.prefix)} is full. Free some space, and run this again.`
-              : `The request that failed: ${failureText(job.problem)}`}
-          </p>{/if}
+        <p role="status">
+          {#if isInDoubt}
+            <b>The outcome is unknown.</b>
+            {#if job.progress > 0}At least {describe(job.progress)}{/if}
+          {:else}
+            <!-- A job that has done a part of its work has not failed as a whole. -->
+            <b>{job.problem && job.progress > 0 ? states.stopped : states[job.state]}</b>
+            {describe(job.progress)}
+          {/if}
+        </p>
+        {#if job.problem}<p class="problem" role="alert">{explain(job.problem)}</p>{/if}
       {/if}
       <footer class="buttons">
         <button type="button" class="button" onclick={leave}>

@@ -4,13 +4,28 @@
   import { useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import type { Found } from '../logic/kv-request.js';
+  import { readListed } from '../state/kv-api.js';
+  import { LiveRead } from '../state/live-read.svelte.js';
+  import { useLiveStore } from '../state/live-store.svelte.js';
   import TimeLeft from './TimeLeft.svelte';
   import { count } from '../../../text/phrases.js';
 
   /** `readAt` is the page time of the read, from which the expiry counts down. */
-  const { found, readAt }: { found: Found; readAt: number } = $props();
+  const { key, found, readAt }: { key: string; found: Found; readAt: number } = $props();
 
   const router = useRouter();
+  const store = useLiveStore();
+  const listed = new LiveRead(
+    () => store.expiryRevision,
+    (source) => readListed(source, key),
+  );
+  /** From the later of the two reads. */
+  const { ttlMs, lease, at } = $derived.by(() => {
+    const { value, at: listedAt = 0 } = listed.answer ?? {};
+    return value?.index === found.index && listedAt >= readAt
+      ? { ...value, at: listedAt }
+      : { ...found, at: readAt };
+  });
 </script>
 
 <dl>
@@ -35,11 +50,11 @@
   <div>
     <dt>Expires</dt>
     <dd data-field="expiry">
-      {#if found.ttlMs === undefined}never{:else}<TimeLeft until={readAt + found.ttlMs} />{/if}
-      {#if found.lease !== undefined}· <a
-          href={href('data', 'leases', { ...router.params, lease: String(found.lease) })}
+      {#if ttlMs === undefined}never{:else}<TimeLeft until={at + ttlMs} />{/if}
+      {#if lease !== undefined}· <a
+          href={href('data', 'leases', { ...router.params, lease: String(lease) })}
         >
-          Lease {found.lease}
+          Lease {lease}
         </a>{/if}
     </dd>
   </div>

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { action } from '../../../actions/action.js';
-  import { useCluster, useConfirmation } from '../../../state/context.js';
+  import { useConfirmation } from '../../../state/context.js';
   import { visible } from '../../../text/visible.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import CopyButton from '../../../ui/CopyButton.svelte';
-  import { curlOf, type Found, requestOf } from '../logic/kv-request.js';
+  import { type Found, requestOf } from '../logic/kv-request.js';
   import { formatsOf } from '../logic/value-view.js';
   import { useDrafts } from '../state/drafts.js';
   import { KeyCopy } from '../state/key-copy.svelte.js';
@@ -12,6 +12,7 @@
   import { LiveRead } from '../state/live-read.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
+  import CopyCurl from './CopyCurl.svelte';
   import KeyFacts from './KeyFacts.svelte';
   import PaneHead from './PaneHead.svelte';
   import QueueWarning from './QueueWarning.svelte';
@@ -26,22 +27,17 @@
   }
   const { key, go, startEdit, startCopy }: Props = $props();
 
-  const cluster = useCluster();
   const confirmation = useConfirmation();
   const { writes } = useDrafts();
   const store = useLiveStore();
   const whyNot = useWhyNot();
 
-  // A touch, or the renewal of a lease, moves the expiry of a key without changing it.
-  const read = new LiveRead<Found | null>(
-    (): number => store.revisionOf(key) + (found?.lease || isDue ? store.logRevision : 0),
+  const read = new LiveRead(
+    () => store.revisionOf(key),
     (source) => readKey(source, key),
   );
   const { answer, problem } = $derived(read);
-  const found: Found | null = $derived(answer?.value ?? null);
-  const isDue: boolean = $derived(
-    (answer?.at ?? 0) + (found?.ttlMs ?? Infinity) <= cluster.present.at,
-  );
+  const found = $derived(answer?.value ?? null);
   const formats = $derived(found && formatsOf(found.value));
   const whyNotEdit = $derived(
     whyNot(key) ?? (formats?.text === null ? 'Binary values cannot be edited here.' : null),
@@ -61,21 +57,14 @@
         whatIf: null,
         word: '',
       },
-      run: () => void remove(),
+      run: remove,
     }),
   );
 
   /** Deletes the key only if it still has the value that is shown. */
-  async function remove(): Promise<void> {
-    const [source, name, shown] = [store.source, key, found];
-    if (!source || !shown) return;
-    // Undo must restore the time that the key has now.
-    const now = shown.ttlMs === undefined ? null : await readKey(source, name).catch(() => null);
-    await writes.perform(
-      source.address,
-      { verb: 'remove', key: name },
-      now?.index === shown.index ? now : shown,
-    );
+  function remove(): void {
+    const { source } = store;
+    if (source && found) void writes.perform(source.address, { verb: 'remove', key }, found);
   }
 </script>
 
@@ -84,7 +73,7 @@
   {#if problem}<ReadProblem {problem} />{/if}
   {#if answer}
     {const { address, consistency } = $derived(answer.source)}
-    {#if found}<KeyFacts {found} readAt={answer.at} />{:else}<p class="note">
+    {#if found}<KeyFacts {key} {found} readAt={answer.at} />{:else}<p class="note">
         There is no such key.
       </p>{/if}
     <div class="buttons">
@@ -103,9 +92,8 @@
             name="Copy value"
             label="Copy value"
           />{/if}
-        <CopyButton
-          text={curlOf(requestOf(address.url, { verb: 'get', key, consistency }))}
-          name="Copy as curl"
+        <CopyCurl
+          request={requestOf(address.url, { verb: 'get', key, consistency })}
           label="Copy as curl"
         />
         <ActionButton action={removal} />

@@ -59,9 +59,9 @@
     if (!isSearch) browser.keepName(key ?? prefix);
   });
 
-  function searchValuesToo(): void {
-    search.find(text, { inValues: true });
-    // The button disappears. From the status, Tab leads to Stop and to the results.
+  function toggleValues(): void {
+    search.find(text, { inValues: !search.inValues });
+    // From the status, Tab leads to Stop and to the results.
     status?.focus();
   }
 
@@ -145,9 +145,11 @@
 {:else if first.state === 'reading'}
   <p class="pane note">Reading…</p>
 {/if}
-{#if isSearch && !search.inValues}
+{#if isSearch}
   <p class="pane">
-    <button type="button" class="button" onclick={searchValuesToo}>Search values too</button>
+    <button type="button" class="button" onclick={toggleValues}>
+      {search.inValues ? 'Search names only' : 'Search values too'}
+    </button>
   </p>
 {/if}
 

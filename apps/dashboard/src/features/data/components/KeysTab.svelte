@@ -32,10 +32,16 @@
     return untrack(() => drafts.of(shown));
   });
 
-  /** @param base null for a new key. An unsaved new key is continued instead. */
-  function startEdit(name: string, base: Found | null = null): void {
-    const unsaved = base ? drafts.of(name) : drafts.unsaved.find(({ isNew }) => isNew);
+  /** Continues the unsaved draft of this key, if it has one. @param base null for a new key */
+  function startEdit(name: string, base: Found | null): void {
+    const unsaved = drafts.unsaved.find((one) => one.key === name && one.isNew === (base === null));
     edit = unsaved ?? drafts.keep(new KeyEdit(name, base, drafts.writes));
+  }
+
+  /** The tree does not list an unsaved new key, so this is the way back to it. */
+  function newKey(): void {
+    const unsaved = drafts.unsaved.findLast(({ isNew }) => isNew);
+    startEdit(unsaved?.key ?? prefix, null);
   }
 
   function endEdit(ended: KeyEdit, isSaved: boolean): void {
@@ -49,7 +55,7 @@
 
 <div class={['split', { detail: key !== null || edit !== null }]}>
   <div class="keys card tall">
-    <KeysPanel {key} {prefix} {go} newKey={() => startEdit(prefix)} />
+    <KeysPanel {key} {prefix} {go} {newKey} />
   </div>
   <div class="shown card tall">
     {#key edit ?? (key === null ? groupId(prefix) : keyId(key))}

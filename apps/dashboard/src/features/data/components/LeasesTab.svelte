@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { LeaseList } from '@quorate/contract';
   import { duration } from '../../../text/notation.js';
-  import { useRouter } from '../../../state/context.js';
+  import { useAccess, useRouter } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import { visible } from '../../../text/visible.js';
   import { readLeases } from '../state/listings.js';
@@ -12,6 +12,7 @@
 
   type Lease = LeaseList['items'][number];
 
+  const access = useAccess();
   const router = useRouter();
   const selected = $derived(Number(router.params.lease) || null);
 </script>
@@ -23,7 +24,9 @@
       columns={['Lease', 'Keys and locks', 'Expires']}
       read={readLeases}
       idOf={({ id }: Lease) => id}
-      empty="No client has a lease."
+      empty={access.limits
+        ? 'No lease belongs to the name of your token.'
+        : 'No client has a lease.'}
     >
       {#snippet row({ id, ttlMs, remainingMs, owner, contents }: Lease, at: number)}
         <tr class={{ selected: id === selected }}>

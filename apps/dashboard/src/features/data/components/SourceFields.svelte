@@ -2,19 +2,23 @@
   import { Consistency } from '@quorate/contract';
   import { useCluster } from '../../../state/context.js';
   import { livenessNames } from '../../../text/cluster.js';
+  import { chooseNode } from '../logic/choose-node.js';
 
   interface Props {
     /** The label of the list of nodes. */
     readonly label: string;
-    readonly node: string | undefined;
+    /** null for whichever node leads. */
+    readonly chosen: string | null;
     /** null if there is no choice. */
     readonly consistency: Consistency | null;
-    readonly onnode: (id: string) => void;
+    readonly onnode: (id: string | null) => void;
     readonly onconsistency: (level: Consistency) => void;
   }
-  const { label, node, consistency, onnode, onconsistency }: Props = $props();
+  const { label, chosen, consistency, onnode, onconsistency }: Props = $props();
 
   const cluster = useCluster();
+  const nodes = $derived(cluster.present.nodes.filter(({ url }) => url !== null));
+  const fallback = $derived(chooseNode(cluster.present, null));
   const levels: Readonly<Record<Consistency, string>> = {
     linearizable: 'linearizable',
     lease: 'lease: faster',
@@ -25,9 +29,18 @@
 
 <label class="field">
   {label}
-  <select value={node ?? ''} onchange={({ currentTarget }) => onnode(currentTarget.value)}>
-    {#if node === undefined}<option value="" disabled>none responding</option>{/if}
-    {#each cluster.present.nodes.filter(({ url }) => url !== null) as { id, leads, liveness } (id)}
+  <select
+    value={nodes.find(({ id }) => id === chosen)?.id ?? ''}
+    onchange={({ currentTarget }) => onnode(currentTarget.value || null)}
+  >
+    <option value="">
+      the leader ({fallback?.leads
+        ? fallback.id
+        : fallback
+          ? `none, so ${fallback.id}`
+          : 'unknown'})
+    </option>
+    {#each nodes as { id, leads, liveness } (id)}
       {const remark = $derived(liveness === 'live' ? leads && 'leader' : livenessNames[liveness])}
       <option value={id}>{remark ? `${id} (${remark})` : id}</option>
     {/each}

@@ -2,7 +2,7 @@
   import { backend } from '../../../api/backend.js';
   import { useAccess } from '../../../state/context.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
-  import { useWhyNot } from '../state/why-not.js';
+  import { useWhyNoSource, useWhyNot } from '../state/why-not.js';
   import DownloadDialog from './DownloadDialog.svelte';
   import ImportDialog from './ImportDialog.svelte';
 
@@ -11,6 +11,7 @@
   const access = useAccess();
   const store = useLiveStore();
   const whyNot = useWhyNot();
+  const whyNoSource = useWhyNoSource();
   const labels = { import: 'Import…', export: 'Export…', backup: 'Backup…' };
   type Kind = keyof typeof labels;
   const kinds: Kind[] = backend().isSimulated
@@ -27,7 +28,7 @@
 
 <div class="buttons">
   {#each kinds as kind (kind)}
-    {const reason = $derived(store.source === null ? 'No node is responding.' : reasons[kind])}
+    {const reason = $derived(store.source === null ? whyNoSource() : reasons[kind])}
     <button
       type="button"
       class="button"

@@ -1,51 +1,74 @@
 <script lang="ts">
+  import type { Problem } from '../../../api/failure.js';
   import type { Address } from '../../../api/node-stream.js';
-  import { failureText } from '../../../text/failure.js';
+  import { useCluster } from '../../../state/context.js';
+  import { causeText, failureText } from '../../../text/failure.js';
   import { integer } from '../../../text/notation.js';
   import { visible } from '../../../text/visible.js';
-  import CopyButton from '../../../ui/CopyButton.svelte';
+  import { requestOf } from '../logic/kv-request.js';
   import { useDrafts } from '../state/drafts.js';
   import { useWhyNot } from '../state/why-not.js';
-  import { isConflict, type Write } from '../state/writes.svelte.js';
+  import type { Write } from '../state/write.svelte.js';
+  import { isConflict } from '../state/writes.svelte.js';
+  import CopyCurl from './CopyCurl.svelte';
 
-  /** An undo is sent to `address`. */
+  /** An undo or a retry is sent to `address`. */
   const { write, address }: { write: Write; address: Address | null } = $props();
 
+  const cluster = useCluster();
   const { writes } = useDrafts();
   const whyNot = useWhyNot();
-  const { operation, problem, index } = $derived(write);
-  const isSet = $derived(operation.verb === 'set');
-  const conflict = $derived(
-    write.before === null ? 'The key exists already.' : 'The key changed in the meantime.',
+  const { operation, problem, index, isInDoubt } = $derived(write);
+  const name = $derived(visible(operation.key));
+  const title = $derived(
+    `${write.isUndo ? 'Undo: ' : ''}${operation.verb === 'set' ? 'Write' : 'Delete'} ${name}`,
   );
+  const isExpired = ({ deadline }: Write) => deadline <= cluster.present.at;
+  const canRetry = $derived(problem && isInDoubt && !(write.undone && isExpired(write.undone)));
+
+  function explain(failure: Problem): string {
+    // The error of a retry says nothing about the first attempt.
+    if (isInDoubt) return `${causeText(failure)} This may have taken effect.`;
+    if (!isConflict(failure)) return failureText(failure);
+    return write.before === null
+      ? 'The key exists already. Nothing was written.'
+      : 'The key changed in the meantime. Nothing was written.';
+  }
 </script>
+
+{#snippet button(label: string, onclick: () => void)}
+  <button
+    type="button"
+    class="button"
+    aria-label="{label} the change of {name}"
+    disabled={whyNot() !== null}
+    title={whyNot()}
+    {onclick}
+  >
+    {label}
+  </button>
+{/snippet}
 
 <div data-testid="write" data-state={problem ? 'failed' : index === null ? 'requested' : 'done'}>
   <p>
-    <b>{write.isUndo ? 'Undo: ' : ''}{isSet ? 'Write' : 'Delete'} {visible(operation.key)}</b>
+    <b class="clamped" {title}>{title}</b>
     {#if problem}
-      <span data-field="problem">
-        {isConflict(problem) ? `${conflict} Nothing was written.` : failureText(problem)}
-      </span>
+      <span data-field="problem">{explain(problem)}</span>
+      {#if canRetry}Retry finds out, and applies it at most once.{/if}
+      Sent to {write.address.id}.
     {:else if index === null}
-      Sent, no response yet…
+      Sent to {write.address.id}, no response yet…
     {:else}
-      Committed at index {integer(index)}.
+      Committed at index {integer(index)}, via {write.address.id}.
+      {#if isExpired(write)}The previous value has expired, so this cannot be undone.{/if}
     {/if}
   </p>
-  {#if write.canUndo && address}
-    <button
-      type="button"
-      class="button"
-      aria-label="Undo the change of {visible(operation.key)}"
-      disabled={whyNot() !== null}
-      title={whyNot()}
-      onclick={() => writes.undo(write, address)}
-    >
-      Undo
-    </button>
+  {#if address && canRetry}
+    {@render button('Retry', () => void writes.retry(write, address))}
+  {:else if address && writes.canUndo(write) && !isExpired(write)}
+    {@render button(write.isUndo ? 'Redo' : 'Undo', () => void writes.undo(write, address))}
   {/if}
-  <CopyButton text={write.curl} name="Copy as curl" label="curl" />
+  <CopyCurl request={requestOf(write.address.url, operation)} label="curl" />
 </div>
 
 <style>
@@ -72,7 +95,6 @@
   }
 
   b {
-    display: block;
     color: var(--ink);
     font-weight: 600;
   }

@@ -1,9 +1,11 @@
 import { createContext } from 'svelte';
 import type { KeyEdit } from './key-edit.svelte.js';
+import { KeyForm } from './key-form.svelte.js';
 import { Writes } from './writes.svelte.js';
 
-/** Keeps unsaved edits, and the writes that can be undone, while the user looks at other keys or pages. */
+/** Keeps the key form, unsaved edits, and the writes that can be undone, while the user looks at other keys or pages. */
 export class Drafts {
+  readonly form = new KeyForm();
   readonly writes = new Writes();
   #edits: readonly KeyEdit[] = [];
 

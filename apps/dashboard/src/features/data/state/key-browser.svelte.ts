@@ -22,7 +22,7 @@ export class KeyBrowser {
   problem = $state.raw<Problem | null>(null);
 
   constructor(
-    private readonly store: Pick<LiveStore, 'source' | 'revisionOf'>,
+    private readonly store: Pick<LiveStore, 'source' | 'revisionOf' | 'expiryRevision'>,
     private readonly root: string,
   ) {
     this.#branches.set(root, new Branch(root));
@@ -57,7 +57,8 @@ export class KeyBrowser {
   /** In an effect: keeps one position of a branch current. The position after the last item loads the next page. */
   keepPosition(prefix: string, at: number): void {
     const { isFull } = this.rows;
-    const [source, revision] = [this.store.source, this.store.revisionOf(prefix)];
+    const { source, expiryRevision } = this.store;
+    const revision = this.store.revisionOf(prefix) + expiryRevision;
     const branch = this.#branches.get(prefix);
     if (!source || !branch || this.#reading.get(branch) === source) return;
     const after = branch.pageFor(at, revision);

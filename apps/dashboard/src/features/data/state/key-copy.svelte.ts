@@ -6,10 +6,8 @@ import { failureText } from '../../../text/failure.js';
 import { visible } from '../../../text/visible.js';
 import { copyTxn, type CopyVerb } from '../logic/copy-txn.js';
 import type { Found } from '../logic/kv-request.js';
+import { mayBeApplied, newIdempotencyKey } from '../logic/retry.js';
 import { readKey, transact } from './kv-api.js';
-
-/** Only the store gives these errors, so a retry that gets one proves that no earlier attempt was applied. */
-const storeRejections = ['quota-exceeded', 'lease-not-found', 'limit-reached'];
 
 /** Renames or duplicates a key in one transaction, which never overwrites a key. */
 export class KeyCopy {
@@ -42,9 +40,7 @@ export class KeyCopy {
     try {
       if (this.#pending?.to !== to) {
         if (!(await this.#isAsShown(address)) || cancelled.aborted) return false;
-        // A page that is served over plain HTTP has no `randomUUID`.
-        const id = crypto.getRandomValues(new Uint32Array(4)).join('-');
-        this.#pending = { to, id, txn: copyTxn(verb, from, to, this.shown) };
+        this.#pending = { to, id: newIdempotencyKey(), txn: copyTxn(verb, from, to, this.shown) };
       }
       const { succeeded } = await transact(address, this.#pending.txn, this.#pending.id);
       this.#pending = null;
@@ -54,10 +50,7 @@ export class KeyCopy {
       return succeeded;
     } catch (error) {
       const problem = problemOf(error, 'change');
-      const isFinal = isRetry
-        ? storeRejections.includes(problem.code)
-        : problem.outcome === 'not-applied';
-      if (isFinal && this.isPending) this.#pending = null;
+      if (!mayBeApplied(problem, isRetry) && this.isPending) this.#pending = null;
       this.failure = this.#explain(problem);
       return false;
     } finally {

@@ -12,6 +12,8 @@ import { textOf } from '../logic/value-text.js';
 const hitsAtOnce = 500;
 /** A search in values also pauses after it has downloaded this much. */
 const bytesAtOnce = 64 * 1024 * 1024;
+/** A search in values waits this long for the next keystroke, because each start downloads them again. */
+const typingMs = 300;
 /** Limits automatic retries, because on a slow link the download itself makes the nodes seem to come and go. */
 const maxAttempts = 5;
 
@@ -38,14 +40,15 @@ export class KeySearch {
 
   constructor(private readonly store: Pick<LiveStore, 'source' | 'root' | 'refreshes'>) {}
 
-  /** An empty text ends the search. */
-  find(text: string, { inValues = false } = {}): void {
+  /** An empty text ends the search. @param inValues stays as it is, unless it is given */
+  find(text: string, { inValues = this.inValues } = {}): void {
+    const isTyping = inValues && this.inValues;
     this.inValues = inValues;
     this.searchedBytes = 0;
     [this.text, this.#items, this.#attempts] = [text, [], []];
     this.#written.clear();
     this.reached = null;
-    void this.#search(hitsAtOnce);
+    void this.#search(hitsAtOnce, isTyping);
   }
 
   /** Continues after a pause or a failure. */
@@ -72,12 +75,14 @@ export class KeySearch {
     if (this.state === 'searching') this.state = 'paused';
   }
 
-  async #search(enough: number): Promise<void> {
+  async #search(enough: number, isTyping = false): Promise<void> {
     const turn = ++this.#turn;
     if (this.text === '') return;
     const enoughBytes = this.searchedBytes + bytesAtOnce;
     this.state = 'searching';
     this.problem = null;
+    if (isTyping) await new Promise((resolve) => setTimeout(resolve, typingMs));
+    if (turn !== this.#turn) return;
     try {
       do {
         const page = await this.#nextPage(enough - this.#items.length);

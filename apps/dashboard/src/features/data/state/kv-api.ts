@@ -1,6 +1,7 @@
 import type { Schema } from '@quorate/client';
 import {
   type Consistency,
+  KeyTree,
   PrefixRemoved,
   TxnAnswer,
   type TxnRequest,
@@ -32,8 +33,10 @@ export function writeKey(
   address: Address,
   operation: WriteOperation,
   replaced: Replaced,
+  idempotencyKey: string,
 ): Promise<Written> {
-  return send(address, operation, Written, conditionOf(replaced));
+  const headers = { ...conditionOf(replaced), 'idempotency-key': idempotencyKey };
+  return send(address, operation, Written, headers);
 }
 
 function conditionOf(replaced: Replaced): Record<string, string> {
@@ -54,6 +57,13 @@ export async function readKey(
   if (entry === null) return null;
   const { index, createdIndex, version, ttlMs, lease } = entry;
   return { value: entry.bytes(), index, createdIndex, version, ttlMs, lease };
+}
+
+/** A key's index, TTL and lease, without a download of its value; null if there is no such key. */
+export async function readListed(source: Source, key: string) {
+  const query = { prefix: key, delimiter: '/', limit: '1' };
+  const [first] = (await readJson(source, '/kv', KeyTree, query)).items;
+  return first?.kind === 'key' && first.key === key ? first : null;
 }
 
 export function transact(node: Address, json: TxnRequest, idempotencyKey: string) {

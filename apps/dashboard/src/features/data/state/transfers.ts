@@ -1,4 +1,4 @@
-import { connect } from '@quorate/client';
+import { connect, QuorateError } from '@quorate/client';
 import { ManagedQueue, type QueueAddress } from '@quorate/job-admin';
 import { type CheckedImport, exportLines, writeImport } from '@quorate/transfer';
 import { clientOptions, leadsToSupervisor } from '../../../api/request.js';
@@ -10,6 +10,8 @@ import type { Source } from './kv-api.js';
 // move to its disk.
 
 const linesInBlob = 100;
+/** The largest file that the page imports. It does not respond while it checks one. */
+export const maxFileBytes = 20 * 1024 ** 2;
 
 /** The page may not reach the addresses that the members publish. */
 const clientOf = ({ address: { url } }: Source, others: readonly string[] = []) =>
@@ -38,15 +40,22 @@ export async function* importKeys(
   try {
     for await (const { imported, errors } of writeImport(client, input)) {
       yield imported;
-      if (errors.length > 0) throw errors[0];
+      const inDoubt = errors.find(
+        (one) => one instanceof QuorateError && one.outcome === 'unknown',
+      );
+      if (errors.length > 0) throw inDoubt ?? errors[0];
     }
   } finally {
     await client.close();
   }
 }
 
-/** Yields the number of keys. */
-export async function* exportKeys(source: Source, prefix: string): AsyncGenerator<number> {
+/** Yields the number of keys. @param saved gets the file's size in bytes */
+export async function* exportKeys(
+  source: Source,
+  prefix: string,
+  saved: (bytes: number) => void,
+): AsyncGenerator<number> {
   const { consistency } = source;
   const parts: Blob[] = [];
   const lines: string[] = [];
@@ -54,7 +63,9 @@ export async function* exportKeys(source: Source, prefix: string): AsyncGenerato
     if (lines.push(line) === linesInBlob) yield parts.push(new Blob(lines.splice(0))) * linesInBlob;
   }
   yield parts.length * linesInBlob + lines.length;
-  download(new Blob([...parts, ...lines]), fileName('jsonl'));
+  const file = new Blob([...parts, ...lines]);
+  download(file, fileName('jsonl'));
+  saved(file.size);
 }
 
 /** Yields the number of jobs. @param counted gets the number of failed jobs at the start */

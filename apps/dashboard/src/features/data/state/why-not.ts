@@ -1,4 +1,4 @@
-import { useActions, useCluster } from '../../../state/context.js';
+import { useAccess, useActions, useCluster } from '../../../state/context.js';
 
 /** Returns a function that says why a change of a key or prefix is not possible now, or null. Call this while a component is created. */
 export function useWhyNot(role: 'writer' | 'operator' = 'writer') {
@@ -8,4 +8,11 @@ export function useWhyNot(role: 'writer' | 'operator' = 'writer') {
     (cluster.present.leadership.leader === null
       ? 'There is no leader: nothing can be written.'
       : null);
+}
+
+/** Returns a function that says why the page has no node to read from. Call this while a component is created. */
+export function useWhyNoSource() {
+  const access = useAccess();
+  return (): string =>
+    access.isRefused ? 'The nodes need a valid token.' : 'No node is responding.';
 }

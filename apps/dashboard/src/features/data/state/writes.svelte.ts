@@ -1,40 +1,12 @@
-import { type Problem, problemOf } from '../../../api/failure.js';
+import type { Problem } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-stream.js';
-import {
-  curlOf,
-  type Replaced,
-  requestOf,
-  type Shown,
-  type WriteOperation,
-} from '../logic/kv-request.js';
-import { writeKey } from './kv-api.js';
+import type { Replaced, Shown, WriteOperation } from '../logic/kv-request.js';
+import { Write } from './write.svelte.js';
 
 /** Writes that are kept, with the data to undo them. */
 const kept = 8;
 /** Values that a later write may replace without a question. */
 const remembered = 50;
-
-/** One write from this page. */
-export class Write {
-  /** The entry that has made the change; null until the node has answered. */
-  index = $state<number | null>(null);
-  problem = $state.raw<Problem | null>(null);
-  canUndo = $state(false);
-
-  /** @param isUndo whether it undoes an earlier write */
-  constructor(
-    readonly operation: WriteOperation,
-    readonly before: Replaced,
-    readonly curl: string,
-    readonly isUndo: boolean,
-  ) {}
-
-  /** What it has left in its key, once it is done. */
-  get result(): Shown | null {
-    const { operation, index } = this;
-    return operation.verb === 'set' && index !== null ? { ...operation, index } : null;
-  }
-}
 
 /** Writes from this page. A write counts as done only after the node has answered. */
 export class Writes {
@@ -75,45 +47,87 @@ export class Writes {
   }
 
   /**
-   * Changes a key only if it is still as in `before`.
+   * Changes a key only if it is still as in `before`. Repeating a write that is in doubt retries it, so that it does not conflict with itself.
    * @returns why it failed; null if it is done
    */
-  async perform(
-    address: Address,
-    operation: WriteOperation,
-    before: Replaced,
-    isUndo = false,
-  ): Promise<Problem | null> {
-    const write = new Write(operation, before, curlOf(requestOf(address.url, operation)), isUndo);
-    this.#all = [write, ...this.#all].slice(0, kept);
-    try {
-      write.index = (await writeKey(address, operation, before)).index;
-      write.canUndo = before !== 'any';
-      this.show(operation.key, write.result);
-      const queue = this.#queues.get(queueId(address, operation.key));
-      if (queue) queue.base = write.result;
-      this.onDone?.(write);
-    } catch (error) {
-      write.problem = problemOf(error, 'change');
-    }
-    return write.problem;
+  perform(address: Address, operation: WriteOperation, before: Replaced): Promise<Problem | null> {
+    const [last] = this.#all;
+    const isRepeated =
+      last?.isInDoubt && identityOf(last.operation, last.before) === identityOf(operation, before);
+    const write = isRepeated ? last : this.#add(new Write(address, operation, before, false, null));
+    return this.#send(write, address);
   }
 
-  /** Undoes a write, unless the key has changed since. After any other failure, it can be tried again. */
+  /** Finds out what happened to a write that is in doubt, and applies it if no attempt has. */
+  async retry(write: Write, address: Address): Promise<void> {
+    write.problem = null;
+    await this.inOrder(address, write.operation.key, () => this.#send(write, address));
+  }
+
+  /** A key's writes are undone from the newest to the oldest. */
+  canUndo(write: Write): boolean {
+    const newest = this.#doneTo(write.operation.key)[0];
+    return write.isUndoable && newest?.result?.index === write.result?.index;
+  }
+
+  /** The write that can be undone next, now that this undo is done. */
+  nextToUndo({ isUndo, index, operation }: Write): Write | undefined {
+    if (!isUndo || index === null) return undefined;
+    return this.#doneTo(operation.key).find((one) => !one.isUndo && this.canUndo(one));
+  }
+
+  /** Undoes a write, unless another client has changed the key since, or the replaced value has expired. */
   async undo(write: Write, address: Address): Promise<void> {
-    const { operation, before } = write;
-    if (before === 'any') return;
-    const { key } = operation;
-    const keepTtl = operation.verb === 'set' && operation.keepTtl;
-    const inverse: WriteOperation = before
-      ? { ...before, verb: 'set', key, keepTtl }
-      : { verb: 'remove', key };
-    write.canUndo = false;
-    const send = () => this.perform(address, inverse, write.result, true);
-    const problem = await this.inOrder(address, key, send);
-    write.canUndo = problem !== null && !isConflict(problem);
+    write.isUndoable = false;
+    await this.inOrder(address, write.operation.key, async () => {
+      const inverse = write.inverse();
+      if (inverse === null) return;
+      const undo = new Write(address, inverse, write.result, !write.isUndo, write);
+      await this.#send(this.#add(undo), address);
+    });
+  }
+
+  /** An undo evicts no older write, because it replaces the one that it undoes. */
+  #add(write: Write): Write {
+    this.#all = [write, ...this.#all].slice(0, write.undone ? kept + 1 : kept);
+    return write;
+  }
+
+  async #send(write: Write, address: Address): Promise<Problem | null> {
+    await write.send(address);
+    const { operation, problem, result } = write;
+    if (write.undone) this.#settleUndo(write, write.undone);
+    if (problem !== null) return problem;
+    this.show(operation.key, result);
+    const queue = this.#queues.get(queueId(address, operation.key));
+    if (queue) queue.base = result;
+    // A retry may report a write that later ones have replaced.
+    this.onDone?.(this.#doneTo(operation.key)[0] ?? write);
+    return null;
+  }
+
+  #settleUndo(undo: Write, undone: Write): void {
+    const { problem, isInDoubt, operation, result } = undo;
+    if (problem !== null) {
+      undone.isUndoable = !isInDoubt && !isConflict(problem) && problem.code !== 'lease-not-found';
+      return;
+    }
+    undo.undone = null;
+    this.#all = this.#all.filter((one) => one !== undone);
+    for (const earlier of this.#doneTo(operation.key)) {
+      if (versionOf(earlier.result) === versionOf(undone.before)) earlier.result = result;
+    }
+  }
+
+  #doneTo(key: string): Write[] {
+    return this.#all.filter(({ operation, index }) => operation.key === key && index !== null);
   }
 }
+
+const versionOf = (value: Replaced) => (value === null || value === 'any' ? value : value.index);
+
+const identityOf = (operation: WriteOperation, before: Replaced) =>
+  JSON.stringify([operation, versionOf(before)]);
 
 const queueId = ({ id }: Address, key: string) => JSON.stringify([id, key]);
 

@@ -1,16 +1,18 @@
 import { render } from '@testing-library/svelte';
-import type { Component } from 'svelte';
+import { type Component, flushSync } from 'svelte';
+import { SvelteMap } from 'svelte/reactivity';
 import type { ClusterView } from '../src/history/cluster/cluster-view.js';
 import { type Embedding, embeddingKey } from '../src/embedding.js';
 import type { History } from '../src/history/history.js';
 import { createServices, provideServices, type Services } from '../src/app/services.js';
 
 /** The state of a page that shows this view, without sockets. */
-export function servicesSeeing(view: ClusterView): Services {
+export function servicesSeeing(view: ClusterView): Services & { see(next: ClusterView): void } {
   const services = createServices(window, null);
-  Object.defineProperty(services.cluster, 'view', { get: () => view });
-  Object.defineProperty(services.cluster, 'present', { get: () => view });
-  return services;
+  const shown = new SvelteMap([['view', view]]);
+  Object.defineProperty(services.cluster, 'view', { get: () => shown.get('view') });
+  Object.defineProperty(services.cluster, 'present', { get: () => shown.get('view') });
+  return { ...services, see: (next) => void flushSync(() => shown.set('view', next)) };
 }
 
 /** Renders a component with these services in its context. */

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { type Action, groupNames } from '../actions/action.js';
   import { invoke } from '../actions/perform.js';
   import { fuzzyFilter } from './fuzzy.js';
@@ -15,22 +16,27 @@
   const shown = 60;
 
   let query = $state(overlay.typedAhead);
-  /** The row that the arrow keys have selected; null before they are used. */
-  let chosen = $state<number | null>(null);
 
   const found = $derived(fuzzyFilter(actions.all, query, nameIn).slice(0, shown));
-  const row = $derived(chosen ?? (found[0] && mayPreselect(found[0]) ? 0 : -1));
-  const current = $derived(found[Math.min(row, found.length - 1)]);
+  /** The id of the selected action. Only typing and the arrow keys change it, because the rows move with the cluster. */
+  let chosen = $derived.by(() => {
+    const first = untrack(() => found[0]);
+    return mayPreselect(first, query) ? first?.id : undefined;
+  });
+  const row = $derived(found.findIndex(({ id }) => id === chosen));
+  const current = $derived(found[row]);
 
   function nameIn({ name, keywords = '', group }: Action): string {
     return `${name} ${keywords} ${groupNames[group]}`;
   }
 
   /** Enter after a loose match must not disrupt the cluster, so such an action needs whole words of its name. */
-  function mayPreselect({ name, node, confirm }: Action): boolean {
+  function mayPreselect(action: Action | undefined, typed: string): boolean {
+    if (!action) return false;
+    const { name, node, confirm } = action;
     const wordsOf = (text: string) => text.toLowerCase().trim().split(/\s+/);
     const isHarmless = node === null && confirm === null;
-    return isHarmless || wordsOf(query).every((word) => wordsOf(name).includes(word));
+    return isHarmless || wordsOf(typed).every((word) => wordsOf(name).includes(word));
   }
 
   function take(action: Action | undefined): void {
@@ -42,7 +48,7 @@
   function onkeydown(event: KeyboardEvent): void {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (event.key === 'Enter') take(current);
-    else if (step) chosen = Math.min(found.length - 1, Math.max(0, row + step));
+    else if (step) chosen = found[Math.min(found.length - 1, Math.max(0, row + step))]?.id;
     else return;
     event.preventDefault();
   }
@@ -66,7 +72,6 @@
     autofocus
     placeholder="Search all actions"
     bind:value={query}
-    oninput={() => (chosen = null)}
     {onkeydown}
   />
   <ul id={listId} role="listbox" aria-label="Actions">

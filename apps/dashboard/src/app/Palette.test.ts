@@ -1,12 +1,11 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { renderWith, servicesSeeing } from '../../test/services.js';
-import { leading } from '../../test/fixtures.js';
+import { killed, leading, process } from '../../test/fixtures.js';
 import { observed } from '../../test/observed.js';
-import type { Services } from './services.js';
 import Palette from './Palette.svelte';
 
-let services: Services;
+let services: ReturnType<typeof servicesSeeing>;
 
 beforeEach(() => {
   services = servicesSeeing(observed({ n1: { words: leading('n1', { faults: [] }) } }));
@@ -38,6 +37,27 @@ test('the field names the option that the arrow keys have selected', async () =>
   expect(chosen()).toBe('Kill n2');
   const option = screen.getByRole('option', { selected: true });
   expect(field().getAttribute('aria-activedescendant')).toBe(option.id);
+});
+
+const without = (id: string) => observed({ [id]: { process: process(id, killed) } });
+
+test('the selection stays on its action when the rows move', async () => {
+  await type('kill');
+  await fireEvent.keyDown(field(), { key: 'ArrowDown' });
+  services.see(without('n1'));
+  expect(chosen()).toBe('Kill n2');
+});
+
+test.each([
+  ['n1', []],
+  ['n2', ['ArrowDown']],
+])('nothing is selected once “Kill %s” is gone, and Enter does nothing', async (id, keys) => {
+  await type('kill');
+  for (const key of keys) await fireEvent.keyDown(field(), { key });
+  services.see(without(id));
+  expect(screen.queryByRole('option', { selected: true })).toBeNull();
+  await fireEvent.keyDown(field(), { key: 'Enter' });
+  expect(services.overlay.open).toBe('palette');
 });
 
 test('a dangerous action from the palette is confirmed in the dialog', async () => {

@@ -2,18 +2,29 @@ import { backend } from '../api/backend.js';
 import type { Confirmation } from '../state/confirmation.svelte.js';
 import type { Action } from './action.js';
 
-/** Handles a click on an action's button. The first click on a dangerous action asks for confirmation. */
-export function press(action: Action, confirmation: Confirmation): void {
-  if (confirmOf(action)?.grade !== 'click') return invoke(action, confirmation);
+/**
+ * Handles a click on an action's button. The first click on a dangerous action asks for confirmation.
+ * @param ofButton see `Confirmation.ask`
+ */
+export function press(
+  action: Action,
+  confirmation: Confirmation,
+  ofButton?: () => Action | null,
+): void {
+  if (confirmOf(action)?.grade !== 'click') return invoke(action, confirmation, ofButton);
   if (!isPossible(action)) return;
   if (!confirmation.isArmed(action.id)) confirmation.arm(action.id);
   else if (confirmation.settled) perform(action, confirmation);
 }
 
 /** Runs an action from a shortcut or the palette. All confirmations use the dialog. */
-export function invoke(action: Action, confirmation: Confirmation): void {
+export function invoke(
+  action: Action,
+  confirmation: Confirmation,
+  ofButton?: () => Action | null,
+): void {
   if (!isPossible(action)) return;
-  if (confirmOf(action)) confirmation.ask(action);
+  if (confirmOf(action)) confirmation.ask(action, ofButton);
   else perform(action, confirmation);
 }
 

@@ -9,6 +9,7 @@ export const settleMs = 350;
 export class Confirmation {
   #armed = $state<string | null>(null);
   #asked = $state.raw<Action | null>(null);
+  #ofButton: () => Action | null = () => null;
   #settled = $state(false);
   #timers: ReturnType<typeof setTimeout>[] = [];
 
@@ -26,8 +27,16 @@ export class Confirmation {
     return this.#asked;
   }
 
-  ask(action: Action): void {
+  /** The asked action as its button offers it now; null if there is no such button. */
+  get ofButton(): Action | null {
+    const action = this.#ofButton();
+    return action?.id === this.#asked?.id ? action : null;
+  }
+
+  /** @param ofButton the present action of the button that asks. Some actions exist only there. */
+  ask(action: Action, ofButton: () => Action | null = () => null): void {
     this.withdraw();
+    this.#ofButton = ofButton;
     this.#asked = action;
   }
 

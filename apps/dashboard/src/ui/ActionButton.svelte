@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import { type Action, isLoss } from '../actions/action.js';
   import { press } from '../actions/perform.js';
   import { useConfirmation } from '../state/context.js';
@@ -13,9 +14,11 @@
   const armed = $derived(confirmation.isArmed(action.id));
   const waiting = $derived(armed && !confirmation.settled);
   let button: HTMLButtonElement;
+  let isShown = $state(true);
+  onDestroy(() => (isShown = false));
 
   function click(): void {
-    press(action, confirmation);
+    press(action, confirmation, () => (isShown ? action : null));
     const asks = confirmation.isArmed(action.id) || confirmation.asked !== null;
     const ran = action.unavailable === null && !asks;
     if (!ran) return;

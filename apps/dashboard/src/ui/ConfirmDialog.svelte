@@ -11,20 +11,28 @@
 
   const actions = useActions();
   const confirmation = useConfirmation();
-  /** The cluster may change while the dialog is open, so show the current effect. */
-  const action = $derived(actions.find(asked.id) ?? asked);
-  const confirm = $derived(action.confirm ?? asked.confirm);
+  /**
+   * The action as it is offered now; null once it is gone. The dialog stays open then, because the letters that the user is
+   * typing would become shortcuts.
+   */
+  const action = $derived(actions.find(asked.id) ?? confirmation.ofButton);
+  const confirm = $derived(action?.confirm);
+  const obstacle = $derived(
+    action
+      ? (action.unavailable ?? action.busy)
+      : 'This action is no longer available, because the cluster has changed. Nothing was done.',
+  );
   let typed = $state('');
   let hasOption = $state(false);
   let accepted = false;
 
   const isBlocked = $derived(
-    action.unavailable !== null || (confirm?.grade === 'typed' && typed.trim() !== confirm.word),
+    obstacle !== null || (confirm?.grade === 'typed' && typed.trim() !== confirm.word),
   );
 
   function accept(event: SubmitEvent): void {
     event.preventDefault();
-    if (isBlocked) return;
+    if (!action || isBlocked) return;
     accepted = true;
     perform(hasOption ? { ...action, ...confirm?.option } : action, confirmation);
   }
@@ -35,7 +43,7 @@
   }
 </script>
 
-<Dialog title={action.name} onclose={confirmation.withdraw} {focusAfter}>
+<Dialog title={asked.name} onclose={confirmation.withdraw} {focusAfter}>
   <form onsubmit={accept} data-testid="confirmation" data-grade={confirm?.grade}>
     {#if confirm}
       <p class="impact" data-field="impact">{confirm.impact}</p>
@@ -52,13 +60,16 @@
         </label>
       {/if}
     {/if}
-    {#if action.unavailable}
-      <p class="impact">{action.unavailable}</p>
+    {#if obstacle}
+      <p class="impact" role="alert">{obstacle}</p>
     {/if}
     <footer>
       <button type="button" class="button" onclick={confirmation.withdraw}>Cancel</button>
-      <button class={['button', isLoss(action) ? 'danger' : 'primary']} disabled={isBlocked}>
-        {confirm?.name ?? action.name}
+      <button
+        class={['button', isLoss(action ?? asked) ? 'danger' : 'primary']}
+        disabled={isBlocked}
+      >
+        {(confirm ?? asked.confirm ?? asked).name}
       </button>
     </footer>
   </form>

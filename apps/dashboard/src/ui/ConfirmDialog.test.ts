@@ -1,11 +1,15 @@
 import { fireEvent, screen } from '@testing-library/svelte';
+import { flushSync } from 'svelte';
+import { SvelteMap } from 'svelte/reactivity';
 import { expect, test, vi } from 'vitest';
 import { renderWith, servicesSeeing } from '../../test/services.js';
-import { killed, process } from '../../test/fixtures.js';
+import { killed, leading, process, status } from '../../test/fixtures.js';
 import { observed } from '../../test/observed.js';
+import { action } from '../actions/action.js';
 import { press } from '../actions/perform.js';
 import type { ClusterView } from '../history/cluster/cluster-view.js';
 import type { Services } from '../app/services.js';
+import ActionButton from './ActionButton.svelte';
 import ConfirmDialog from './ConfirmDialog.svelte';
 
 /** Presses an action that wants the dialog, and shows it. */
@@ -54,6 +58,50 @@ test('an action that loses the quorum needs the typed name of the node', async (
 test('a kill that would lose the quorum warns of that', () => {
   ask('kill:n2', observed({ n3: { process: process('n3', killed) } }));
   expect(screen.getByText(/the quorum is lost, and nothing can be written/)).toBeTruthy();
+});
+
+const isGone = () => screen.getByRole('alert').textContent.includes('no longer available');
+
+test.each([
+  ['wipe:n3', { n3: { process: process('n3', killed) } }, {}],
+  ['election:n2', {}, { n1: { words: status('n1') }, n2: { words: leading('n2', { term: 4 }) } }],
+])(
+  'the dialog of %s drops its forecast and confirms nothing once that action is gone',
+  async (id, before, after) => {
+    const services = servicesSeeing(observed(before));
+    const perform = vi.spyOn(services.nodeCommands, 'perform').mockResolvedValue();
+    renderWith(services, ConfirmDialog, { asked: services.actions.find(id)! });
+    const word = screen.queryByRole('textbox');
+    if (word) await fireEvent.input(word, { target: { value: 'n3' } });
+    services.see(observed(after));
+    await fireEvent.submit(screen.getByTestId('confirmation'));
+    expect(perform).not.toHaveBeenCalled();
+    expect(isGone()).toBe(true);
+    expect(document.querySelector('[data-field=impact]')).toBeNull();
+  },
+);
+
+test('the dialog of an action that only a button offers follows that button', async () => {
+  const services = servicesSeeing(observed());
+  const revoke = (impact: string, id = 'revoke:7') => {
+    const confirm = { grade: 'dialog', name: 'Confirm', impact, whatIf: null, word: '' } as const;
+    return action({ id, group: 'data', name: 'Revoke', confirm, run: vi.fn() });
+  };
+  const offer = new SvelteMap([['now', revoke('Deletes 1 key.')]]);
+  const shown = renderWith(services, ActionButton, {
+    get action() {
+      return offer.get('now')!;
+    },
+  });
+  await fireEvent.click(button('Revoke'));
+  renderWith(services, ConfirmDialog, { asked: services.confirmation.asked! });
+  flushSync(() => offer.set('now', revoke('Deletes 1 key.', 'revoke:8')));
+  expect(isGone()).toBe(true);
+  flushSync(() => offer.set('now', revoke('Deletes 2 keys.')));
+  expect(screen.getByText('Deletes 2 keys.')).toBeTruthy();
+  shown.unmount();
+  flushSync();
+  expect([isGone(), button('Confirm').disabled]).toEqual([true, true]);
 });
 
 test('cancelling does nothing', async () => {

@@ -1,8 +1,8 @@
-import { screen } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { renderWith, servicesSeeing } from '../../../test/services.js';
-import { fault, leading } from '../../../test/fixtures.js';
+import { fault, leading, process, status } from '../../../test/fixtures.js';
 import { now, observed } from '../../../test/observed.js';
 import FaultStrip from './FaultStrip.svelte';
 
@@ -29,6 +29,23 @@ test('while the page shows the past, the strip shows the present faults and can 
     'These faults are active now; the page below shows the past.',
   );
   expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Heal all' }).disabled).toBe(false);
+});
+
+test('“Heal all” heals the running nodes, and names a paused node whose faults remain', async () => {
+  const fetch = vi.fn((_url: string) => Promise.resolve(Response.json({})));
+  vi.stubGlobal('fetch', fetch);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const n3 = {
+    process: process('n3', { state: 'paused' }),
+    words: status('n3', { faults: [fault()] }),
+  };
+  const view = observed({ n1: { words: leading('n1', { faults: [fault()] }) }, n3 });
+  renderWith(servicesSeeing(view), FaultStrip, {});
+  await fireEvent.click(screen.getByRole('button', { name: 'Heal all' }));
+  expect((await screen.findByRole('alert')).textContent).toContain(
+    'n3 is paused, so its faults remain',
+  );
+  expect(fetch.mock.calls).toMatchObject([[expect.stringMatching(/(8000|n1)\/faults/), {}]]);
 });
 
 test('without faults, there is no strip', () => {

@@ -1,4 +1,5 @@
 import { createContext } from 'svelte';
+import { QuorateError } from '@quorate/client';
 import type { Address } from '../../../api/node-stream.js';
 import { healAllFaults, healFault, injectFault } from './fault-api.js';
 import { backend } from '../../../api/backend.js';
@@ -75,9 +76,11 @@ export class FaultInjector {
     );
   }
 
-  /** Heals all faults on every node, also those that this page does not know. */
+  /** Heals all faults on every node, also those that this page does not know. A fault that remains is a problem. */
   async healAll(id: string): Promise<void> {
-    const nodes = this.cluster.present.nodes.filter(takesFaults);
+    const { present } = this.cluster;
+    const withFaults = activeFaults(present).map(({ at }) => at);
+    const nodes = present.nodes.filter((node) => takesFaults(node) || withFaults.includes(node.id));
     await this.#track(
       id,
       nodes.map((node) => this.#at(node.id, healAllFaults)),
@@ -85,6 +88,12 @@ export class FaultInjector {
   }
 
   async #at(node: string, ask: (address: Address) => Promise<unknown>): Promise<unknown> {
+    if (
+      this.cluster.present.nodes.some(({ id, liveness }) => id === node && liveness === 'paused')
+    ) {
+      const message = `${node} is paused, so its faults remain. Resume it, and heal again. Nothing was changed at ${node}.`;
+      throw new QuorateError('paused', message, { outcome: 'not-applied' });
+    }
     const address = this.cluster.addressOf(node);
     if (!address) throw noAddress(node);
     return ask(address);

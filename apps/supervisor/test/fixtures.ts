@@ -21,14 +21,19 @@ export async function fakeFleet(nodes: number, atEnd: AtEnd = onTestFinished) {
   const port = await freePorts(2 * nodes + 4);
   const places = planPlaces([], { nodes, httpPort: port, raftPort: port + nodes + 2 });
   data.save(places);
+  return fleetIn(data, fakeNode, atEnd);
+}
+
+/** A fleet of the directory's nodes, which run this program. */
+export async function fleetIn(data: DataDirectory, script: string, atEnd: AtEnd = onTestFinished) {
   const pids = await PidFile.acquire(data.path, 1);
   const crashes: string[] = [];
   const warnings: string[] = [];
   const fleet = new Fleet({
     data,
     pids,
-    places,
-    script: fakeNode,
+    places: data.load(),
+    script,
     linkHost: 'localhost',
     dashboardPort: 1,
     token: null,
@@ -36,7 +41,7 @@ export async function fakeFleet(nodes: number, atEnd: AtEnd = onTestFinished) {
     warn: (text) => warnings.push(text),
   });
   atEnd(() => fleet.kill());
-  return { fleet, data, crashes, warnings };
+  return { fleet, data, pids, crashes, warnings };
 }
 
 /** The status of a leader whose committed configuration at this index has these members. */

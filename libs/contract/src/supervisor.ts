@@ -22,12 +22,35 @@ export const NodeProcess = z.object({
   log: z.array(z.string()),
   /** Present while the node is removed from its cluster. The next start of the supervisor does not run it. */
   removed: z.literal(true).optional(),
+  /** The cluster whose data its volume holds; null for an empty volume. Missing if unknown. */
+  clusterId: z.string().nullable().optional(),
+  /** Time of the last wipe since the supervisor started, in milliseconds since 1970. */
+  wipedAt: z.number().optional(),
 });
 export type NodeProcess = z.infer<typeof NodeProcess>;
 
 /** The HTTP address of a node, without a path. */
 export const NodeAddress = z.object({ id: z.string(), url: z.string() });
 export type NodeAddress = z.infer<typeof NodeAddress>;
+
+/**
+ * The progress of a recovery from a permanent loss of quorum. `POST /api/recovery` begins one, and responds when it is
+ * `done`. Until then, no node can be started, wiped, added or deleted.
+ * - `comparing`: the nodes stop, and their logs are compared. No volume has changed yet.
+ * - `rebuilding`: the plan is stored. The other volumes move to `keptIn`, and that of `survivor` becomes a new cluster.
+ * - `done`: the survivor starts, and the other members join it.
+ */
+export const Recovery = z.union([
+  z.object({ step: z.literal('comparing') }),
+  z.object({
+    step: z.enum(['rebuilding', 'done']),
+    survivor: z.string(),
+    keptIn: z.string(),
+    /** Why this step has failed, and what to do. */
+    problem: z.string().optional(),
+  }),
+]);
+export type Recovery = z.infer<typeof Recovery>;
 
 /**
  * All node processes. `DELETE /api/nodes/{id}` removes a stopped node and its data, and answers with the
@@ -39,6 +62,8 @@ export const ProcessList = z.object({
   elsewhere: z.array(NodeAddress).optional(),
   /** Members of a local cluster that were started by hand. The supervisor proxies them too. Missing if there are none. */
   joined: z.array(NodeAddress).optional(),
+  /** The latest recovery since the supervisor started. */
+  recovery: Recovery.optional(),
 });
 export type ProcessList = z.infer<typeof ProcessList>;
 
@@ -48,7 +73,7 @@ export type PastProcesses = z.infer<typeof PastProcesses>;
 
 /**
  * `POST /api/nodes/{id}/{action}`: answers with the state of the process after the action. `start` and
- * `restart` answer once the node accepts requests. `wipe` stops the node and deletes its data.
+ * `restart` answer once the node accepts requests. `wipe` deletes the data of a stopped node, and is rejected for any other.
  */
 export const ProcessAction = z.enum([
   'start',

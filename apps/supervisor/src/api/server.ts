@@ -8,6 +8,7 @@ import {
   type PastProcesses,
   ProcessAction,
   type ProcessList,
+  type Recovery,
   type SupervisorInfo,
   type SupervisorToClient,
 } from '@quorate/contract';
@@ -34,6 +35,8 @@ import { servePages, type PageDirs } from './pages.js';
 
 export interface ApiInit {
   fleet: Nodes;
+  /** Recovers the local cluster. Missing for a cluster that runs elsewhere. */
+  recover?: () => Promise<Recovery>;
   info: SupervisorInfo;
   /** The address to listen on. Default: only this machine. */
   host?: string | undefined;
@@ -147,7 +150,8 @@ function publish(app: FastifyInstance, guard: OriginGuard, init: ApiInit): void 
 }
 
 /** The REST API for the node processes of this machine. */
-async function addRoutes(app: FastifyInstance, { fleet, info, login }: ApiInit): Promise<void> {
+async function addRoutes(app: FastifyInstance, init: ApiInit): Promise<void> {
+  const { fleet, recover, info, login } = init;
   app.get('/api/supervisor', () => info);
   app.get('/api/processes', ({ headers }): ProcessList =>
     login.isTrusted(headers) ? fleet.report() : withoutOutput(fleet.report()),
@@ -182,6 +186,15 @@ async function addRoutes(app: FastifyInstance, { fleet, info, login }: ApiInit):
         return fleet.perform(params.id, valid(ProcessAction, params.action));
       },
     );
+
+    control.post('/api/recovery', ({ body }): Promise<Recovery> => {
+      valid(NoBody, body);
+      if (recover) return recover();
+      throw new SupervisorError(
+        'conflict',
+        'This cluster runs elsewhere. Recover it on its own machines: see docs/operations/repair.md.',
+      );
+    });
     done();
   });
 }

@@ -12,23 +12,38 @@ import { join } from 'node:path';
 import { removeFile, retryWhileOpen } from '@quorate/http';
 import { z } from 'zod';
 import { messageOf, SupervisorError } from '../errors.js';
-import { Place } from './place.js';
+import { Place, PlaceId } from './place.js';
 
 const Layout = z.object({ version: z.literal(1), nodes: z.array(Place).min(1) });
+
+/** The decisions of a recovery. They are stored before the first volume changes, and removed before the first node starts. */
+const RecoveryPlan = z.object({
+  version: z.literal(1),
+  survivor: PlaceId,
+  /** The members that join the survivor with empty volumes. */
+  rejoin: z.array(PlaceId),
+  /** The folder in `old-volumes/` that receives all other volumes. */
+  folder: PlaceId,
+});
+export type RecoveryPlan = z.infer<typeof RecoveryPlan>;
 
 /**
  * A data directory has the file `cluster.json`, which lists the nodes, and their volumes in `volumes/`. The file
  * is written before the first volume is created and removed after the last one. So volumes without this file
- * were not created by a supervisor, and are never changed.
+ * were not created by a supervisor, and are never changed. A recovery adds `old-volumes/`, and `recovery.json` while it runs.
  */
 export class DataDirectory {
   readonly #file: string;
   readonly #volumes: string;
+  readonly #oldVolumes: string;
+  readonly planFile: string;
 
   constructor(readonly path: string) {
     mkdirSync(path, { recursive: true });
     this.#file = join(path, 'cluster.json');
     this.#volumes = join(path, 'volumes');
+    this.#oldVolumes = join(path, 'old-volumes');
+    this.planFile = join(path, 'recovery.json');
   }
 
   volumeOf(id: string): string {
@@ -47,9 +62,44 @@ export class DataDirectory {
     writeJson(this.#file, { version: 1, nodes });
   }
 
-  /** Removes `cluster.json` and all volumes. Keeps other files. */
+  /** The plan of an unfinished recovery; null if there is none. */
+  loadPlan(): RecoveryPlan | null {
+    return readJson(
+      this.planFile,
+      RecoveryPlan,
+      'Correct it, or delete it to abandon the recovery.',
+    );
+  }
+
+  savePlan(plan: RecoveryPlan): void {
+    writeJson(this.planFile, plan);
+  }
+
+  removePlan(): void {
+    remove(this.planFile);
+  }
+
+  /** Where this recovery keeps the other volumes. */
+  oldVolumesOf({ folder }: RecoveryPlan): string {
+    return join(this.#oldVolumes, folder);
+  }
+
+  /** Does nothing if the node has no volume, so an interrupted recovery can repeat it. */
+  moveAside(id: string, plan: RecoveryPlan): void {
+    if (!existsSync(this.volumeOf(id))) return;
+    const target = this.oldVolumesOf(plan);
+    mkdirSync(target, { recursive: true });
+    retryWhileOpen(() => renameSync(this.volumeOf(id), join(target, id)));
+  }
+
+  /** Removes `cluster.json`, all volumes, and what a recovery has left. Keeps other files. */
   empty(): void {
-    if (!existsSync(this.#file)) this.#refuseForeignVolumes();
+    if (!existsSync(this.#file)) {
+      this.#refuseForeignVolumes();
+      return;
+    }
+    this.removePlan();
+    remove(this.#oldVolumes);
     remove(this.#volumes);
     remove(this.#file);
   }

@@ -13,3 +13,11 @@ it('loads the nodes from a cluster.json of 0.1a', () => {
     { id: 'n2', httpPort: 8001, raftPort: 9001, toJoin: true },
   ]);
 });
+
+it('loads the plan from a recovery.json of 0.17', () => {
+  const data = new DataDirectory(temporaryFolder(onTestFinished));
+  copyFileSync(new URL('../../test/recovery-0.17.json', import.meta.url), data.planFile);
+  const plan = data.loadPlan()!;
+  expect(plan).toMatchObject({ survivor: 'n3', rejoin: ['n1', 'n2'] });
+  expect(data.oldVolumesOf(plan)).toMatch(/old-volumes.\d{4}-.*Z$/);
+});

@@ -62,12 +62,29 @@ it('skips ports that another program uses', async () => {
   taken.server.close();
 });
 
-it('wipes a node: stops it and deletes its volume', async () => {
+it('wipes a node only while it is stopped', async () => {
   const { fleet, data } = await fakeFleet(1);
-  await startAll(fleet);
-  expect(existsSync(data.volumeOf('n1'))).toBe(true);
-  expect(await fleet.perform('n1', 'wipe')).toMatchObject({ state: 'exited', pid: null });
+  for (const action of ['start', 'pause'] as const) {
+    const { pid, state } = await fleet.perform('n1', action);
+    await expect(fleet.perform('n1', 'wipe')).rejects.toThrow(`n1 is ${state}: stop it first`);
+    expect(fleet.list()).toMatchObject([{ pid, state }]);
+    expect(existsSync(data.volumeOf('n1'))).toBe(true);
+  }
+  await fleet.perform('n1', 'kill');
+  expect((await fleet.perform('n1', 'wipe')).wipedAt).toBeGreaterThan(0);
   expect(existsSync(data.volumeOf('n1'))).toBe(false);
+});
+
+it('lists a later node among the initial members, so that a wiped first node does not bootstrap alone', async () => {
+  const { fleet } = await fakeFleet(1);
+  await fleet.add();
+  await fleet.perform('n1', 'start');
+  await eventually(async () => {
+    expect((await fleet.nodes[0]!.client.status())?.members).toMatchObject([
+      { id: 'n1' },
+      { id: 'n2' },
+    ]);
+  });
 });
 
 it('reports a node that ended unexpectedly, and does not restart it', async () => {

@@ -6,11 +6,13 @@ import type {
   NodeProcess as Description,
   ProcessAction,
   ProcessList,
+  Recovery,
 } from '@quorate/contract';
 import { type ClientToken, plainValue } from '@quorate/http';
 import { maxNodes, overlap, type Place, placeAt } from '../data/place.js';
 import type { DataDirectory } from '../data/data-directory.js';
 import type { PidFile } from '../data/pid-file.js';
+import { predecessorsIn } from '../data/volume.js';
 import { messageOf, SupervisorError } from '../errors.js';
 import { addressesIn, isIdTaken, membersIn, membershipOf } from './membership.js';
 import type { Status } from './node-client.js';
@@ -57,7 +59,8 @@ type SavedList = 'nodes' | 'processes';
 export class Fleet {
   readonly #init: FleetInit;
   #nodes: readonly NodeProcess[];
-  #members: readonly Member[] = [];
+  #configuration: Status | null = null;
+  #recovery: Recovery | undefined;
   readonly #unsaved = new Set<SavedList>();
   readonly #listeners = new Set<FleetListener>();
   #closing = false;
@@ -77,7 +80,32 @@ export class Fleet {
 
   report(): ProcessList {
     const joined = this.#joined;
-    return { processes: this.list(), ...(joined.length > 0 && { joined }) };
+    const recovery = this.#recovery;
+    return {
+      processes: this.list(),
+      ...(joined.length > 0 && { joined }),
+      ...(recovery && { recovery }),
+    };
+  }
+
+  /** The status with the newest configuration that a node has reported; null before the first one. */
+  get configuration(): Status | null {
+    return this.#configuration;
+  }
+
+  /** The clusters that a recovery of a local volume has replaced, including a recovery by hand. */
+  get replacedClusters(): string[] {
+    return this.#nodes.flatMap(({ id }) => predecessorsIn(this.#init.data.volumeOf(id)));
+  }
+
+  get recovery(): Recovery | undefined {
+    return this.#recovery;
+  }
+
+  /** Publishes the progress of a recovery. Until it is done, only the recovery changes nodes and volumes. */
+  setRecovery(recovery: Recovery | undefined): void {
+    this.#recovery = recovery;
+    this.#tell('state');
   }
 
   onChange(listener: FleetListener): void {
@@ -100,7 +128,7 @@ export class Fleet {
 
   async perform(id: string, action: ProcessAction): Promise<Description> {
     const node = this.#get(id);
-    if (action === 'wipe') await this.#wipe(node);
+    if (action === 'wipe') this.#wipe(node);
     else await node[action]();
     return node.describe();
   }
@@ -125,9 +153,7 @@ export class Fleet {
     if (this.#nodes.length === 1) {
       throw new SupervisorError('conflict', `${id} is the last node here: wipe it instead.`);
     }
-    if (node.state !== 'exited') {
-      throw new SupervisorError('conflict', `${id} is ${node.state}: stop it first.`);
-    }
+    this.#checkDeletable(node);
     // Prevents that another request starts the node again.
     await node.retire();
     // Otherwise the next node with this id would start with the old data.
@@ -159,7 +185,7 @@ export class Fleet {
     const known = () => this.#nodes.map(({ place }) => place.membership);
     const shown = () => [this.#joined, this.#nodes.map(({ removed }) => removed)];
     const [wasKnown, wasShown] = [known(), shown()];
-    this.#members = membersIn(status);
+    this.#configuration = status;
     for (const { place } of this.#nodes) place.membership = membershipOf(place, status, reports);
     if (!isDeepStrictEqual(wasKnown, known())) this.#save('nodes');
     if (!isDeepStrictEqual(wasShown, shown())) this.#tell('state');
@@ -176,19 +202,34 @@ export class Fleet {
     await Promise.all(this.#nodes.map((node) => node.kill()));
   }
 
-  /** Stops the node and deletes its volume. Does not start it again. */
-  async #wipe(node: NodeProcess): Promise<void> {
-    await node.stop();
-    if (node.state !== 'exited') {
-      const message = `${node.id} was stopped, but started again meanwhile. Its volume was not emptied.`;
-      throw new SupervisorError('conflict', message, { outcome: 'unknown', retryable: true });
-    }
+  /** Deletes the volume of a stopped node. */
+  #wipe(node: NodeProcess): void {
+    this.#checkDeletable(node);
     this.#init.data.emptyVolume(node.id);
-    if (!node.removed) return;
-    // An empty node has no past, and can be joined like a new one.
-    node.place.membership = undefined;
-    this.#save('nodes');
+    node.wipedAt = Date.now();
+    if (node.removed) {
+      // An empty node has no past, and can be joined like a new one.
+      node.place.membership = undefined;
+      this.#save('nodes');
+    }
     this.#tell('state');
+  }
+
+  #checkDeletable({ id, state }: NodeProcess): void {
+    this.#refuseDuringRecovery();
+    if (state === 'exited') return;
+    throw new SupervisorError('conflict', `${id} is ${state}: stop it first. Nothing was deleted.`);
+  }
+
+  #refuseDuringRecovery(): void {
+    if (this.#recovery === undefined || this.#recovery.step === 'done') return;
+    throw new SupervisorError('conflict', 'The recovery of the cluster has to finish first.', {
+      retryable: true,
+    });
+  }
+
+  get #members(): Member[] {
+    return this.#configuration ? membersIn(this.#configuration) : [];
   }
 
   get #joined(): NodeAddress[] {
@@ -227,6 +268,7 @@ export class Fleet {
 
   #refuseMore(id: string | undefined): void {
     if (this.#closing) throw new SupervisorError('shutting-down', 'The supervisor is stopping.');
+    this.#refuseDuringRecovery();
     if (this.#nodes.length >= maxNodes) {
       throw new SupervisorError(
         'limit-reached',
@@ -244,7 +286,9 @@ export class Fleet {
       script: this.#init.script,
       linkHost: this.#init.linkHost,
       token: this.#init.token,
-      env: this.#environmentOf(place),
+      volume: this.#init.data.volumeOf(place.id),
+      env: () => this.#environmentOf(place),
+      checkStart: () => this.#refuseDuringRecovery(),
       changed: (what) => {
         if (what === 'state') this.#stateChanged(node);
         this.#tell(what);
@@ -285,9 +329,9 @@ export class Fleet {
     };
   }
 
-  /** The nodes that are there when the supervisor starts found a cluster if none of them has data. */
+  /** All present nodes, so that empty nodes bootstrap no second cluster beside a later node that has the data. */
   get #initialMembers(): string {
-    return this.#init.places.map(({ id, raftPort }) => `${id}=${loopback}:${raftPort}`).join();
+    return this.#nodes.map(({ id, place }) => `${id}=${loopback}:${place.raftPort}`).join();
   }
 
   /** Only the next start reads these lists, so a full disk must not disturb the running nodes. */

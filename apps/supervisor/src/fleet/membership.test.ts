@@ -1,3 +1,5 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { configuration, fakeFleet } from '../../test/fixtures.js';
 import { followMembership } from './follow-membership.js';
@@ -50,6 +52,23 @@ it.each([
   },
 );
 
+it.each([
+  ['ignores a cluster that a recovery has replaced', 'new', 'new'],
+  ['follows a cluster whose recovery was interrupted', 'old', 'old'],
+])('%s, which has the higher index', async (_, inVolume, followed) => {
+  const { fleet, data } = await fakeFleet(2);
+  const volume = data.volumeOf('n1');
+  mkdirSync(volume, { recursive: true });
+  writeFileSync(join(volume, 'identity.json'), JSON.stringify({ clusterId: inVolume }));
+  writeFileSync(join(volume, 'recoveries.jsonl'), '{"clusterId":"old"}\n');
+  report(fleet, [
+    { ...configuration(5, ['n1']), clusterId: 'new' },
+    { ...configuration(9, ['n1', 'n2']), clusterId: 'old' },
+  ]);
+  await followMembership(fleet, AbortSignal.abort());
+  expect(data.load()[0]?.membership?.clusterId).toBe(followed);
+});
+
 it('gives a new node no address that a removed node still dials', async () => {
   const { fleet } = await fakeFleet(3);
   const address = `127.0.0.1:${fleet.nodes[2]!.place.raftPort}`;
@@ -63,8 +82,8 @@ it.each<[string, (fleet: Fleet) => void]>([
   ['that has just joined', (fleet) => report(fleet, [both])],
   ['that is leaving', (fleet) => report(fleet, [{ ...without, outgoing: both.members }])],
   ['while no local node runs', (fleet) => fleet.setConfiguration(both)],
-])('skips the id of a member without an HTTP address %s', async (_, join) => {
+])('skips the id of a member without an HTTP address %s', async (_, addMember) => {
   const { fleet } = await fakeFleet(1);
-  join(fleet);
+  addMember(fleet);
   expect(await fleet.add()).toMatchObject({ id: 'n3' });
 });

@@ -8,18 +8,21 @@ import { NodeProcess } from './node-process.js';
 async function nodeProcess(misbehaviour = '') {
   const port = await freePorts(1);
   const states: ProcessState[] = [];
+  const volume = temporaryFolder(onTestFinished);
   const node: NodeProcess = new NodeProcess({
     place: { id: 'n1', httpPort: port, raftPort: port, toJoin: false },
     script: fakeNode,
     linkHost: 'localhost',
     token: null,
-    env: {
+    volume,
+    checkStart: () => undefined,
+    env: () => ({
       ...process.env,
       HTTP_SERVER_PORT: String(port),
       RAFT_NODE_ID: 'n1',
-      RAFT_VOLUME_DIR: temporaryFolder(onTestFinished),
+      RAFT_VOLUME_DIR: volume,
       FAKE_NODE: misbehaviour,
-    },
+    }),
     changed: (what) => {
       if (what === 'state') states.push(node.state);
     },

@@ -1,5 +1,5 @@
-import { fork, type ChildProcess } from 'node:child_process';
-import { stripVTControlCharacters } from 'node:util';
+import { execFile, fork, type ChildProcess } from 'node:child_process';
+import { promisify, stripVTControlCharacters } from 'node:util';
 import {
   isWindows,
   maxLogLines,
@@ -9,7 +9,8 @@ import {
 } from '@quorate/contract';
 import type { ClientToken } from '@quorate/http';
 import type { Place } from '../data/place.js';
-import { SupervisorError } from '../errors.js';
+import { clusterIdIn } from '../data/volume.js';
+import { messageOf, SupervisorError } from '../errors.js';
 import { NodeClient } from './node-client.js';
 import { signalNode } from './signal-node.js';
 
@@ -30,8 +31,12 @@ export interface NodeProcessInit {
   linkHost: string;
   /** Sent with requests to the node; null for none. */
   token: ClientToken;
-  /** The environment of the process. */
-  env: NodeJS.ProcessEnv;
+  /** The directory of its data. */
+  volume: string;
+  /** The environment of the next process. */
+  env: () => NodeJS.ProcessEnv;
+  /** Throws if no process may start now. */
+  checkStart: () => void;
   /** Called after each change: of the state, or only of the log. */
   changed: (what: 'state' | 'log') => void;
 }
@@ -50,6 +55,8 @@ export interface NodeProcessInit {
 export class NodeProcess {
   readonly place: Place;
   readonly client: NodeClient;
+  /** See `NodeProcess` in the contract. */
+  wipedAt: number | undefined;
   readonly #init: NodeProcessInit;
   readonly #log = new LogTail();
   readonly #conditions = new Conditions();
@@ -92,6 +99,11 @@ export class NodeProcess {
     return this.place.membership?.removed === true;
   }
 
+  /** The cluster whose data the volume holds; null for an empty volume, undefined for an unreadable one. */
+  get clusterId(): string | null | undefined {
+    return clusterIdIn(this.#init.volume);
+  }
+
   describe(): Description {
     return {
       id: this.id,
@@ -106,6 +118,8 @@ export class NodeProcess {
       exitSignal: this.#exitSignal,
       log: this.#log.last(shownLines).lines,
       ...(this.removed && { removed: true }),
+      clusterId: this.clusterId,
+      wipedAt: this.wipedAt,
     };
   }
 
@@ -124,6 +138,7 @@ export class NodeProcess {
   /** Starts the process. Resolves when the node accepts requests. */
   async start(): Promise<void> {
     if (this.#retired) throw new SupervisorError('shutting-down', 'The supervisor is stopping.');
+    this.#init.checkStart();
     if (this.#state === 'paused' || this.#state === 'stopping') throw this.#conflict('start');
     if (this.#state === 'exited') this.#spawn();
     if (!(await this.#conditions.until(() => this.#state !== 'starting', startMs))) {
@@ -203,11 +218,30 @@ export class NodeProcess {
     await this.stop();
   }
 
+  /**
+   * Runs a command of the node's program on its volume, and returns the report. The node must be stopped.
+   * @throws Error with the command's own message
+   */
+  async runOffline(args: readonly string[], signal: AbortSignal): Promise<unknown> {
+    const { script, env } = this.#init;
+    try {
+      const command = [script, ...args, '--json'];
+      const { stdout } = await promisify(execFile)(process.execPath, command, {
+        env: env(),
+        signal,
+      });
+      return JSON.parse(stdout);
+    } catch (cause) {
+      const { stderr = '' } = cause as { stderr?: string };
+      throw new Error(stderr.trim() || messageOf(cause), { cause });
+    }
+  }
+
   #spawn(): void {
     // The node sends one message over the IPC channel: that it accepts requests, or why it did not start. When the
     // channel closes, the node knows that the supervisor has ended.
     const child = fork(this.#init.script, [], {
-      env: { ...this.#init.env, QUORATE_SUPERVISED: 'on' },
+      env: { ...this.#init.env(), QUORATE_SUPERVISED: 'on' },
       execArgv: [],
       stdio: [isWindows() ? 'pipe' : 'ignore', 'pipe', 'pipe', 'ipc'],
     });

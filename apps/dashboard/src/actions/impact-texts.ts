@@ -1,19 +1,37 @@
 import type { Impact } from './what-if/impact.js';
+import type { AfterWipe } from './what-if/if-wiped.js';
 import type { Availability } from '../history/cluster/availability.js';
-import { count } from '../text/phrases.js';
+import { count, list, verb } from '../text/phrases.js';
 
 /** The effect of an action on a node's process. */
 export function impactText(impact: Impact): string {
-  const { act, node, leads, votes, whatIf } = impact;
-  const parts = leads && act !== 'wipe' ? [`${node} leads; another must be elected.`] : [];
-  if (act === 'wipe') {
-    parts.push(
-      `All data of ${node} on this machine is deleted. At its next start it copies the data from the cluster.`,
-    );
+  const { node, leads, votes, whatIf } = impact;
+  const rest = votes
+    ? remainingText(whatIf.after)
+    : `${node} is not a voter: the quorum does not change.`;
+  return leads ? `${node} leads; another must be elected. ${rest}` : rest;
+}
+
+/** The effect of losing a node's volume. */
+export function wipeText(node: string, { outcome, holders }: AfterWipe): string {
+  const deleted = `All data of ${node} is deleted.`;
+  const keep = `${list(holders)} ${verb(holders, 'keeps its', 'keep their')} data`;
+  switch (outcome) {
+    case 'nothing':
+      return `The volume of ${node} holds no data.`;
+    case 'no-member':
+      return `${deleted} ${node} is not a member, so the cluster loses nothing.`;
+    case 'refill':
+      return `${deleted} At its next start it copies the data from the cluster.`;
+    case 'refill-later':
+      return `${deleted} ${keep}, so ${node} can copy it once they run and have a leader.`;
+    case 'quorum-lost':
+      return `${deleted} Only ${keep}, which is no majority of the voters: the quorum is lost permanently. Only a recovery can restore it, and may lose writes.`;
+    case 'data-lost':
+      return `${node} has the last copy of the cluster's data. All keys are lost permanently, unless you have a backup.`;
+    case 'unknown':
+      return `${deleted} ${keep}. No member reports, so this page cannot tell whether the quorum is lost permanently. Start a node to find out.`;
   }
-  if (votes) parts.push(remainingText(whatIf.after));
-  else if (act !== 'wipe') parts.push(`${node} is not a voter: the quorum does not change.`);
-  return parts.join(' ');
 }
 
 export function remainingText({ voters, working, quorum, tolerance }: Availability): string {

@@ -23,6 +23,10 @@ export const addNode = () =>
 export const forgetNode = (id: string) =>
   request(supervisor, { method: 'DELETE', path: pathOf(id) }, anyAnswer, slowMs);
 
+/** Recovers the local cluster from a permanent loss of quorum. The list of processes shows the progress. */
+export const recoverCluster = () =>
+  request(supervisor, { method: 'POST', path: '/recovery' }, anyAnswer, slowMs);
+
 /** All lines of a node that the supervisor keeps, oldest first. */
 export const logOf = (id: string) =>
   request(supervisor, { path: `${pathOf(id)}/log`, query: { lines: maxLogLines } }, NodeLog);

@@ -4,6 +4,7 @@
   import { invoke } from '../actions/perform.js';
   import { Keyboard, nodeOf, opensPalette } from './shortcuts.js';
   import FaultStrip from '../features/faults/FaultStrip.svelte';
+  import RecoveryBanner from '../features/members/RecoveryBanner.svelte';
   import RecordingBanner from '../features/playback/RecordingBanner.svelte';
   import Banner from './Banner.svelte';
   import Inspector from './Inspector.svelte';
@@ -121,6 +122,7 @@
     <RecordingBanner />
     {#if !OwnPage}<FaultStrip />{/if}
     <Banner />
+    <RecoveryBanner />
     <main
       id="main"
       tabindex="-1"

@@ -5,6 +5,7 @@ import { Membership, provideMembership } from '../features/members/membership.sv
 import { faultActions } from '../features/faults/fault-actions.js';
 import { machineActions } from '../features/machines/machine-actions.js';
 import { memberActions } from '../features/members/member-actions.js';
+import { recoveryActions } from '../features/members/recovery-actions.js';
 import { nodeActions } from '../features/nodes/node-actions.js';
 import { processActions } from '../features/nodes/process-actions.js';
 import { timeActions } from '../features/playback/time-actions.js';
@@ -35,6 +36,7 @@ const actionProviders = [
   nodeActions,
   machineActions,
   memberActions,
+  recoveryActions,
   faultActions,
 ];
 

@@ -143,7 +143,7 @@ export class History implements Received {
         ? { link: 'open' as const, lastHeardAt: t }
         : { isLost: observation.process === null && wasLost(this, observation.id, t) }),
       process: this.#unreportedExit(observation.id, t) ?? observation.process,
-      status: statusAt(this, observation.id, t),
+      status: this.#statusOfVolume(observation, t),
       isReconnecting: this.#isReconnecting(observation.id, t),
     }));
     const link = this.supervisor.at(t)?.link ?? 'connecting';
@@ -154,6 +154,7 @@ export class History implements Received {
       at: t,
       supervisor: link === 'open' && !isListed ? 'connecting' : link,
       supervisorRefusal: this.supervisor.at(t)?.refusal,
+      recovery: list?.recovery,
       observations,
       earlier: new Map(
         observations.flatMap(({ id }) => {
@@ -206,6 +207,17 @@ export class History implements Received {
         refusal: link?.refusal,
       };
     });
+  }
+
+  /** A status with data is void once the supervisor has found the node's volume empty. */
+  #statusOfVolume(
+    { id, process, heardAt }: Pick<Observation, 'id' | 'process' | 'heardAt'>,
+    t: number,
+  ): NodeStatus | null {
+    const status = statusAt(this, id, t);
+    const isEmptied =
+      process?.clusterId === null && (heardAt ?? t) <= (this.processes.at(t)?.t ?? t);
+    return isEmptied && status?.clusterId !== null ? null : status;
   }
 
   /** The supervisor reports an exit some milliseconds after the peers have seen it, which is long in slow motion. */

@@ -83,6 +83,8 @@ const reasons: Sentences<Reason> = {
     'No node belongs to a cluster. Bootstrap one, then use “Join a node” for the others.',
   awaited: ({ text }) => text,
   'start-node': () => 'Start one.',
+  'lost-permanently': ({ emptied }) =>
+    `${list(emptied)} ${verb(emptied, 'has lost its', 'have lost their')} data, so starting or joining nodes cannot restore the quorum.`,
   'voters-needed': ({ missing }) =>
     `Nothing can be written until ${missing === 1 ? 'one more voter is' : `${missing} more voters are`} back.`,
   agreement: ({ leader, term, ...share }) =>

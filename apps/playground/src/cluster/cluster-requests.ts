@@ -75,7 +75,7 @@ const machineCommands: Readonly<Record<MachineCommand, (machine: Machine) => unk
   },
   'lose-disk': async (machine) => {
     machine.kill();
-    machine.disk.wipe();
+    machine.wipe();
     await machine.start();
   },
 };
@@ -123,6 +123,10 @@ async function answerSupervisor(
     return json(processList(simulation));
   }
   if (action === 'log') return json({ lines: [], earlier: 0 });
+  if (action === 'wipe' && machine.isUp) {
+    const message = `${machine.id} is ${machine.state}: stop it first.`;
+    throw new HttpError(409, errorBody('conflict', message));
+  }
   if (isMachineCommand(action)) await machineCommands[action](machine);
   else await machine[checked(action, ProcessAction)]();
   return json(machine.describe());

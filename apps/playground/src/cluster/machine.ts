@@ -2,6 +2,7 @@ import type { NodeProcess } from '@quorate/contract';
 import type { InitialMember } from '@quorate/raft';
 import { setElectionDeadline } from '@quorate/raft/internals';
 import { type CrashKind, type Network, type Random, SimMachine } from '@quorate/raft-sim/parts';
+import { startTime } from '../protocol.js';
 import { describeProcess, urlOf, type WatchedMachine } from './run.js';
 import { openNode, type RunningNode, type SharedByNodes } from './running-node.js';
 
@@ -37,6 +38,9 @@ export class Machine extends SimMachine<RunningNode> implements WatchedMachine {
   #isStopping = false;
   #exitSignal: string | null = null;
   #clock: ClockError = noClockError;
+  /** Of the data on the disk, as of the last process's end. */
+  #clusterId: string | null = null;
+  #wipedAt: number | undefined;
 
   /** @param position 0 for the first machine of the simulation */
   constructor(
@@ -82,6 +86,8 @@ export class Machine extends SimMachine<RunningNode> implements WatchedMachine {
       pid: isUp ? httpPort : null,
       httpPort,
       exitCode: isUp || exitSignal !== null || starts === 0 ? null : 0,
+      clusterId: this.node?.raft.status.clusterId ?? this.#clusterId,
+      wipedAt: this.#wipedAt,
     };
   }
 
@@ -147,10 +153,11 @@ export class Machine extends SimMachine<RunningNode> implements WatchedMachine {
     await this.start();
   }
 
-  /** Stops the node and deletes its data. */
-  async wipe(): Promise<void> {
-    await this.stop();
+  /** Deletes the data. The node must be down. */
+  wipe(): void {
     this.disk.wipe();
+    this.#clusterId = null;
+    this.#wipedAt = startTime + this.timeline.now;
   }
 
   protected crashInDisk(): void {
@@ -159,6 +166,7 @@ export class Machine extends SimMachine<RunningNode> implements WatchedMachine {
 
   #end(kind: CrashKind, signal: string | null): void {
     if (!this.isUp) return;
+    this.#clusterId = this.node?.raft.status.clusterId ?? this.#clusterId;
     this.endProcess(kind);
     this.#isStopping = false;
     this.#exitSignal = signal;

@@ -23,7 +23,8 @@ async function disturbed(seed = 1) {
     simulation,
     leader,
     follower,
-    act: (act: MachineCommand | 'start') => ask(null, 'POST', `/api/nodes/${follower.id}/${act}`),
+    act: (act: MachineCommand | 'start' | 'wipe') =>
+      ask(null, 'POST', `/api/nodes/${follower.id}/${act}`),
     write: (bytes: number) => ask(leader.id, 'PUT', '/kv/a', 'x'.repeat(bytes)),
     /** Runs the cluster for so long in its own time, not in real time. */
     runFor: (ms: number) => simulation.runUntil(timeline.now + ms),
@@ -42,6 +43,23 @@ test('a node that loses its disk returns empty, copies the log and becomes a vot
   expect(status?.incarnation).not.toBe(before);
   expect(status?.lastIndex).toBe(leader.node?.raft.status.lastIndex);
   expect(status?.configuration.members.find(({ id }) => id === follower.id)?.role).toBe('voter');
+});
+
+test('only a stopped node is wiped, and the list of processes says which disks hold data', async () => {
+  const { leader, follower, act, runFor } = await disturbed();
+  const { clusterId } = leader.node!.status;
+  act('wipe');
+  await runFor(100);
+  expect(follower.describe()).toMatchObject({ state: 'running', clusterId });
+  act('power-cut');
+  await runFor(10);
+  expect(follower.describe()).toMatchObject({ state: 'exited', clusterId, wipedAt: undefined });
+  act('wipe');
+  await runFor(10);
+  expect(follower.describe()).toMatchObject({
+    clusterId: null,
+    wipedAt: expect.any(Number) as number,
+  });
 });
 
 test('a node whose power is cut in a long write removes the incomplete part at its next start', async () => {

@@ -9,9 +9,9 @@ import type { WhatIf } from './what-if.js';
  */
 export type Grade = 'click' | 'dialog' | 'typed';
 
-export function gradeOf({ before, after }: WhatIf, losesData = false): Grade {
+export function gradeOf({ before, after }: WhatIf): Grade {
   const losesQuorum = before.tolerance >= 0 && after.tolerance < 0;
-  if (losesData || losesQuorum) return 'typed';
+  if (losesQuorum) return 'typed';
   const sameVoters =
     before.voters.length === after.voters.length &&
     before.voters.every((id) => after.voters.includes(id));

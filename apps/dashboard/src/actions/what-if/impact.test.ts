@@ -2,35 +2,30 @@ import { expect, test } from 'vitest';
 import { blank, killed, process } from '../../../test/fixtures.js';
 import { observed } from '../../../test/observed.js';
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
-import { impactOf, type Disruption } from './impact.js';
+import { impactOf } from './impact.js';
 import { impactText } from '../impact-texts.js';
 
-function impact(act: Disruption, id: string, view: ClusterView): string {
+function impact(id: string, view: ClusterView): string {
   const node = view.nodes.find((candidate) => candidate.id === id)!;
-  return impactText(impactOf(act, node, view));
+  return impactText(impactOf(node, view));
 }
 
 test('after killing one of three voters, no further failure is tolerated', () => {
-  expect(impact('kill', 'n2', observed())).toBe(
+  expect(impact('n2', observed())).toBe(
     '2 of 3 voters would be up, 2 needed: writes continue; one more failure stops them.',
   );
 });
 
 test('killing the leader says that another must be elected', () => {
-  expect(impact('kill', 'n1', observed())).toMatch(/^n1 leads; another must be elected\. 2 of 3/);
+  expect(impact('n1', observed())).toMatch(/^n1 leads; another must be elected\. 2 of 3/);
 });
 
 test('killing the second of three says that the quorum is lost', () => {
   const view = observed({ n3: { process: process('n3', killed) } });
-  expect(impact('kill', 'n2', view)).toContain('the quorum is lost, and nothing can be written');
+  expect(impact('n2', view)).toContain('the quorum is lost, and nothing can be written');
 });
 
 test('killing a learner does not affect the quorum', () => {
   const view = observed({ n4: { words: blank('n4') } });
-  expect(impact('kill', 'n4', view)).toBe('n4 is not a voter: the quorum does not change.');
-});
-
-test('wiping says that the data is gone', () => {
-  const view = observed({ n3: { process: process('n3', killed) } });
-  expect(impact('wipe', 'n3', view)).toMatch(/^All data of n3 on this machine is deleted/);
+  expect(impact('n4', view)).toBe('n4 is not a voter: the quorum does not change.');
 });

@@ -84,7 +84,3 @@ test.each([
 ] as const)('losing %j asks for %s', (gone, grade) => {
   expect(gradeOf(ifDown(observed(), gone))).toBe(grade);
 });
-
-test('losing data is graded as high as losing the quorum', () => {
-  expect(gradeOf(ifDown(observed(), []), true)).toBe('typed');
-});

@@ -1,4 +1,6 @@
 import { action, type Action, type Confirm } from '../../actions/action.js';
+import { wipeText } from '../../actions/impact-texts.js';
+import { ifWiped } from '../../actions/what-if/if-wiped.js';
 import { backend, type MachineCommand, machineCommands } from '../../api/backend.js';
 import type { NodeView } from '../../history/cluster/node-view.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
@@ -55,8 +57,7 @@ const texts: Record<MachineCommand, MachineWords> = {
   'lose-disk': {
     label: 'Lose the disk',
     name: (node) => `Lose the disk of ${node}`,
-    effect: (node) =>
-      `${node} restarts with an empty disk. It votes again after it has copied the log from the leader.`,
+    effect: (node) => `${node} restarts with an empty disk.`,
   },
 };
 
@@ -66,7 +67,7 @@ const needPower: readonly MachineCommand[] = ['power-cut', 'torn-write'];
 export function machineActions(deps: Dependencies): Action[] {
   if (!backend().isSimulated) return [];
   return deps.cluster.present.nodes.flatMap((node) =>
-    possible(node).map((command) => machineAction(command, node.id, deps)),
+    possible(node).map((command) => machineAction(command, node, deps)),
   );
 }
 
@@ -77,14 +78,17 @@ function possible({ process }: NodeView): readonly MachineCommand[] {
     : machineCommands;
 }
 
-function machineAction(command: MachineCommand, id: string, deps: Dependencies): Action {
+function machineAction(command: MachineCommand, node: NodeView, deps: Dependencies): Action {
+  const { id } = node;
   const words = texts[command];
   const name = words.name(id);
+  const loses = command === 'lose-disk';
+  const loss = loses ? ` ${wipeText(id, ifWiped(node, deps.cluster.present))}` : '';
   // A simulated cluster asks for no confirmation, but the button shows the effect as its tooltip.
   const confirm: Confirm = {
     grade: 'click',
     name: `Confirm: ${name}`,
-    impact: words.effect(id),
+    impact: words.effect(id) + loss,
     whatIf: null,
     word: id,
   };
@@ -95,7 +99,7 @@ function machineAction(command: MachineCommand, id: string, deps: Dependencies):
     label: words.label,
     name,
     confirm: command === 'clock-right' ? null : confirm,
-    loses: command === 'lose-disk',
+    loses,
     busy: deps.nodeCommands.pending(id) === command ? words.label : null,
     run: () => void deps.nodeCommands.perform(id, command),
   });

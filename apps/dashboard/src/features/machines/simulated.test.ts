@@ -29,6 +29,15 @@ test('the machine of a simulated node can be disturbed, and its power cut only w
   expect(faultsOf('n1')).toEqual([]);
 });
 
+test('losing a disk has the forecast of a wipe', () => {
+  const forecast = (clusterId: string | null) =>
+    servicesSeeing(
+      observed({ n3: { process: process('n3', { ...killed, clusterId }) } }),
+    ).actions.find('lose-disk:n1')?.confirm?.impact;
+  expect(forecast('c1')).toContain('once they run and have a leader');
+  expect(forecast(null)).toContain('the quorum is lost permanently');
+});
+
 test('a simulated node has no process log and no charts of its process', async () => {
   const services = servicesSeeing(observed(seen));
   renderWith(services, NodePage, { id: 'n1' });

@@ -5,7 +5,7 @@ import type { MemberChange } from '@quorate/contract';
 import { noAddress, noMemberUp, type Problem, problemOf } from '../../api/failure.js';
 import { bootstrap, changeMembers, probe, transferLeadership } from '../../api/node-api.js';
 import type { Address } from '../../api/node-stream.js';
-import { actOn, addNode, forgetNode } from '../../api/supervisor-api.js';
+import { actOn, addNode, forgetNode, recoverCluster } from '../../api/supervisor-api.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import { pageTime } from '../../state/page-clock.js';
 import { memberToAsk, peerAddress, whyNotJoin } from './logic/candidates.js';
@@ -15,8 +15,8 @@ const reachableWithinMs = 20_000;
 const pollMs = 100;
 
 type Operation = MemberChange['type'] | 'transfer' | 'bootstrap';
-/** An operation on a node, or the start of a new node. */
-type Request = `${Operation}:${string}` | 'start';
+/** An operation on a node, the start of a new node, or a recovery. */
+type Request = `${Operation}:${string}` | 'start' | 'recover';
 
 /** Asks the cluster to change its members or its leader. The nodes' reports show the result. */
 export class Membership {
@@ -73,6 +73,14 @@ export class Membership {
       await this.#untilLive(id);
       await this.change({ type: 'add', id, address: peerAddress(raftPort, this.cluster.present) });
     });
+  }
+
+  get isRecovering(): boolean {
+    return this.#pending.has('recover');
+  }
+
+  recover(): Promise<void> {
+    return this.#perform('recover', recoverCluster);
   }
 
   /** Adds the node that answers at a peer address. The caller shows a failure. */

@@ -2,6 +2,7 @@
   import { useActions, useCluster, useRouter } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
   import { joinNodeId } from '../members/member-actions.js';
+  import RecoveryOffer from '../members/RecoveryOffer.svelte';
   import NodePage from './components/NodePage.svelte';
   import NodeTable from './components/NodeTable.svelte';
 
@@ -19,6 +20,7 @@
   <div>
     <header>
       <h1>Nodes</h1>
+      <RecoveryOffer />
       {#if joinNode}<ActionButton action={joinNode} />{/if}
     </header>
     {#if nodes.length === 0}
@@ -42,6 +44,10 @@
   header {
     display: flex;
     align-items: center;
-    justify-content: space-between;
+    gap: var(--space-2);
+  }
+
+  h1 {
+    flex: 1;
   }
 </style>

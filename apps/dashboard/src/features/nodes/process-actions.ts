@@ -1,10 +1,11 @@
 import { type ProcessAction, processControlObstacle } from '@quorate/contract';
-import { impactOf, type Disruption } from '../../actions/what-if/impact.js';
+import { ifWiped } from '../../actions/what-if/if-wiped.js';
+import { impactOf } from '../../actions/what-if/impact.js';
 import type { NodeView } from '../../history/cluster/node-view.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { NodeCommands } from '../../state/node-commands.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
-import { impactText } from '../../actions/impact-texts.js';
+import { impactText, wipeText } from '../../actions/impact-texts.js';
 
 interface Dependencies {
   readonly cluster: Cluster;
@@ -22,8 +23,6 @@ const commands: Record<ProcessAction, { label: string; doing: string; key: strin
 };
 
 const startAdvice = 'its service manager can start it, or you can run its command again.';
-
-const disruptions: readonly ProcessAction[] = ['kill', 'stop', 'pause', 'restart', 'wipe'];
 
 /** Actions on node processes. The supervisor performs them for its own nodes, and any other node for itself. */
 export function processActions(deps: Dependencies): Action[] {
@@ -63,7 +62,7 @@ function processAction(command: ProcessAction, node: NodeView, deps: Dependencie
     key: menuOnly ? null : key,
     menuOnly,
     loses: command === 'wipe',
-    confirm: isDisruption(command) ? confirmation(command, node, deps) : null,
+    confirm: confirmation(command, node, deps),
     busy: deps.nodeCommands.pending(node.id) === command ? `${doing} ${node.id}…` : null,
     unavailable,
     run: () => void deps.nodeCommands.perform(node.id, command),
@@ -74,7 +73,8 @@ function whyUnavailable(
   { id, process, liveness, status }: NodeView,
   deps: Dependencies,
 ): string | null {
-  const { supervisor } = deps.cluster.present;
+  const { supervisor, recovery } = deps.cluster.present;
+  if (recovery && recovery.step !== 'done') return 'The recovery has to finish first.';
   if (process) return supervisor === 'open' ? null : 'The supervisor is not responding.';
   if (liveness === 'live') return processControlObstacle(id, status?.processControl);
   return `${id} does not report to this page. If it is down, ${startAdvice}`;
@@ -109,9 +109,11 @@ function forgetting(node: NodeView, deps: Dependencies): Action {
 }
 
 /** One click starts or resumes a supervisor's node again, so there only the loss of the quorum or of data needs a confirmation. */
-function confirmation(command: Disruption, node: NodeView, deps: Dependencies): Confirm | null {
-  const impact = impactOf(command, node, deps.cluster.present, deps.nodeCommands.busyNodes);
-  if (node.process && command !== 'wipe' && impact.whatIf.after.tolerance >= 0) return null;
+function confirmation(command: ProcessAction, node: NodeView, deps: Dependencies): Confirm | null {
+  if (command === 'start' || command === 'resume') return null;
+  if (command === 'wipe') return wipeConfirmation(node, deps);
+  const impact = impactOf(node, deps.cluster.present, deps.nodeCommands.busyNodes);
+  if (node.process && impact.whatIf.after.tolerance >= 0) return null;
   const staysDown = !node.process && command === 'kill';
   const warning = staysDown ? ` This page cannot start ${node.id} again: ${startAdvice}` : '';
   return {
@@ -123,6 +125,13 @@ function confirmation(command: Disruption, node: NodeView, deps: Dependencies): 
   };
 }
 
-function isDisruption(command: ProcessAction): command is Disruption {
-  return disruptions.includes(command);
+function wipeConfirmation(node: NodeView, { cluster }: Dependencies): Confirm {
+  const after = ifWiped(node, cluster.present);
+  return {
+    grade: after.outcome === 'nothing' ? 'click' : 'typed',
+    name: `Confirm wipe ${node.id}`,
+    impact: wipeText(node.id, after),
+    whatIf: null,
+    word: node.id,
+  };
 }

@@ -1,4 +1,4 @@
-import type { NodeStatus } from '@quorate/contract';
+import type { NodeStatus, Recovery } from '@quorate/contract';
 import { byId } from '../node-order.js';
 import { availabilityOf } from './availability.js';
 import { type Configuration, configurationOf, withNewestConfiguration } from './configuration.js';
@@ -18,11 +18,13 @@ import { verdictOf, type Verdict } from './verdict.js';
 /** The state of the cluster at one time: everything that the pages show. */
 export interface ClusterView extends Situation {
   readonly verdict: Verdict;
+  readonly recovery: Recovery | undefined;
 }
 
 export interface Observed {
   readonly supervisor: Link;
   readonly supervisorRefusal?: Refusal | undefined;
+  readonly recovery?: Recovery | undefined;
   readonly observations: readonly Observation[];
   /** Statuses of a moment ago, by id. A node lags if it has not reached the commit index of that time. */
   readonly earlier: ReadonlyMap<string, NodeStatus>;
@@ -74,7 +76,8 @@ export function viewOf(observed: Observed): ClusterView {
     topology,
     availability: availabilityOf(topology),
   };
-  return { ...situation, verdict: verdictOf(situation, observed.supervisorRefusal) };
+  const verdict = verdictOf(situation, observed.supervisorRefusal);
+  return { ...situation, verdict, recovery: observed.recovery };
 }
 
 export const emptyView = viewOf({

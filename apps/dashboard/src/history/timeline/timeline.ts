@@ -3,6 +3,7 @@ import { type Election, electionsOf, electionTypes } from './elections.js';
 import { type KnownLeader, knownLeadersOf, knownLeaderTypes } from './known-leaders.js';
 import { type FaultSpan, faultsOf, faultTypes } from './faults.js';
 import { processTypes, type ProcessEvent, processEventsOf } from './process-events.js';
+import { recoveriesOf } from './recoveries.js';
 import { type MembershipChange, membershipsOf, membershipTypes } from './memberships.js';
 import { type Tenure, tenuresOf, tenureTypes } from './tenures.js';
 import { eventsOfType } from './reported-event.js';
@@ -40,7 +41,7 @@ export function timelineOf(history: Received): Timeline {
     elections: electionsOf(events),
     tenures: tenuresOf(history, events, processEvents),
     knownLeaders: knownLeadersOf(events),
-    memberships: membershipsOf(events),
+    memberships: [...membershipsOf(events), ...recoveriesOf(history)].sort((a, b) => a.t - b.t),
     faults: faultsOf(history, events),
     processEvents,
   };

@@ -5,6 +5,7 @@
   import { headlineText, reasonText, toleranceText } from '../../../text/verdict.js';
   import ActionButton from '../../../ui/ActionButton.svelte';
   import Icon from '../../../ui/Icon.svelte';
+  import RecoveryOffer from '../../members/RecoveryOffer.svelte';
   import Suggestion from '../../suggestions/Suggestion.svelte';
 
   /** What the cluster can do. If something is wrong, also the cause and the actions that help. */
@@ -72,6 +73,7 @@
           {#each remediesFor(paragraph) as action (action.id)}
             <ActionButton action={{ ...action, label: action.name }} />
           {/each}
+          {#if paragraph === paragraphs[0]}<RecoveryOffer />{/if}
         {/if}
       </div>
     {/each}

@@ -8,6 +8,7 @@ import { nodeLines } from './node-lines.js';
 import { processLines } from './process-lines.js';
 import { roomLines } from './room-lines.js';
 import { storeLines } from './store-lines.js';
+import { volumeLines } from './volume-lines.js';
 
 export const maxLines = 100;
 
@@ -48,6 +49,7 @@ function clusterLines(history: History, until: number): FeedLine[] {
   const openedAt = history.span?.from ?? -Infinity;
   const lines = withLeaders(history, until, [
     ...processLines(timeline, until),
+    ...volumeLines(history, until),
     ...networkLines(timeline, entries, until),
     ...memberLines(timeline, until),
     // A busy node has dropped routine events between all its older events.

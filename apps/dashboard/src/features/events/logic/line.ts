@@ -8,6 +8,7 @@ export interface FeedLine {
   readonly kind:
     | ProcessEvent['what']
     | 'restarted'
+    | 'volume'
     | 'network'
     | 'members'
     | 'leader'

@@ -116,7 +116,7 @@ async function clickWipeOfBlankNode(): Promise<void> {
 test('wiping a blank node needs a second click, which says what happens', async () => {
   await clickWipeOfBlankNode();
   expect(asked).toEqual([]);
-  expect(screen.getByText(/All data of n4/)).toBeTruthy();
+  expect(screen.getByText(/n4 holds no data/)).toBeTruthy();
   await vi.advanceTimersByTimeAsync(settleMs);
   await fireEvent.click(button('Confirm wipe n4'));
   expect(asked).toEqual([`POST ${location.origin}/api/nodes/n4/wipe`]);

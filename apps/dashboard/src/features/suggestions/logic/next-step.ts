@@ -1,4 +1,5 @@
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
+import { emptiedVoters } from '../../../history/cluster/volumes.js';
 import type { History } from '../../../history/history.js';
 import { failoverOf } from '../../../history/timeline/failovers.js';
 import { memberChanges } from '../../../history/timeline/memberships.js';
@@ -17,6 +18,8 @@ export function nextStep(history: History, view: ClusterView, hasReplayed: boole
     return `replay the election to see how ${leader} won.`;
   }
   const down = view.nodes.find((node) => node.liveness === 'dead' && node.membership === 'voter');
+  // An empty node catches up only under a leader.
+  if (!leader && emptiedVoters(view).length > 0) return null;
   if (down) return `start ${down.id} again, and watch its log catch up.`;
   // With another fault, a kill could end the quorum.
   if (view.verdict.health !== 'healthy') return null;

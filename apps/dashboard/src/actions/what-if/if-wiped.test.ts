@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { blank, killed, member, process, status } from '../../../test/fixtures.js';
+import { observed, type Seen } from '../../../test/observed.js';
+import { wipeText } from '../impact-texts.js';
+import { ifWiped } from './if-wiped.js';
+
+function forecastFor(id: string, seen: Record<string, Seen>): string {
+  const view = observed(seen);
+  return wipeText(
+    id,
+    ifWiped(
+      view.nodes.find((node) => node.id === id)!,
+      view,
+    ),
+  );
+}
+
+const down = (id: string, clusterId: string | null = 'c1'): Seen => ({
+  process: process(id, { ...killed, clusterId }),
+  ageMs: 11_000,
+});
+const wiped = (id: string) => down(id, null);
+const unheard = (seen: Seen): Seen => ({ ...seen, words: null });
+const removed = { process: process('n4', { ...killed, clusterId: 'c1', removed: true }) };
+const withLearner = (id: string) =>
+  status(id, { members: [member('n1', 'learner'), member('n3')] });
+
+test.each<[string, Record<string, Seen>, RegExp]>([
+  ['the others have a quorum', {}, /it copies the data from the cluster/],
+  ['another voter is down', { n2: down('n2') }, /n1 and n2 keep their data.*once they run/],
+  ['another voter is wiped', { n2: wiped('n2') }, /Only n1 keeps.*lost permanently/],
+  ['one was wiped before the page opened', { n2: unheard(wiped('n2')) }, /Only n1 keeps/],
+  ['another voter runs without data', { n2: { words: blank('n2') } }, /Only n1 keeps/],
+  [
+    'only a learner has a copy',
+    { n1: { words: withLearner('n1') }, n2: unheard(wiped('n2')) },
+    /Only n1 keeps/,
+  ],
+  ['all others are wiped', { n1: wiped('n1'), n2: wiped('n2') }, /last copy.*All keys are lost/],
+  [
+    'only a removed node has data too',
+    { n1: wiped('n1'), n2: wiped('n2'), n4: removed },
+    /last copy/,
+  ],
+  ['it is wiped already', { n3: wiped('n3') }, /holds no data/],
+  [
+    'no node has reported',
+    { n1: unheard(down('n1')), n2: unheard(wiped('n2')), n3: unheard(down('n3')) },
+    /n1 keeps its data.*cannot tell/,
+  ],
+])('the forecast for wiping a voter is right if %s', (_, seen, forecast) => {
+  expect(forecastFor('n3', { n3: down('n3'), ...seen })).toMatch(forecast);
+});
+
+test('wiping a removed node promises no copy', () => {
+  expect(forecastFor('n4', { n4: removed })).toMatch(/not a member.*loses nothing\.$/);
+});

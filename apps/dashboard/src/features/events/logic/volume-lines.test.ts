@@ -1,0 +1,40 @@
+import type { NodeProcess, Recovery } from '@quorate/contract';
+import { expect, test } from 'vitest';
+import { killed, process } from '../../../../test/fixtures.js';
+import { now, observedHistory } from '../../../../test/observed.js';
+import { logsOf } from '../../../history/logs/node-log.js';
+import { feedOf } from './feed.js';
+
+/** n3 is wiped after 1 ms, and the cluster is recovered from n1 after 3 ms. */
+function wipedAndRecovered() {
+  const history = observedHistory({ n3: { process: process('n3', killed) } });
+  const wiped: NodeProcess = process('n3', { ...killed, clusterId: null, wipedAt: 5 });
+  const facts = { survivor: 'n1', keptIn: '/old' };
+  const steps: (Recovery | undefined)[] = [
+    undefined,
+    { step: 'rebuilding', ...facts },
+    { step: 'done', ...facts },
+    { step: 'done', ...facts },
+  ];
+  for (const [at, recovery] of steps.entries()) {
+    const list = { processes: [process('n1'), process('n2'), wiped], recovery };
+    history.take({ t: now + 1 + at, kind: 'processes', list });
+  }
+  return history;
+}
+
+test('a wipe and a recovery get one line each', () => {
+  expect(feedOf(wipedAndRecovered(), Infinity).map(({ text }) => text)).toEqual([
+    'The cluster was recovered from n1',
+    'n3 was wiped',
+  ]);
+});
+
+test('a wiped node has its old log only in the past', () => {
+  const history = wipedAndRecovered();
+  const withLog = (t: number) => logsOf(history, history.viewAt(t)).map(({ id }) => id);
+  expect([withLog(now), withLog(now + 1)]).toEqual([
+    ['n1', 'n2', 'n3'],
+    ['n1', 'n2'],
+  ]);
+});

@@ -1,0 +1,19 @@
+import type { History } from '../../../history/history.js';
+import { recoveriesOf } from '../../../history/timeline/recoveries.js';
+import { type FeedLine, lineOf } from './line.js';
+
+/** Wipes and recoveries. Only the supervisor knows of them, because the nodes are down. */
+export function volumeLines(history: History, until: number): FeedLine[] {
+  const lineAt = (t: number, text: string) => lineOf([{ key: `${text}/${t}`, t }], 'volume', text);
+  const lists = history.processes.between(-Infinity, until);
+  const wipes = lists.slice(1).flatMap(({ t, list }, before) => {
+    const earlier = (id: string) => lists[before]?.list.processes.find((one) => one.id === id);
+    return list.processes
+      .filter(({ id, wipedAt }) => wipedAt !== undefined && wipedAt !== earlier(id)?.wipedAt)
+      .map(({ id }) => lineAt(t, `${id} was wiped`));
+  });
+  const recoveries = recoveriesOf(history)
+    .filter(({ t }) => t <= until)
+    .map(({ t, node }) => lineAt(t, `The cluster was recovered from ${node}`));
+  return [...wipes, ...recoveries];
+}

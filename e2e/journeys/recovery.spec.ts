@@ -1,0 +1,56 @@
+import { ClusterPage } from '../support/pages/cluster.js';
+import { expect, ownClusterTest as test } from '../support/test.js';
+
+test('after two of three nodes are wiped, Recover restores the cluster with its keys', async ({
+  cluster,
+  dashboard,
+}) => {
+  const { page } = dashboard;
+  const dialog = page.getByRole('dialog');
+  const recover = page.getByRole('button', { name: 'Recover the cluster' });
+  const askToWipe = async (id: string, forecast: string) => {
+    await cluster.act(id, 'kill');
+    await dashboard.act(id, 'Wipe');
+    await expect(dialog).toContainText(forecast);
+  };
+  const wipe = async (id: string, forecast: string) => {
+    await askToWipe(id, forecast);
+    await dialog.getByLabel(`Type ${id} to confirm`).fill(id);
+    await dialog.getByRole('button', { name: `Confirm wipe ${id}` }).click();
+    await expect.poll(async () => (await cluster.node(id)).clusterId).toBeNull();
+  };
+  await dashboard.expectHealthy();
+  await dashboard.set('colour', 'red');
+  expect(await cluster.get('n3', 'colour')).toBe('red');
+  await wipe('n1', 'it copies the data from the cluster');
+
+  await cluster.act('n2', 'kill');
+  await dashboard.goTo('cluster');
+  const manual = await page.getByRole('link', { name: 'How to repair' }).getAttribute('href');
+  const response = await page.request.get(manual ?? '');
+  expect(response.headers()['content-type']).toContain('text/plain');
+  expect(await response.text()).toContain('## Permanent loss of quorum');
+  await expect(recover).toBeHidden();
+
+  await wipe('n2', 'the quorum is lost permanently');
+  await askToWipe('n3', 'the last copy');
+  await cluster.act('n3', 'start');
+  await expect(dialog).toContainText('no longer available');
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await cluster.act('n1', 'start');
+
+  await dashboard.goTo('cluster');
+  const events = page.getByRole('list', { name: 'Events' });
+  await expect(events).toContainText(/n2 was wiped.*n1 was wiped/s);
+  await expect(new ClusterPage(page).logs).not.toContainText('n2');
+  await recover.click();
+  await expect(dialog).toContainText(/writes can be lost.*leases end/);
+  await dialog.getByLabel('Type recover to confirm').fill('recover');
+  await dialog.getByRole('button', { name: 'Confirm recovery' }).click();
+  await expect(page.getByRole('region', { name: 'Recovery' })).toContainText('recovered from n3');
+  await expect(events).toContainText('The cluster was recovered from n3');
+  await dashboard.expectHealthy();
+  await expect(events).toContainText(/n1 joined as a voter.*recovered from n3/s);
+  await dashboard.askAt('n1');
+  await expect(await dashboard.get('colour')).toHaveText('red');
+});

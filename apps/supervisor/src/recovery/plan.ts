@@ -56,13 +56,14 @@ export function planRecovery(
     (a, b) => b.last.term - a.last.term || b.last.index - a.last.index,
   );
   const [newest] = newestFirst;
-  const isListed = (id: string) => newest?.members.some((member) => member.id === id);
+  const isListed = (id: string) => newest?.members.some((member) => member.id === id) ?? false;
   const survivor = newestFirst.find(({ id }) => isListed(id));
   if (!newest || !survivor) throw refusal('No member has data to recover from.');
   const { clusterId, last } = newest;
   const stranger = logs.find((log) => log.clusterId !== clusterId);
-  if (stranger)
+  if (stranger) {
     throw refusal(`${newest.id} and ${stranger.id} have the data of different clusters.`);
+  }
   checkQuorumIsLost(configurationIn(newest, reported), nodes);
 
   // The entry that added a member can be lost with the other volumes.

@@ -16,11 +16,13 @@
   }
 
   function textOf(state: Recovery): string {
-    if (state.step === 'comparing')
+    if (state.step === 'comparing') {
       return 'Recovering: the nodes stop, and their logs are compared.';
+    }
     const { step, survivor, keptIn, problem } = state;
-    if (step === 'rebuilding')
+    if (step === 'rebuilding') {
       return problem ?? `Recovering from ${survivor}, which has the newest log.`;
+    }
     const next = problem ?? `The other nodes' old volumes, if they had any, are in ${keptIn}.`;
     return `The cluster was recovered from ${survivor}. ${next}`;
   }

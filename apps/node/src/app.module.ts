@@ -51,6 +51,7 @@ import { StatesController } from './controllers/states.controller.js';
 import { TxnController } from './controllers/txn.controller.js';
 import { UsageController } from './controllers/usage.controller.js';
 import { WatchController } from './controllers/watch.controller.js';
+import { ChannelReports } from './gateway/channel-reports.js';
 import { ChannelGateway } from './gateway/channel.gateway.js';
 import { NodeGateway } from './gateway/node.gateway.js';
 import { RouterService } from './gateway/router.service.js';
@@ -113,6 +114,7 @@ import { type OwnProcess, ProcessService } from './process/process.service.js';
     ApiDocument,
     Audit,
     ChannelGateway,
+    ChannelReports,
     ClusterGuard,
     ClusterService,
     JoinService,

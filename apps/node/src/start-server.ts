@@ -1,6 +1,7 @@
 import type { StartingNode } from '@quorate/embed/internals';
 import { Tokens } from './access/tokens.js';
 import { createApp, originGuardOf } from './app.js';
+import { ChannelReports } from './gateway/channel-reports.js';
 import { createAdapter } from './http/adapter.js';
 import { listen } from './http/listen.js';
 import { answerWhileLoading } from './loading/answer-while-loading.js';
@@ -17,6 +18,7 @@ export async function startServer(starting: StartingNode, own: OwnProcess | null
     await answerWhileLoading(loading, createServer, config.http);
     const app = await loading;
     await listen(app.getHttpAdapter().getInstance(), config.http);
+    starting.beforeStop(() => app.get(ChannelReports).leave());
     return app;
   } catch (error) {
     await (await creating).close();

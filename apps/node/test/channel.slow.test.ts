@@ -2,19 +2,27 @@ import { spawn } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { renameSync, writeFileSync } from 'node:fs';
+import type { IncomingMessage } from 'node:http';
 import { connect as connectTcp, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import type { INestApplication } from '@nestjs/common';
 import { type Client, connect, type ConnectOptions } from '@quorate/client';
-import { type LeaseGranted, type Lock, maxChannelRequestBytes } from '@quorate/contract';
+import {
+  type LeaseGranted,
+  type Lock,
+  maxChannelRequestBytes,
+  type SessionOpened,
+} from '@quorate/contract';
 import { queue } from '@quorate/queue';
 import { NodeBudget } from '@quorate/services';
 import { listenOnFreePort, temporaryFolder, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { WebSocket } from 'ws';
 import { hasCode } from '../../../libs/client/dist/error.js';
 import { Channel } from '../../../libs/client/dist/http/channel.js';
+import { frameOf, opcodes } from '../../../libs/client/dist/http/web-socket.js';
 import { Call } from '../../../libs/client/dist/routing/call.js';
 import { Channel as NodeChannel } from '../src/gateway/channel.js';
 import { serve } from '../src/server.js';
@@ -397,6 +405,67 @@ describe('a node', () => {
     for (const line of ['POST /snapshot', 'DELETE /kv?all=true', 'POST /locks/a', 'GET /log']) {
       expect(await channel.ask(line), line).toEqual({ id: expect.any(Number) as number });
     }
+  });
+
+  it('explains a request for a channel that has lost its upgrade', async () => {
+    const response = await node.fetch('/channel');
+    expect([response.status, await response.text()]).toEqual([
+      400,
+      expect.stringContaining('A proxy must forward the headers Upgrade and Connection.'),
+    ]);
+  });
+
+  it('opens and closes a session', async () => {
+    const channel = await open('app');
+    const { id } = (await channel.ask('POST /sessions'))!.json as SessionOpened;
+    const { sessions } = await node.status();
+    expect(await channel.ask(`DELETE /sessions/${id}`)).toEqual({ id: 2, status: 204 });
+    expect((await node.status()).sessions).toBeLessThan(sessions);
+  });
+
+  it('has space for 5,000 idle channels in the default budget, and reserves a message only while it is incomplete', async () => {
+    const { channels, streams } = node.app!.get(NodeBudget);
+    await until('no channel is open', () => channels.usedBytes + streams.usedBytes === 0);
+    const channel = await open('app');
+    await channel.ask('GET /locks');
+    expect(streams.usedBytes).toBe(0);
+    expect(5000 * channels.usedBytes).toBeLessThan(
+      new NodeBudget(1536 * 2 ** 20).channels.limitBytes,
+    );
+    channel.socket.send('{', { fin: false });
+    await until('the message is reserved', () => streams.usedBytes > maxChannelRequestBytes);
+    channel.socket.terminate();
+    await until('the memory is free', () => channels.usedBytes + streams.usedBytes === 0);
+  });
+
+  it('frees the memory of a message that has arrived in pieces', async () => {
+    const { streams } = node.app!.get(NodeBudget);
+    await until('no message is reserved', () => streams.usedBytes === 0);
+    const socket = new WebSocket(`${node.url}/channel`, { headers: headersOf('app') });
+    onTestFinished(() => socket.terminate());
+    const [{ socket: tcp }] = (await once(socket, 'upgrade')) as [IncomingMessage];
+    const request = JSON.stringify({ id: 1, method: 'GET', path: '/locks', query: '' });
+    const frame = frameOf(opcodes.text, Buffer.from(request.padEnd(1000)));
+    tcp.write(frame.subarray(0, -1));
+    await until('the message is reserved', () => streams.usedBytes > maxChannelRequestBytes);
+    tcp.write(frame.subarray(-1));
+    await once(socket, 'message');
+    expect(streams.usedBytes).toBe(0);
+  });
+
+  it('replaces an idle channel with a Close frame at its connection limit', async () => {
+    const budget = node.app!.get(NodeBudget);
+    const { socket } = await open('app');
+    const { connections } = budget;
+    const others = connections.reserve(connections.limitBytes - connections.usedBytes);
+    onTestFinished(() => others?.release());
+    const closed = once(socket, 'close');
+    await until('the channel is replaced', () => {
+      const next = connectTcp(node.httpPort, '127.0.0.1').on('error', () => undefined);
+      onTestFinished(() => void next.destroy());
+      return socket.readyState !== socket.OPEN;
+    });
+    expect((await closed)[0]).toBe(1001);
   });
 
   it('refuses a request for another cluster', async () => {

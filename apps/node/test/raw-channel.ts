@@ -1,10 +1,17 @@
 import { once } from 'node:events';
-import { type ChannelAnswer, channelPath, type ChannelRequest } from '@quorate/contract';
+import {
+  type ChannelAnswer,
+  channelPath,
+  type ChannelRequest,
+  NodeReport,
+} from '@quorate/contract';
 import { onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 
 /** A channel without the rules of the client. It is open until the end of the test. */
 export class RawChannel {
+  /** The reports that the node has pushed. */
+  readonly reports: NodeReport[] = [];
   readonly #waiting = new Map<number, (answer: ChannelAnswer | null) => void>();
   #lastId = 0;
 
@@ -19,6 +26,7 @@ export class RawChannel {
   private constructor(readonly socket: WebSocket) {
     socket.on('message', (bytes: Buffer) => {
       const answer = JSON.parse(bytes.toString()) as ChannelAnswer;
+      if (answer.id === 0) this.reports.push(NodeReport.parse(answer.json));
       this.#waiting.get(answer.id)?.(answer);
       this.#waiting.delete(answer.id);
     });

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { NodeStatus } from './node.js';
 
 // A channel is one WebSocket that carries many requests of REST at a time. Whatever is rare or large stays with HTTP.
 
@@ -8,12 +9,35 @@ export const maxChannelRequestBytes = 64 * 1024;
 /** A proxy checks only the opening of a channel. So that its new rules take effect, an older channel takes no requests. */
 export const maxChannelAgeMs = 60_000;
 
-const carried = /^(POST \/batch|GET \/kv|[A-Z]+ \/(locks|leases(\/renew|\/\d{1,16})?))$/;
+const carried =
+  /^(POST \/batch|GET \/kv|[A-Z]+ \/(locks|leases\/renew|(leases|sessions)(\/\d{1,16})?))$/;
 
 /** Whether a channel takes requests for this route. */
 export function isCarried(method: string, path: string): boolean {
   return carried.test(`${method} ${path}`);
 }
+
+/** Only on a channel. The node responds with its `NodeReport`, and from then on pushes each change of it with the id 0. */
+export const helloPath = '/hello';
+
+/** What a client needs to choose a node. It is also a part of each `NodeStatus`. */
+export const NodeReport = NodeStatus.pick({
+  id: true,
+  clusterId: true,
+  firstClusterId: true,
+  commitIndex: true,
+  role: true,
+  term: true,
+  leader: true,
+  members: true,
+  configurationIndex: true,
+  storageFault: true,
+  unreadiness: true,
+}).extend({
+  /** The node stops within two seconds, and asks its clients to move. Only a channel reports it. */
+  isLeaving: z.boolean().optional(),
+});
+export type NodeReport = z.infer<typeof NodeReport>;
 
 export const ChannelRequest = z.object({
   id: z.int(),

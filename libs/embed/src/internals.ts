@@ -19,6 +19,6 @@ export {
 } from './node/start-node.js';
 export { untilReady } from './node/until-ready.js';
 export { onFileChange } from './on-file-change.js';
-export { now, pause, waitAtMost } from './real-timers.js';
+export { clearInterval, now, pause, setInterval, waitAtMost } from './real-timers.js';
 export { NodeMachine } from './states/node-machine.js';
 export { Certificate, Certificates } from './tls/certificate.js';

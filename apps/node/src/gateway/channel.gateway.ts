@@ -2,7 +2,14 @@ import type { IncomingMessage } from 'node:http';
 import { Inject, type OnModuleDestroy } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import { type OnGatewayConnection, WebSocketGateway, WebSocketServer } from '@nestjs/websockets';
-import { type ChannelAnswer, channelPath, type ChannelRequest, isCarried } from '@quorate/contract';
+import {
+  type ChannelAnswer,
+  channelPath,
+  type ChannelRequest,
+  helloPath,
+  isCarried,
+  type NodeReport,
+} from '@quorate/contract';
 import { Log, pause } from '@quorate/embed/internals';
 import { HttpError, parseQuery, type Token } from '@quorate/http';
 import {
@@ -24,7 +31,8 @@ import { Tokens } from '../access/tokens.js';
 import { ClusterGuard } from '../cluster/cluster.guard.js';
 import { httpErrorOf } from '../http-error-of.js';
 import { RequestCounter } from '../metrics/request-counter.js';
-import { Channel } from './channel.js';
+import { ChannelReports } from './channel-reports.js';
+import { Channel, closeChannel } from './channel.js';
 import { RouterService } from './router.service.js';
 
 /** Makes the client fetch a large response over HTTP. On a channel, it would delay other calls, such as lease renewals. */
@@ -45,21 +53,32 @@ export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
     private readonly audit: Audit,
     private readonly counter: RequestCounter,
     private readonly log: Log,
+    private readonly reports: ChannelReports,
   ) {}
 
   handleConnection(socket: WebSocket, { socket: tcp, headers }: IncomingMessage): void {
     const { connections } = this.http.httpAdapter.getInstance<FastifyInstance>();
     let token = this.tokens?.inHeader(headers.authorization);
+    const isAdmitted = () => (token &&= this.tokens?.present(token)) !== null;
+    const push = (json: NodeReport) => {
+      if (isAdmitted()) channel.push({ id: 0, status: 200, json });
+      else this.reports.unsubscribe(push);
+    };
     const channel = new Channel(socket, tcp, this.budget, connections, (request, memory) => {
-      token &&= this.tokens?.present(token);
+      const { id, method, path } = request;
       // A response with only an id declines the request. The client resends it over HTTP, which reports any error.
-      if (token === null || !isCarried(request.method, request.path)) return { id: request.id };
-      return this.#answer(request, memory, channel, token);
+      if (!isAdmitted()) return { id };
+      if (path === helloPath && !channel.isClosed)
+        return { id, status: 200, json: this.reports.subscribe(push) };
+      return isCarried(method, path)
+        ? this.#answer(request, memory, channel, token ?? undefined)
+        : { id };
     });
+    tcp.once('close', () => this.reports.unsubscribe(push));
   }
 
   onModuleDestroy(): void {
-    for (const socket of this.server.clients) socket.terminate();
+    for (const socket of this.server.clients) closeChannel(socket);
   }
 
   /** @param token undefined on a node without tokens */
@@ -87,13 +106,13 @@ export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
         return withoutLargeReads(outcomes);
       },
     };
-    let answer: { status: number; json: unknown };
+    let answer: { status: number; json?: unknown };
     try {
       if (method !== 'GET' && path !== '/batch') checkWriter();
       this.cluster.check(cluster);
       const work = this.router.route({ method, path, query, headers: {}, body, json }, sender);
       const answered = await (method === 'DELETE' ? this.audit.recordEnding(request, work) : work);
-      if (!('json' in answered)) return { id };
+      if (!('json' in answered) && answered.status !== 204) return { id };
       answer = answered;
     } catch (error) {
       if (error === tooLarge) return { id };

@@ -11,15 +11,20 @@ import { type NodeBudget, RequestMemory, TINY_REQUEST_BYTES } from '@quorate/ser
 import type { WebSocket } from 'ws';
 import { TEXT_COPIES } from '../http/bodies.js';
 import type { ConnectionLimit } from '../http/connection-limit.js';
+import { Connection } from '../http/connection.js';
 import { whileOthersAreRefused } from '../http/request-memory.js';
 
-/** Reserved per channel: one incomplete message, and the socket read buffer in which it starts. */
-const CHANNEL_BYTES = 2 * maxChannelRequestBytes;
+/** Reserved per channel, besides its connection. It includes a read buffer of `SMALL_READ_BYTES`. */
+const CHANNEL_BYTES = 8 * 1024;
+const SMALL_READ_BYTES = 2 * 1024;
+/** Reserved while a message is incomplete: that message, and the socket read buffer in which it starts. */
+const INCOMPLETE_BYTES = 2 * maxChannelRequestBytes;
 /** Reserved per request. Over HTTP, the connection's reservation covers this overhead. */
 const REQUEST_BYTES = TINY_REQUEST_BYTES + 4096;
 /** Limits the pings and pongs between two messages. A message fragment retains its whole read buffer, including these frames. */
 const MAX_CONTROL_BYTES = 16 * 1024;
-const CONTROL_HEADER_BYTES = 6;
+/** The close code for an endpoint that goes away (RFC 6455, section 7.4.1). */
+const GOING_AWAY = 1001;
 const SILENCE_MS = 60_000;
 
 /**
@@ -46,6 +51,10 @@ export class Channel {
   readonly openedAt = performance.now();
   #openRequests = 0;
   #controlBytes = 0;
+  /** Bytes that were read, and belong to no complete message. After a fragmented message, it stays too high. */
+  #incompleteBytes = 0;
+  /** The latest push, while the client is too slow to get it. */
+  #unsentPush: ChannelAnswer | null = null;
   /** The payload of the latest ping, until its pong has left the process. */
   #latestPing: Uint8Array | null = null;
   /** Set during backpressure: no request is read until the client has read the pending responses. */
@@ -60,15 +69,22 @@ export class Channel {
   ) {
     this.address = tcp.remoteAddress ?? 'unknown';
     const memory = budget.channels.reserve(CHANNEL_BYTES);
+    const readMemory = budget.streams.reserve(0);
+    Connection.of(tcp).upgrade(() => this.close());
     if (memory === null) this.close();
     socket.on('message', (bytes: Buffer) => void this.#receive(bytes).catch(() => this.close()));
     socket.on('ping', (content) => this.#receivePing(content));
     socket.on('pong', (content) => this.#countControlFrame(content));
     socket.on('error', () => this.close());
     tcp.setTimeout(SILENCE_MS, () => this.close());
+    // This runs after `ws` has emitted the complete messages of the same piece.
+    tcp.on('data', (piece: Buffer) => {
+      if (!readMemory?.resize(this.#bytesKeptAfter(piece))) this.close();
+    });
     tcp.on('drain', () => this.#resume());
     tcp.once('close', () => {
       memory?.release();
+      readMemory?.release();
       this.#resume();
     });
   }
@@ -78,12 +94,26 @@ export class Channel {
   }
 
   close(): void {
-    this.socket.terminate();
+    closeChannel(this.socket);
+  }
+
+  /** Sends a message that no request has asked for. A slow client gets only the latest. */
+  push(message: ChannelAnswer): void {
+    this.#unsentPush = this.#slowReader === null ? null : message;
+    if (this.#unsentPush === null) this.#write(JSON.stringify(message));
+  }
+
+  /** `ws` retains the latest read buffer even after a complete message. */
+  #bytesKeptAfter(piece: Buffer): number {
+    this.#incompleteBytes += piece.length;
+    if (this.#incompleteBytes > 0) return INCOMPLETE_BYTES;
+    return Math.max(0, piece.length - SMALL_READ_BYTES);
   }
 
   /** Rejects if the message is not a request. */
   async #receive(bytes: Buffer): Promise<void> {
     this.#controlBytes = 0;
+    this.#incompleteBytes -= frameBytes(bytes);
     const parse = () => ChannelRequest.parse(JSON.parse(bytes.toString()));
     if (performance.now() - this.openedAt >= maxChannelAgeMs) {
       this.#write(JSON.stringify({ id: parse().id, ...tooOld }));
@@ -112,7 +142,8 @@ export class Channel {
   }
 
   #countControlFrame(content: Buffer): void {
-    this.#controlBytes += CONTROL_HEADER_BYTES + content.length;
+    this.#incompleteBytes -= frameBytes(content);
+    this.#controlBytes += frameBytes(content);
     if (this.#controlBytes > MAX_CONTROL_BYTES) this.close();
   }
 
@@ -152,5 +183,17 @@ export class Channel {
     clearInterval(this.#slowReader);
     this.#slowReader = null;
     this.socket.resume();
+    if (this.#unsentPush !== null) this.push(this.#unsentPush);
   }
+}
+
+/** Sends a Close frame, and does not wait for the client's, because a silent client would keep its connection and memory. */
+export function closeChannel(socket: WebSocket): void {
+  socket.close(GOING_AWAY);
+  socket.terminate();
+}
+
+/** The least size of a client's frame with this payload (RFC 6455, section 5.2). */
+function frameBytes({ length }: Buffer): number {
+  return length + (length < 126 ? 6 : 8);
 }

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
-import { errorBody, HttpError } from '@quorate/http';
+import { channelPath } from '@quorate/contract';
+import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { FastifyInstance, FastifyRequest, RouteOptions } from 'fastify';
 import { settingsOf } from './route-settings.js';
 
@@ -20,11 +21,16 @@ export class AllowedMethods {
     });
   }
 
-  /** The answer 405 with the methods that the path has, or 404 if it has none. */
+  /** The answer 405 with the methods that the path has, 404 if it has none, or 400 for the path of channels. */
   refusal({ method, url }: FastifyRequest): HttpError {
     const [sent = ''] = url.split(/[?#]/, 1);
     // A path has several spellings: `/%73et` is `/set`. The router has refused invalid escapes.
     const path = decodeURI(sent);
+    if (path === channelPath) {
+      return badRequest(
+        `${channelPath} is a WebSocket, and this request has no upgrade. A proxy must forward the headers Upgrade and Connection.`,
+      );
+    }
     const routes = this.#routes.filter((route) => matches(path, route.url));
     const allow = knownMethods
       .filter((each) => routes.some((route) => allows(route, each)))

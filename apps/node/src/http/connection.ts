@@ -24,6 +24,8 @@ export class Connection {
   #memory: RequestMemory | null = null;
   #unreserved = 0;
   #isEnding = false;
+  /** Set once the connection carries another protocol, into which no HTTP may be written. */
+  #endUpgraded: (() => void) | null = null;
 
   static of(socket: Socket): Connection {
     let connection = Connection.#all.get(socket);
@@ -85,12 +87,18 @@ export class Connection {
   endWith(refusal: string): void {
     if (this.#isEnding) return;
     this.#isEnding = true;
+    if (this.#endUpgraded !== null) return this.#endUpgraded();
     const end = () => {
       if (this.socket.writable) this.socket.end(refusal);
     };
     const last = this.#unsent.findLast(({ req }) => req.complete);
     if (last === undefined) end();
     else last.prependOnceListener('finish', end);
+  }
+
+  /** From now on, `endWith` calls `end` in place of a response. */
+  upgrade(end: () => void): void {
+    this.#endUpgraded = end;
   }
 
   readonly #forgetOldest = (): void => void this.#unsent.shift();

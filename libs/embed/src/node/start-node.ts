@@ -18,6 +18,8 @@ import { ownUrl } from './raft-options.js';
 export interface StartingNode extends NodeEnvironment {
   /** Every call returns the same node. */
   readonly open: () => Promise<OpenNode>;
+  /** Sets the first step of a stop, during which the node still serves. That step must not reject. */
+  readonly beforeStop: (step: () => Promise<void>) => void;
 }
 
 export interface RunningNode extends OpenNode {
@@ -46,7 +48,9 @@ async function startOnce(config: Config, log: Log, options: StartOptions): Promi
   const end = new AbortController();
   let opening: Promise<OpenNode> | undefined;
   let listening: RunningServer | undefined;
+  let leave: (() => Promise<void>) | undefined;
   const close = async () => {
+    if (leave !== undefined) await leave();
     end.abort();
     const opened = await opening?.catch(() => undefined);
     opened?.stop();
@@ -64,6 +68,7 @@ async function startOnce(config: Config, log: Log, options: StartOptions): Promi
     listening = await (server as Server<StartingNode> | undefined)?.start({
       ...environment,
       open,
+      beforeStop: (step) => (leave = step),
     });
     const opened = await open();
     logStart(config, log, server !== undefined);

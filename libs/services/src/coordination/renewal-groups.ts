@@ -1,4 +1,4 @@
-const GROUP_MS = 100;
+const GROUP_MS = 400;
 
 /** Collects the lease renewals of many clients, so that they are proposed together and share one disk write. */
 export class RenewalGroups {

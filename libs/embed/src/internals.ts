@@ -9,7 +9,7 @@ export { Log, toLines } from './log/log.js';
 export { describeStartFailure, describeStop } from './node/failures.js';
 export { inTurn } from './node/in-turn.js';
 export type { OpenNode, NodeEnvironment } from './node/open-node.js';
-export { savedAt, storesOf } from './node/raft-options.js';
+export { savedAt, settingsOf, storesOf } from './node/raft-options.js';
 export {
   bootstrapIfBlank,
   type RunningNode,
@@ -17,6 +17,7 @@ export {
   startNode,
   waitingForVolume,
 } from './node/start-node.js';
+export { startServices } from './node/start-services.js';
 export { untilReady } from './node/until-ready.js';
 export { onFileChange } from './on-file-change.js';
 export { clearInterval, now, pause, setInterval, waitAtMost } from './real-timers.js';

@@ -1,0 +1,66 @@
+import type { Machine } from './machine.js';
+import { sleep } from './virtual-globals.js';
+import type { World } from './world.js';
+
+/** Resolves when the fault has healed. */
+type Fault = (world: World, machine: Machine, ms: number) => Promise<void>;
+
+const isNode = (id: string) => id.startsWith('n');
+
+/** Blocks both directions between a host and the selected others. As with TCP, the bytes arrive afterwards. */
+export async function block(
+  { links }: World,
+  id: string,
+  ms: number,
+  isBlocked: (other: string) => boolean = () => true,
+): Promise<void> {
+  const blocks = (from: string, to: string) =>
+    (from === id && isBlocked(to)) || (to === id && isBlocked(from));
+  const barrier = { mode: 'clogged', blocks } as const;
+  links.raise(barrier);
+  await sleep(ms);
+  links.remove(barrier);
+}
+
+/** Each of these affects one node at a time, and leaves the clients a majority. */
+export const minorityFaults = {
+  async crash(_world, machine, ms) {
+    machine.crash('kill');
+    await sleep(ms);
+    machine.start();
+  },
+  async 'power loss'(world, machine, ms) {
+    machine.crash('power-loss');
+    await block(world, machine.id, ms);
+    machine.start();
+  },
+  async pause(_world, machine, ms) {
+    machine.pause();
+    await sleep(ms);
+    machine.resume();
+  },
+  async 'stalled disk'(_world, { disk }, ms) {
+    disk.stall();
+    await sleep(ms);
+    disk.resume();
+  },
+  'partition from peers': (world, { id }, ms) => block(world, id, ms, isNode),
+  'partition from clients': (world, { id }, ms) => block(world, id, ms, (other) => !isNode(other)),
+  'partition from all': (world, { id }, ms) => block(world, id, ms),
+  /** A firewall forgets the node's client connections. New ones work. */
+  async 'silent connections'({ connections }, { id }, ms) {
+    for (const end of connections.openAt(id)) end.isSilenced = end.peer.isSilenced = true;
+    await sleep(ms);
+  },
+  async 'rolling restart'(world, first) {
+    for (const machine of new Set([first, ...world.machines])) {
+      await machine.stop();
+      await sleep(world.random.between([200, 1500]));
+      machine.start();
+      await world.untilReady();
+      await sleep(world.random.early([1, 2000]));
+    }
+  },
+} satisfies Record<string, Fault>;
+
+export type MinorityFault = keyof typeof minorityFaults;

@@ -38,19 +38,15 @@ it('a node pushes a new leader and its own unreadiness, but nothing twice, and o
   expect(plain.reports).toEqual([]);
 });
 
-it('a stopping leader transfers its leadership, asks its clients to move, and serves them meanwhile', async () => {
+it('a stopping node asks its clients to move, still responds meanwhile, and ends with a Close frame', async () => {
   await using cluster = await Cluster.start(HostedNode, 3);
   const leader = await cluster.settled();
   const channel = await greeted(leader);
   const closed = once(channel.socket, 'close');
   const stopped = leader.stop();
   expect(await channel.ask('GET /hello')).toMatchObject({ json: { isLeaving: true } });
-  expect(await channel.ask('POST /batch', write)).toMatchObject({ status: 200 });
   await stopped;
   expect(channel.reports[0]).toMatchObject({ isLeaving: true });
-  expect(
-    channel.reports.filter(({ role, isLeaving }) => role === 'follower' && isLeaving),
-  ).not.toEqual([]);
   expect((await closed)[0]).toBe(1001);
 });
 

@@ -68,8 +68,9 @@ export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
       const { id, method, path } = request;
       // A response with only an id declines the request. The client resends it over HTTP, which reports any error.
       if (!isAdmitted()) return { id };
-      if (path === helloPath && !channel.isClosed)
+      if (path === helloPath && !channel.isClosed) {
         return { id, status: 200, json: this.reports.subscribe(push) };
+      }
       return isCarried(method, path)
         ? this.#answer(request, memory, channel, token ?? undefined)
         : { id };

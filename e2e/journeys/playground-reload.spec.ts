@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { expect, type Page } from '@playwright/test';
 import { pageTest as test } from '../support/page-test.js';
 import { button, choose, panel, stop } from '../support/pages/lessons.js';
@@ -73,20 +75,19 @@ test('the run of a link keeps what the visitor has added, and goes on running', 
   await expect(button(page, 'Stop time')).toBeEnabled();
 });
 
-test('a returned run has the whole past of a node that was restarted in it', async ({ page }) => {
-  await page.goto(server.url);
-  await button(page, 'Restart n1').click();
-  const elapsedMs = async () => 1_000 * parseFloat(await clock(page).innerText());
-  const afterRestartMs = (await elapsedMs()) + 2_000;
-  await page.getByLabel('Speed').selectOption('1×');
-  await expect.poll(elapsedMs).toBeGreaterThan(afterRestartMs + 4_000);
-  await stopTime(page);
-  const time = await clock(page).innerText();
-  await page.reload();
-  await expect(clock(page)).toHaveText(time);
+test('a replayed run has the whole past of a node that was restarted in it', async ({ page }) => {
+  const file = new URL('../../libs/raft-sim/replay-version.json', import.meta.url);
+  const { version } = JSON.parse(readFileSync(file, 'utf8')) as { version: string };
+  const path = '/api/nodes/n2/restart';
+  const request = { node: null, method: 'POST', path, headers: {}, body: null };
+  const actions = [{ at: 2_000, type: 'request', request }];
+  const run = JSON.stringify({ version, seed: 1, fault: null, actions, until: 20_000 });
+  const link = `${server.url}?replay=${gzipSync(run).toString('base64url')}`;
+  await page.goto(link);
+  await expect(clock(page)).toHaveText('20.000 s');
   // The wall clock of each run starts at the same time.
-  await page.goto(`${server.url}#/cluster?t=${Date.UTC(2026, 0, 1, 12) + afterRestartMs}`);
-  await expect(page.getByRole('button', { name: /^Continue from/ })).toBeVisible();
+  await page.goto(`${link}#/cluster?t=${Date.UTC(2026, 0, 1, 12) + 10_000}`);
+  await expect(button(page, 'Continue from 10.000 s')).toBeVisible();
   await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters');
   await expect(page.getByTestId('verdict')).not.toContainText('does not report');
 });

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { AxeBuilder } from '@axe-core/playwright';
 import { LeaseGranted } from '@quorate/contract';
 import { Dashboard } from '../support/dashboard.js';
-import { ClusterPage } from '../support/pages/cluster.js';
+import { ClusterPage, screens } from '../support/pages/cluster.js';
 import { ReverseProxy } from '../support/reverse-proxy.js';
 import { expect, test } from '../support/test.js';
 
@@ -145,7 +145,8 @@ test('a deletion whose response is lost can be retried at another node, and then
 });
 
 test('a key of the maximum length leaves its buttons in view', async ({ dashboard, page }) => {
-  const key = `${'folder/'.repeat(70)}${'k'.repeat(534)}`;
+  const key = 'k'.repeat(1024);
+  await page.setViewportSize(screens.low);
   const expectInView = (name: string) =>
     expect(page.getByRole('button', { name }).last()).toBeInViewport({ ratio: 1 });
   await dashboard.set(key, '1');

@@ -4,7 +4,7 @@ import type { Report } from './run.js';
 
 type Bounds = Record<Episode['target'], Record<Delay, number>>;
 
-// In milliseconds. Each is a little above the maximum of 0.16's client in 1,000 seeds.
+// In milliseconds. The client of 0.16 stays within them in 1,000 seeds.
 const noWait = 100;
 const election = 1500;
 const silentNode = 2500;
@@ -18,6 +18,7 @@ const hungNode: Bounds = {
   leader: { callMs: election, firstCallMs: silentNode, watchMs: silentWatch },
   follower: { callMs: noWait, firstCallMs: 500, watchMs: silentWatch },
 };
+const restart = { ...closedNode.leader, watchMs: 1000 };
 
 const bounds: Record<MinorityFault, Bounds> = {
   crash: closedNode,
@@ -29,7 +30,7 @@ const bounds: Record<MinorityFault, Bounds> = {
   'partition from all': hungNode,
   // A call may try several silent connections of the pool of `fetch`, one after another.
   'silent connections': { ...hungNode, leader: { ...hungNode.leader, callMs: 6500 } },
-  'rolling restart': { leader: closedNode.leader, follower: closedNode.leader },
+  'rolling restart': { leader: restart, follower: restart },
 };
 
 const delays = ['callMs', 'firstCallMs', 'watchMs'] as const;

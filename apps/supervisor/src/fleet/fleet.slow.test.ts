@@ -75,13 +75,15 @@ it('wipes a node only while it is stopped', async () => {
   expect(existsSync(data.volumeOf('n1'))).toBe(false);
 });
 
-it('lists a later node among the initial members, so that a wiped first node does not bootstrap alone', async () => {
+it('lists a later node and a member that was joined by hand among the initial members, so that a wiped first node does not bootstrap alone', async () => {
   const { fleet } = await fakeFleet(1);
   await fleet.add();
+  fleet.setConfiguration(configuration(1, ['n1', 'guest']));
   await fleet.perform('n1', 'start');
   await eventually(async () => {
     expect((await fleet.nodes[0]!.client.status())?.members).toMatchObject([
       { id: 'n1' },
+      { id: 'guest' },
       { id: 'n2' },
     ]);
   });

@@ -329,9 +329,11 @@ export class Fleet {
     };
   }
 
-  /** All present nodes, so that empty nodes bootstrap no second cluster beside a later node that has the data. */
+  /** All local nodes and known members, so that empty nodes bootstrap no second cluster beside another node that has the data. */
   get #initialMembers(): string {
-    return this.#nodes.map(({ id, place }) => `${id}=${loopback}:${place.raftPort}`).join();
+    const addresses = new Map(this.#members.map(({ id, address }) => [id, address]));
+    for (const { id, place } of this.#nodes) addresses.set(id, `${loopback}:${place.raftPort}`);
+    return [...addresses].map((member) => member.join('=')).join();
   }
 
   /** Only the next start reads these lists, so a full disk must not disturb the running nodes. */

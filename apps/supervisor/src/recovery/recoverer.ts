@@ -127,7 +127,7 @@ export class Recoverer {
       fleet.setRecovery({ step: 'rebuilding', ...facts, problem });
       throw new SupervisorError('conflict', problem, { outcome: 'unknown' });
     }
-    say(`Recovered the cluster from ${survivor}. Other nodes' volumes were moved to ${keptIn}.`);
+    say(`Recovered the cluster from ${survivor}. Any other volumes are now in ${keptIn}.`);
     const done = { step: 'done', ...facts } as const;
     fleet.setRecovery(done);
     return done;

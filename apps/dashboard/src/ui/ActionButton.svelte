@@ -41,7 +41,8 @@
   title={action.unavailable ?? action.confirm?.impact}
   onclick={click}
 >
-  {armed ? action.confirm?.name : (action.busy ?? action.label)}
+  {#if armed}<span class="clamped">{action.confirm?.name}</span>{:else}{action.busy ??
+      action.label}{/if}
 </button>
 
 <style>

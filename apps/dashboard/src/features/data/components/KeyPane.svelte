@@ -114,7 +114,8 @@
     <QueueWarning {key} />
     {#if whyNot(key)}<p class="note">{whyNot(key)}</p>{/if}
     {#if confirmation.isArmed(removal.id)}<p class="problem" id="{removal.id}-impact">
-        Deletes the key on every node. You can undo it until someone writes the key. Esc cancels.
+        Deletes the key on every node. You can undo it, unless someone creates the key again. Esc
+        cancels.
       </p>{/if}
     {#if found && formats}<ValueView value={found.value} {formats} />{/if}
   {:else if !problem}

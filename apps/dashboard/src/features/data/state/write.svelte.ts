@@ -1,3 +1,4 @@
+import { QuorateError } from '@quorate/client';
 import { type Problem, problemOf } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-stream.js';
 import { pageTime } from '../../../state/page-clock.js';
@@ -72,9 +73,20 @@ export class Write {
     const now = await readKey({ address, consistency: 'linearizable' }, operation.key);
     // The write then fails, or an earlier attempt was applied.
     if (now?.index !== before.index) return;
+    if (this.undone !== null && wasTouched(now, this.undone.operation)) {
+      throw new QuorateError('condition-failed', 'Another client has changed the expiry.');
+    }
     this.#lease = now.lease;
     this.deadline = now.lease === undefined ? pageTime() + (now.ttlMs ?? Infinity) : Infinity;
   }
+}
+
+/** Whether a key's TTL or lease cannot be what this write has given it. A shorter TTL may only have run down. */
+function wasTouched(now: Shown, written: WriteOperation): boolean {
+  if (written.verb !== 'set' || written.keepTtl) return false;
+  if (now.lease !== undefined || written.lease !== undefined) return now.lease !== written.lease;
+  if (now.ttlMs === undefined || written.ttlMs === undefined) return now.ttlMs !== written.ttlMs;
+  return now.ttlMs > written.ttlMs;
 }
 
 const keepsLifetime = (operation: WriteOperation) => operation.verb === 'set' && operation.keepTtl;

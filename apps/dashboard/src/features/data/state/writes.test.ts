@@ -131,6 +131,24 @@ test.each([{ ttlMs: '5000' }, { lease: '7' }])(
   },
 );
 
+test.each([
+  [{}, '?ttlMs=3000000'],
+  [{}, '?lease=7'],
+  [{ ttlMs: 5000 }, '?ttlMs=3000000'],
+  [{ lease: 6 }, '?lease=7'],
+])("after a write with %o, another client's touch with %s stops the undo", async (own, touch) => {
+  shownKey('?ttlMs=19000');
+  setTime(0);
+  await writes.perform(
+    address,
+    { verb: 'set', key: 'k', value: 'mine', ...own },
+    writes.shown('k'),
+  );
+  store.touch('k', touch);
+  await writes.undo(latest(), address);
+  expect([store.get('k'), latest().problem?.code]).toEqual(['mine', 'condition-failed']);
+});
+
 test('an undo revives no key whose deadline has passed', async () => {
   shownKey('?ttlMs=19000');
   setTime(0);

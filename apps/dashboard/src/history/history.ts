@@ -209,15 +209,15 @@ export class History implements Received {
     });
   }
 
-  /** A status with data is void once the supervisor has found the node's volume empty. */
+  /** A status with data is void once the supervisor has found the node's volume empty, or recovered. */
   #statusOfVolume(
     { id, process, heardAt }: Pick<Observation, 'id' | 'process' | 'heardAt'>,
     t: number,
   ): NodeStatus | null {
     const status = statusAt(this, id, t);
-    const isEmptied =
-      process?.clusterId === null && (heardAt ?? t) <= (this.processes.at(t)?.t ?? t);
-    return isEmptied && status?.clusterId !== null ? null : status;
+    const inVolume = process?.clusterId;
+    const isReplaced = inVolume !== undefined && status?.clusterId && status.clusterId !== inVolume;
+    return isReplaced && (heardAt ?? t) <= (this.processes.at(t)?.t ?? t) ? null : status;
   }
 
   /** The supervisor reports an exit some milliseconds after the peers have seen it, which is long in slow motion. */

@@ -1,6 +1,6 @@
 import { screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import { blank, killed, process } from '../../../test/fixtures.js';
+import { blank, killed, process, status } from '../../../test/fixtures.js';
 import { observed, observedHistory, type Seen } from '../../../test/observed.js';
 import { renderWith, servicesSeeing } from '../../../test/services.js';
 import Verdict from '../cluster/components/Verdict.svelte';
@@ -26,6 +26,13 @@ test('after a permanent loss of quorum, Recover replaces the Join buttons, and w
   expect(screen.getByText(/n1 and n2 have lost their data/)).toBeTruthy();
   expect(action?.confirm).toMatchObject({ grade: 'typed', word: 'recover' });
   expect(action?.confirm?.impact).toMatch(/data of n3\..*writes can be lost.*leases end/);
+});
+
+test('a lost quorum is explained before a full store, in which no key can be removed until then', () => {
+  offered({ ...lost, n3: { words: status('n3', { quota: { usedBytes: 100, limitBytes: 100 } }) } });
+  const [first, second] = document.querySelectorAll('.reasons');
+  expect(first?.textContent).toMatch(/have lost their data.*Recover/s);
+  expect(second?.textContent).toContain('Remove keys');
 });
 
 const elsewhere = (seen: Seen): Seen => ({ ...seen, process: null });

@@ -19,17 +19,21 @@
   const risk = $derived(
     (headline.kind === 'at-risk' || headline.kind === 'no-leader') && headline.because,
   );
-  /** What is said about the store's room has a paragraph of its own. */
-  const paragraphs = $derived.by(() => {
-    const ofStore = reasons.filter(({ kind }) =>
-      ['full', 'almost-full', 'make-room'].includes(kind),
-    );
-    const others = reasons.filter((reason) => !ofStore.includes(reason));
-    return ofStore.length > 0 ? [ofStore, others] : [others];
-  });
+  const ofStore = $derived(
+    reasons.filter(({ kind }) => ['full', 'almost-full', 'make-room'].includes(kind)),
+  );
+  const ofRaft = $derived(reasons.filter((reason) => !ofStore.includes(reason)));
+  /** What is said about the store's room has a paragraph of its own. No key can be removed before the quorum is back. */
+  const paragraphs = $derived(
+    ofStore.length === 0
+      ? [ofRaft]
+      : health === 'quorum-lost'
+        ? [ofRaft, ofStore]
+        : [ofStore, ofRaft],
+  );
 
   function remediesFor(paragraph: readonly Reason[]) {
-    const explained = risk && paragraph === paragraphs.at(-1) ? [risk, ...paragraph] : paragraph;
+    const explained = risk && paragraph === ofRaft ? [risk, ...paragraph] : paragraph;
     return explained.flatMap(remedyIds).flatMap((id) => actions.find(id) ?? []);
   }
 
@@ -61,7 +65,7 @@
       <div class="reasons">
         {#if !embedding.alarm}
           <p data-field="reasons">{paragraph.map(reasonText).join(' ')}</p>
-          {#if replay && paragraph === paragraphs.at(-1)}
+          {#if replay && paragraph === ofRaft}
             <button
               type="button"
               class={['button', { primary: !playhead.hasReplayed }]}
@@ -73,7 +77,7 @@
           {#each remediesFor(paragraph) as action (action.id)}
             <ActionButton action={{ ...action, label: action.name }} />
           {/each}
-          {#if paragraph === paragraphs[0]}<RecoveryOffer />{/if}
+          {#if paragraph === ofRaft}<RecoveryOffer />{/if}
         {/if}
       </div>
     {/each}

@@ -38,3 +38,13 @@ test('a wiped node has its old log only in the past', () => {
     ['n1', 'n2'],
   ]);
 });
+
+test('a survivor that has yet to start is not said to have lost its data', () => {
+  const down = (id: string, clusterId?: string | null) => process(id, { ...killed, clusterId });
+  const history = observedHistory(
+    Object.fromEntries(['n1', 'n2', 'n3'].map((id) => [id, { process: down(id) }])),
+  );
+  const processes = [down('n1', 'recovered'), down('n2', null), down('n3', null)];
+  history.take({ t: now + 1, kind: 'processes', list: { processes } });
+  expect(history.viewAt(now + 1).verdict.headline).toEqual({ kind: 'none-up' });
+});

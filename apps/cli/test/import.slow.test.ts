@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import { readFileSync, truncateSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Client, connect } from '@quorate/client';
 import { Program, samplesOf, temporaryFolder, until } from '@quorate/test-kit';
@@ -180,9 +180,10 @@ describe('the command that converts', () => {
   const hasJq = spawnSync('jq', ['--version']).status === 0;
 
   /** Follows the error of `import` to the help, and runs the manual's command, which the help must have too. */
-  async function convert(name: string, content: string) {
+  async function convert(name: string, content: string, encoding: BufferEncoding = 'utf8') {
     const folder = temporaryFolder(onTestFinished);
-    writeFileSync(join(folder, name), content);
+    writeFileSync(join(folder, name), content, encoding);
+    symlinkSync(join(import.meta.dirname, '../../../node_modules'), join(folder, 'node_modules'));
     expect((await quorate('import', content)).errors).toContain(
       '--help` shows a command that converts',
     );
@@ -209,8 +210,13 @@ describe('the command that converts', () => {
 
   it('a .env file understands comments, quotes and `export`', async () => {
     const content =
-      '\uFEFFURL=a?b=c\r\n# comment\nexport NAME="two\nlines" # why\nRAW=\'$HOME\'\nEMPTY=\n';
-    const values = { URL: 'a?b=c', NAME: 'two\nlines', RAW: '$HOME', EMPTY: '' };
+      '\uFEFFURL=a?b=c\r\n# comment\nexport NAME="two\nlines" # why\nRAW=\'$HOME\'\nEMPTY= \n  # note\n \nLAST=1\n# OLD=1\n';
+    const values = { URL: 'a?b=c', NAME: 'two\nlines', RAW: '$HOME', EMPTY: '', LAST: '1' };
     expect(await convert('.env', content)).toEqual({ code: 0, values });
+  });
+
+  it.each(['utf16le', 'latin1'] as const)('a .env file in %s writes nothing', async (encoding) => {
+    const mark = encoding === 'utf16le' ? '\uFEFF' : '';
+    expect((await convert('.env', `${mark}A=café\n`, encoding)).values).toEqual({});
   });
 });

@@ -107,7 +107,6 @@ class Renewals {
     private readonly onEnd: () => void,
   ) {
     this.#intervalMs = Math.min(ttlMs, maxTimeoutMs) / renewalsPerTtl;
-    requests.router.keepProbes?.(this.#ended.signal);
   }
 
   add(lease: RenewedLease, sentAt: Instant): void {
@@ -149,7 +148,7 @@ class Renewals {
     const sent = await retry(send, { ...terms, mayRepeat: isTemporary }).catch(() => null);
     if (!sent?.answer) return;
     const { items, configurationIndex } = sent.answer;
-    this.requests.router.compareVersion?.({ term: items[0]?.term ?? 0, configurationIndex });
+    this.requests.router.compareVersion?.(items[0]?.term ?? 0, configurationIndex);
     for (const { lease, held } of checks) {
       const renewal = items.find(({ id }) => id === lease.id);
       if (renewal === undefined) {

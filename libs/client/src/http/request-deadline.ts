@@ -7,8 +7,8 @@ const checkMs = 250;
 const maxExtensionMs = 10_000;
 const requestWritten = 'undici:client:sendHeaders';
 
-/** The unique `accept` header of the latest request with each signal. */
-export const acceptHeaders = new WeakMap<AbortSignal, string>();
+/** A unique header value of the latest request with each signal. */
+export const requestMarks = new WeakMap<AbortSignal, string>();
 
 /**
  * The client's own timeout for one request. It begins when the DNS lookup has ended, because a slow name server says
@@ -66,7 +66,7 @@ export class RequestDeadline {
   }
 
   readonly #onWrite = (event: unknown): void => {
-    const own = acceptHeaders.get(this.signal);
+    const own = requestMarks.get(this.signal);
     this.hasResolved ||=
       own !== undefined && String((event as { headers: unknown }).headers).includes(own);
   };

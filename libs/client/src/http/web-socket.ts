@@ -3,6 +3,7 @@
 
 import { onAbort } from '../time/on-abort.js';
 import type { Dispatcher } from './dispatcher.js';
+import { requestMarks } from './request-deadline.js';
 
 /** The members of a `net.Socket` that are used here. */
 export interface Socket {
@@ -25,15 +26,17 @@ export function upgrade(
   signal: AbortSignal,
 ): Promise<Socket> {
   const { origin, pathname: path } = new URL(url);
+  const key = Buffer.from(crypto.getRandomValues(new Uint8Array(16))).toString('base64');
+  requestMarks.set(signal, key);
   const headers = {
     ...(token !== '' && { authorization: `Bearer ${token}` }),
     // Some firewalls refuse a request without it.
     'user-agent': 'node',
     'sec-websocket-version': '13',
-    'sec-websocket-key': Buffer.from(crypto.getRandomValues(new Uint8Array(16))).toString('base64'),
+    'sec-websocket-key': key,
   };
   return new Promise((resolve, reject) => {
-    let stopListening: (() => void) | undefined;
+    let stopListening = onAbort(signal, () => reject(new Error(String(signal.reason))));
     dispatcher.dispatch(
       { origin, path, method: 'GET', upgrade: 'websocket', headers },
       {
@@ -42,7 +45,7 @@ export function upgrade(
           else stopListening = onAbort(signal, abort);
         },
         onUpgrade(status: number, _headers: unknown, socket: Socket) {
-          stopListening?.();
+          stopListening();
           if (status === 101) resolve(socket);
           else {
             // An HTTP/2 stream has no `unref`, so it would keep the process running.

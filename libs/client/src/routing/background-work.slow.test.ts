@@ -33,10 +33,10 @@ async function withWatch(cluster = new FakeCluster(), db = cluster.connect()) {
 }
 
 describe('a client that only renews a lease', () => {
-  it('probes each node once a minute, also if it writes now and then', async () => {
-    const { cluster, db } = await withLease();
-    for (let i = 0; i < 13; i++) await after(10_000, db.set('a', '1'));
-    expect(cluster.to(probe)).toHaveLength(3 * 2);
+  it('probes one other node about once a minute', async () => {
+    const { cluster } = await withLease();
+    await pass(105_000);
+    expect(cluster.to(probe).map(({ node }) => node)).toEqual(['n1', 'n3']);
   });
 
   it('sends no probe beside a renewal that takes 1.5 s, because it would need another connection', async () => {
@@ -44,21 +44,23 @@ describe('a client that only renews a lease', () => {
     let isRenewing = false;
     const isProbeBeside: boolean[] = [];
     cluster.intercept = (request) => {
+      if (request.node !== cluster.leader) return undefined;
       if (request.route === probe) return void isProbeBeside.push(isRenewing);
       isRenewing = true;
       const response = Response.json(cluster.locks.answer(request));
       return later(1500, response).finally(() => (isRenewing = false));
     };
+    cluster.configurationIndex++;
     await pass(130_000);
-    expect(isProbeBeside).toEqual(Array(6).fill(false));
+    expect(isProbeBeside).toEqual([false]);
   });
 
-  it('probes once when the term changes, and then renews at the new leader', async () => {
+  it('probes its home when the term changes, and then moves to the new leader', async () => {
     const { cluster } = await withLease();
     Object.assign(cluster, { leader: 'n3', term: 2 });
-    await pass(7600);
-    expect(cluster.to(renewal).map(({ node }) => node)).toEqual(['n2', 'n3', 'n3']);
-    expect(cluster.to(probe)).toHaveLength(3);
+    await pass(10_100);
+    expect(cluster.to(renewal).map(({ node }) => node)).toEqual(['n2', 'n2', 'n3', 'n3']);
+    expect(cluster.to(probe).map(({ node }) => node)).toEqual(['n2', 'n3']);
   });
 
   it('keeps its lease when all members are replaced within two renewals', async () => {
@@ -155,7 +157,7 @@ describe('a client that renews a lease on a channel', () => {
     expect(connections.channels[0]?.lastOpcode).toBe(opcodes.close);
   });
 
-  it('keeps a channel that responds, although its probes fail', async () => {
+  it('keeps a channel that responds, although a proxy refuses the status', async () => {
     const { cluster, connections } = await withChannel(10_000, 'http://n2');
     const channel = connections.channels[0]!;
     channel.renewals = 0;
@@ -183,21 +185,19 @@ it('a client of the node in its own process retries a renewal without a pace', a
 describe.each([
   ['lease', withLease],
   ['watch', withWatch],
-])('a client with a %s', (what, setUp) => {
+])('a client with a %s', (_, setUp) => {
   it('cancels a slow probe only when it closes', async () => {
     const { cluster, db } = await setUp();
-    cluster.intercept = ({ node }) => (node === 'n3' ? 'silence' : undefined);
-    cluster.configurationIndex++;
-    if (what === 'lease') await pass(2000);
+    cluster.answer(probe, 'silence');
     await after(1000, db.get('a'));
-    const { signal } = cluster.to(probe).find(({ node }) => node === 'n3')!.init;
+    const { signal } = cluster.to(probe)[0]!.init;
     expect(signal?.aborted).toBe(false);
     await after(100, db.close());
     expect(signal?.aborted).toBe(true);
   });
 });
 
-it('a client cancels its probes when its last lease has ended', async () => {
+it('a client leaves no timer beside a silent follower when its last lease has ended', async () => {
   const { cluster, lease } = await withLease();
   cluster.intercept = ({ node }) => (node === 'n3' ? 'silence' : undefined);
   await after(100, lease.revoke());
@@ -210,7 +210,7 @@ describe('a watch whose nodes are all down', () => {
     cluster.intercept = refused;
     stream.end();
     await pass(3000);
-    expect(cluster.to(probe).length).toBeLessThanOrEqual(3 * 10);
+    expect(cluster.to(probe).length).toBeLessThanOrEqual(1 + 3 * 10);
     expect(cluster.to('GET /watch').length).toBeLessThanOrEqual(3 + 10);
   });
 
@@ -232,17 +232,17 @@ describe('a watch whose nodes are all down', () => {
   );
 });
 
-it('a watch that reconnects to a silent leader moves to the next leader within 750 ms', async () => {
+it('a watch that reconnects to a silent leader moves to another node within 750 ms', async () => {
   const { cluster, stream } = await withWatch();
   const next = new Stream(new URLSearchParams());
   Object.assign(cluster, { leader: 'n3', term: 2 });
   cluster.intercept = ({ node, route }) => {
-    if (node !== cluster.leader) return 'silence';
+    if (node === 'n2') return 'silence';
     return route === probe ? undefined : next.response;
   };
   stream.end();
   await pass(750);
-  expect(cluster.to('GET /watch')).toHaveLength(2);
+  expect(cluster.to('GET /watch').map(({ node }) => node === 'n2')).toEqual([true, false]);
   expect(next.response.body?.locked).toBe(true);
 });
 

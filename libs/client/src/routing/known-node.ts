@@ -1,17 +1,28 @@
-import { BatchFailure, clusterHeader, isCarried, isKeptResult } from '@quorate/contract';
-import { asQuorateError, hasCode, type QuorateError } from '../error.js';
-import { Channels } from '../http/channel.js';
+import {
+  BatchFailure,
+  clusterHeader,
+  isCarried,
+  isKeptResult,
+  NodeReport,
+} from '@quorate/contract';
+import { asQuorateError, hasCode, QuorateError } from '../error.js';
+import { Channels, silentMs } from '../http/channel.js';
 import { noticeClosedConnections } from '../http/closed-connections.js';
 import { type Connection, Endpoint, type HttpRequest, type Schema } from '../http/endpoint.js';
 import { isAnyLookupPending, untilLookupQueueIsShort } from '../http/lookup-queue.js';
 import { isConnectTimeout } from '../http/network-error.js';
 import { RequestDeadline } from '../http/request-deadline.js';
 import { queryText } from '../http/urls.js';
-import { type OwnCluster, Report } from './own-cluster.js';
+import { pause, waitAtMost } from '../time/pause.js';
+import type { OwnCluster } from './own-cluster.js';
 import { UrlCheck } from './url-check.js';
 
 /** A node that does not report its status in this time after its DNS lookup counts as unreachable. */
 export const probeTimeoutMs = 2000;
+/** How much longer a channel may take to open. Another opening would only add to the load of a slow node. */
+const lateOpeningMs = 3000;
+/** How long a report counts as current, unless a channel pushes its changes. */
+const currentMs = 3000;
 
 /** A URL of the cluster, and what the client has last seen there. */
 export class KnownNode extends Endpoint {
@@ -19,8 +30,11 @@ export class KnownNode extends Endpoint {
   readonly stopped: AbortSignal | null = null;
   /** Runs a task in a later turn, also under fake timers. Only the node in this process has it. */
   readonly soon: ((task: () => void) => void) | undefined = undefined;
-  report: Report | null = null;
-  /** When the last probe got its response; null if it has failed. */
+  report: NodeReport | null = null;
+  onReport = (): void => undefined;
+  /** When the last probe began. */
+  askedAt = -Infinity;
+  /** When the last report arrived; null if a probe has failed since. */
   reportedAt: number | null = null;
   /** The cluster that this node has last named. It stays known while the node returns with an empty volume. */
   clusterId: string | null = null;
@@ -28,6 +42,8 @@ export class KnownNode extends Endpoint {
   failure: QuorateError | null = null;
   /** Whether the probe waits for a slow DNS lookup, which is no failure of the node. */
   isResolving = false;
+  /** Whether the probe opens a channel. */
+  isOpening = false;
   readonly urlCheck = new UrlCheck(this.url);
   /** null if the user's own `fetch` has to get every request. */
   readonly #channels: Channels | null;
@@ -43,11 +59,33 @@ export class KnownNode extends Endpoint {
     private readonly isGiven: boolean,
   ) {
     super(url, connection);
-    this.#channels = connection.fetch ? null : new Channels(url, connection.tokens);
+    const { fetch, tokens } = connection;
+    this.#channels = fetch ? null : new Channels(url, tokens, this.#closed.signal, this.#take);
   }
 
   get hasChannel(): boolean {
-    return Boolean(this.#channels?.open);
+    return this.#channels?.present?.isUsable === true;
+  }
+
+  /** Whether a probe would open a channel. */
+  get lacksChannel(): boolean {
+    const isDown = this.failure !== null && performance.now() - this.askedAt < currentMs;
+    if (!this.cluster.hasChannels || isDown) return false;
+    return this.#channels?.present === null && this.#channels.mayConnect;
+  }
+
+  get isPushing(): boolean {
+    return this.failure === null && this.#channels?.isPushing === true;
+  }
+
+  get hasRecentReport(): boolean {
+    return this.isPushing || performance.now() - (this.reportedAt ?? -Infinity) < currentMs;
+  }
+
+  /** Whether its last report shows that the node can serve calls. Calls need a leader even if its application is not ready. */
+  get isFit(): boolean {
+    const { role, unreadiness, isLeaving } = this.report ?? {};
+    return this.leaderTerm > 0 && !isLeaving && (role === 'leader' || !unreadiness);
   }
 
   get isRemote(): boolean {
@@ -75,8 +113,9 @@ export class KnownNode extends Endpoint {
   override async json<T>(request: HttpRequest, schema: Schema<T>, signal: AbortSignal): Promise<T> {
     const { method = 'GET', path, headers, body, json } = request;
     const fits = isCarried(method, path) && headers === undefined && !(body instanceof Uint8Array);
-    const channel = fits && this.#channels?.open;
-    if (!channel) return super.json(request, schema, signal);
+    const channel = this.#channels?.present;
+    if (!fits || !channel?.isUsable) return super.json(request, schema, signal);
+    this.cluster.hasChannels = true;
     const query = queryText(request.query).slice(1);
     const message = { method, path, query, cluster: this.cluster.id ?? undefined, body, json };
     const { status, json: answer } = await this.receive(channel.send(message, signal));
@@ -90,7 +129,7 @@ export class KnownNode extends Endpoint {
     const error = super.refusal(failure);
     // Each node refuses the writes to a full prefix, and the client's other calls need the channel.
     const isOfStore = isKeptResult(error.code);
-    if (error.about !== 'call' && failure.status >= 421 && !isOfStore) this.#channels?.end();
+    if (error.about !== 'call' && failure.status >= 421 && !isOfStore) this.#channels?.suspend();
     return error;
   }
 
@@ -110,19 +149,32 @@ export class KnownNode extends Endpoint {
     }
   }
 
-  /** Asks for the status, unless such a request is in flight. Never rejects. */
+  /** Asks for a report, unless such a request is in flight. Never rejects. */
   probe(): Promise<void> {
     if (this.#probe === null) {
       const control = new AbortController();
-      this.#probe = { control, ended: this.#askStatus(control) };
+      this.isOpening = this.lacksChannel;
+      this.askedAt = performance.now();
+      this.#probe = { control, ended: this.#probeWith(control) };
     }
     return this.#probe.ended;
   }
 
+  noResponse(): QuorateError {
+    const { failure, url } = this;
+    const message = `No response from ${url}.`;
+    return failure ?? new QuorateError('unreachable', message, { retryable: true, url });
+  }
+
+  endChannel(): void {
+    this.#channels?.end();
+  }
+
   /** Also ends the wait for queued DNS lookups. */
-  closeChannel(): void {
+  close(): void {
     this.#closed.abort();
-    this.#channels?.close();
+    this.endChannel();
+    this.cancelProbe();
   }
 
   /** A lookup cannot be cancelled, and the next call would have to repeat it. */
@@ -138,34 +190,65 @@ export class KnownNode extends Endpoint {
     return { ...request, headers: { ...request.headers, [clusterHeader]: id } };
   }
 
-  async #askStatus(control: AbortController): Promise<void> {
-    const giveUp = () => control.abort(`silent for ${probeTimeoutMs} ms`);
+  readonly #take = (report: NodeReport): void => {
+    this.report = report;
+    this.clusterId = report.clusterId ?? this.clusterId;
+    this.reportedAt = performance.now();
+    this.failure = null;
+    this.urlCheck.probed(null);
+    this.cluster.learn(report, this.isGiven);
+    this.onReport();
+  };
+
+  /** Says hello on a channel. Requests the status over HTTP if there is none, or if the hello fails or is late. */
+  async #ask(deadline: RequestDeadline, signal: AbortSignal): Promise<void> {
+    const channel = this.#channels?.present;
+    deadline.hasResolved = Boolean(channel);
+    const hello = channel?.hello(signal).catch(() => false);
+    if (this.isOpening && (await this.#channels?.connect(signal))) return;
+    if (channel && hello) {
+      const isLate = waitAtMost(silentMs - channel.silenceMs, hello).then(() => false);
+      if (await Promise.race([hello, isLate])) return;
+    }
+    try {
+      this.#take(await this.json({ path: '/status' }, NodeReport, signal));
+      channel?.checkSilence();
+    } catch (error) {
+      if (!(await hello)) throw error;
+    }
+  }
+
+  async #probeWith(control: AbortController): Promise<void> {
+    const abort = () => control.abort(`silent for ${probeTimeoutMs} ms`);
+    const markSilent = () => {
+      this.failure = this.noResponse();
+      void pause(lateOpeningMs, { unref: true, signal: control.signal }).then(abort);
+    };
+    const giveUp = this.isOpening ? markSilent : abort;
     // It stays set until the probe ends, so that attempts wait for this connection instead of opening another.
     const onCheck = (isPending: boolean) => (this.isResolving ||= isPending);
     const deadline = new RequestDeadline(this.url, control.signal, probeTimeoutMs, giveUp, onCheck);
     this.#probeDeadline = deadline;
     try {
-      this.report = await this.json({ path: '/status' }, Report, control.signal);
-      this.clusterId = this.report.clusterId ?? this.clusterId;
-      this.reportedAt = performance.now();
-      this.failure = null;
-      this.urlCheck.probed(null);
-      this.cluster.learn(this.report, this.isGiven);
-      this.#channels?.probed();
+      await this.#ask(deadline, control.signal);
       // `fetch` frees its connection in a later turn. An earlier request would open another one, with another lookup.
       if (this.isResolving) await noticeClosedConnections();
       this.isResolving = false;
     } catch (error) {
       // The connect timeout of `fetch` includes the lookup.
       this.isResolving &&= isConnectTimeout(error);
+      // If HTTP fails too, the failed opening says nothing about the node's channels.
+      const mayBeDown = this.isOpening && !control.signal.aborted;
+      if (this.#channels && mayBeDown) this.#channels.nextOpeningAt = -Infinity;
       if (control.signal.reason === 'cancelled') return;
       this.reportedAt = null;
-      this.#channels?.probeFailed();
       const failure = asQuorateError(error, this.url);
       this.urlCheck.probed(failure);
       this.failure = this.urlCheck.error ?? failure;
     } finally {
       deadline.stop();
+      control.abort();
+      this.isOpening = false;
       // The lookup stays queued after `fetch` has given up, and each further probe would add one.
       if (this.isResolving) await untilLookupQueueIsShort(this.#closed.signal);
       this.#probe = null;

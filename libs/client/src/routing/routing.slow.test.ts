@@ -45,12 +45,13 @@ describe('the client', () => {
     expect(lastRead(cluster)).toBe('http://n1');
   });
 
-  it('asks each node for its status every two seconds while it is in use, and never while it is idle', async () => {
+  it('asks its home for the status every two seconds while it is in use, and never while it is idle', async () => {
     const cluster = new FakeCluster();
     const db = cluster.connect();
     for (let i = 0; i < 60; i++) await after(100, db.get('a'));
     await vi.advanceTimersByTimeAsync(60_000);
-    expect(cluster.to('GET /status')).toHaveLength(3 * 3);
+    const asked = cluster.to('GET /status').map(({ node }) => node);
+    expect(asked).toEqual(['n1', 'n2', 'n3', 'n2', 'n2']);
   });
 
   it('follows no redirect, and says so', async () => {

@@ -89,6 +89,7 @@ export class FakeCluster {
   }
 
   readonly fetch = (url: string, init: RequestInit): Promise<Response> => {
+    if (init.signal?.aborted === true) return Promise.reject(new Error('aborted'));
     const [, base = '', path = '', query = ''] =
       /^(.*?)(\/(?:leases|locks)\/[^?]+|\/[a-z-]+(?:\/\d+)?)(\?.*)?$/.exec(url)!;
     const operations =
@@ -113,7 +114,7 @@ export class FakeCluster {
   #usualAnswer(request: Received): Response {
     const { node, route, query, operations } = request;
     const written = { index: 1, term: this.term, existed: true };
-    if (route === 'GET /status') return this.status(node);
+    if (route === 'GET /status' || route === 'GET /hello') return this.status(node);
     if (route === 'POST /sessions') {
       const ttlMs = Number(new URLSearchParams(query).get('ttlMs') ?? 30_000);
       return Response.json({ id: ++this.#sessions, ttlMs });

@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { ChannelRequest } from '@quorate/contract';
+import { ChannelRequest, helloPath } from '@quorate/contract';
 import { onTestFinished, vi } from 'vitest';
 import * as dispatchers from '../http/dispatcher.js';
 import { opcodes, type Socket } from '../http/web-socket.js';
@@ -8,19 +8,31 @@ import type { FakeCluster } from './fake-cluster.js';
 
 interface UpgradeHandler {
   onUpgrade(status: number, headers: null, socket: Socket): void;
+  onError(error: unknown): void;
 }
 
 /** Connects the global `fetch` and the channels to a fake cluster, until the test ends. */
 export class FakeConnections {
   readonly channels: FakeChannel[] = [];
+  /** The routes of the requests that have used `fetch`, each after its host name. */
+  readonly fetched: string[] = [];
+  /** false for nodes of 0.16, which decline the hello. */
+  knowsHello = true;
   /** The forgotten connections that are still in the pool of `fetch`, by host name. */
   readonly #forgotten = new Map<string, number>();
 
   constructor(private readonly cluster: FakeCluster) {
     const dispatch = ({ origin }: { origin: string }, handler: UpgradeHandler) => {
-      const channel = new FakeChannel(cluster, origin);
-      this.channels.push(channel);
-      handler.onUpgrade(101, null, channel);
+      const channel = new FakeChannel(cluster, origin, this.knowsHello);
+      const accept = ({ ok }: Response) => {
+        if (!ok) throw new Error('no upgrade');
+        this.channels.push(channel);
+        handler.onUpgrade(101, null, channel);
+      };
+      channel
+        .request('GET', '/channel')
+        .then(accept)
+        .catch((error: unknown) => handler.onError(error));
     };
     const dispatcher = vi.spyOn(dispatchers, 'channelDispatcher').mockReturnValue({ dispatch });
     vi.stubGlobal('fetch', this.#fetch);
@@ -28,6 +40,19 @@ export class FakeConnections {
       dispatcher.mockRestore();
       vi.unstubAllGlobals();
     });
+  }
+
+  /** The nodes of the open channels. */
+  get open(): string[] {
+    return this.channels.flatMap(({ node, isClosed }) => (isClosed ? [] : node));
+  }
+
+  /** Pushes the node's present report, with these fields. */
+  async push(node: string, more = {}): Promise<void> {
+    const json: unknown = await this.cluster.status(node, more).json();
+    for (const channel of this.channels) {
+      if (channel.node === node) channel.deliver({ id: 0, status: 200, json });
+    }
   }
 
   /**
@@ -40,7 +65,8 @@ export class FakeConnections {
   }
 
   readonly #fetch = (url: string, init: RequestInit): Promise<Response> => {
-    const { hostname } = new URL(url);
+    const { hostname, pathname } = new URL(url);
+    this.fetched.push(`${hostname} ${init.method} ${pathname}`);
     const forgotten = this.#forgotten.get(hostname) ?? 0;
     if (forgotten === 0) return this.cluster.fetch(url, init);
     this.#forgotten.set(hostname, forgotten - 1);
@@ -48,9 +74,11 @@ export class FakeConnections {
   };
 }
 
-/** A WebSocket that carries renewals, and declines other requests. */
+/** A WebSocket that passes its requests to the cluster, where the hello is `GET /hello`. A failed request breaks it. */
 class FakeChannel extends EventEmitter implements Socket {
+  readonly node: string;
   isSilent = false;
+  isClosed = false;
   /** Of the frame with which the client has ended the connection. */
   lastOpcode: number | null = null;
   renewals = 0;
@@ -61,19 +89,24 @@ class FakeChannel extends EventEmitter implements Socket {
   constructor(
     private readonly cluster: FakeCluster,
     private readonly origin: string,
+    private readonly knowsHello: boolean,
   ) {
     super();
+    this.node = new URL(origin).hostname;
   }
 
   setTimeout(ms: number): void {
     clearTimeout(this.#idleTimer);
-    this.#idleTimer = setTimeout(() => this.emit('timeout'), ms);
+    if (!this.isClosed) this.#idleTimer = setTimeout(() => this.emit('timeout'), ms);
   }
 
   write(frame: Uint8Array): void {
     this.#idleTimer?.refresh();
     if (this.isSilent) return;
-    void this.#respond(requestIn(frame)).then((response) => this.emit('data', frameWith(response)));
+    this.#respond(requestIn(frame)).then(
+      (response) => this.deliver(response),
+      () => this.emit('close'),
+    );
   }
 
   end(frame: Uint8Array): void {
@@ -83,14 +116,22 @@ class FakeChannel extends EventEmitter implements Socket {
 
   destroy(): void {
     clearTimeout(this.#idleTimer);
-    this.isSilent = true;
+    this.isSilent = this.isClosed = true;
   }
 
-  async #respond({ id, method, path, json }: ChannelRequest): Promise<object> {
-    if (path !== '/leases/renew') return { id };
-    this.renewals++;
-    const init = { method, body: JSON.stringify(json) };
-    const response = await this.cluster.fetch(this.origin + path, init);
+  deliver(message: object): void {
+    if (!this.isSilent) this.emit('data', frameWith(message));
+  }
+
+  request(method: string, target: string, json?: unknown): Promise<Response> {
+    const { signal } = new AbortController();
+    return this.cluster.fetch(this.origin + target, { method, body: JSON.stringify(json), signal });
+  }
+
+  async #respond({ id, method, path, query, json }: ChannelRequest): Promise<object> {
+    if (path === helloPath && !this.knowsHello) return { id };
+    if (path === '/leases/renew') this.renewals++;
+    const response = await this.request(method, query === '' ? path : `${path}?${query}`, json);
     return { id, status: response.status, json: await response.json() };
   }
 }

@@ -31,7 +31,7 @@ async function watching(urls?: string, options?: ConnectOptions) {
     await vi.advanceTimersByTimeAsync(3000);
     return stream().isOpen ? stream().node : null;
   };
-  /** Each call lets the client request the status of the nodes that it knows. */
+  /** Each call lets the client request the status of its home. */
   const survey = async (waitMs = 2100) => {
     void db.get('a');
     await vi.advanceTimersByTimeAsync(waitMs);
@@ -97,7 +97,7 @@ it("the leader's report does not replace an announcement that has overtaken it",
   await survey(100);
   cluster.intercept = intercept;
   await announce(9, ['n3', 'n4']);
-  expect(lateReports).toHaveLength(3);
+  expect(lateReports).toHaveLength(1);
   for (const send of lateReports) send();
   expect(await leaveOnly('n4')).toBe('n4');
 });

@@ -45,6 +45,11 @@ export class End {
     this.isOpen = false;
   }
 
+  /** Closes this end as if its peer had sent a reset. */
+  reset(): void {
+    this.#receive(null);
+  }
+
   #transmit(message: Message | null): void {
     if (this.isSilenced) return;
     this.#inFlight.push(message);

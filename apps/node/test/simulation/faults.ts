@@ -49,8 +49,11 @@ export const minorityFaults = {
   'partition from all': (world, { id }, ms) => block(world, id, ms),
   /** A firewall forgets the node's client connections. New ones work. */
   async 'silent connections'({ connections }, { id }, ms) {
-    for (const end of connections.openAt(id)) end.isSilenced = end.peer.isSilenced = true;
+    const ends = connections.openAt(id).flatMap((end) => [end, end.peer]);
+    for (const end of ends) end.isSilenced = true;
     await sleep(ms);
+    // Otherwise an unused connection would delay a call during a later fault, and count towards that fault's bound.
+    for (const end of ends) end.reset();
   },
   async 'rolling restart'(world, first) {
     for (const machine of new Set([first, ...world.machines])) {

@@ -18,7 +18,6 @@ const hungNode: Bounds = {
   leader: { callMs: election, firstCallMs: silentNode, watchMs: silentWatch },
   follower: { callMs: noWait, firstCallMs: 500, watchMs: silentWatch },
 };
-const restart = { ...closedNode.leader, watchMs: 1000 };
 
 const bounds: Record<MinorityFault, Bounds> = {
   crash: closedNode,
@@ -30,7 +29,7 @@ const bounds: Record<MinorityFault, Bounds> = {
   'partition from all': hungNode,
   // A call may try several silent connections of the pool of `fetch`, one after another.
   'silent connections': { ...hungNode, leader: { ...hungNode.leader, callMs: 6500 } },
-  'rolling restart': { leader: restart, follower: restart },
+  'rolling restart': { leader: closedNode.leader, follower: closedNode.leader },
 };
 
 const delays = ['callMs', 'firstCallMs', 'watchMs'] as const;

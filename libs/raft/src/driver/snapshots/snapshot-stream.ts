@@ -98,8 +98,9 @@ export async function imported(
 
 async function readHead(bytes: ByteSource): Promise<{ head: Buffer; snapshot: SnapshotInfo }> {
   const start = await bytes.take(firstLine.length);
-  if (!start.equals(firstLine))
+  if (!start.equals(firstLine)) {
     throw bytes.invalid('begins with other bytes. If it is compressed, unpack it');
+  }
   const length = await bytes.take(4);
   if (length.readUInt32LE() > maxDescriptionBytes) {
     throw bytes.invalid('has a description that is too long');

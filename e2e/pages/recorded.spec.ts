@@ -38,16 +38,14 @@ test('Data page of a recording: a note says that recordings have no values', asy
   await expect(dashboard.main.getByRole('button', { name: 'New key', exact: true })).toHaveCount(0);
 });
 
-test('the former address of the Timeline opens the lanes of a recording, which are accessible', async ({
-  dashboard,
-}) => {
-  await dashboard.page.evaluate((hash) => (location.hash = hash), `#/${at('timeline', second)}`);
+test('an address opens the lanes of a recording, which are accessible', async ({ dashboard }) => {
+  const place = `${at('cluster', second)}&lanes=open`;
+  await dashboard.goTo(place);
   const lanes = dashboard.page.getByRole('region', { name: 'Timeline' });
   for (const name of [`leads term ${first.term}`, 'is down', 'started']) {
     await expect(lanes.getByRole('img', { name: `${first.leader} ${name}` }).last()).toBeVisible();
   }
   expect(await dashboard.overflow()).toBe(0);
-  const place = `${at('cluster', second)}&lanes=open`;
   expect(await accessibilityViolations(dashboard, [place])).toEqual([]);
 });
 

@@ -12,7 +12,6 @@ const maxTimesEtcd = 3;
 const processes = 4;
 /** Longer than a lease's TTL, so that each endangered lease has ended. A new client also opens its channel in this time. */
 const settleMs = 12_000;
-/** Two intervals of a quiet client's probes. */
 const measureMs = 30_000;
 /** The instances start evenly over at least this time, so that their renewals do not coincide. */
 const startMs = 10_000;

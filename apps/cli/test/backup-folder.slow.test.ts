@@ -84,14 +84,14 @@ it('`--keep` removes no foreign file, and no backup of another cluster', async (
   setClock(startOfHour);
   const folder = temporaryFolder(onTestFinished);
   const old = await save(folder, 1);
-  await using founded = await Cluster.start(HostedNode, 1);
-  const first = await save(folder, 1, founded.nodes[0]);
+  await using bootstrapped = await Cluster.start(HostedNode, 1);
+  const first = await save(folder, 1, bootstrapped.nodes[0]);
   const [link, directory] = [first.replace(/\d+\./, '0.'), first.replace(/\d+\./, '1.')];
   const files = ['notes', `${first}.gz`, `copy-${first}`];
   for (const name of files) writeFileSync(join(folder, name), '');
   symlinkSync('notes', join(folder, link));
   mkdirSync(join(folder, directory));
-  const second = await save(folder, 1, founded.nodes[0]);
+  const second = await save(folder, 1, bootstrapped.nodes[0]);
   expect(namesIn(folder)).toEqual(new Set([old, second, link, directory, ...files]));
   const { errors } = await quorateAt(node.url, ['snapshot', folder, '--keep=1']);
   expect(errors).toContain('backups of other clusters: 1');

@@ -141,7 +141,7 @@ it('a node cannot be bootstrapped again, and RAFT_BOOTSTRAP has no effect', asyn
   expect((await foreign.status()).clusterId).toBe(clusterId);
 });
 
-it('a failed /join that has founded a cluster does not claim that nothing was changed', async () => {
+it('a failed /join that has bootstrapped a cluster does not claim that nothing was changed', async () => {
   await using blank = await Cluster.prepare(HostedNode, 2);
   const [n1, n2] = blank.nodes as [HostedNode, HostedNode];
   await Promise.all([n1.start(), n2.start()]);

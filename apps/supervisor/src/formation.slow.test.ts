@@ -14,7 +14,7 @@ async function fleetOf(nodes: number) {
 /** Founds a cluster with only this node. */
 const bootstrap = ({ client }: NodeProcess) => fetch(`${client.url}/bootstrap`, { method: 'POST' });
 
-it('waits until new nodes have founded their cluster, and at later starts only for the leader', async () => {
+it('waits until new nodes have bootstrapped their cluster, and at later starts only for the leader', async () => {
   const { fleet, data, said, init } = await fleetOf(3);
   await startAll(fleet);
   const leader = await form({ fleet, ...init });

@@ -98,7 +98,7 @@ class Formation {
     );
   }
 
-  /** Reports a cluster that the waiting nodes have founded. Returns those that still have to join. */
+  /** Reports a cluster that the waiting nodes have bootstrapped. Returns those that still have to join. */
   async #reportFounders(waiting: readonly NodeProcess[]): Promise<readonly NodeProcess[]> {
     const { members } = (await this.#leader()).status;
     const [founders, others] = [true, false].map((isMember) =>

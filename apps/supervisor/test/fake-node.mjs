@@ -17,7 +17,7 @@ const state = join(volume, 'state');
 const member = (id, address) => ({ id, address, role: 'voter', url: null });
 const initialMembers = list.split(',').map((each) => member(...each.split('=')));
 const isListed = initialMembers.some((each) => each.id === id);
-/** Members that joined after the cluster was founded. */
+/** Members that joined after the cluster was bootstrapped. */
 const joined = [];
 let wasAsked = false;
 
@@ -37,17 +37,17 @@ mkdirSync(volume, { recursive: true });
 function status() {
   if (wasAsked && isListed && !existsSync(state)) writeFileSync(state, 'list');
   wasAsked = true;
-  const founded = existsSync(state);
+  const bootstrapped = existsSync(state);
   return {
     id,
-    clusterId: founded ? 'c' : null,
-    role: founded ? 'leader' : 'follower',
+    clusterId: bootstrapped ? 'c' : null,
+    role: bootstrapped ? 'leader' : 'follower',
     leader: null,
     term: 1,
     lastTerm: 1,
     lastIndex: 1,
     connections: [],
-    members: founded ? members() : [],
+    members: bootstrapped ? members() : [],
     outgoing: null,
     configurationIndex: 1 + joined.length,
     configurationCommitted: true,

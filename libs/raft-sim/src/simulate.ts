@@ -143,8 +143,8 @@ export async function simulate<Machine extends StateMachine<unknown>>(
     node.start();
   }
   load.stop();
-  const foundedMs = Math.min(loadMs, oracles.founding.foundedAt);
-  const idle = whyIdle(journal.counts.writesAcknowledged, loadMs, loadMs - foundedMs);
+  const bootstrappedMs = Math.min(loadMs, oracles.bootstrap.bootstrappedAt);
+  const idle = whyIdle(journal.counts.writesAcknowledged, loadMs, loadMs - bootstrappedMs);
   const recovery = new Recovery(cluster, administrator, load);
   const missing = isBroken() ? null : await recovery.run();
   const lost = missing !== null && hasLostMajority(cluster);

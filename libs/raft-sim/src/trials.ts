@@ -109,7 +109,7 @@ export async function tryCopiedVolume(cluster: Cluster, random: Random): Promise
 const startMs: Span = [0, 2000];
 /** Nodes with data may start later than the others need to form a cluster. */
 const survivorStartMs: Span = [0, 10_000];
-const foundingTrialMs = 10_000;
+const bootstrapTrialMs = 10_000;
 
 /**
  * After a run whose nodes formed their cluster from a list, stops all nodes and empties most of them. The
@@ -127,5 +127,5 @@ export async function tryToFoundAgain(cluster: Cluster, random: Random): Promise
     else node.wipe();
     timeline.after(random.between(hasData ? survivorStartMs : startMs), () => node.start());
   }
-  await cluster.wait(foundingTrialMs);
+  await cluster.wait(bootstrapTrialMs);
 }

@@ -31,7 +31,7 @@ const PlannedNode = z.object({
   host: Host,
   raftPort: Port,
   httpPort: Port,
-  /** Whether the node has founded the cluster, and has not moved since. */
+  /** Whether the node has bootstrapped the cluster, and has not moved since. */
   initial: z.boolean(),
 });
 export type PlannedNode = z.infer<typeof PlannedNode>;

@@ -17,7 +17,7 @@ import {
   call,
   commit,
   crash,
-  founded,
+  bootstrapped,
   heal,
   lose,
   loseEntriesTo,
@@ -40,7 +40,7 @@ export const commitsWithoutComparing: BrokenRule = {
   setup: paperCluster(3),
   start: {
     moves: [
-      founded,
+      bootstrapped,
       split('n1'),
       write('n1', 'red'),
       timers({ n2: 520, n3: 880 }),

@@ -14,7 +14,7 @@ import {
   commit,
   crash,
   fastUntil,
-  founded,
+  bootstrapped,
   loseEntriesTo,
   loseNothing,
   paperCluster,
@@ -30,7 +30,7 @@ const outdatedCandidate = {
   violates: 'Leader Completeness',
   setup: paperCluster(3),
   start: {
-    moves: [founded, loseEntriesTo('n3'), commit('n1', 'red')],
+    moves: [bootstrapped, loseEntriesTo('n3'), commit('n1', 'red')],
     goal: all(succeeded('red'), storedOn('red', 'n1', 'n2')),
     seen: '“red” is committed, but has not reached n3. Now n1 crashes, and n3 requests votes first.',
     pointers: atEntry(['n1', 'n2'], 3, 'committed', 'good'),

@@ -15,7 +15,7 @@ import {
   commit,
   crash,
   fastUntil,
-  founded,
+  bootstrapped,
   heal,
   lose,
   paperCluster,
@@ -43,7 +43,7 @@ export const forgetsItsVote: BrokenRule = {
   setup: paperCluster(3),
   start: {
     moves: [
-      founded,
+      bootstrapped,
       crash('n1'),
       wait(60),
       restart('n1'),
@@ -98,7 +98,7 @@ export const staysLeader: BrokenRule = {
   setup: paperCluster(3),
   start: {
     moves: [
-      founded,
+      bootstrapped,
       split('n1'),
       timers({ n2: 520, n3: 880 }),
       until(leads('n2', 3)),

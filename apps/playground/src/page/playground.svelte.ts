@@ -15,7 +15,7 @@ import { WorkerBackend } from './worker-backend.js';
 /** Slow enough to see a message travel, and fast enough to wait for an election. */
 const initialSpeed = 1 / 5;
 /** A new cluster has its first leader after this many milliseconds. */
-const foundedAt = 1_000;
+const bootstrappedAt = 1_000;
 
 export type Problem =
   | LinkProblem
@@ -324,5 +324,5 @@ function hashWithoutTime(): string {
 function newCluster(): Moment {
   // Small, so that a link is short.
   const seed = Math.floor(Math.random() * 1_000_000);
-  return { seed, fault: null, job: null, actions: [], until: foundedAt };
+  return { seed, fault: null, job: null, actions: [], until: bootstrappedAt };
 }

@@ -41,7 +41,7 @@ export function wait(ms: number, speed: number = scriptSpeeds.slow): Move[] {
 export const halfway = wait(messageMs / 2);
 
 /** n1 leads term 2. Each log has the first configuration and the no-op of n1, and all connections are open. */
-export const founded = [
+export const bootstrapped = [
   until(leads('n1', 2), logsAgree),
   ...wait(300),
   until(({ links }) => links.messages.length > 0),

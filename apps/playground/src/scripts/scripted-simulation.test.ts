@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { leads } from './conditions.js';
-import { crash, founded, lose, paperCluster, timers, wait } from './moves.js';
+import { crash, bootstrapped, lose, paperCluster, timers, wait } from './moves.js';
 import { ScriptedSimulation, type ScriptStep } from './scripted-simulation.js';
 
-const start = { moves: [founded], goal: leads('n1', 2) };
+const start = { moves: [bootstrapped], goal: leads('n1', 2) };
 const election = {
   moves: [wait(40), crash('n1'), timers({ n2: 900, n3: 600 })],
   goal: leads('n3', 3),
@@ -48,7 +48,7 @@ test('a visitor who only looks stays in the script, and one who writes leaves it
 test('a script that was left loses no more messages and fixes no timeouts', async () => {
   const cluster = await atFirstStop({
     ...start,
-    moves: [founded, lose(() => true), timers({ n2: 600 })],
+    moves: [bootstrapped, lose(() => true), timers({ n2: 600 })],
   });
   cluster.intervene({ type: 'expire-timer', node: 'n3' });
   expect([cluster.loses, cluster.machine('n2')?.electionTimeoutMs]).toEqual([null, null]);

@@ -39,7 +39,7 @@ export function stepsIn(event: WatchEvent, keys: TopicKeys, from: Position): Ste
   const messages = writtenIn(event)
     .filter(({ key }) => key.startsWith(keys.batches))
     .flatMap(messagesIn);
-  const gap = gapBefore(messages.length - readOf(event.index, from), from, end);
+  const gap = gapBefore(messages.length - countAlreadyRead(event.index, from), from, end);
   const steps = messageSteps(event.index, messages, gap?.position ?? from);
   return gap === null ? steps : [gap, ...steps];
 }
@@ -58,13 +58,13 @@ export function gapBefore(kept: number, from: Position, end: End): Step | null {
 }
 
 /** How many messages of the batch with this index come before the position. */
-export function readOf(index: number, position: Position): number {
+export function countAlreadyRead(index: number, position: Position): number {
   return index === position.index ? position.offset : 0;
 }
 
 /** The steps for those messages of a batch that come after the position. */
 export function messageSteps(index: number, messages: readonly unknown[], from: Position): Step[] {
-  const read = readOf(index, from);
+  const read = countAlreadyRead(index, from);
   return messages.slice(read).map((data, i) => {
     const position = { ...from, index, offset: read + i + 1, count: from.count + i + 1 };
     return { type: 'message', data, position };

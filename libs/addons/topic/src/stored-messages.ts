@@ -1,6 +1,6 @@
 import type { Client, ListedKey } from '@quorate/client';
 import { messagesIn } from './batches.js';
-import { type End, gapBefore, messageSteps, readOf, type Step } from './events.js';
+import { type End, gapBefore, messageSteps, countAlreadyRead, type Step } from './events.js';
 import { messageCountIn, type TopicKeys } from './keys.js';
 import type { Position } from './position.js';
 
@@ -27,14 +27,17 @@ export class StoredMessages {
       return;
     }
     const batches = await this.#list(from.index, end.index);
-    const kept = batches.reduce((sum, { index, count }) => sum + count - readOf(index, from), 0);
+    const kept = batches.reduce(
+      (sum, { index, count }) => sum + count - countAlreadyRead(index, from),
+      0,
+    );
     const gap = gapBefore(kept, from, end);
     if (gap !== null) yield gap;
 
     let position = gap?.position ?? from;
     let isInGap = gap !== null;
     for await (const [{ index, count }, messages] of this.#read(batches)) {
-      const unread = count - readOf(index, position);
+      const unread = count - countAlreadyRead(index, position);
       if (unread <= 0) continue;
       const next = { ...end, index: index + 1, count: position.count + unread };
       // A batch may be damaged, or may have expired since it was listed.

@@ -84,7 +84,7 @@ export class Elections {
 }
 
 /**
- * The leader had lost its volume before any other node knew its cluster. It may found the cluster again (see
+ * The leader had lost its volume before any other node knew its cluster. It may bootstrap the cluster again (see
  * logs.ts).
  */
 function isOfLostFounder({ volume, core }: Subject): boolean {

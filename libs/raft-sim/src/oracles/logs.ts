@@ -49,7 +49,7 @@ export class Logs {
     const key = entry.index * terms + entry.term;
     const previousTerm = core.log.termAt(entry.index - 1) ?? 0;
     const known = placed.get(key);
-    if (known === undefined || this.isFoundedAgain(known.entry)) {
+    if (known === undefined || this.isBootstrappedAgain(known.entry)) {
       placed.set(key, { entry, previousTerm });
       return;
     }
@@ -62,7 +62,7 @@ export class Logs {
    * If a founder loses its volume before another node has the first entry, it founds the same cluster again
    * with another first entry.
    */
-  private isFoundedAgain({ index, term }: Entry): boolean {
+  private isBootstrappedAgain({ index, term }: Entry): boolean {
     if (index !== 1) return false;
     return [...this.volumes].every((volume) => volume.isLost || !volume.holds(index, term));
   }

@@ -7,7 +7,7 @@ import { Configurations } from './configurations.js';
 import { Delays } from './delays.js';
 import { Elections } from './elections.js';
 import { Features } from './features.js';
-import { Founding } from './founding.js';
+import { Bootstrap } from './bootstrap.js';
 import { History, type WorkloadCommands } from './history.js';
 import { Logs } from './logs.js';
 import type { Step, Subject } from './subject.js';
@@ -19,7 +19,7 @@ import type { Step, Subject } from './subject.js';
 export class Oracles {
   readonly commits: Commits;
   readonly history: History;
-  readonly founding: Founding;
+  readonly bootstrap: Bootstrap;
   readonly features: Features;
   readonly delays: Delays;
   private readonly elections: Elections;
@@ -34,7 +34,7 @@ export class Oracles {
   ) {
     this.commits = new Commits(journal);
     this.history = new History(journal, workload);
-    this.founding = new Founding(journal);
+    this.bootstrap = new Bootstrap(journal);
     this.features = new Features(journal);
     this.delays = new Delays(journal);
     this.elections = new Elections(journal);
@@ -52,7 +52,7 @@ export class Oracles {
   }
 
   stepped(step: Step): void {
-    this.founding.stepped(step);
+    this.bootstrap.stepped(step);
     this.elections.stepped(step);
     this.logs.stepped(step);
     this.configurations.stepped(step);

@@ -1,7 +1,7 @@
 import { commitFaults } from './committing.js';
 import { costFaults } from './costs.js';
 import { drainingFaults } from './draining.js';
-import { foundingFaults } from './founding.js';
+import { bootstrapFaults } from './bootstrap.js';
 import { membershipFaults } from './membership.js';
 import type { Planted } from './planted.js';
 import { laterRoundFault, readFaults } from './reading.js';
@@ -19,7 +19,7 @@ export const allPlanted: readonly Planted[] = [
   ...votingFaults,
   ...commitFaults,
   ...replicationFaults,
-  ...foundingFaults,
+  ...bootstrapFaults,
   ...returningFaults,
   ...membershipFaults,
   ...drainingFaults,

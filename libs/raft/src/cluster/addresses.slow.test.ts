@@ -75,7 +75,7 @@ it('reconnects members that have all moved, if their list of initial members has
   await Promise.all(moved.map((node) => until(node, present)));
 });
 
-it('records the current address of a node that founded its cluster at another one', async () => {
+it('records the current address of a node that bootstrapped its cluster at another one', async () => {
   const founder = await cluster.open('n1', { transport: cluster.network.transport('localhost:1') });
   await founder.node.bootstrap();
   const leader = await move(founder, 'n1:1');

@@ -13,23 +13,23 @@ describe('ClusterIdentity', () => {
       stored.push(id);
       return Promise.resolve();
     });
-    const founded = blank.found();
+    const bootstrapped = blank.bootstrap();
     expect(blank.clusterId).toBeNull();
-    await founded;
+    await bootstrapped;
     expect(stored).toEqual([blank.clusterId]);
   });
 
   it('allows a founder that crashed before its first entry to found the same cluster again', async () => {
     const blank = identity(null);
-    await blank.found();
+    await blank.bootstrap();
     const restarted = identity(blank.clusterId);
-    await restarted.found();
+    await restarted.bootstrap();
     expect(restarted.clusterId).toBe(blank.clusterId);
   });
 
   it('refuses to found a cluster if the node belongs to another one', async () => {
     const adopted = identity('elsewhere');
-    await expect(adopted.found()).rejects.toMatchObject({
+    await expect(adopted.bootstrap()).rejects.toMatchObject({
       code: 'already-bootstrapped',
       outcome: 'not-applied',
       message: expect.stringContaining('elsewhere') as string,
@@ -40,7 +40,7 @@ describe('ClusterIdentity', () => {
     const blank = identity(null);
     const adoption = blank.adopt('elsewhere');
     expect(blank.isFree).toBe(false);
-    await expect(blank.found()).rejects.toMatchObject({ code: 'already-bootstrapped' });
+    await expect(blank.bootstrap()).rejects.toMatchObject({ code: 'already-bootstrapped' });
     await adoption;
   });
 

@@ -52,7 +52,7 @@ export class ClusterIdentity {
    * cluster cannot, because the ids differ.
    * @throws RaftError `already-bootstrapped`
    */
-  async found(): Promise<void> {
+  async bootstrap(): Promise<void> {
     const clusterId = this.incarnation;
     await this.storing;
     if (this.current === null) await this.adopt(clusterId);

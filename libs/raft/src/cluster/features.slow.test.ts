@@ -40,7 +40,7 @@ async function restart({ id, node, options }: Opened, features: string[], holdFe
   return open(id, features, { ...options, holdFeatures });
 }
 
-async function found(first: string[], second: string[], third: string[]) {
+async function bootstrap(first: string[], second: string[], third: string[]) {
   const list = { initialMembers: listOf('n1', 'n2', 'n3') };
   const nodes = await Promise.all([
     open('n1', first, list),
@@ -60,7 +60,7 @@ const refusal = (text: string) => ({
 });
 
 it('a new cluster has the features of all its members in its first entry', async () => {
-  const [n1] = await found(['x', 'y'], ['y', 'x'], ['x']);
+  const [n1] = await bootstrap(['x', 'y'], ['y', 'x'], ['x']);
   expect(n1.node.status.configuration).toMatchObject({ index: 1, features: ['x'] });
   await expect(n1.node.features.require('y', patient)).rejects.toMatchObject(
     refusal('Upgrade n3.'),
@@ -72,14 +72,14 @@ it('a new cluster has the features of all its members in its first entry', async
   await expect(n1.node.features.require('z')).rejects.toMatchObject({ code: 'invalid-argument' });
 });
 
-it('a request for a feature waits for the founding', async () => {
+it('a request for a feature waits for the bootstrap', async () => {
   const { node } = await open('n1', ['x'], { initialMembers: listOf('n1') });
   await node.features.require('x', patient);
   expect(node.features.has('x')).toBe(true);
 });
 
 it('a feature stays off under an older leader, and while a learner is older or down', async () => {
-  const [old, n2] = await found([], ['x'], ['x']);
+  const [old, n2] = await bootstrap([], ['x'], ['x']);
   const learner = await open('n4', []);
   await n2.node.membership.add({ id: 'n4', address: 'n4:1', learner: true }, patient);
   await until(n2, ({ connections }) => connections.every(({ connected }) => connected));
@@ -98,7 +98,7 @@ it('a feature stays off under an older leader, and while a learner is older or d
 });
 
 it('one member with holdFeatures keeps a new feature disabled, whichever member leads', async () => {
-  const old = await found([], [], []);
+  const old = await bootstrap([], [], []);
   const holder = await restart(old[0], ['x'], true);
   const [n2, n3] = await Promise.all([restart(old[1], ['x']), restart(old[2], ['x'])]);
   for (const leader of [holder, n2]) {
@@ -164,7 +164,7 @@ async function addOlder(member: Opened, meanwhile: () => Promise<unknown>) {
 }
 
 it('an older program cannot join if a feature is enabled while its addition waits', async () => {
-  const [old, n2] = await found([], ['x'], ['x']);
+  const [old, n2] = await bootstrap([], ['x'], ['x']);
   const adding = addOlder(n2, () => restart(old, ['x']).then(() => untilOn(n2)));
   await expect(adding).rejects.toMatchObject(refusal('(x): upgrade n4'));
   expect(n2.node.status.configuration.members).toHaveLength(3);
@@ -172,7 +172,7 @@ it('an older program cannot join if a feature is enabled while its addition wait
 
 it('an older program cannot join with the `expectedIndex` of a configuration that is still enabling a feature', async () => {
   cluster.timing = { heartbeatMs: 25, electionMs: [5_000, 10_000], stallMs: 60_000 };
-  const [n1, n2, old] = await found(['x'], ['x'], []);
+  const [n1, n2, old] = await bootstrap(['x'], ['x'], []);
   await n1.node.transferLeadership('n1', patient);
   await write(n1, 'a');
   await open('n4', []);
@@ -189,13 +189,13 @@ it('an older program cannot join with the `expectedIndex` of a configuration tha
 });
 
 it('an older program joins although the members change while its addition waits', async () => {
-  const [n1, n2] = await found([], ['x'], ['x']);
+  const [n1, n2] = await bootstrap([], ['x'], ['x']);
   await addOlder(n2, () => n1.node.membership.demote('n3', patient));
   expect(n2.node.status.configuration.members).toHaveLength(4);
 });
 
 it('a member that missed the switch and returns older gets nothing, until it is upgraded', async () => {
-  const [n1, n2, n3] = await found(['x'], ['x'], ['x']).then(async (nodes) => {
+  const [n1, n2, n3] = await bootstrap(['x'], ['x'], ['x']).then(async (nodes) => {
     await open('n4', ['x']);
     await nodes[0].node.membership.add({ id: 'n4', address: 'n4:1', learner: true }, patient);
     return Promise.all([
@@ -231,7 +231,7 @@ it('a member that missed the switch and returns older gets nothing, until it is 
 });
 
 it('downgraded members overwrite a switch that was never committed', async () => {
-  const [n1, n2, n3] = await found(['x'], [], []);
+  const [n1, n2, n3] = await bootstrap(['x'], [], []);
   const { configuration } = n1.node.status;
   await Promise.all([n1, n2, n3].map(({ node }) => node.close()));
   const { entries, hardState, commitIndex: commit } = await n1.log.open('n1');

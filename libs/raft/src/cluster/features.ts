@@ -9,7 +9,7 @@ import type { Driver } from '../driver/driver.js';
 import type { CallOptions } from '../driver/options.js';
 import { checkedNeeds, must } from '../driver/settings.js';
 import { callOptions } from '../driver/validate-options.js';
-import type { Peers, Program } from './peers.js';
+import type { Peers, AnnouncedFeatures } from './peers.js';
 import { lacking, notPostponed } from '../replica/features.js';
 
 const retryMs = 50;
@@ -46,7 +46,7 @@ export class FeatureSwitch implements Features {
   private complete: PlacedConfiguration | null = null;
 
   constructor(
-    private readonly program: Program,
+    private readonly program: AnnouncedFeatures,
     private readonly driver: Driver,
     private readonly caller: Caller<unknown>,
     private readonly peers: Peers,
@@ -80,9 +80,9 @@ export class FeatureSwitch implements Features {
       await this.catchUp(terms);
       if (this.has(name)) return;
       const members = this.membersWithout(name);
-      const holding = members.filter((id) => this.programOf(id)?.holdFeatures);
+      const holding = members.filter((id) => this.announcedFeatures(id)?.holdFeatures);
       if (holding.length > 0) throw heldBack(name, holding);
-      const older = members.filter((id) => this.programOf(id) !== undefined);
+      const older = members.filter((id) => this.announcedFeatures(id) !== undefined);
       if (older.length > 0 || (members.length > 0 && clock.now() >= downAt)) {
         throw stillOff(name, members, older);
       }
@@ -124,13 +124,13 @@ export class FeatureSwitch implements Features {
     return everyMember(this.driver.core.configuration)
       .map(({ id }) => id)
       .filter((id) => {
-        const { features = [], holdFeatures = false } = this.programOf(id) ?? {};
+        const { features = [], holdFeatures = false } = this.announcedFeatures(id) ?? {};
         return holdFeatures || !features.includes(name);
       });
   }
 
-  private programOf(id: NodeId): Program | undefined {
-    return id === this.driver.id ? this.program : this.peers.programOf(id);
+  private announcedFeatures(id: NodeId): AnnouncedFeatures | undefined {
+    return id === this.driver.id ? this.program : this.peers.announcedFeatures(id);
   }
 
   private async switchOn(): Promise<void> {

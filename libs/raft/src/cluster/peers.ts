@@ -14,8 +14,7 @@ export interface PeerConnection extends PeerState {
   readonly id: NodeId;
 }
 
-/** What a node announces about its features. */
-export type Program = Pick<LocalIdentity, 'features' | 'holdFeatures'>;
+export type AnnouncedFeatures = Pick<LocalIdentity, 'features' | 'holdFeatures'>;
 
 const unconnected: PeerState = { connected: false, error: null, protocol: null };
 
@@ -25,7 +24,7 @@ export class Peers {
   private readonly peers = new Map<NodeId, { address: PeerAddress; connection: PeerConnection }>();
   private cluster: WithFeatures = {};
   /** What each peer has announced on its latest connection. */
-  private readonly programs = new Map<NodeId, Program>();
+  private readonly programs = new Map<NodeId, AnnouncedFeatures>();
   /** The peers whose programs lack a feature of the cluster, with the explanation. */
   private readonly tooOld = new Map<NodeId, string>();
 
@@ -41,17 +40,17 @@ export class Peers {
     this.members = members;
     this.book.configure(members);
     this.dial();
-    this.comparePrograms();
+    this.markOutdatedPeers();
   }
 
   /** A peer has accepted a connection from this node. */
   answered(peer: LocalIdentity): void {
     this.programs.set(peer.nodeId, peer);
-    this.comparePrograms();
+    this.markOutdatedPeers();
   }
 
   /** undefined while the peer is not connected. */
-  programOf(id: NodeId): Program | undefined {
+  announcedFeatures(id: NodeId): AnnouncedFeatures | undefined {
     return this.isConnected(id) ? this.programs.get(id) : undefined;
   }
 
@@ -117,7 +116,7 @@ export class Peers {
     });
   }
 
-  private comparePrograms(): void {
+  private markOutdatedPeers(): void {
     this.tooOld.clear();
     for (const [id, program] of this.programs) {
       const reason = whyTooOld(id, program, this.cluster);

@@ -5,7 +5,7 @@ import { Admission } from '../cluster/admission.js';
 import { Autopilot } from '../cluster/autopilot.js';
 import { ClusterIdentity } from '../cluster/cluster-identity.js';
 import { FeatureSwitch } from '../cluster/features.js';
-import { FoundingClaims } from '../cluster/bootstrap/claims.js';
+import { BootstrapClaims } from '../cluster/bootstrap/claims.js';
 import { Bootstrapper } from '../cluster/bootstrap/bootstrapper.js';
 import { Readmission } from '../cluster/bootstrap/readmission.js';
 import { Handover } from '../cluster/handover.js';
@@ -88,7 +88,7 @@ export class NodeParts<Result> {
   readonly sessions: Sessions<Result>;
   readonly snapshots: OwnSnapshots;
   private readonly admission: Admission;
-  readonly claims: FoundingClaims;
+  readonly claims: BootstrapClaims;
   readonly bootstrapper: Bootstrapper;
   private readonly readmission: Readmission;
   private readonly notes: Notes;
@@ -233,7 +233,7 @@ export class NodeParts<Result> {
       },
       clock,
     );
-    this.claims = new FoundingClaims(initialMembers, driver, identity, peers, notes);
+    this.claims = new BootstrapClaims(initialMembers, driver, identity, peers, notes);
     this.bootstrapper = new Bootstrapper(settings, driver, caller, identity, peers, this.claims);
     this.readmission = new Readmission(driver, identity, peers, this.membership);
     const { membership, ring: events } = this;

@@ -36,7 +36,7 @@ async function open(
   return { ...opened, words: stateMachine, snapshots };
 }
 
-async function founded() {
+async function bootstrapped() {
   const first = await open('n1');
   await first.node.bootstrap();
   return first;
@@ -48,7 +48,7 @@ async function write(node: RaftNode<number>, count: number): Promise<void> {
 
 describe('a node with a snapshot store', () => {
   it('takes snapshots automatically, and compacts its log', async () => {
-    const first = await founded();
+    const first = await bootstrapped();
     await write(first.node, 100);
     const status = await until(first, ({ snapshotIndex }) => snapshotIndex >= 90);
     expect(status.lastIndex - status.firstIndex).toBeLessThan(30);
@@ -166,7 +166,7 @@ describe('a node with a snapshot store', () => {
   });
 
   it('sends a snapshot to a new member that needs compacted entries', async () => {
-    const first = await founded();
+    const first = await bootstrapped();
     await write(first.node, 50);
     const second = await open('n2');
     await cluster.join(second, first);
@@ -179,7 +179,7 @@ describe('a node with a snapshot store', () => {
   });
 
   it('takes a snapshot on request, unless the latest one is still current', async () => {
-    const { node, snapshots } = await founded();
+    const { node, snapshots } = await bootstrapped();
     const { index } = await node.propose(word('a'));
     const taken = await node.snapshot();
     expect(taken).toMatchObject({ index, configuration: { index: 1 } });
@@ -189,7 +189,7 @@ describe('a node with a snapshot store', () => {
   });
 
   it('reports a snapshot that could not be stored, and continues', async () => {
-    const first = await founded();
+    const first = await bootstrapped();
     first.snapshots.saveError = new Error('no space left');
     await first.node.propose(word('a'));
     await expect(first.node.snapshot()).rejects.toThrow('no space left');
@@ -208,7 +208,7 @@ describe('a node with a snapshot store', () => {
   });
 
   it('aborts a requested snapshot when it closes', async () => {
-    const first = await founded();
+    const first = await bootstrapped();
     await write(first.node, 5);
     const taken = first.node.snapshot().catch((error: unknown) => error);
     await first.node.close();
@@ -217,7 +217,7 @@ describe('a node with a snapshot store', () => {
   });
 
   it('rejects a write with an unknown outcome if a snapshot has replaced its entry (openraft#1761)', async () => {
-    const first = await founded();
+    const first = await bootstrapped();
     const second = await cluster.join(await open('n2'), first);
     const third = await cluster.join(await open('n3'), first);
     cluster.isolate(first);
@@ -237,7 +237,7 @@ describe('a node with a snapshot store', () => {
   });
 
   it('stops if its state machine cannot restore the snapshot of a leader', async () => {
-    const first = await founded();
+    const first = await bootstrapped();
     await write(first.node, 50);
     const stateMachine = new KeptWords();
     stateMachine.restore = () => {
@@ -309,7 +309,7 @@ describe('an exported snapshot', () => {
   }
 
   it('an exported snapshot can be restored into a new cluster, which accepts writes and new members', async () => {
-    const first = await founded();
+    const first = await bootstrapped();
     const second = await cluster.join(await open('n2'), first);
     await write(second.node, 25);
     const bytes = await exportedFrom(first.node);
@@ -331,7 +331,7 @@ describe('an exported snapshot', () => {
   });
 
   it('`exportSnapshot` takes a snapshot if there is none yet', async () => {
-    const first = await founded();
+    const first = await bootstrapped();
     await first.node.propose(word('only'));
     const volume = { log: memoryLog(), snapshots: new TestSnapshots() };
     await restored(await exportedFrom(first.node), volume);
@@ -340,7 +340,7 @@ describe('an exported snapshot', () => {
   });
 
   it('a restored node has the address from the snapshot, unless another one is given', async () => {
-    const first = await founded();
+    const first = await bootstrapped();
     await first.node.propose(word('a'));
     const bytes = await exportedFrom(first.node);
     const addressFor = async (id: string, addresses: OwnAddress) =>
@@ -371,7 +371,7 @@ describe('an exported snapshot', () => {
     ['begins with other bytes', (bytes) => Buffer.concat([Buffer.of(0), bytes])],
     ['has an invalid description', (bytes) => bytes.fill(0xff, 23, 40)],
   ])('an exported snapshot that %s is refused, and the volume stays empty', async (why, spoil) => {
-    const first = await founded();
+    const first = await bootstrapped();
     await first.node.propose(word('a'));
     const bytes = spoil(await exportedFrom(first.node));
     const log = memoryLog();

@@ -85,7 +85,7 @@ describe('§5.2 bootstrap', () => {
       expect(net.status('S1')).toMatchObject({ commitIndex: 0, lastIndex: 1 });
     });
 
-    test('founding continues after a restart of the bootstrapped server, even with priority 0', () => {
+    test('the bootstrap continues after a restart of the bootstrapped server, even with priority 0', () => {
       const net = bootstrapped({ S1: { priority: 0 } });
       net.isolate('S1');
       net.elapse(3000);

@@ -82,9 +82,9 @@ export function ledBy(topology: Topology, { id, reaches, electorate }: Server): 
 function isUsable(node: NodeView, { nodes, configuration, leadership }: Reports): boolean {
   const { id, liveness, membership, status } = node;
   if (membership === 'blank') {
-    // Founding members are blank until the founder, whose log has one entry, has reached them.
-    const isFounding = nodes.every((one) => (one.status?.lastIndex ?? 0) <= 1);
-    return isFounding && liveness === 'live' && configuration.voters.includes(id);
+    // Initial members are blank until the founder, whose log has one entry, has reached them.
+    const isBootstrapping = nodes.every((one) => (one.status?.lastIndex ?? 0) <= 1);
+    return isBootstrapping && liveness === 'live' && configuration.voters.includes(id);
   }
   if (membership !== 'voter' && membership !== 'learner' && !node.leads) return false;
   if (node.isLost || isStalled(id, nodes)) return false;

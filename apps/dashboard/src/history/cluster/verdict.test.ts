@@ -213,7 +213,7 @@ test('a learner is no voter', () => {
   expect(verdict.reasons).toContain('n3 is a learner: it gets the log, but does not vote.');
 });
 
-test('a cluster that is being founded waits for its election, and has not lost its quorum', () => {
+test('a cluster that is being bootstrapped waits for its election, and has not lost its quorum', () => {
   const n1 = { words: status('n1', { ...none, lastIndex: 1 }) };
   expect(
     observed({ n1, n2: { words: blank('n2') }, n3: { words: blank('n3') } }).verdict.health,

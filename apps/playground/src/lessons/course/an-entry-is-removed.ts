@@ -14,7 +14,7 @@ import {
 import {
   commit,
   fastUntil,
-  founded,
+  bootstrapped,
   halfway,
   heal,
   paperCluster,
@@ -32,7 +32,7 @@ export const anEntryIsRemoved: Lesson = {
   shows: ['roles', 'terms', 'values', 'logs'],
   steps: [
     {
-      moves: [founded, split('n1'), timers({ n2: 520, n3: 880 }), halfway],
+      moves: [bootstrapped, split('n1'), timers({ n2: 520, n3: 880 }), halfway],
       goal: leads('n1', 2),
       seen: 'n1 is cut off from the others, and has not noticed yet. It still accepts writes.',
       pointers: [atNode('n1', 'cut off', 'bad')],

@@ -10,7 +10,7 @@ import {
   succeeded,
 } from '../../scripts/conditions.js';
 import {
-  founded,
+  bootstrapped,
   halfway,
   loseEntriesTo,
   loseNothing,
@@ -26,7 +26,7 @@ export const commitAWrite: Lesson = {
   shows: ['roles', 'terms', 'values', 'logs'],
   steps: [
     {
-      moves: [founded],
+      moves: [bootstrapped],
       goal: all(logsAgree, is('n1', { lastIndex: 2 })),
       seen: 'Each node has a *log*: a list of changes, called *entries*. The number of an entry is its *index*. Entry 1 names the members. Entry 2 is a *no-op*, the empty entry with which each leader begins.',
       pointers: atEntry(['n1', 'n2', 'n3'], 2, 'three equal logs'),

@@ -1,7 +1,7 @@
 import { all, campaigns, happened, is, isQuiet, leads, not } from '../../scripts/conditions.js';
 import {
   fastUntil,
-  founded,
+  bootstrapped,
   heal,
   paperCluster,
   split,
@@ -18,7 +18,13 @@ export const cutOff: Lesson = {
   shows: ['roles', 'terms', 'votes'],
   steps: [
     {
-      moves: [founded, split('n1'), timers({ n2: 520, n3: 880 }), until(not(isQuiet)), wait(20)],
+      moves: [
+        bootstrapped,
+        split('n1'),
+        timers({ n2: 520, n3: 880 }),
+        until(not(isQuiet)),
+        wait(20),
+      ],
       goal: leads('n1', 2),
       seen: 'All nodes run, but the network has just broken: no message passes between n1 and the others. This is a *partition*.',
       pointers: [atNode('n1', 'its heartbeats are lost', 'bad')],

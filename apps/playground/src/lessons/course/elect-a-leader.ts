@@ -13,7 +13,7 @@ import {
 import {
   crash,
   fastUntil,
-  founded,
+  bootstrapped,
   halfway,
   paperCluster,
   restart,
@@ -43,7 +43,7 @@ export const electALeader: Lesson = {
   shows: ['roles', 'terms', 'timers', 'votes'],
   steps: [
     {
-      moves: [founded],
+      moves: [bootstrapped],
       goal: all(leads('n1', 2), ...followers.map((id) => follows(id, 'n1'))),
       seen: 'How do nodes choose a leader? This cluster has five. n1 leads, and the others are *followers*. The arc around each follower is a timer.',
       pointers: [atTimer('n2', 'election timer')],

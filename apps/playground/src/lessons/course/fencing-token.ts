@@ -1,5 +1,5 @@
 import { all, committedOn, failed, is, logsAgree, succeeded } from '../../scripts/conditions.js';
-import { call, fastUntil, founded, paperCluster, until } from '../../scripts/moves.js';
+import { call, fastUntil, bootstrapped, paperCluster, until } from '../../scripts/moves.js';
 import type { Move } from '../../scripts/scripted-simulation.js';
 import { atEntry, type Client, type Lesson, no, results, yes } from '../lesson.js';
 
@@ -51,7 +51,7 @@ export const fencingToken: Lesson = {
   shows: ['roles', 'values', 'logs'],
   steps: [
     {
-      moves: [founded, takeLock(a.lease, 1000)],
+      moves: [bootstrapped, takeLock(a.lease, 1000)],
       goal: granted(a.token),
       seen: 'Client A has taken a lock. It has a *lease* on it, which it must renew every second. The number of the entry that granted the lock is its *fencing token*.',
       pointers: atEntry(['n1'], a.token, `A: token ${a.token}`),

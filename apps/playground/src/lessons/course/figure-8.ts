@@ -17,7 +17,7 @@ import {
 import {
   crash,
   fastUntil,
-  founded,
+  bootstrapped,
   halfway,
   loseEntriesTo,
   loseNothing,
@@ -50,7 +50,7 @@ export function returnAsCandidate(id: string, term: number): Move[] {
 }
 
 const a: Stop = {
-  moves: [founded, loseEntriesTo('n3', 'n4', 'n5'), write('n1', 'red')],
+  moves: [bootstrapped, loseEntriesTo('n3', 'n4', 'n5'), write('n1', 'red')],
   goal: all(leads('n1', 2), storedOn('red', 'n1', 'n2'), isUncommitted('red')),
   seen: 'This is figure 8 of the Raft paper. (a) n1 leads term 2. Its entry “red” has reached only n2.',
   pointers: atEntry(['n1', 'n2'], 3, 'on 2 of 5'),

@@ -13,7 +13,7 @@ import {
   commit,
   crash,
   fastUntil,
-  founded,
+  bootstrapped,
   halfway,
   paperCluster,
   timers,
@@ -30,7 +30,7 @@ const threeNodes: Lesson = {
   shows: ['values'],
   steps: [
     {
-      moves: [founded],
+      moves: [bootstrapped],
       goal: leads('n1', 2),
       seen: 'Now three nodes each keep a copy. Together they are a *cluster*. One of them, with the crown, is the *leader*: every write goes through it.',
       pointers: [atNode('n1', 'leader')],

@@ -1,7 +1,7 @@
 import { all, follows, is, leads } from '../../scripts/conditions.js';
 import {
   fastUntil,
-  founded,
+  bootstrapped,
   heal,
   paperCluster,
   split,
@@ -17,7 +17,7 @@ export const preVote: Lesson = {
   shows: ['roles', 'terms', 'timers', 'votes'],
   steps: [
     {
-      moves: [founded, split('n3'), timers({ n3: 520 }), wait(300)],
+      moves: [bootstrapped, split('n3'), timers({ n3: 520 }), wait(300)],
       goal: all(leads('n1', 2), is('n3', { role: 'follower' })),
       seen: 'n3 is cut off, so its timer will expire again and again. This lesson adds a rule: before an election, a node asks the others whether they would vote for it. That is a *pre-vote*.',
       pointers: [atTimer('n3', 'hears no heartbeat')],

@@ -3,7 +3,7 @@ import {
   call,
   crash,
   fastUntil,
-  founded,
+  bootstrapped,
   paperCluster,
   timers,
   until,
@@ -29,7 +29,7 @@ export const repeatedWrite: Lesson = {
   shows: ['roles', 'values', 'logs'],
   steps: [
     {
-      moves: [founded, increment('n1')],
+      moves: [bootstrapped, increment('n1')],
       goal: all(is('n2', { durableIndex: 3 }), is('n3', { durableIndex: 3 }), isWaiting('at n1')),
       seen: 'A client adds 1 to a new counter. It has given its request a unique id. All nodes store the entry, but n1 has not replied yet.',
       pointers: atEntry(['n1', 'n2', 'n3'], 3, 'id visit-7'),

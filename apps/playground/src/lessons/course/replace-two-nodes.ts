@@ -1,7 +1,7 @@
 import { all, is, isQuiet, logsAgree, not, succeeded } from '../../scripts/conditions.js';
 import {
   call,
-  founded,
+  bootstrapped,
   halfway,
   loseEntriesTo,
   paperCluster,
@@ -40,7 +40,7 @@ export const replaceTwoNodes: Lesson = {
   shows: ['roles', 'logs'],
   steps: [
     {
-      moves: [founded, startNode, startNode, wait(100), change(addLearners)],
+      moves: [bootstrapped, startNode, startNode, wait(100), change(addLearners)],
       goal: all(succeeded('change'), logsAgree, isQuiet),
       seen: 'n4 and n5 are *learners*: they get the log, but have no vote. They will replace n2 and n3. With a direct switch, n2 and n3 could elect one leader, and n4 and n5 another.',
       pointers: [atNode('n4', 'will replace n2'), atNode('n5', 'will replace n3')],

@@ -12,7 +12,7 @@ import {
   commit,
   crash,
   fastUntil,
-  founded,
+  bootstrapped,
   halfway,
   paperCluster,
   restart,
@@ -36,7 +36,7 @@ export const snapshot: Lesson = {
   steps: [
     {
       moves: [
-        founded,
+        bootstrapped,
         crash('n3'),
         commit('n1', 'red'),
         commit('n1', 'green'),

@@ -2,7 +2,7 @@ import { all, campaigns, is, isDown, leads, noLeader, refused } from '../../scri
 import {
   crash,
   fastUntil,
-  founded,
+  bootstrapped,
   halfway,
   paperCluster,
   timers,
@@ -20,7 +20,7 @@ export const splitVote: Lesson = {
   shows: ['roles', 'terms', 'timers', 'votes'],
   steps: [
     {
-      moves: [founded, crash('n1'), timers({ n2: 640, n3: 644 }), wait(400)],
+      moves: [bootstrapped, crash('n1'), timers({ n2: 640, n3: 644 }), wait(400)],
       goal: all(isDown('n1'), noLeader),
       seen: 'The leader has crashed. By bad luck, the timers of n2 and n3 will expire almost together.',
       pointers: [atTimer('n2', 'almost equal'), atTimer('n3')],

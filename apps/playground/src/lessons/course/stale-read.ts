@@ -10,7 +10,7 @@ import {
 import {
   call,
   commit,
-  founded,
+  bootstrapped,
   halfway,
   paperCluster,
   split,
@@ -27,7 +27,7 @@ export const staleRead: Lesson = {
   steps: [
     {
       moves: [
-        founded,
+        bootstrapped,
         commit('n1', 'red'),
         until(logsAgree, isQuiet),
         split('n1'),

@@ -12,7 +12,7 @@ import {
   commit,
   crash,
   fastUntil,
-  founded,
+  bootstrapped,
   halfway,
   paperCluster,
   timers,
@@ -27,7 +27,7 @@ export const theLeaderFails: Lesson = {
   shows: ['roles', 'terms', 'values', 'logs'],
   steps: [
     {
-      moves: [founded, commit('n1', 'red')],
+      moves: [bootstrapped, commit('n1', 'red')],
       goal: all(storedOn('red', 'n1', 'n2', 'n3'), committedOn('red', 'n1')),
       seen: 'n1 has just committed “red” and replied to the client. The followers store the entry, but do not know yet that it is committed.',
       pointers: atEntry(['n1'], 3, 'only n1 knows: committed'),

@@ -1,7 +1,7 @@
 import { all, campaigns, happened, leads, noLeader } from '../../scripts/conditions.js';
 import {
   fastUntil,
-  founded,
+  bootstrapped,
   halfway,
   heal,
   paperCluster,
@@ -23,7 +23,12 @@ export const twoOfFour: Lesson = {
   shows: ['roles', 'terms', 'votes'],
   steps: [
     {
-      moves: [founded, split('n1', 'n2'), timers({ n1: 990, n2: 560, n3: 680, n4: 950 }), halfway],
+      moves: [
+        bootstrapped,
+        split('n1', 'n2'),
+        timers({ n1: 990, n2: 560, n3: 680, n4: 950 }),
+        halfway,
+      ],
       goal: leads('n1', 2),
       seen: 'This cluster has four nodes. Its network has just broken in the middle.',
       pointers: [atNode('n1', 'reaches only n2')],

@@ -13,7 +13,7 @@ import {
   commit,
   crash,
   fastUntil,
-  founded,
+  bootstrapped,
   halfway,
   paperCluster,
   restart,
@@ -31,7 +31,7 @@ export const whyNothingIsLost: Lesson = {
   shows: ['roles', 'terms', 'votes', 'values', 'logs'],
   steps: [
     {
-      moves: [founded, crash('n3'), halfway],
+      moves: [bootstrapped, crash('n3'), halfway],
       goal: all(leads('n1', 2), isDown('n3')),
       seen: 'n3 is down, so it will miss the next write.',
       pointers: [atNode('n3')],

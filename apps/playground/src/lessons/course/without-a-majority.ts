@@ -14,7 +14,7 @@ import {
 import {
   crash,
   fastUntil,
-  founded,
+  bootstrapped,
   halfway,
   paperCluster,
   restart,
@@ -30,7 +30,7 @@ export const withoutAMajority: Lesson = {
   shows: ['roles', 'terms', 'values', 'logs'],
   steps: [
     {
-      moves: [founded, crash('n2'), crash('n3'), halfway],
+      moves: [bootstrapped, crash('n2'), crash('n3'), halfway],
       goal: all(leads('n1', 2), isDown('n2', 'n3')),
       seen: 'Both followers have just crashed. n1 still runs, and is still the leader.',
       pointers: [atNode('n1', 'alone')],

@@ -38,7 +38,7 @@ const votersOf = ({ configuration }: RaftStatus) =>
 
 describe('nodes with the same list of initial members', () => {
   it.each([[['n1', 'n2', 'n3']], [['n3', 'n2', 'n1']]])(
-    'found one cluster with all of them when they start in the order %s',
+    'bootstrap one cluster with all of them when they start in the order %s',
     async (order) => {
       const nodes = await openAll(...order);
       for (const each of nodes) await until(each, isVoter);
@@ -69,14 +69,14 @@ describe('nodes with the same list of initial members', () => {
     });
   });
 
-  it('answer calls that were made before the cluster was founded', async () => {
+  it('answer calls that were made before the cluster was bootstrapped', async () => {
     const third = await open('n3');
     const written = third.node.propose(word('early'));
     await openAll('n2', 'n1');
     expect(await written).toMatchObject({ result: 1 });
   });
 
-  it('reject a call with the names of the missing members if the cluster is not founded in time', async () => {
+  it('reject a call with the names of the missing members if the cluster is not bootstrapped in time', async () => {
     const alone = await open('n1');
     await expect(alone.node.propose(word('a'), { timeoutMs: 100 })).rejects.toMatchObject({
       code: 'not-bootstrapped',
@@ -90,7 +90,7 @@ describe('nodes with the same list of initial members', () => {
     });
   });
 
-  it('found no new cluster while the members with data are down, and rejoin the old one when they return', async () => {
+  it('bootstrap no new cluster while the members with data are down, and rejoin the old one when they return', async () => {
     const five = listOf('n1', 'n2', 'n3', 'n4', 'n5');
     const nodes = await Promise.all(five.map(({ id }) => open(id, five)));
     const leader = await cluster.leaderOf(...nodes);
@@ -109,7 +109,7 @@ describe('nodes with the same list of initial members', () => {
     }
   });
 
-  it('found a new cluster if the founder loses its volume after others have voted for it', async () => {
+  it('bootstrap a new cluster if the founder loses its volume after others have voted for it', async () => {
     const others = [await open('n2'), await open('n3')];
     const transport = cluster.network.transport('n1:1');
     const { node: lost } = await cluster.open('n1', {
@@ -134,7 +134,7 @@ describe('nodes with the same list of initial members', () => {
     expect(others.map(({ node }) => node.status.clusterId)).toEqual([clusterId, clusterId]);
   });
 
-  it('found their cluster as soon as the disk of the founder accepts writes again', async () => {
+  it('bootstrap their cluster as soon as the disk of the founder accepts writes again', async () => {
     const log = memoryLog();
     const adopt = log.adopt.bind(log);
     let isFull = true;
@@ -146,7 +146,7 @@ describe('nodes with the same list of initial members', () => {
     await until(founder, leads);
   });
 
-  it('found no cluster while their lists differ, and report the difference', async () => {
+  it('bootstrap no cluster while their lists differ, and report the difference', async () => {
     const other = listOf('n1', 'n3', 'n2');
     const nodes = [await open('n1'), await open('n2'), await open('n3', other)];
     const [first, , third] = await Promise.all(

@@ -19,9 +19,9 @@ import type {
 } from '../../transport/hello-parts.js';
 import type { ClusterIdentity } from '../cluster-identity.js';
 import type { Peers } from '../peers.js';
-import type { FoundingClaims } from './claims.js';
+import type { BootstrapClaims } from './claims.js';
 import { howToForget, inWords, type NotAMember, type Obstacle } from './obstacle.js';
-import { decideFounding, type FoundingDecision, type Reply } from './rule.js';
+import { decideBootstrap, type BootstrapDecision, type Reply } from './rule.js';
 
 /** Time between two rounds of probes of the other listed members, in milliseconds. */
 const roundMs = 1000;
@@ -30,11 +30,11 @@ const reportAfterMs = 1000;
 
 const bootstrapOptions: OptionNames<BootstrapOptions> = { listenMs: true, ...callOptions };
 
-type Founding = Extract<FoundingDecision, { type: 'found' }>;
+type Bootstrap = Extract<BootstrapDecision, { type: 'bootstrap' }>;
 
 /**
  * Bootstraps a cluster: on request, or with the list of initial members. While this node's log is empty, it probes the other
- * members in its list, and bootstraps the cluster when `decideFounding` says so.
+ * members in its list, and bootstraps the cluster when `decideBootstrap` says so.
  */
 export class Bootstrapper {
   private readonly list: readonly InitialMember[];
@@ -66,9 +66,9 @@ export class Bootstrapper {
     private readonly caller: Caller<unknown>,
     private readonly identity: ClusterIdentity,
     private readonly peers: Peers,
-    private readonly claims: FoundingClaims,
+    private readonly claims: BootstrapClaims,
   ) {
-    this.list = this.foundingList(settings.initialMembers);
+    this.list = this.bootstrapList(settings.initialMembers);
     this.others = this.list.filter(({ id }) => id !== driver.id);
     this.waitMs = settings.foundingWaitMs;
     this.formerData = settings.formerData;
@@ -128,7 +128,7 @@ export class Bootstrapper {
     }
     if (core.isBlank) {
       if (this.list.length > 0) {
-        throw refusal('not-bootstrapped', foundedFromList(id, this.awaited));
+        throw refusal('not-bootstrapped', bootstrappedFromList(id, this.awaited));
       }
       await this.listenFor(listenMs, terms);
       const { otherCluster } = this.claims;
@@ -138,7 +138,7 @@ export class Bootstrapper {
       const { awaited } = this;
       if (awaited !== null) throw refusal('already-bootstrapped', awaited);
     }
-    await caller.prepare(identity.found(), terms, 'unknown').catch((cause: unknown) => {
+    await caller.prepare(identity.bootstrap(), terms, 'unknown').catch((cause: unknown) => {
       throw cause instanceof RaftError ? cause : notStored(id, cause);
     });
     const { incarnation, address, attributes } = identity;
@@ -165,7 +165,7 @@ export class Bootstrapper {
     return this.identity.holdFeatures && this.driver.core.configuration.restored !== undefined;
   }
 
-  // --- founding with a list ------------------------------------------------------------------------
+  // --- bootstrap with a list -----------------------------------------------------------------------
 
   private async runRounds(): Promise<void> {
     const { driver, identity } = this;
@@ -177,9 +177,9 @@ export class Bootstrapper {
       const self = { ...identity.local(), founding: this.claim };
       const waitLeftMs = this.waitMs - this.listeningMs;
       const { metCluster } = this;
-      const decision = decideFounding({ self, hasListened: waitLeftMs <= 0, replies, metCluster });
+      const decision = decideBootstrap({ self, hasListened: waitLeftMs <= 0, replies, metCluster });
       let pauseMs = roundMs;
-      if (decision.type === 'found') await this.found(decision);
+      if (decision.type === 'bootstrap') await this.bootstrapFromList(decision);
       else {
         this.waitFor(decision.obstacle);
         if (this.mayLeaveCluster) {
@@ -206,13 +206,17 @@ export class Bootstrapper {
   }
 
   /** Resolves when the first entry is in the log, or the attempt has failed. */
-  private async found({ clusterId, members, features: common }: Founding): Promise<void> {
+  private async bootstrapFromList({
+    clusterId,
+    members,
+    features: common,
+  }: Bootstrap): Promise<void> {
     const { driver, identity, caller, reasons } = this;
     const member = members.find(({ id }) => id === driver.id);
     const others = members.filter(({ id }) => id !== driver.id);
     if (member === undefined) return;
     try {
-      await identity.found();
+      await identity.bootstrap();
       const ids = members.map(({ id }) => id);
       if (reasons.isNew(clusterId)) driver.tell({ type: 'founding', clusterId, members: ids });
       // A restored volume already has a state.
@@ -273,7 +277,7 @@ export class Bootstrapper {
   }
 
   /** A restored node without a list bootstraps its cluster alone. */
-  private foundingList(initialMembers: readonly InitialMember[]): readonly InitialMember[] {
+  private bootstrapList(initialMembers: readonly InitialMember[]): readonly InitialMember[] {
     const { id, clusterId, incarnation } = this.identity;
     const { restored } = this.driver.core.configuration;
     const hasJoined = clusterId !== null && clusterId !== incarnation;
@@ -282,7 +286,7 @@ export class Bootstrapper {
   }
 }
 
-/** Whether every founding has this obstacle for a while. */
+/** Whether every bootstrap has this obstacle for a while. */
 function isUsual({ type }: Obstacle): boolean {
   return type === 'listening' || type === 'first-founds';
 }
@@ -295,7 +299,7 @@ function keyOf(obstacle: Obstacle): string {
   return `unanswered ${obstacle.silent.map(({ id }) => id).join()}`;
 }
 
-function foundedFromList(id: NodeId, awaited: string | null): string {
+function bootstrappedFromList(id: NodeId, awaited: string | null): string {
   return `${id} bootstraps its cluster automatically, with the initial members in its list. ${awaited ?? ''} To bootstrap a cluster with only ${id}, start it without the list.`;
 }
 

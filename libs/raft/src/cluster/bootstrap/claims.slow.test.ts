@@ -13,8 +13,8 @@ import {
 
 const three = listOf('n1', 'n2', 'n3');
 
-/** n1 has lost its volume and founded a second cluster. Then n2 and n3 have reached it. */
-async function foundedTwice(cluster: TestCluster) {
+/** n1 has lost its volume and bootstrapped a second cluster. Then n2 and n3 have reached it. */
+async function bootstrappedTwice(cluster: TestCluster) {
   const [first, ...others] = await cluster.form(3);
   await first.node.propose(word('old'));
   await first.node.close();
@@ -36,7 +36,7 @@ async function withoutListed(cluster: TestCluster): Promise<TestNode[]> {
 
 it('a node that knows a second cluster serves nothing after a restart, although that cluster is down', async () => {
   await using cluster = new TestCluster();
-  const { founder, others } = await foundedTwice(cluster);
+  const { founder, others } = await bootstrappedTwice(cluster);
   for (const { node } of [founder, ...others]) await node.close();
   const { node } = await cluster.open('n1', { log: founder.log });
   await expect(node.propose(word('more'))).rejects.toThrow('second cluster');
@@ -46,7 +46,7 @@ it('a node that knows a second cluster serves nothing after a restart, although 
 
 it('a node serves again when the members of the second cluster were started with empty volumes', async () => {
   await using cluster = new TestCluster();
-  const { founder, others } = await foundedTwice(cluster);
+  const { founder, others } = await bootstrappedTwice(cluster);
   expect(founder.node.unreadiness).toContain('start each with an empty volume');
   for (const { node } of others) await node.close();
   for (const { id } of others) await cluster.open(id);
@@ -54,7 +54,7 @@ it('a node serves again when the members of the second cluster were started with
   expect(await founder.node.read(() => founder.words.list)).toEqual(['new']);
 });
 
-it('emptied listed members found no cluster after other members have reached them, also after a restart', async () => {
+it('emptied listed members bootstrap no cluster after other members have reached them, also after a restart', async () => {
   await using cluster = new TestCluster(failoverElections);
   const survivors = await withoutListed(cluster);
   const options = { initialMembers: three, foundingWaitMs: 2000 };

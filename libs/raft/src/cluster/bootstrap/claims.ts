@@ -24,7 +24,7 @@ const maxClaimants = 32;
  * A member of a cluster without a leader may be a leftover machine. It is a claimant only for a blank node, and for a
  * node that has bootstrapped its cluster and is the only voter. All others reject and report it.
  */
-export class FoundingClaims {
+export class BootstrapClaims {
   private wasBlank: boolean;
   private isRetired = false;
   private isStarted = false;
@@ -180,7 +180,7 @@ export class FoundingClaims {
   }
 
   private answered(node: LocalIdentity): void {
-    // A recovery gives the same data a new cluster id. An empty node must not found a cluster beside that data.
+    // A recovery gives the same data a new cluster id. An empty node must not bootstrap a cluster beside that data.
     const hasLog = node.clusterId !== null && node.founding === undefined;
     if (hasLog && this.driver.core.isBlank) return;
     const hasLeft = ({ nodeId, clusterId }: Claimant) =>

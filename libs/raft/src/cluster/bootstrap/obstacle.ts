@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/entry.js';
 import type { InitialMember } from '../../transport/hello-parts.js';
 
-/** Why a node with an empty log does not found a cluster now. */
+/** Why a node with an empty log does not bootstrap a cluster now. */
 export type Obstacle =
   /** This node still waits for members of an existing cluster that know its id and would contact it. */
   | { readonly type: 'listening' }

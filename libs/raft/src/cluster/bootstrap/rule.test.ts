@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { quietMs } from '../../driver/options.js';
 import type { LocalIdentity, FoundingClaim, InitialMember } from '../../transport/hello-parts.js';
 import type { NotAMember, Obstacle } from './obstacle.js';
-import { decideFounding, type EmptyNode, type FoundingDecision, type Reply } from './rule.js';
+import { decideBootstrap, type EmptyNode, type BootstrapDecision, type Reply } from './rule.js';
 
 const listOf = (...ids: readonly string[]): InitialMember[] =>
   ids.map((id) => ({ id, address: `${id}:1` }));
@@ -28,12 +28,12 @@ function decide(
   others: Readonly<Record<string, LocalIdentity | Reply>>,
   listeningMs = 60_000,
   metCluster: NotAMember | null = null,
-): FoundingDecision {
+): BootstrapDecision {
   const replies = Object.entries(others).map(([id, other]): [string, Reply] => [
     id,
     'nodeId' in other ? { identity: other } : other,
   ]);
-  return decideFounding({
+  return decideBootstrap({
     self,
     hasListened: listeningMs >= quietMs,
     replies: new Map(replies),
@@ -43,11 +43,11 @@ function decide(
 
 const waitsFor = (obstacle: Partial<Obstacle>) => ({ type: 'wait', obstacle });
 
-describe('decideFounding', () => {
-  it('lets the first listed member found a cluster with all of them as voters if all are empty', () => {
+describe('decideBootstrap', () => {
+  it('lets the first listed member bootstrap a cluster with all of them as voters if all are empty', () => {
     const decision = decide(empty('n1'), { n2: empty('n2'), n3: empty('n3') });
-    expect(decision).toMatchObject({ type: 'found', clusterId: 'volume-n1' });
-    expect(decision.type === 'found' && decision.members).toMatchObject([
+    expect(decision).toMatchObject({ type: 'bootstrap', clusterId: 'volume-n1' });
+    expect(decision.type === 'bootstrap' && decision.members).toMatchObject([
       { id: 'n1', address: 'n1:1', incarnation: 'volume-n1', role: 'voter' },
       { id: 'n2', address: 'n2:1', incarnation: 'volume-n2', role: 'voter' },
       { id: 'n3', address: 'n3:1', incarnation: 'volume-n3', role: 'voter' },
@@ -59,10 +59,10 @@ describe('decideFounding', () => {
     const obstacle = { type: 'former-data', id: 'n3', path: '/aside' } as const;
     expect(decide(empty('n1'), others)).toEqual(waitsFor(obstacle));
     const restored = { backup: 'b', index: 7 };
-    expect(decide(empty('n1', { restored }), others)).toMatchObject({ type: 'found' });
+    expect(decide(empty('n1', { restored }), others)).toMatchObject({ type: 'bootstrap' });
   });
 
-  it('lets no other member than the first found the cluster', () => {
+  it('lets no other member than the first bootstrap the cluster', () => {
     const decision = decide(empty('n2'), { n1: empty('n1'), n3: empty('n3') });
     expect(decision).toEqual(waitsFor({ type: 'first-founds', first: 'n1' }));
   });
@@ -125,7 +125,7 @@ describe('decideFounding', () => {
     expect(decision).toEqual(waitsFor({ type: 'other-node', listed, answering: 'n9' }));
   });
 
-  it('does not let a node found a cluster that is not in the list', () => {
+  it('does not let a node bootstrap a cluster that is not in the list', () => {
     const others = { n1: empty('n1'), n2: empty('n2'), n3: empty('n3') };
     expect(decide(empty('n4'), others)).toEqual(waitsFor({ type: 'not-listed' }));
   });
@@ -137,12 +137,12 @@ describe('decideFounding', () => {
       const self = empty('n1', { initialMembers });
       const others = length === 1 ? {} : { n2: empty('n2', { initialMembers }) };
       expect(decide(self, others, 1000)).toEqual(waitsFor({ type: 'listening' }));
-      expect(decide(self, others, 2000)).toMatchObject({ type: 'found' });
+      expect(decide(self, others, 2000)).toMatchObject({ type: 'bootstrap' });
     },
   );
 });
 
-describe('decideFounding, when a listed member has voted in a cluster but has no entry of it', () => {
+describe('decideBootstrap, when a listed member has voted in a cluster but has no entry of it', () => {
   it('waits until that member has left the cluster', () => {
     const n2 = empty('n2', { clusterId: 'lost' });
     const obstacle = { type: 'bound', id: 'n2', clusterId: 'lost' } as const;
@@ -167,7 +167,7 @@ describe('decideFounding, when a listed member has voted in a cluster but has no
   it('founds the same cluster again if the founder crashed before it wrote the first entry', () => {
     const self = empty('n1', { clusterId: 'volume-n1' });
     const decision = decide(self, { n2: empty('n2'), n3: empty('n3') });
-    expect(decision).toMatchObject({ type: 'found', clusterId: 'volume-n1' });
+    expect(decision).toMatchObject({ type: 'bootstrap', clusterId: 'volume-n1' });
   });
 });
 

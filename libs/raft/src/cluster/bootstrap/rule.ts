@@ -13,7 +13,7 @@ export interface EmptyNode extends LocalIdentity {
 }
 
 /** Everything that the decision depends on. */
-export interface FoundingView {
+export interface BootstrapView {
   /** The node that decides. */
   readonly self: EmptyNode;
   /** Whether the members of an existing cluster have had enough time to contact it. */
@@ -24,9 +24,9 @@ export interface FoundingView {
   readonly metCluster: NotAMember | null;
 }
 
-export type FoundingDecision =
+export type BootstrapDecision =
   | {
-      readonly type: 'found';
+      readonly type: 'bootstrap';
       readonly clusterId: string;
       readonly members: readonly Member[];
       readonly features?: readonly string[];
@@ -36,9 +36,9 @@ export type FoundingDecision =
 /**
  * Decides whether a node founds a cluster with the members in its list. Only one of them does (`founderOf`), and only
  * when all have answered, all have empty logs and the same list, and no existing cluster knows any of them. So nodes
- * with emptied volumes do not found a new cluster while a listed member with data is down.
+ * with emptied volumes do not bootstrap a new cluster while a listed member with data is down.
  */
-export function decideFounding(view: FoundingView): FoundingDecision {
+export function decideBootstrap(view: BootstrapView): BootstrapDecision {
   const { self, replies } = view;
   const list = self.founding.initialMembers;
   const obstacle =
@@ -71,7 +71,7 @@ export function decideFounding(view: FoundingView): FoundingDecision {
   if (view.metCluster !== null) return wait({ ...view.metCluster, isPast: true });
   const members = list.flatMap((each) => memberOf(each, nodes));
   const features = commonFeatures(listed);
-  return { type: 'found', clusterId, members, ...(features.length > 0 && { features }) };
+  return { type: 'bootstrap', clusterId, members, ...(features.length > 0 && { features }) };
 }
 
 /**
@@ -92,14 +92,14 @@ function withFormerData(listed: readonly EmptyNode[]): Obstacle | null {
   return null;
 }
 
-/** A restored node cannot join a cluster that was founded without it. */
-function restoredBesideCluster({ self, replies }: FoundingView): Obstacle | null {
+/** A restored node cannot join a cluster that was bootstrapped without it. */
+function restoredBesideCluster({ self, replies }: BootstrapView): Obstacle | null {
   if (self.founding.restored === undefined || self.clusterId !== null) return null;
   const clusterId = membersWithLog(replies)[0]?.clusterId ?? self.founding.contactedBy;
   return clusterId === null ? null : { type: 'restored-beside-cluster', clusterId };
 }
 
-function membersWithLog(replies: FoundingView['replies']): MemberCluster[] {
+function membersWithLog(replies: BootstrapView['replies']): MemberCluster[] {
   return [...replies].flatMap(([id, reply]) => {
     if (!('identity' in reply)) return [];
     const { nodeId, clusterId, founding } = reply.identity;
@@ -107,8 +107,8 @@ function membersWithLog(replies: FoundingView['replies']): MemberCluster[] {
   });
 }
 
-/** If a listed member has a log, its cluster exists, and no new one may be founded. */
-function runningCluster({ self, replies, hasListened }: FoundingView): Obstacle | null {
+/** If a listed member has a log, its cluster exists, and no new one may be bootstrapped. */
+function runningCluster({ self, replies, hasListened }: BootstrapView): Obstacle | null {
   const members = membersWithLog(replies);
   const [one] = members;
   if (one === undefined) return null;
@@ -124,7 +124,7 @@ function runningCluster({ self, replies, hasListened }: FoundingView): Obstacle 
 }
 
 /** Whether a cluster has one of the nodes as a member with an earlier volume. */
-function formerMember({ self, replies }: FoundingView): Obstacle | null {
+function formerMember({ self, replies }: BootstrapView): Obstacle | null {
   for (const { nodeId: id, founding } of [self, ...emptyNodes(replies).values()]) {
     const { contactedBy: clusterId } = founding;
     if (clusterId !== null) return { type: 'known-elsewhere', id, clusterId };
@@ -132,7 +132,7 @@ function formerMember({ self, replies }: FoundingView): Obstacle | null {
   return null;
 }
 
-function unfitMember(self: EmptyNode, replies: FoundingView['replies']): Obstacle | null {
+function unfitMember(self: EmptyNode, replies: BootstrapView['replies']): Obstacle | null {
   const list = self.founding.initialMembers;
   for (const listed of list) {
     const reply = replies.get(listed.id);
@@ -148,14 +148,14 @@ function unfitMember(self: EmptyNode, replies: FoundingView['replies']): Obstacl
   return null;
 }
 
-function unanswered(replies: FoundingView['replies']): Obstacle | null {
+function unanswered(replies: BootstrapView['replies']): Obstacle | null {
   const silent = [...replies].flatMap(([id, reply]) =>
     'error' in reply ? [{ id, error: reply.error }] : [],
   );
   return silent.length === 0 ? null : { type: 'unanswered', silent };
 }
 
-function emptyNodes(replies: FoundingView['replies']): Map<NodeId, EmptyNode> {
+function emptyNodes(replies: BootstrapView['replies']): Map<NodeId, EmptyNode> {
   const nodes = new Map<NodeId, EmptyNode>();
   for (const [id, reply] of replies) {
     if ('identity' in reply && isEmpty(reply.identity)) nodes.set(id, reply.identity);
@@ -186,6 +186,6 @@ function memberOf({ id, address }: InitialMember, nodes: ReadonlyMap<NodeId, Emp
   return [{ id, address, incarnation, role: 'voter', promote: false, attributes }];
 }
 
-function wait(obstacle: Obstacle): FoundingDecision {
+function wait(obstacle: Obstacle): BootstrapDecision {
   return { type: 'wait', obstacle };
 }

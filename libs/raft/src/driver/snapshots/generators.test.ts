@@ -17,7 +17,7 @@ class GeneratedWords extends KeptWords {
   }
 }
 
-async function founded(stateMachine: KeptWords) {
+async function bootstrapped(stateMachine: KeptWords) {
   const cluster = new TestCluster(failoverElections);
   onTestFinished(() => cluster[Symbol.asyncDispose]());
   const volume = { log: memoryLog(), snapshots: new TestSnapshots() };
@@ -29,7 +29,7 @@ async function founded(stateMachine: KeptWords) {
 }
 
 it('a restart applies each command once when the snapshot comes from a generator', async () => {
-  const { cluster, volume, node } = await founded(new GeneratedWords());
+  const { cluster, volume, node } = await bootstrapped(new GeneratedWords());
   const save = volume.snapshots.save.bind(volume.snapshots);
   vi.spyOn(volume.snapshots, 'save').mockImplementationOnce(async (meta, chunks) => {
     await node.propose(word('c'));
@@ -45,7 +45,7 @@ it('a restart applies each command once when the snapshot comes from a generator
 
 it('a generator is closed when the store fails before it reads a chunk', async () => {
   const words = new GeneratedWords();
-  const { volume, node } = await founded(words);
+  const { volume, node } = await bootstrapped(words);
   volume.snapshots.saveError = new Error('the disk is full');
   await expect(node.snapshot()).rejects.toThrow('the disk is full');
   expect(words.cleanUps).toBe(1);
@@ -59,7 +59,7 @@ it.each([
   ['an async generator', laterChunks],
   ['an async function', () => Promise.resolve([word('a')])],
 ])('a snapshot from %s fails with the reason, and nothing is saved', async (_kind, snapshot) => {
-  const { volume, node } = await founded(Object.assign(new KeptWords(), { snapshot }));
+  const { volume, node } = await bootstrapped(Object.assign(new KeptWords(), { snapshot }));
   await expect(node.snapshot()).rejects.toThrow('It cannot be async');
   expect(volume.snapshots.latest).toBeNull();
 });
@@ -72,7 +72,9 @@ it.each([
   ['a string as a later chunk', () => [word('a'), 'b'], 'a chunk has the type String'],
   ['an ArrayBuffer as a chunk', () => [new ArrayBuffer(1)], 'a chunk has the type ArrayBuffer'],
 ])('a snapshot that is %s fails, and the log keeps the state', async (_kind, snapshot, reason) => {
-  const { cluster, volume, node } = await founded(Object.assign(new KeptWords(), { snapshot }));
+  const { cluster, volume, node } = await bootstrapped(
+    Object.assign(new KeptWords(), { snapshot }),
+  );
   node.reconfigure({ limits: { trailingEntries: 0 } });
   await expect(node.snapshot()).rejects.toThrow(new RegExp(`each a Uint8Array.*${reason}`));
   await node.close();
@@ -85,7 +87,7 @@ it.each([
 it('an automatic snapshot of the wrong type causes a warning, because no caller gets its error', async () => {
   const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
   onTestFinished(() => warn.mockRestore());
-  const { node } = await founded(Object.assign(new KeptWords(), { snapshot: () => 7 }));
+  const { node } = await bootstrapped(Object.assign(new KeptWords(), { snapshot: () => 7 }));
   node.reconfigure({ limits: { snapshotEntries: 1 } });
   await node.propose(word('c'));
   await eventually(() => expect(warn).toHaveBeenCalled());
@@ -97,7 +99,7 @@ it.each([
   ['a promise', () => Promise.resolve(new KeptWords().restore())],
   ['an object without finish', () => ({ write: vi.fn() })],
 ])('a restore that returns %s is named in the error', async (_kind, restore) => {
-  const { cluster, volume, node } = await founded(new KeptWords());
+  const { cluster, volume, node } = await bootstrapped(new KeptWords());
   await node.snapshot();
   await node.close();
   const stateMachine = Object.assign(new KeptWords(), { restore });

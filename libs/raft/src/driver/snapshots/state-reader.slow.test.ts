@@ -79,7 +79,7 @@ async function open(cluster: TestCluster, id: string, words = new LiveWords()) {
   return { ...opened, ...volume, words, lose };
 }
 
-async function founded(words?: LiveWords) {
+async function bootstrapped(words?: LiveWords) {
   const cluster = newCluster();
   const n1 = await open(cluster, 'n1', words);
   await n1.node.bootstrap();
@@ -111,7 +111,7 @@ async function exportedWords({ node }: TestNode) {
 }
 
 it('commands wait for the last chunk, so that a restart applies each of them once', async () => {
-  const { cluster, n1 } = await founded();
+  const { cluster, n1 } = await bootstrapped();
   await n1.node.propose(word('b'));
   const taken = endlessSnapshot(n1);
   const { applied } = await commit(n1, 'c');
@@ -126,7 +126,7 @@ it('commands wait for the last chunk, so that a restart applies each of them onc
 });
 
 it('commands do not wait for a machine with stable snapshots, and its chunks are not read ahead', async () => {
-  const { n1 } = await founded(Object.assign(new LiveWords(), { hasStableSnapshots: true }));
+  const { n1 } = await bootstrapped(Object.assign(new LiveWords(), { hasStableSnapshots: true }));
   const { promise: saving, resolve } = withResolvers();
   vi.spyOn(n1.snapshots, 'save').mockReturnValue(
     saving.then(() => Promise.reject(new Error('full'))),
@@ -138,7 +138,7 @@ it('commands do not wait for a machine with stable snapshots, and its chunks are
 });
 
 it('heartbeats continue while commands wait', async () => {
-  const { cluster, n1 } = await founded();
+  const { cluster, n1 } = await bootstrapped();
   const n2 = await cluster.join(await open(cluster, 'n2'), n1);
   let heartbeats = 0;
   void endlessSnapshot(n1);
@@ -160,7 +160,7 @@ it.each([
 ])(
   'commands do not wait for a stalled snapshot store, with a %s state',
   async (_size, paddingMiB) => {
-    const { n1 } = await founded(Object.assign(new LiveWords(), { paddingMiB }));
+    const { n1 } = await bootstrapped(Object.assign(new LiveWords(), { paddingMiB }));
     const { promise: recovered, resolve } = withResolvers();
     const save = n1.snapshots.save.bind(n1.snapshots);
     n1.snapshots.save = (...snapshot) => recovered.then(() => save(...snapshot));
@@ -174,7 +174,7 @@ it.each([
 );
 
 it('commands do not wait for a stalled log', async () => {
-  const { cluster, n1 } = await founded();
+  const { cluster, n1 } = await bootstrapped();
   for (const id of ['n2', 'n3']) await cluster.join(await open(cluster, id), n1);
   const release = holdWrites(n1.log);
   await n1.node.propose(word('b'), patient);
@@ -212,7 +212,7 @@ it('a large state is not copied into memory while its store keeps writing', asyn
 });
 
 it('commands continue when the state machine fails its snapshot', async () => {
-  const { n1 } = await founded();
+  const { n1 } = await bootstrapped();
   const taken = endlessSnapshot(n1);
   const { applied } = await commit(n1, 'b');
   Object.assign(n1.words, { isEndless: false, error: new Error('cannot encode') });
@@ -221,7 +221,7 @@ it('commands continue when the state machine fails its snapshot', async () => {
 });
 
 it('commands continue, and the generator is closed, when the store fails before the last chunk', async () => {
-  const { n1 } = await founded(Object.assign(new LiveWords(), { paddingMiB: Infinity }));
+  const { n1 } = await bootstrapped(Object.assign(new LiveWords(), { paddingMiB: Infinity }));
   n1.snapshots.saveError = new Error('the disk is full');
   await expect(n1.node.snapshot()).rejects.toThrow('the disk is full');
   expect(n1.words.open).toBe(0);
@@ -229,7 +229,7 @@ it('commands continue, and the generator is closed, when the store fails before 
 });
 
 it("a leader's snapshot ends the wait, and serves the request for a snapshot", async () => {
-  const { cluster, n1 } = await founded();
+  const { cluster, n1 } = await bootstrapped();
   await cluster.join(await open(cluster, 'n2'), n1);
   const n3 = await open(cluster, 'n3');
   await cluster.join(n3, n1);
@@ -249,7 +249,7 @@ it("a leader's snapshot ends the wait, and serves the request for a snapshot", a
 });
 
 it('the state of a lost volume can be exported although a snapshot held commands back', async () => {
-  const { n1 } = await founded();
+  const { n1 } = await bootstrapped();
   const taken = endlessSnapshot(n1);
   const { applied } = await commit(n1, 'b');
   n1.lose('the volume was deleted');
@@ -260,7 +260,7 @@ it('the state of a lost volume can be exported although a snapshot held commands
 });
 
 it('the state of a lost volume can be exported although the snapshot store does not respond', async () => {
-  const { n1 } = await founded();
+  const { n1 } = await bootstrapped();
   const { promise: closing, resolve } = withResolvers();
   onTestFinished(resolve);
   const save = vi

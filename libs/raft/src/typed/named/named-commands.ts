@@ -5,7 +5,7 @@ import { decodeCommand, splitLine } from '../commands.js';
 
 export const namedStatesFeature = 'named-states';
 
-/** The commands and snapshots of the store begin with a small number, and those of a state without a name with JSON. */
+/** The first byte of a named state's command or snapshot. Those of the store begin with a small number, and those of an unnamed state with JSON. */
 export const namedMark = 0x80;
 
 export function addressed(name: string, command: Uint8Array): Uint8Array {

@@ -7,7 +7,7 @@ export type Excerpt = Readonly<Record<'before' | 'match' | 'after', string>>;
 export type Hit = KeySearch['items'][number] & { readonly excerpt?: Excerpt };
 type Searched = Pick<KeyValue, 'key' | 'value' | 'encoding' | 'index'>;
 
-/** So few that the match is still visible on a phone. */
+/** The characters shown before a match. They are few, so that the match fits on a phone. */
 const charactersBefore = 8;
 const maxCharacters = 60;
 const utf8 = new TextEncoder();

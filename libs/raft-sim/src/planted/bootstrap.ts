@@ -23,7 +23,7 @@ function withAnswers(
 }
 
 /** Faults in forming a cluster (cluster/bootstrap/rule.ts). */
-export const foundingFaults: readonly Planted[] = [
+export const bootstrapFaults: readonly Planted[] = [
   {
     name: 'founds-without-the-silent',
     what: 'treats a listed member that does not answer as an empty node',

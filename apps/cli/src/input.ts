@@ -1,6 +1,6 @@
 import { createReadStream, fstatSync } from 'node:fs';
 import { isWindows } from '@quorate/contract';
-import { meantPath, refuseFolder } from '@quorate/http';
+import { meantPath, refuseFolder } from '@quorate/system';
 import type { Context } from './context.js';
 import { CommandError, exitCodes } from './errors.js';
 

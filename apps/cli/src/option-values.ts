@@ -1,5 +1,5 @@
 import { type Fence, maxTtlMs } from '@quorate/contract';
-import { durationIn, missingHostError, unquoted } from '@quorate/http';
+import { durationIn, missingHostError, unquoted } from '@quorate/system';
 import { InvalidArgumentError } from 'commander';
 import { CommandError, exitCodes } from './errors.js';
 

@@ -1,7 +1,7 @@
 import { connect } from '@quorate/client';
 import { tokenSetting } from '@quorate/client/internals';
 import type { NodeStatus } from '@quorate/contract';
-import { followedToken, type ClientToken } from '@quorate/http';
+import { followedToken, type ClientToken } from '@quorate/system';
 import { Command, CommanderError, Option } from 'commander';
 import manifest from '../../../package.json' with { type: 'json' };
 import { addClientCommands, type WithClient } from './client-commands.js';

@@ -6,8 +6,8 @@ import {
   Log,
   toLines,
 } from '@quorate/embed/internals';
-import { LineOutput } from '@quorate/http';
 import { RaftError } from '@quorate/raft';
+import { LineOutput } from '@quorate/system';
 import { readNodeConfig, splitConfigOption } from './config/config-file.js';
 import { help } from './config/help.js';
 import { offlineCommand, type OfflineCommand } from './offline/command.js';

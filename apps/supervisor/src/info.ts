@@ -1,5 +1,5 @@
 import type { SupervisorInfo } from '@quorate/contract';
-import type { ClientToken } from '@quorate/http';
+import type { ClientToken } from '@quorate/system';
 import manifest from '../../../package.json' with { type: 'json' };
 import { maxNodes } from './data/place.js';
 import { dashboardOrigins } from './fleet/ports.js';

@@ -1,7 +1,7 @@
 import { connectNode, QuorateError } from '@quorate/client';
 import { firstContactAdvice, tokenSetting } from '@quorate/client/internals';
 import { type Member, type NodeAddress, NodeStatus, type ProcessList } from '@quorate/contract';
-import type { ClientToken } from '@quorate/http';
+import type { ClientToken } from '@quorate/system';
 import { SupervisorError } from './errors.js';
 import type { FleetListener, Target } from './fleet/fleet.js';
 

@@ -3,7 +3,7 @@ import { basename, dirname, join, sep } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { QuorateError } from '@quorate/client';
 import { lastBackupKey } from '@quorate/contract';
-import { meantPath } from '@quorate/http';
+import { meantPath } from '@quorate/system';
 import {
   checkBackup,
   createFile,

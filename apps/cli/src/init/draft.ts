@@ -14,7 +14,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isWindows } from '@quorate/contract';
-import { readTextFile, removeFile, retryWhileOpen } from '@quorate/http';
+import { readTextFile, removeFile, retryWhileOpen } from '@quorate/system';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { syncDirectory } from '../sync-directory.js';
 

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { shellWord } from '@quorate/contract';
 import type { Member } from '@quorate/contract';
-import { meantPath } from '@quorate/http';
+import { meantPath } from '@quorate/system';
 import { Option, type Command } from 'commander';
 import type { WithClient } from '../client-commands.js';
 import { showChange, type Printer } from '../context.js';

@@ -1,15 +1,8 @@
 import { timingSafeEqual } from 'node:crypto';
 import { type Log, onFileChange } from '@quorate/embed/internals';
-import {
-  decodeText,
-  digestOf,
-  digestOfAll,
-  parseTokens,
-  readSecretFile,
-  type Token,
-  tokensLeftIn,
-} from '@quorate/http';
+import { digestOf, digestOfAll, parseTokens, type Token, tokensLeftIn } from '@quorate/http';
 import { includesRole, mayWrite } from '@quorate/services';
+import { decodeText, readSecretFile } from '@quorate/system';
 
 /** Every status has their numbers. The log names all of them. */
 const MAX_IGNORED_LINES = 20;

@@ -9,7 +9,7 @@ import {
   readConfig,
   shortenedNames,
 } from '@quorate/embed/internals';
-import { decodeText, meantPath, readTextFile } from '@quorate/http';
+import { decodeText, meantPath, readTextFile } from '@quorate/system';
 import { dotenvValue, pathName, readValue } from './config-value.js';
 
 /** Takes `--config FILE` out of the arguments. */

@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { parseArgs } from 'node:util';
 import { shellSafeJson } from '@quorate/contract';
 import type { Config, Log } from '@quorate/embed/internals';
-import { meantPath } from '@quorate/http';
+import { meantPath } from '@quorate/system';
 import { forget } from './forget.js';
 import { recover } from './recover.js';
 import type { Report } from './report.js';

@@ -1,8 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type Config, storesOf } from '@quorate/embed/internals';
-import { refuseFolder } from '@quorate/http';
 import { RaftError, RaftNode } from '@quorate/raft';
+import { refuseFolder } from '@quorate/system';
 import type { Report } from './report.js';
 
 /**

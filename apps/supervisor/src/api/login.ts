@@ -1,7 +1,8 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { pageTokenHeader } from '@quorate/contract';
-import { type ClientToken, digestOf, errorBody, HttpError } from '@quorate/http';
+import { digestOf, errorBody, HttpError } from '@quorate/http';
+import type { ClientToken } from '@quorate/system';
 import type { FastifyInstance } from 'fastify';
 
 /** The name ends with the page's host and port, because a browser shares cookies between all ports of a host. */

@@ -12,7 +12,7 @@ import {
   ProcessList,
   SupervisorInfo,
 } from '@quorate/contract';
-import type { ClientToken } from '@quorate/http';
+import type { ClientToken } from '@quorate/system';
 import { eventually, temporaryFolder } from '@quorate/test-kit';
 import { io } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';

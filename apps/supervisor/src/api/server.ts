@@ -18,10 +18,10 @@ import {
   OpenConnections,
   OriginGuard,
   originIn,
-  plainValue,
   toHttpError,
   WebRequest,
 } from '@quorate/http';
+import { plainValue } from '@quorate/system';
 import Fastify, { type FastifyInstance } from 'fastify';
 import { Server, type Socket } from 'socket.io';
 import { z } from 'zod';

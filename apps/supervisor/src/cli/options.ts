@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { type ClientToken, followedToken, meantPath, missingHostError } from '@quorate/http';
+import { type ClientToken, followedToken, meantPath, missingHostError } from '@quorate/system';
 import { maxNodes } from '../data/place.js';
 import { messageOf, SupervisorError } from '../errors.js';
 import { optionList } from './option-list.js';

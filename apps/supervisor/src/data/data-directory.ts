@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { removeFile, retryWhileOpen } from '@quorate/http';
+import { removeFile, retryWhileOpen } from '@quorate/system';
 import { z } from 'zod';
 import { messageOf, SupervisorError } from '../errors.js';
 import { Place, PlaceId } from './place.js';

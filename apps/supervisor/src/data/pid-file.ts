@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { isWindows } from '@quorate/contract';
-import { processStat, removeFile } from '@quorate/http';
+import { processStat, removeFile } from '@quorate/system';
 import { z } from 'zod';
 import { SupervisorError } from '../errors.js';
 import { readJson, writeJson } from './data-directory.js';

@@ -8,7 +8,7 @@ import type {
   ProcessList,
   Recovery,
 } from '@quorate/contract';
-import { type ClientToken, plainValue } from '@quorate/http';
+import { type ClientToken, plainValue } from '@quorate/system';
 import { maxNodes, overlap, type Place, placeAt } from '../data/place.js';
 import type { DataDirectory } from '../data/data-directory.js';
 import type { PidFile } from '../data/pid-file.js';

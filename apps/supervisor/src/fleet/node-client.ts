@@ -1,7 +1,7 @@
 import { type Client, connectNode, QuorateError } from '@quorate/client';
 import { NodeStatus } from '@quorate/contract';
 import { z } from 'zod';
-import type { ClientToken } from '@quorate/http';
+import type { ClientToken } from '@quorate/system';
 import { SupervisorError } from '../errors.js';
 import { fetchDirectly } from './direct-http.js';
 import { loopback } from './ports.js';

@@ -7,7 +7,7 @@ import {
   type NodeProcess as Description,
   type ProcessState,
 } from '@quorate/contract';
-import type { ClientToken } from '@quorate/http';
+import type { ClientToken } from '@quorate/system';
 import type { Place } from '../data/place.js';
 import { clusterIdIn } from '../data/volume.js';
 import { messageOf, SupervisorError } from '../errors.js';

@@ -9,7 +9,7 @@ import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { all } from '@quorate/test-kit/promises';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Nodes } from '../../../libs/client/dist/routing/nodes.js';
 import { newLease, send } from './coordination-requests.js';
 import { methodsTaking, routesTaking } from './taking-option.js';
@@ -74,11 +74,28 @@ type Path = readonly [name: string, read: (options: StateReadOptions) => Promise
 
 const hasWord = (result: unknown) => JSON.stringify([result]).includes(word);
 
-function pathsOfClient(kind: string, db: Client): Path[] {
-  return methods.map(([name, read], row) => [
-    `${name} (row ${row}) of ${kind}`,
-    async (options) => hasWord(await read(db, { ...options, timeoutMs })),
-  ]);
+/** Each method gets its own client, which would otherwise queue some reads until the node has returned. */
+function pathsOfClients(kind: string, open: () => Client | Promise<Client>): Promise<Path[]> {
+  return Promise.all(
+    methods.map(async ([name, read], row): Promise<Path> => {
+      const db = await open();
+      return [
+        `${name} (row ${row}) of ${kind}`,
+        async (options) => hasWord(await read(db, { ...options, timeoutMs })),
+      ];
+    }),
+  );
+}
+
+function closedAfterTest(db: Client): Client {
+  onTestFinished(() => db.close());
+  return db;
+}
+
+async function withChannel(db: Client): Promise<Client> {
+  const [known] = (Reflect.get(db, 'nodes') as Nodes).given;
+  await until('the channel is open', () => db.count().then(() => known!.hasChannel));
+  return db;
 }
 
 function pathsOfRoutes(node: HostedNode, lease: number): Path[] {
@@ -118,16 +135,13 @@ it('a node that is cut off serves a read from its old state only if the options 
   });
   await cluster.form();
   await eventually(() => written.write('old'));
-  await using single = connectNode(stale.url);
-  await using overHttp = connect(stale.url, { discover: false, fetch });
-  await using onChannel = connect(stale.url, { discover: false });
-  const [known] = (Reflect.get(onChannel, 'nodes') as Nodes).given;
-  await until('the channel is open', () => onChannel.count().then(() => known!.hasChannel));
+  const alone = (options = {}) =>
+    closedAfterTest(connect(stale.url, { discover: false, ...options }));
   const paths: Path[] = [
-    ...pathsOfClient('one node', single),
-    ...pathsOfClient('a cluster over HTTP', overHttp),
-    ...pathsOfClient('a cluster on a channel', onChannel),
-    ...pathsOfClient('an embedded node', app.db),
+    ...(await pathsOfClients('one node', () => closedAfterTest(connectNode(stale.url)))),
+    ...(await pathsOfClients('a cluster over HTTP', () => alone({ fetch }))),
+    ...(await pathsOfClients('a cluster on a channel', () => withChannel(alone()))),
+    ...(await pathsOfClients('an embedded node', () => app.db)),
     [
       'read of a typed state',
       async (options) => hasWord(await note.read((whole) => whole, options)),

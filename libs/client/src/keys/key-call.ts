@@ -79,6 +79,7 @@ export function readQuery({ consistency, maxStaleMs, minIndex }: ReadOptions): Q
 }
 
 export function targetOf(query: Query | undefined): Target {
+  if (query?.consistency === 'bounded') return 'freshest';
   return query?.consistency === 'local' ? 'first' : 'leader';
 }
 

@@ -56,8 +56,8 @@ it('the package has the manuals, the files for deployments and the examples, wit
 });
 
 it('each link of each Markdown page in the package leads to a file or a heading in the package', () => {
-  // The notices quote the licences of other packages.
-  const own = files.filter((file) => !file.endsWith('NOTICES.md'));
+  // The notices quote the licences of other packages. A browser shows the dashboard's copy of a page as plain text.
+  const own = files.filter((file) => !/NOTICES\.md$|\/dist\/assets\//.test(file));
   expect(brokenLinks(installed, own).join('\n')).toBe('');
 });
 

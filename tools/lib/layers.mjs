@@ -74,7 +74,7 @@ const table = [
   ]),
   [
     'libs/addons',
-    only('client', ...addons),
+    only('client', 'system/text', ...addons),
     never(['**/src/**', '**/dist/**'], 'Import an entry of the other project.'),
   ],
   ...each('libs/addons', ['queue', 'job-admin', 'topic', 'stores', 'transfer'], inBrowsers),

@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { meantPath, readSecretFile } from './settings.js';
-import { decodeText } from './text-file.js';
+import { decodeText } from './text.js';
 
 /** null if there is no token. A function returns the one that its file has now, and never throws. */
 export type ClientToken = string | null | (() => string);

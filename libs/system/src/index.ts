@@ -14,4 +14,5 @@ export {
   readSecretFile,
   unquoted,
 } from './settings.js';
-export { decodeText, readTextFile, refuseFolder } from './text-file.js';
+export { decodeText } from './text.js';
+export { readTextFile, refuseFolder } from './text-file.js';

@@ -12,3 +12,9 @@ it.each([
   writeFileSync(file, '\uFEFFoperator 3f9c zoë\r\n', encoding);
   expect(readTextFile(file)).toBe('operator 3f9c zoë\r\n');
 });
+
+it('a comment in Latin-1 leaves the other lines intact', () => {
+  const file = join(temporaryFolder(onTestFinished), 'node.env');
+  writeFileSync(file, '# café\nRAFT_NODE_ID=n1', 'latin1');
+  expect(readTextFile(file)).toBe('# caf\uFFFD\nRAFT_NODE_ID=n1');
+});

@@ -1,6 +1,7 @@
 import type { IncrementOptions, OperationResult, Transaction } from '@quorate/client';
 import { maxBatchBytes } from '@quorate/contract';
-import { decodeText, printable } from '@quorate/transfer';
+import { decodeText } from '@quorate/system';
+import { printable } from '@quorate/transfer';
 import { type Context, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { bytesOf, readAll } from '../input.js';
@@ -29,7 +30,7 @@ export async function txn(context: Context, file = '-'): Promise<void> {
 /** The client checks the shape. */
 function parse(bytes: Uint8Array): Transaction {
   try {
-    return JSON.parse(decodeText(bytes)) as Transaction;
+    return JSON.parse(decodeText(bytes, { fatal: true })) as Transaction;
   } catch (cause) {
     const message = `The transaction is not JSON: ${printable(messageOf(cause))}. Nothing was changed.`;
     throw new CommandError(exitCodes.usage, message, { cause });

@@ -1,4 +1,5 @@
 import type { Client } from '@quorate/client';
+import { decodeText } from '@quorate/system/text';
 import { BadLine, lineAt } from './bad-line.js';
 import { checkEntries } from './check-entries.js';
 import { groupsOf } from './groups.js';
@@ -19,7 +20,7 @@ export interface CheckedImport {
 /** Reads a whole input, so that a bad line is found before anything is written. @throws BadLine */
 export function checkImport(bytes: Uint8Array): CheckedImport {
   refuseSnapshot(bytes);
-  const text = decodeText(bytes);
+  const text = decodeInput(bytes);
   refuseEnvFile(text);
   return { text, ...checkEntries(entriesIn(text)) };
 }
@@ -44,24 +45,13 @@ export async function* writeImport(
   }
 }
 
-/**
- * Decodes JSON in UTF-8 or, as PowerShell writes it, in UTF-16.
- * @throws BadLine instead of replacing bytes, which would change a key or value
- */
-export function decodeText(bytes: Uint8Array): string {
-  const encoding = encodingOf(bytes);
+/** @throws BadLine instead of replacing bytes, which would change a key or value */
+function decodeInput(bytes: Uint8Array): string {
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return decodeText(bytes, { fatal: true });
   } catch {
-    const text = new TextDecoder(encoding).decode(bytes);
-    const problem = `it is not text in ${encoding}. Save the file as UTF-8, not compressed`;
+    const text = decodeText(bytes);
+    const problem = 'it is not text in UTF-8. Save the file as UTF-8, not compressed';
     throw new BadLine(lineAt(text, text.indexOf('\uFFFD')), problem);
   }
-}
-
-/** JSON begins with an ASCII character, so a zero byte shows UTF-16 also without a byte order mark. */
-function encodingOf([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || second === 0) return 'UTF-16LE';
-  if ((first === 0xfe && second === 0xff) || first === 0) return 'UTF-16BE';
-  return 'UTF-8';
 }

@@ -61,7 +61,7 @@ describe.each([
     ['with CR', text.replaceAll('\n', '\r')],
     ['with empty lines and spaces', `\n ${text.replaceAll('\n', ' \n\n')}`],
     ['in UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le')],
-    ['in big-endian UTF-16 without a mark', Buffer.from(text, 'utf16le').swap16()],
+    ['in big-endian UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
   ])('%s', (_how, input) => {
     expect(read(input)).toEqual([
       { key: `${prefix}/bytes`, value: Uint8Array.of(0, 255, 13, 10) },
@@ -86,6 +86,7 @@ test.each([
   ['line 16: it is not valid JSON (it ends too early)', prettyOwn.slice(0, -2)],
   ['line 4: it is not an object', `${own}null`],
   ['line 3: it is not text in UTF-8', Buffer.from(own, 'latin1')],
+  ['line 1: it is not valid JSON', Buffer.from('{"key":"a","value":"1"}', 'utf16le')],
   ['line 1: "value" is missing', '{"key":"a"}'],
   ['line 1: "value" must be a string', '{"key":"a","value":1.10}'],
   ['line 1: "value" has more than', jsonOf({ key: 'a', value: 'é'.repeat(2 ** 19 + 1) })],

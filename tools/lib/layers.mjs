@@ -61,7 +61,7 @@ const table = [
   ['libs/raft-sim', only('raft')],
   ['libs/contract', only(), inBrowsers],
   ['libs/http', only('contract')],
-  ['libs/system', only('contract')],
+  ['libs/system', only('contract', 'raft/environment')],
   ['libs/client', only('contract'), inBrowsers],
   ...layers('libs/client/src', [
     ['time'],

@@ -184,7 +184,7 @@ it("`status` succeeds and shows the log's one warning about a certificate that e
   await using cluster = await startWith(files);
   const [n1] = cluster.nodes as [HostedNode];
   const outcome = await quorateAt(n1.url, ['status']);
-  const logged = () => n1.output.match(/RAFT_TLS_CERT_FILE=.* expires in 2 days.*/g);
+  const logged = () => n1.output.match(/RAFT_TLS_CERT_FILE: .* expires in 2 days.*/g);
   await eventually(() => expect(logged()).toHaveLength(1));
   expect(outcome).toMatchObject({ code: 0, errors: containing(`n1: ${logged()![0]}`) });
 });
@@ -206,6 +206,6 @@ it('`status` names a key that does not fit its certificate, until the file is ri
       expect((await n1.status()).isCertificateFileInvalid).toBe(isInvalid),
     );
     const { errors } = await quorateAt(n1.url, ['status']);
-    expect(/n1: RAFT_TLS_KEY_FILE=.* does not belong.* restart/.test(errors)).toBe(isInvalid);
+    expect(/n1: RAFT_TLS_KEY_FILE must hold the key .* restart/.test(errors)).toBe(isInvalid);
   }
 });

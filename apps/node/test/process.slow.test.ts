@@ -175,7 +175,8 @@ describe('a restart', () => {
       const valid = await readFile(file);
       await writeFile(file, '');
       const { message } = await failure(ask(node, 'restart', operator), 409, 'conflict');
-      expect(message).toContain(`${variable}='${file}'`);
+      expect(message).toContain(variable);
+      expect(message).not.toContain(file);
       await writeFile(file, valid);
     }
     await ask(node, 'restart', operator);

@@ -58,10 +58,10 @@ describe('TLS between nodes', () => {
     await using cluster = await Cluster.prepare(HostedNode, 1);
     const [node] = cluster.nodes as [HostedNode];
     const start = node.start({ ...tlsOf('n1'), RAFT_TLS_KEY_FILE: '/nowhere' });
-    await expect(start).rejects.toThrow("RAFT_TLS_KEY_FILE='/nowhere'");
+    await expect(start).rejects.toThrow('RAFT_TLS_KEY_FILE cannot be read: ENOENT');
     await expect(
       node.start({ ...tlsOf('n1'), RAFT_TLS_KEY_FILE: tlsOf('n2').RAFT_TLS_KEY_FILE }),
-    ).rejects.toThrow('the TLS certificates are invalid');
+    ).rejects.toThrow('RAFT_TLS_KEY_FILE must hold the key of the first certificate');
   });
 });
 
@@ -126,7 +126,7 @@ describe('a renewed certificate', () => {
       QUORATE_TLS_CERT_FILE: web,
       QUORATE_TLS_KEY_FILE: join(certificates, 'web.key'),
     });
-    expect(node.output).toMatch(/WARN .* QUORATE_TLS_CERT_FILE=.* expires in 1[12] days/);
+    expect(node.output).toMatch(/WARN .* QUORATE_TLS_CERT_FILE: .* expires in 1[12] days/);
     expect(await servedAt(node.httpPort)).toBe('CN=old');
     expect(await servedAt(node.raftPort)).toBe('CN=n1');
 
@@ -136,7 +136,7 @@ describe('a renewed certificate', () => {
       copyFileSync(join(certificates, `n2.${kind}`), join(certificates, `peer.${kind}`));
     }
     await until('the node reports both wrong files', () =>
-      ['no complete certificate', 'not for the node id n1'].every((cause) =>
+      ['QUORATE_TLS_CERT_FILE must hold a certificate', 'not for the node id n1'].every((cause) =>
         node.output.includes(cause),
       ),
     );

@@ -87,7 +87,6 @@ export { MemoryTransport } from './transport/memory-transport.js';
 export type { DialHello, End, Wire } from './transport/memory-wire.js';
 export { PROTOCOLS } from './transport/protocol.js';
 export { allowedPeersFault, isAllowed, parseAllowedPeers } from './transport/tls/allowed-peers.js';
-export { separatePemBlocks } from './transport/tls/pem.js';
 export { alsoRaftError } from './errors.js';
 export { keyOwnersFeature } from './replica/sessions/keyed-results.js';
 export { argumentsOf, type Call, callsText, encodeCall } from './typed/calls.js';

@@ -32,16 +32,16 @@ it('says that a file is empty', () => {
   expect(() => clientToken(fileWith('\n'))).toThrow('is empty');
 });
 
-it('finds a file below ~, and names one that is missing', () => {
+it('finds a file below ~, and names the option of one that is missing', () => {
   vi.stubEnv('HOME', dirname(fileWith('3f9c')));
   expect(clientToken('~/token.txt')).toBe('3f9c');
-  expect(() => clientToken('~/other.txt')).toThrow("/other.txt' cannot be read: ENOENT");
+  expect(() => clientToken('~/other.txt')).toThrow('--token-file cannot be read: ENOENT');
 });
 
-it.each(['3f9c'.repeat(12), 'operator 3f9c alice', '-----BEGIN PRIVATE KEY-----\n3f9c'])(
+it.each(['3f9c', '3f9c'.repeat(12), 'operator 3f9c alice', '-----BEGIN PRIVATE KEY-----\n3f9c'])(
   'neither the error nor its cause repeats %j, given in the place of a path',
   (secret) => {
-    expect(() => clientToken(secret)).toThrow('not its content');
+    expect(() => clientToken(secret)).toThrow('must be the path of a readable file');
     const revealsSecret = (error: unknown) => inspect(error).includes('3f9c');
     expect(() => clientToken(secret)).not.toThrow(expect.toSatisfy(revealsSecret) as Error);
   },
@@ -60,7 +60,7 @@ it('a followed token is the latest valid one of its file', () => {
 it('says that a link was copied without its file', () => {
   const link = join(dirname(fileWith('')), 'link');
   symlinkSync('/on/another/machine', link);
-  expect(() => clientToken(link)).toThrow('is a link to /on/another/machine');
+  expect(() => clientToken(link)).toThrow('is a link to a missing file');
 });
 
 it('says to leave out Bearer', () => {

@@ -35,7 +35,7 @@ export function clientToken(file: string | undefined): string | null {
   const token = (file === undefined ? variable : contentOf(file)).trim();
   if (token === '' && file === undefined) return null;
   if (/^[\x21-\x7e]+$/.test(token)) return token;
-  const source = file === undefined ? 'QUORATE_TOKEN' : `The file ${file}`;
+  const source = file === undefined ? 'QUORATE_TOKEN' : 'The file of --token-file';
   if (token === '') throw new Error(`${source} is empty. It must contain only a token.`);
   const extra = /^Bearer\s/i.test(token) ? '"Bearer "' : 'its role and name';
   throw new Error(`${source} must contain only a token, without ${extra}.`);

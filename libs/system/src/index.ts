@@ -6,13 +6,6 @@ export { LineOutput } from './line-output.js';
 export { processStat } from './process-stat.js';
 export { removeFile } from './remove-file.js';
 export { retryWhileOpen } from './retry-while-open.js';
-export {
-  expandHome,
-  meantPath,
-  missingHostError,
-  plainValue,
-  readSecretFile,
-  unquoted,
-} from './settings.js';
+export { meantPath, missingHostError, plainValue, readSecretFile, unquoted } from './settings.js';
 export { decodeText } from './text.js';
 export { readTextFile, refuseFolder } from './text-file.js';

@@ -99,8 +99,8 @@ export class Tokens {
 
   #parse(text: string): readonly Token[] {
     this.#ignoredLines = [];
-    return tokensIn(this.path, text, (doubt, ignoredLine) => {
-      this.log.warn(`QUORATE_TOKENS_FILE='${this.path}': ${doubt}.`);
+    return tokensIn(text, (doubt, ignoredLine) => {
+      this.log.warn(`QUORATE_TOKENS_FILE: ${doubt}.`);
       if (ignoredLine !== undefined) this.#ignoredLines.push(ignoredLine);
     });
   }
@@ -111,19 +111,19 @@ export class Tokens {
   }
 }
 
-/** @throws Error that names the file, and says what is wrong with it */
+/** @throws Error that names the variable, and says what is wrong with its file */
 export function readTokens(path: string): readonly Token[] {
-  return tokensIn(path, textOf(path));
+  return tokensIn(textOf(path));
 }
 
 function textOf(path: string): string {
   return decodeText(readSecretFile('QUORATE_TOKENS_FILE', path));
 }
 
-function tokensIn(path: string, ...args: Parameters<typeof parseTokens>): readonly Token[] {
+function tokensIn(...args: Parameters<typeof parseTokens>): readonly Token[] {
   try {
     return parseTokens(...args);
   } catch (cause) {
-    throw new Error(`QUORATE_TOKENS_FILE='${path}': ${(cause as Error).message}`, { cause });
+    throw new Error(`QUORATE_TOKENS_FILE: ${(cause as Error).message}`, { cause });
   }
 }

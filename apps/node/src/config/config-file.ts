@@ -9,8 +9,9 @@ import {
   readConfig,
   shortenedNames,
 } from '@quorate/embed/internals';
+import { isPathVariable } from '@quorate/raft/environment';
 import { decodeText, meantPath, readTextFile } from '@quorate/system';
-import { dotenvValue, pathName, readValue } from './config-value.js';
+import { dotenvValue, readValue } from './config-value.js';
 
 /** Takes `--config FILE` out of the arguments. */
 export function splitConfigOption(args: readonly string[]) {
@@ -80,7 +81,7 @@ export function variablesIn(file: string, warnings: string[] = []): Record<strin
     }
     const { value, fault } = readValue(name, text);
     const located = (given: string) =>
-      pathName.test(name) && /^[^~]/.test(given) ? resolve(dirname(file), given) : given;
+      isPathVariable(name) && /^[^~]/.test(given) ? resolve(dirname(file), given) : given;
     const move =
       name === 'RAFT_VOLUME_DIR' ? moveAdvice(located(dotenvValue(text)), located(value)) : null;
     if (fault !== null || move !== null) {

@@ -1,6 +1,5 @@
 import { parseEnv } from 'node:util';
-
-export const pathName = /_(FILE|DIR)$/;
+import { isPathVariable } from '@quorate/raft/environment';
 
 /** An unquoted `#` that does not look like a comment: in `c#/data`, `node #1` or `team #a/tokens`. */
 const cutPath = /^[^#]*(?:(?<!\s)#|#\d|#\S+\/)/;
@@ -37,7 +36,7 @@ function faultOf(name: string, text: string, plain: string): string | null {
   if (nextSetting.test(plain)) {
     return `another setting follows ${name}. Put each setting on its own line.`;
   }
-  return pathName.test(name) && cutPath.test(text)
+  return isPathVariable(name) && cutPath.test(text)
     ? `the path of ${name} has a #, which starts a comment. Put the path in quotes (").`
     : null;
 }

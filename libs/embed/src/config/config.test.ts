@@ -1,6 +1,6 @@
 import { homedir } from 'node:os';
+import { fromEnvironment } from '@quorate/raft';
 import { describe, expect, it } from 'vitest';
-import { addressOf } from './endpoints.js';
 import { ConfigError, readConfig } from './config.js';
 
 const read = (env: NodeJS.ProcessEnv) => readConfig(env, false);
@@ -196,9 +196,49 @@ describe('the list QUORATE_ALLOWED_HOSTS', () => {
   });
 });
 
-it('addressOf encloses an IPv6 address in brackets', () => {
-  expect(addressOf('::1', 9000)).toBe('[::1]:9000');
-  expect(addressOf('node1', 9000)).toBe('node1:9000');
+it('the address of a node encloses an IPv6 host in brackets', () => {
+  expect(read({ RAFT_HOST: '::1' }).raft.address).toBe('[::1]:9000');
+});
+
+describe('fromEnvironment and readConfig', () => {
+  const member = { RAFT_NODE_ID: 'n1', RAFT_INITIAL_MEMBERS: 'n1=localhost:9000' };
+
+  it.each(['X # until Monday', '"X" # why\r', " 'X' "])(
+    'both read values written as %j',
+    (form) => {
+      const clean = {
+        ...member,
+        RAFT_HOLD_FEATURES: 'on',
+        RAFT_SERVER_PORT: '9401',
+        RAFT_HOST: 'localhost.',
+      };
+      const env = Object.fromEntries(
+        Object.entries(clean).map(([name, value]) => [name, form.replace('X', value)]),
+      );
+      const expected = {
+        id: 'n1',
+        holdFeatures: true,
+        initialMembers: [{ id: 'n1', address: 'localhost:9000' }],
+      };
+      expect(read(env)).toMatchObject(expected);
+      expect(fromEnvironment(env)).toMatchObject(expected);
+    },
+  );
+
+  it.each([
+    ['RAFT_SERVER_PORT', '0x24B9', 'a port'],
+    ['RAFT_SERVER_PORT', '9e3', 'a port'],
+    ['RAFT_ADVERTISE_HOST', 'a b', 'a host name'],
+    ['RAFT_HOLD_FEATURES', 'yes', 'on, off'],
+  ])('both reject %s=%s', (name, value, rule) => {
+    const env = { ...member, [name]: value };
+    expect(() => read(env)).toThrow(`${name}='${value}': must be ${rule}`);
+    expect(() => fromEnvironment(env)).toThrow(`${name} must be ${rule}`);
+  });
+});
+
+it('the error for RAFT_AUTOPILOT lists all its values', () => {
+  expect(faultOf({ RAFT_AUTOPILOT: 'maybe' })).toContain('must be on, off or dry-run');
 });
 
 describe('a value', () => {

@@ -1,7 +1,8 @@
 import dns from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Endpoint, isWildcard } from '../config/endpoints.js';
+import { isUnspecified } from '@quorate/raft/environment';
+import type { Endpoint } from '../config/endpoints.js';
 import type { NodeEnvironment } from './open-node.js';
 
 /** In Kubernetes, a pod's name resolves only some time after its start. */
@@ -19,16 +20,17 @@ export function checkOwnName({ config, log, ended }: NodeEnvironment, hasServer:
   };
   if (config.placement === 'cluster') void check('RAFT_HOST', config.raft);
   // Behind a reverse proxy, a node listens on one address and advertises the proxy.
-  if (hasServer && isWildcard(config.http.host)) void check('HTTP_HOST', config.http);
+  if (hasServer && isUnspecified(config.http.host)) void check('HTTP_HOST', config.http);
 }
 
 /** Rejects if a name does not resolve. */
 async function listenWarning(variable: string, { host, advertise }: Endpoint) {
   if (host === '::' || host === advertise) return null;
   // Two different IP addresses are a deliberate mapping.
-  if (isIP(advertise) !== 0 && !isWildcard(host)) return null;
+  if (isIP(advertise) !== 0 && !isUnspecified(host)) return null;
   const [listened, addresses] = await Promise.all([addressesOf(host), addressesOf(advertise)]);
-  const isListened = (one: string) => (isWildcard(host) ? isIP(one) === 4 : listened.includes(one));
+  const isListened = (one: string) =>
+    isUnspecified(host) ? isIP(one) === 4 : listened.includes(one);
   if (addresses.some(isListened)) return null;
   const wildcard = addresses.some((one) => isIP(one) === 4) ? '0.0.0.0' : '::';
   const forIpv6 = ' With quorate init, use --ipv6. Check first that your firewall covers IPv6.';

@@ -19,7 +19,7 @@ it.each([
   [{ ...http, ...peers }, /^HTTP_HOST.*\nRAFT_HOST/],
   [{ ...http, ...peers, ...tokens }, /^RAFT_HOST/],
   [{ ...http, ...peers, ...tls }, /^HTTP_HOST.*$/],
-  [{ ...http, ...peers, ...tokens, ...tls }, /^RAFT_TLS_CERT_FILE='none'/],
+  [{ ...http, ...peers, ...tokens, ...tls }, /^RAFT_TLS_CERT_FILE cannot be read/],
   [{ ...http, ...tokens }, passed],
   [{ ...http, ...peers, QUORATE_INSECURE: 'on' }, passed],
   [{ ...http, ...peers, ...tokens, QUORATE_INSECURE: 'on' }, passed],

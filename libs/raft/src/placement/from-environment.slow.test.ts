@@ -1,7 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts, temporaryFolder } from '@quorate/test-kit';
-import { warnings } from '@quorate/test-kit/warnings';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Authority } from '../transport/test/certificates.js';
 import { n2, recorder, startN1 } from '../transport/test/wire.js';
@@ -57,34 +56,23 @@ describe.each(['CERT', 'KEY', 'CA'] as const)('RAFT_TLS_%s_FILE', (changed) => {
     return { ...member, RAFT_TLS_ALLOWED_PEERS: 'n1', ...Object.fromEntries(files) };
   }
 
-  async function warningsFor(change: (pem: string) => string) {
-    const texts = warnings();
-    fromEnvironment(await environmentWith(change));
-    return texts;
-  }
-
-  test('an empty file causes a warning that names only the variable', async () => {
-    expect(await warningsFor(() => '')).toEqual([
-      `RAFT_TLS_${changed}_FILE names an empty or invalid PEM file. Copy the file again, with LF or CRLF line endings, and restart the node.`,
-    ]);
-  });
-
   test.each<[string, (pem: string) => string]>([
+    ['no content', () => ''],
     ['CR line endings', (pem) => pem.replaceAll('\n', '\r')],
     ['another kind of block', (pem) => pem.replaceAll(/CERTIFICATE|PRIVATE KEY/g, 'PUBLIC KEY')],
   ])(
-    'a file with %s is named in a warning, and in the error if there is one',
+    "a file with %s is rejected, with what it must hold and OpenSSL's reason",
     async (_, change) => {
       const environment = await environmentWith(change);
-      const [texts, name] = [warnings(), `RAFT_TLS_${changed}_FILE`];
-      const read = () => fromEnvironment(environment);
-      if (changed === 'CA') read();
-      else expect(read).toThrow(`the TLS certificates are invalid: ${name}`);
-      expect(texts).toEqual([expect.stringContaining(name)]);
+      const content = changed === 'KEY' ? 'private key' : 'certificate';
+      expect(() => fromEnvironment(environment)).toThrow(
+        new RegExp(`^RAFT_TLS_${changed}_FILE must hold a ${content} in PEM format.* \\(.+\\)`),
+      );
     },
   );
 
-  test('a file with a BOM and CRLF line endings causes no warning', async () => {
-    expect(await warningsFor((pem) => `\uFEFF${pem.replaceAll('\n', '\r\n')}`)).toEqual([]);
+  test('a file with a BOM and CRLF line endings is read', async () => {
+    const environment = await environmentWith((pem) => `\uFEFF${pem.replaceAll('\n', '\r\n')}`);
+    expect(fromEnvironment(environment).id).toBe('n1');
   });
 });

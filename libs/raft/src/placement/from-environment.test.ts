@@ -1,4 +1,5 @@
 import { readdirSync } from 'node:fs';
+import { inspect } from 'node:util';
 import { freePorts, temporaryFolder } from '@quorate/test-kit';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { replicate, Replicated } from '../typed/replicated.js';
@@ -85,27 +86,42 @@ test.each([
   ['RAFT_SERVER_PORT', { RAFT_SERVER_PORT: 'x' }],
   ['RAFT_ADVERTISE_HOST', { RAFT_NODE_ID: 'b', RAFT_HOST: '0.0.0.0' }],
   ['RAFT_TLS_ALLOWED_PEERS', { RAFT_TLS_ALLOWED_PEERS: 'a' }],
-  ['RAFT_TLS_CERT_FILE', { RAFT_TLS_CA_FILE: 'ca.pem' }],
-  ['RAFT_TLS_CERT_FILE', { RAFT_TLS_CERT_FILE: 'missing.pem' }],
+  ['RAFT_TLS_CERT_FILE and RAFT_TLS_KEY_FILE', { RAFT_TLS_CA_FILE: 'ca.pem' }],
 ])('the error names %s for %o', (name, variables) => {
   expect(() => fromEnvironment({ ...member, ...variables })).toThrow(`${name} must be`);
 });
 
-const withKeyFile = (RAFT_TLS_KEY_FILE: string) => () =>
-  fromEnvironment({ ...member, RAFT_TLS_CERT_FILE: import.meta.filename, RAFT_TLS_KEY_FILE });
-
 test.each([
-  '-----BEGIN PRIVATE KEY-----\nsecret\n-----END PRIVATE KEY-----',
-  '-----BEGIN PRIVATE KEY-----\nsecret\n-----END PRIVATE KEY-----\nn1.example',
-  'LS0t/secret+LS0t',
-  `/run/${'secret'.repeat(11)}`,
-])('the error for the private key %j in place of its path does not contain the key', (key) => {
-  expect(withKeyFile(key)).toThrow(/^RAFT_TLS_KEY_FILE must be(?!.*secret)/s);
-});
-
-test.each(['tsl/n1.key', '/run/secrets/missing-key'])(
-  'the error for the path %s names it',
-  (path) => {
-    expect(withKeyFile(path)).toThrow(`${path} (ENOENT)`);
+  '-----BEGIN PRIVATE KEY-----\nsesame\n-----END PRIVATE KEY-----',
+  'LS0t/sesame+LS0t',
+  'sesame'.repeat(1000),
+  'sesame\0',
+  '/run/sesame.key',
+])(
+  'neither the error nor its cause repeats the value of a file variable (%#)',
+  (RAFT_TLS_KEY_FILE) => {
+    const file = import.meta.filename;
+    const read = () =>
+      fromEnvironment({
+        ...member,
+        RAFT_TLS_CERT_FILE: file,
+        RAFT_TLS_CA_FILE: file,
+        RAFT_TLS_KEY_FILE,
+      });
+    expect(read).toThrow(/^RAFT_TLS_KEY_FILE cannot be read: E/);
+    expect(read).toThrow(expect.objectContaining({ code: 'invalid-argument' }) as Error);
+    expect(read).not.toThrow(
+      expect.toSatisfy((error) => inspect(error).includes('sesame')) as Error,
+    );
   },
 );
+
+test.each([
+  ['"DIR/data"\r', 'data'],
+  ["'DIR/o'brien'", "o'brien"],
+  ['DIR/data # fast', 'data # fast'],
+])('RAFT_VOLUME_DIR=%j is the directory %j', async (value, name) => {
+  const dir = temporaryFolder(onTestFinished);
+  await count({ RAFT_VOLUME_DIR: value.replace('DIR', dir) });
+  expect(readdirSync(dir)).toEqual([name]);
+});

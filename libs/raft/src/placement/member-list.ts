@@ -24,6 +24,11 @@ export function parseMemberList(text: string): { members: InitialMember[]; fault
   return { members, faults };
 }
 
+/** Underscores are valid, because Docker creates names with them. */
+export function isHost(text: string): boolean {
+  return isIP(text) !== 0 || /^\w([\w.-]{0,251}\w)?$/.test(text);
+}
+
 /** Returns the member, or a description of what is wrong. */
 function memberOf(item: string): InitialMember | string {
   const [, id = '', address = ''] = /^([^=]*)=(.*)$/.exec(item) ?? [];
@@ -32,8 +37,7 @@ function memberOf(item: string): InitialMember | string {
     /^(?:[A-Za-z][A-Za-z0-9+.-]*:\/\/)?(?:\[([^\]]*)\]|([^:/]*)):(\d{1,5})\/?$/.exec(address) ?? [];
   const host = (bracketed ?? plain).toLowerCase().replace(/\.$/, '');
   const isPort = Number(port) >= 1 && Number(port) <= 65_535;
-  const isHost = isIP(host) !== 0 || /^\w([\w.-]{0,251}\w)?$/.test(host);
-  if (!isHost || !isPort) return `'${item}' has no address as host:port`;
+  if (!isHost(host) || !isPort) return `'${item}' has no address as host:port`;
   if (isUnspecified(host)) return `'${item}' has an address that no node can reach`;
   return { id, address: formatAddress({ host, port: Number(port) }) };
 }

@@ -1,0 +1,17 @@
+import { formatAddress, type HostAndPort, parseAddress } from '../transport/address.js';
+import type { Variables } from './variables.js';
+
+/** Where this node listens for peers, and where they connect to it. The defaults come from its entry in the list of initial members. */
+export function peerEndpoint(variables: Variables) {
+  const { RAFT_HOST: host = '127.0.0.1', RAFT_ADVERTISE_HOST: advertised } = variables;
+  const listed = listedAddress(variables);
+  const port = variables.RAFT_SERVER_PORT ?? listed?.port ?? 9000;
+  const own = advertised === undefined ? (listed ?? { host, port }) : { host: advertised, port };
+  return { host, port, advertise: own.host, address: formatAddress(own) };
+}
+
+/** The address of this node in the list of initial members; null if it is not listed. */
+export function listedAddress(variables: Variables): HostAndPort | null {
+  const listed = variables.RAFT_INITIAL_MEMBERS?.find(({ id }) => id === variables.RAFT_NODE_ID);
+  return parseAddress(listed?.address ?? '');
+}

@@ -2,6 +2,7 @@ import { NestFactory } from '@nestjs/core';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { Config, OpenNode, NodeEnvironment } from '@quorate/embed/internals';
 import { OriginGuard } from '@quorate/http';
+import { Audit } from './access/audit.js';
 import type { Tokens } from './access/tokens.js';
 import { AppModule } from './app.module.js';
 import { GuardedIoAdapter } from './gateway/guarded-io-adapter.js';
@@ -33,6 +34,8 @@ export async function createApp(
   );
   const access = app.get(AccessGuard);
   const http = app.getHttpAdapter().getInstance();
+  http.audit = app.get(Audit);
+  http.tokens = tokens;
   http.connections.warnings = open.warnings;
   app.useWebSocketAdapter(
     new GuardedIoAdapter(app, origins, access, tokens, http, config.channels),

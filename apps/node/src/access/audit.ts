@@ -5,27 +5,26 @@ import {
   type NestInterceptor,
   type OnModuleDestroy,
 } from '@nestjs/common';
-import { maxKeyBytes, type BatchRequest, type WriteQuery } from '@quorate/contract';
+import { maxKeyBytes } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
 import type { RawQuery } from '@quorate/http';
-import { checkRole, type EndingOptions, type Outcome } from '@quorate/services';
+import { audited, type AuditEvent } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 import { from, lastValueFrom, type Observable } from 'rxjs';
 import { httpErrorOf } from '../http-error-of.js';
-import { withCaller } from './caller.js';
 import { type Removals, DeleteAuditAggregator } from './delete-audit-aggregator.js';
 
 declare module 'fastify' {
   interface FastifyRequest {
-    /** The other name whose lease or lock the request has ended. */
-    endedOwner?: string;
+    /** Whether the request has its audit line, or is part of a sum. */
+    isLogged?: boolean;
   }
 }
 
 /** What the audit needs of a request, over HTTP or on a channel. */
 export type AuditedRequest = Pick<
   FastifyRequest,
-  'token' | 'senderAddress' | 'endedOwner' | 'method' | 'params' | 'query' | 'body' | 'rawBody'
+  'token' | 'senderAddress' | 'isLogged' | 'method' | 'params' | 'query' | 'body' | 'rawBody'
 > & { readonly routeOptions: { readonly url?: string | undefined } };
 
 /** For a request that Fastify has not seen. Its body is never logged. */
@@ -38,7 +37,7 @@ export function auditedRequest(
   return { senderAddress, method, routeOptions: { url: path }, params: {}, query, body: undefined };
 }
 
-/** Logs requests with their sender and their result. */
+/** Writes the audit log: requests with their sender and their result. */
 @Injectable()
 export class Audit implements OnModuleDestroy {
   readonly #removals = new DeleteAuditAggregator((who, sum) =>
@@ -51,89 +50,24 @@ export class Audit implements OnModuleDestroy {
     this.#removals.close();
   }
 
-  /** Logs the request when its work has ended, even if the client has left. */
-  async record<T>(request: AuditedRequest, work: Promise<T>): Promise<T> {
-    try {
-      const result = await work;
-      this.#write(request, describeRequest(request, 200), 'done');
-      return result;
-    } catch (error) {
-      this.recordFailure(request, error);
-      throw error;
-    }
-  }
-
-  /** Logs the request only if it has ended a lease or lock of another name. Its work needs `noteEnding`. */
-  async recordEnding<T>(request: AuditedRequest, work: Promise<T>): Promise<T> {
-    await Promise.allSettled([work]);
-    return request.endedOwner === undefined ? work : this.record(request, work);
-  }
-
-  recordFailure(request: AuditedRequest, error: unknown): void {
-    const { status, body } = httpErrorOf(error);
-    this.#write(request, describeRequest(request, status), `${status} ${body.code}`);
-  }
-
-  /** Logs or sums up a request that has removed several keys. Removing one key is an ordinary write on every route. */
-  recordRemovals(
-    request: AuditedRequest,
-    operations: BatchRequest['operations'],
-    outcomes: readonly Outcome[],
-  ): void {
-    const keys: string[] = [];
-    let result = 'done';
-    outcomes.forEach((outcome, i) => {
-      const operation = operations[i];
-      for (const key of operation === undefined ? [] : removedKeys(operation, outcome)) {
-        keys.push(key);
-        if ('error' in outcome) result = `${outcome.status} ${outcome.error.code}`;
-      }
-    });
-    if (keys.length <= 1) return;
-    const { who, address } = senderOf(request);
-    if (this.#removals.add(who, address, keys, result !== 'done')) return;
-    this.#write(request, describeRemoval(request, keys), result);
-  }
-
-  /** For routes that readers may use too: returns the check for each write, which logs its first refusal. */
-  writerCheck(request: AuditedRequest): () => void {
-    let isLogged = false;
-    return () => {
-      try {
-        checkRole(request.token, 'writer');
-      } catch (error) {
-        if (!isLogged) this.recordFailure(request, error);
-        isLogged = true;
-        throw error;
-      }
-    };
-  }
-
-  #write(request: AuditedRequest, what: string, result: string): void {
-    const { endedOwner } = request;
+  /** Logs a request, or adds it to a sum. Only its first event counts, so a service's details precede the interceptor. */
+  record(request: AuditedRequest, { error, owner, removedKeys }: AuditEvent): void {
+    if (request.isLogged) return;
+    request.isLogged = true;
+    const who = request.token?.name ?? 'no token';
+    const address = request.senderAddress ?? 'unknown';
+    const failure = error === undefined ? null : httpErrorOf(error);
+    if (removedKeys && this.#removals.add(who, address, removedKeys, failure !== null)) return;
+    const what = removedKeys
+      ? describeRemoval(request, removedKeys)
+      : describeRequest(request, failure?.status ?? 200);
     this.log.audit({
-      ...senderOf(request),
-      what: endedOwner === undefined ? what : `${what} (owner: ${endedOwner})`,
-      result,
+      who,
+      address,
+      what: owner === undefined ? what : `${what} (owner: ${owner})`,
+      result: failure === null ? 'done' : `${failure.status} ${failure.body.code}`,
     });
   }
-}
-
-function senderOf({ token, senderAddress }: AuditedRequest) {
-  return { who: token?.name ?? 'no token', address: senderAddress ?? 'unknown' };
-}
-
-/** Like `withCaller`, for a request that ends a lease or lock. */
-export function withEnding<Query extends WriteQuery>(
-  request: FastifyRequest,
-  query: Query,
-): Query & EndingOptions {
-  return { ...withCaller(request, query), onEnded: (owner: string) => noteEnding(request, owner) };
-}
-
-/** Lets the audit line name the owner of what the request has ended, if that is not its sender. */
-export function noteEnding(request: AuditedRequest, owner: string): void {
-  if (owner !== request.token?.owner) request.endedOwner = owner;
 }
 
 /** Logs each request of a route. It runs after the guard, so strangers cannot fill the log. */
@@ -143,28 +77,9 @@ export class AuditInterceptor implements NestInterceptor {
 
   intercept(context: ExecutionContext, next: CallHandler<unknown>): Observable<unknown> {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
-    return from(this.audit.record(request, lastValueFrom(next.handle())));
+    const audit = (event: AuditEvent) => this.audit.record(request, event);
+    return from(audited({ audit }, lastValueFrom(next.handle())));
   }
-}
-
-/** The keys that an operation has removed. If its outcome is unknown, the keys that it may have removed. */
-function removedKeys(operation: BatchRequest['operations'][number], outcome: Outcome): string[] {
-  if (operation.type !== 'remove' && operation.type !== 'txn') return [];
-  const isUnknown = 'error' in outcome && outcome.error.outcome === 'unknown';
-  if (operation.type === 'remove') return isUnknown || hasRemoved(outcome) ? [operation.key] : [];
-
-  const { then = [], else: otherwise = [] } = operation;
-  if (isUnknown) {
-    return [...then, ...otherwise].filter(({ type }) => type === 'remove').map(({ key }) => key);
-  }
-  if (!('succeeded' in outcome)) return [];
-  return (outcome.succeeded ? then : otherwise)
-    .filter(({ type }, i) => type === 'remove' && hasRemoved(outcome.results[i] ?? {}))
-    .map(({ key }) => key);
-}
-
-function hasRemoved(result: object): boolean {
-  return 'existed' in result && result.existed === true;
 }
 
 /** What a request is aimed at. The other parameters of a refused request are unchecked: values, secrets or padding. */

@@ -4,7 +4,7 @@ import { addressOf, type Config, isHost } from '@quorate/embed/internals';
 import { badRequest, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import { RaftError } from '@quorate/raft';
-import { MembershipService, raftHttpError } from '@quorate/services';
+import { MembershipService, raftHttpError, type RequestContext } from '@quorate/services';
 import { CONFIG } from '../injection-tokens.js';
 
 @Injectable()
@@ -16,20 +16,20 @@ export class JoinService {
   ) {}
 
   /** Adds a member. A node without a cluster first creates one, but only if the new member can be reached. */
-  async join(query: JoinQuery, signal: AbortSignal): Promise<MembersChanged> {
+  async join(context: RequestContext, query: JoinQuery): Promise<MembersChanged> {
     const { nodeId: id, host = this.config.raft.advertise, raftPort, learner } = query;
     if (!isHost(host)) throw badRequest(`host='${host}' is not a host name or IP address.`);
     const changes: MemberChange[] = [
       { type: 'add', id, address: addressOf(host, raftPort), learner },
     ];
     try {
-      return await this.membership.change({ changes }, query, signal);
+      return await this.membership.change(context, { changes }, query);
     } catch (error) {
       if (!(error instanceof RaftError && error.code === 'not-bootstrapped')) throw error;
     }
     await this.raft.bootstrapIfBlank();
     try {
-      return await this.membership.change({ changes }, query, signal);
+      return await this.membership.change(context, { changes }, query);
     } catch (cause) {
       if (!(cause instanceof RaftError)) throw cause;
       // A part of the request is applied, whatever the outcome of the rest.

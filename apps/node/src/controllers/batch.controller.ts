@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Param, Post, Query, Req, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Param, Post, Query, Res } from '@nestjs/common';
 import { ApiNoContentResponse, ApiTags } from '@nestjs/swagger';
 import {
   type BatchRequest,
@@ -12,13 +12,11 @@ import {
 } from '@quorate/contract';
 import { BatchService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
-import type { FastifyReply, FastifyRequest } from 'fastify';
-import { Audit } from '../access/audit.js';
-import { withCaller } from '../access/caller.js';
+import type { FastifyReply } from 'fastify';
 import { jsonBody } from '../http/bodies.js';
 import { clusterErrors, Endpoint } from '../http/endpoint.js';
+import { Context, type HttpContext } from '../http/http-context.js';
 import { LargeResponses, sendBatchAnswer } from '../http/large-responses.js';
-import { withMemory } from '../http/request-memory.js';
 
 @ApiTags('batches')
 @Controller()
@@ -26,7 +24,6 @@ export class BatchController {
   constructor(
     private readonly batches: BatchService,
     private readonly answers: LargeResponses,
-    private readonly audit: Audit,
   ) {}
 
   @Post('batch')
@@ -34,14 +31,12 @@ export class BatchController {
     body: jsonBody({ maxBytes: maxBatchBytes, maxValues: 20 * maxBatchOperations }),
   })
   async runBatch(
+    @Context() context: HttpContext,
     @Body({ schema: routes.runBatch.body }) { operations }: BatchRequest,
     @Query({ schema: routes.runBatch.query }) query: ReadQuery,
-    @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    const checkWriter = this.audit.writerCheck(request);
-    const outcomes = await this.batches.run(operations, withMemory(request, query), checkWriter);
-    this.audit.recordRemovals(request, operations, outcomes);
+    const outcomes = await this.batches.run(context, operations, query);
     await sendBatchAnswer(this.answers, reply, outcomes);
   }
 
@@ -50,10 +45,10 @@ export class BatchController {
     errors: clusterErrors,
   })
   openSession(
+    @Context() context: HttpContext,
     @Query({ schema: routes.openSession.query }) query: SessionQuery,
-    @Req() request: FastifyRequest,
   ): Promise<SessionOpened> {
-    return this.batches.openSession(withCaller(request, query));
+    return this.batches.openSession(context, query);
   }
 
   @Delete('sessions/:id')
@@ -62,10 +57,10 @@ export class BatchController {
     errors: clusterErrors,
   })
   closeSession(
+    @Context() context: HttpContext,
     @Param({ schema: routes.closeSession.params }) { id }: SessionPath,
     @Query({ schema: routes.closeSession.query }) query: WriteQuery,
-    @Req() request: FastifyRequest,
   ): Promise<void> {
-    return this.batches.closeSession(id, withCaller(request, query));
+    return this.batches.closeSession(context, id, query);
   }
 }

@@ -1,4 +1,4 @@
-import { Controller, Delete, Get, Param, Post, Put, Query, Req, Res } from '@nestjs/common';
+import { Controller, Delete, Get, Param, Post, Put, Query, Res } from '@nestjs/common';
 import { ApiParam, ApiTags } from '@nestjs/swagger';
 import type {
   DeleteQuery,
@@ -16,12 +16,10 @@ import type {
 } from '@quorate/contract';
 import { bytesIn, encodeKeyList, KvService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
-import type { FastifyReply, FastifyRequest } from 'fastify';
-import { Audit } from '../access/audit.js';
-import { writeOptionsOf } from '../access/caller.js';
+import type { FastifyReply } from 'fastify';
 import { Endpoint } from '../http/endpoint.js';
+import { Context, type HttpContext } from '../http/http-context.js';
 import { LargeResponses } from '../http/large-responses.js';
-import { withMemory } from '../http/request-memory.js';
 import { sendValue, Value, valueBody } from '../http/value.js';
 import { ApiRead, ApiWrite, keyInPath, keysOrValue, storedValue } from '../openapi/descriptions.js';
 
@@ -34,7 +32,6 @@ export class KeysController {
   constructor(
     private readonly kv: KvService,
     private readonly answers: LargeResponses,
-    private readonly audit: Audit,
   ) {}
 
   @Post('touch/*')
@@ -42,21 +39,21 @@ export class KeysController {
   @ApiParam(keyInPath)
   @ApiWrite()
   touchKey(
+    @Context() context: HttpContext,
     @Param('*') key: string,
     @Query({ schema: routes.touchKey.query }) query: TouchQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Touched> {
-    return this.kv.touch(key, writeOptionsOf(request, query));
+    return this.kv.touch(context, key, query);
   }
 
   @Post('touch')
   @Endpoint(routes.touchNamedKey, "Set a key's TTL or lease (key in the query)", { errors: [507] })
   @ApiWrite()
   touchNamedKey(
+    @Context() context: HttpContext,
     @Query({ schema: routes.touchNamedKey.query }) query: TouchKeyQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Touched> {
-    return this.touchKey(query.key, query, request);
+    return this.touchKey(context, query.key, query);
   }
 
   @Get('kv/*')
@@ -64,11 +61,12 @@ export class KeysController {
   @ApiParam(keyInPath)
   @ApiRead()
   async getKey(
+    @Context() context: HttpContext,
     @Param('*') key: string,
     @Query({ schema: routes.getKey.query }) query: ReadQuery,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    sendValue(reply, key, await this.kv.get(key, withMemory(reply.request, query)));
+    sendValue(reply, key, await this.kv.get(context, key, query));
   }
 
   @Put('kv/*')
@@ -76,12 +74,12 @@ export class KeysController {
   @ApiParam(keyInPath)
   @ApiWrite()
   setKey(
+    @Context() context: HttpContext,
     @Param('*') key: string,
     @Value() value: Uint8Array,
     @Query({ schema: routes.setKey.query }) query: PutQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.kv.set(key, value, writeOptionsOf(request, query));
+    return this.kv.set(context, key, value, query);
   }
 
   @Post('kv/*')
@@ -89,12 +87,12 @@ export class KeysController {
   @ApiParam(keyInPath)
   @ApiWrite()
   setKeyByPost(
+    @Context() context: HttpContext,
     @Param('*') key: string,
     @Value() value: Uint8Array,
     @Query({ schema: routes.setKeyByPost.query }) query: PutQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.setKey(key, value, query, request);
+    return this.setKey(context, key, value, query);
   }
 
   @Delete('kv/*')
@@ -102,26 +100,23 @@ export class KeysController {
   @ApiParam(keyInPath)
   @ApiWrite()
   removeKey(
+    @Context() context: HttpContext,
     @Param('*') key: string,
     @Query({ schema: routes.removeKey.query }) query: DeleteQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.kv.remove(key, writeOptionsOf(request, query));
+    return this.kv.remove(context, key, query);
   }
 
   @Get('kv')
   @Endpoint(routes.listKeys, 'List, search or count keys', { answer: keysOrValue })
   @ApiRead()
   async listKeys(
+    @Context() context: HttpContext,
     @Query({ schema: routes.listKeys.query }) query: KeysQuery,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    const options = withMemory(reply.request, query);
-    if (query.key !== undefined) {
-      sendValue(reply, query.key, await this.kv.get(query.key, options));
-      return;
-    }
-    const { found, headers } = await this.kv.find(options);
+    if (query.key !== undefined) return this.getKey(context, query.key, query, reply);
+    const { found, headers } = await this.kv.find(context, query);
     void reply.headers(headers);
     const encode = () => ('more' in found ? encodeKeyList(found) : JSON.stringify(found));
     await this.answers.send(reply, { valueBytes: bytesIn(found), encode });
@@ -131,32 +126,31 @@ export class KeysController {
   @Endpoint(routes.setNamedKey, 'Write a key (key in the query)', setting)
   @ApiWrite()
   setNamedKey(
+    @Context() context: HttpContext,
     @Value() value: Uint8Array,
     @Query({ schema: routes.setNamedKey.query }) query: WriteKeyQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.kv.set(query.key, value, writeOptionsOf(request, query));
+    return this.kv.set(context, query.key, value, query);
   }
 
   @Post('kv')
   @Endpoint(routes.setNamedKeyByPost, 'Write a key with POST (key in the query)', setting)
   @ApiWrite()
   setNamedKeyByPost(
+    @Context() context: HttpContext,
     @Value() value: Uint8Array,
     @Query({ schema: routes.setNamedKeyByPost.query }) query: WriteKeyQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.setNamedKey(value, query, request);
+    return this.setNamedKey(context, value, query);
   }
 
   @Delete('kv')
   @Endpoint(routes.removeKeys, 'Remove up to 1,000 keys')
   @ApiWrite()
   removeKeys(
+    @Context() context: HttpContext,
     @Query({ schema: routes.removeKeys.query }) query: RemoveKeysQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Removed | PrefixRemoved> {
-    const removal = this.kv.removeSelected(query, writeOptionsOf(request, query));
-    return query.key === undefined ? this.audit.record(request, removal) : removal;
+    return this.kv.removeSelected(context, query);
   }
 }

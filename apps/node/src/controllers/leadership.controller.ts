@@ -1,14 +1,14 @@
-import { Controller, Post, Query, Req } from '@nestjs/common';
+import { Controller, Post, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { ElectionStarted, NodeStatus, TransferQuery } from '@quorate/contract';
 import { Certificates } from '@quorate/embed/internals';
 import { LeadershipService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
-import type { FastifyRequest } from 'fastify';
 import { askLeaderToTransfer } from '../cluster/ask-leader.js';
 import { ClusterService } from '../cluster/cluster.service.js';
 import { formBody } from '../http/bodies.js';
 import { clusterErrors, Endpoint, WithoutQuery } from '../http/endpoint.js';
+import { Context, type HttpContext } from '../http/http-context.js';
 
 @ApiTags('leadership')
 @Controller()
@@ -33,11 +33,11 @@ export class LeadershipController {
     errors: [404, ...clusterErrors],
   })
   transferLeadership(
+    @Context() context: HttpContext,
     @Query({ schema: routes.transferLeadership.query }) query: TransferQuery,
-    @Req() request: FastifyRequest,
   ): Promise<NodeStatus> {
     const { clusterId } = this.cluster.status;
-    const { authorization } = request.headers;
+    const { authorization } = context.headers;
     const ca = this.certificates.peers?.pem.ca;
     return this.leadership.transfer(query, (refusal) =>
       askLeaderToTransfer(refusal, { clusterId, to: query.to, authorization, ca }),

@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Param, Post, Query, Req } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Param, Post, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type {
   GrantLeaseQuery,
@@ -15,39 +15,33 @@ import type {
 } from '@quorate/contract';
 import { LeaseService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
-import type { FastifyRequest } from 'fastify';
-import { Audit, withEnding } from '../access/audit.js';
-import { withCaller, writeOptionsOf } from '../access/caller.js';
 import { formBody } from '../http/bodies.js';
 import { clusterErrors, Endpoint } from '../http/endpoint.js';
-import { withMemory } from '../http/request-memory.js';
+import { Context, type HttpContext } from '../http/http-context.js';
 import { ApiRepeatable } from '../openapi/descriptions.js';
 
 @ApiTags('leases')
 @Controller('leases')
 export class LeasesController {
-  constructor(
-    private readonly leases: LeaseService,
-    private readonly audit: Audit,
-  ) {}
+  constructor(private readonly leases: LeaseService) {}
 
   @Post()
   @Endpoint(routes.grantLease, 'Grant a lease', { body: formBody(), errors: [507] })
   @ApiRepeatable()
   grantLease(
+    @Context() context: HttpContext,
     @Query({ schema: routes.grantLease.query }) query: GrantLeaseQuery,
-    @Req() request: FastifyRequest,
   ): Promise<LeaseGranted> {
-    return this.leases.grant(query.ttlMs, writeOptionsOf(request, query));
+    return this.leases.grant(context, query);
   }
 
   @Get()
   @Endpoint(routes.listLeases, 'List leases', { errors: clusterErrors })
   listLeases(
+    @Context() context: HttpContext,
     @Query({ schema: routes.listLeases.query }) query: LeasesQuery,
-    @Req() request: FastifyRequest,
   ): Promise<LeaseList> {
-    return this.leases.list(withMemory(request, query));
+    return this.leases.list(context, query);
   }
 
   @Get(':id')
@@ -55,11 +49,11 @@ export class LeasesController {
     errors: [404, ...clusterErrors],
   })
   getLease(
+    @Context() context: HttpContext,
     @Param({ schema: routes.getLease.params }) { id }: LeasePath,
     @Query({ schema: routes.getLease.query }) query: ReadQuery,
-    @Req() request: FastifyRequest,
   ): Promise<LeaseDetails> {
-    return this.leases.get(id, withMemory(request, query));
+    return this.leases.get(context, id, query);
   }
 
   @Post(':id/renew')
@@ -67,11 +61,11 @@ export class LeasesController {
     errors: [404, ...clusterErrors],
   })
   renewLease(
+    @Context() context: HttpContext,
     @Param({ schema: routes.renewLease.params }) { id }: LeasePath,
     @Query({ schema: routes.renewLease.query }) query: WriteQuery,
-    @Req() request: FastifyRequest,
   ): Promise<LeaseGranted> {
-    return this.leases.renew(id, withCaller(request, query));
+    return this.leases.renew(context, id, query);
   }
 
   @Post('renew')
@@ -79,11 +73,11 @@ export class LeasesController {
     errors: clusterErrors,
   })
   renewLeases(
+    @Context() context: HttpContext,
     @Body({ schema: routes.renewLeases.body }) { ids }: RenewalRequest,
     @Query({ schema: routes.renewLeases.query }) query: WriteQuery,
-    @Req() request: FastifyRequest,
   ): Promise<RenewalList> {
-    return this.leases.renewAll(ids, withCaller(request, query));
+    return this.leases.renewAll(context, ids, query);
   }
 
   @Delete(':id')
@@ -91,10 +85,10 @@ export class LeasesController {
     errors: clusterErrors,
   })
   revokeLease(
+    @Context() context: HttpContext,
     @Param({ schema: routes.revokeLease.params }) { id }: LeasePath,
     @Query({ schema: routes.revokeLease.query }) query: WriteQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.audit.recordEnding(request, this.leases.revoke(id, withEnding(request, query)));
+    return this.leases.revoke(context, id, query);
   }
 }

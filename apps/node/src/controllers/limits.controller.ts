@@ -1,4 +1,4 @@
-import { Controller, Delete, Get, Put, Query, Req } from '@nestjs/common';
+import { Controller, Delete, Get, Put, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type {
   LimitsQuery,
@@ -10,10 +10,8 @@ import type {
 } from '@quorate/contract';
 import { LimitService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
-import type { FastifyRequest } from 'fastify';
-import { withCaller } from '../access/caller.js';
 import { clusterErrors, Endpoint } from '../http/endpoint.js';
-import { withMemory } from '../http/request-memory.js';
+import { Context, type HttpContext } from '../http/http-context.js';
 
 const changeErrors = [...clusterErrors, 413] as const;
 
@@ -27,27 +25,27 @@ export class LimitsController {
     errors: clusterErrors,
   })
   listLimits(
+    @Context() context: HttpContext,
     @Query({ schema: routes.listLimits.query }) query: LimitsQuery,
-    @Req() request: FastifyRequest,
   ): Promise<PrefixLimitList> {
-    return this.limits.list(withMemory(request, query));
+    return this.limits.list(context, query);
   }
 
   @Put('limits')
   @Endpoint(routes.setLimit, 'Set a prefix limit', { errors: changeErrors })
   setLimit(
+    @Context() context: HttpContext,
     @Query({ schema: routes.setLimit.query }) query: SetLimitQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.limits.set(withCaller(request, query));
+    return this.limits.set(context, query);
   }
 
   @Delete('limits')
   @Endpoint(routes.removeLimit, 'Remove a prefix limit', { errors: changeErrors })
   removeLimit(
+    @Context() context: HttpContext,
     @Query({ schema: routes.removeLimit.query }) query: RemoveLimitQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.limits.remove(withCaller(request, query));
+    return this.limits.remove(context, query);
   }
 }

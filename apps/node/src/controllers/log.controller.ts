@@ -1,4 +1,4 @@
-import { Controller, Get, Inject, Query, Req } from '@nestjs/common';
+import { Controller, Get, Inject, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { LogPage, LogQuery } from '@quorate/contract';
 import { inTurn, NodeMachine } from '@quorate/embed/internals';
@@ -6,9 +6,8 @@ import { RaftService } from '@quorate/nest';
 import { describeStateCommand } from '@quorate/raft/internals';
 import { kept, logPage } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
-import type { FastifyRequest } from 'fastify';
 import { Endpoint } from '../http/endpoint.js';
-import { memoryOf } from '../http/request-memory.js';
+import { Context, type HttpContext } from '../http/http-context.js';
 
 @ApiTags('node')
 @Controller('log')
@@ -21,10 +20,10 @@ export class LogController {
   @Get()
   @Endpoint(routes.getLog, "Read this node's log, including uncommitted entries")
   async getLog(
+    @Context() context: HttpContext,
     @Query({ schema: routes.getLog.query }) query: LogQuery,
-    @Req() request: FastifyRequest,
   ): Promise<LogPage> {
     const page = () => logPage(this.raft.node, this.machine.store, query, describeStateCommand);
-    return inTurn(() => kept(memoryOf(request), page()), 'scans');
+    return inTurn(() => kept(context.memory, page()), 'scans');
   }
 }

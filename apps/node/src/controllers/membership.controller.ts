@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Param, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Param, Post, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type {
   AutopilotStatus,
@@ -13,12 +13,11 @@ import type {
 } from '@quorate/contract';
 import { MembershipService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
-import type { FastifyReply } from 'fastify';
 import { ClusterService } from '../cluster/cluster.service.js';
 import { JoinService } from '../cluster/join.service.js';
 import { formBody } from '../http/bodies.js';
-import { disconnectSignal } from '../http/disconnect-signal.js';
 import { clusterErrors, Endpoint, WithoutQuery } from '../http/endpoint.js';
+import { Context, type HttpContext } from '../http/http-context.js';
 
 const errors = [404, 422, ...clusterErrors] as const;
 
@@ -42,19 +41,19 @@ export class MembershipController {
   @Post('join')
   @Endpoint(routes.join, 'Join a node to the cluster', { body: formBody(), errors })
   join(
+    @Context() context: HttpContext,
     @Query({ schema: routes.join.query }) query: JoinQuery,
-    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<MembersChanged> {
-    return this.joining.join(query, disconnectSignal(reply));
+    return this.joining.join(context, query);
   }
 
   @Get('join')
   @Endpoint(routes.joinByGet, 'Join a node to the cluster', { body: formBody(), errors })
   joinByGet(
+    @Context() context: HttpContext,
     @Query({ schema: routes.joinByGet.query }) query: JoinQuery,
-    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<MembersChanged> {
-    return this.join(query, reply);
+    return this.join(context, query);
   }
 
   @Post('probe')
@@ -69,53 +68,41 @@ export class MembershipController {
   @Post('members/changes')
   @Endpoint(routes.changeMembers, 'Apply several membership changes atomically', { errors })
   changeMembers(
+    @Context() context: HttpContext,
     @Body({ schema: routes.changeMembers.body }) body: MemberChanges,
     @Query({ schema: routes.changeMembers.query }) query: WriteQuery,
-    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<MembersChanged> {
-    return this.membership.change(body, query, disconnectSignal(reply));
+    return this.membership.change(context, body, query);
   }
 
   @Delete('members/:id')
   @Endpoint(routes.removeMember, 'Remove a member', { errors })
   removeMember(
+    @Context() context: HttpContext,
     @Param('id') id: string,
     @Query({ schema: routes.removeMember.query }) query: WriteQuery,
-    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Written> {
-    return this.membership.change(
-      { changes: [{ type: 'remove', id }] },
-      query,
-      disconnectSignal(reply),
-    );
+    return this.membership.change(context, { changes: [{ type: 'remove', id }] }, query);
   }
 
   @Post('members/:id/promote')
   @Endpoint(routes.promoteMember, 'Promote a learner to voter', { errors })
   promoteMember(
+    @Context() context: HttpContext,
     @Param('id') id: string,
     @Query({ schema: routes.promoteMember.query }) query: WriteQuery,
-    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Written> {
-    return this.membership.change(
-      { changes: [{ type: 'promote', id }] },
-      query,
-      disconnectSignal(reply),
-    );
+    return this.membership.change(context, { changes: [{ type: 'promote', id }] }, query);
   }
 
   @Post('members/:id/demote')
   @Endpoint(routes.demoteMember, 'Demote a voter to learner', { errors })
   demoteMember(
+    @Context() context: HttpContext,
     @Param('id') id: string,
     @Query({ schema: routes.demoteMember.query }) query: WriteQuery,
-    @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Written> {
-    return this.membership.change(
-      { changes: [{ type: 'demote', id }] },
-      query,
-      disconnectSignal(reply),
-    );
+    return this.membership.change(context, { changes: [{ type: 'demote', id }] }, query);
   }
 
   @Get('autopilot')

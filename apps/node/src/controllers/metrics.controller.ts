@@ -1,8 +1,8 @@
-import { Controller, Get, Header, Req } from '@nestjs/common';
+import { Controller, Get, Header } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { routes } from '@quorate/services/routes';
-import type { FastifyRequest } from 'fastify';
 import { content, Endpoint, WithoutQuery } from '../http/endpoint.js';
+import { Context, type HttpContext } from '../http/http-context.js';
 import { contentType } from '../metrics/exposition.js';
 import { MetricsService } from '../metrics/metrics.service.js';
 
@@ -14,7 +14,7 @@ export class MetricsController {
   @Get('metrics')
   @Endpoint(routes.getMetrics, 'Read Prometheus metrics', { answer: content('text/plain') })
   @Header('content-type', contentType)
-  getMetrics(@Req() { token }: FastifyRequest, @WithoutQuery() _query: unknown): string {
-    return this.metrics.scrape(token);
+  getMetrics(@Context() { caller }: HttpContext, @WithoutQuery() _query: unknown): string {
+    return this.metrics.scrape(caller);
   }
 }

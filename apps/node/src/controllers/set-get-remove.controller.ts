@@ -1,4 +1,4 @@
-import { Controller, Delete, Get, Post, Query, Req, Res, UseFilters } from '@nestjs/common';
+import { Controller, Delete, Get, Post, Query, Res, UseFilters } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import {
   type GetQuery,
@@ -11,12 +11,11 @@ import {
 } from '@quorate/contract';
 import { KvService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
-import type { FastifyReply, FastifyRequest } from 'fastify';
-import { writeOptionsOf } from '../access/caller.js';
+import type { FastifyReply } from 'fastify';
 import { formBody } from '../http/bodies.js';
 import { ConfirmationPage } from '../http/confirmation-page.js';
 import { Endpoint } from '../http/endpoint.js';
-import { withMemory } from '../http/request-memory.js';
+import { Context, type HttpContext } from '../http/http-context.js';
 import { sendValue } from '../http/value.js';
 import { ApiRead, ApiWrite, storedValue } from '../openapi/descriptions.js';
 
@@ -34,10 +33,10 @@ export class SetGetRemoveController {
   @Endpoint(routes.setByPost, 'Write a key', setting)
   @ApiWrite()
   setByPost(
+    @Context() context: HttpContext,
     @Query({ schema: routes.setByPost.query }) query: SetQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.kv.set(query.key, Buffer.from(query.value), writeOptionsOf(request, query));
+    return this.kv.set(context, query.key, Buffer.from(query.value), query);
   }
 
   @Get('set')
@@ -45,40 +44,42 @@ export class SetGetRemoveController {
   @UseFilters(new ConfirmationPage('Set this key', routes.setByGet.query))
   @ApiWrite()
   setByGet(
+    @Context() context: HttpContext,
     @Query({ schema: routes.setByGet.query }) query: SetQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Written> {
-    return this.setByPost(query, request);
+    return this.setByPost(context, query);
   }
 
   @Post('get')
   @Endpoint(routes.getByPost, 'Read a key', getting)
   @ApiRead()
   async getByPost(
+    @Context() context: HttpContext,
     @Query({ schema: routes.getByPost.query }) query: GetQuery,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    sendValue(reply, query.key, await this.kv.get(query.key, withMemory(reply.request, query)));
+    sendValue(reply, query.key, await this.kv.get(context, query.key, query));
   }
 
   @Get('get')
   @Endpoint(routes.getByGet, 'Read a key', getting)
   @ApiRead()
   getByGet(
+    @Context() context: HttpContext,
     @Query({ schema: routes.getByGet.query }) query: GetQuery,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    return this.getByPost(query, reply);
+    return this.getByPost(context, query, reply);
   }
 
   @Post('remove')
   @Endpoint(routes.removeByPost, 'Remove a key')
   @ApiWrite()
   removeByPost(
+    @Context() context: HttpContext,
     @Query({ schema: routes.removeByPost.query }) query: RemoveQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.kv.remove(query.key, writeOptionsOf(request, query));
+    return this.kv.remove(context, query.key, query);
   }
 
   @Get('remove')
@@ -86,19 +87,19 @@ export class SetGetRemoveController {
   @UseFilters(new ConfirmationPage('Remove this key', routes.removeByGet.query))
   @ApiWrite()
   removeByGet(
+    @Context() context: HttpContext,
     @Query({ schema: routes.removeByGet.query }) query: RemoveQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.removeByPost(query, request);
+    return this.removeByPost(context, query);
   }
 
   @Delete('remove')
   @Endpoint(routes.removeByDelete, 'Remove a key')
   @ApiWrite()
   removeByDelete(
+    @Context() context: HttpContext,
     @Query({ schema: routes.removeByDelete.query }) query: RemoveQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Removed> {
-    return this.removeByPost(query, request);
+    return this.removeByPost(context, query);
   }
 }

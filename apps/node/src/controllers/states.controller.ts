@@ -1,4 +1,4 @@
-import { Controller, Get, Inject, Param, Query, Req } from '@nestjs/common';
+import { Controller, Get, Inject, Param, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type {
   ReadQuery,
@@ -15,10 +15,8 @@ import { RaftService } from '@quorate/nest';
 import type { StateSummary } from '@quorate/raft/internals';
 import { checkRead, KvService, mayRead } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
-import type { FastifyRequest } from 'fastify';
-import { withCaller } from '../access/caller.js';
 import { clusterErrors, Endpoint } from '../http/endpoint.js';
-import { withMemory } from '../http/request-memory.js';
+import { Context, type HttpContext } from '../http/http-context.js';
 import { historyOf } from '../states/state-history.js';
 import { levelOf } from '../states/state-level.js';
 
@@ -34,15 +32,14 @@ export class StatesController {
   @Get()
   @Endpoint(routes.listStates, 'List typed states', { errors: clusterErrors })
   listStates(
+    @Context() context: HttpContext,
     @Query({ schema: routes.listStates.query }) query: ReadQuery,
-    @Req() request: FastifyRequest,
   ): Promise<StateList> {
-    const list = () => ({
+    return this.kv.read(context, query, () => ({
       items: this.machine.states
-        .filter(({ name }) => mayRead(request.token, name))
+        .filter(({ name }) => mayRead(context.caller, name))
         .map(({ root: _, ...summary }) => summary),
-    });
-    return this.kv.read(list, withCaller(request, query));
+    }));
   }
 
   @Get(':name')
@@ -50,20 +47,17 @@ export class StatesController {
     errors: [404, ...clusterErrors],
   })
   getState(
+    @Context() context: HttpContext,
     @Param({ schema: routes.getState.params }) { name }: StatePath,
     @Query({ schema: routes.getState.query }) query: StateQuery,
-    @Req() request: FastifyRequest,
   ): Promise<StateLevel> {
-    checkRead(request.token, name);
-    return this.kv.read(
-      () => {
-        const state = this.#state(name);
-        const level = levelOf(state, query);
-        if (level === null) throw notFound(`The state '${name}' has nothing at '${query.path}'.`);
-        return { index: state.index, ...level };
-      },
-      withMemory(request, query),
-    );
+    checkRead(context.caller, name);
+    return this.kv.read(context, query, () => {
+      const state = this.#state(name);
+      const level = levelOf(state, query);
+      if (level === null) throw notFound(`The state '${name}' has nothing at '${query.path}'.`);
+      return { index: state.index, ...level };
+    });
   }
 
   @Get(':name/history')
@@ -71,13 +65,13 @@ export class StatesController {
     errors: [404, ...clusterErrors],
   })
   getStateHistory(
+    @Context() context: HttpContext,
     @Param({ schema: routes.getStateHistory.params }) { name }: StatePath,
     @Query({ schema: routes.getStateHistory.query }) query: StateHistoryQuery,
-    @Req() request: FastifyRequest,
   ): Promise<StateHistory> {
-    checkRead(request.token, name);
+    checkRead(context.caller, name);
     const history = () => historyOf(this.raft.node.log, this.#state(name), query);
-    return this.kv.read(history, withMemory(request, query));
+    return this.kv.read(context, query, history);
   }
 
   #state(name: string): StateSummary {

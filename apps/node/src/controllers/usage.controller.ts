@@ -1,11 +1,10 @@
-import { Controller, Get, Query, Req } from '@nestjs/common';
+import { Controller, Get, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FolderPage, FoldersQuery, Usage, UsageQuery } from '@quorate/contract';
 import { UsageService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
-import type { FastifyRequest } from 'fastify';
 import { clusterErrors, Endpoint } from '../http/endpoint.js';
-import { withMemory } from '../http/request-memory.js';
+import { Context, type HttpContext } from '../http/http-context.js';
 
 @ApiTags('keys')
 @Controller()
@@ -15,10 +14,10 @@ export class UsageController {
   @Get('usage')
   @Endpoint(routes.getUsage, 'Find the largest folders and keys', { errors: clusterErrors })
   getUsage(
+    @Context() context: HttpContext,
     @Query({ schema: routes.getUsage.query }) query: UsageQuery,
-    @Req() request: FastifyRequest,
   ): Promise<Usage> {
-    return this.service.usage(withMemory(request, query));
+    return this.service.usage(context, query);
   }
 
   @Get('folders')
@@ -28,9 +27,9 @@ export class UsageController {
     { errors: clusterErrors },
   )
   listFolders(
+    @Context() context: HttpContext,
     @Query({ schema: routes.listFolders.query }) query: FoldersQuery,
-    @Req() request: FastifyRequest,
   ): Promise<FolderPage> {
-    return this.service.folder(withMemory(request, query));
+    return this.service.folder(context, query);
   }
 }

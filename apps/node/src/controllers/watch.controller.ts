@@ -1,4 +1,4 @@
-import { Controller, Get, Headers, Inject, Query, Res, UseFilters } from '@nestjs/common';
+import { Controller, Get, Inject, Query, Res, UseFilters } from '@nestjs/common';
 import { ApiHeader, ApiResponse, ApiTags, getSchemaPath } from '@nestjs/swagger';
 import { namesOf, type WatchQuery } from '@quorate/contract';
 import { mayRead, WatchService } from '@quorate/services';
@@ -7,6 +7,7 @@ import type { FastifyReply } from 'fastify';
 import { Tokens } from '../access/tokens.js';
 import { clusterErrors, Endpoint } from '../http/endpoint.js';
 import { EventSourceFilter, EventStream, eventStreamHeaders } from '../http/event-stream.js';
+import { Context, type HttpContext } from '../http/http-context.js';
 import { RequestCounter } from '../metrics/request-counter.js';
 
 const events = ApiResponse({
@@ -34,13 +35,12 @@ export class WatchController {
   )
   @ApiHeader({ name: 'Last-Event-ID', description: 'Like `after`, and takes precedence over it.' })
   async watch(
+    @Context() context: HttpContext,
     @Query({ schema: routes.watch.query }) query: WatchQuery,
-    @Headers() headers: { readonly 'last-event-id'?: string; readonly authorization?: string },
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    const { method, token } = reply.request;
-    if (method === 'HEAD') return void reply.headers(eventStreamHeaders).send();
-    const request = await this.watches.prepare(query, token, headers['last-event-id']);
+    if (context.request.method === 'HEAD') return void reply.headers(eventStreamHeaders).send();
+    const request = await this.watches.prepare(context, query);
     const stream = new EventStream(reply);
     if (stream.isGone) {
       stream.end();
@@ -48,11 +48,11 @@ export class WatchController {
     }
     const watch = this.watches.hub.open(request, stream);
     stream.start(watch);
-    this.counter.count('/watch', 200, token);
+    this.counter.count('/watch', 200, context.caller);
 
     // The stream ends when its token is revoked or its scope narrowed, which may already have happened during `prepare`.
     const checkToken = () => {
-      const present = this.tokens?.inHeader(headers.authorization);
+      const present = this.tokens?.inHeader(context.headers.authorization);
       if (present === null) watch.end('unauthorized');
       else if (!namesOf(query).every((name) => mayRead(present, name))) watch.end('outside-limits');
     };

@@ -19,14 +19,14 @@ import {
   type Outcome,
   RenewalGroups,
   type RequestMemory,
-  type Sender,
+  type RouterContext,
   SMALL_REQUEST_BYTES,
   valueBytesOf,
   withoutReads,
 } from '@quorate/services';
 import type { FastifyInstance } from 'fastify';
 import type { WebSocket, WebSocketServer as Server } from 'ws';
-import { Audit, auditedRequest, noteEnding } from '../access/audit.js';
+import { Audit, auditedRequest } from '../access/audit.js';
 import { Tokens } from '../access/tokens.js';
 import { ClusterGuard } from '../cluster/cluster.guard.js';
 import { httpErrorOf } from '../http-error-of.js';
@@ -92,27 +92,21 @@ export class ChannelGateway implements OnGatewayConnection, OnModuleDestroy {
     const query = parseQuery(queryText);
     const request = auditedRequest(channel.address, method, path, query);
     request.token = token;
-    const checkWriter = this.audit.writerCheck(request);
     const takeForRead = (bytes: number) =>
       memory.bytes + bytes > SMALL_REQUEST_BYTES ? tooLarge : memory.take(bytes);
-    const sender: Sender = {
+    const context: RouterContext = {
       caller: token,
+      headers: {},
       memory: method === 'GET' ? { take: takeForRead } : memory,
-      checkWriter,
       renewalGroups: this.#renewalGroups,
+      audit: (event) => this.audit.record(request, event),
       isAbandoned: (lock) => channel.isClosed || this.tokens?.mayStillLock(token, lock) === false,
-      onEnded: (owner) => noteEnding(request, owner),
-      afterBatch: (operations, outcomes) => {
-        this.audit.recordRemovals(request, operations, outcomes);
-        return withoutLargeReads(outcomes);
-      },
+      checkCluster: () => this.cluster.check(cluster),
+      fitBatch: withoutLargeReads,
     };
     let answer: { status: number; json?: unknown };
     try {
-      if (method !== 'GET' && path !== '/batch') checkWriter();
-      this.cluster.check(cluster);
-      const work = this.router.route({ method, path, query, headers: {}, body, json }, sender);
-      const answered = await (method === 'DELETE' ? this.audit.recordEnding(request, work) : work);
+      const answered = await this.router.route(context, { method, path, query, body, json });
       if (!('json' in answered) && answered.status !== 204) return { id };
       answer = answered;
     } catch (error) {

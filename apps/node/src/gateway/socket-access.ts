@@ -2,7 +2,7 @@ import type { ClientToNode } from '@quorate/contract';
 import { errorBody, HttpError, type Token } from '@quorate/http';
 import { checkRead, mayRead, notForLimited } from '@quorate/services';
 import type { Server, Socket } from 'socket.io';
-import { accessOf } from '../access/caller.js';
+import { accessOf } from '../access/access-of.js';
 import type { Tokens } from '../access/tokens.js';
 
 /** Throws an HttpError if a scoped token may not send this message. */

@@ -91,7 +91,7 @@ export class AccessGuard implements CanActivate {
       checkPermission(request.token, permission);
     } catch (error) {
       // Strangers must not be able to fill the log.
-      if (request.token !== undefined) this.audit.recordFailure(request, error);
+      if (request.token !== undefined) this.audit.record(request, { error });
       throw error;
     }
   }

@@ -15,7 +15,7 @@ export function ParsesBody(parse: (request: FastifyRequest) => Promise<void>): M
         return true;
       } catch (error) {
         // The request does not reach AuditInterceptor.
-        if (settingsOf(request.routeOptions).isAudited) this.audit.recordFailure(request, error);
+        if (settingsOf(request.routeOptions).isAudited) this.audit.record(request, { error });
         throw error;
       }
     }

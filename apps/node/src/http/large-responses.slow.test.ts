@@ -3,8 +3,9 @@ import { connect, type AddressInfo, type Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { NodeBudget } from '@quorate/services';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { HttpContext } from './http-context.js';
 import { LargeResponses, sendBatchAnswer } from './large-responses.js';
-import { abandoned, installRequestMemory, withMemory } from './request-memory.js';
+import { abandoned, installRequestMemory } from './request-memory.js';
 import Fastify, { type FastifyReply } from 'fastify';
 
 /** More bytes than a connection buffers while its client reads nothing. */
@@ -66,13 +67,13 @@ it('a large read that has waited for a second is not built for a client that has
   const client = ask('GET');
   await vi.waitUntil(() => replies.length > 0, 60_000);
   const reply = replies[0]!;
-  const { memory } = withMemory(reply.request, {});
+  const { memory } = new HttpContext(reply);
   now += 1001;
   client.end();
   await once(reply.request.socket, 'end');
   expect([memory.take(100), memory.take(100_000)]).toEqual([null, abandoned]);
   await expect(new LargeResponses().send(reply, answer)).rejects.toBe(abandoned);
-  expect(withMemory(reply.request, {}).memory.take(100_000)).toBeNull();
+  expect(new HttpContext(reply).memory.take(100_000)).toBeNull();
 });
 
 it('writes without room get their answers, one at a time', async () => {

@@ -1,14 +1,6 @@
 import { errorBody, HttpError } from '@quorate/http';
-import {
-  type Principal,
-  type NodeBudget,
-  overloaded,
-  RequestMemory,
-  type MemoryAllowance,
-  TINY_REQUEST_BYTES,
-} from '@quorate/services';
+import { type NodeBudget, overloaded, RequestMemory, TINY_REQUEST_BYTES } from '@quorate/services';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { withCaller } from '../access/caller.js';
 import { settingsOf } from './route-settings.js';
 
 declare module 'fastify' {
@@ -18,7 +10,7 @@ declare module 'fastify' {
   interface FastifyRequest {
     /** Set by `memoryOf`. */
     memory: RequestMemory | null;
-    /** When its service was called. Set by `withMemory`. */
+    /** When its service was called. Set by `HttpContext`. */
     startedAt: number;
   }
 }
@@ -41,20 +33,6 @@ const refusalText = JSON.stringify(overloaded.body);
 /** It stays reserved until the route has answered and the answer has left the process, even if the client has gone. */
 export function memoryOf(request: FastifyRequest): RequestMemory {
   return (request.memory ??= new RequestMemory(request.server.budget));
-}
-
-/** The options of a service, with the caller and the memory of this request. A write reserves at once, so only a read can be abandoned. */
-export function withMemory<Options extends object>(
-  request: FastifyRequest,
-  options: Options,
-): Options & { readonly caller: Principal | undefined; readonly memory: MemoryAllowance } {
-  const memory = memoryOf(request);
-  request.startedAt = performance.now();
-  const take = (bytes: number) =>
-    memory.bytes + bytes > TINY_REQUEST_BYTES && isAbandoned(request)
-      ? abandoned
-      : memory.take(bytes);
-  return Object.assign(withCaller(request, options), { memory: { take } });
 }
 
 /** Whether its client has probably given up. A busy node must not spend its time on large answers for such clients. */

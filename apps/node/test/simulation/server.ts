@@ -4,7 +4,7 @@ import { clusterHeader, WatchQuery } from '@quorate/contract';
 import { Log, type startServices } from '@quorate/embed/internals';
 import { checked, parseQuery, type RawQuery } from '@quorate/http';
 import type { RaftService } from '@quorate/nest';
-import { retryText, route } from '@quorate/services';
+import { ownContext, retryText, route } from '@quorate/services';
 import { WebSocketServer } from 'ws';
 import { Audit } from '../../src/access/audit.js';
 import { ClusterGuard } from '../../src/cluster/cluster.guard.js';
@@ -97,15 +97,15 @@ export class Server implements Listener {
     this.#cluster.check(headers[clusterHeader]);
     const query = parseQuery(url.search.slice(1));
     if (url.pathname === '/watch') return this.#watch(end, query);
-    const request = { method, path: url.pathname, query, headers, body };
-    const sender = { caller: undefined, isAbandoned: () => !end.isOpen };
-    const answer = await route(this.services, request, sender);
+    const request = { method, path: url.pathname, query, body };
+    const context = { caller: undefined, headers, isAbandoned: () => !end.isOpen };
+    const answer = await route(this.services, context, request);
     end.send({ ...answer, body: 'json' in answer ? JSON.stringify(answer.json) : answer.body });
   }
 
   async #watch(end: End, query: RawQuery): Promise<void> {
     const { watches } = this.services;
-    const request = await watches.prepare(checked(query, WatchQuery), undefined);
+    const request = await watches.prepare(ownContext, checked(query, WatchQuery));
     if (!end.isOpen) return;
     const write = (text: string) => {
       end.send(Buffer.from(text));

@@ -18,8 +18,8 @@ export class NodeRequests {
     const [path = ''] = request.path.split('?', 1);
     const query = parseQuery(request.path.slice(path.length + 1));
     // There are no tokens. A replay cannot know when a client has left, so it abandons no request.
-    const sender = { caller: undefined, askLeader: this.#askLeader };
-    const answer = await route(this.#servicesOf(node), { ...request, path, query }, sender);
+    const context = { caller: undefined, headers: request.headers, askLeader: this.#askLeader };
+    const answer = await route(this.#servicesOf(node), context, { ...request, path, query });
     if ('body' in answer) return answer;
     const { status, headers, body } = json(answer.json, answer.status);
     return { status, headers: { ...headers, ...answer.headers }, body };

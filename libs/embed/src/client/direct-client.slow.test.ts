@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { NodeStatus } from '@quorate/contract';
+import { ownContext } from '@quorate/services';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { directClient } from './direct-client.js';
 import { openCluster, openNode } from './test/own-nodes.js';
@@ -69,7 +70,7 @@ describe('the client in the process', () => {
 
   it('gets a long session only while the cluster has room for many more', async () => {
     const { batch } = await open();
-    const openLong = () => batch.openSession({ forward: true, caller: undefined, ttlMs: 600_000 });
+    const openLong = () => batch.openSession(ownContext, { forward: true, ttlMs: 600_000 });
     expect(await openLong()).toMatchObject({ ttlMs: 600_000 });
     for (let round = 0; round < 5; round++) {
       await Promise.all(Array.from({ length: 1000 }, openLong));
@@ -164,7 +165,7 @@ describe('the client of a follower in the process', () => {
       onTestFinished(untap);
     });
     await Promise.race([isCut, counting]);
-    await leader.kv.remove('none', { forward: true, caller: undefined }).catch(() => undefined);
+    await leader.kv.remove(ownContext, 'none', { forward: true }).catch(() => undefined);
     cluster.cut(leader, other);
     await vi.waitUntil(
       () => [follower, other].some(({ node }) => node.status.role === 'leader'),

@@ -13,6 +13,7 @@ import {
   foundValue,
   knownHttpError,
   leaderOf,
+  ownContext,
   RequestMemory,
   route,
   type Watch,
@@ -50,13 +51,19 @@ async function answer(
   // The client has checked each operation of a batch, and has made its own copy.
   const isJsonChecked = path === '/batch';
   const json = isJsonChecked ? sent.json : withoutUndefined(sent.json);
-  const request = { method, path, query: queryIn(sent), headers: {}, body, json, isJsonChecked };
+  const request = { method, path, query: queryIn(sent), body, json, isJsonChecked };
   const memory = new RequestMemory(services.budget);
   try {
     // The application owns the node, so it may do everything.
     const isAbandoned = () => signal.aborted;
-    const sender = { caller: undefined, memory, isAbandoned, askLeader: refuseTransfer };
-    const answered = await route(services, request, sender);
+    const context = {
+      caller: undefined,
+      headers: {},
+      memory,
+      isAbandoned,
+      askLeader: refuseTransfer,
+    };
+    const answered = await route(services, context, request);
     return 'json' in answered ? answered.json : undefined;
   } finally {
     memory.release();
@@ -92,7 +99,7 @@ async function get(
   key: string,
   consistency: Consistency,
 ): Promise<FoundValue | null> {
-  const [stored] = await kv.getMany([key], { consistency, forward: true, caller: undefined });
+  const [stored] = await kv.getMany(ownContext, [key], { consistency, forward: true });
   if (stored instanceof HttpError) throw stored;
   return stored === undefined ? null : foundValue(stored);
 }
@@ -120,7 +127,7 @@ async function watch(
   query: WatchQuery,
   signal: AbortSignal,
 ): Promise<Response> {
-  const request = await watches.prepare(query, undefined);
+  const request = await watches.prepare(ownContext, query);
   signal.throwIfAborted();
   let opened: Watch;
   const events = new ReadableStream<Uint8Array>(

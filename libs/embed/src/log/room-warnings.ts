@@ -8,7 +8,7 @@ import {
   usedShare,
 } from '@quorate/contract';
 import type { KvStateMachine } from '@quorate/kv';
-import type { UsageService } from '@quorate/services';
+import { ownContext, type UsageService } from '@quorate/services';
 import type { Log } from './log.js';
 
 /** A room gets another warning only after its use has fallen below this share. */
@@ -50,8 +50,8 @@ export class RoomWarnings {
 
   /** Empty if there is no large folder, or if the node cannot read now. */
   async #largestFolder(): Promise<string> {
-    const query = { limit: 1, consistency: 'local', forward: false, caller: undefined } as const;
-    const folder = dominantFolder(await this.usage.usage(query).catch(() => null));
+    const query = { limit: 1, consistency: 'local', forward: false } as const;
+    const folder = dominantFolder(await this.usage.usage(ownContext, query).catch(() => null));
     return folder === undefined ? '' : `${largestFolderText(folder)} `;
   }
 }

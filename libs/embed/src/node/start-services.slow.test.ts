@@ -1,5 +1,5 @@
 import { setImmediate as turn } from 'node:timers/promises';
-import { watchTickMs } from '@quorate/services';
+import { ownContext, watchTickMs } from '@quorate/services';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openCluster, openNode } from '../client/test/own-nodes.js';
 import { readConfig } from '../config/config.js';
@@ -44,7 +44,7 @@ it.each(['leader', 'follower'] as const)(
     await pass(5000);
     const members = await cluster.roles();
     const { watches } = members[role];
-    const preparing = watches.prepare({ prefix: [''], key: [], lock: [] }, undefined);
+    const preparing = watches.prepare(ownContext, { prefix: [''], key: [], lock: [] });
     // A cut shortly after a check is detected last.
     await pass(watchTickMs * 1.2 - (performance.now() % watchTickMs));
     const sink = { write: () => true, end: vi.fn() };
@@ -63,7 +63,7 @@ it('a new client session gets a TTL of 30 seconds while 5,000 are open', async (
   const { node, batch } = await openNode({ clock: useFakeTime() });
   onTestFinished(() => node.close());
   const hourMs = 3_600_000;
-  const open = () => batch.openSession({ forward: true, caller: undefined, ttlMs: hourMs });
+  const open = () => batch.openSession(ownContext, { forward: true, ttlMs: hourMs });
   await Promise.all(Array.from({ length: 4999 }, open));
   expect([await open(), await open()]).toMatchObject([{ ttlMs: hourMs }, { ttlMs: 30_000 }]);
 });

@@ -10,6 +10,7 @@ import {
 import { HttpError } from '@quorate/http';
 import type { LocalIdentity, MembershipChanges, RaftNode } from '@quorate/raft';
 import { knownHttpError, urlOf } from '../requests/raft-http-error.js';
+import type { RequestContext } from '../requests/request-context.js';
 
 /** The members of the cluster. */
 export class MembershipService {
@@ -22,9 +23,9 @@ export class MembershipService {
 
   /** Resolves once all changes are committed. They are committed together. `signal` stops further attempts. */
   async change(
+    { signal }: RequestContext,
     { changes, ...condition }: MemberChanges,
     { forward }: WriteQuery,
-    signal?: AbortSignal,
   ): Promise<MembersChanged> {
     const wanted = byKind(changes);
     const { findPeer } = this;

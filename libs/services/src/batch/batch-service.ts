@@ -6,18 +6,24 @@ import {
   type BatchTouch,
   type BatchTxn,
   type SessionOpened,
+  type SessionQuery,
+  type TxnRequest,
+  type WriteQuery,
+  type Written,
 } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
-import { conditionOf, isMet, type StoredValue, type Tags } from '@quorate/kv';
+import { conditionOf, isMet, type StoredValue, type Tags, type TxnDone } from '@quorate/kv';
 import { RaftError, type RaftNode } from '@quorate/raft';
 import { reserve, type MemoryAllowance } from '../budget/budget.js';
-import { checkRead } from '../requests/principal.js';
-import { checkKey, checkLockName, valueOf, wellFormed } from '../requests/checks.js';
+import { checkRead, writers } from '../requests/principal.js';
+import { checkKey, valueOf, wellFormed } from '../requests/checks.js';
 import { conditionFailed, keyNotFound } from '../requests/kv-answers.js';
 import type { KvService, ReadOptions } from '../requests/kv-service.js';
-import { raftHttpError } from '../requests/raft-http-error.js';
-import { checkedKey, type RequestOptions, type WriteOptions } from '../requests/request-options.js';
+import { knownHttpError, raftHttpError } from '../requests/raft-http-error.js';
+import { authorize, type RequestContext } from '../requests/request-context.js';
+import { checkedKey, type WriteOptions, writeOptions } from '../requests/request-options.js';
 import { partsOf, readBytes } from '../requests/txn-command.js';
+import { auditRemovals } from './audit-removals.js';
 import { MAX_ESCAPED_BYTES, noRoom, type Outcome } from './batch-answer.js';
 
 /**
@@ -29,6 +35,9 @@ const MAX_LONG_SESSIONS = 5000;
 /** What an operation keeps alive beside its key and value. A write waits for the cluster by itself. */
 const GET_BYTES = 512;
 const WRITE_BYTES = 2048;
+
+/** What the audit log shows for an unexpected error, after which a transaction may have been applied. */
+const unexpected = { status: 500, body: errorBody('internal', '', { outcome: 'unknown' }) };
 
 type Get = Extract<BatchOperation, { type: 'get' }>;
 type KeyWrite = Exclude<BatchOperation, Get> | BatchTouch;
@@ -44,35 +53,53 @@ export class BatchService {
 
   /**
    * Resolves when all operations have ended, with their outcomes in the same order.
-   * @param checkWriter throws an HttpError if the sender may not write
    * @throws HttpError 429 if the memory has no room for the operations. None has run then.
    */
   async run(
+    context: RequestContext,
     operations: readonly Operation[],
     options: ReadOptions,
-    checkWriter: () => void,
   ): Promise<Outcome[]> {
+    const { caller, headers, memory } = context;
     const gets = operations.filter((operation) => operation.type === 'get');
     const writes = operations.filter((operation) => operation.type !== 'get');
-    reserve(options.memory, GET_BYTES * gets.length + WRITE_BYTES * writes.length);
-    const reads = allowanceForReads(options.memory);
-    if (gets.length === 0) return this.#writeAll(writes, options, checkWriter, reads);
-    if (writes.length === 0) return this.#readAll(gets, { ...options, memory: reads });
+    reserve(memory, GET_BYTES * gets.length + WRITE_BYTES * writes.length);
+    const forReads = { caller, headers, memory: allowanceForReads(memory) };
     const [written, read] = await Promise.all([
-      this.#writeAll(writes, options, checkWriter, reads),
-      this.#readAll(gets, { ...options, memory: reads }),
+      writes.length === 0 ? [] : this.#writeAll(context, writes, options, forReads),
+      gets.length === 0 ? [] : this.#readAll(forReads, gets, options),
     ]);
     read.reverse();
     written.reverse();
-    return operations
+    const outcomes = operations
       .map(({ type }) => (type === 'get' ? read : written).pop())
       .filter((outcome) => outcome !== undefined);
+    auditRemovals(context, operations, outcomes);
+    return outcomes;
   }
 
-  async openSession(options: RequestOptions & { readonly ttlMs?: number }): Promise<SessionOpened> {
+  /** Runs a transaction that is a request of its own. */
+  async transact(
+    context: RequestContext,
+    txn: TxnRequest,
+    query: WriteQuery,
+  ): Promise<Written & TxnDone> {
+    const operations = [{ type: 'txn', ...txn } as const];
+    try {
+      const done = await this.kv.transact(context, txn, writeOptions(context, query));
+      auditRemovals(context, operations, [done]);
+      return done;
+    } catch (error) {
+      const { status, body } = knownHttpError(error) ?? unexpected;
+      auditRemovals(context, operations, [{ status, error: body }]);
+      throw error;
+    }
+  }
+
+  async openSession(context: RequestContext, query: SessionQuery): Promise<SessionOpened> {
     const { node } = this;
-    const { forward, ttlMs: wanted = minSessionTtlMs } = options;
-    const owner = await this.kv.owners.ofNew(options);
+    const { forward, ttlMs: wanted } = query;
+    const owner = await this.kv.owners.ofNew(context, query);
     const ttlMs = node.status.sessions.count < MAX_LONG_SESSIONS ? wanted : minSessionTtlMs;
     const session = await node.openSession({ forward, ttlMs, owner });
     // Only the writes of its client may keep the session alive.
@@ -81,18 +108,20 @@ export class BatchService {
   }
 
   /** Succeeds even if the session has ended. */
-  async closeSession(id: number, options: RequestOptions): Promise<void> {
-    await this.kv.owners.checkClose(id, options);
-    return this.node.session({ id, nextSequence: 1 }).close({ forward: options.forward });
+  async closeSession(context: RequestContext, id: number, query: WriteQuery): Promise<void> {
+    await this.kv.owners.checkClose(context, id, query);
+    return this.node.session({ id, nextSequence: 1 }).close({ forward: query.forward });
   }
 
-  async #readAll(gets: readonly Get[], options: ReadOptions): Promise<Outcome[]> {
+  async #readAll(
+    context: RequestContext,
+    gets: readonly Get[],
+    options: ReadOptions,
+  ): Promise<Outcome[]> {
     try {
-      const values = await this.kv.getMany(
-        gets.map(({ key }) => key),
-        options,
-      );
-      return gets.map((get, i) => outcomeOfGet(get, values[i], options));
+      const keys = gets.map(({ key }) => key);
+      const values = await this.kv.getMany(context, keys, options);
+      return gets.map((get, i) => outcomeOfGet(get, values[i], context));
     } catch (error) {
       const failure = failureOf(error);
       return gets.map(() => failure);
@@ -100,16 +129,16 @@ export class BatchService {
   }
 
   #writeAll(
+    context: RequestContext,
     writes: readonly Write[],
-    { forward, caller, memory }: RequestOptions,
-    checkWriter: () => void,
-    reads: MemoryAllowance,
+    { forward }: WriteQuery,
+    forReads: RequestContext,
   ): Promise<Outcome[]> {
     const lowest = lowestSequences(writes);
     const refused = withoutRoom(writes, maxBatchBytes, (key) =>
-      this.kv.localValueBytes(key, caller),
+      this.kv.localValueBytes(key, context.caller),
     );
-    const lists = writes.length > 1 ? this.kv.writeLists({ forward, caller }) : undefined;
+    const lists = writes.length > 1 ? this.kv.writeLists({ forward }) : undefined;
     return Promise.all(
       writes.map(async (write) => {
         try {
@@ -119,19 +148,15 @@ export class BatchService {
             acknowledgedBelow: lowest.get(write.session.id) ?? 1,
           };
           if (write.type !== 'txn') {
-            checkWriter();
-            return await this.#change(write, {
-              forward,
-              caller,
-              key: keyOf(write),
-              session,
-              lists,
-            });
+            authorize(context, writers);
+            const condition = conditionOf(tagsOf(write.ifMatch), tagsOf(write.ifNoneMatch));
+            const options = { forward, key: keyOf(write), session, lists, condition };
+            return await this.#change(context, write, options);
           }
           if (refused.has(write)) return noRoom;
-          const allowance = partsOf(write).every(({ type }) => type === 'get') ? reads : memory;
-          const options = { forward, caller, key: keyOf(write), session, lists, memory: allowance };
-          return await this.kv.transact(write, options, checkWriter);
+          const options = { forward, key: keyOf(write), session, lists };
+          const isRead = partsOf(write).every(({ type }) => type === 'get');
+          return await this.kv.transact(isRead ? forReads : context, write, options);
         } catch (error) {
           return failureOf(error);
         }
@@ -140,30 +165,15 @@ export class BatchService {
   }
 
   /** @throws HttpError */
-  #change(
-    write: KeyWrite,
-    { forward, caller, key, session, lists }: WriteOptions,
-  ): Promise<Outcome> {
-    const name = wellFormed('key', write.key);
+  #change(context: RequestContext, write: KeyWrite, options: WriteOptions): Promise<Outcome> {
+    const key = wellFormed('key', write.key);
     const { fence } = write;
-    if (fence !== undefined) checkLockName(fence.lock);
+    const { forward } = options;
     const { ttlMs, lease } = write.type === 'remove' ? {} : write;
     const keepTtl = write.type === 'set' && write.keepTtl;
-    const condition = conditionOf(tagsOf(write.ifMatch), tagsOf(write.ifNoneMatch));
-    const options = {
-      forward,
-      caller,
-      key,
-      session,
-      lists,
-      ttlMs,
-      lease,
-      keepTtl,
-      fence,
-      condition,
-    };
-    if (write.type === 'set') return this.kv.set(name, valueOf(write), options);
-    return this.kv[write.type](name, options);
+    const query = { forward, ttlMs, lease, keepTtl, lock: fence?.lock, token: fence?.token };
+    if (write.type === 'set') return this.kv.set(context, key, valueOf(write), query, options);
+    return this.kv[write.type](context, key, query, options);
   }
 }
 
@@ -181,7 +191,7 @@ function lowestSequences(writes: readonly Write[]): Map<number, number> {
 function outcomeOfGet(
   get: Get,
   stored: StoredValue | HttpError | undefined,
-  { caller }: RequestOptions,
+  { caller }: RequestContext,
 ): Outcome {
   if (stored instanceof HttpError) return failureOf(stored);
   try {

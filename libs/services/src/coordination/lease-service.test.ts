@@ -21,11 +21,17 @@ it("a page of a scoped token's leases passes no lease of another owner", async (
     },
   } as const;
   for (const { machine } of [store, store.restored()]) {
-    const kv = { read: <T>(query: () => T) => Promise.resolve(query()) };
+    const kv = {
+      read: <T>(_context: unknown, _options: unknown, query: () => T) => Promise.resolve(query()),
+    };
     const service = new LeaseService({} as never, kv as never, machine);
-    const options = { forward: true, consistency: 'local', caller, limit: 2 } as const;
-    expect(await service.list(options)).toMatchObject({ items: [{ id: 1 }, { id: 5 }], next: 5 });
-    expect(await service.list({ ...options, after: 5 })).toMatchObject({
+    const context = { caller, headers: {} };
+    const options = { forward: true, consistency: 'local', limit: 2 } as const;
+    expect(await service.list(context, options)).toMatchObject({
+      items: [{ id: 1 }, { id: 5 }],
+      next: 5,
+    });
+    expect(await service.list(context, { ...options, after: 5 })).toMatchObject({
       items: [{ id: 7 }],
       next: null,
     });

@@ -1,4 +1,5 @@
 import type {
+  GrantLeaseQuery,
   LeaseDetails,
   LeaseGranted,
   LeaseList,
@@ -6,6 +7,7 @@ import type {
   LeaseSummary,
   Removed,
   RenewalList,
+  WriteQuery,
 } from '@quorate/contract';
 import { HttpError } from '@quorate/http';
 import {
@@ -21,9 +23,9 @@ import { mayRead } from '../requests/principal.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
 import { checkOwner, usableLeases } from '../requests/owners.js';
 import { refusalError } from '../requests/refusals.js';
-import type { RequestOptions, WriteOptions } from '../requests/request-options.js';
-import type { RenewalGroups } from './renewal-groups.js';
-import { writeEnding, type EndingOptions } from './write-ending.js';
+import { ownContext, type RequestContext } from '../requests/request-context.js';
+import { writeOptions } from '../requests/request-options.js';
+import { writeEnding } from './write-ending.js';
 
 /** A renewal that waits for the cluster. */
 const RENEWAL_BYTES = 2048;
@@ -42,40 +44,40 @@ export class LeaseService {
     private readonly budget = new Budget(Infinity),
   ) {}
 
-  async grant(ttlMs: number, options: WriteOptions): Promise<LeaseGranted> {
+  async grant(context: RequestContext, query: GrantLeaseQuery): Promise<LeaseGranted> {
     const { kv } = this;
-    const owner = await kv.owners.ofNew(options);
+    const options = writeOptions(context, query);
+    const owner = await kv.owners.ofNew(context, query);
+    const command = { type: 'grant-lease', ttlMs: query.ttlMs, owner } as const;
     try {
-      return await kv.write<LeaseExtended>({ type: 'grant-lease', ttlMs, owner }, options);
+      return await kv.write<LeaseExtended>(context, command, options);
     } catch (error) {
       // The first attempt had an owner if its node knew of the feature earlier than this node.
       const isReused = error instanceof RaftError && error.code === 'key-reused';
-      if (isReused && owner !== (await kv.owners.ofNew(options))) return this.grant(ttlMs, options);
-      throw error;
+      if (!isReused || owner === (await kv.owners.ofNew(context, query))) throw error;
+      return this.grant(context, query);
     }
   }
 
   /** Takes no idempotency key: a stored answer would report a renewal that did not happen now. */
-  renew(lease: number, { forward, caller }: RequestOptions): Promise<LeaseGranted> {
-    return this.kv.write<LeaseExtended>({ type: 'renew-lease', lease }, { forward, caller });
+  renew(context: RequestContext, lease: number, { forward }: WriteQuery): Promise<LeaseGranted> {
+    return this.kv.write<LeaseExtended>(context, { type: 'renew-lease', lease }, { forward });
   }
 
-  /**
-   * Also names the open requests for locks, so that one request keeps all locks of a client and checks them.
-   * @param groups lets the renewals wait for those of other clients
-   */
+  /** Also names the open requests for locks, so that one request keeps all locks of a client and checks them. */
   async renewAll(
+    context: RequestContext,
     ids: readonly number[],
-    { forward, caller }: RequestOptions,
-    groups?: RenewalGroups,
+    { forward }: WriteQuery,
   ): Promise<RenewalList> {
+    const { renewalGroups: groups } = context;
     const memory = this.budget.reserve(RENEWAL_BYTES * ids.length);
     if (memory === null) throw overloaded;
     const { leases } = this.machine.store;
     const hasTime = (id: number) => leases.remainingMs(id) >= MIN_GROUPED_MS;
     if (groups && leases.size >= MIN_GROUPED_LEASES && ids.every(hasTime)) await groups.join();
     const renewals = await Promise.all(
-      ids.map((id) => this.renew(id, { forward, caller }).catch(unlessLost)),
+      ids.map((id) => this.renew(context, id, { forward }).catch(unlessLost)),
     ).finally(() => memory.release());
     const renewed = renewals.filter((renewal) => renewal !== null);
     const minIndex = Math.max(0, ...renewed.map(({ index }) => index));
@@ -83,40 +85,46 @@ export class LeaseService {
       ...renewal,
       requests: this.machine.store.locks.requestsOf(renewal.id).map(({ request }) => request),
     });
-    const options = { forward, caller, consistency: 'local', minIndex } as const;
-    const list = () => ({
+    // The renewals are applied, so a lack of memory must not reject their response.
+    return this.kv.read(ownContext, { forward, consistency: 'local', minIndex }, () => ({
       items: renewed.map(withRequests),
       configurationIndex: this.node.status.configuration.index,
-    });
-    return this.kv.read(list, options);
+    }));
   }
 
   /** Succeeds even if the lease has ended. */
-  revoke(lease: number, options: EndingOptions): Promise<Removed> {
-    return writeEnding(this.kv, this.machine.store, { type: 'revoke-lease', lease }, options);
+  revoke(context: RequestContext, lease: number, query: WriteQuery): Promise<Removed> {
+    return writeEnding(
+      this.kv,
+      this.machine.store,
+      context,
+      { type: 'revoke-lease', lease },
+      query,
+    );
   }
 
   /** @throws HttpError 403, 404 */
-  get(id: number, options: ReadOptions): Promise<LeaseDetails> {
-    return this.kv.read(() => {
+  get(context: RequestContext, id: number, query: ReadOptions): Promise<LeaseDetails> {
+    return this.kv.read(context, query, () => {
       const { leases, locks } = this.machine.store;
       const lease = leases.alive(id);
       if (lease === undefined) throw refusalError(refusal('lease-not-found', id));
-      checkOwner(lease, options.caller);
+      checkOwner(lease, context.caller);
       // Another token can attach keys and locks that the caller may not read.
-      const isShown = (name: string) => mayRead(options.caller, name);
+      const isShown = (name: string) => mayRead(context.caller, name);
       return {
         ...this.#summary(lease),
         keys: leases.keysOf(id).filter(isShown),
         locks: locks.namesOf(id).filter(isShown),
       };
-    }, options);
+    });
   }
 
-  list(query: LeasesQuery & ReadOptions): Promise<LeaseList> {
-    const { after = 0, limit = DEFAULT_PAGE, caller } = query;
+  list(context: RequestContext, query: LeasesQuery): Promise<LeaseList> {
+    const { after = 0, limit = DEFAULT_PAGE } = query;
+    const { caller } = context;
     const isShown = caller?.limits ? (name: string) => mayRead(caller, name) : undefined;
-    return this.kv.read(() => {
+    return this.kv.read(context, query, () => {
       const { store } = this.machine;
       const items: LeaseList['items'] = [];
       for (const lease of usableLeases(store.leases, caller, after)) {
@@ -127,7 +135,7 @@ export class LeaseService {
         items.push({ ...this.#summary(lease), ...contents });
       }
       return { items, next: null };
-    }, query);
+    });
   }
 
   #summary({ id, ttlMs, owner }: Lease): LeaseSummary {

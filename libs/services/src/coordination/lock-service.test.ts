@@ -3,6 +3,7 @@ import { TimedStore } from '@quorate/kv/test/timed-store';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Budget } from '../budget/budget.js';
 import type { KvService } from '../requests/kv-service.js';
+import { ownContext } from '../requests/request-context.js';
 import { LockService } from './lock-service.js';
 
 /** The lease 1 holds the lock. A call of the lease 2 waits, and is the only one that the node has room for. */
@@ -13,9 +14,11 @@ async function oneWaiting(isAbandoned = () => false) {
   for (const lease of [store.lease(), store.lease()]) store.acquire(lease);
   const kv: Pick<KvService, 'read' | 'write'> = { read: vi.fn(), write: vi.fn() };
   const service = new LockService({ unreadiness: null }, kv, store.machine, new Budget(3000));
-  const query = { lease: 2, request: 1, forward: true, caller: undefined };
+  const query = { lease: 2, request: 1, forward: true };
   const acquire = () =>
-    service.acquire('job', text(''), query, isAbandoned).catch((error: unknown) => error);
+    service
+      .acquire({ ...ownContext, isAbandoned }, 'job', text(''), query)
+      .catch((error: unknown) => error);
   const waiting = acquire();
   await vi.advanceTimersByTimeAsync(1);
   return { store, acquire, waiting };
@@ -44,8 +47,8 @@ it('a node without room for a wait still grants a lock that needs none', async (
   const write = vi.fn().mockImplementation(() => store.acquire(lease));
   const node = { unreadiness: null };
   const service = new LockService(node, { read: vi.fn(), write }, store.machine, new Budget(0));
-  const query = { lease, request: 1, forward: true, caller: undefined };
-  expect(await service.acquire('job', text(''), query, () => false)).toMatchObject({ lease });
+  const query = { lease, request: 1, forward: true };
+  expect(await service.acquire(ownContext, 'job', text(''), query)).toMatchObject({ lease });
 });
 
 it('open calls are limited, and one whose client has gone makes room but keeps its place', async () => {

@@ -29,8 +29,8 @@ import { checkLockName, checkValue } from '../requests/checks.js';
 import { lockHolder } from '../requests/json-values.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
 import { refusalError } from '../requests/refusals.js';
-import type { RequestOptions } from '../requests/request-options.js';
-import { writeEnding, type EndingOptions } from './write-ending.js';
+import type { RequestContext } from '../requests/request-context.js';
+import { writeEnding } from './write-ending.js';
 
 /** An answer lists only the first waiters of a lock, because the values of all can have 4 MiB. */
 const LISTED_WAITERS = 5;
@@ -59,85 +59,76 @@ export class LockService {
   ) {}
 
   /**
-   * Resolves when the request holds the lock.
-   * @param isAbandoned whether the client has gone, or lost its right to the lock. The call then ends, but the request keeps its place.
-   * @param mayWait false if the caller has no room for a wait. Without room, only a free lock can be taken.
+   * Resolves when the request holds the lock. If the client abandons it, the call ends, but the request keeps its place.
+   * Without a connection and memory for a wait, only a free lock can be taken.
    */
   async acquire(
+    context: RequestContext,
     name: string,
     value: Uint8Array,
-    { lease, request, waitMs = Infinity, forward, caller }: AcquireQuery & RequestOptions,
-    isAbandoned: () => boolean,
-    mayWait = true,
+    { lease, request, waitMs = Infinity, forward }: AcquireQuery,
   ): Promise<LockHolder> {
     checkLockName(name);
     checkValue(value, maxLockValueBytes);
     const wanted = { name, lease, request };
     const command = { type: 'acquire', ...wanted, value, waits: waitMs > 0 } as const;
     // The refusal for lack of room shows whether the lock is held.
-    checkCommand(caller, command);
+    checkCommand(context.caller, command);
+    const mayWait = context.holdConnection?.() ?? true;
     const memory = mayWait ? this.budget.reserve(WAIT_BYTES + value.length) : null;
     if (memory === null && waitMs > 0 && this.#hasOtherHolder(wanted)) throw overloaded;
     const end = performance.now() + (memory === null ? 0 : waitMs);
     try {
-      await this.kv.write(command, { forward, caller });
-      return await this.#granted(wanted, end, isAbandoned);
+      await this.kv.write(context, command, { forward });
+      return await this.#granted(context, wanted, end);
     } finally {
       memory?.release();
     }
   }
 
   /** Releases the lock or leaves its queue. Succeeds even if the request has ended. */
-  async release(name: string, query: ReleaseQuery & EndingOptions): Promise<LockReleased> {
+  async release(context: RequestContext, name: string, query: ReleaseQuery): Promise<LockReleased> {
     checkLockName(name);
-    const { lease, request } = query;
-    return writeEnding(
-      this.kv,
-      this.machine.store,
-      { type: 'release', name, lease, request },
-      query,
-    );
+    const command = { type: 'release', name, lease: query.lease, request: query.request } as const;
+    return writeEnding(this.kv, this.machine.store, context, command, query);
   }
 
   /** Takes the lock from its holder. */
-  async evict(name: string, query: EvictQuery & EndingOptions): Promise<Removed> {
+  async evict(context: RequestContext, name: string, query: EvictQuery): Promise<Removed> {
     checkLockName(name);
-    return writeEnding(
-      this.kv,
-      this.machine.store,
-      { type: 'evict', name, token: query.token },
-      query,
-    );
+    const command = { type: 'evict', name, token: query.token } as const;
+    return writeEnding(this.kv, this.machine.store, context, command, query);
   }
 
   async setValue(
+    context: RequestContext,
     name: string,
     value: Uint8Array,
-    { token, forward, caller }: LockValueQuery & RequestOptions,
+    { token, forward }: LockValueQuery,
   ): Promise<Written> {
     checkLockName(name);
     checkValue(value, maxLockValueBytes);
     const command = { type: 'set-lock-value', name, token, value } as const;
-    const { index, term } = await this.kv.write(command, { forward, caller });
+    const { index, term } = await this.kv.write(context, command, { forward });
     return { index, term };
   }
 
   /** @throws HttpError 404 */
-  async get(name: string, options: ReadOptions): Promise<Lock> {
+  async get(context: RequestContext, name: string, query: ReadOptions): Promise<Lock> {
     checkLockName(name);
-    checkRead(options.caller, name);
-    return this.kv.read(() => {
+    checkRead(context.caller, name);
+    return this.kv.read(context, query, () => {
       const lock = this.machine.store.locks.get(name);
       if (lock !== undefined) return lockAnswer(name, lock, this.machine.store.leases);
       throw new HttpError(404, errorBody('lock-not-held', `The lock '${name}' has no holder.`));
-    }, options);
+    });
   }
 
-  async list(query: LocksQuery & ReadOptions): Promise<LockList> {
+  async list(context: RequestContext, query: LocksQuery): Promise<LockList> {
     const { prefix = '', after = '', limit = DEFAULT_PAGE } = query;
-    checkRead(query.caller, prefix);
+    checkRead(context.caller, prefix);
     const start = compareKeys(after, prefix) > 0 ? after : prefix;
-    return this.kv.read(() => {
+    return this.kv.read(context, query, () => {
       const items: Lock[] = [];
       let bytes = 0;
       for (const [name, lock] of this.machine.store.locks.from(start)) {
@@ -151,7 +142,7 @@ export class LockService {
         for (const { value } of lock.waiters.slice(0, LISTED_WAITERS)) bytes += value.length;
       }
       return { items, next: null };
-    }, query);
+    });
   }
 
   /** Ends all waiting calls, so that their clients go to another node. */
@@ -166,11 +157,7 @@ export class LockService {
   }
 
   /** The answer comes from the present state, so it never names a grant whose end this node has applied. */
-  async #granted(
-    wanted: LockRequest,
-    end: number,
-    isAbandoned: () => boolean,
-  ): Promise<LockHolder> {
+  async #granted(context: RequestContext, wanted: LockRequest, end: number): Promise<LockHolder> {
     let readyAt = performance.now();
     for (;;) {
       const { locks, leases } = this.machine.store;
@@ -182,7 +169,7 @@ export class LockService {
       if (place !== 'waiting') return lockHolder(wanted.name, place);
 
       const now = performance.now();
-      if (now >= end || isAbandoned()) {
+      if (now >= end || context.isAbandoned?.(wanted.name) === true) {
         throw stillWaiting(409, 'lock-waiting', `The lock '${wanted.name}' has another holder`);
       }
       if (this.#isClosed) throw stillWaiting(503, 'stopped', 'This node is stopping');

@@ -1,29 +1,27 @@
-import type { LockReleased } from '@quorate/contract';
+import type { LockReleased, WriteQuery } from '@quorate/contract';
 import type { Ended, EndingCommand, Store } from '@quorate/kv';
 import { RaftError } from '@quorate/raft';
 import type { KvService } from '../requests/kv-service.js';
-import type { RequestOptions } from '../requests/request-options.js';
+import type { RequestContext } from '../requests/request-context.js';
 
-export interface EndingOptions extends RequestOptions {
-  /** Gets the owner of what the request has ended, or may have ended if its outcome is unknown. */
-  readonly onEnded?: ((owner: string) => void) | undefined;
-}
-
-/** Ends a lease or a request for a lock. */
+/** Ends a lease or a request for a lock, and audits that if it belongs to another token name. */
 export async function writeEnding(
   kv: Pick<KvService, 'write'>,
   store: Store,
+  context: RequestContext,
   command: EndingCommand,
-  { forward, caller, onEnded }: EndingOptions,
+  { forward }: WriteQuery,
 ): Promise<LockReleased> {
+  const audit = (owner: string | undefined, error?: unknown) => {
+    if (owner !== undefined && owner !== context.caller?.owner) context.audit?.({ owner, error });
+  };
   const expected = store.ownerEndedBy(command);
   try {
-    const { owner, ...answer } = await kv.write<Ended>(command, { forward, caller });
-    if (answer.existed && owner !== undefined) onEnded?.(owner);
+    const { owner, ...answer } = await kv.write<Ended>(context, command, { forward });
+    if (answer.existed) audit(owner);
     return answer;
   } catch (error) {
-    const isUnknown = error instanceof RaftError && error.outcome === 'unknown';
-    if (isUnknown && expected !== undefined) onEnded?.(expected);
+    if (error instanceof RaftError && error.outcome === 'unknown') audit(expected, error);
     throw error;
   }
 }

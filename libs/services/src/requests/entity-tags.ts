@@ -1,11 +1,12 @@
 import { badRequest } from '@quorate/http';
 import { type Condition, conditionOf, isMet, type Tags } from '@quorate/kv';
 
-/** The headers of a request for a key. */
+/** The headers that the services read. */
 export interface RequestHeaders {
   readonly 'if-match'?: string | undefined;
   readonly 'if-none-match'?: string | undefined;
   readonly 'idempotency-key'?: string | string[] | undefined;
+  readonly 'last-event-id'?: string | string[] | undefined;
   readonly 'quorate-trace'?: string | string[] | undefined;
 }
 

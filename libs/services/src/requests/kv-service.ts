@@ -9,6 +9,7 @@ import type {
   RemoveKeysQuery,
   Touched,
   TxnRequest,
+  WriteQuery,
   Written,
 } from '@quorate/contract';
 import { badRequest, HttpError } from '@quorate/http';
@@ -36,12 +37,13 @@ import {
 import type { Proposed, ProposeOptions, RaftNode, Timing } from '@quorate/raft';
 import { keyOwnersFeature, listsFeature } from '@quorate/raft/internals';
 import { kept, reserve } from '../budget/budget.js';
-import { checkCommand, checkRead, mayRead, type Principal } from './principal.js';
+import { checkCommand, checkRead, mayRead, type Principal, writers } from './principal.js';
 import { checkKey, checkLength, checkLifetime, checkNewLifetime, checkValue } from './checks.js';
 import { conditionFailed, keyNotFound } from './kv-answers.js';
 import { Owners, ownKey } from './owners.js';
 import { refusalError } from './refusals.js';
-import type { RequestOptions, WriteOptions } from './request-options.js';
+import { audited, authorize, type RequestContext } from './request-context.js';
+import { fenceOf, type KeyWriteQuery, type WriteOptions, writeOptions } from './request-options.js';
 import { reserveAnswer, txnBytes, txnCommand } from './txn-command.js';
 import { WriteLists } from './write-lists.js';
 
@@ -54,7 +56,7 @@ const DEFAULT_STALE_MS = 1000;
 
 type KeyWrite = Extract<KvCommand, { key: string }>;
 
-export interface ReadOptions extends RequestOptions {
+export interface ReadOptions extends WriteQuery {
   readonly consistency: Consistency;
   readonly maxStaleMs?: number;
   readonly minIndex?: number;
@@ -88,87 +90,106 @@ export class KvService {
   }
 
   /** For `WriteOptions.lists`. undefined while a member cannot apply lists. */
-  writeLists({ forward }: RequestOptions): WriteLists<KvResult> | undefined {
+  writeLists({ forward }: WriteQuery): WriteLists<KvResult> | undefined {
     const { node } = this;
     return node.features.has(listsFeature) ? new WriteLists(node, forward) : undefined;
   }
 
-  async set(key: string, value: Uint8Array, options: WriteOptions): Promise<Written> {
+  /** @param options given for an operation of a batch, to which the headers do not apply */
+  async set(
+    context: RequestContext,
+    key: string,
+    value: Uint8Array,
+    query: KeyWriteQuery,
+    options = writeOptions(context, query),
+  ): Promise<Written> {
+    const fence = fenceOf(query);
     checkKey(key);
     checkValue(value);
-    checkLifetime(options);
-    const { ttlMs, lease, fence } = options;
-    const keepTtl = options.keepTtl === true || undefined;
+    checkLifetime(query);
+    const { ttlMs, lease } = query;
+    const keepTtl = query.keepTtl === true || undefined;
     const command: KeyWrite = { type: 'set', key, value, ttlMs, lease, keepTtl, fence };
-    const { index, term } = await this.#change(command, options);
+    const { index, term } = await this.#change(context, command, options);
     return { index, term };
   }
 
   /** Gives a key a new TTL or lease. Succeeds even if the key does not exist, and never creates it. */
-  async touch(key: string, options: WriteOptions): Promise<Touched> {
+  async touch(
+    context: RequestContext,
+    key: string,
+    query: KeyWriteQuery,
+    options = writeOptions(context, query),
+  ): Promise<Touched> {
+    const fence = fenceOf(query);
     checkKey(key);
-    checkNewLifetime(options);
-    const { ttlMs, lease, fence } = options;
-    const command: KeyWrite = { type: 'touch', key, ttlMs, lease, fence };
-    const { index, term, result } = await this.#change(command, options);
+    checkNewLifetime(query);
+    const command: KeyWrite = { type: 'touch', key, ttlMs: query.ttlMs, lease: query.lease, fence };
+    const { index, term, result } = await this.#change(context, command, options);
     return { index, term, existed: result.existed };
   }
 
   /** Succeeds even if the key does not exist. */
-  async remove(key: string, options: WriteOptions): Promise<Removed> {
+  async remove(
+    context: RequestContext,
+    key: string,
+    query: KeyWriteQuery,
+    options = writeOptions(context, query),
+  ): Promise<Removed> {
+    const command: KeyWrite = { type: 'remove', key, fence: fenceOf(query) };
     checkKey(key);
-    const { fence } = options;
-    const { index, term, result } = await this.#change({ type: 'remove', key, fence }, options);
+    const { index, term, result } = await this.#change(context, command, options);
     return { index, term, existed: result.existed };
   }
 
-  /** Removes one key, or the first keys with a prefix. */
-  removeSelected(
-    { key, prefix = '' }: RemoveKeysQuery,
-    options: WriteOptions,
+  /** Removes one key, or the first keys with a prefix. The removal of a prefix is audited. */
+  async removeSelected(
+    context: RequestContext,
+    query: RemoveKeysQuery,
   ): Promise<Removed | PrefixRemoved> {
-    return key === undefined ? this.#removePrefix(prefix, options) : this.remove(key, options);
+    const { key, prefix = '' } = query;
+    if (key !== undefined) return this.remove(context, key, query);
+    const command = {
+      type: 'remove-prefix',
+      prefix,
+      limit: MAX_REMOVED,
+      fence: fenceOf(query),
+    } as const;
+    const options = writeOptions(context, query);
+    const remove = async () => {
+      checkLength('prefix', prefix);
+      return this.write<PrefixCleared>(context, command, options);
+    };
+    return audited(context, remove());
   }
 
-  /** Removes the first keys with a prefix, at most MAX_REMOVED. */
-  async #removePrefix(prefix: string, options: WriteOptions): Promise<PrefixRemoved> {
-    checkLength('prefix', prefix);
-    const { fence } = options;
-    return this.write<PrefixCleared>(
-      { type: 'remove-prefix', prefix, limit: MAX_REMOVED, fence },
-      options,
-    );
-  }
-
-  /**
-   * A transaction without writes is a linearizable read, and needs no log entry.
-   * @param checkWriter throws an HttpError if the sender may not write
-   */
+  /** A transaction without writes is a linearizable read, and needs no log entry. Routes call `BatchService`, which audits it. */
   async transact(
+    context: RequestContext,
     request: TxnRequest,
     options: WriteOptions,
-    checkWriter: () => void,
   ): Promise<Written & TxnDone> {
+    const { caller, memory } = context;
     if (options.condition !== undefined) {
       throw badRequest(
         "A transaction takes neither If-Match nor If-None-Match. Nothing was changed. Put its conditions into the field 'if'.",
       );
     }
-    reserve(options.memory, txnBytes(request));
+    reserve(memory, txnBytes(request));
     const txn = txnCommand(request);
     const isWrite = !isReadOnly(txn);
-    if (isWrite) checkWriter();
-    checkCommand(options.caller, txn);
+    if (isWrite) authorize(context, writers);
+    checkCommand(caller, txn);
     if (isWrite) {
-      reserveAnswer(options.memory, request, (key) => this.machine.store.get(key)?.value ?? '');
-      return this.write<TxnDone>(txn, options);
+      reserveAnswer(memory, request, (key) => this.machine.store.get(key)?.value ?? '');
+      return this.write<TxnDone>(context, txn, options);
     }
     const { node } = this;
     const query = () => {
       const { appliedIndex: index, term } = node.status;
       const result = transact(this.machine.store, txn, index);
       if ('refused' in result) throw refusalError(result);
-      reserve(options.memory, result.bytes);
+      reserve(memory, result.bytes);
       return { index, term, ...result };
     };
     return node.read(() => this.inTurn(query), {
@@ -179,24 +200,25 @@ export class KvService {
 
   /** Applies a command that is not about a single key. The caller chooses `Result` according to its type. */
   async write<Result extends KvResult>(
+    { caller }: RequestContext,
     command: KvCommand,
     options: WriteOptions,
   ): Promise<Written & Result> {
     if (options.condition !== undefined) throw badRequest('A condition needs a single key.');
-    checkCommand(options.caller, command);
-    const { index, term, result } = await this.#propose<Result>(command, options);
+    checkCommand(caller, command);
+    const { index, term, result } = await this.#propose<Result>(caller, command, options);
     return { index, term, ...result };
   }
 
   /** @throws HttpError 404 if the key does not exist */
-  async get(key: string, options: ReadOptions): Promise<TimedValue> {
+  async get(context: RequestContext, key: string, options: ReadOptions): Promise<TimedValue> {
     checkKey(key);
-    checkRead(options.caller, key);
-    return this.read(() => {
+    checkRead(context.caller, key);
+    return this.read(context, options, () => {
       const stored = this.machine.store.get(key);
       if (stored !== undefined) return stored;
       throw new HttpError(404, keyNotFound(key), { headers: this.#readHeaders() });
-    }, options);
+    });
   }
 
   /**
@@ -204,16 +226,17 @@ export class KvService {
    * key without room in the memory gives its refusal.
    */
   async getMany(
+    { caller, memory }: RequestContext,
     keys: readonly string[],
     options: ReadOptions,
   ): Promise<(TimedValue | HttpError | undefined)[]> {
     let refusal: HttpError | null = null;
     const get = (key: string) => {
-      if (!mayRead(options.caller, key)) return undefined;
+      if (!mayRead(caller, key)) return undefined;
       // Reading copies the value, which is in vain once the budget is full.
       if (refusal?.status === 429) return refusal;
       const stored = this.machine.store.get(key);
-      refusal = stored === undefined ? null : (options.memory?.take(stored.value.length) ?? null);
+      refusal = stored === undefined ? null : (memory?.take(stored.value.length) ?? null);
       return refusal ?? stored;
     };
     return this.#readUnreserved(() => this.inTurn(() => keys.map(get)), options);
@@ -225,10 +248,10 @@ export class KvService {
   }
 
   /** Lists, groups, searches or counts the keys of a range. `encodeKeyList` makes the answer from a `Page`. */
-  async find(query: KeysQuery & RequestOptions): Promise<Listing> {
+  async find({ caller, memory }: RequestContext, query: KeysQuery): Promise<Listing> {
     const { prefix = '', after = null, limit = DEFAULT_PAGE, reverse = false, delimiter } = query;
     const contains = query.contains ?? (query.keysOnly === true ? '' : undefined);
-    checkRead(query.caller, prefix);
+    checkRead(caller, prefix);
     const range = { prefix, after, limit, reverse };
     const list = () => {
       const { keys, store } = this.machine;
@@ -246,7 +269,7 @@ export class KvService {
       const { items, more } = listKeys(keys, range);
       return { items: items.map((item) => store.withLifetime(item.key, item)), more };
     };
-    const listing = () => kept(query.memory, { found: list(), headers: this.#readHeaders() });
+    const listing = () => kept(memory, { found: list(), headers: this.#readHeaders() });
     return this.#readUnreserved(() => this.inTurn(listing, 'scans'), query);
   }
 
@@ -255,9 +278,9 @@ export class KvService {
     return { 'quorate-read-index': String(this.node.marks.applied) };
   }
 
-  /** @param query returns plain data, which is reserved in `options.memory` */
-  read<T>(query: () => T, options: ReadOptions): Promise<T> {
-    return this.#readUnreserved(() => kept(options.memory, query()), options);
+  /** @param query returns plain data, which is reserved in the request's memory */
+  read<T>({ memory }: RequestContext, options: ReadOptions, query: () => T): Promise<T> {
+    return this.#readUnreserved(() => kept(memory, query()), options);
   }
 
   /**
@@ -276,10 +299,15 @@ export class KvService {
   }
 
   /** @throws HttpError 412 if the condition is false */
-  async #change(command: KeyWrite, options: WriteOptions): Promise<Proposed<KeyChanged>> {
-    checkCommand(options.caller, command);
+  async #change(
+    { caller }: RequestContext,
+    command: KeyWrite,
+    options: WriteOptions,
+  ): Promise<Proposed<KeyChanged>> {
+    checkCommand(caller, command);
     const { condition } = options;
     const { index, term, result } = await this.#propose<KeyChanged | ConditionMissed>(
+      caller,
       condition === undefined ? command : { ...command, condition },
       options,
     );
@@ -289,23 +317,24 @@ export class KvService {
 
   /** @throws HttpError if the store refuses the command; RaftError `older-member` if a member could not apply it */
   #propose<Result extends KvResult>(
+    caller: Principal | undefined,
     command: KvCommand,
     options: WriteOptions,
   ): Promise<Proposed<Result>> {
-    const { caller } = options;
-    if (!caller?.limits) return this.#proposeChecked(command, options);
+    if (!caller?.limits) return this.#proposeChecked(caller, command, options);
     const key = options.key === undefined ? undefined : ownKey(options.key, caller);
     return this.owners
-      .checkWrite(command, options)
-      .then(() => this.#proposeChecked(command, { ...options, key }));
+      .checkWrite(caller, command, options)
+      .then(() => this.#proposeChecked(caller, command, { ...options, key }));
   }
 
   #proposeChecked<Result extends KvResult>(
+    caller: Principal | undefined,
     command: KvCommand,
     options: WriteOptions,
   ): Promise<Proposed<Result>> {
     const { features } = this.node;
-    const { lists, trace, forward, key, session, caller } = options;
+    const { lists, trace, forward, key, session } = options;
     const data = encodeCommand(command, features.has(listsFeature));
     const hasKeyOwner = key !== undefined && features.has(keyOwnersFeature);
     const terms = { forward, key, keyOwner: hasKeyOwner ? caller?.owner : undefined, session };

@@ -10,7 +10,7 @@ import { Owners, ownKey } from './owners.js';
 
 const limits = { read: [''], write: [''] };
 const ann = { name: 'ann', role: 'writer', owner: 'ann', limits } as const;
-const options = { forward: true, caller: ann };
+const options = { forward: true };
 const grant = (owner: string) => ({ type: 'grant-lease', ttlMs: 1000, owner }) as const;
 
 /** A node that applies these commands only when a read makes it catch up. */
@@ -33,10 +33,12 @@ function behind(...missed: KvCommand[]) {
 
 it('a node that is behind learns the owner of a lease before it decides', async () => {
   const renewal = { type: 'renew-lease', lease: 1 } as const;
-  await behind(grant('ann')).owners.checkWrite(renewal, options);
-  await expect(behind(grant('bob')).owners.checkWrite(renewal, options)).rejects.toMatchObject({
-    status: 403,
-  });
+  await behind(grant('ann')).owners.checkWrite(ann, renewal, options);
+  await expect(behind(grant('bob')).owners.checkWrite(ann, renewal, options)).rejects.toMatchObject(
+    {
+      status: 403,
+    },
+  );
 });
 
 it.each<[string, KvCommand, number?]>([
@@ -45,7 +47,9 @@ it.each<[string, KvCommand, number?]>([
   ['session-expired', { type: 'remove', key: 'a' }, 1],
 ])('an id that another name could still get is refused with %s', async (code, command, id) => {
   const session = id === undefined ? undefined : { id, sequence: 1, acknowledgedBelow: 1 };
-  await expect(behind().owners.checkWrite(command, { ...options, session })).rejects.toMatchObject({
+  await expect(
+    behind().owners.checkWrite(ann, command, { ...options, session }),
+  ).rejects.toMatchObject({
     body: { code },
   });
 });
@@ -56,24 +60,21 @@ it('a grant that is repeated at a node that learns of the feature late gets its 
   features.has.mockReturnValueOnce(false).mockReturnValue(true);
   const write = vi.fn().mockRejectedValueOnce(reused).mockResolvedValue({ id: 1 });
   const leases = new LeaseService({} as never, { owners, write, read: vi.fn() }, store.machine);
-  const repeat = { forward: true, key: 'once', caller: { ...ann, limits: null } };
-  expect(await leases.grant(1000, repeat)).toEqual({ id: 1 });
-  expect(write).toHaveBeenLastCalledWith(grant('ann'), repeat);
+  const context = { caller: { ...ann, limits: null }, headers: { 'idempotency-key': 'once' } };
+  expect(await leases.grant(context, { ...options, ttlMs: 1000 })).toEqual({ id: 1 });
+  expect(write).toHaveBeenLastCalledWith(context, grant('ann'), { ...options, key: 'once' });
 });
 
 it('the owner is reported when it is unknown whether its lease has ended', async () => {
   const store = new TimedStore();
   store.apply(grant('bob'));
   const lost = new RaftError('no-leader', '', { outcome: 'unknown', retryable: true });
-  const [kv, onEnded] = [{ write: () => Promise.reject(lost) }, vi.fn()];
+  const [kv, audit] = [{ write: () => Promise.reject(lost) }, vi.fn()];
   const revoke = { type: 'revoke-lease', lease: 1 } as const;
-  const ending = writeEnding(kv, store.machine.store, revoke, {
-    forward: true,
-    caller: undefined,
-    onEnded,
-  });
+  const context = { caller: undefined, headers: {}, audit };
+  const ending = writeEnding(kv, store.machine.store, context, revoke, options);
   await expect(ending).rejects.toBe(lost);
-  expect(onEnded).toHaveBeenCalledWith('bob');
+  expect(audit).toHaveBeenCalledWith({ owner: 'bob', error: lost });
 });
 
 it('the idempotency key of a limited token stays as it is stored, and no other pair imitates it', () => {
@@ -94,9 +95,13 @@ it.each([
     const node = { propose, features } as unknown as RaftNode<KvResult>;
     const { machine } = new TimedStore();
     const kv = new KvService(node, machine, { traceWrite: vi.fn() }, { heartbeatMs: 1 });
-    const keyed = { forward: true, key: 'once', caller: { ...ann, limits: null } };
-    await kv.remove('a', keyed);
-    await kv.remove('a', { ...keyed, lists: kv.writeLists(keyed) });
+    const context = { caller: { ...ann, limits: null }, headers: { 'idempotency-key': 'once' } };
+    await kv.remove(context, 'a', options);
+    await kv.remove(context, 'a', options, {
+      ...options,
+      key: 'once',
+      lists: kv.writeLists(options),
+    });
     expect(propose.mock.calls).toMatchObject([1, 2].map(() => [{}, { key: 'once', keyOwner }]));
   },
 );

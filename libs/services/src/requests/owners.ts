@@ -1,3 +1,4 @@
+import type { WriteQuery } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import {
   ownersFeature,
@@ -11,7 +12,8 @@ import type { RaftNode } from '@quorate/raft';
 import { sha256 } from '@quorate/raft/internals';
 import { mayWrite, outsideLimits, type Principal } from './principal.js';
 import { refusalError } from './refusals.js';
-import type { RequestOptions, WriteOptions } from './request-options.js';
+import type { RequestContext } from './request-context.js';
+import type { WriteOptions } from './request-options.js';
 
 /**
  * Keeps a limited token to the leases and sessions of its name.
@@ -30,14 +32,18 @@ export class Owners {
    * The owner of a new lease or session.
    * @throws RaftError `older-member` for a limited token, which could not use one without an owner
    */
-  async ofNew({ caller, forward }: RequestOptions): Promise<string | undefined> {
+  async ofNew({ caller }: RequestContext, { forward }: WriteQuery): Promise<string | undefined> {
     const { features } = this.node;
     if (caller?.limits) await features.require(ownersFeature, { forward });
     return features.has(ownersFeature) ? caller?.owner : undefined;
   }
 
   /** @throws HttpError if the command or its session belongs to another name, or still could */
-  async checkWrite(command: KvCommand, { caller, forward, session }: WriteOptions): Promise<void> {
+  async checkWrite(
+    caller: Principal,
+    command: KvCommand,
+    { forward, session }: WriteOptions,
+  ): Promise<void> {
     const leases = leasesOf(command);
     const token = command.type === 'set-lock-value' ? command.token : 0;
     const applied = await this.#reach(Math.max(session?.id ?? 0, token, ...leases), forward);
@@ -69,7 +75,7 @@ export class Owners {
   }
 
   /** @throws HttpError 403 */
-  async checkClose(id: number, { caller, forward }: RequestOptions): Promise<void> {
+  async checkClose({ caller }: RequestContext, id: number, { forward }: WriteQuery): Promise<void> {
     if (!caller?.limits || this.#isOwnOrEnded(id, await this.#reach(id, forward), caller)) return;
     throw outsideLimits(
       `A scoped token can only close sessions that belong to its name, not ${id}.`,

@@ -25,6 +25,9 @@ export type LimitedUse =
   | 'allowed'
   | 'refused';
 
+/** The permission of a write. Batches and transactions check it for each write, because readers may send them too. */
+export const writers = { role: 'writer', limited: 'checked' } as const;
+
 export const notForLimited = outsideLimits(
   'Your token is scoped to prefixes, but this request applies to the whole cluster. Use an unscoped token.',
 );
@@ -43,7 +46,7 @@ export function checkPermission(
 }
 
 /** @throws HttpError 403 if the role of the caller is too low */
-export function checkRole(caller: Principal | undefined, needed: AccessRole): void {
+function checkRole(caller: Principal | undefined, needed: AccessRole): void {
   if (caller === undefined || needed === 'reader' || includesRole(caller.role, needed)) return;
   const message = `This request needs a token with the role ${needed}. Your token has the role ${caller.role}. Nothing was changed.`;
   throw new HttpError(403, errorBody(`needs-${needed}`, message));

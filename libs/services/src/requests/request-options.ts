@@ -1,23 +1,14 @@
-import type { Fence, WrittenLifetime } from '@quorate/contract';
+import type { Fence, WriteQuery, WrittenLifetime } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
 import type { Condition, KvResult } from '@quorate/kv';
 import type { ProposeOptions } from '@quorate/raft';
-import type { MemoryAllowance } from '../budget/budget.js';
-import type { Principal } from './principal.js';
 import { checkLockName } from './checks.js';
-import { conditionIn, type RequestHeaders } from './entity-tags.js';
+import { conditionIn } from './entity-tags.js';
+import type { RequestContext } from './request-context.js';
 import type { WriteLists } from './write-lists.js';
 
-export interface RequestOptions {
-  /** Whether this node may forward the request to the leader. */
-  readonly forward: boolean;
-  /** undefined on a node without tokens, and for the client in the node's process. Required, because omitting it would skip the check of a token's scope. */
-  readonly caller: Principal | undefined;
-  /** Where the request reserves what it reads. Without room, it fails before it has changed anything. */
-  readonly memory?: MemoryAllowance | undefined;
-}
-
-export interface WriteOptions extends RequestOptions, WrittenLifetime {
+/** How a command is proposed. */
+export interface WriteOptions extends WriteQuery {
   /** Idempotency key: repeated requests with the same key are applied once. */
   readonly key?: string | undefined;
   /** Instead of `key`: repeated requests with the same number in this session are applied once. */
@@ -28,29 +19,23 @@ export interface WriteOptions extends RequestOptions, WrittenLifetime {
   readonly trace?: string | undefined;
   /** Nothing is changed unless this condition is true. */
   readonly condition?: Condition | undefined;
-  /** Nothing is changed unless this grant holds its lock. */
-  readonly fence?: Fence | undefined;
 }
 
 const MAX_TRACE = 64;
 const MAX_IDEMPOTENCY_KEY = 255;
 
-interface WriteParameters extends RequestOptions, WrittenLifetime {
+/** The parameters of a write to keys. */
+export interface KeyWriteQuery extends WriteQuery, WrittenLifetime {
+  /** With `token`, the fence: nothing is changed unless this grant holds its lock. */
   readonly lock?: string | undefined;
   readonly token?: number | undefined;
 }
 
-/** Reads the parameters, and the headers `Idempotency-Key`, `Quorate-Trace`, `If-Match` and `If-None-Match`. */
-export function writeOptions(query: WriteParameters, headers: RequestHeaders): WriteOptions {
-  const { forward, caller, ttlMs, lease, keepTtl } = query;
+/** Reads the headers `Idempotency-Key`, `Quorate-Trace`, `If-Match` and `If-None-Match`. */
+export function writeOptions({ headers }: RequestContext, { forward }: WriteQuery): WriteOptions {
   const { 'idempotency-key': key, 'quorate-trace': trace } = headers;
   return {
     forward,
-    caller,
-    ttlMs,
-    lease,
-    keepTtl,
-    fence: fenceOf(query),
     // Node.js joins several headers with this name to one string.
     key: typeof key === 'string' ? checkedKey(key) : undefined,
     trace: typeof trace === 'string' ? checkedTrace(trace) : undefined,
@@ -58,7 +43,7 @@ export function writeOptions(query: WriteParameters, headers: RequestHeaders): W
   };
 }
 
-function fenceOf({ lock, token }: WriteParameters): Fence | undefined {
+export function fenceOf({ lock, token }: KeyWriteQuery): Fence | undefined {
   if (lock === undefined && token === undefined) return undefined;
   if (lock === undefined || token === undefined) {
     throw badRequest(

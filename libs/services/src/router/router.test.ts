@@ -1,7 +1,7 @@
 import { KvStateMachine } from '@quorate/kv';
 import { inMemory, RaftNode } from '@quorate/raft';
 import { realClock } from '@quorate/raft/internals';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { FaultsService } from '../admin/faults-service.js';
 import { nodeStatus } from '../observe/status/node-status.js';
 import { TraceService } from '../observe/trace/trace-service.js';
@@ -13,7 +13,7 @@ const reader: Principal = { name: 'ray', role: 'reader', limits: null };
 const writer: Principal = { name: 'wes', role: 'writer', limits: null };
 const limited: Principal = { ...writer, owner: 'wes', limits: { read: ['a/'], write: ['a/'] } };
 
-async function open() {
+async function open(audit = vi.fn()) {
   const store = new KvStateMachine();
   const node = await RaftNode.open({ ...inMemory(), clock: realClock, stateMachine: store });
   onTestFinished(() => node.close());
@@ -25,8 +25,8 @@ async function open() {
   });
   return (caller: Principal, at: string, json?: object) => {
     const [method = '', path = ''] = at.split(' ');
-    const request = { method, path, query: {}, headers: {}, json };
-    return route(services, request, { caller, askLeader: (refusal) => Promise.reject(refusal) });
+    const request = { method, path, query: {}, json };
+    return route(services, { caller, headers: {}, audit }, request);
   };
 }
 
@@ -54,6 +54,17 @@ it('lets a reader read in a batch or a transaction, but not write', async () => 
   await expect(ask(reader, 'POST /txn', { then: [remove] })).rejects.toMatchObject({
     body: refusal,
   });
+});
+
+it("audits a rejected caller, an operator's call and what a service reports, but no other request", async () => {
+  const audit = vi.fn();
+  const ask = await open(audit);
+  const keys = ['a', 'b'];
+  for (const key of keys) await ask(writer, `PUT /kv/${key}`);
+  await ask(writer, 'POST /txn', { then: keys.map((key) => ({ type: 'remove', key })) });
+  await ask({ ...writer, role: 'operator' }, 'POST /snapshot');
+  const error = await ask(writer, 'POST /snapshot').catch((thrown: unknown) => thrown);
+  expect(audit.mock.calls).toEqual([[{ removedKeys: keys }], [{}], [{ error }]]);
 });
 
 it('takes a star in the path as a key', async () => {

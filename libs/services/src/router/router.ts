@@ -1,8 +1,8 @@
 import {
-  type BatchRequest,
   MemberList,
   type NodeStatus,
   NoQuery,
+  type ReadQuery,
   type TransferQuery,
 } from '@quorate/contract';
 import {
@@ -16,13 +16,10 @@ import {
 import type { RaftError } from '@quorate/raft';
 import type { z } from 'zod';
 import { batchAnswer, type Outcome } from '../batch/batch-answer.js';
-import { kept, type MemoryAllowance } from '../budget/budget.js';
-import type { RenewalGroups } from '../coordination/renewal-groups.js';
+import { kept } from '../budget/budget.js';
 import { logPage } from '../observe/status/log-page.js';
-import { type Principal, checkRole, checkPermission } from '../requests/principal.js';
-import type { RequestHeaders } from '../requests/entity-tags.js';
 import { keyList, txnAnswer, valueAnswer } from '../requests/kv-answers.js';
-import { writeOptions } from '../requests/request-options.js';
+import { audited, authorize, type RequestContext } from '../requests/request-context.js';
 import type { Services } from '../services.js';
 import { type Route, routes } from './routes.js';
 
@@ -32,7 +29,6 @@ export interface RoutedRequest {
   /** Percent-encoded, without the query. */
   readonly path: string;
   readonly query: RawQuery;
-  readonly headers: RequestHeaders;
   readonly body?: string | Uint8Array | null | undefined;
   /** In place of a `body` with JSON. */
   readonly json?: unknown;
@@ -40,30 +36,14 @@ export interface RoutedRequest {
   readonly isJsonChecked?: boolean;
 }
 
-/**
- * The context of a request: who sent it, and the hooks of its transport. The WebSocket gateway, the embedded client
- * and the playground each supply their own.
- */
-export interface Sender {
-  /** undefined if the sender may do everything. */
-  readonly caller: Principal | undefined;
-  /** Where the request reserves what it reads. */
-  readonly memory?: MemoryAllowance;
-  /** Replaces the check of the role for each write of a batch. */
-  readonly checkWriter?: () => void;
-  /** Whether the sender no longer waits for this lock, or may no longer have it. */
-  readonly isAbandoned?: (lock: string) => boolean;
-  /** Gets the owner of the lease or lock that the request has ended. */
-  readonly onEnded?: (owner: string) => void;
+/** The context of a routed request, with the hooks that only the router calls. */
+export interface RouterContext extends RequestContext {
+  /** Throws if the request is meant for another cluster. Only an authorised client may learn that. */
+  checkCluster?(): void;
   /** Gets what a batch has done, and returns what its response should contain. */
-  readonly afterBatch?: (
-    operations: BatchRequest['operations'],
-    outcomes: readonly Outcome[],
-  ) => readonly Outcome[];
-  /** Delays renewals, so only a sender that renews in the background has it. */
-  readonly renewalGroups?: RenewalGroups;
+  fitBatch?(outcomes: readonly Outcome[]): readonly Outcome[];
   /** Passes a leadership transfer on to the leader that the error names. */
-  readonly askLeader?: (refusal: RaftError, query: TransferQuery) => Promise<NodeStatus>;
+  askLeader?(refusal: RaftError, query: TransferQuery): Promise<NodeStatus>;
 }
 
 export type RoutedAnswer = {
@@ -73,26 +53,23 @@ export type RoutedAnswer = {
 
 /**
  * Handles a request that arrives as an object instead of over HTTP. It checks the permission, validates the input
- * and calls the service, as the guard, the pipe and a controller do for an HTTP request.
+ * and calls the service, as the guards, the pipe and a controller do for an HTTP request. Like them, it audits a rejected
+ * caller and each call of an operator's route.
  * @throws the errors of the library, and HttpError: 404 for a route that only the server has
  */
 export async function route(
   services: Services,
+  context: RouterContext,
   request: RoutedRequest,
-  sender: Sender,
 ): Promise<RoutedAnswer> {
-  const { caller, memory, onEnded } = sender;
   const { found, handler, param, name } = match(request);
-  checkPermission(caller, found.permission);
+  authorize(context, found.permission);
+  context.checkCluster?.();
   const query = checked(request.query, found.query ?? NoQuery);
-  const result = await handler(services, {
-    name,
-    params: found.params && checked({ [param]: name }, found.params),
-    query: Object.assign({}, query, { caller, memory, onEnded }),
-    body: bodyIn(request, found),
-    request,
-    sender,
-  });
+  const params = found.params && checked({ [param]: name }, found.params);
+  const body = bodyIn(request, found);
+  const work = handler(services, { context, name, params, query, body, request });
+  const result = await (found.permission.role === 'operator' ? audited(context, work) : work);
   if (found.answer === undefined) return result as RoutedAnswer;
   return { status: found.status ?? 200, headers: {}, json: result };
 }
@@ -102,106 +79,97 @@ type Checked<R, Part extends string> = R extends Record<Part, z.ZodType<infer T>
 
 /** A request after the schemas of its route. */
 interface Call<R> {
+  readonly context: RouterContext;
   /** The key, name or id in the path. */
   readonly name: string;
   readonly params: Checked<R, 'params'>;
-  readonly query: Checked<R, 'query'> & { readonly caller: Principal | undefined };
+  readonly query: Checked<R, 'query'>;
   readonly body: Checked<R, 'body'>;
   readonly request: RoutedRequest;
-  readonly sender: Sender;
 }
 
 /** The handler of a route without a schema for its answer returns the whole answer. */
 type Result<R> = R extends { answer: z.ZodType<infer T> } ? T : RoutedAnswer;
 type Handler<R> = (services: Services, call: Call<R>) => Result<R> | Promise<Result<R>>;
 
-const setKey: Handler<Routes['setKey']> = ({ kv }, { name, query, request }) =>
-  kv.set(name, bytesIn(request), writeOptions(query, request.headers));
+const setKey: Handler<Routes['setKey']> = ({ kv }, { context, name, query, request }) =>
+  kv.set(context, name, bytesIn(request), query);
 
-const setNamedKey: Handler<Routes['setNamedKey']> = ({ kv }, { query, request }) =>
-  kv.set(query.key, bytesIn(request), writeOptions(query, request.headers));
+const setNamedKey: Handler<Routes['setNamedKey']> = ({ kv }, { context, query, request }) =>
+  kv.set(context, query.key, bytesIn(request), query);
+
+async function getKey({ kv }: Services, context: RouterContext, key: string, query: ReadQuery) {
+  const stored = await kv.get(context, key, query);
+  return valueAnswer(key, stored, { method: 'GET', headers: context.headers });
+}
 
 const handlers: { readonly [Name in keyof Routes]?: Handler<Routes[Name]> } = {
-  getKey: async ({ kv }, { name, query, request }) =>
-    valueAnswer(name, await kv.get(name, query), request),
+  getKey: (services, { context, name, query }) => getKey(services, context, name, query),
   setKey,
   setKeyByPost: setKey,
-  removeKey: ({ kv }, { name, query, request }) =>
-    kv.remove(name, writeOptions(query, request.headers)),
-  async listKeys({ kv }, { query, request }) {
-    const { key } = query;
-    if (key !== undefined) return valueAnswer(key, await kv.get(key, query), request);
-    const { found, headers } = await kv.find(query);
+  removeKey: ({ kv }, { context, name, query }) => kv.remove(context, name, query),
+  async listKeys(services, { context, query }) {
+    if (query.key !== undefined) return getKey(services, context, query.key, query);
+    const { found, headers } = await services.kv.find(context, query);
     return { status: 200, headers, json: 'more' in found ? keyList(found) : found };
   },
   setNamedKey,
   setNamedKeyByPost: setNamedKey,
-  removeKeys: ({ kv }, { query, request }) =>
-    kv.removeSelected(query, writeOptions(query, request.headers)),
-  touchKey: ({ kv }, { name, query, request }) =>
-    kv.touch(name, writeOptions(query, request.headers)),
-  touchNamedKey: ({ kv }, { query, request }) =>
-    kv.touch(query.key, writeOptions(query, request.headers)),
-  getUsage: ({ usage }, { query }) => usage.usage(query),
-  listFolders: ({ usage }, { query }) => usage.folder(query),
-  listLimits: ({ limits }, { query }) => limits.list(query),
-  setLimit: ({ limits }, { query }) => limits.set(query),
-  removeLimit: ({ limits }, { query }) => limits.remove(query),
+  removeKeys: ({ kv }, { context, query }) => kv.removeSelected(context, query),
+  touchKey: ({ kv }, { context, name, query }) => kv.touch(context, name, query),
+  touchNamedKey: ({ kv }, { context, query }) => kv.touch(context, query.key, query),
+  getUsage: ({ usage }, { context, query }) => usage.usage(context, query),
+  listFolders: ({ usage }, { context, query }) => usage.folder(context, query),
+  listLimits: ({ limits }, { context, query }) => limits.list(context, query),
+  setLimit: ({ limits }, { context, query }) => limits.set(context, query),
+  removeLimit: ({ limits }, { context, query }) => limits.remove(context, query),
 
-  async runBatch({ batch }, { body: { operations }, query, sender }) {
-    const { checkWriter = () => checkRole(query.caller, 'writer') } = sender;
-    const outcomes = await batch.run(operations, query, checkWriter);
-    return batchAnswer(sender.afterBatch?.(operations, outcomes) ?? outcomes);
+  async runBatch({ batch }, { context, body, query }) {
+    const outcomes = await batch.run(context, body.operations, query);
+    return batchAnswer(context.fitBatch?.(outcomes) ?? outcomes);
   },
-  async transact({ kv }, { body, query, request, sender }) {
-    const options = { ...writeOptions(query, request.headers), memory: sender.memory };
-    return txnAnswer(await kv.transact(body, options, () => checkRole(query.caller, 'writer')));
-  },
-  openSession: ({ batch }, { query }) => batch.openSession(query),
-  async closeSession({ batch }, { params, query }) {
-    await batch.closeSession(params.id, query);
+  transact: ({ batch }, { context, body, query }) =>
+    batch.transact(context, body, query).then(txnAnswer),
+  openSession: ({ batch }, { context, query }) => batch.openSession(context, query),
+  async closeSession({ batch }, { context, params, query }) {
+    await batch.closeSession(context, params.id, query);
     return { status: routes.closeSession.status, headers: {}, body: null };
   },
 
-  grantLease: ({ leases }, { query, request }) =>
-    leases.grant(query.ttlMs, writeOptions(query, request.headers)),
-  listLeases: ({ leases }, { query }) => leases.list(query),
-  getLease: ({ leases }, { params, query }) => leases.get(params.id, query),
-  renewLease: ({ leases }, { params, query }) => leases.renew(params.id, query),
-  renewLeases: ({ leases }, { body, query, sender }) =>
-    leases.renewAll(body.ids, query, sender.renewalGroups),
-  revokeLease: ({ leases }, { params, query }) => leases.revoke(params.id, query),
+  grantLease: ({ leases }, { context, query }) => leases.grant(context, query),
+  listLeases: ({ leases }, { context, query }) => leases.list(context, query),
+  getLease: ({ leases }, { context, params, query }) => leases.get(context, params.id, query),
+  renewLease: ({ leases }, { context, params, query }) => leases.renew(context, params.id, query),
+  renewLeases: ({ leases }, { context, body, query }) => leases.renewAll(context, body.ids, query),
+  revokeLease: ({ leases }, { context, params, query }) => leases.revoke(context, params.id, query),
 
-  listLocks: ({ locks }, { query }) => locks.list(query),
-  getLock: ({ locks }, { name, query }) => locks.get(name, query),
-  acquireLock: ({ locks }, { name, query, request, sender }) =>
-    locks.acquire(name, bytesIn(request), query, () => sender.isAbandoned?.(name) === true),
-  setLockValue: ({ locks }, { name, query, request }) =>
-    locks.setValue(name, bytesIn(request), query),
-  releaseLock: ({ locks }, { name, query }) => locks.release(name, query),
-  evictHolder: ({ locks }, { name, query }) => locks.evict(name, query),
-  acquireNamedLock: ({ locks }, { query, request, sender }) =>
-    locks.acquire(
-      query.name,
-      bytesIn(request),
-      query,
-      () => sender.isAbandoned?.(query.name) === true,
-    ),
-  setNamedLockValue: ({ locks }, { query, request }) =>
-    locks.setValue(query.name, bytesIn(request), query),
-  releaseNamedLock: ({ locks }, { query }) => locks.release(query.name, query),
-  evictNamedHolder: ({ locks }, { query }) => locks.evict(query.name, query),
+  listLocks: ({ locks }, { context, query }) => locks.list(context, query),
+  getLock: ({ locks }, { context, name, query }) => locks.get(context, name, query),
+  acquireLock: ({ locks }, { context, name, query, request }) =>
+    locks.acquire(context, name, bytesIn(request), query),
+  setLockValue: ({ locks }, { context, name, query, request }) =>
+    locks.setValue(context, name, bytesIn(request), query),
+  releaseLock: ({ locks }, { context, name, query }) => locks.release(context, name, query),
+  evictHolder: ({ locks }, { context, name, query }) => locks.evict(context, name, query),
+  acquireNamedLock: ({ locks }, { context, query, request }) =>
+    locks.acquire(context, query.name, bytesIn(request), query),
+  setNamedLockValue: ({ locks }, { context, query, request }) =>
+    locks.setValue(context, query.name, bytesIn(request), query),
+  releaseNamedLock: ({ locks }, { context, query }) => locks.release(context, query.name, query),
+  evictNamedHolder: ({ locks }, { context, query }) => locks.evict(context, query.name, query),
 
   getStatus: ({ status }) => status(),
-  getLog: ({ node, store }, { query, sender }) => kept(sender.memory, logPage(node, store, query)),
+  getLog: ({ node, store }, { context, query }) =>
+    kept(context.memory, logPage(node, store, query)),
   listMembers: ({ status }) => MemberList.parse(status()),
   probe: ({ membership }, { body }) => membership.probe(body),
-  changeMembers: ({ membership }, { body, query }) => membership.change(body, query),
+  changeMembers: ({ membership }, { context, body, query }) =>
+    membership.change(context, body, query),
   bootstrap: ({ leadership }) => leadership.bootstrap(),
-  transferLeadership: ({ leadership }, { query, sender }) =>
+  transferLeadership: ({ leadership }, { context, query }) =>
     leadership.transfer(
       query,
-      (refusal) => sender.askLeader?.(refusal, query) ?? Promise.reject(refusal),
+      (refusal) => context.askLeader?.(refusal, query) ?? Promise.reject(refusal),
     ),
   startElection: ({ leadership }) => leadership.elect(),
 

@@ -1,6 +1,6 @@
 import * as api from '@quorate/contract';
 import type { z } from 'zod';
-import type { RoutePermission } from '../requests/principal.js';
+import { type RoutePermission, writers } from '../requests/principal.js';
 
 export interface Route {
   /** Method and path. `:id` is one part of a path, and `*` is all the rest. */
@@ -24,7 +24,6 @@ const anyone = { role: 'anyone' } as const;
 const readers = { role: 'reader', limited: 'checked' } as const;
 const allReaders = { role: 'reader', limited: 'allowed' } as const;
 const unlimitedReaders = { role: 'reader', limited: 'refused' } as const;
-const writers = { role: 'writer', limited: 'checked' } as const;
 const operators = { role: 'operator' } as const;
 
 const onProcess = { query: api.ProcessQuery, answer: api.ProcessAccepted, status: 202 };

@@ -10,8 +10,8 @@ import {
 import type { KeyChanged, KvStateMachine } from '@quorate/kv';
 import { type Principal, checkRead } from '../requests/principal.js';
 import { checkLength } from '../requests/checks.js';
-import type { KvService, ReadOptions } from '../requests/kv-service.js';
-import type { RequestOptions } from '../requests/request-options.js';
+import type { KvService } from '../requests/kv-service.js';
+import type { RequestContext } from '../requests/request-context.js';
 
 /** How long the answer to a new limit waits until the store has counted its keys. */
 const COUNT_WAIT_MS = 5000;
@@ -32,24 +32,24 @@ export class LimitService {
     private readonly machine: KvStateMachine,
   ) {}
 
-  async list(query: LimitsQuery & ReadOptions): Promise<PrefixLimitList> {
-    if (query.prefix !== undefined) checkRead(query.caller, query.prefix);
+  async list(context: RequestContext, query: LimitsQuery): Promise<PrefixLimitList> {
+    if (query.prefix !== undefined) checkRead(context.caller, query.prefix);
     const { machine } = this;
-    const items = () => visibleLimits(machine, query.caller, query.prefix);
-    return this.kv.read(() => ({ items: items(), quota: machine.quota }), query);
+    const items = () => visibleLimits(machine, context.caller, query.prefix);
+    return this.kv.read(context, query, () => ({ items: items(), quota: machine.quota }));
   }
 
-  async set({ prefix, size, forward, caller }: SetLimitQuery & RequestOptions): Promise<Written> {
+  async set(context: RequestContext, { prefix, size, forward }: SetLimitQuery): Promise<Written> {
     checkLength('prefix', prefix);
     const command = { type: 'set-limit', prefix, size } as const;
-    const { index, term } = await this.kv.write<KeyChanged>(command, { forward, caller });
+    const { index, term } = await this.kv.write<KeyChanged>(context, command, { forward });
     await this.#untilCounted(prefix);
     return { index, term };
   }
 
-  async remove({ prefix, forward, caller }: RemoveLimitQuery & RequestOptions): Promise<Removed> {
+  async remove(context: RequestContext, { prefix, forward }: RemoveLimitQuery): Promise<Removed> {
     checkLength('prefix', prefix);
-    return this.kv.write<KeyChanged>({ type: 'remove-limit', prefix }, { forward, caller });
+    return this.kv.write<KeyChanged>(context, { type: 'remove-limit', prefix }, { forward });
   }
 
   /** The store finishes the count by itself, so the limit is set even if this wait ends first. */

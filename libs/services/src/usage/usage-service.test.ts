@@ -5,11 +5,12 @@ import { TimedStore } from '@quorate/kv/test/timed-store';
 import { fc, test } from '@quorate/test-kit/properties';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { overloaded } from '../budget/budget.js';
+import { ownContext } from '../requests/request-context.js';
 import { UsageService } from './usage-service.js';
 
-const options = { forward: true, caller: undefined, consistency: 'local' } as const;
+const options = { forward: true, consistency: 'local' } as const;
 const serviceOf = (machine: KvStateMachine) =>
-  new UsageService({ read: (query) => Promise.resolve(query()) }, machine);
+  new UsageService({ read: (_context, _options, query) => Promise.resolve(query()) }, machine);
 const manyKeys = Array.from({ length: 2000 }, (_, i) => `k/${i}`);
 
 beforeEach(() => {
@@ -31,7 +32,12 @@ test.prop([anyKeys, anyPrefix, fc.integer({ min: 1, max: 5 })])(
     const listed: string[] = [];
     let count = 0;
     for (let after: string | null | undefined; after !== null;) {
-      const page = await service.folder({ ...options, prefix, limit, ...(after && { after }) });
+      const page = await service.folder(ownContext, {
+        ...options,
+        prefix,
+        limit,
+        ...(after && { after }),
+      });
       expect(page.items.length).toBeLessThanOrEqual(limit);
       for (const item of page.items) {
         listed.push(item.kind === 'key' ? item.key : item.prefix);
@@ -49,7 +55,7 @@ it('the largest folders and keys come first, and `:` separates like `/`', async 
   const sizes = { 'a/1': 1, 'b:1': 100, 'b:c/2': 300, 'c/1': 200, plain: 250 };
   for (const [key, size] of Object.entries(sizes)) store.set(key, {}, 'x'.repeat(size));
   const service = serviceOf(store.machine);
-  expect(await service.usage({ ...options, limit: 2 })).toMatchObject({
+  expect(await service.usage(ownContext, { ...options, limit: 2 })).toMatchObject({
     keys: 5,
     largestFolders: [
       { prefix: 'b:', keys: 2, usedBytes: 504 },
@@ -57,7 +63,7 @@ it('the largest folders and keys come first, and `:` separates like `/`', async 
     ],
     largestKeys: [{ key: 'b:c/2', usedBytes: 353 }, { key: 'plain' }],
   });
-  expect(await service.usage({ ...options, prefix: 'b:' })).toMatchObject({
+  expect(await service.usage(ownContext, { ...options, prefix: 'b:' })).toMatchObject({
     usedBytes: 504,
     largestFolders: [{ prefix: 'b:c/' }],
   });
@@ -71,7 +77,7 @@ it('keys with their TTLs, leases, locks, states and results add up to the used q
   store.acquire(lease);
   store.machine.statesCounted(70);
   store.machine.keptResultsCounted(30);
-  const { usedBytes, quota } = await serviceOf(store.machine).usage(options);
+  const { usedBytes, quota } = await serviceOf(store.machine).usage(ownContext, options);
   expect(quota.parts).toEqual({
     keys: usedBytes,
     leases: 512,
@@ -91,7 +97,10 @@ it('all walks together take one slice in each turn, and go on after writes', asy
     next = setImmediate(write);
   };
   let next = setImmediate(write);
-  const [usage, page] = await Promise.all([service.usage(options), service.folder(options)]);
+  const [usage, page] = await Promise.all([
+    service.usage(ownContext, options),
+    service.folder(ownContext, options),
+  ]);
   clearImmediate(next);
   expect([usage, ...page.items]).toMatchObject([{ keys: 2000 }, { keys: 2000 }]);
   expect(turns).toBeGreaterThanOrEqual(30);
@@ -101,7 +110,7 @@ it('a walk needs room in the budget, and ends when its request has lost it', asy
   const service = serviceOf(storeWith(manyKeys));
   for (let granted of [0, 2]) {
     const memory = { take: () => (granted-- > 0 ? null : overloaded) };
-    await expect(service.usage({ ...options, memory })).rejects.toBe(overloaded);
+    await expect(service.usage({ ...ownContext, memory }, options)).rejects.toBe(overloaded);
   }
 });
 
@@ -109,7 +118,7 @@ it('a page of folders visits only their keys, wherever it begins', async () => {
   const folder = (i: number) => `u/${String(i).padStart(4, '0')}/`;
   const service = serviceOf(storeWith(manyKeys.map((_, i) => `${folder(i)}profile`)));
   for (const after of [0, 1900]) {
-    const page = await service.folder({
+    const page = await service.folder(ownContext, {
       ...options,
       prefix: 'u/',
       after: folder(after),
@@ -125,7 +134,7 @@ it('a page of keys skips the content of the folders between them', async () => {
     ['k/', ['a', 'k0', 'z']],
     ['a', ['k0', 'z']],
   ] as const) {
-    const page = await service.folder({ ...options, after });
+    const page = await service.folder(ownContext, { ...options, after });
     expect(page.items).toMatchObject(keys.map((key) => ({ key })));
     expect(page.visitedKeys).toBeLessThan(30);
   }

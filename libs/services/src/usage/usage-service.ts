@@ -16,6 +16,7 @@ import {
 import { reserve } from '../budget/budget.js';
 import { DEFAULT_PAGE, type KvService, type ReadOptions } from '../requests/kv-service.js';
 import { checkRead } from '../requests/principal.js';
+import type { RequestContext } from '../requests/request-context.js';
 import { visibleLimits } from './limit-service.js';
 
 const DEFAULT_LARGEST = 10;
@@ -32,17 +33,18 @@ export class UsageService {
     private readonly machine: KvStateMachine,
   ) {}
 
-  async usage(query: UsageQuery & ReadOptions): Promise<Usage> {
+  async usage(context: RequestContext, query: UsageQuery): Promise<Usage> {
     const { prefix = '', limit = DEFAULT_LARGEST } = query;
-    const largest = await findLargest(await this.#startWalk(prefix, limit, query), prefix, limit);
+    const walk = await this.#startWalk(context, prefix, limit, query);
+    const largest = await findLargest(walk, prefix, limit);
     const { machine } = this;
     const quota = { ...machine.quota, parts: machine.store.usedParts };
-    return { ...largest, quota, limits: visibleLimits(machine, query.caller, prefix) };
+    return { ...largest, quota, limits: visibleLimits(machine, context.caller, prefix) };
   }
 
-  async folder(query: FoldersQuery & ReadOptions): Promise<FolderPage> {
+  async folder(context: RequestContext, query: FoldersQuery): Promise<FolderPage> {
     const { prefix = '', after = null, limit = DEFAULT_PAGE } = query;
-    const walk = await this.#startWalk(prefix, limit, query);
+    const walk = await this.#startWalk(context, prefix, limit, query);
     const { folders, keys, ...page } = await listFolder(walk, { prefix, after, limit });
     const groups = folders.map((folder) => ({ kind: 'group', ...folder }) as const);
     return { items: [...groups, ...keys.flatMap((key) => this.#itemOf(key))], ...page };
@@ -58,14 +60,19 @@ export class UsageService {
   }
 
   /** Resolves when the store is as fresh as the options demand. */
-  async #startWalk(prefix: string, limit: number, options: ReadOptions): Promise<Walk> {
-    checkRead(options.caller, prefix);
-    reserve(options.memory, Math.min(this.machine.quota.usedBytes, ITEM_BYTES * limit));
-    await this.kv.read(() => null, options);
+  async #startWalk(
+    context: RequestContext,
+    prefix: string,
+    limit: number,
+    options: ReadOptions,
+  ): Promise<Walk> {
+    checkRead(context.caller, prefix);
+    reserve(context.memory, Math.min(this.machine.quota.usedBytes, ITEM_BYTES * limit));
+    await this.kv.read(context, options, () => null);
     return walkOf(this.machine, async () => {
       await (this.#lastTurn = this.#lastTurn.then(() => nextTurn()));
       // Throws if the client has given up.
-      reserve(options.memory, 0);
+      reserve(context.memory, 0);
     });
   }
 }

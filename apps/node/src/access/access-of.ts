@@ -1,0 +1,8 @@
+import type { Access } from '@quorate/contract';
+import type { Token } from '@quorate/http';
+
+/** @param token undefined on a node without tokens */
+export function accessOf(token: Token | undefined): Access {
+  const { name = null, role = 'operator', limits = null } = token ?? {};
+  return { name, role, limits };
+}

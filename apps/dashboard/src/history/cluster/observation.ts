@@ -1,7 +1,8 @@
 import type { NodeProcess, NodeStatus } from '@quorate/contract';
 
 /** State of a socket of this page. */
-export type Link = 'connecting' | 'open' | 'closed';
+export const links = ['connecting', 'open', 'closed'] as const;
+export type Link = (typeof links)[number];
 
 /**
  * Why a server that answers requests accepts no socket of this page:

@@ -1,64 +1,30 @@
-import type { NodeClock } from '@quorate/contract';
-import type { KnownClocks } from '../clocks/clocks.js';
-import { isNumber, isObject, isText } from '../shape.js';
+import { NodeClock } from '@quorate/contract';
+import { z } from 'zod';
 
 /** Files of a later version are refused; kinds of records that a reader does not know are skipped. */
 export const formatVersion = 1;
 
-/** The first line of a recording. */
-export interface RecordingHeader {
-  readonly format: 'raftrec';
-  readonly version: number;
-  /** The version of Quorate that wrote it. */
-  readonly product: string;
-  readonly clusterId: string | null;
-  /** Wall clock, ms since 1970. */
-  readonly madeAt: number;
-  /** The first and last time that it shows, page time. */
-  readonly from: number;
-  readonly to: number;
-  /** Whether the output of the processes was left out. */
-  readonly redacted: boolean;
-  readonly clocks: KnownClocks;
-}
-
 /** Only format and version: enough to recognize a recording and a later version. */
-export function versionOf(line: unknown): number | null {
-  return isObject(line) && line.format === 'raftrec' && isNumber(line.version)
-    ? line.version
-    : null;
-}
+export const Signature = z.object({ format: z.literal('raftrec'), version: z.number() });
 
-export function isHeader(line: unknown): line is RecordingHeader {
-  return (
-    isObject(line) &&
-    isText(line.product) &&
-    (line.clusterId === null || isText(line.clusterId)) &&
-    isNumber(line.madeAt) &&
-    isNumber(line.from) &&
-    isNumber(line.to) &&
-    line.from <= line.to &&
-    typeof line.redacted === 'boolean' &&
-    isClocks(line.clocks)
-  );
-}
+const correction = z.tuple([z.number(), z.number(), z.number()]).readonly();
 
-function isClocks(value: unknown): boolean {
-  return (
-    isObject(value) &&
-    isObject(value.offsets) &&
-    Object.values(value.offsets).every(isNumber) &&
-    isObject(value.runs) &&
-    Object.values(value.runs).every(isClock) &&
-    (value.corrections === undefined ||
-      (isObject(value.corrections) && Object.values(value.corrections).every(areCorrections)))
-  );
-}
-
-const areCorrections = (list: unknown) =>
-  Array.isArray(list) &&
-  list.every((one) => Array.isArray(one) && one.length === 3 && one.every(isNumber));
-
-function isClock(value: unknown): value is NodeClock {
-  return isObject(value) && isText(value.machine) && isNumber(value.origin);
-}
+/** The first line of a recording. */
+export const RecordingHeader = Signature.extend({
+  /** The version of Quorate that wrote it. */
+  product: z.string(),
+  clusterId: z.string().nullable(),
+  /** Wall clock, ms since 1970. */
+  madeAt: z.number(),
+  /** The first and last time that it shows, page time. */
+  from: z.number(),
+  to: z.number(),
+  /** Whether the output of the processes was left out. */
+  redacted: z.boolean(),
+  clocks: z.object({
+    offsets: z.record(z.string(), z.number()),
+    runs: z.record(z.string(), NodeClock),
+    corrections: z.record(z.string(), z.array(correction).readonly()).exactOptional(),
+  }),
+}).refine(({ from, to }) => from <= to);
+export type RecordingHeader = z.infer<typeof RecordingHeader>;

@@ -1,10 +1,8 @@
-import { MetricsSample, NodeEvent, ProcessList, StatusFrame, TraceRecord } from '@quorate/contract';
+import { z } from 'zod';
 import { Clocks } from '../clocks/clocks.js';
-import { refusals } from '../cluster/observation.js';
 import { History } from '../history.js';
-import { isNumber, isObject, isText, type Fields } from '../shape.js';
-import { formatVersion, isHeader, versionOf, type RecordingHeader } from './header.js';
-import { restore, type KeptRecord } from './kept-record.js';
+import { formatVersion, RecordingHeader, Signature } from './header.js';
+import { KeptRecord, restore } from './kept-record.js';
 import { RecordingProblem } from './recording-problem.js';
 
 /** Largest file, and largest uncompressed text, bytes. */
@@ -25,6 +23,13 @@ interface Line {
   /** Where the line begins in the text. */
   readonly byte: number;
 }
+
+const kinds = new Set<string>(KeptRecord.options.map(({ shape }) => shape.kind.value));
+/** A record of a kind that a later version has added. */
+const LaterRecord = z.object({
+  kind: z.string().refine((kind) => !kinds.has(kind)),
+  t: z.number(),
+});
 
 const newline = 10;
 /** Longest valid line, bytes. */
@@ -48,10 +53,11 @@ export async function readRecording(file: Blob): Promise<Recording> {
       open = { header, history: new History(new Clocks(header.clocks)) };
       continue;
     }
-    const record = checkedRecord(parsed(line));
-    if (record === null) throw damaged(line);
-    if (record === 'unknown') skipped += 1;
-    else restore(open.history, record);
+    const value = parsed(line);
+    const { data: record, error } = KeptRecord.safeParse(value);
+    if (record) restore(open.history, record);
+    else if (LaterRecord.safeParse(value).success) skipped += 1;
+    else throw damaged(line, error);
   }
   if (!open) throw new RecordingProblem({ kind: 'foreign' });
   return { ...open, skipped };
@@ -64,11 +70,12 @@ async function refuseWhatIsNotPacked(file: Blob): Promise<void> {
 
 function headerOf(line: Line): RecordingHeader {
   const value = parsed(line);
-  const version = versionOf(value);
-  if (version === null) throw new RecordingProblem({ kind: 'foreign' });
+  const version = Signature.safeParse(value).data?.version;
+  if (version === undefined) throw new RecordingProblem({ kind: 'foreign' });
   if (version > formatVersion) throw new RecordingProblem({ kind: 'newer', version });
-  if (!isHeader(value)) throw damaged(line);
-  return value;
+  const { data: header, error } = RecordingHeader.safeParse(value);
+  if (!header) throw damaged(line, error);
+  return header;
 }
 
 function parsed(line: Line): unknown {
@@ -135,40 +142,4 @@ function decoded(bytes: Uint8Array, failure: (cause: unknown) => Error): string 
   } catch (cause) {
     throw failure(cause);
   }
-}
-
-interface Schema {
-  safeParse(value: unknown): { success: boolean };
-}
-
-const fits = (schema: Schema, value: unknown) => schema.safeParse(value).success;
-const isLink = ({ link, refusal }: Fields) =>
-  (link === 'connecting' || link === 'open' || link === 'closed') &&
-  [undefined, ...refusals].some((one) => one === refusal);
-const isCount = (value: unknown) => isNumber(value) && value > 0;
-const isProblem = (value: unknown) => value === null || isText(value);
-
-/** The required fields of each kind of record, besides its time. */
-const checks: Readonly<Record<KeptRecord['kind'], (record: Fields) => boolean>> = {
-  supervisor: isLink,
-  processes: ({ list }) => fits(ProcessList, list),
-  link: (record) => isText(record.node) && isLink(record) && isProblem(record.problem),
-  frame: ({ node, until }) => isText(node) && (until === undefined || isNumber(until)),
-  event: ({ node, run, event }) => isText(node) && isText(run) && fits(NodeEvent, event),
-  'event-gap': ({ node, missing }) => isText(node) && isCount(missing),
-  trace: ({ node, run, record }) => isText(node) && isText(run) && fits(TraceRecord, record),
-  'trace-gap': ({ node, missing }) => isText(node) && isCount(missing),
-  metrics: ({ node, sample }) => isText(node) && fits(MetricsSample, sample),
-};
-
-/** The record; `unknown` for a kind from a later version; null if it is invalid. */
-function checkedRecord(line: unknown): KeptRecord | 'unknown' | null {
-  if (!isObject(line) || !isText(line.kind) || !isNumber(line.t)) return null;
-  if (!Object.hasOwn(checks, line.kind)) return 'unknown';
-  const record = line as unknown as KeptRecord;
-  if (!checks[record.kind](line)) return null;
-  if (record.kind !== 'frame') return record;
-  // Parsing adds the defaults of fields that older recordings lack.
-  const { data: frame } = StatusFrame.safeParse(record.frame);
-  return frame ? { ...record, frame } : null;
 }

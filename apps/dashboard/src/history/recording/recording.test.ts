@@ -145,11 +145,27 @@ test('a damaged line is refused with its position', async () => {
   const text = await textOf(await packed(observedHistory()));
   const [header, first] = text.split('\n');
   const byte = new TextEncoder().encode(`${header!}\n${first!}\n`).length;
-  for (const line of ['{"kind":"frame","t":', '{"kind":"frame","t":1,"node":"n1"}', '7']) {
+  for (const line of [
+    '{"kind":"frame","t":',
+    '{"kind":"frame","t":1,"node":"n1"}',
+    '{"kind":"supervisor","t":1,"link":"ajar"}',
+    '{"kind":"event-gap","t":1,"node":"n1","missing":0}',
+    '{"kind":"mood"}',
+    '7',
+  ]) {
     const file = fileOf(`${header!}\n${first!}\n${line}\n`);
     await expect(faultOf(file)).resolves.toEqual({ kind: 'damaged', line: 3, byte });
   }
 });
+
+test.each([{ from: whole.to + 1 }, { product: 1 }, { clocks: { offsets: { a: '1' }, runs: {} } }])(
+  'a header with %j is rejected as corrupt',
+  async (change) => {
+    const header = JSON.parse(await textOf(await packed(new History()))) as object;
+    const file = fileOf(`${JSON.stringify({ ...header, ...change })}\n`);
+    await expect(faultOf(file)).resolves.toEqual({ kind: 'damaged', line: 1, byte: 0 });
+  },
+);
 
 test('a truncated file is refused', async () => {
   const file = await packed(observedHistory());

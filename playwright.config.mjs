@@ -4,7 +4,6 @@ import e2e from './e2e/playwright.config.ts';
 export default {
   ...e2e,
   globalSetup: './tools/lib/first-build.mjs',
-  reporter: 'list',
   outputDir: 'e2e/test-results',
   projects: e2e.projects.map((project) => ({
     ...project,

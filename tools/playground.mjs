@@ -2,16 +2,11 @@
 // `npm run playground`: builds the playground if necessary and serves its static files on this machine.
 import './lib/check-node.mjs';
 import { join } from 'node:path';
-import { run } from './lib/child.mjs';
-import { install } from './lib/install.mjs';
-import { root, runTool, say, ToolError } from './lib/workspace.mjs';
+import { prepare } from './lib/prepare.mjs';
+import { root, runTool, say } from './lib/workspace.mjs';
 
 await runTool(async () => {
-  await install();
-  const env = { NX_TUI: 'false', NX_DAEMON: 'false' };
-  if ((await run('npx', ['nx', 'build', '@quorate/playground'], { env })) !== 0) {
-    throw new ToolError('The build failed. The reason is in the output above.');
-  }
+  await prepare();
   const { preview } = await import('vite');
   const server = await preview({
     root: join(root, 'apps', 'playground'),

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Installs the dependencies and builds the project, unless both are up to date.
+// Installs missing dependencies, and builds the changed projects.
 import './lib/check-node.mjs';
 import { prepare } from './lib/prepare.mjs';
 import { runTool } from './lib/workspace.mjs';

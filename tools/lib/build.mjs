@@ -1,63 +1,31 @@
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { run } from './child.mjs';
 import { root, say, ToolError } from './workspace.mjs';
 
-const stampFile = join(root, '.nx', 'built');
-const rootFiles = [
-  'package.json',
-  'package-lock.json',
-  'tsconfig.base.json',
-  'tools/rolldown/program.js',
-  'tools/rolldown/gzip.js',
-  'tools/rolldown/notices.js',
-  'tools/rolldown/types.js',
-  'nx.json',
-];
-const ignored = new Set(['node_modules', 'built', 'coverage', 'test', '.svelte-check']);
+const folder = join(root, '.nx');
+const marker = join(folder, 'built');
+const logFile = join(folder, 'build.log');
 
 /** Whether `build` has ever completed in this checkout. */
 export function wasEverBuilt() {
-  return existsSync(stampFile);
+  return existsSync(marker);
 }
 
-/**
- * Whether no source or output file has changed since the last build. Nx could answer this too, but takes more
- * than a second, which would delay every `npm start`.
- */
-export function isBuilt() {
-  return wasEverBuilt() && readFileSync(stampFile, 'utf8') === stamp();
-}
-
+/** Does what `npm run build` does, and prints Nx's output only after a failure. */
 export async function build() {
-  if (isBuilt()) return;
   say('Building the changed projects.');
-  const env = { NX_TUI: 'false', NX_DAEMON: 'false' };
-  if ((await run('npm', ['run', '--silent', 'build'], { env })) !== 0) {
-    throw new ToolError('The build failed. The reason is in the output above.');
+  mkdirSync(folder, { recursive: true });
+  // Each `npm start` waits for this, so no process starts for npm or for Nx's plugins. A daemon would outlive the command.
+  const nx = createRequire(import.meta.url).resolve('nx');
+  const env = { NX_ISOLATE_PLUGINS: 'false', NX_DAEMON: 'false' };
+  const args = [nx, 'run-many', '-t', 'build', '--output-style=static-failures-only'];
+  const stdout = openSync(logFile, 'w');
+  const code = await run(process.execPath, args, { env, stdout }).finally(() => closeSync(stdout));
+  if (code !== 0) {
+    const output = readFileSync(logFile, 'utf8');
+    throw new ToolError(`${output}\nThe build failed. The reason is in the output above.`);
   }
-  mkdirSync(join(root, '.nx'), { recursive: true });
-  writeFileSync(stampFile, stamp());
-}
-
-/** Hash of the names, sizes and modification times of all files that a build reads or writes. */
-function stamp() {
-  const hash = createHash('sha256').update(process.version);
-  const folders = ['libs', 'apps', 'bench'].map((name) => join(root, name));
-  const files = [...rootFiles.map((name) => join(root, name)), ...folders.flatMap(filesIn)];
-  for (const file of files) {
-    const { size, mtimeMs } = statSync(file);
-    hash.update(`${file} ${size} ${mtimeMs}\n`);
-  }
-  return hash.digest('hex');
-}
-
-function filesIn(folder) {
-  const entries = readdirSync(folder, { withFileTypes: true });
-  return entries.flatMap((entry) => {
-    if (ignored.has(entry.name) || entry.name.endsWith('.test.ts')) return [];
-    const path = join(folder, entry.name);
-    return entry.isDirectory() ? filesIn(path) : [path];
-  });
+  writeFileSync(marker, '');
 }

@@ -8,23 +8,22 @@ import { ended } from './child.mjs';
 
 const setup = "import firstBuild from './tools/lib/first-build.mjs'; await firstBuild();";
 
-/** A checkout that has never been built. Its `npm` writes some output, and ends with the command `last`. */
+/** A checkout that has never been built. Its Nx writes some output, and ends with the command `last`. */
 function newCheckout() {
   const folder = temporaryFolder(after);
   const write = (path, text) => writeFileSync(join(folder, path), text, { mode: 0o755 });
-  for (const name of ['tools/lib', 'tools/rolldown']) {
-    cpSync(join(root, name), join(folder, name), { recursive: true });
-  }
-  for (const name of ['libs', 'apps', 'bench']) mkdirSync(join(folder, name));
-  for (const name of ['package.json', 'package-lock.json', 'tsconfig.base.json', 'nx.json']) {
-    write(name, '{}');
-  }
-  write('npm', '#!/bin/sh\necho build >> builds\nmkdir -p apps/cli/dist\neval "$LAST"');
+  cpSync(join(root, 'tools/lib'), join(folder, 'tools/lib'), { recursive: true });
+  for (const name of ['libs', 'node_modules']) mkdirSync(join(folder, name));
+  write('nx.sh', 'echo build >> builds\nmkdir -p apps/cli/dist\neval "$LAST"');
+  write(
+    'node_modules/nx.js',
+    "process.exit(require('child_process').spawnSync('sh', ['nx.sh']).status);",
+  );
   return {
     write,
     builds: () => readFileSync(join(folder, 'builds'), 'utf8').match(/build/g).length,
     async startRunner(last = 'true') {
-      const env = { PATH: `${folder}:${process.env.PATH}`, LAST: last };
+      const env = { PATH: process.env.PATH, LAST: last };
       const args = ['--input-type=module', '--eval', setup];
       return (await ended(spawn(process.execPath, args, { cwd: folder, env }))).code;
     },

@@ -19,17 +19,6 @@ test('on native Windows, `npm test` says in one line to use WSL', () => {
   assert.match(stderr, /^.*Use WSL.*\n$/);
 });
 
-test('without a browser, all other checks run, and the run then fails with the remedy', () => {
-  const { status, stdout } = run(`
-    import { runChecks } from './run-checks.mjs';
-    process.env.CHROMIUM = '/no/browser';
-    process.exitCode = await runChecks(
-      [[{ name: 'page', command: 'true', needsBrowser: true }], [{ name: 'units', command: 'true' }]],
-    );`);
-  assert.equal(status, 1);
-  assert.match(stdout, /✓ units.*✗ page\n.*Set it to the path.*\n2 passed, 1 failed\n$/s);
-});
-
 test('a checkout accepts only the versions of Node.js that can build it', () => {
   const check = (version) =>
     run(`

@@ -1,11 +1,10 @@
-import { build, isBuilt } from './build.mjs';
+import { build } from './build.mjs';
 import { exclusively } from './exclusively.mjs';
-import { install, isInstalled } from './install.mjs';
+import { install } from './install.mjs';
 
-/** Installs the dependencies and builds the project, unless both are up to date. */
-export async function prepare() {
-  if (isInstalled() && isBuilt()) return;
-  await exclusively(async () => {
+/** Installs missing dependencies, and builds the changed projects. */
+export function prepare() {
+  return exclusively(async () => {
     await install();
     await build();
   });

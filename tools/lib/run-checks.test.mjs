@@ -1,20 +1,66 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { repositoryFiles } from '../test-kit/repository-files.mjs';
 import { root } from './workspace.mjs';
 
-/** The variables that a check gets, if the runner starts in a shell with these. */
-function environmentOfCheck(shell) {
+/** Runs these steps in a shell with these variables. */
+function runChecks(steps, shell = {}) {
   const script = `
     import { runChecks } from './run-checks.mjs';
-    await runChecks([[{ name: 'variables', command: 'env' }]]);`;
-  const output = execFileSync(process.execPath, ['--input-type=module', '-e', script], {
+    process.exit(await runChecks(${JSON.stringify(steps)}));`;
+  return spawnSync(process.execPath, ['--input-type=module', '-e', script], {
     cwd: import.meta.dirname,
     env: { PATH: process.env.PATH, CHROMIUM: 'true', ...shell },
     encoding: 'utf8',
   });
+}
+
+test('the checks after a failure still run, and the run fails with a list of all failures', () => {
+  const { status, stdout } = runChecks(['false 1', ['false 2', 'true 3'], 'true 4']);
+  assert.equal(status, 1);
+  assert.match(stdout, /✓ true 3.*✓ true 4\n\nFailed:\n✗ false 1\n✗ false 2\n$/s);
+});
+
+test('a run fails if a check leaves a file behind', () => {
+  const { status, stdout } = runChecks(['touch "$TMPDIR/quorate-forgotten"']);
+  assert.equal(status, 1);
+  assert.match(stdout, /Failed:\n✗ .*quorate-forgotten\n$/);
+});
+
+test('without a browser, all other checks run, and the run then fails with the remedy', () => {
+  const { status, stdout } = runChecks(['"$CHROMIUM"', 'true'], { CHROMIUM: '/no/browser' });
+  assert.equal(status, 1);
+  assert.match(stdout, /✓ true\n\nFailed:\n✗ "\$CHROMIUM"\n.*Set it to the path/);
+});
+
+// Nx and Vitest succeed if they find nothing to run.
+test('each kind of check in `npm test` and `test:all` has something to run', () => {
+  const read = (file) => readFileSync(join(root, file), 'utf8');
+  const projects = repositoryFiles().filter((file) => file.endsWith('package.json'));
+  const targets = projects.flatMap((file) => Object.keys(JSON.parse(read(file)).nx?.targets ?? {}));
+  for (const suite of ['tools/test.mjs', 'tools/test-all.mjs']) {
+    const named = read(suite)
+      .match(/(?<= -t ).*?(?= --)/g)
+      .join(' ')
+      .split(' ');
+    for (const name of named) assert.ok(targets.includes(name), name);
+  }
+  for (const TESTS of ['quick', 'slow']) {
+    const { stdout } = runChecks(['vitest list --filesOnly --root libs/raft'], { TESTS });
+    const kinds = stdout
+      .match(/\S+\.test\.ts$/gm)
+      .map((file) => (file.includes('.slow.') ? 'slow' : 'quick'));
+    assert.deepEqual([...new Set(kinds)], [TESTS]);
+  }
+});
+
+/** The variables that a check gets, if the runner starts in a shell with these. */
+function environmentOfCheck(shell) {
+  const { status, stdout: output } = runChecks(['env'], shell);
+  assert.equal(status, 0);
   return Object.fromEntries([...output.matchAll(/^(\w+)=(.*)$/gm)].map((match) => match.slice(1)));
 }
 

@@ -17,7 +17,7 @@ it.runIf(process.platform === 'linux')(
     writeFileSync(file, meter);
     const command = `python3 '${file}' ${manifest.nx.targets.lint.command}`;
     const script = `import { runChecks } from './tools/lib/run-checks.mjs';
-      process.exit(await runChecks([[${JSON.stringify({ name: 'Lint', command })}]]));`;
+      process.exit(await runChecks([${JSON.stringify(command)}]));`;
     const output = await run(root, process.execPath, '--input-type=module', '-e', script);
     expect(Number(/peak KiB (\d+)/.exec(output)?.[1]) / 2 ** 20).toBeLessThan(1.4);
   },

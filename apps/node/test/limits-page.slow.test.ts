@@ -66,7 +66,7 @@ const name = (bytes: number) => `ä${text(bytes - 2)}`;
 const times = <T>(count: number, item: T) => Array<T>(count).fill(item);
 const get = { type: 'get', key: 'absent' };
 const padded = (bytes: number, body: object) => JSON.stringify(body).padEnd(bytes);
-const otherBody = 'any other body that the route reads, except a value';
+const otherBody = 'any other body, except a value';
 const txnItems = 'items in each of `if`, `then` and `else`';
 
 type Request = (figure: number) => Promise<Response>;

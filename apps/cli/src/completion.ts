@@ -1,3 +1,4 @@
+// Not from a library: @bomb.sh/tab never completes file names, and @pnpm/tabtab neither knows commander nor works in a bundle.
 import { Argument, type Command, type Option } from 'commander';
 
 /** A word that a shell can complete. */

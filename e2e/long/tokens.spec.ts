@@ -57,7 +57,7 @@ test.beforeAll(async () => {
 
 test.beforeEach(({ page }) => page.request.get(loginLink));
 
-test('a limited token sees the cluster and its own data, and no request of the page is refused', async ({
+test('a scoped token sees the cluster and its own data, and no request of the page is refused', async ({
   page,
 }) => {
   const dashboard = new Dashboard(page, url);
@@ -103,7 +103,7 @@ test('a limited token sees the cluster and its own data, and no request of the p
   expect(refused).toEqual([]);
 });
 
-test('a limited token sees only its own queues, and changes only those that it may write', async ({
+test('a scoped token sees only its own queues, and changes only those that it may write', async ({
   page,
 }) => {
   for (const prefix of ['teams/billing/', 'teams/sales/', 'shared/']) {

@@ -64,7 +64,7 @@ it.each([
   ['another team', bob],
   ['a token without limits', root],
   ['no name', nameless],
-])('no route lets a limited token use a lease of %s', async (_, other) => {
+])('no route lets a scoped token use a lease of %s', async (_, other) => {
   const lease = await leaseOf(other);
   const [key, name] = ['shared/key', `shared/lock-${lease}`];
   const token = await lock(other, name, lease);
@@ -132,7 +132,7 @@ it('a new token with the same name keeps the leases, locks, sessions and idempot
   expect((await rotated(`DELETE /sessions/${id}`)).status).toBe(204);
 });
 
-it('a limited token can neither use, advance nor close the session of another name', async () => {
+it('a scoped token can neither use, advance nor close the session of another name', async () => {
   const { id } = await success<SessionOpened>(bob('POST /sessions'));
   const write = (sequence: number) => ({
     type: 'txn',

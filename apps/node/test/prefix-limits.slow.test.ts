@@ -162,7 +162,7 @@ it('a member that joins from a snapshot has the limits, and refuses the same wri
   expect(await success(second.fetch('/limits'))).toMatchObject({ items: [{ usedBytes: 364 }] });
 });
 
-it('only an operator changes limits, and a limited token sees only those on its own keys', async () => {
+it('only an operator changes limits, and a scoped token sees only those on its own keys', async () => {
   const file = join(temporaryFolder(onTestFinished), 'tokens');
   const tokenOf = (name: string) => `${name}-3f9c0a7b1d2e4c5f6a8b`;
   const roles = { admin: 'operator', all: 'writer', ann: 'writer:team/ann/' };

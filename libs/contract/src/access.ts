@@ -13,7 +13,7 @@ export const TokenScope = z.object({
 });
 export type TokenScope = z.infer<typeof TokenScope>;
 
-/** What the sender of a request may do. A node without tokens gives no name, the role `operator`, and no limits. */
+/** What the sender of a request may do. A node without tokens gives no name, the role `operator`, and no scope. */
 export const Access = z.object({
   name: z.string().nullable(),
   role: AccessRole,

@@ -40,7 +40,7 @@ export type LeaseGranted = z.infer<typeof LeaseGranted>;
 export const RenewalRequest = z.strictObject({ ids: z.array(Counter).min(1).max(maxRenewals) });
 export type RenewalRequest = z.infer<typeof RenewalRequest>;
 
-/** The leases that were renewed. The others have ended, or the limits of the token do not allow their renewal. */
+/** The leases that were renewed. The others have ended, or the token's scope does not allow their renewal. */
 export const RenewalList = z.object({
   items: z.array(
     LeaseGranted.omit({ lastEviction: true }).extend({

@@ -80,7 +80,7 @@ export const QuotaStatus = z.object({
 });
 export type QuotaStatus = z.infer<typeof QuotaStatus>;
 
-/** The tokens of another member, compared with those of this node: the tokens, and their roles, names and limits. */
+/** The tokens of another member, compared with those of this node: the tokens, and their roles, names and scopes. */
 export const TokenCheck = z.object({
   id: z.string(),
   /** `none`: it has no tokens file. `unknown`: it has no server, or is not connected to this node. */

@@ -19,7 +19,7 @@ export async function health(context: Context, { writes }: { writes?: true }): P
   try {
     await client.getEntry('health', { consistency: 'linearizable' }).catch((error: unknown) => {
       if (!(error instanceof QuorateError) || error.code !== 'outside-limits') throw error;
-      // Every limited token may read this list.
+      // Every scoped token may read this list.
       return client.request({ path: '/states' }, StateList);
     });
   } catch (cause) {

@@ -29,7 +29,7 @@ export async function memoryAdvice(
   ];
 }
 
-/** Names no folder if the token is limited. */
+/** Names no folder if the token is scoped. */
 async function storeWarning(client: Client, quota: QuotaStatus): Promise<string> {
   const options = { limit: 1, ...warningRead(client) };
   const folder = dominantFolder(await client.usage('', options).catch(() => null));

@@ -44,7 +44,7 @@ export class Actions {
       return 'The page shows a recording. Go back to the live cluster to do this.';
     }
     if (!access.allows(needed)) return `This needs a token with the role ${needed}.`;
-    const prefixes = access.limits?.write;
+    const prefixes = access.scope?.write;
     if (prefixes && key !== undefined && !isWithin(prefixes, key)) {
       return `Your token writes only under ${prefixes.join(', ')}`;
     }

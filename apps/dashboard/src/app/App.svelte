@@ -153,7 +153,7 @@
   <Inspector />
 </div>
 <Overlays />
-{#if !backend().isSimulated && !cluster.recording && access.limits === null}
+{#if !backend().isSimulated && !cluster.recording && access.scope === null}
   {#await import('../features/data/LimitWatch.svelte').catch(() => null) then watch}
     {#if watch}<watch.default />{/if}
   {/await}

@@ -20,8 +20,8 @@
 
 {#if role !== null || access.hasOwnToken}
   <Menu label={role ?? 'Token'} name={role ? `Role: ${role}` : 'Your token'}>
-    {#if role && access.limits}
-      {const { read, write } = $derived(access.limits)}
+    {#if role && access.scope}
+      {const { read, write } = $derived(access.scope)}
       <p class="eyebrow">This token reads only <code>{starred(read)}</code></p>
       {#if write.length > 0}<p class="eyebrow">It writes only <code>{starred(write)}</code></p>{/if}
     {:else if role}<p class="eyebrow">This token can {allows[role]}.</p>{/if}

@@ -32,8 +32,8 @@ export class Access {
     return this.#granted?.role ?? null;
   }
 
-  /** The prefixes to which the token is limited. With limits, the nodes refuse their log, trace and backups. */
-  get limits(): TokenScope | null {
+  /** The prefixes that the token may use. A scoped token gets no log, trace or backups. */
+  get scope(): TokenScope | null {
     return this.#granted?.limits ?? null;
   }
 

@@ -3,6 +3,6 @@ import type { Token } from '@quorate/http';
 
 /** @param token undefined on a node without tokens */
 export function accessOf(token: Token | undefined): Access {
-  const { name = null, role = 'operator', limits = null } = token ?? {};
-  return { name, role, limits };
+  const { name = null, role = 'operator', scope = null } = token ?? {};
+  return { name, role, limits: scope };
 }

@@ -11,7 +11,7 @@ export class NoRouteController {
   constructor(private readonly methods: AllowedMethods) {}
 
   @All(anyPath)
-  @NeedsRole({ role: 'reader', limited: 'allowed' })
+  @NeedsRole({ role: 'reader', scoped: 'allowed' })
   refuse(@Req() request: FastifyRequest): never {
     throw this.methods.refusal(request);
   }

@@ -54,7 +54,7 @@ export class GuardedIoAdapter extends IoAdapter {
       verifyClient: ({ req: { socket, headers } }, answer) => {
         const request = auditedRequest(socket.remoteAddress ?? 'unknown', 'GET', channelPath, {});
         try {
-          this.access.admit({ ...request, headers }, { role: 'reader', limited: 'checked' }, true);
+          this.access.admit({ ...request, headers }, { role: 'reader', scoped: 'checked' }, true);
           if (!this.allowsChannels) throw channelsAreOff;
         } catch (error) {
           const { status, body, headers: more } = httpErrorOf(error);

@@ -1,6 +1,6 @@
 import type { ClientToNode } from '@quorate/contract';
 import { errorBody, HttpError, type Token } from '@quorate/http';
-import { checkRead, mayRead, notForLimited } from '@quorate/services';
+import { checkRead, mayRead, notForScoped } from '@quorate/services';
 import type { Server, Socket } from 'socket.io';
 import { accessOf } from '../access/access-of.js';
 import type { Tokens } from '../access/tokens.js';
@@ -59,7 +59,7 @@ export function installSocketAccess(server: Server, tokens: Tokens): void {
 
 /** Checks a message against the token's scope, and emits `refused` if it is rejected. */
 function isAccepted(socket: Socket, token: Token, event: string, message: unknown): boolean {
-  if (token.limits === null) return true;
+  if (token.scope === null) return true;
   const check = Object.entries(socketChecks).find(([name]) => name === event)?.[1] ?? refuse;
   try {
     check(token, message);
@@ -72,12 +72,12 @@ function isAccepted(socket: Socket, token: Token, event: string, message: unknow
 }
 
 function refuse(): never {
-  throw notForLimited;
+  throw notForScoped;
 }
 
-function readsAllOf(token: Token, { limits }: Token): boolean {
-  if (limits === null) return token.limits === null;
-  return limits.read.every((prefix) => mayRead(token, prefix));
+function readsAllOf(token: Token, { scope }: Token): boolean {
+  if (scope === null) return token.scope === null;
+  return scope.read.every((prefix) => mayRead(token, prefix));
 }
 
 /** Accepts the token in either place, because a proxy can only add a header, and a browser can only send `auth`. */

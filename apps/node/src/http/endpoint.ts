@@ -23,7 +23,7 @@ interface HttpDetails {
   readonly errors?: readonly ErrorStatus[];
 }
 
-const limitedUses = {
+const scopedUses = {
   checked: 'A scoped token has access only within its scope.',
   allowed: 'Scoped tokens are accepted.',
   refused: 'Scoped tokens are rejected.',
@@ -39,7 +39,7 @@ export function Endpoint(
   details: HttpDetails = {},
 ): MethodDecorator {
   const { permission, status = 200 } = route;
-  const { role, limited } = permission;
+  const { role, scoped } = permission;
   const { body = defaultBody(route), answer = route.answer, errors = [] } = details;
   const settings: RouteSettings = {
     changesState: isChanging(permission),
@@ -52,7 +52,7 @@ export function Endpoint(
     HttpCode(status),
     ApiOperation({
       summary,
-      description: `Role: ${role}.${limited ? ` ${limitedUses[limited]}` : ''}`,
+      description: `Role: ${role}.${scoped ? ` ${scopedUses[scoped]}` : ''}`,
       ...(role === 'anyone' && { security: [] }),
     }),
     ApiExtension('x-role', role),
@@ -62,7 +62,7 @@ export function Endpoint(
     ApiErrors(400, 403, 408, 413, 415, 429, 431, ...errors),
   ];
   if (role !== 'anyone') decorators.push(ApiBearerAuth(), ApiErrors(401));
-  if (limited !== undefined) decorators.push(ApiExtension('x-limited', limited));
+  if (scoped !== undefined) decorators.push(ApiExtension('x-limited', scoped));
   if (details.lasts === true) decorators.push(UseGuards(lastingGuard));
   if (settings.isAudited) decorators.push(UseInterceptors(AuditInterceptor));
   return applyDecorators(...decorators, body);

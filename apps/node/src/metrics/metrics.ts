@@ -368,7 +368,7 @@ export function metricsOf(sources: Sources): Metric[] {
     counter(
       'quorate_token_requests_total',
       'Completed requests, by the name of their access token.',
-      sources.caller?.limits ? undefined : requests.tokenSamples,
+      sources.caller?.scope ? undefined : requests.tokenSamples,
     ),
     gauge('quorate_watch_streams', 'Open watch streams.', watches.streams),
     counter(

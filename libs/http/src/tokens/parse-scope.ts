@@ -6,7 +6,7 @@ import { compareKeys, type TokenScope, maxKeyBytes } from '@quorate/contract';
 const MAX_PREFIXES = 100;
 const example = 'For example: writer:team-a/ reader:shared/ 3f9c0a… team-a';
 /** U+FEFF is invisible, so it does not end a prefix, although `\s` includes it. */
-const limit = /^\s*(reader|writer|operator):("(?:[^"\\]|\\.)*"(?!\S)|[\S\uFEFF]*)/i;
+const scopeWord = /^\s*(reader|writer|operator):("(?:[^"\\]|\\.)*"(?!\S)|[\S\uFEFF]*)/i;
 
 /** What a prefix without quotes cannot have, because its author probably meant something else. */
 const slips: readonly (readonly [RegExp, string])[] = [
@@ -21,16 +21,16 @@ const slips: readonly (readonly [RegExp, string])[] = [
  * Reads the words `reader:PREFIX` and `writer:PREFIX` at the beginning of a line.
  * @throws Error that names the line and the cause
  */
-export function takeLimits(
+export function takeScope(
   line: string,
   number: number,
   warn?: (message: string) => void,
-): { readonly limits: TokenScope | null; readonly rest: string } {
+): { readonly scope: TokenScope | null; readonly rest: string } {
   const read: string[] = [];
   const write: string[] = [];
   const unseparated: string[] = [];
   let rest = line;
-  for (let match; (match = limit.exec(rest)) !== null; rest = rest.slice(match[0].length)) {
+  for (let match; (match = scopeWord.exec(rest)) !== null; rest = rest.slice(match[0].length)) {
     const [, role = '', written = ''] = match;
     const where = `prefix ${read.length + 1} in line ${number}`;
     if (/operator/i.test(role)) {
@@ -53,8 +53,8 @@ export function takeLimits(
       `${where} does not end with a separator, so it also covers longer names, as 'app' covers 'apple/'. End it with /, or with * if you mean that${more}`,
     );
   }
-  const limits = read.length === 0 ? null : { read: shortest(read), write: shortest(write) };
-  return { limits, rest };
+  const scope = read.length === 0 ? null : { read: shortest(read), write: shortest(write) };
+  return { scope, rest };
 }
 
 function prefixOf(written: string, where: string): string {

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { AccessRole, type TokenScope } from '@quorate/contract';
-import { takeLimits } from './parse-limits.js';
+import { takeScope } from './parse-scope.js';
 import { doubtAbout, hidesLine, slipIn } from './token-warnings.js';
 
 const roles = AccessRole.options;
@@ -10,18 +10,18 @@ export interface Token {
   readonly role: Role;
   /** Who uses the token; `line 3` if the name in the file may be a secret. */
   readonly name: string;
-  /** The name as its leases and sessions have it. undefined if they have none, which only works without limits. */
+  /** The name as its leases and sessions have it. undefined if they have none, which only works without a scope. */
   readonly owner: string | undefined;
   /** null if it may use every key. */
-  readonly limits: TokenScope | null;
+  readonly scope: TokenScope | null;
   /** SHA-256 of the token. All digests have the same length, so they can be compared in constant time. */
   readonly digest: Buffer;
 }
 
 /** A line with a token, as it is written. */
-export interface TokenLine extends Pick<Token, 'role' | 'name' | 'limits'> {
+export interface TokenLine extends Pick<Token, 'role' | 'name' | 'scope'> {
   readonly number: number;
-  /** The text of the role or the limits. */
+  /** The text of the role or the scope. */
   readonly rights: string;
   readonly token: string;
   /** Whether the name can be shown. */
@@ -46,14 +46,14 @@ export function digestOf(token: string): Buffer {
 
 /** The same for files that give the same access. Members with different releases compare it, so it must not change. */
 export function digestOfAll(tokens: readonly Token[]): string {
-  const lines = tokens.map(({ digest, role, owner, limits }) =>
-    JSON.stringify([digest.toString('hex'), role, owner, limits?.read, limits?.write]),
+  const lines = tokens.map(({ digest, role, owner, scope }) =>
+    JSON.stringify([digest.toString('hex'), role, owner, scope?.read, scope?.write]),
   );
   return hash('sha256', lines.toSorted().join('\n'));
 }
 
 /**
- * Reads one token from each line: `role token name`, where limits can take the place of the role.
+ * Reads one token from each line: `role token name`, where a scope can take the place of the role.
  * Ignores empty lines and comments, which begin with `#`.
  * @param warn gets a message for each line that is probably not what its author meant, and for each that is left out
  * @throws Error that names the wrong line. It never contains a word of that line, which could be the token
@@ -94,17 +94,17 @@ export function tokensLeftIn(text: string, inUse: readonly Token[]): readonly To
   });
 }
 
-function tokenOf({ number, role, token, name, limits, isNameSafe }: TokenLine): Token {
+function tokenOf({ number, role, token, name, scope, isNameSafe }: TokenLine): Token {
   return {
     role,
     name: isNameSafe ? name : `line ${number}`,
-    // A line gets another number when the file changes, so that number must own nothing. A limited token needs an owner for its leases.
+    // A line gets another number when the file changes, so that number must own nothing. A scoped token needs an owner for its leases.
     owner: isNameSafe
       ? ownerOf(name)
-      : limits === null
+      : scope === null
         ? undefined
         : hash('sha256', name).slice(0, 32),
-    limits,
+    scope,
     digest: digestOf(token),
   };
 }
@@ -128,7 +128,7 @@ export function parseTokenLines(text: string, warn?: Warn): TokenLine[] {
 
 /** null if the line gives no access. */
 function parseLine(whole: string, number: number, warn?: Warn): Line | null {
-  const { limits, rest } = takeLimits(whole, number, warn);
+  const { scope, rest } = takeScope(whole, number, warn);
   const content = rest.replace(comment, '');
   if (hidesLine(rest.slice(content.length))) {
     warn?.(
@@ -136,11 +136,11 @@ function parseLine(whole: string, number: number, warn?: Warn): Line | null {
     );
   }
   const words = Array.from(content.match(/\S+/g) ?? []);
-  if (limits === null && words.length === 0) return null;
-  const role = limits === null ? parseRole(words.shift(), number) : roleOf(limits);
-  const rights = limits === null ? role : whole.slice(0, whole.length - rest.length).trim();
+  if (scope === null && words.length === 0) return null;
+  const role = scope === null ? parseRole(words.shift(), number) : roleOf(scope);
+  const rights = scope === null ? role : whole.slice(0, whole.length - rest.length).trim();
   const slip = slipIn(rights, words);
-  if (slip === null) return { number, role, rights, limits, ...parseWords(words, number) };
+  if (slip === null) return { number, role, rights, scope, ...parseWords(words, number) };
   warn?.(`line ${number} gives no access, because ${slip}`, number);
   return null;
 }

@@ -14,7 +14,7 @@ const partOfSpelling = /(?<=[^\p{ASCII}\p{Script=Latin}])(?:\u200c|\u200d|\ufe0f
 
 /**
  * Why a line must give no access, without a word of that line. null if it may.
- * @param rights the text of the role or the limits
+ * @param rights the text of the role or the scope
  * @param words those after the rights
  */
 export function slipIn(rights: string, [token = '', ...name]: readonly string[]): string | null {
@@ -30,7 +30,7 @@ export function slipIn(rights: string, [token = '', ...name]: readonly string[])
   if (isPlaceholder(token)) {
     return 'its token is a variable or placeholder, which is not replaced. Write the token itself';
   }
-  if (name.some(looksLikeLimit)) {
+  if (name.some(looksLikeScope)) {
     return 'it has a prefix after its token, where it limits nothing. Join role and prefix with a colon: writer:team-a/ 3f9c0a… team-a. If that word is part of the name, change the name';
   }
   return isSwapped(token, name)
@@ -55,8 +55,8 @@ export function hidesLine(comment: string): boolean {
   return /[^\s#](reader|writer|operator)(:\S+)?\s+\S{16,}\s+\S/i.test(comment);
 }
 
-/** Whether a word of a token or a name was probably meant to limit the token. */
-function looksLikeLimit(word: string): boolean {
+/** Whether a word of a token or a name was probably meant as the token's scope. */
+function looksLikeScope(word: string): boolean {
   const isNamed = /^\W*(read(er)?|writer?|prefix(es)?|limits?)[:=]|^:/i.test(word);
   // A random token in base64 can end with a slash.
   return isNamed || (/[/:*]["',)\]]*$/.test(word) && !looksRandom(word));
@@ -64,7 +64,7 @@ function looksLikeLimit(word: string): boolean {
 
 /** Whether the word in the place of the token was probably meant as a prefix. */
 function isPrefix(token: string, name: readonly string[]): boolean {
-  if (looksLikeLimit(token)) return true;
+  if (looksLikeScope(token)) return true;
   // Less is enough if the real token seems to follow.
   const secretAt = name.findIndex(looksRandom);
   if (secretAt === -1) return false;

@@ -9,12 +9,12 @@ it("a page of a scoped token's leases passes no lease of another owner", async (
     store.apply({ type: 'grant-lease', ttlMs: 1000, owner });
   }
   store.apply({ type: 'revoke-lease', lease: 4 });
-  const limits = { read: [''], write: [''] };
+  const scope = { read: [''], write: [''] };
   let checks = 0;
   const caller = {
     name: 'ann',
     role: 'writer',
-    limits,
+    scope,
     get owner() {
       checks++;
       return 'ann';

@@ -123,7 +123,7 @@ export class LeaseService {
   list(context: RequestContext, query: LeasesQuery): Promise<LeaseList> {
     const { after = 0, limit = DEFAULT_PAGE } = query;
     const { caller } = context;
-    const isShown = caller?.limits ? (name: string) => mayRead(caller, name) : undefined;
+    const isShown = caller?.scope ? (name: string) => mayRead(caller, name) : undefined;
     return this.kv.read(context, query, () => {
       const { store } = this.machine;
       const items: LeaseList['items'] = [];

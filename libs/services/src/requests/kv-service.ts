@@ -321,7 +321,7 @@ export class KvService {
     command: KvCommand,
     options: WriteOptions,
   ): Promise<Proposed<Result>> {
-    if (!caller?.limits) return this.#proposeChecked(caller, command, options);
+    if (!caller?.scope) return this.#proposeChecked(caller, command, options);
     const key = options.key === undefined ? undefined : ownKey(options.key, caller);
     return this.owners
       .checkWrite(caller, command, options)

@@ -8,8 +8,8 @@ import { LeaseService } from '../coordination/lease-service.js';
 import { KvService } from './kv-service.js';
 import { Owners, ownKey } from './owners.js';
 
-const limits = { read: [''], write: [''] };
-const ann = { name: 'ann', role: 'writer', owner: 'ann', limits } as const;
+const scope = { read: [''], write: [''] };
+const ann = { name: 'ann', role: 'writer', owner: 'ann', scope } as const;
 const options = { forward: true };
 const grant = (owner: string) => ({ type: 'grant-lease', ttlMs: 1000, owner }) as const;
 
@@ -60,7 +60,7 @@ it('a grant that is repeated at a node that learns of the feature late gets its 
   features.has.mockReturnValueOnce(false).mockReturnValue(true);
   const write = vi.fn().mockRejectedValueOnce(reused).mockResolvedValue({ id: 1 });
   const leases = new LeaseService({} as never, { owners, write, read: vi.fn() }, store.machine);
-  const context = { caller: { ...ann, limits: null }, headers: { 'idempotency-key': 'once' } };
+  const context = { caller: { ...ann, scope: null }, headers: { 'idempotency-key': 'once' } };
   expect(await leases.grant(context, { ...options, ttlMs: 1000 })).toEqual({ id: 1 });
   expect(write).toHaveBeenLastCalledWith(context, grant('ann'), { ...options, key: 'once' });
 });
@@ -77,7 +77,7 @@ it('the owner is reported when it is unknown whether its lease has ended', async
   expect(audit).toHaveBeenCalledWith({ owner: 'bob', error: lost });
 });
 
-it('the idempotency key of a limited token stays as it is stored, and no other pair imitates it', () => {
+it('the idempotency key of a scoped token stays as it is stored, and no other pair imitates it', () => {
   const stored = ownKey('a:b', ann);
   expect(stored).toBe('\x01Z7pxlxOl1TR3C7Er0bydt4SA6IQDDAlMezeI4pH8d9A=');
   expect(ownKey('b', { ...ann, owner: 'ann:a' })).not.toBe(stored);
@@ -95,7 +95,7 @@ it.each([
     const node = { propose, features } as unknown as RaftNode<KvResult>;
     const { machine } = new TimedStore();
     const kv = new KvService(node, machine, { traceWrite: vi.fn() }, { heartbeatMs: 1 });
-    const context = { caller: { ...ann, limits: null }, headers: { 'idempotency-key': 'once' } };
+    const context = { caller: { ...ann, scope: null }, headers: { 'idempotency-key': 'once' } };
     await kv.remove(context, 'a', options);
     await kv.remove(context, 'a', options, {
       ...options,

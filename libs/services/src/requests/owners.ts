@@ -10,13 +10,13 @@ import {
 } from '@quorate/kv';
 import type { RaftNode } from '@quorate/raft';
 import { sha256 } from '@quorate/raft/internals';
-import { mayWrite, outsideLimits, type Principal } from './principal.js';
+import { mayWrite, outsideScope, type Principal } from './principal.js';
 import { refusalError } from './refusals.js';
 import type { RequestContext } from './request-context.js';
 import type { WriteOptions } from './request-options.js';
 
 /**
- * Keeps a limited token to the leases and sessions of its name.
+ * Keeps a scoped token to the leases and sessions of its name.
  *
  * The id of a lease or session is the index of its entry, and its owner never changes. So a node that has applied this
  * index can decide before it proposes: what it does not find has ended for good, and the state machine answers as it
@@ -30,11 +30,11 @@ export class Owners {
 
   /**
    * The owner of a new lease or session.
-   * @throws RaftError `older-member` for a limited token, which could not use one without an owner
+   * @throws RaftError `older-member` for a scoped token, which could not use one without an owner
    */
   async ofNew({ caller }: RequestContext, { forward }: WriteQuery): Promise<string | undefined> {
     const { features } = this.node;
-    if (caller?.limits) await features.require(ownersFeature, { forward });
+    if (caller?.scope) await features.require(ownersFeature, { forward });
     return features.has(ownersFeature) ? caller?.owner : undefined;
   }
 
@@ -48,7 +48,7 @@ export class Owners {
     const token = command.type === 'set-lock-value' ? command.token : 0;
     const applied = await this.#reach(Math.max(session?.id ?? 0, token, ...leases), forward);
     if (session !== undefined && !this.#isOwnOrEnded(session.id, applied, caller)) {
-      // With this code, a client whose token has got limits meanwhile opens a new session.
+      // With this code, a client whose token has got a scope meanwhile opens a new session.
       const message = `Your token's name has no session ${session.id}. Nothing was changed. Open a new one.`;
       throw new HttpError(409, errorBody('session-expired', message));
     }
@@ -63,7 +63,7 @@ export class Owners {
       const lease = store.leases.get(id);
       if (lease === undefined) continue;
       if (command.type === 'acquire' && !mayUse(lease, caller)) {
-        // With this code, a client whose token has got limits or another name meanwhile takes a new lease.
+        // With this code, a client whose token has got a scope or another name meanwhile takes a new lease.
         const message = `Your token's name has no lease ${id}. Nothing was changed. Get a new one.`;
         throw new HttpError(404, errorBody('lease-not-found', message));
       }
@@ -76,8 +76,8 @@ export class Owners {
 
   /** @throws HttpError 403 */
   async checkClose({ caller }: RequestContext, id: number, { forward }: WriteQuery): Promise<void> {
-    if (!caller?.limits || this.#isOwnOrEnded(id, await this.#reach(id, forward), caller)) return;
-    throw outsideLimits(
+    if (!caller?.scope || this.#isOwnOrEnded(id, await this.#reach(id, forward), caller)) return;
+    throw outsideScope(
       `A scoped token can only close sessions that belong to its name, not ${id}.`,
     );
   }
@@ -87,7 +87,7 @@ export class Owners {
     const { leases, locks } = this.machine.store;
     const names = [...leases.unorderedKeysOf(id), ...locks.requestsOf(id).map(({ name }) => name)];
     if (names.every((name) => mayWrite(caller, name))) return;
-    throw outsideLimits(
+    throw outsideScope(
       `The lease ${id} has a key or lock that your token may not write. So your token can only let it expire.`,
     );
   }
@@ -106,7 +106,7 @@ export class Owners {
 }
 
 function mayUse({ owner }: Pick<Lease, 'owner'>, caller: Principal | undefined): boolean {
-  return !caller?.limits || (owner !== undefined && owner === caller.owner);
+  return !caller?.scope || (owner !== undefined && owner === caller.owner);
 }
 
 /** The leases after an id for which `mayUse` holds, in the order of their ids. */
@@ -115,20 +115,20 @@ export function usableLeases(
   caller: Principal | undefined,
   after: number,
 ): Iterable<Lease> {
-  if (!caller?.limits) return leases.after(after);
+  if (!caller?.scope) return leases.after(after);
   return caller.owner === undefined ? [] : leases.ownedAfter(caller.owner, after);
 }
 
 /** @throws HttpError 403 */
 export function checkOwner(lease: Lease, caller: Principal | undefined): void {
   if (mayUse(lease, caller)) return;
-  throw outsideLimits(
+  throw outsideScope(
     `A scoped token can only use leases that belong to its name, not ${lease.id}.`,
   );
 }
 
 /**
- * The idempotency key of a limited token, in the table that all callers share. Each key is hashed with the name, so the
+ * The idempotency key of a scoped token, in the table that all callers share. Each key is hashed with the name, so the
  * token cannot choose the key of another caller. This must never change, or a retry across an upgrade would be applied
  * twice.
  */

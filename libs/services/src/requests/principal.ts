@@ -6,19 +6,19 @@ import type { KvCommand } from '@quorate/kv';
 export interface Principal {
   readonly name: string;
   readonly role: AccessRole;
-  /** The name as its leases and sessions have it. undefined if they have no owner, which only works without limits. */
+  /** The name as its leases and sessions have it. undefined if they have no owner, which only works without a scope. */
   readonly owner?: string | undefined;
   /** null if it may use every key. */
-  readonly limits: TokenScope | null;
+  readonly scope: TokenScope | null;
 }
 
 /** Who may use a route. */
 export type RoutePermission =
-  | { readonly role: 'reader' | 'writer'; readonly limited: LimitedUse }
-  | { readonly role: 'operator' | 'anyone'; readonly limited?: never };
+  | { readonly role: 'reader' | 'writer'; readonly scoped: ScopedUse }
+  | { readonly role: 'operator' | 'anyone'; readonly scoped?: never };
 
-/** What a token with limits gets from a route. */
-export type LimitedUse =
+/** What a scoped token gets from a route. */
+export type ScopedUse =
   /** The route passes the caller to its service, which checks each name. */
   | 'checked'
   /** The route shows no key, lock, state or value, and changes none. */
@@ -26,9 +26,9 @@ export type LimitedUse =
   | 'refused';
 
 /** The permission of a write. Batches and transactions check it for each write, because readers may send them too. */
-export const writers = { role: 'writer', limited: 'checked' } as const;
+export const writers = { role: 'writer', scoped: 'checked' } as const;
 
-export const notForLimited = outsideLimits(
+export const notForScoped = outsideScope(
   'Your token is scoped to prefixes, but this request applies to the whole cluster. Use an unscoped token.',
 );
 
@@ -38,11 +38,11 @@ export const notForLimited = outsideLimits(
  */
 export function checkPermission(
   caller: Principal | undefined,
-  { role, limited = 'refused' }: RoutePermission,
+  { role, scoped = 'refused' }: RoutePermission,
 ): void {
   if (role === 'anyone') return;
   checkRole(caller, role);
-  if (caller?.limits && limited === 'refused') throw notForLimited;
+  if (caller?.scope && scoped === 'refused') throw notForScoped;
 }
 
 /** @throws HttpError 403 if the role of the caller is too low */
@@ -57,7 +57,7 @@ export function includesRole(role: AccessRole, needed: AccessRole): boolean {
 }
 
 /** @param reason a whole sentence */
-export function outsideLimits(reason: string): HttpError {
+export function outsideScope(reason: string): HttpError {
   return new HttpError(403, errorBody('outside-limits', `${reason} Nothing was changed.`));
 }
 
@@ -65,22 +65,22 @@ export function outsideLimits(reason: string): HttpError {
 // store. A range must lie within one prefix: no page, cursor or count needs a filter, and no export is incomplete.
 
 export function mayRead(caller: Principal | undefined, name: string): boolean {
-  return !caller?.limits || isWithin(caller.limits.read, name);
+  return !caller?.scope || isWithin(caller.scope.read, name);
 }
 
 export function mayWrite(caller: Principal | undefined, name: string): boolean {
-  return !caller?.limits || isWithin(caller.limits.write, name);
+  return !caller?.scope || isWithin(caller.scope.write, name);
 }
 
 /** @param name of a key, lock or state, or a prefix. @throws HttpError 403 */
 export function checkRead(caller: Principal | undefined, name: string): void {
-  if (caller?.limits) check(caller.limits, 'read', name);
+  if (caller?.scope) check(caller.scope, 'read', name);
 }
 
 /** Checks all parts of a command, even the parts that will not run. @throws HttpError 403 */
 export function checkCommand(caller: Principal | undefined, command: KvCommand): void {
-  if (!caller?.limits) return;
-  for (const [use, name] of namesIn(command)) check(caller.limits, use, name);
+  if (!caller?.scope) return;
+  for (const [use, name] of namesIn(command)) check(caller.scope, use, name);
 }
 
 type Use = readonly [keyof TokenScope, string];
@@ -109,7 +109,7 @@ function namesIn(command: KvCommand): Use[] {
     case 'evict':
     case 'set-lock-value':
       return [['write', command.name]];
-    // These commands need the caller's own lease instead. So a caller can free a lock outside of its present limits.
+    // These commands need the caller's own lease instead. So a caller can free a lock outside of its present scope.
     case 'release':
     case 'grant-lease':
     case 'renew-lease':
@@ -122,13 +122,13 @@ const MAX_LISTED_PREFIXES = 5;
 /** A batch repeats the message for each refused operation. */
 const MAX_SHOWN_LENGTH = 60;
 
-function check(limits: TokenScope, use: keyof TokenScope, name: string): void {
-  const prefixes = limits[use];
+function check(scope: TokenScope, use: keyof TokenScope, name: string): void {
+  const prefixes = scope[use];
   if (isWithin(prefixes, name)) return;
   const listed = prefixes.slice(0, MAX_LISTED_PREFIXES).map(quoted);
   if (prefixes.length > listed.length) listed.push('another prefix of GET /access');
   const wanted = name === '' ? 'everything' : quoted(name);
-  throw outsideLimits(
+  throw outsideScope(
     `Your token may not ${use} ${wanted}. Its ${use} scope is limited to the prefix ${listed.join(' or ')}.`,
   );
 }

@@ -9,9 +9,9 @@ import type { Principal } from '../requests/principal.js';
 import { createServices } from '../services.js';
 import { route } from './router.js';
 
-const reader: Principal = { name: 'ray', role: 'reader', limits: null };
-const writer: Principal = { name: 'wes', role: 'writer', limits: null };
-const limited: Principal = { ...writer, owner: 'wes', limits: { read: ['a/'], write: ['a/'] } };
+const reader: Principal = { name: 'ray', role: 'reader', scope: null };
+const writer: Principal = { name: 'wes', role: 'writer', scope: null };
+const limited: Principal = { ...writer, owner: 'wes', scope: { read: ['a/'], write: ['a/'] } };
 
 async function open(audit = vi.fn()) {
   const store = new KvStateMachine();

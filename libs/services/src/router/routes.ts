@@ -21,9 +21,9 @@ export interface Route {
 }
 
 const anyone = { role: 'anyone' } as const;
-const readers = { role: 'reader', limited: 'checked' } as const;
-const allReaders = { role: 'reader', limited: 'allowed' } as const;
-const unlimitedReaders = { role: 'reader', limited: 'refused' } as const;
+const readers = { role: 'reader', scoped: 'checked' } as const;
+const allReaders = { role: 'reader', scoped: 'allowed' } as const;
+const unscopedReaders = { role: 'reader', scoped: 'refused' } as const;
 const operators = { role: 'operator' } as const;
 
 const onProcess = { query: api.ProcessQuery, answer: api.ProcessAccepted, status: 202 };
@@ -294,7 +294,7 @@ export const routes = {
   getMetrics: { at: 'GET /metrics', permission: allReaders },
   getLog: {
     at: 'GET /log',
-    permission: unlimitedReaders,
+    permission: unscopedReaders,
     query: api.LogQuery,
     answer: api.LogPage,
   },
@@ -371,8 +371,8 @@ export const routes = {
 
   // Snapshots
   takeSnapshot: { at: 'POST /snapshot', permission: operators, answer: api.SnapshotTaken },
-  getSnapshot: { at: 'GET /snapshot', permission: unlimitedReaders },
-  getBackup: { at: 'GET /backup', permission: unlimitedReaders, query: api.ReadQuery },
+  getSnapshot: { at: 'GET /snapshot', permission: unscopedReaders },
+  getBackup: { at: 'GET /backup', permission: unscopedReaders, query: api.ReadQuery },
 
   // The description of the API
   getOpenApi: { at: 'GET /openapi.json', permission: anyone },

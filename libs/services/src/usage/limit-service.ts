@@ -17,9 +17,9 @@ import type { RequestContext } from '../requests/request-context.js';
 const COUNT_WAIT_MS = 5000;
 const COUNT_CHECK_MS = 20;
 
-/** The limits above, at and below a prefix. A token with limits sees only those on keys that it may read. */
+/** The limits above, at and below a prefix. A scoped token sees only those on keys that it may read. */
 export function visibleLimits(machine: KvStateMachine, caller: Principal | undefined, prefix = '') {
-  const readable = caller?.limits?.read ?? [''];
+  const readable = caller?.scope?.read ?? [''];
   return machine.store.limits.list(
     (limited) => overlaps(limited, prefix) && readable.some((one) => overlaps(limited, one)),
   );

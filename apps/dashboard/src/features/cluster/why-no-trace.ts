@@ -4,7 +4,7 @@ import { useAccess, useCluster } from '../../state/context.js';
 export function useWhyNoTrace(): () => string | null {
   const [access, cluster] = [useAccess(), useCluster()];
   return () =>
-    access.limits && !cluster.recording
+    access.scope && !cluster.recording
       ? 'A scoped token gets no messages, log entries or backups.'
       : null;
 }

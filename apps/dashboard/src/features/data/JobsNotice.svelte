@@ -8,7 +8,7 @@
   /** Leads from the first page to the jobs, if the store has a queue. */
   const [access, cluster] = [useAccess(), useCluster()];
   const revision = provideQuietStore();
-  const search = liveSearch(() => access.limits?.read ?? [''], revision);
+  const search = liveSearch(() => access.scope?.read ?? [''], revision);
   const read = liveRows(() => search.answer?.value.queues ?? [], revision);
   const rows = $derived(read.problem ? [] : (read.answer?.value ?? []));
   const failed = $derived(rows.reduce((sum, row) => sum + row.failed, 0));

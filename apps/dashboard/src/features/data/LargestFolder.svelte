@@ -9,7 +9,7 @@
 
   /** Names the largest folder. Finding it visits all keys, so show this only with a warning about a full store. */
   const access = useAccess();
-  const mayReadAll = $derived(access.limits?.read.includes('') ?? true);
+  const mayReadAll = $derived(access.scope?.read.includes('') ?? true);
   const revision = provideQuietStore();
   const read = new LiveRead(
     () => `${revision()} ${mayReadAll}`,

@@ -18,8 +18,8 @@
   let hasAllWrites = $state(false);
 
   const until = $derived(playhead.isLive ? Infinity : cluster.view.at);
-  // A limited token gets no trace, but the history still has what an earlier token has received.
-  const lines = $derived(feedOf(cluster.history, until, { withStore: access.limits === null }));
+  // A scoped token gets no trace, but the history still has what an earlier token has received.
+  const lines = $derived(feedOf(cluster.history, until, { withStore: access.scope === null }));
   const writes = $derived(lines.filter(isOfWrites));
   /** These would move the events of the cluster out of sight. A line of writes is up to 90 px high. */
   const olderWrites = $derived(writes.slice(Math.max(1, Math.floor(height / 90) - 1)));

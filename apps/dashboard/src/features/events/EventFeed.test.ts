@@ -28,7 +28,7 @@ test('a line about several events has the times of the first and the last', () =
   );
 });
 
-test('after a change to a limited token, the feed names no key from before', () => {
+test('after a change to a scoped token, the feed names no key from before', () => {
   show(-5_000);
   expect(screen.queryByText(/secret/)).not.toBeNull();
   nodeToken.accepted(null, {

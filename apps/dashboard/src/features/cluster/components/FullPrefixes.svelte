@@ -6,7 +6,7 @@
   const access = useAccess();
   const cluster = useCluster();
   // With a scoped token, the page does not follow the limits.
-  const prefixes = $derived(access.limits ? [] : cluster.history.room.fullPrefixes);
+  const prefixes = $derived(access.scope ? [] : cluster.history.room.fullPrefixes);
 </script>
 
 {#if prefixes.length > 0}

@@ -10,7 +10,7 @@
   const { within }: { within: string } = $props();
 
   const [access, router, store] = [useAccess(), useRouter(), useLiveStore()];
-  const prefixes = $derived(within ? [within] : (access.limits?.read ?? ['']));
+  const prefixes = $derived(within ? [within] : (access.scope?.read ?? ['']));
   const search = liveSearch(
     () => prefixes,
     () => store.logRevision,

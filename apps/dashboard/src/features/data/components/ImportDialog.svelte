@@ -28,7 +28,7 @@
   const total = $derived(input?.total ?? 0);
   /** The nodes would reject this key only after others had been overwritten. */
   const forbidden = $derived.by(() => {
-    const prefixes = access.limits?.write;
+    const prefixes = access.scope?.write;
     return input && prefixes && findKey(input, (key) => !isWithin(prefixes, key));
   });
   const start = $derived({
@@ -85,8 +85,9 @@
   {#if refusal !== null}<p class="problem" role="alert">{refusal}</p>{/if}
   {#if forbidden}
     <p class="problem" role="alert">
-      Your token writes only under {access.limits?.write.map(visible).join(', ')}, but the file has
-      “{visible(forbidden)}”. Remove such keys from the file, or use another token.
+      Your token writes only under {access.scope?.write.map(visible).join(', ')}, but the file has “{visible(
+        forbidden,
+      )}”. Remove such keys from the file, or use another token.
     </p>
   {/if}
   {#if input}

@@ -24,7 +24,7 @@
       columns={['Lease', 'Keys and locks', 'Expires']}
       read={readLeases}
       idOf={({ id }: Lease) => id}
-      empty={access.limits
+      empty={access.scope
         ? 'No lease belongs to the name of your token.'
         : 'No client has a lease.'}
     >

@@ -22,7 +22,7 @@
   const reasons = $derived({
     import: whyNot(),
     export: null,
-    backup: access.limits && 'A scoped token gets no messages, log entries or backups.',
+    backup: access.scope && 'A scoped token gets no messages, log entries or backups.',
   });
 </script>
 

@@ -51,7 +51,7 @@ test('a full prefix has room again when its keys or its limit are removed', () =
   expect(sentences(history)).toEqual([full, room, full, room]);
 });
 
-test('a recording and a limited token show a full store, but no prefix', async () => {
+test('a recording and a scoped token show a full store, but no prefix', async () => {
   const history = prefixUsing(storeUsing(100), 100);
   const span = { from: 0, to: Number.MAX_SAFE_INTEGER };
   const options = { span, redacted: false, product: '0.1.0', madeAt: 0 };

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // `npm run test:all`: what each change must pass after `npm test`. It repeats no test of that command.
 import './lib/check-node.mjs';
-import { runSuite } from './lib/run-checks.mjs';
+import { runSuite } from './lib/run-suite.mjs';
 import { runTool } from './lib/workspace.mjs';
 
 // These tests also depend on the package and on earlier releases, which the cache of Nx does not know.

@@ -4,7 +4,7 @@ import ts from 'typescript';
 const hidden = ts.ModifierFlags.NonPublicAccessibilityModifier;
 const named = ts.SymbolFlags.Class | ts.SymbolFlags.Interface | ts.SymbolFlags.TypeAlias;
 
-export const isPublic = (declaration: ts.Declaration | ts.JSDocSignature | undefined) =>
+const isPublic = (declaration: ts.Declaration | ts.JSDocSignature | undefined) =>
   declaration === undefined ||
   (!(ts.getCombinedModifierFlags(declaration) & hidden) &&
     !ts.getJSDocTags(declaration).some(({ tagName }) => tagName.text === 'internal'));

@@ -91,7 +91,7 @@ export class Recorded {
   }
 }
 
-export const runOf = (node: string) => `run of ${node}`;
+const runOf = (node: string) => `run of ${node}`;
 
 export const heartbeat = (readPosition = 0, term = 3): TracedMessage => {
   return { type: 'heartbeat', term, session: 1, commit: 10, readPosition, sentAt: 5 };

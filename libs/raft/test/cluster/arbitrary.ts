@@ -149,7 +149,7 @@ const fieldsOf: {
   },
 };
 
-export const anyMessage: fc.Arbitrary<Message> = fc.oneof(
+const anyMessage: fc.Arbitrary<Message> = fc.oneof(
   ...Object.entries(fieldsOf).map(([type, fields]) =>
     // The type of `fieldsOf` guarantees that each record is a Message.
     fc.record({ type: fc.constant(type), ...fields } as unknown as FieldsOf<{ message: Message }>),

@@ -9,7 +9,7 @@ import type { SessionEvent } from '../session-event.js';
 import { maxKeptBytes, type SessionRules } from '../session-rules.js';
 
 /** A state machine that appends words to a list. A result is the word and its position. */
-export class WordList {
+class WordList {
   readonly raftExtensions = this;
   words: string[] = [];
   /** The last command that it applied. */

@@ -65,17 +65,18 @@ export class BatchService {
     const writes = operations.filter((operation) => operation.type !== 'get');
     reserve(memory, GET_BYTES * gets.length + WRITE_BYTES * writes.length);
     const forReads = { caller, headers, memory: allowanceForReads(memory) };
+    if (writes.length === 0) return this.#readAll(forReads, gets, options);
     const [written, read] = await Promise.all([
-      writes.length === 0 ? [] : this.#writeAll(context, writes, options, forReads),
+      this.#writeAll(context, writes, options, forReads),
       gets.length === 0 ? [] : this.#readAll(forReads, gets, options),
     ]);
+    auditRemovals(context, writes, written);
+    if (gets.length === 0) return written;
     read.reverse();
     written.reverse();
-    const outcomes = operations
+    return operations
       .map(({ type }) => (type === 'get' ? read : written).pop())
       .filter((outcome) => outcome !== undefined);
-    auditRemovals(context, operations, outcomes);
-    return outcomes;
   }
 
   /** Runs a transaction that is a request of its own. */

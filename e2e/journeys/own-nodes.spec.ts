@@ -141,9 +141,11 @@ test('with TLS and tokens, a reader can neither kill nor restart a node, and an 
   const key = join(dir, 'n2', 'n2.key');
   renameSync(key, `${key}.away`);
   await expect(dashboard.banner).toContainText('At risk');
-  await expect(page.getByRole('region', { name: 'Warnings' })).toContainText('n2.key');
+  await expect(page.getByRole('region', { name: 'Warnings' })).toContainText('RAFT_TLS_KEY_FILE');
   await dashboard.actAndConfirm('n2', 'Restart');
-  await expect(page.getByText(/n2 could not start again: .*n2\.key/).first()).toBeVisible();
+  await expect(
+    page.getByText(/n2 could not start again: .*RAFT_TLS_KEY_FILE/).first(),
+  ).toBeVisible();
   renameSync(`${key}.away`, key);
   await dashboard.expectHealthy();
   await dashboard.actAndConfirm('n2', 'Restart');

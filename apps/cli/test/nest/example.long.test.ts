@@ -34,12 +34,13 @@ describe.each([
     }
     const client = 'node_modules/socket.io-client';
     symlinkSync(join(root, client), join(project, client));
+    const helpers = ['dual-localhost', 'expiring-certificate', 'proxies', 'warnings'].map(
+      (name) => [`@quorate/test-kit/${name}`, join(root, `tools/test-kit/${name}.ts`)] as const,
+    );
     const alias = {
       '@quorate/raft': 'quorate/raft',
       '@quorate/queue': 'quorate/queue',
-      '@quorate/test-kit/dual-localhost': join(root, 'tools/test-kit/dual-localhost.ts'),
-      '@quorate/test-kit/proxies': join(root, 'tools/test-kit/proxies.ts'),
-      '@quorate/test-kit/warnings': join(root, 'tools/test-kit/warnings.ts'),
+      ...Object.fromEntries(helpers),
       '@quorate/test-kit': join(root, 'tools/test-kit/index.mjs'),
     };
     const files = {

@@ -18,12 +18,13 @@ import {
   Injectable,
   type INestApplicationContext,
   type Provider,
+  type Type,
 } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { freePorts, temporaryFolder, until } from '@quorate/test-kit';
 import { type FlowProducer, type Job, Queue, QueueEvents, Worker } from 'bullmq';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { Host } from '../hosts/host.js';
+import type { Host } from '../hosts/host.js';
 import { Client, RaftModule, RaftService } from '../index.js';
 import { start, twoPlaces } from '../test/application.js';
 import { QuorateBullModule } from './index.js';
@@ -88,8 +89,9 @@ it('gives a named configuration only to the queues that name it', async () => {
 describe('a leftover connection beside a configKey', () => {
   const mail = { name: 'mail', configKey: 'other' };
   const startWith = (keyPrefix: string, queue: DynamicModule, providers: Provider[] = []) => {
+    const raft = RaftModule.forTest();
     const imports = [
-      RaftModule.forTest(),
+      raft,
       QuorateBullModule.forRoot({ keyPrefix: 'shop/' }),
       QuorateBullModule.forRoot('other', { keyPrefix }),
       queue,
@@ -100,7 +102,9 @@ describe('a leftover connection beside a configKey', () => {
         await Promise.all([...host.clientUsers].map((user) => user.close()));
         await host.close(0);
       });
-    const cleanup = { provide: 'cleanup', inject: [Host], useFactory };
+    // These tests also run against the installed package, which does not export the class.
+    const inject = (raft.exports as Type[]).filter(({ name }) => name === 'Host');
+    const cleanup = { provide: 'cleanup', inject, useFactory };
     return start({ imports, providers: [cleanup, ...providers] });
   };
   @Processor('mail', { connection } as object)

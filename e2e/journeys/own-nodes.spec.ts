@@ -144,7 +144,7 @@ test('with TLS and tokens, a reader can neither kill nor restart a node, and an 
   await expect(page.getByRole('region', { name: 'Warnings' })).toContainText('RAFT_TLS_KEY_FILE');
   await dashboard.actAndConfirm('n2', 'Restart');
   await expect(
-    page.getByText(/n2 could not start again: .*RAFT_TLS_KEY_FILE/).first(),
+    page.getByText(/n2 could not start again: QUORATE_TLS_KEY_FILE/).first(),
   ).toBeVisible();
   renameSync(`${key}.away`, key);
   await dashboard.expectHealthy();

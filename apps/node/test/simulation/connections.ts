@@ -89,7 +89,9 @@ export class Connections {
     links.travel(client.id, node, { busyUntil: 0 }, () => {
       const listener = this.listeners.get(node);
       const own = listener === undefined ? null : this.#pair(client, listener);
-      links.travel(node, client.id, { busyUntil: 0 }, () => enter(client, () => connected(own)));
+      // A crash may close the connection before the client has a listener for that.
+      const report = () => connected(own?.isOpen ? own : null);
+      links.travel(node, client.id, { busyUntil: 0 }, () => enter(client, report));
     });
   }
 

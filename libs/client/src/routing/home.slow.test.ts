@@ -165,6 +165,17 @@ describe('when its home fails', () => {
     expect(await after(1500, db.get('a'))).toBe('a');
   });
 
+  it('each call leaves a silent channel, although its node soon responds on a new connection', async () => {
+    const { connections, db } = await atHome();
+    connections.forget(1);
+    const reads: Promise<unknown>[] = [];
+    for (let i = 0; i < 4; i++) {
+      reads.push(db.get('a').then(() => db.get('a')));
+      await pass(12);
+    }
+    expect(await after(2500, Promise.all(reads))).toEqual(Array(4).fill('a'));
+  });
+
   it('a client sends each node about one request a second in a long outage', async () => {
     const { cluster, db } = await atHome();
     cluster.intercept = refused;

@@ -32,7 +32,7 @@ export class KnownNode extends Endpoint {
   readonly soon: ((task: () => void) => void) | undefined = undefined;
   report: NodeReport | null = null;
   onReport = (): void => undefined;
-  /** When the last probe began. */
+  /** When the last probe began, or failed. So a silent node stays failed until each attempt has left it. */
   askedAt = -Infinity;
   /** When the last report arrived; null if a probe has failed since. */
   reportedAt: number | null = null;
@@ -242,6 +242,7 @@ export class KnownNode extends Endpoint {
       if (this.#channels && mayBeDown) this.#channels.nextOpeningAt = -Infinity;
       if (control.signal.reason === 'cancelled') return;
       this.reportedAt = null;
+      this.askedAt = performance.now();
       const failure = asQuorateError(error, this.url);
       this.urlCheck.probed(failure);
       this.failure = this.urlCheck.error ?? failure;

@@ -2,7 +2,7 @@
 export { isHost } from '@quorate/raft/environment';
 export { directClient } from './client/direct-client.js';
 export { type Config, ConfigError, readConfig } from './config/config.js';
-export { addressOf, type Endpoint } from './config/endpoints.js';
+export type { Endpoint } from './config/endpoints.js';
 export { Environment } from './config/environment.js';
 export { nearMisses, shortenedNames } from './config/unknown-variables.js';
 export { holdsVolume } from './config/volume-dir.js';

@@ -1,9 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { JoinQuery, MemberChange, MembersChanged } from '@quorate/contract';
-import { addressOf, type Config, isHost } from '@quorate/embed/internals';
+import { type Config, isHost } from '@quorate/embed/internals';
 import { badRequest, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import { RaftError } from '@quorate/raft';
+import { formatAddress } from '@quorate/raft/environment';
 import { MembershipService, raftHttpError, type RequestContext } from '@quorate/services';
 import { CONFIG } from '../injection-tokens.js';
 
@@ -20,7 +21,7 @@ export class JoinService {
     const { nodeId: id, host = this.config.raft.advertise, raftPort, learner } = query;
     if (!isHost(host)) throw badRequest(`host='${host}' is not a host name or IP address.`);
     const changes: MemberChange[] = [
-      { type: 'add', id, address: addressOf(host, raftPort), learner },
+      { type: 'add', id, address: formatAddress({ host, port: raftPort }), learner },
     ];
     try {
       return await this.membership.change(context, { changes }, query);

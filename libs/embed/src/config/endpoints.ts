@@ -1,11 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
-import {
-  formatAddress,
-  isUnspecified,
-  listedAddress,
-  parseAddress,
-} from '@quorate/raft/environment';
+import { isUnspecified, listedAddress, parseAddress } from '@quorate/raft/environment';
 import { isFor } from '../tls/pem-files.js';
 import type { Environment } from './environment.js';
 
@@ -49,9 +44,4 @@ export function portWarnings({ port, address }: PeerEndpoint): string[] {
   return [
     `RAFT_SERVER_PORT is ${port}, but RAFT_INITIAL_MEMBERS has this node at ${address}. Unless that port is mapped to ${port}, the other members cannot reach this node: set RAFT_SERVER_PORT=${dialed} and restart it.`,
   ];
-}
-
-/** `host:port`, with an IPv6 address in brackets. */
-export function addressOf(host: string, port: number): string {
-  return formatAddress({ host, port });
 }

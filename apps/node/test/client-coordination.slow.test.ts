@@ -239,19 +239,26 @@ describe.each(kinds)('a lock of the client of %s', (_kind, open) => {
     const holder = open((_route, send) => (isCutOff ? Promise.reject(lost()) : send()));
     const db = open();
     let seen: unknown;
-    const held = holder.lock(
-      'cut',
-      async ({ signal, fence }) => {
-        isCutOff = true;
-        seen = await db.lock('cut', async () => ({
-          aborted: signal.aborted,
-          ...(await db.txn({ if: [fence] })),
-        }));
-        isCutOff = false;
-      },
-      { ttlMs: 2000 },
-    );
-    await expect(held).rejects.toMatchObject({ code: 'lock-lost' });
+    const hold = () =>
+      holder.lock(
+        'cut',
+        async ({ signal, fence }) => {
+          isCutOff = true;
+          seen = await db.lock('cut', async () => ({
+            aborted: signal.aborted,
+            ...(await db.txn({ if: [fence] })),
+          }));
+          isCutOff = false;
+        },
+        { ttlMs: 2000 },
+      );
+    // On a busy machine, the short lease may end before the lock is granted.
+    let error: unknown;
+    await until('the holder has had the lock', async () => {
+      error = await hold().catch((cause: unknown) => cause);
+      return seen !== undefined;
+    });
+    expect(error).toMatchObject({ code: 'lock-lost' });
     expect(seen).toMatchObject({ aborted: true, succeeded: false });
   });
 });

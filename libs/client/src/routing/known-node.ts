@@ -40,6 +40,8 @@ export class KnownNode extends Endpoint {
   clusterId: string | null = null;
   /** Why no node could be reached here; null if one has responded since. */
   failure: QuorateError | null = null;
+  /** The number of its last attempt of a call that is spread. It starts at random, so that clients with one watch each use all nodes. */
+  lastTurn = Math.random();
   /** Whether the probe waits for a slow DNS lookup, which is no failure of the node. */
   isResolving = false;
   /** Whether the probe opens a channel. */

@@ -186,6 +186,24 @@ it('does not give its first watch to the member that reports first', async () =>
   expect(new Set(cluster.to('GET /watch').map(({ node }) => node)).size).toBe(3);
 });
 
+it('a lost watch goes to another member, also after the leader has failed', async () => {
+  const { cluster, open } = setUp();
+  const { intercept } = cluster;
+  const clients = Array.from({ length: 30 }, () => cluster.connect());
+  for (const db of clients) await collect(db.watch(''));
+  Object.assign(cluster, { leader: 'n3', term: 2 });
+  cluster.intercept = (request) =>
+    request.node === 'n2' ? systemError('ECONNREFUSED') : intercept(request);
+  await after(1000, Promise.all(clients.map((db) => db.get('a'))));
+  for (const stream of open()) {
+    stream.end();
+    await vi.advanceTimersByTimeAsync(30);
+  }
+  const nodes = cluster.to('GET /watch').map(({ node }) => node);
+  expect(nodes).toHaveLength(60);
+  expect(nodes.slice(0, 30).filter((node, i) => node === nodes[30 + i])).toEqual([]);
+});
+
 it('opens no watch at a member that knows no leader', async () => {
   const { cluster, db } = setUp();
   const { intercept } = cluster;

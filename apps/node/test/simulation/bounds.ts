@@ -7,6 +7,8 @@ type Bounds = Record<Episode['target'], Record<Delay, number>>;
 // In milliseconds. The client of 0.16 stays within them in 1,000 seeds.
 const noWait = 100;
 const election = 1500;
+/** The longest election timeout. No client can shorten the wait for another round. */
+const splitVote = 1000;
 const silentNode = 2500;
 const silentWatch = 4500;
 
@@ -34,14 +36,19 @@ const bounds: Record<MinorityFault, Bounds> = {
 
 const delays = ['callMs', 'firstCallMs', 'watchMs'] as const;
 
+function boundOf({ fault, target, terms }: Episode, delay: Delay): number {
+  const bound = bounds[fault as MinorityFault][target][delay];
+  return bound === election ? bound + Math.max(terms - 1, 0) * splitVote : bound;
+}
+
 /** One line for each broken rule and each exceeded bound. */
 export function failuresIn(reports: readonly Report[]): string[] {
   return reports.flatMap(({ seed, transport, violations, episodes }) => {
     const broken = Object.entries(violations).map(([rule, detail]) => `${rule}: ${detail}`);
-    const exceeded = episodes.flatMap(({ fault, target, ...measured }) =>
+    const exceeded = episodes.flatMap((episode) =>
       delays
-        .filter((delay) => measured[delay] > bounds[fault as MinorityFault][target][delay])
-        .map((delay) => `${delay} is ${measured[delay]} (${fault}, ${target})`),
+        .filter((delay) => episode[delay] > boundOf(episode, delay))
+        .map((delay) => `${delay} is ${episode[delay]} (${episode.fault}, ${episode.target})`),
     );
     return [...broken, ...exceeded].map((text) => `seed ${seed}, ${transport}: ${text}`);
   });

@@ -16,6 +16,8 @@ export type Rule =
 export interface Episode {
   readonly fault: string;
   readonly target: 'leader' | 'follower';
+  /** The terms that have begun. Two or more after a hung leader show a split vote. */
+  terms: number;
   callMs: number;
   /** The first call of a client that starts during the fault. */
   firstCallMs: number;
@@ -23,7 +25,7 @@ export interface Episode {
   watchMs: number;
 }
 
-export type Delay = Exclude<keyof Episode, 'fault' | 'target'>;
+export type Delay = Exclude<keyof Episode, 'fault' | 'target' | 'terms'>;
 
 /** The broken rules and the measured delays of one run. */
 export class Findings {
@@ -46,8 +48,10 @@ export class Findings {
     if (episode !== null) this.add(rule, `${detail} (${episode.fault}, ${episode.target})`);
   }
 
-  begin(fault: string, target: Episode['target']): void {
-    this.episodes.push((this.episode = { fault, target, callMs: 0, firstCallMs: 0, watchMs: 0 }));
+  begin(fault: string, target: Episode['target']): Episode {
+    this.episode = { fault, target, terms: 0, callMs: 0, firstCallMs: 0, watchMs: 0 };
+    this.episodes.push(this.episode);
+    return this.episode;
   }
 
   measure(kind: Delay, since: number): void {

@@ -67,13 +67,15 @@ async function script(world: World, applications: Applications, seed: number): P
     const machine = random.pick(
       machines.filter((one) => (one === world.leader) === (target === 'leader')),
     );
-    findings.begin(fault, target);
+    const measured = findings.begin(fault, target);
+    const { term } = world;
     await applications.beginWrites(random);
     void sleep(random.between([1, 4000])).then(() => applications.runCommand());
     world.journal.log('FAULT', () => `${fault} of the ${target} ${machine.id}`);
     await minorityFaults[fault](world, machine, random.between([6000, 12_000]));
     world.journal.log('FAULT', () => 'has healed');
     await world.untilReady();
+    measured.terms = world.term - term;
     await applications.untilWatched();
     await sleep(random.between([1000, 4000]));
   }

@@ -47,6 +47,10 @@ export class World {
     return leaders.sort((a, b) => termOf(b) - termOf(a))[0];
   }
 
+  get term(): number {
+    return this.leader?.node?.status.term ?? 0;
+  }
+
   /** Reports a condition that is still false after a minute. */
   async until(what: string, condition: () => boolean): Promise<void> {
     const end = this.timeline.now + 60_000;

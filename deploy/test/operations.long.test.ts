@@ -46,6 +46,7 @@ it(
       addTeam,
       upgrade,
       backUp,
+      undoBadChange,
       replaceMachine,
       replaceTokens,
       replaceAuthority,
@@ -217,6 +218,25 @@ async function backUp() {
   await admin.operate(docs.with('quorate snapshot backup.snapshot'));
   await admin.run('mv backup.snapshot first.snapshot');
   first = { ...data };
+}
+
+async function undoBadChange() {
+  Object.assign(data, { 'flags/checkout': 'on', 'flags/search': 'fuzzy', 'flags/theme': 'dark' });
+  await admin.operate(`quorate set flags/checkout on
+    quorate set flags/search fuzzy
+    quorate set flags/theme dark
+    ${docs.with('quorate snapshot backup.snapshot')}
+    quorate remove flags/checkout
+    quorate set flags/search broken`);
+
+  const watch = admin.start(`. quorate-cluster/client.sh\n${docs.with('quorate watch')}`);
+  await watch.until('it prints both values', () => /fuzzy.*broken/s.exec(watch.stdout));
+  await admin.stop();
+
+  const preview = await admin.operate(docs.with('flags.partial'));
+  expect(preview).toContain('new\tflags/checkout\nchanged\tflags/search\tvalue\n');
+  expect(await admin.operate('quorate get flags/search')).toBe('broken');
+  await admin.operate(docs.with('quorate import flags.jsonl\n'));
 }
 
 async function replaceMachine() {

@@ -36,6 +36,7 @@ async function timeOf(page: Page, hasText: string): Promise<number> {
 async function expectTrueFailover(dashboard: Dashboard, cluster: Cluster): Promise<void> {
   const { page, main } = dashboard;
   const first = new ClusterPage(page);
+  await first.expectReports('n1', 'n2', 'n3');
   await dashboard.set('colour', 'blue');
   await expect(main.locator('[data-event="store"]')).toContainText('colour');
   const [killed, before] = [await dashboard.leader(), await page.evaluate(() => Date.now())];

@@ -60,6 +60,7 @@ test('nodes that were started by hand are bootstrapped, joined, restarted and ki
     await cluster.button('Join').click();
     await expect(cluster.node(id)).toHaveAccessibleName(/Follower/);
   }
+  await cluster.expectReports(...ids);
   await dashboard.expectHealthy('n1');
   await dashboard.set('greeting', 'hello');
 

@@ -27,6 +27,8 @@ for (const [name, launch] of Object.entries({ WebKit: webkit, Firefox: firefox }
     await tab.click(/^Join a node/);
     await tab.click(/^Join$/);
     await tab.expectText(/4 of 4/);
+    // The page cannot replay the election of a node that has not reported to it yet.
+    await tab.expectText(/(commit \d.*){4}/s);
 
     await cluster.node('n4');
     const leader = await cluster.until('a leader', () => cluster.leader());

@@ -44,6 +44,7 @@ test('a visitor watches the nodes, joins one, writes keys, kills the leader, rep
   await expect(suggestion).toContainText('write a key');
   await expectInSight(first.button('Join a node'));
   await first.addNode('n4');
+  await first.expectReports('n1', 'n2', 'n3', 'n4');
 
   await dashboard.askAt('n2');
   await dashboard.set('colour', 'blue');

@@ -52,6 +52,14 @@ export class ClusterPage {
     await this.page.mouse.move(0, 0);
   }
 
+  /**
+   * Waits until these nodes report to the page, which cannot replay an election that one of them began earlier. A role
+   * is no proof of that, because the page also takes it from the leader's report.
+   */
+  async expectReports(...ids: string[]): Promise<void> {
+    for (const id of ids) await expect(this.caption(id)).toContainText(/commit \d/);
+  }
+
   async addNode(id: string): Promise<void> {
     await this.button('Join a node').click();
     await this.button('Join').press('Enter');

@@ -3,8 +3,8 @@ import { join, posix } from 'node:path';
 import Slugger from 'github-slugger';
 import { marked, type Token } from 'marked';
 
-/** `npm pack` and `npm run docs` make it, but `npm test` does not. */
-const apiReference = 'docs/api/index.html';
+/** `npm test` does not generate it, so the links into it are checked in the installed package. */
+const apiReference = 'docs/api/';
 
 /**
  * The relative links and images of all Markdown pages that lead to none of the files, or to no heading.
@@ -14,14 +14,17 @@ export function brokenLinks(folder: string, files: readonly string[]): string[] 
   const pages = new Map(
     files.filter((file) => file.endsWith('.md')).map((file) => [file, read(join(folder, file))]),
   );
-  const targets = [...files, apiReference];
+  const hasApiReference = files.some((file) => file.startsWith(apiReference));
 
   function leadsSomewhere(page: string, link: string): boolean {
     const [path = '', anchor] = link.split('#').map(decodeURIComponent);
     const target = path === '' ? page : posix.join(posix.dirname(page), path).replace(/\/$/, '');
     const anchors = pages.get(target)?.anchors;
     if (anchors && anchor !== undefined) return anchors.includes(anchor);
-    return targets.some((file) => file === target || file.startsWith(`${target}/`));
+    if (target.startsWith(apiReference) && !hasApiReference) return true;
+    if (!files.some((file) => file === target || file.startsWith(`${target}/`))) return false;
+    if (anchor === undefined || !target.endsWith('.html')) return true;
+    return readFileSync(join(folder, target), 'utf8').includes(` id="${anchor}"`);
   }
 
   return [...pages].flatMap(([page, { links }]) =>

@@ -2,6 +2,7 @@ import { jobIn, queryOf } from '@quorate/raft-sim/job-address';
 import { faultNames, type Moment } from '../protocol.js';
 import { maxMoves } from '../puzzles/board.js';
 import { findPuzzle } from '../puzzles/catalogue.js';
+import { successors } from '../puzzles/retired-puzzles.js';
 import recordedSeeds from '@quorate/raft-sim/recorded-seeds.json' with { type: 'json' };
 import replays from '@quorate/raft-sim/replay-version.json' with { type: 'json' };
 import * as z from 'zod/mini';
@@ -98,6 +99,11 @@ async function parse(query: URLSearchParams): Promise<Parsed | null> {
 
 function replayIn(unpacked: unknown): Parsed {
   const { hasEarlierRepairs, hasEarlierElections, ...link } = Link.parse(unpacked);
+  const successor = successors.get(link.puzzle?.id ?? '');
+  // The moves of a retired puzzle are played on its successor, where they may lead elsewhere.
+  if (link.puzzle !== undefined && successor !== undefined) {
+    return { ...link, puzzle: { ...link.puzzle, id: successor }, version: null, job: null };
+  }
   const version = hasEarlierRepairs || hasEarlierElections ? null : link.version;
   return { ...link, version, job: null };
 }

@@ -8,6 +8,7 @@ import { isDeep } from '@quorate/test-kit/properties';
 import { replayed } from '../../test/replayed.js';
 import { sampleRuns, visits } from '../../test/sample-runs.js';
 import type { Run } from '../cluster/run.js';
+import { successors } from '../puzzles/retired-puzzles.js';
 import { linkQuery, readLink } from './link.js';
 import puzzleLinks from './puzzle-links.json' with { type: 'json' };
 import recorded from './recorded-links.json' with { type: 'json' };
@@ -75,11 +76,17 @@ test.skipIf(isRecording)('recorded links of this version replay as they did', as
   }
 });
 
+const successorOf = ({ name }: { name: string }) => successors.get(name.split(':')[0]!);
+const listedLinks = puzzleLinks.filter((link) => successorOf(link) === undefined);
+
 test.runIf(isRecording)(
   'records the links, with a new version if any of them replays differently',
   async () => {
     const puzzles = [];
-    for (const link of puzzleLinks) puzzles.push({ ...link, outcome: await outcomeOf(link.query) });
+    for (const link of puzzleLinks) {
+      const outcome = listedLinks.includes(link) ? await outcomeOf(link.query) : link.outcome;
+      puzzles.push({ ...link, outcome });
+    }
     const hasChanged = (await changedRuns()).length > 0 || !isDeepStrictEqual(puzzles, puzzleLinks);
     const version = String(Number(replays.version) + (hasChanged ? 1 : 0));
     const links = [];
@@ -93,10 +100,21 @@ test.runIf(isRecording)(
   },
 );
 
-test.skipIf(isRecording).each(puzzleLinks)(
-  'a submitted link to a puzzle, also to a retired one, replays as it did: $name',
+test.skipIf(isRecording).each(listedLinks)(
+  'a submitted link to a puzzle replays as it did: $name',
   async ({ query, outcome }) => {
     expect(await outcomeOf(query), advice).toBe(outcome);
+  },
+);
+
+test.each(puzzleLinks.filter(successorOf))(
+  'a link to a retired puzzle opens its successor, with a notice that the run may differ: $name',
+  async (link) => {
+    const read = await readLink(new URLSearchParams(link.query));
+    const { board } = await replayed('moment' in read ? read.moment : expect.unreachable());
+    const puzzle = { id: successorOf(link) };
+    expect(read).toMatchObject({ type: 'other-version', moment: { puzzle } });
+    expect(board).toBeDefined();
   },
 );
 

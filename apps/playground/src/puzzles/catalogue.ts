@@ -1,6 +1,6 @@
 import { missingRules, withoutReadCheck } from './missing-rules.js';
 import { everything, isLeader, leadersOf, moves, n1Leads, type Puzzle } from './puzzle.js';
-import { retiredPuzzles } from './retired-puzzles.js';
+import { successors } from './retired-puzzles.js';
 
 /** In the order of their difficulty. */
 export const puzzles: readonly Puzzle[] = [
@@ -223,16 +223,15 @@ export const puzzles: readonly Puzzle[] = [
 
 /** The puzzle of the list that an id belongs to: also the id of a variant, or of a retired puzzle. */
 export function listedPuzzle(id: string): Puzzle | undefined {
-  const listedId = retiredPuzzles.find((one) => one.id === id)?.successor ?? id.split('.')[0];
+  const listedId = successors.get(id) ?? id.split('.')[0];
   return puzzles.find((puzzle) => puzzle.id === listedId);
 }
 
 export function findPuzzle(id: string): Puzzle | undefined {
   const listed = listedPuzzle(id);
-  if (listed === undefined || listed.id === id) return listed;
+  if (listed === undefined || !id.includes('.')) return listed;
   const variant = listed.variants?.[Number(id.split('.')[1]) % listed.variants.length];
-  const differences = variant ?? retiredPuzzles.find((one) => one.id === id);
-  return differences && { ...listed, ...differences, id };
+  return variant && { ...listed, ...variant, id };
 }
 
 /** The id under which a puzzle is opened. For a puzzle with variants, that draws one. */

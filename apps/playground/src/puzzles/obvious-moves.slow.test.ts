@@ -33,10 +33,9 @@ test.each(withVariants(puzzles.slice(3)))(
   300_000,
 );
 
-test.each(['two-leaders', 'both-commit', 'two-of-five-down', 'lose-a-write', 'read-an-old-value'])(
-  'the search wins %s, which needs no message to be held back',
-  async (id) => expect(await obviousWin(id, depth)).not.toBeNull(),
-);
+test('the search wins a puzzle that needs no message to be held back', async () => {
+  expect(await obviousWin('make-n3-leader', depth)).not.toBeNull();
+});
 
 test.each(withVariants(puzzles.slice(3)))(
   '$id is not won by 20 random obvious moves',

@@ -96,7 +96,7 @@ describe.each(withVariants(puzzles).filter(({ without }) => without))(
 
 test('no random moves let both leaders commit', async () => {
   for (let seed = 1; seed <= (isDeep ? 20 : 2); seed++) {
-    const { calls } = boardOf(await randomRun('both-commit', seed, false));
+    const { calls } = boardOf(await randomRun('old-and-new-leader', seed, false));
     expect(calls).not.toContainEqual(expect.objectContaining({ node: 'n1', state: 'confirmed' }));
   }
 });
@@ -148,7 +148,7 @@ test('no move is possible after the limit', async () => {
 });
 
 test('a request of the page cannot change a puzzle', async () => {
-  const run = await replayed(momentOf('two-leaders', []));
+  const run = await replayed(momentOf('old-and-new-leader', []));
   const path = '/api/nodes/n1/kill';
   await run.answer({ node: null, method: 'POST', path, headers: {}, body: null });
   expect(run.machines.map(({ node }) => node !== null)).toEqual([true, true, true]);
@@ -177,7 +177,7 @@ test.each(withVariants(puzzles))('$id needs no rule of a later lesson', async (p
 
 test('a write whose leader crashes is unanswered, and can still commit', async () => {
   const played = moves('write n1, n1>n2, crash n1, timer n2, all, all, all, all, all, all');
-  const { calls, turns } = await boardAfter('lose-a-write', played);
+  const { calls, turns } = await boardAfter('lose-a-write-unnoticed', played);
   expect(calls).toMatchObject([{ state: 'unanswered' }]);
   expect(turns[2]?.story).toContain('may still commit');
   expect(turns.at(-1)?.story).toBe('n2 commits up to entry 4.');

@@ -1,9 +1,10 @@
-import type { LogStore, ProtocolRange, SnapshotStore } from '@quorate/raft';
+import type { LogStore, SnapshotStore } from '@quorate/raft';
 import {
   type CoreOptions,
   FileLog,
   FileSnapshots,
   type NodeParts,
+  type ProtocolRange,
   PROTOCOLS,
   RaftCore,
   type SnapshotPlace,

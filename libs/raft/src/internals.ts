@@ -85,7 +85,7 @@ export type { Verdict } from './transport/handshake.js';
 export { laneOf, type Lane as TransportLane } from './transport/lane.js';
 export { MemoryTransport } from './transport/memory-transport.js';
 export type { DialHello, End, Wire } from './transport/memory-wire.js';
-export { PROTOCOLS } from './transport/protocol.js';
+export { type ProtocolRange, PROTOCOLS } from './transport/protocol.js';
 export { allowedPeersFault, isAllowed, parseAllowedPeers } from './transport/tls/allowed-peers.js';
 export { alsoRaftError } from './errors.js';
 export { keyOwnersFeature } from './replica/sessions/keyed-results.js';

@@ -1,5 +1,5 @@
-import type { InitialMember, ProtocolRange } from '@quorate/raft';
-import { type FileOperation, PROTOCOLS } from '@quorate/raft/internals';
+import type { InitialMember } from '@quorate/raft';
+import { type FileOperation, type ProtocolRange, PROTOCOLS } from '@quorate/raft/internals';
 import { allProtocols } from '../system-under-test.js';
 import type { CrashKind } from '../world/disk.js';
 import type { SimNode } from '../world/sim-node.js';

@@ -1,5 +1,5 @@
-import type { NodeId, ProtocolRange } from '@quorate/raft';
-import { PROTOCOLS, type VolumeLock } from '@quorate/raft/internals';
+import type { NodeId } from '@quorate/raft';
+import { type ProtocolRange, PROTOCOLS, type VolumeLock } from '@quorate/raft/internals';
 import type { Random, Span } from '../time/random.js';
 import type { Timeline } from '../time/timeline.js';
 import { type CrashKind, Disk } from './disk.js';

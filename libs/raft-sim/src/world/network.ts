@@ -1,11 +1,4 @@
-import type {
-  LocalIdentity,
-  Message,
-  NodeId,
-  PeerState,
-  ProtocolRange,
-  TransportHandler,
-} from '@quorate/raft';
+import type { LocalIdentity, Message, NodeId, PeerState, TransportHandler } from '@quorate/raft';
 import {
   FrameParser,
   isResponse,
@@ -13,6 +6,7 @@ import {
   MalformedMessageError,
   MemoryTransport,
   messageFrame,
+  type ProtocolRange,
   PROTOCOLS,
   readMessageFrame,
   unreachable,

@@ -8,7 +8,6 @@ export type FoundingObstacle =
   | 'listening'
   | 'unanswered'
   | 'other-node'
-  | 'older-version'
   | 'no-list'
   | 'different-list'
   | 'not-listed'

@@ -1,4 +1,3 @@
-import { checkOptions } from '../check-options.js';
 import type { NodeId } from '../core/entry.js';
 import { isResponse } from '../core/message.js';
 import type { Message } from '../core/message.js';
@@ -11,15 +10,14 @@ import { notSent } from './loss.js';
 import { MemoryWire } from './memory-wire.js';
 import type { DialHello, End, Endpoint, Wire } from './memory-wire.js';
 import { isTemporary, refuseCopies } from './peer-directory.js';
-import { protocolRange } from './protocol.js';
-import type { ProtocolRange } from './protocol.js';
+import { PROTOCOLS } from './protocol.js';
 import { samePeer } from './transport.js';
 import type { PeerAddress, Transport, TransportHandler } from './transport.js';
 
 /** Connects the nodes of one process, for tests and examples. An address may be any name. */
 export interface MemoryNetwork {
-  /** The transport of the node at `address`. `protocol` as in `TcpTransportOptions`. */
-  transport(address: string, options?: { readonly protocol?: Partial<ProtocolRange> }): Transport;
+  /** The transport of the node at `address`. */
+  transport(address: string): Transport;
   /** Loses all messages between the two addresses, in both directions. Neither side is notified. */
   cut(one: string, other: string): void;
   /** Ends every cut. */
@@ -30,10 +28,7 @@ export interface MemoryNetwork {
 export function memoryNetwork(): MemoryNetwork {
   const wire = new MemoryWire<MemoryTransport>();
   return {
-    transport: (address, options = {}) => {
-      checkOptions('network.transport', options, { protocol: true });
-      return new MemoryTransport(address, wire, protocolRange(options.protocol));
-    },
+    transport: (address) => new MemoryTransport(address, wire),
     cut: (one, other) => wire.cut(one, other),
     heal: () => wire.heal(),
   };
@@ -60,7 +55,7 @@ export class MemoryTransport implements Transport, Endpoint {
   constructor(
     readonly address: string,
     private readonly wire: Wire<MemoryTransport>,
-    private readonly protocols: ProtocolRange,
+    private readonly protocols = PROTOCOLS,
   ) {}
 
   // --- for the node --------------------------------------------------------------------------------

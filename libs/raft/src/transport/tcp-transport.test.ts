@@ -75,15 +75,6 @@ describe('a TCP transport', () => {
     );
   });
 
-  test.each([{ newest: 4 }, { oldest: 1 }, { newest: 2 }, { oldest: 4 }, { newest: 1.5 }])(
-    'refuses the invalid protocol range %j',
-    (protocol) => {
-      expect(() => transport({ protocol })).toThrow(
-        'protocol must be within the supported versions, 3,',
-      );
-    },
-  );
-
   test('counts messages and bytes in both directions', async () => {
     const limits = { keepAliveMs: 60_000 };
     const [one, other] = [transport({ limits }), transport({ limits })];

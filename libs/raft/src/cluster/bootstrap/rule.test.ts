@@ -107,15 +107,10 @@ describe('decideBootstrap', () => {
     expect(decision).toEqual(waitsFor({ type: 'different-list', id: 'n3', theirs }));
   });
 
-  it('waits while a listed member has no list, or runs a version without such lists', () => {
+  it('waits while a listed member has no list', () => {
     const without = empty('n2', { initialMembers: [] });
-    const { nodeId, incarnation, clusterId, attributes } = empty('n2');
-    const older = { nodeId, incarnation, clusterId, attributes };
     expect(decide(empty('n1'), { n2: without, n3: empty('n3') })).toEqual(
       waitsFor({ type: 'no-list', id: 'n2' }),
-    );
-    expect(decide(empty('n1'), { n2: older, n3: empty('n3') })).toEqual(
-      waitsFor({ type: 'older-version', id: 'n2' }),
     );
   });
 

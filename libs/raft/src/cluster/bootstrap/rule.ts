@@ -140,8 +140,7 @@ function unfitMember(self: EmptyNode, replies: BootstrapView['replies']): Obstac
     const { id } = listed;
     const { nodeId, founding } = reply.identity;
     if (nodeId !== id) return { type: 'other-node', listed, answering: nodeId };
-    if (founding === undefined) return { type: 'older-version', id };
-    const { initialMembers: theirs } = founding;
+    const theirs = founding?.initialMembers ?? [];
     if (theirs.length === 0) return { type: 'no-list', id };
     if (!isSameList(list, theirs)) return { type: 'different-list', id, theirs };
   }

@@ -20,7 +20,7 @@ const snapshots = [
     at: 0,
     mark: '\x1f\x8b',
     problem:
-      'it is compressed. Unpack it with gunzip. If it is a snapshot of Consul, restore it there, and import the output of `consul kv export`',
+      "it is compressed. Unpack it with gunzip. If it is a snapshot of Consul, restore it there, and import the output of `curl 'consul:8500/v1/kv/?recurse'`",
   },
 ];
 

@@ -77,7 +77,7 @@
   {onclose}
 >
   <label class="field">
-    A file from quorate export, etcdctl get -w json or consul kv export<input
+    A file from quorate export, etcdctl get -w json or Consul's /v1/kv/?recurse<input
       type="file"
       onchange={({ currentTarget }) => check(currentTarget.files?.[0])}
     />

@@ -17,5 +17,7 @@ ENV HTTP_HOST=0.0.0.0 RAFT_HOST=0.0.0.0 RAFT_VOLUME_DIR=/data QUORATE_IMAGE=quor
 EXPOSE 8000 9000
 # The start period ends with the first success. It leaves time to load a large volume.
 HEALTHCHECK --interval=5s --timeout=3s --start-period=10m CMD ["node", "/quorate/healthcheck.cjs"]
+# A node without settings exits, and never bootstraps a cluster: a member that has lost its settings
+# would otherwise serve an empty store.
 # A node ends cleanly on SIGTERM, also as process 1.
 ENTRYPOINT ["node", "/quorate/main.js"]

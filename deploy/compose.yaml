@@ -16,7 +16,7 @@ x-node: &node
   # The link in a node's folder leads out of its container.
   environment: { QUORATE_TOKENS_FILE: /etc/quorate-tokens/tokens }
   depends_on: { tokens: { condition: service_healthy } }
-  # The storage quota follows this memory limit: see docs/operations/memory.md.
+  # The storage quota follows this memory limit: see docs/operations/room.md.
   mem_limit: 2g
 
 # A missing source is an error. Otherwise Docker would create an empty directory.

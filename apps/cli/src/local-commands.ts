@@ -59,9 +59,9 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
     });
   };
   const address = ['--address <host:port>', 'peer address of the node in the new cluster'] as const;
-  offline('restore <file>', 'create the first node of a new cluster from a backup').option(
-    ...address,
-  );
+  offline('restore <file>', 'create the first node of a new cluster from a backup')
+    .option(...address)
+    .addHelpText('after', restoreHelp);
   offline('recover', 'create a new single-node cluster after permanent quorum loss')
     .option('--reason <text>', "why the quorum was lost; without it, only print the node's state")
     .option(...address);
@@ -73,6 +73,15 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
 
 const offlineHelp = `
 This modifies a stopped node's volume. Select it with --config, or RAFT_NODE_ID and RAFT_VOLUME_DIR, as for \`quorate node\`.`;
+
+const restoreHelp = `
+The file is a backup, or a .snapshot file from a volume's snapshots directory; - is standard input.
+The command reads it into memory. If root runs the command, the new files belong to the owner of the
+volume's directory. Without RAFT_INITIAL_MEMBERS or --address, the node keeps its old address.
+
+To restore the local cluster, run \`quorate start\` once if it has never run in this directory. Stop
+it, and move .quorate/volumes away. Restore with RAFT_VOLUME_DIR=.quorate/volumes/n1, and start the
+cluster again.`;
 
 /** The options that the user has given, for another program. */
 function optionsOf(command: Command): string[] {

@@ -63,8 +63,18 @@ export function addInitCommand(
   }
   command
     .option('--dir <folder>', 'directory for the generated files', 'quorate-cluster')
+    .addHelpText('after', initHelp)
     .action((options: InitOptions) => init(printer(), options, withClient));
 }
+
+const initHelp = `
+If the command is interrupted, run it again. --ipv6 also changes an existing directory, and applies
+to nodes that you add later.
+
+Before init replaces or deletes certificates of your own CA, or a private key that it does not
+recognize, it copies them to .old-certificates, with mode 600. The target of a symbolic link stays
+unchanged. --renew needs the ca.pem that init wrote. Without that file, return to a CA from init
+with the three steps of --replace-authority.`;
 
 async function init(printer: Printer, options: InitOptions, withClient: WithClient): Promise<void> {
   // The other commands start faster without the certificate library.

@@ -8,7 +8,11 @@ import { recover } from './recover.js';
 import type { Report } from './report.js';
 import { restore } from './restore.js';
 
-/** Changes or inspects the volume of a stopped node, and returns a report: a text, or with `--json` one line of JSON. */
+/**
+ * Changes or inspects the volume of a stopped node, and returns a report: a text, or with `--json`
+ * one line of JSON. A change writes its audit line to standard error. No port is opened, so a
+ * network address needs neither tokens nor TLS.
+ */
 export type OfflineCommand = (config: Config, log: Log) => Promise<string>;
 
 const text = { type: 'string' } as const;

@@ -82,7 +82,7 @@ async function startApp(urls: string): Promise<string> {
 async function setUp(cluster: Cluster<NodeProcess>): Promise<string[]> {
   await startNodes(cluster);
   const urls = cluster.nodes.map(({ url }) => url).join();
-  await setLimitsOf('docs/applications/coming-from-redis.md', urls);
+  await setLimitsOf('docs/applications/prefix-limits.md', urls);
   return [await startApp(urls), await startApp(urls)];
 }
 
@@ -116,7 +116,7 @@ async function repeat(everyMs: number, step: (n: number) => Promise<string>) {
 }
 
 it(
-  'with the limits of "Coming from Redis", no login, rate limit or lock fails beside a chat, a cache and a queue that grow without end',
+  'with the prefix limits of the manual, no login, rate limit or lock fails beside a chat, a cache and a queue that grow without end',
   { timeout: loadMs + 600_000 },
   async () => {
     await using cluster = await Cluster.prepare(NodeProcess, 3);
@@ -196,7 +196,7 @@ it(
 );
 
 it(
-  'each workload of "Coming from Redis" stops at its own limit, while logins and locks continue',
+  'each workload of "Prefix limits for add-ons" stops at its own limit, while logins and locks continue',
   { timeout: 600_000 },
   async () => {
     await using cluster = await Cluster.prepare(NodeProcess, 3);

@@ -1,4 +1,4 @@
-// Each row of "Coming from Redis" as a workload that grows without bound.
+// Each row of "Prefix limits for add-ons" as a workload that grows without bound.
 import { promisify } from 'node:util';
 import { Queue } from 'bullmq';
 import session from 'express-session';

@@ -10,8 +10,15 @@ const searches = new WeakMap<
 >();
 
 /**
- * Gauges in Prometheus's text format, for the queues of `quorate/queue` and of BullMQ that the client can read. Pass the same client each
- * time, so that the calls can share a search for the queues.
+ * Gauges in Prometheus's text format, for the queues of `quorate/queue` and of BullMQ that the
+ * client can read. Pass the same client each time, so that the calls can share a search for the
+ * queues.
+ *
+ * A queue's gauges have the labels `kind`, `prefix` and `queue`. For BullMQ, parents that wait for
+ * children count as delayed, and the oldest due job is found among up to ten priorities.
+ *
+ * The search stops after 200 queues or at most three million other keys. A client with a prefix
+ * narrows it. Its result is cached for about 2 s per large queue and per 10,000 other keys.
  */
 export async function queueMetrics(db: Client): Promise<string> {
   must(isObject(db) && 'txn' in db, 'Call queueMetrics(client).');

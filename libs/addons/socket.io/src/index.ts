@@ -19,12 +19,19 @@ import { reporter } from './reporter.js';
 
 export { createEmitter, type Emitter, type EmitterOptions } from './emitter.js';
 
+/**
+ * The options of `createAdapter`. `heartbeatTimeout` is the TTL of the lease that tells the other
+ * servers that this server is alive. Its default is 10,000, or twice `heartbeatInterval`.
+ */
 export interface AdapterOptions extends ClusterAdapterOptions {
   /** Servers with the same topic share their rooms. Default `socket.io`. */
   readonly topic?: string | undefined;
   /** How long the cluster keeps a message for a server that is cut off or new. Default 60,000, plus `maxDisconnectionDuration` with recovery. */
   readonly keepMs?: number | undefined;
-  /** Called when messages could not be sent or received. By default, the error goes to `console.warn`. */
+  /**
+   * Called for outages and lost events, at most once per error code in 30 seconds. It may throw. By
+   * default, the error goes to `console.warn`.
+   */
   readonly onError?: ((error: unknown) => void) | undefined;
 }
 
@@ -32,6 +39,21 @@ const optionNames = ['topic', 'keepMs', 'onError', 'heartbeatInterval', 'heartbe
 
 /**
  * Returns the `adapter` option for a socket.io server. Close the server before the client.
+ *
+ * With `connectionStateRecovery`, a browser's `socket.recovered` is false in these cases:
+ * - The browser has received no event in this session.
+ * - Its previous server was killed, or has not yet noticed that the connection is dead.
+ * - One of its events was lost, or is no longer in the server's history. That history covers
+ *   `maxDisconnectionDuration` plus one minute, within 128 MiB of memory.
+ * - Its last event was volatile and ended with a string, which the socket.io client mistakes for an
+ *   offset.
+ * - It missed a `socketsJoin`, `socketsLeave` or `disconnectSockets` that applied to it.
+ * - The cluster is out of space, or has not responded within ten seconds.
+ *
+ * `fetchSockets` and `serverSideEmitWithAck` time out after five seconds. For a longer timeout, use
+ * `io.timeout(ms).fetchSockets()`. An event, or one server's response to `fetchSockets`, may have
+ * 32 MiB of JSON, in which binary data takes a third more. An event that a proxy rejects is treated
+ * as too large.
  * @throws QuorateError `invalid-argument`
  */
 export function createAdapter(

@@ -51,7 +51,11 @@ export interface Limits {
   readonly maxUncommittedBytes: number;
   /** Number of waiting reads and forwarded requests. Further ones are rejected with `overloaded`. Default 65,536. */
   readonly maxWaiting: number;
-  /** A snapshot is taken after this number of applied entries, but see `snapshotPercent`. Default 100,000. */
+  /**
+   * A snapshot is taken after this number of applied entries, but see `snapshotPercent`. Default
+   * 100,000. A node reads its whole log into memory at startup, and keeps new entries there for as
+   * long as its snapshots fail.
+   */
   readonly snapshotEntries: number;
   /** A snapshot is also taken when the applied entries since the last one have this size. Default 64 MiB. */
   readonly snapshotBytes: number;

@@ -55,6 +55,7 @@ export interface TornWrite {
 /**
  * Stores a node's identity, term, vote and log durably. Only one node at a time can open a volume. Data is binary, and indexes need
  * 48 bits. While the store is not open, calls reject with StorageError `failed` and the words "is not open".
+ * The node retries a failed write, and `RaftNode.open` rejects with the error of a failed `open`.
  */
 export interface LogStore {
   /**

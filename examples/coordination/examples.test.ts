@@ -2,8 +2,9 @@ import { connect } from '@quorate/client';
 import { until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
-import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { publish, settings } from './configuration.js';
+import { schedule } from './scheduled-job.js';
 import { discover, register } from './service-registry.js';
 
 let node: NodeProcess;
@@ -56,4 +57,25 @@ test('the configuration reloads as a whole, skips invalid values, and outlives a
   await node.start();
   await publish(db, { maxUploads: 5, greeting: 'hi' });
   expect((await next).value).toEqual({ greeting: 'hi', maxUploads: 5 });
+});
+
+test('a job that two replicas schedule runs once per tick, although their timers differ', async () => {
+  const replicas = [open(), open()];
+  const work = vi.fn();
+  vi.useFakeTimers({ toFake: ['Date'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const jobs = replicas.map((db) => schedule(db, 'report', '0 6 * * *', work));
+  for (const job of jobs) {
+    await job.stop();
+    // With this option, a tick resolves after its claim and its work.
+    job.waitForCompletion = true;
+  }
+  for (const day of [1, 2, 3]) {
+    for (const [replica, job] of jobs.entries()) {
+      vi.setSystemTime(new Date(2030, 0, day, 6, 0, 0, 1 + replica * 40));
+      job.lastExecution = new Date();
+      await job.fireOnTick();
+    }
+    expect(work).toHaveBeenCalledTimes(day);
+  }
 });

@@ -71,6 +71,7 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
 
   /**
    * Resolves when `unreadiness` is null, or when only the connection to the leader is missing. Until then, logs what it waits for.
+   * With the option `url`, it resolves immediately.
    * @throws RaftError `stopped` if the node closes first; `deadline`, `aborted`
    */
   ready(options?: ReadyOptions): Promise<void> {
@@ -79,6 +80,7 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
 
   /**
    * Leaves the cluster permanently, like `leave` of an embedded node. The application's usual shutdown drains it.
+   * It needs `store: true`. Your shutdown hooks run, including a delay for a load balancer.
    * @param close closes the application: `() => app.close()`
    * @throws RaftError `last-voter`, or `peer-unreachable` if the others would have no majority. The application then keeps running.
    */

@@ -75,6 +75,10 @@ const simulationOptions: OptionNames<SimulationOptions> = {
  * Runs a cluster in this process with virtual time, disks and network, with clients and faults, while oracles
  * check each step. Then heals all faults and checks that the cluster works again. The same options always
  * lead to exactly the same run.
+ *
+ * Inside actions and migrations, it replaces `Date`, `performance.now`, `Math.random`, and the
+ * global `crypto.randomUUID` and `crypto.getRandomValues`. The date starts at 1 January 2030.
+ * Functions from `node:crypto` are not replaced, so a run that uses them may not be reproducible.
  */
 export async function simulate<Machine extends StateMachine<unknown>>(
   options: SimulationOptions<Machine>,

@@ -29,7 +29,13 @@ export interface TypedWorkload<State, A> {
 /** A workload is one of typed state if it creates one of these machines. So a test may copy or wrap each of its fields. */
 const instances = new WeakMap<object, ReplicatedState>();
 
-/** The workload for a class that extends `Replicated()`. */
+/**
+ * The workload for a class that extends `Replicated()`. You may copy or wrap its fields, provided
+ * that `create` and `command` return the results of the original functions.
+ *
+ * Errors such as `command-failed` and `older-program` count as normal responses. A release's
+ * invariant is checked after that release's migrations, and until `stopsOlderPrograms` stops it.
+ */
 export function workloadOf<State, A>(
   Class: new () => ReplicatedState<State, A>,
   options: TypedWorkload<State, A>,

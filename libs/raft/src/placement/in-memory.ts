@@ -16,6 +16,7 @@ export type Placement = Required<
 /**
  * The options of a single node without files and ports, for tests. The node leads immediately, and keeps running under fake timers.
  * Advancing the fake timers moves the node's clock only while the state machine has deadlines.
+ * To run the node entirely on fake timers, omit the `clock` option that this function returns.
  */
 export function inMemory(): Placement & Pick<RaftNodeOptions<unknown>, 'clock'> {
   if (arguments.length > 0) {

@@ -59,7 +59,7 @@ test('the configuration reloads as a whole, skips invalid values, and outlives a
   expect((await next).value).toEqual({ greeting: 'hi', maxUploads: 5 });
 });
 
-test('a job that two replicas schedule runs once per tick, although their timers differ', async () => {
+test('a job that two replicas fire at different moments runs once per tick', async () => {
   const replicas = [open(), open()];
   const work = vi.fn();
   vi.useFakeTimers({ toFake: ['Date'] });

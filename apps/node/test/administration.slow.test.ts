@@ -106,7 +106,7 @@ describe('POST /leadership/transfer', () => {
     const path = '/leadership/transfer';
     await failure(post(asked!, `${path}?forward=false`), 421, 'not-leader');
     for (const node of cluster.nodes) {
-      await failure(post(node, `${path}?to=nobody`), 409, 'transfer-failed');
+      await failure(post(node, `${path}?to=nobody`), 404, 'unknown-member');
     }
     const status = await success<NodeStatus>(post(asked!, `${path}?to=${next!.id}`));
     expect(status).toMatchObject({ id: leader.id, leader: { id: next!.id } });

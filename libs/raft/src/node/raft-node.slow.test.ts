@@ -221,8 +221,8 @@ describe('a cluster of three', () => {
     await expect(second!.node.transferLeadership('n2')).rejects.toMatchObject({
       code: 'not-leader',
     });
-    const unfit = { code: 'transfer-failed', outcome: 'not-applied' };
-    await expect(third!.node.transferLeadership('unknown')).rejects.toMatchObject(unfit);
+    const unknown = { code: 'unknown-member', outcome: 'not-applied' };
+    await expect(third!.node.transferLeadership('unknown')).rejects.toMatchObject(unknown);
   });
 });
 

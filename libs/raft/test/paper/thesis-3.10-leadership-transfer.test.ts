@@ -127,9 +127,11 @@ describe('thesis §3.10 leadership transfer', () => {
   test('the leader refuses a transfer to a learner or to a server that is not a member', () => {
     const net = new Network({ members: ['S1', 'S2', 'S3', member('S4', 'learner')] });
     net.elect('S1');
-    for (const id of ['S4', 'S9']) {
-      const request = net.transfer('S1', id);
-      expect(net.answer('S1', request)).toMatchObject({ refusal: 'transfer-target-unfit' });
+    for (const [id, refusal] of Object.entries({
+      S4: 'transfer-target-unfit',
+      S9: 'unknown-member',
+    })) {
+      expect(net.answer('S1', net.transfer('S1', id))).toMatchObject({ refusal });
     }
   });
 

@@ -17,7 +17,7 @@ import type { RaftError } from '../../errors.js';
 import type { Failures } from './failures.js';
 import type { Driver } from '../driver.js';
 import { proposeOptions } from '../validate-options.js';
-import type { CallOptions, Clock, ProposeOptions } from '../options.js';
+import type { CallOptions, Clock, ListOptions, ProposeOptions } from '../options.js';
 import type { CommandList, ListOutcomes } from '../../replica/sessions/command-list.js';
 import { encodeSessionEntry, type SessionEntry } from '../../replica/sessions/session-entry.js';
 import { checkCommand, checkCounter, checkKey, checkTimeout, must } from '../settings.js';
@@ -76,6 +76,7 @@ export class Caller<Result> {
         : new Proposal({ type: 'command', data: command }, terms, settle, { placed });
       const send = () => {
         this.checkProposal(command);
+        options.chain?.add(proposal);
         this.driver.calls.submit(proposal);
       };
       const delay = this.extensions?.delayProposal?.(command);
@@ -84,7 +85,7 @@ export class Caller<Result> {
     });
   }
 
-  async proposeList(list: CommandList, options: CallOptions): Promise<ListOutcomes<Result>> {
+  async proposeList(list: CommandList, options: ListOptions): Promise<ListOutcomes<Result>> {
     const terms = this.begin(options);
     const [first] = list.commands;
     const delay = first && this.extensions?.delayProposal?.(first.data);
@@ -96,6 +97,7 @@ export class Caller<Result> {
         reject,
       });
       checkCommand(proposal.command.data);
+      options.chain?.add(proposal);
       this.driver.calls.submit(proposal);
     });
     // `Calls.endList` gives a list this result.

@@ -173,6 +173,12 @@ export class Failures {
     return this.error('leadership-lost', 'unknown', true, message);
   }
 
+  /** @param earlier the error of the proposal before this one in its chain */
+  afterFailure({ outcome }: FailedCall, earlier: RaftError): RaftError {
+    const message = `an earlier command of the same batch has failed, so this one was not sent. ${outcomeOfAttempts(outcome)}`;
+    return this.error(earlier.code, outcome, earlier.retryable, message, earlier.cause ?? earlier);
+  }
+
   tooManyWaiting(limit: string): RaftError {
     const message = `${this.id} has reached its limit of open requests (${limit}). Nothing was changed; try again later.`;
     return this.error('overloaded', 'not-applied', true, message);

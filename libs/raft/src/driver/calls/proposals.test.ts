@@ -20,6 +20,7 @@ class World {
   readonly line = new Proposals<void>(this, {
     newId: () => this.asked.length,
     flushSoon: () => undefined,
+    failAfter: () => expect.unreachable('These proposals are in no chain.'),
     refuseForGood: (proposal) => {
       proposal.open = false;
       this.refused.push(nameOf((proposal as Proposal<void>).command));

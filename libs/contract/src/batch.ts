@@ -59,7 +59,7 @@ export type BatchTouch = z.infer<typeof BatchTouch>;
 export const BatchTxn = TxnRequest.extend({ type: z.literal('txn'), ...appliedOnce });
 export type BatchTxn = z.infer<typeof BatchTxn>;
 
-/** `POST /batch`: independent operations. Each succeeds or fails by itself, in no particular order. */
+/** `POST /batch`. Each operation succeeds or fails by itself. Only the writes of a key are ordered. */
 export const BatchRequest = z.strictObject({
   operations: z
     .array(z.discriminatedUnion('type', [...BatchOperation.options, BatchTouch, BatchTxn]))

@@ -14,8 +14,9 @@ import {
 import { errorBody, HttpError } from '@quorate/http';
 import { conditionOf, isMet, type StoredValue, type Tags, type TxnDone } from '@quorate/kv';
 import { RaftError, type RaftNode } from '@quorate/raft';
+import { ProposalChain } from '@quorate/raft/internals';
 import { reserve, type MemoryAllowance } from '../budget/budget.js';
-import { checkRead, writers } from '../requests/principal.js';
+import { checkRead, type Principal, writers } from '../requests/principal.js';
 import { checkKey, valueOf, wellFormed } from '../requests/checks.js';
 import { conditionFailed, keyNotFound } from '../requests/kv-answers.js';
 import type { KvService, ReadOptions } from '../requests/kv-service.js';
@@ -25,6 +26,7 @@ import { checkedKey, type WriteOptions, writeOptions } from '../requests/request
 import { partsOf, readBytes } from '../requests/txn-command.js';
 import { auditRemovals } from './audit-removals.js';
 import { MAX_ESCAPED_BYTES, noRoom, type Outcome } from './batch-answer.js';
+import { WriteOrder } from './write-order.js';
 
 /**
  * A client that ends without closing its session occupies a place until the session expires. Long sessions leave half
@@ -44,7 +46,10 @@ type KeyWrite = Exclude<BatchOperation, Get> | BatchTouch;
 type Write = KeyWrite | BatchTxn;
 type Operation = Get | Write;
 
-/** Many operations in one request. Each has the result that it would have had alone, but writes can share an index. */
+/**
+ * Many operations in one request. Each has the result that it would have had alone, but writes can
+ * share an index. The writes of a key take effect in their order.
+ */
 export class BatchService {
   constructor(
     private readonly node: Pick<RaftNode<unknown>, 'openSession' | 'session' | 'status'>,
@@ -139,30 +144,52 @@ export class BatchService {
     const refused = withoutRoom(writes, maxBatchBytes, (key) =>
       this.kv.localValueBytes(key, context.caller),
     );
-    const lists = writes.length > 1 ? this.kv.writeLists({ forward }) : undefined;
+    const isLogged = (write: Write) => needsEntry(write, context.caller);
+    const order = writes.length > 1 ? this.#orderOf(writes.filter(isLogged), forward) : undefined;
+    const shared = order || writes.length === 1 ? undefined : this.kv.writeLists({ forward });
+    const run = (write: Write): Promise<Outcome> => {
+      const key = keyOf(write);
+      if (write.type === 'txn' && !isLogged(write)) {
+        return this.kv.transact(forReads, write, { forward, key });
+      }
+      const session = write.session && {
+        id: write.session.id,
+        sequence: write.session.sequence,
+        acknowledgedBelow: lowest.get(write.session.id) ?? 1,
+      };
+      const lists = order?.placeOf(write) ?? shared;
+      if (write.type === 'txn') {
+        if (refused.has(write)) throw answerIsFull;
+        return this.kv.transact(context, write, { forward, key, session, lists });
+      }
+      authorize(context, writers);
+      const condition = conditionOf(tagsOf(write.ifMatch), tagsOf(write.ifNoneMatch));
+      return this.#change(context, write, { forward, key, session, lists, condition });
+    };
     return Promise.all(
       writes.map(async (write) => {
         try {
-          const session = write.session && {
-            id: write.session.id,
-            sequence: write.session.sequence,
-            acknowledgedBelow: lowest.get(write.session.id) ?? 1,
-          };
-          if (write.type !== 'txn') {
-            authorize(context, writers);
-            const condition = conditionOf(tagsOf(write.ifMatch), tagsOf(write.ifNoneMatch));
-            const options = { forward, key: keyOf(write), session, lists, condition };
-            return await this.#change(context, write, options);
-          }
-          if (refused.has(write)) return noRoom;
-          const options = { forward, key: keyOf(write), session, lists };
-          const isRead = partsOf(write).every(({ type }) => type === 'get');
-          return await this.kv.transact(isRead ? forReads : context, write, options);
+          return await run(write);
         } catch (error) {
+          if (isLogged(write)) order?.failed(write, error);
           return failureOf(error);
         }
       }),
     );
+  }
+
+  /** undefined if no key comes twice, because these writes then need no order. */
+  #orderOf(writes: readonly Write[], forward: boolean): WriteOrder<Write> | undefined {
+    const seen = new Set<string>();
+    const isRepeated = (write: Write) => {
+      const keys = keysIn(write);
+      if (keys.some((key) => seen.has(key))) return true;
+      for (const key of keys) seen.add(key);
+      return false;
+    };
+    if (!writes.some(isRepeated)) return undefined;
+    const lists = this.kv.writeLists({ forward }, new ProposalChain());
+    return lists && new WriteOrder(writes, keysIn, lists);
   }
 
   /** @throws HttpError */
@@ -176,6 +203,19 @@ export class BatchService {
     if (write.type === 'set') return this.kv.set(context, key, valueOf(write), query, options);
     return this.kv[write.type](context, key, query, options);
   }
+}
+
+/** A reader's transaction gets no entry for its session, because all writes of its batch fail. */
+function needsEntry(write: Write, caller: Principal | undefined): boolean {
+  if (write.type !== 'txn' || partsOf(write).some(({ type }) => type !== 'get')) return true;
+  return write.session !== undefined && caller?.role !== 'reader';
+}
+
+function keysIn(write: Write): string[] {
+  if (write.type !== 'txn') return [write.key];
+  return [...(write.if ?? []), ...partsOf(write)].flatMap((part) =>
+    'key' in part ? part.key : [],
+  );
 }
 
 /** The lowest sequence number of each session. The client no longer waits for any write below it. */
@@ -228,7 +268,7 @@ function failureOf(error: unknown): BatchFailure {
 }
 
 /**
- * The transactions of a batch that must not run now, because they write, and the answer has no room for what they
+ * The transactions of a batch that must not run now, because they get a log entry, and the answer has no room for what they
  * would read. A value that such a transaction removes exists only in its result, and the cluster keeps few results.
  *
  * The sizes are those before the batch. If another client enlarges a value meanwhile, `batchAnswer` may still leave a
@@ -240,7 +280,7 @@ export function withoutRoom(
   storedBytes: (key: string) => number,
 ): ReadonlySet<Operation> {
   const refused = new Set<Operation>();
-  const transactions = operations.filter(readsAndWrites);
+  const transactions = operations.filter(readsInLog);
   if (transactions.length === 0) return refused;
   const written = writtenBytes(operations);
   const bytesOf = (key: string) => Math.max(storedBytes(key), written.get(key) ?? 0);
@@ -255,10 +295,9 @@ export function withoutRoom(
   return refused;
 }
 
-function readsAndWrites(operation: Operation): operation is BatchTxn {
+function readsInLog(operation: Operation): operation is BatchTxn {
   if (operation.type !== 'txn') return false;
-  const parts = partsOf(operation);
-  return parts.some(({ type }) => type === 'get') && parts.some(({ type }) => type !== 'get');
+  return partsOf(operation).some(({ type }) => type === 'get') && needsEntry(operation, undefined);
 }
 
 /** The largest value that the batch itself gives to each key. Its length is close enough to its size. */

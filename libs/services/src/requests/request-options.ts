@@ -14,7 +14,7 @@ export interface WriteOptions extends WriteQuery {
   /** Instead of `key`: repeated requests with the same number in this session are applied once. */
   readonly session?: ProposeOptions['session'];
   /** Lets the write share its log entry with others of its batch. */
-  readonly lists?: WriteLists<KvResult> | undefined;
+  readonly lists?: Pick<WriteLists<KvResult>, 'propose'> | undefined;
   /** Name of the write in the trace. */
   readonly trace?: string | undefined;
   /** Nothing is changed unless this condition is true. */

@@ -1,5 +1,6 @@
 import { maxTxnOperations } from '@quorate/contract';
 import { type Proposed, type ProposeOptions, RaftError, type RaftNode } from '@quorate/raft';
+import type { ProposalChain } from '@quorate/raft/internals';
 
 // A list is no larger than a transaction. So it stays within the same limits of entries and of watch events.
 const MAX_KEYS = maxTxnOperations;
@@ -24,9 +25,11 @@ export class WriteLists<Result> {
   #keyCount = 0;
   #bytes = 0;
 
+  /** @param chain keeps the order of the entries through all faults */
   constructor(
     private readonly node: Pick<RaftNode<Result>, 'propose' | 'proposeList'>,
     private readonly forward: boolean,
+    private readonly chain?: ProposalChain,
   ) {}
 
   /** Like `RaftNode.propose`. All writes of a session must have the same `acknowledgedBelow`. */
@@ -37,7 +40,8 @@ export class WriteLists<Result> {
   ): Promise<Proposed<Result>> {
     if (key !== undefined) {
       this.#send();
-      return this.node.propose(data, { forward: this.forward, key, keyOwner, session });
+      const { forward, chain } = this;
+      return this.node.propose(data, { forward, chain, key, keyOwner, session });
     }
     if (!this.#takes(data, keys, session)) this.#send();
     if (this.#list.length === 0) void Promise.resolve().then(() => this.#send());
@@ -59,7 +63,7 @@ export class WriteLists<Result> {
   }
 
   #send(): void {
-    const { node, forward } = this;
+    const { node, forward, chain } = this;
     const commands = this.#list;
     const [first] = commands;
     if (first === undefined) return;
@@ -69,11 +73,11 @@ export class WriteLists<Result> {
     this.#bytes = 0;
     const { data, session } = first;
     if (commands.length === 1) {
-      node.propose(data, { forward, session }).then(first.resolve, first.reject);
+      node.propose(data, { forward, chain, session }).then(first.resolve, first.reject);
       return;
     }
     const { id = 0, acknowledgedBelow = 0 } = session ?? {};
-    node.proposeList({ session: id, acknowledgedBelow, commands }, { forward }).then(
+    node.proposeList({ session: id, acknowledgedBelow, commands }, { forward, chain }).then(
       (outcomes) => {
         for (const [at, outcome] of outcomes.entries()) {
           if (outcome instanceof RaftError) commands[at]?.reject(outcome);

@@ -5,7 +5,24 @@ import { jsonOf } from './json.js';
 
 const systemError: unknown = await readFile('missing').catch((error: unknown) => error);
 
+class Money {
+  readonly #cents = 500;
+  cents() {
+    return this.#cents;
+  }
+}
+const amounts = new WeakMap<object, number>();
+class CompiledMoney {
+  get cents() {
+    return amounts.get(this);
+  }
+}
+
 it.each<[string, unknown]>([
+  ['the object', new Money()],
+  ['the object', new (class extends Money {})()],
+  ['the object', new CompiledMoney()],
+  ['an invalid Date', { toJSON: () => null, valueOf: () => NaN }],
   ['NaN', NaN],
   ['Infinity', Infinity],
   ['-Infinity', -Infinity],
@@ -39,6 +56,8 @@ it('accepts content that JSON keeps, undefined fields, and what toJSON leaves ou
     [new Date(0), new URL('http://n1'), Buffer.from('a'), new Uint8Array(), new Uint8Array(1)],
     [circular, Object.assign(new Map([[1, 2]]), { toJSON: () => [[1, 2]] })],
     [Object.assign(new Error(), { code: 1, message: 'kept' }), { constructor: 'text' }],
+    [{ toJSON: () => null }, Object.assign(new Money(), { currency: 'EUR' })],
+    runInNewContext('[new (class Form { validate() {} })()]'),
     runInNewContext('[{}, new Date(0), new (class Empty {})()]'),
   ];
   expect(jsonOf(value)).toBe(JSON.stringify(value));

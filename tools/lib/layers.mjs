@@ -68,7 +68,7 @@ const table = [
     ['arguments', 'failures'],
     ['http'],
     ['routing'],
-    ['keys', 'scope', 'watch'],
+    ['keys', 'ordering', 'scope', 'watch'],
     ['batching', 'coordination', 'limits'],
     ['direct'],
   ]),

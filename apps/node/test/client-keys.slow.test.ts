@@ -201,3 +201,41 @@ it.each([
   const message: unknown = expect.stringContaining('A cache has returned');
   await expect(call(db)).rejects.toMatchObject({ code: 'cached-answer', outcome, message });
 });
+
+describe.each(kinds)('for the client of %s, a key that cannot exist', (_kind, open) => {
+  it.each([
+    ['too long', 'x'.repeat(2000)],
+    ['too long with its prefix', 'x'.repeat(1020)],
+    ['not valid Unicode', 'a\ud800'],
+  ])('because it is %s is missing for reads and removals, and fails writes', async (_why, key) => {
+    const { db } = withPrefix(open());
+    const reads = [db.get(key), db.getJson(key), db.count(key), keysOf(db.list(key))];
+    expect(await Promise.all(reads)).toEqual([null, undefined, 0, []]);
+    expect(await db.remove(key)).toMatchObject({ existed: false });
+    await expect(db.remove(key, { ifIndex: 1 })).rejects.toMatchObject({
+      code: 'condition-failed',
+    });
+    const fence = { lock: 'free', token: 1 };
+    await expect(db.remove(key, { fence })).rejects.toMatchObject({ code: 'lock-lost' });
+    await expect(db.set(key, '')).rejects.toMatchObject({ outcome: 'not-applied' });
+    await db.close();
+    await expect(db.get(key)).rejects.toMatchObject({ code: 'closed' });
+  });
+
+  it('because it is empty is missing', async () => {
+    expect(await open().get('')).toBeNull();
+  });
+});
+
+describe.each(kinds)('for the client of %s, return ends a loop that waits', (_kind, open) => {
+  it.each(['watch', 'mirror', 'watchHolder'] as const)('in %s', async (method) => {
+    const { root, db } = withPrefix(open());
+    for (const client of [root, db]) {
+      const loop = client[method]('never-written');
+      await loop.next();
+      const waiting = loop.next();
+      expect(await loop.return()).toMatchObject({ done: true });
+      expect(await waiting).toMatchObject({ done: true });
+    }
+  });
+});

@@ -7,6 +7,7 @@ import { Tokens } from './http/tokens.js';
 import { isEncrypted, parseUrls } from './http/urls.js';
 import { singleRequests } from './keys/single-requests.js';
 import type { ConnectOptions, NodeOptions } from './options.js';
+import { CallOrder } from './ordering/call-order.js';
 import { ClusterRouter } from './routing/cluster-router.js';
 import { nodeRouter } from './routing/router.js';
 import { Nodes } from './routing/nodes.js';
@@ -20,7 +21,7 @@ export function connect(urls: string | readonly string[], options: ConnectOption
   checkOptions('connect', options);
   const nodes = nodesAt(urls, options);
   const router = new ClusterRouter(nodes);
-  const keys = new Batcher(router, new SessionPool(nodes));
+  const keys = new CallOrder(new Batcher(router, new SessionPool(nodes)), router);
   return new Client(nodes, router, keys, options.timeoutMs);
 }
 
@@ -33,7 +34,8 @@ export function connectNode(url: string, options: NodeOptions = {}): Client {
   const nodes = nodesAt(url, options);
   must(nodes.given.length === 1, 'connectNode takes one URL. Use connect for several.');
   const router = nodeRouter(nodes.best('first'));
-  return new Client(nodes, router, singleRequests(router), options.timeoutMs);
+  const keys = new CallOrder(singleRequests(router), router);
+  return new Client(nodes, router, keys, options.timeoutMs);
 }
 
 function nodesAt(given: string | readonly string[], options: ConnectOptions): Nodes {

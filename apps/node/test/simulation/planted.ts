@@ -10,7 +10,7 @@ export interface PlantedBug {
 export const plantedBugs: Record<string, PlantedBug> = {
   'a retried write gets a new sequence number': {
     rule: 'a write is applied twice',
-    edit: ['operation.session === undefined && !isRead(operation)', '!isRead(operation)'],
+    edit: ["=== 'get' || operation.session !== undefined", "=== 'get'"],
   },
   'a holder trusts its lease for longer than the TTL': {
     rule: 'locks overlap',

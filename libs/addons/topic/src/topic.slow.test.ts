@@ -378,3 +378,13 @@ it('topic names what is wrong with its arguments', () => {
   expect(() => topic(db, 'a', { ttlMs: 5 } as object)).toThrow('keepMs');
   expect(() => topic('a' as never, 'a')).toThrow('must be a client');
 });
+
+it('return ends a subscription that waits for a message', async () => {
+  const news = topic(newClient(), 'news');
+  const subscription = news.subscribe({ after: await news.cursor() });
+  await news.publish('first');
+  await subscription.next();
+  const waiting = subscription.next();
+  expect(await subscription.return()).toMatchObject({ done: true });
+  expect(await waiting).toMatchObject({ done: true });
+});

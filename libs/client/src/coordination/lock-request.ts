@@ -13,7 +13,7 @@ import type { Requests } from './requests.js';
 /** A waiter asks again after this time and keeps its place. So no proxy times out, and a lost connection is noticed. */
 const pollMs = 10_000;
 
-/** You can pass this whole object as the options of a write. */
+/** You can pass this whole object as the options of a read or a write. */
 export interface HeldLock {
   /**
    * Aborts in three cases: before the lease can expire, when the call's own `signal` aborts, and when the lock is released. The work

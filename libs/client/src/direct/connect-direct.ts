@@ -2,6 +2,7 @@ import { Batcher } from '../batching/batcher.js';
 import { SessionPool } from '../batching/session-pool.js';
 import { Client } from '../client.js';
 import { Tokens } from '../http/tokens.js';
+import { CallOrder } from '../ordering/call-order.js';
 import { ClusterRouter } from '../routing/cluster-router.js';
 import { Nodes } from '../routing/nodes.js';
 import { DirectNode, type OwnNode } from './direct-node.js';
@@ -16,6 +17,7 @@ export function connectDirect(own: OwnNode, timeoutMs?: number): Client {
     (_url, cluster) => new DirectNode(own, settings, cluster),
   );
   const router = new ClusterRouter(nodes);
-  const keys = new DirectReads(own, new Batcher(router, new SessionPool(nodes), own.soon));
+  const batches = new Batcher(router, new SessionPool(nodes), own.soon);
+  const keys = new CallOrder(new DirectReads(own, batches), router);
   return new Client(nodes, router, keys, timeoutMs);
 }

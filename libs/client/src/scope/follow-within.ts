@@ -6,26 +6,30 @@ import { selectionOf } from '../watch/selections.js';
 import type { Watches } from '../watch/watches.js';
 import type { Scope } from './scope.js';
 
-/** Like `Watches.follow`, with the names of a scope. The watch ends when the scope closes. */
+/** Like `Watches.follow`, with the names of a scope. It also ends with the scope, and with `ended`. */
 export async function* followWithin(
   scope: Scope,
   watches: Watches,
   watched: Watched,
   options: WatchOptions,
+  ended: AbortSignal,
 ): AsyncGenerator<WatchEvent[], void> {
-  if (scope.isRoot) return yield* watches.follow(watched, options);
-  if (scope.isClosed) throw closedError();
-  const { prefix, key, lock } = selectionOf(watched);
-  const full = (names: readonly string[]) => names.map((name) => scope.full(name, 'watched name'));
-  const selection = { prefix: full(prefix), key: full(key), lock: full(lock) };
-  const { signal, release } = scope.signalWith(options.signal);
+  const { signal, release } = scope.signalWith(options.signal, ended);
   try {
-    for await (const events of watches.follow(selection, { ...options, signal })) {
+    if (scope.isRoot) return yield* watches.follow(watched, { ...options, signal });
+    if (scope.isClosed) throw closedError();
+    for await (const events of watches.follow(fullNames(scope, watched), { ...options, signal })) {
       yield events.map((event) => relativeEvent(scope, event));
     }
   } finally {
     release();
   }
+}
+
+function fullNames(scope: Scope, watched: Watched): Watched {
+  const { prefix, key, lock } = selectionOf(watched);
+  const full = (names: readonly string[]) => names.map((name) => scope.full(name, 'watched name'));
+  return { prefix: full(prefix), key: full(key), lock: full(lock) };
 }
 
 function relativeEvent(scope: Scope, event: WatchEvent): WatchEvent {

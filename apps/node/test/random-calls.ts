@@ -1,0 +1,97 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Client, QuorateError } from '@quorate/client';
+
+type Model = Map<string, number>;
+
+/** A call on a client, and its effect and result on a Map. */
+interface RandomCall {
+  readonly name: string;
+  readonly make: (db: Client) => Promise<unknown>;
+  readonly expected: (model: Model) => unknown;
+}
+
+const textOf = (value: number | undefined) => (value === undefined ? null : String(value));
+
+function callsOn(key: string, other: string, value: number): Omit<RandomCall, 'name'>[] {
+  const read = (model: Model) => textOf(model.get(key));
+  return [
+    { make: (db) => db.get(key), expected: read },
+    { make: (db) => db.get(key, { consistency: 'lease' }), expected: read },
+    {
+      make: (db) => db.set(key, String(value)).then(() => null),
+      expected: (model) => model.set(key, value) && null,
+    },
+    {
+      // Another client of the same connection names the same key.
+      make: async (db) => (await db.withPrefix(key).remove('')).existed,
+      expected: (model) => model.delete(key),
+    },
+    {
+      make: (db) => db.increment(key),
+      expected: (model) => model.set(key, (model.get(key) ?? 0) + 1).get(key),
+    },
+    { make: (db) => db.touch(key, { ttlMs: 3_600_000 }), expected: (model) => model.has(key) },
+    {
+      make: async (db) => (await db.txn({ if: [{ key, exists: true }] })).succeeded,
+      expected: (model) => model.has(key),
+    },
+    {
+      make: async (db) => {
+        const { results } = await db.txn({
+          if: [{ key, exists: true }],
+          then: [{ type: 'get', key: other }],
+          else: [{ type: 'set', key: other, value: String(value) }],
+        });
+        return results[0]?.found?.text() ?? null;
+      },
+      expected: (model) =>
+        model.has(key) ? textOf(model.get(other)) : model.set(other, value) && null,
+    },
+  ];
+}
+
+/**
+ * Makes random calls on three new keys without awaiting any, and compares their results with a Map.
+ * @param random returns a number from 0 to below 1
+ * @param pause may let time pass between two calls
+ * @returns the first difference, and the errors of the calls that have failed
+ */
+export async function compareRandomCalls(
+  db: Client,
+  count: number,
+  random: () => number,
+  pause: () => Promise<unknown> | undefined,
+): Promise<{ difference: string | null; errors: QuorateError[] }> {
+  const pick = (length: number) => Math.floor(random() * length);
+  const [calls, results] = [[] as RandomCall[], [] as Promise<PromiseSettledResult<unknown>[]>[]];
+  for (let at = 0; at < count; at++) {
+    const [key, other] = ['abc'[pick(3)]!, 'abc'[pick(3)]!];
+    const kinds = callsOn(key, other, at * 1000);
+    const kind = pick(kinds.length);
+    calls.push({ name: `call ${at}, of kind ${kind} on ${key}`, ...kinds[kind]! });
+    results.push(Promise.allSettled([kinds[kind]!.make(db)]));
+    const paused = pause();
+    if (paused !== undefined) await paused;
+  }
+  const endings = (await Promise.all(results)).flat();
+  const errors = endings.flatMap((one) => ('reason' in one ? (one.reason as QuorateError) : []));
+  return { difference: firstDifference(calls, endings), errors };
+}
+
+function firstDifference(
+  calls: readonly RandomCall[],
+  endings: readonly PromiseSettledResult<unknown>[],
+): string | null {
+  const model: Model = new Map();
+  for (const [at, ending] of endings.entries()) {
+    if (ending.status === 'rejected') {
+      // Such a write may be applied at any time, so nothing is known about the later calls.
+      if ((ending.reason as QuorateError).outcome === 'unknown') return null;
+      continue;
+    }
+    const expected = calls[at]!.expected(model);
+    if (isDeepStrictEqual(ending.value, expected)) continue;
+    return `${calls[at]!.name}, gave ${String(ending.value)} instead of ${String(expected)}`;
+  }
+  return null;
+}

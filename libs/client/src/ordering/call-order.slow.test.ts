@@ -1,0 +1,153 @@
+import { describe, expect, it } from 'vitest';
+import { after, errorBody, FakeCluster, type Received, refusal } from '../test/fake-cluster.js';
+
+const written = { index: 1, term: 1 };
+
+/** Such as `set a`. A transaction shows the operations of its first branch. */
+function namesOf({ route, query, operations }: Received): string[] {
+  if (route === 'GET /kv') return [`get ${new URLSearchParams(query).get('key')}`];
+  return operations.map((one) =>
+    one.type === 'txn'
+      ? `(${one.then?.map(({ type, key }) => `${type} ${key}`).join() ?? ''})`
+      : `${one.type} ${one.key}`,
+  );
+}
+
+const requests = ({ received }: FakeCluster) =>
+  received.map((request) => namesOf(request).join(', ')).filter(Boolean);
+
+/** A client whose write of `a` gets no response until `respond` is called. */
+async function withPendingWrite() {
+  const cluster = new FakeCluster();
+  const db = cluster.connect('http://n2');
+  let respond = (): void => undefined;
+  const response = new Promise<Response>((resolve) => {
+    respond = () => resolve(Response.json({ results: [written] }));
+  });
+  cluster.answer('POST /batch', response);
+  await after(0, db.set('a', '1'));
+  return { cluster, db, respond };
+}
+
+describe('while a write is pending', () => {
+  it('later calls on its key wait, also those of a client with a prefix', async () => {
+    const { cluster, db, respond } = await withPendingWrite();
+    const calls = Promise.all([
+      db.withPrefix('a').remove(''),
+      db.txn({ if: [{ key: 'a', exists: true }], then: [{ type: 'remove', key: 'b' }] }),
+      db.get('b', { consistency: 'lease' }),
+    ]);
+    expect(await after(100, calls)).toBe('open');
+    expect(requests(cluster)).toEqual(['set a']);
+    respond();
+    await after(10, calls);
+    expect(requests(cluster)).toEqual(['set a', 'remove a, (remove b)', 'get b']);
+  });
+
+  it('calls on other keys, and reads that may be stale, do not wait', async () => {
+    const { db } = await withPendingWrite();
+    const calls = Promise.all([
+      db.set('b', '1'),
+      db.get('a', { consistency: 'local' }),
+      db.get('a', { consistency: 'bounded' }),
+    ]);
+    expect(await after(10, calls)).toEqual([written, 'a', 'a']);
+  });
+
+  it('a timeout or a signal ends a wait, and lets no later call pass', async () => {
+    const { cluster, db, respond } = await withPendingWrite();
+    const control = new AbortController();
+    const ended = Promise.allSettled([
+      db.set('a', '2', { timeoutMs: 50 }),
+      db.get('a', { signal: control.signal }),
+    ]);
+    const last = db.remove('a');
+    control.abort();
+    const message = expect.stringContaining('an earlier call on the same key') as string;
+    expect(await after(100, ended)).toMatchObject([
+      { reason: { code: 'timeout', outcome: 'not-applied', message } },
+      { reason: { code: 'aborted' } },
+    ]);
+    expect(requests(cluster)).toEqual(['set a']);
+    respond();
+    await after(10, last);
+    expect(requests(cluster)).toEqual(['set a', 'remove a']);
+  });
+
+  it('close waits for the calls behind it', async () => {
+    const { cluster, db, respond } = await withPendingWrite();
+    void db.get('a', { consistency: 'lease' });
+    void db.remove('a');
+    const closed = db.close();
+    await after(10, closed);
+    respond();
+    expect(await after(100, closed)).toBeUndefined();
+    expect(requests(cluster)).toEqual(['set a', 'get a', 'remove a']);
+  });
+});
+
+it('a pending read holds up a write of its key, but no call that only reads or tests it', async () => {
+  const cluster = new FakeCluster();
+  const db = cluster.connect('http://n2');
+  cluster.answer('GET /kv', 'silence', 'silence');
+  await after(0, db.get('a'));
+  await after(0, db.get('b', { consistency: 'local' }));
+  const test = db.txn({ if: [{ key: 'a', exists: true }], then: [{ type: 'remove', key: 'b' }] });
+  expect(await after(10, Promise.all([db.get('a'), test]))).toMatchObject(['a', written]);
+  expect(await after(100, db.remove('a'))).toBe('open');
+});
+
+describe('calls on one key in one tick', () => {
+  it('share a batch, in which a read between two writes has a session', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    await after(10, Promise.all([db.set('a', '1'), db.get('a'), db.remove('a'), db.get('a')]));
+    expect(requests(cluster)).toEqual(['set a, (get a), remove a', 'get a']);
+    expect(cluster.to('POST /batch')[0]?.operations[1]).toMatchObject({ session: { sequence: 2 } });
+  });
+
+  it('are sent apart around a read if the cluster has no session left', async () => {
+    const cluster = new FakeCluster();
+    cluster.intercept = ({ route }) =>
+      route === 'POST /sessions' ? refusal(429, 'overloaded') : undefined;
+    const db = cluster.connect();
+    await after(10, Promise.all([db.set('a', '1'), db.get('a'), db.remove('a')]));
+    expect(requests(cluster)).toEqual(['set a', '(get a)', 'remove a']);
+  });
+
+  it.each([
+    ['all are sent again if all their sessions have expired', 130, 'fulfilled'],
+    ['none is sent again after a later one was applied in another session', 128, 'rejected'],
+  ])('%s', async (_, expired, status) => {
+    const cluster = new FakeCluster();
+    const results = Array.from({ length: 130 }, (_, at) =>
+      at < expired ? { status: 409, error: errorBody('session-expired') } : written,
+    );
+    cluster.answer('POST /batch', Response.json({ results }));
+    const db = cluster.connect();
+    const calls = Promise.allSettled(results.map((_, at) => db.set('a', String(at))));
+    expect(await after(100, calls)).toMatchObject(
+      results.map((_, at) => ({ status: at < expired ? status : 'fulfilled' })),
+    );
+  });
+
+  it('need one request for each thousand', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    await after(100, Promise.all(Array.from({ length: 20_000 }, () => db.remove('a'))));
+    expect(cluster.to('POST /batch')).toHaveLength(20);
+  });
+});
+
+it('many calls that have ended while they waited do not overflow the stack', async () => {
+  const { db, respond } = await withPendingWrite();
+  const control = new AbortController();
+  const { signal } = control;
+  const ended = Promise.allSettled(
+    Array.from({ length: 20_000 }, () => db.remove('a', { signal })),
+  );
+  control.abort();
+  await ended;
+  respond();
+  expect(await after(10, db.get('a'))).toBe('a');
+});

@@ -7,18 +7,45 @@ import { type Operation, operationsIn } from './operations.js';
 
 // What openapi-generator needs of the document. generated-clients.long.test.ts runs its clients.
 
+let document: OpenAPIObject;
 let operations: Operation[];
 const schemas: SchemaObject[] = [];
+
+/** The fields of all object schemas in a part of the document. */
+function fieldsIn(part: unknown, path: string): { path: string; description?: string }[] {
+  if (typeof part !== 'object' || part === null) return [];
+  const own = Object.entries((part as SchemaObject).properties ?? {}).map(([name, field]) => ({
+    ...field,
+    path: `${path}.${name}`,
+  }));
+  const nested = Object.entries(part).flatMap(([name, child]) =>
+    fieldsIn(child, `${path}/${name}`),
+  );
+  return [...own, ...nested];
+}
 
 beforeAll(async () => {
   await using cluster = await Cluster.prepare(HostedNode, 1);
   const node = cluster.nodes[0]!;
   await node.start();
-  const document = await success<OpenAPIObject>(node.fetch('/openapi.json'));
+  document = await success<OpenAPIObject>(node.fetch('/openapi.json'));
   operations = operationsIn(document);
   JSON.stringify(document, (_name, value: SchemaObject | null) => {
     if (typeof value?.type === 'string') schemas.push(value);
     return value;
+  });
+});
+
+it('each field of a request or response body has a description', () => {
+  const fields = fieldsIn(document, '');
+  expect(fields.length).toBeGreaterThan(300);
+  expect(fields.filter(({ description }) => !description).map(({ path }) => path)).toEqual([]);
+});
+
+it("a field's description is its doc comment in the contract, on one line", () => {
+  const { properties } = document.components!.schemas!.KeySearch as SchemaObject;
+  expect(properties!.next).toMatchObject({
+    description: expect.stringMatching(/^The value of `after` [^*\n]+ number of keys\.$/) as string,
   });
 });
 

@@ -6,18 +6,23 @@ export type AccessRole = z.infer<typeof AccessRole>;
 
 /** The prefixes of the keys, locks and states that a token may use. The empty prefix allows all. */
 export const TokenScope = z.object({
-  /** Includes what it may write. Sorted, and no prefix begins with another. */
+  /**
+   * The readable prefixes, including the writable ones. They are sorted, and none begins with
+   * another. The empty prefix allows everything.
+   */
   read: z.array(z.string()),
-  /** Sorted, and no prefix begins with another. Empty for a reader. */
+  /** The writable prefixes. They are sorted, and none begins with another. Empty for a reader. */
   write: z.array(z.string()),
 });
 export type TokenScope = z.infer<typeof TokenScope>;
 
-/** What the sender of a request may do. A node without tokens gives no name, the role `operator`, and no scope. */
+/** What the sender of a request may do. */
 export const Access = z.object({
+  /** The token's name; null on a node without tokens. */
   name: z.string().nullable(),
+  /** The token's role, which includes the lower roles. `operator` on a node without tokens. */
   role: AccessRole,
-  /** null if the token has none. */
+  /** The token's scope; null if the token is not scoped. */
   limits: TokenScope.nullable(),
 });
 export type Access = z.infer<typeof Access>;

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 export const Leader = z.object({
+  /** The leader's node id. */
   id: z.string(),
   /** Peer address, `host:port`. */
   address: z.string(),
@@ -11,13 +12,15 @@ export type Leader = z.infer<typeof Leader>;
 
 /** The body of every error response. */
 export const ErrorBody = z.object({
-  /** An `ErrorCode`, or a code of a newer node. */
+  /** Identifies the error for programs. Later versions can add codes. */
   code: z.string(),
+  /** What happened and what to do, for people. The wording can change. */
   message: z.string(),
   /** `not-applied` guarantees that nothing was changed; `unknown`: the write may have been applied. */
   outcome: z.enum(['not-applied', 'unknown']),
   /** Whether the same request may succeed later. */
   retryable: z.boolean(),
+  /** The leader, if the error names one; otherwise null. */
   leader: Leader.nullable(),
 });
 export type ErrorBody = z.infer<typeof ErrorBody>;

@@ -12,33 +12,51 @@ export const ConditionFailed = z.object({
 });
 export type ConditionFailed = z.infer<typeof ConditionFailed>;
 
-/** The whole body of that answer. */
+/** The body of a 412 response. */
 export const ConditionFailedBody = ErrorBody.extend(ConditionFailed.shape);
 
-/** Response to a committed and applied write: index and term of its log entry. */
-export const Written = z.object({ index: z.number().int(), term: z.number().int() });
+/** Response to a committed and applied write. */
+export const Written = z.object({
+  /** Index of the write's log entry. */
+  index: z.number().int(),
+  /** Term of the write's log entry. */
+  term: z.number().int(),
+});
 export type Written = z.infer<typeof Written>;
 
-export const Removed = Written.extend({ existed: z.boolean() });
+export const Removed = Written.extend({
+  /** Whether there was anything to remove. */
+  existed: z.boolean(),
+});
 export type Removed = z.infer<typeof Removed>;
 
-/** `POST /touch/{key}`. A key that did not exist was not created. */
-export const Touched = Written.extend({ existed: z.boolean() });
+/** `POST /touch/{key}`. */
+export const Touched = Written.extend({
+  /** Whether the key existed. A touch does not create a key. */
+  existed: z.boolean(),
+});
 export type Touched = z.infer<typeof Touched>;
 
-/** One key of a listing. A value that is not valid UTF-8 is encoded in base64. */
+/** One key of a listing. */
 export const KeyValue = z.object({
+  /** The whole key. */
   key: z.string(),
+  /** The value, as text or in base64. */
   value: z.string(),
+  /** The encoding of `value`: `base64` if the value is not valid UTF-8. */
   encoding: z.enum(['utf8', 'base64']),
   /** Index of the entry that last wrote the key. */
   index: z.number().int(),
   /** Index of the entry that created the key. */
   createdIndex: z.number().int(),
-  /** Number of writes since the key was created, that one included. */
+  /** Number of writes to the key, including the write that created it. */
   version: z.number().int(),
-  /** The time left, if the key expires by itself or with its lease. */
+  /**
+   * The time left, if the key expires by itself or with its lease. It decreases in steps of up to
+   * half a second. Watch events omit it.
+   */
   ttlMs: z.number().int().optional(),
+  /** The id of the key's lease, if it has one. */
   lease: z.number().int().optional(),
 });
 export type KeyValue = z.infer<typeof KeyValue>;
@@ -48,17 +66,22 @@ export const FoundValue = KeyValue.omit({ key: true });
 export type FoundValue = z.infer<typeof FoundValue>;
 
 export const KeyList = z.object({
+  /** One page of keys, sorted by their UTF-8 bytes. */
   items: z.array(KeyValue),
   /** The value of `after` for the next page; null on the last page. */
   next: z.string().nullable(),
 });
 export type KeyList = z.infer<typeof KeyList>;
 
-/** A key in a listing of a folder. `bytes` is the size of its value. */
+/** A key in a listing of a folder. */
 export const TreeKey = z.object({
+  /** A key directly under the prefix. */
   kind: z.literal('key'),
+  /** The whole key. */
   key: z.string(),
+  /** Size of the value. */
   bytes: z.number().int(),
+  /** Index of the entry that last wrote the key. */
   index: z.number().int(),
   ttlMs: KeyValue.shape.ttlMs,
   lease: KeyValue.shape.lease,
@@ -72,31 +95,53 @@ export const KeyTree = z.object({
   /** Keys and groups together, in key order. */
   items: z.array(
     z.discriminatedUnion('kind', [
-      z.object({ kind: z.literal('group'), prefix: z.string() }),
+      z.object({
+        /** A group of the keys that have a further delimiter after the prefix. */
+        kind: z.literal('group'),
+        /** The common prefix of the group, including that delimiter. */
+        prefix: z.string(),
+      }),
       TreeKey,
     ]),
   ),
+  /** The value of `after` for the next page; null on the last page. */
   next: z.string().nullable(),
 });
 export type KeyTree = z.infer<typeof KeyTree>;
 
 /**
- * `GET /kv?contains=&prefix=&after=&limit=`: the keys that contain a text. A page can be empty although
- * `next` is set, because one request searches a limited number of keys. `keysOnly=true` gives all keys in this form.
+ * `GET /kv?contains=&prefix=&after=&limit=`: the keys that contain a text.
+ * `keysOnly=true` gives all keys in this form.
  */
 export const KeySearch = z.object({
-  items: z.array(z.object({ key: z.string(), bytes: z.number().int(), index: z.number().int() })),
+  /** One page of keys, without their values. */
+  items: z.array(TreeKey.pick({ key: true, bytes: true, index: true })),
+  /**
+   * The value of `after` for the next page; null on the last page. A page can be empty and still
+   * have a next page, because one request searches a limited number of keys.
+   */
   next: z.string().nullable(),
 });
 export type KeySearch = z.infer<typeof KeySearch>;
 
 /** `GET /kv?prefix=&after=&count=true` */
-export const KeyCount = z.object({ keys: z.number().int() });
+export const KeyCount = z.object({
+  /** Number of selected keys on all pages, honouring `after`. Counting is fast for any number. */
+  keys: z.number().int(),
+});
 export type KeyCount = z.infer<typeof KeyCount>;
 
-/** `DELETE /kv?prefix=`: removes at most 1,000 keys. Repeat the request while `more` is true. */
-export const PrefixRemoved = Written.extend({ removed: z.number().int(), more: z.boolean() });
+/** `DELETE /kv?prefix=`: removes at most 1,000 keys. */
+export const PrefixRemoved = Written.extend({
+  /** Number of keys that this request deleted, at most 1,000. */
+  removed: z.number().int(),
+  /** Whether keys remain. Repeat the request until this is false. */
+  more: z.boolean(),
+});
 export type PrefixRemoved = z.infer<typeof PrefixRemoved>;
+
+/** Response of `DELETE /kv`, for a prefix or for one key. */
+export const SelectionRemoved = PrefixRemoved.or(Removed);
 
 /** `quorate snapshot --record` writes the time of a verified backup into this key, in ISO 8601. Nodes export it as a metric. */
 export const lastBackupKey = 'quorate/last-backup';

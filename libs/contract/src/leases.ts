@@ -15,7 +15,9 @@ export const maxRenewals = 100;
 
 /** When a written key ends. Give at most one of the two. */
 export const Lifetime = z.object({
+  /** The key expires after this many milliseconds. */
   ttlMs: z.int().min(1).max(maxTtlMs).optional(),
+  /** Instead of `ttlMs`: attaches the key to the lease with this id. */
   lease: Counter.optional(),
 });
 export type Lifetime = z.infer<typeof Lifetime>;
@@ -27,51 +29,75 @@ export const WrittenLifetime = Lifetime.extend({
 });
 export type WrittenLifetime = z.infer<typeof WrittenLifetime>;
 
-/** Answer of `POST /leases` and of a renewal. The lease lasts at least `ttlMs` from when the request was sent. */
+/** Answer of `POST /leases` and of a renewal. */
 export const LeaseGranted = Written.extend({
+  /** The lease id. */
   id: Counter,
+  /** The lease lasts at least this long from when the request was sent. */
   ttlMs: z.int(),
-  /** 0 for a new lease whose releases will have this field. Absent in a renewal, and while the cluster feature `evictions` is disabled. */
+  /**
+   * 0 for a new lease, whose lock releases then report `lastEviction` too. Absent in a renewal, and
+   * while the cluster feature `evictions` is disabled.
+   */
   lastEviction: z.int().optional(),
 });
 export type LeaseGranted = z.infer<typeof LeaseGranted>;
 
 /** `POST /leases/renew` */
-export const RenewalRequest = z.strictObject({ ids: z.array(Counter).min(1).max(maxRenewals) });
+export const RenewalRequest = z.strictObject({
+  /** The ids of the leases to renew. */
+  ids: z.array(Counter).min(1).max(maxRenewals),
+});
 export type RenewalRequest = z.infer<typeof RenewalRequest>;
 
-/** The leases that were renewed. The others have ended, or the token's scope does not allow their renewal. */
 export const RenewalList = z.object({
+  /**
+   * The leases that were renewed. The others have ended, or the token's scope does not allow their
+   * renewal.
+   */
   items: z.array(
     LeaseGranted.omit({ lastEviction: true }).extend({
-      /** The numbers of its requests that hold a lock or wait for one, at the renewal or later. */
+      /** The numbers of the lease's requests that hold or await a lock, at the renewal or later. */
       requests: z.array(z.int()),
     }),
   ),
-  /** As in the status. While it and the term stay the same, a client need not look for new members. */
+  /**
+   * Index of the log entry with the current members. While it and the term stay the same, a client
+   * need not look for new members.
+   */
   configurationIndex: z.int(),
 });
 export type RenewalList = z.infer<typeof RenewalList>;
 
 export const LeaseSummary = z.object({
+  /** The lease id. */
   id: Counter,
-  /** What each renewal grants. */
+  /** The TTL that each renewal grants. */
   ttlMs: z.int(),
+  /** The time left without a renewal. */
   remainingMs: z.int(),
-  /** The name of the token that has asked for it. Absent if there was none, or the cluster feature `owners` was disabled. */
+  /**
+   * The name of the access token that requested the lease. Absent if there was no token, or the
+   * cluster feature `owners` was disabled.
+   */
   owner: z.string().optional(),
 });
 export type LeaseSummary = z.infer<typeof LeaseSummary>;
 
 /** The numbers of a lease's keys and requests for locks, and up to three of each. */
 export const LeaseContents = z.object({
+  /** Number of keys that are attached to the lease. */
   keyCount: z.int(),
+  /** Up to three of the lease's keys. */
   keys: z.array(z.string()),
+  /** Number of the lease's lock requests, held or waiting. */
   lockCount: z.int(),
+  /** Up to three of the lease's lock requests. */
   locks: z.array(
     z.object({
+      /** The lock name. */
       name: z.string(),
-      /** Otherwise the lease waits for it. */
+      /** Whether the lease holds the lock. Otherwise the lease waits for it. */
       isHeld: z.boolean(),
       /** The first 80 characters of the request's value, which usually names its client. Empty unless it is text. */
       holder: z.string(),
@@ -82,15 +108,23 @@ export type LeaseContents = z.infer<typeof LeaseContents>;
 
 /** `GET /leases`, oldest first. */
 export const LeaseList = z.object({
-  items: z.array(LeaseSummary.extend({ contents: LeaseContents.optional() })),
+  /** One page of leases, oldest first. */
+  items: z.array(
+    LeaseSummary.extend({
+      /** Some of the lease's keys and locks. Only present with `contents=true`. */
+      contents: LeaseContents.optional(),
+    }),
+  ),
+  /** The value of `after` for the next page; null on the last page. */
   next: Counter.nullable(),
 });
 export type LeaseList = z.infer<typeof LeaseList>;
 
 /** `GET /leases/{id}` */
 export const LeaseDetails = LeaseSummary.extend({
+  /** The keys that are attached to the lease. */
   keys: z.array(z.string()),
-  /** The locks that it holds or waits for. */
+  /** The names of the locks that the lease holds or waits for. */
   locks: z.array(z.string()),
 });
 export type LeaseDetails = z.infer<typeof LeaseDetails>;

@@ -24,30 +24,47 @@ export function parseLimitSize(text: string): LimitSize | null {
 
 /** A limit on the keys with a prefix. A write that would take them above it gets 507. */
 export const PrefixLimit = z.object({
+  /** The key prefix to which the limit applies. */
   prefix: z.string(),
   /** What the keys count towards the quota, with their TTLs and bindings to leases. */
   usedBytes: z.int(),
-  /** null for a percentage while the store has no quota. */
+  /** The limit in bytes; null for a percentage while the store has no quota. */
   limitBytes: z.int().nullable(),
   /** The share of the quota; null if the limit was set in bytes. */
   percent: z.number().nullable(),
-  /** `option`: the option `limits` of an embedded member. An operator's limit on the same prefix replaces it. */
+  /**
+   * Who set the limit: an operator, or the option `limits` of an embedded member. An operator's
+   * limit on the same prefix replaces that of the option.
+   */
   source: z.enum(['operator', 'option']),
-  /** Present while the store counts the keys of a new limit. Until then, `usedBytes` is too low. */
+  /**
+   * Present while the store counts the existing keys of a new limit, 10,000 at a time. Until it
+   * finishes, `usedBytes` is too low, and writes are checked only against the counted keys.
+   */
   isCounting: z.literal(true).optional(),
 });
 export type PrefixLimit = z.infer<typeof PrefixLimit>;
 
 /** `GET /limits`: the limits in key order, and the usage and quota of the whole store. */
 export const PrefixLimitList = z.object({
+  /**
+   * The limits in key order. A scoped token sees only the limits that cover a key it may read, each
+   * with the usage of the whole prefix.
+   */
   items: z.array(PrefixLimit),
-  quota: z.object({ usedBytes: z.int(), limitBytes: z.int().nullable() }),
+  /** The usage and quota of the whole store. */
+  quota: z.object({
+    /** What the whole store counts towards the quota. */
+    usedBytes: z.int(),
+    /** The storage quota; null while the store has none. */
+    limitBytes: z.int().nullable(),
+  }),
 });
 export type PrefixLimitList = z.infer<typeof PrefixLimitList>;
 
 /** The body of the answer 507. */
 export const QuotaExceededBody = ErrorBody.extend({
-  /** The limited prefix that is full. Missing if the store is full. */
+  /** The longest prefix whose limit the write would exceed. Missing if the store is full. */
   prefix: z.string().optional(),
 });
 export type QuotaExceededBody = z.infer<typeof QuotaExceededBody>;

@@ -20,6 +20,8 @@ export class HealthController {
 
   @Get('ready')
   @Endpoint(routes.checkReady, 'Check readiness: this node is serving and has caught up', {
+    rules:
+      'A node is ready if it has caught up, can connect to the leader, and is not awaiting promotion.',
     errors: [503],
   })
   checkReady(@WithoutQuery() _query: unknown): Healthy {

@@ -17,7 +17,8 @@ const conditions = [
   {
     name: 'If-Match',
     schema: tags,
-    description: 'The key must have one of these ETags. `*`: it must exist.',
+    description:
+      'The key must have one of these ETags. `*`: it must exist. Lists and weak ETags follow RFC 9110. The suffix `-gzip`, `-br` or `-zstd`, which a proxy can add, is ignored.',
   },
   {
     name: 'If-None-Match',

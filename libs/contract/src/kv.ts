@@ -53,7 +53,7 @@ export const KeyValue = z.object({
   version: z.number().int(),
   /**
    * The time left, if the key expires by itself or with its lease. It decreases in steps of up to
-   * half a second. Watch events omit it.
+   * half a second. A watch's `change` events omit it.
    */
   ttlMs: z.number().int().optional(),
   /** The id of the key's lease, if it has one. */

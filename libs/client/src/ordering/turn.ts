@@ -1,4 +1,4 @@
-import type { KeyCall } from '../keys/key-call.js';
+import { isRead, type KeyCall } from '../keys/key-call.js';
 
 /**
  * Consecutive calls on one key that need no order among themselves: one call that writes the key,
@@ -9,8 +9,11 @@ export interface Group {
   readonly isShared: boolean;
   /** The number of its turns that are not over. */
   size: number;
-  /** The turn that has joined last, so that a transaction joins once however often it has the key. */
-  newest: Turn;
+  /**
+   * The number of the turn that has joined last, so that a transaction joins only once. It is no
+   * reference, because the discarded tables of a Map keep their groups alive for a long time.
+   */
+  newest: number;
   /** Its turns, while the group before it is not over. null from then on. */
   waiting: Turn[] | null;
   next: Group | null;
@@ -27,6 +30,11 @@ export class Turn {
   /** Whether the call was sent in the batch of the calls that it waits for. */
   isFollower = false;
   isOver = false;
+  /** Its position among the reads that have not joined their keys; -1 if it is none of them. */
+  slot = -1;
+  readonly isWrite: boolean;
 
-  constructor(readonly call: KeyCall) {}
+  constructor(readonly call: KeyCall) {
+    this.isWrite = !isRead(call.operation);
+  }
 }

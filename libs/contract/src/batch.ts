@@ -96,7 +96,12 @@ export type BatchTxn = z.infer<typeof BatchTxn>;
 
 /** `POST /batch`. Each operation succeeds or fails by itself. Only the writes of a key are ordered. */
 export const BatchRequest = z.strictObject({
-  /** Each operation succeeds or fails independently, in no particular order. */
+  /**
+   * Each operation succeeds or fails independently. The writes of one key are applied in their
+   * order. If one is rejected with a retryable error, the later writes of its keys get the same
+   * code, and have not run. A `get` has no order, but a read-only transaction with a `session`
+   * takes its place among the writes.
+   */
   operations: z
     .array(z.discriminatedUnion('type', [...BatchOperation.options, BatchTouch, BatchTxn]))
     .max(maxBatchOperations),

@@ -74,17 +74,11 @@ type Path = readonly [name: string, read: (options: StateReadOptions) => Promise
 
 const hasWord = (result: unknown) => JSON.stringify([result]).includes(word);
 
-/** Each method gets its own client, which would otherwise queue some reads until the node has returned. */
-function pathsOfClients(kind: string, open: () => Client | Promise<Client>): Promise<Path[]> {
-  return Promise.all(
-    methods.map(async ([name, read], row): Promise<Path> => {
-      const db = await open();
-      return [
-        `${name} (row ${row}) of ${kind}`,
-        async (options) => hasWord(await read(db, { ...options, timeoutMs })),
-      ];
-    }),
-  );
+function pathsOfClient(kind: string, db: Client): Path[] {
+  return methods.map(([name, read], row) => [
+    `${name} (row ${row}) of ${kind}`,
+    async (options) => hasWord(await read(db, { ...options, timeoutMs })),
+  ]);
 }
 
 function closedAfterTest(db: Client): Client {
@@ -138,10 +132,10 @@ it('a node that is cut off serves a read from its old state only if the options 
   const alone = (options = {}) =>
     closedAfterTest(connect(stale.url, { discover: false, ...options }));
   const paths: Path[] = [
-    ...(await pathsOfClients('one node', () => closedAfterTest(connectNode(stale.url)))),
-    ...(await pathsOfClients('a cluster over HTTP', () => alone({ fetch }))),
-    ...(await pathsOfClients('a cluster on a channel', () => withChannel(alone()))),
-    ...(await pathsOfClients('an embedded node', () => app.db)),
+    ...pathsOfClient('one node', closedAfterTest(connectNode(stale.url))),
+    ...pathsOfClient('a cluster over HTTP', alone({ fetch })),
+    ...pathsOfClient('a cluster on a channel', await withChannel(alone())),
+    ...pathsOfClient('an embedded node', app.db),
     [
       'read of a typed state',
       async (options) => hasWord(await note.read((whole) => whole, options)),

@@ -3,6 +3,7 @@ import type { Client } from '../client.js';
 import { connect, connectNode } from '../connect.js';
 import type { Lease } from '../coordination/lease.js';
 import type { QuorateError } from '../error.js';
+import type { ReadOptions } from '../options.js';
 import { after, FakeCluster, refusal } from '../test/fake-cluster.js';
 
 const burst = <T>(length: number, call: (name: string, i: number) => Promise<T>) =>
@@ -119,6 +120,56 @@ it('serves bounded reads while the reads that need a leader are stuck', async ()
   };
   void burst(100, (name) => db.count(name));
   expect(await after(10, db.count('', { consistency: 'bounded' }))).toBe(7);
+});
+
+describe.each<[string, (db: Client, options: ReadOptions) => Promise<unknown>]>([
+  ['get', (db, options) => db.get('a', options)],
+  ['count', (db, options) => db.count('', options)],
+  ['list', (db, options) => db.list('', options).next()],
+])('beside many reads with %s that wait at a node', (_, read) => {
+  const local = (minIndex?: number) => ({ consistency: 'local', minIndex }) as const;
+  const bounded = (maxStaleMs: number) => ({ consistency: 'bounded', maxStaleMs }) as const;
+
+  /** The node has applied the index 1000, and its state is 1000 ms old. */
+  async function withWaiting(optionsOf: (i: number) => ReadOptions) {
+    const cluster = new FakeCluster();
+    const db = cluster.connect('http://n2');
+    await after(10, db.get('a'));
+    cluster.intercept = ({ route, query }) => {
+      const { minIndex = 0, maxStaleMs = 1000 } = Object.fromEntries(new URLSearchParams(query));
+      if (Number(minIndex) > 1000 || Number(maxStaleMs) < 1000) return 'silence';
+      const isRange = route === 'GET /kv' && !query.includes('key=');
+      const range = { keys: 0, bytes: 0, items: [], next: null, index: 1 };
+      return isRange ? Response.json(range) : undefined;
+    };
+    void burst(200, (_name, i) => read(db, optionsOf(i)));
+    await vi.advanceTimersByTimeAsync(500);
+    return { cluster, db };
+  }
+
+  it.each<[string, (i: number) => ReadOptions, ReadOptions, number]>([
+    ['without minIndex', (i) => local(2000 + i), local(), 10],
+    ['with a lower minIndex', (i) => local(2000 + i), local(1000), 110],
+    ['with a lower minIndex than a falling series', (i) => local(3000 - i), local(1000), 210],
+    ['that allows an older state', (i) => bounded(900 - i), bounded(5000), 110],
+  ])('a read %s is served', async (_name, waiting, options, ms) => {
+    const { db } = await withWaiting(waiting);
+    const served = read(db, options).then(() => 'served');
+    expect(await after(ms, served)).toBe('served');
+  });
+
+  it('a write is served', async () => {
+    const { db } = await withWaiting((i) => ({ minIndex: 2000 + i }));
+    expect(await after(10, db.set('a', '1'))).toMatchObject({ index: 1 });
+  });
+
+  it('the waiting reads need few connections, and leave no timer', async () => {
+    const { cluster } = await withWaiting((i) => ({ ...local(3000 - i), timeoutMs: 1000 }));
+    const sent = cluster.received.filter(({ query }) => query.includes('minIndex'));
+    expect(sent.length).toBeLessThanOrEqual(64);
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(vi.getTimerCount()).toBe(0);
+  });
 });
 
 it('ends a queued call at its timeout or signal, and never sends it', async () => {

@@ -210,7 +210,7 @@ describe('a watch whose nodes are all down', () => {
     cluster.intercept = refused;
     stream.end();
     await pass(3000);
-    expect(cluster.to(probe).length).toBeLessThanOrEqual(1 + 3 * 10);
+    expect(cluster.to(probe).length).toBeLessThanOrEqual(3 * 10);
     expect(cluster.to('GET /watch').length).toBeLessThanOrEqual(3 + 10);
   });
 

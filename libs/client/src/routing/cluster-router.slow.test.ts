@@ -119,6 +119,37 @@ describe('in a long outage', () => {
     }
   });
 
+  describe.each(['local', 'bounded'] as const)(
+    'a %s read beside many waiting calls',
+    (consistency) => {
+      async function besideWaiting(failRead: () => Error | Response | undefined) {
+        const { cluster, db } = await longOutage('there is no leader');
+        for (let i = 0; i < 40; i++) void db.count(`${i}/`, { timeoutMs: 60_000 }).catch(String);
+        const { intercept } = cluster;
+        cluster.intercept = (request) =>
+          request.query.includes(consistency) ? failRead() : intercept(request);
+        return { cluster, read: db.get('a', { consistency }) };
+      }
+      const overloaded = () => refusal(429, 'overloaded', { retryable: true });
+
+      it.each([
+        [1, 20],
+        [4, 4000],
+      ])('succeeds after %i failures within %i ms', async (failures, ms) => {
+        const replies = Array.from({ length: failures }, overloaded);
+        const { read } = await besideWaiting(() => replies.shift());
+        expect(await after(ms, read)).toBe('a');
+      });
+
+      it('is retried about once a second while it fails', async () => {
+        const { cluster, read } = await besideWaiting(overloaded);
+        await after(10_000, read);
+        const attempts = cluster.received.filter(({ query }) => query.includes(consistency));
+        expect(attempts.length).toBeLessThan(15);
+      });
+    },
+  );
+
   it('all calls continue within a round of its end, and the next failover is fast again', async () => {
     const { cluster, db, waiting } = await longOutage('all nodes are down');
     cluster.intercept = () => undefined;

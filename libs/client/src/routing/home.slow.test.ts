@@ -41,6 +41,18 @@ describe('a client at rest', () => {
     expect(renewedAt().at(-1)).toBe('n1');
   });
 
+  it('finds a recovered cluster within 10 s if its home cannot reach that member', async () => {
+    const { cluster, connections, renewedAt } = await atHome();
+    cluster.intercept = ({ node }) => (node === 'n1' ? refused() : undefined);
+    await connections.push('n2', { unreachable: ['n1'] });
+    await pass(3000);
+    const recovered = { clusterId: 'next', commitIndex: 2e9, role: 'leader' };
+    cluster.intercept = ({ node, route }) =>
+      node === 'n1' && route === 'GET /hello' ? cluster.status(node, recovered) : undefined;
+    await pass(10_000);
+    expect(renewedAt().at(-1)).toBe('n1');
+  });
+
   it('keeps the channel of a node that declines the hello, and polls its status', async () => {
     const { connections, db } = await atHome({ knowsHello: false });
     for (let i = 0; i < 2; i++) await after(2100, db.set('a', '1'));

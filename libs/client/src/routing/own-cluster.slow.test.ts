@@ -100,6 +100,39 @@ it('a client stays with the recovered node when the old majority returns, also w
   expect(written).toEqual(['b', 'b', 'b', 'b']);
 });
 
+describe('while its cluster serves, and cannot reach n1,', () => {
+  async function withoutN1() {
+    const { cluster, db, nodes, written } = await setUp(original);
+    const serving = { ...original, unreachable: ['n1'] };
+    Object.assign(nodes, { n1: null, n2: serving, n3: serving });
+    const writeFor = async (seconds: number) => {
+      cluster.received.length = 0;
+      for (let i = 0; i < 2 * seconds; i++) await after(500, db.set('k', '1'));
+    };
+    const probed = () => cluster.to('GET /status').map(({ node }) => node);
+    await writeFor(5);
+    return { nodes, written, writeFor, probed };
+  }
+
+  it('a client moves to a recovered n1 within five seconds', async () => {
+    const { nodes, written, writeFor } = await withoutN1();
+    nodes.n1 = restored;
+    await writeFor(5);
+    expect(written.at(-1)).toBe('b');
+  });
+
+  it('a client asks n1 every four seconds instead of its routine checks, until n1 is back', async () => {
+    const { nodes, writeFor, probed } = await withoutN1();
+    await writeFor(60);
+    expect(probed().filter((node) => node === 'n1').length).toBeLessThanOrEqual(15);
+    expect(probed()).not.toContain('n3');
+    Object.assign(nodes, { n1: original, n2: original, n3: original });
+    await writeFor(3);
+    await writeFor(20);
+    expect(new Set(probed())).toEqual(new Set(['n2']));
+  });
+});
+
 it('a watch ends with the cause when every URL leads to a new cluster', async () => {
   const { db, streams, replaceAll } = await setUp(original);
   const { ended } = await collect(db.watch(''));

@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { connect, connectNode } from '../connect.js';
+import { later } from '../test/coordination-helpers.js';
 import { after, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
 
 const refused = systemError('ECONNREFUSED');
@@ -254,6 +255,66 @@ describe('a published URL', () => {
     cluster.published = () => published;
     await inUse(cluster, given, options);
     expect(bases(cluster)).toEqual(['https://n1']);
+  });
+});
+
+describe('a client with the URL of the leader alone', () => {
+  const finalErrors = {
+    'is removed': () => refusal(503, 'removed'),
+    'is behind a proxy that responds with 403': () => new Response('<html>', { status: 403 }),
+    'has an expired certificate': () => systemError('CERT_HAS_EXPIRED'),
+  };
+
+  it.each(Object.entries(finalErrors))('moves to another member if it %s', async (_, error) => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect('http://n2');
+    await after(10, db.get('a'));
+    cluster.intercept = ({ node }) => (node === 'n2' ? error() : undefined);
+    Object.assign(cluster, { leader: 'n3', term: 2 });
+    expect(await after(10, Promise.all([db.get('a'), db.set('a', '1')]))).toMatchObject([
+      'a',
+      { term: 2 },
+    ]);
+  });
+
+  it('moves to another member if that node was removed before the first call', async () => {
+    const cluster = new FakeCluster();
+    Object.assign(cluster, { leader: 'n3', members: ['n1', 'n3'] });
+    cluster.intercept = ({ node, route }) => {
+      if (node !== 'n2') return undefined;
+      const status = cluster.status(node, { leader: null });
+      return route === 'GET /status' ? later(20, status) : refusal(503, 'removed');
+    };
+    expect(await after(50, cluster.connect('http://n2').get('a'))).toBe('a');
+  });
+
+  it('waits for a slower member if another cluster responds at a published URL', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect('http://n2');
+    await after(10, db.get('a'));
+    cluster.intercept = ({ node, route }) => {
+      if (node === 'n1') return cluster.status(node, { clusterId: 'theirs' });
+      if (node === 'n2') return refusal(503, 'removed');
+      return route === 'GET /status' ? later(20, cluster.status(node)) : undefined;
+    };
+    expect(await after(50, db.get('a'))).toBe('a');
+  });
+
+  it('asks members that are down at most every two seconds, and again when they are back', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect('http://n2');
+    await after(10, db.get('a'));
+    let isDown = true;
+    cluster.intercept = ({ node, route }) => {
+      if (node !== 'n2') return isDown ? refused : undefined;
+      return route === 'GET /status' ? undefined : refusal(503, 'removed');
+    };
+    for (let i = 0; i < 20; i++) {
+      expect(await after(100, db.get('a'))).toMatchObject({ code: 'removed' });
+    }
+    expect(cluster.received.filter(({ node }) => node !== 'n2')).toHaveLength(2);
+    isDown = false;
+    expect(await after(10, db.get('a'))).toBe('a');
   });
 });
 

@@ -5,7 +5,7 @@ import { seedsIn, Simulator } from './simulation/simulator.js';
 
 const simulator = new Simulator();
 
-it.each(seedsIn(1, 12))('the client keeps its guarantees and bounds in seed %i', async (seed) => {
+it.each(seedsIn(1, 14))('the client keeps its guarantees and bounds in seed %i', async (seed) => {
   const report = await simulator.run(seed);
   expect(failuresIn([report])).toEqual([]);
   const { channel, ...others } = report.counts;
@@ -14,8 +14,8 @@ it.each(seedsIn(1, 12))('the client keeps its guarantees and bounds in seed %i',
 });
 
 it('a seed determines its run, whatever the process has run before', async () => {
-  const first = await simulator.run(13);
-  expect(await simulator.run(13)).toEqual(first);
+  const first = await simulator.run(15);
+  expect(await simulator.run(15)).toEqual(first);
 });
 
 it.each(Object.entries(plantedBugs))('the simulation finds that %s', async (_name, bug) => {

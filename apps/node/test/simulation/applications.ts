@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Client, QuorateError, WatchEvent } from '@quorate/client';
 import { Lifetime, type Random, type Span } from '@quorate/raft-sim/parts';
+import type { Delay } from './findings.js';
 import { currentHost, sleep } from './virtual-globals.js';
 import type { World } from './world.js';
 
@@ -11,13 +12,16 @@ interface Write {
   acknowledgedAt?: number;
 }
 
+const busy: Span = [50, 500];
 /** The pause between an application's calls. A router may treat a busy client and an idle one differently. */
 const pausesMs: Record<string, Span> = {
-  busy: [50, 500],
+  busy,
   occasional: [500, 3000],
   idle: [10_000, 30_000],
 };
 const command = 'command';
+const oneUrl = 'one-url';
+const delayOf: Record<string, Delay> = { [command]: 'firstCallMs', [oneUrl]: 'oneUrlMs' };
 const prefix = 'writes/';
 
 /**
@@ -51,7 +55,7 @@ export class Applications {
         const tasks = [
           this.#keepLease(id, db),
           this.#watch(id, db),
-          this.#call(id, db, random.fork(), pauseMs),
+          this.#call(id, db, random.fork(), pauseMs, () => this.#isCalling),
         ];
         if (id !== 'idle') tasks.push(this.#compete(id, db, random.fork()));
         return Promise.all(tasks);
@@ -63,6 +67,30 @@ export class Applications {
   async beginWrites(random: Random): Promise<void> {
     for (const write of random.some(this.#writers, 0.6)) void write();
     await sleep(random.between([1, 12]));
+  }
+
+  /**
+   * Starts a busy client with a lease, which has only this URL and has just discovered the others.
+   * @returns a function that closes the client
+   */
+  async startWithOneUrl(url: string): Promise<() => Promise<void>> {
+    const { findings } = this.world;
+    const random = this.world.random.fork();
+    const start = async (db: Client) => {
+      let isCalling = true;
+      const { signal } = await db.lease();
+      await this.#write(oneUrl, db, false);
+      const calling = this.#call(oneUrl, db, random, busy, () => isCalling);
+      return AsyncLocalStorage.bind(async () => {
+        isCalling = false;
+        await calling;
+        if (signal.aborted) findings.addInEpisode('a minority ends a lease', oneUrl);
+        await db.close();
+      });
+    };
+    const close = await this.#inProcess(oneUrl, start, [url]);
+    await sleep(random.between([1, 3000]));
+    return close;
   }
 
   /** A new client writes once, and closes. */
@@ -111,17 +139,23 @@ export class Applications {
     }
   }
 
-  #inProcess<T>(id: string, task: (db: Client) => Promise<T>): Promise<T> {
+  #inProcess<T>(id: string, task: (db: Client) => Promise<T>, given?: string[]): Promise<T> {
     const { timeline, random, machines } = this.world;
-    const urls = random.shuffled(machines.map(({ url }) => url));
+    const urls = given ?? random.shuffled(machines.map(({ url }) => url));
     return currentHost.run({ id, lifetime: new Lifetime(timeline) }, () =>
       task(this.connect(urls)),
     );
   }
 
   /** Calls do not wait for each other, so that some begin at each stage of a fault. */
-  async #call(id: string, db: Client, random: Random, pauseMs: Span): Promise<void> {
-    for (let burst = 0; this.#isCalling; burst--) {
+  async #call(
+    id: string,
+    db: Client,
+    random: Random,
+    pauseMs: Span,
+    isCalling: () => boolean,
+  ): Promise<void> {
+    for (let burst = 0; isCalling(); burst--) {
       if (burst < 0 && id === 'busy' && random.chance(0.01)) burst = 30;
       void (random.chance(0.4) ? this.#read(id, db) : this.#write(id, db, random.chance(0.3)));
       await sleep(random.between(burst > 0 ? [5, 40] : pauseMs));
@@ -161,7 +195,7 @@ export class Applications {
     this.#openCalls--;
     const ms = Math.round(journal.now - began);
     journal.log(id, () => `ends ${what} after ${ms} ms: ${error?.message ?? 'done'}`);
-    findings.measure(id === command ? 'firstCallMs' : 'callMs', began);
+    findings.measure(delayOf[id] ?? 'callMs', began);
     if (error !== null) {
       findings.addInEpisode('a minority fails a call', `${id}, ${what}: ${error.code}`);
     }

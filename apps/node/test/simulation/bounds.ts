@@ -2,23 +2,43 @@ import type { MinorityFault } from './faults.js';
 import type { Delay, Episode } from './findings.js';
 import type { Report } from './run.js';
 
-type Bounds = Record<Episode['target'], Record<Delay, number>>;
+/** The longest delay for each cause, in milliseconds. */
+const limitsMs = {
+  noWait: 100,
+  shortWait: 500,
+  election: 1500,
+  silentNode: 2500,
+  silentWatch: 4500,
+  /** A call may try several silent connections of the pool of `fetch`, one after another. */
+  silentPool: 6500,
+};
+/** The longest election timeout. No client can shorten the wait for a second round of votes. */
+const splitVoteMs = 1000;
 
-// In milliseconds. The client of 0.16 stays within them in 1,000 seeds.
-const noWait = 100;
-const election = 1500;
-/** The longest election timeout. No client can shorten the wait for another round. */
-const splitVote = 1000;
-const silentNode = 2500;
-const silentWatch = 4500;
+type Bounds = Record<Episode['target'], Record<Delay, keyof typeof limitsMs>>;
 
 const closedNode: Bounds = {
-  leader: { callMs: 500, firstCallMs: 500, watchMs: 500 },
-  follower: { callMs: noWait, firstCallMs: noWait, watchMs: noWait },
+  leader: {
+    callMs: 'shortWait',
+    oneUrlMs: 'shortWait',
+    firstCallMs: 'shortWait',
+    watchMs: 'shortWait',
+  },
+  follower: { callMs: 'noWait', oneUrlMs: 'noWait', firstCallMs: 'noWait', watchMs: 'noWait' },
 };
 const hungNode: Bounds = {
-  leader: { callMs: election, firstCallMs: silentNode, watchMs: silentWatch },
-  follower: { callMs: noWait, firstCallMs: 500, watchMs: silentWatch },
+  leader: {
+    callMs: 'election',
+    oneUrlMs: 'election',
+    firstCallMs: 'silentNode',
+    watchMs: 'silentWatch',
+  },
+  follower: {
+    callMs: 'noWait',
+    oneUrlMs: 'shortWait',
+    firstCallMs: 'shortWait',
+    watchMs: 'silentWatch',
+  },
 };
 
 const bounds: Record<MinorityFault, Bounds> = {
@@ -27,18 +47,29 @@ const bounds: Record<MinorityFault, Bounds> = {
   pause: hungNode,
   'stalled disk': hungNode,
   'partition from peers': hungNode,
-  'partition from clients': { ...hungNode, leader: { ...hungNode.leader, callMs: silentNode } },
+  'partition from clients': {
+    ...hungNode,
+    leader: { ...hungNode.leader, callMs: 'silentNode', oneUrlMs: 'silentNode' },
+  },
   'partition from all': hungNode,
-  // A call may try several silent connections of the pool of `fetch`, one after another.
-  'silent connections': { ...hungNode, leader: { ...hungNode.leader, callMs: 6500 } },
+  'silent connections': {
+    ...hungNode,
+    leader: { ...hungNode.leader, callMs: 'silentPool', oneUrlMs: 'silentPool' },
+  },
+  // A watch stays at a removed node until that node's state is too old.
+  removal: {
+    leader: { ...closedNode.leader, watchMs: 'silentWatch' },
+    follower: { ...closedNode.follower, oneUrlMs: 'shortWait', watchMs: 'silentWatch' },
+  },
   'rolling restart': { leader: closedNode.leader, follower: closedNode.leader },
 };
 
-const delays = ['callMs', 'firstCallMs', 'watchMs'] as const;
+const delays = ['callMs', 'firstCallMs', 'oneUrlMs', 'watchMs'] as const;
 
+/** An election may take two terms. Further terms excuse no further delay. */
 function boundOf({ fault, target, terms }: Episode, delay: Delay): number {
-  const bound = bounds[fault as MinorityFault][target][delay];
-  return bound === election ? bound + Math.max(terms - 1, 0) * splitVote : bound;
+  const name = bounds[fault as MinorityFault][target][delay];
+  return limitsMs[name] + (name === 'election' && terms > 1 ? splitVoteMs : 0);
 }
 
 /** One line for each broken rule and each exceeded bound. */

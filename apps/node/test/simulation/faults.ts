@@ -1,3 +1,4 @@
+import type { Member } from '@quorate/raft';
 import type { Machine } from './machine.js';
 import { sleep } from './virtual-globals.js';
 import type { World } from './world.js';
@@ -54,6 +55,17 @@ export const minorityFaults = {
     await sleep(ms);
     // Otherwise an unused connection would delay a call during a later fault, and count towards that fault's bound.
     for (const end of ends) end.reset();
+  },
+  /** The node keeps running, and rejects calls until it is added again. */
+  async removal(world, { id, address }, ms) {
+    await world.leader?.node?.membership.change({ remove: [id] });
+    await sleep(ms);
+    await world.leader?.node?.membership.add({ id, address });
+    const isVoter = (member: Member) => member.id === id && member.role === 'voter';
+    await world.until(
+      `${id} votes again`,
+      () => world.leader?.node?.status.configuration.members.some(isVoter) === true,
+    );
   },
   async 'rolling restart'(world, first) {
     for (const machine of new Set([first, ...world.machines])) {

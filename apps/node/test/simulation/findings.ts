@@ -16,11 +16,13 @@ export type Rule =
 export interface Episode {
   readonly fault: string;
   readonly target: 'leader' | 'follower';
-  /** The terms that have begun. Two or more after a hung leader show a split vote. */
+  /** The terms up to that of the first new leader. Two or more show a split vote. */
   terms: number;
   callMs: number;
   /** The first call of a client that starts during the fault. */
   firstCallMs: number;
+  /** A call of a client whose only URL is that of the affected node. */
+  oneUrlMs: number;
   /** From the response to a write until a watch has its change. */
   watchMs: number;
 }
@@ -49,7 +51,7 @@ export class Findings {
   }
 
   begin(fault: string, target: Episode['target']): Episode {
-    this.episode = { fault, target, terms: 0, callMs: 0, firstCallMs: 0, watchMs: 0 };
+    this.episode = { fault, target, terms: 0, callMs: 0, firstCallMs: 0, oneUrlMs: 0, watchMs: 0 };
     this.episodes.push(this.episode);
     return this.episode;
   }

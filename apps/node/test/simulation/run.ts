@@ -1,6 +1,6 @@
 import { Applications, type Connect } from './applications.js';
 import { block, type MinorityFault, minorityFaults } from './faults.js';
-import type { Findings } from './findings.js';
+import type { Episode, Findings } from './findings.js';
 import type { Transport } from './simulated-fetch.js';
 import { sleep } from './virtual-globals.js';
 import { World } from './world.js';
@@ -13,6 +13,8 @@ export interface Report extends Pick<Findings, 'violations' | 'episodes'> {
 }
 
 const faults = Object.keys(minorityFaults) as MinorityFault[];
+/** The other faults are planned changes, which an operator makes in a healthy cluster. */
+const overlapping = faults.filter((one) => one !== 'rolling restart' && one !== 'removal');
 const episodes = 3;
 const maxRunMs = 600_000;
 
@@ -59,31 +61,41 @@ async function script(world: World, applications: Applications, seed: number): P
   await sleep(random.between([1000, random.chance(0.1) ? 70_000 : 4000]));
 
   for (let episode = 0; episode < episodes; episode++) {
-    // Twelve consecutive seeds have each fault at a leader and at a follower, over both transports.
+    // Fourteen consecutive seeds have each fault at a leader and at a follower, over both transports.
     const turn = (seed >> 1) * episodes + episode;
     const fault = faults[turn % faults.length]!;
-    const target = turn % 2 === 0 ? 'leader' : 'follower';
+    const target = Math.floor(turn / faults.length) % 2 === 0 ? 'leader' : 'follower';
     await world.until('there is a leader', () => world.leader !== undefined);
     const machine = random.pick(
       machines.filter((one) => (one === world.leader) === (target === 'leader')),
     );
+    const closeClient = await applications.startWithOneUrl(machine.url);
     const measured = findings.begin(fault, target);
-    const { term } = world;
+    void countTerms(world, measured);
     await applications.beginWrites(random);
     void sleep(random.between([1, 4000])).then(() => applications.runCommand());
     world.journal.log('FAULT', () => `${fault} of the ${target} ${machine.id}`);
     await minorityFaults[fault](world, machine, random.between([6000, 12_000]));
     world.journal.log('FAULT', () => 'has healed');
     await world.untilReady();
-    measured.terms = world.term - term;
     await applications.untilWatched();
     await sleep(random.between([1000, 4000]));
+    await closeClient();
   }
 
   findings.episode = null;
   await storm(world, applications);
   await world.untilReady();
   await applications.finish();
+}
+
+/** Counts the terms until the first new leader, so that a later election excuses no delay. */
+async function countTerms(world: World, episode: Episode): Promise<void> {
+  const { term } = world;
+  while (world.findings.episode === episode && episode.terms === 0) {
+    episode.terms = Math.max(world.term - term, 0);
+    await sleep(10);
+  }
 }
 
 /** Overlapping faults, which may stop a majority. The lock's holder is cut off for longer than its lease lasts. */
@@ -95,7 +107,7 @@ async function storm(world: World, applications: Applications): Promise<void> {
     while (journal.now < end) {
       await sleep(random.between([1, 5000]));
       await applications.beginWrites(random);
-      const fault = random.pick(faults.filter((one) => one !== 'rolling restart'));
+      const fault = random.pick(overlapping);
       journal.log('FAULT', () => `${fault} of ${machine.id}`);
       await minorityFaults[fault](world, machine, random.early([100, 6000]));
     }

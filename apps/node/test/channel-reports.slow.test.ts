@@ -38,6 +38,18 @@ it('a node pushes a new leader and its own unreadiness, but nothing twice, and o
   expect(plain.reports).toEqual([]);
 });
 
+it('a node reports a member that it cannot reach, until that member returns', async () => {
+  await using cluster = await Cluster.start(HostedNode, 3);
+  const leader = await cluster.settled();
+  const lost = cluster.nodes.find((node) => node !== leader)!;
+  const channel = await greeted(leader);
+  await lost.stop();
+  await until('the member is pushed', () => channel.reports.at(-1)?.unreachable?.includes(lost.id));
+  expect(await leader.status()).toMatchObject({ unreachable: [lost.id] });
+  await lost.start();
+  await until('its return is pushed', () => channel.reports.at(-1)?.unreachable?.length === 0);
+});
+
 it('a stopping node asks its clients to move, still responds meanwhile, and ends with a Close frame', async () => {
   await using cluster = await Cluster.start(HostedNode, 3);
   const leader = await cluster.settled();

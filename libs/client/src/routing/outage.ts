@@ -14,9 +14,9 @@ const roundMs = 1000;
 const forgetMs = 5000;
 
 /**
- * Limits the requests of the whole client when no attempt has succeeded for a long time. Attempts then wait in line. In
- * each round, every node is asked for its status; in every second round, the first attempt in line goes to its node instead.
- * A success or a new leader ends the outage, and all continue.
+ * Limits the requests of the whole client when no attempt has succeeded for a long time. Attempts
+ * then wait in line. In each round, every node is asked for its status. In every second round, the
+ * first attempt in line goes to its node instead. A success or a new leader ends the outage.
  *
  * An attempt that needs no leader leaves the line as soon as any node reports.
  */
@@ -57,7 +57,7 @@ export class Outage {
     this.#line.clear();
   }
 
-  /** Resolves when the calls may make an attempt, or have ended. At its time limit, each call reports the cause. */
+  /** Resolves when the calls may make an attempt, or have ended. A timeout reports the cause. */
   async turn(calls: readonly Call[], target: Target): Promise<void> {
     for (const call of calls) call.failure ??= this.#failure;
     const place = { target };

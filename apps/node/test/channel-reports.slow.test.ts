@@ -46,6 +46,9 @@ it('a node reports a member that it cannot reach, until that member returns', as
   await lost.stop();
   await until('the member is pushed', () => channel.reports.at(-1)?.unreachable?.includes(lost.id));
   expect(await leader.status()).toMatchObject({ unreachable: [lost.id] });
+  expect(await channel.ask('POST /leases/renew', { ids: [1] })).toMatchObject({
+    json: { unreachable: [lost.id] },
+  });
   await lost.start();
   await until('its return is pushed', () => channel.reports.at(-1)?.unreachable?.length === 0);
 });

@@ -66,6 +66,8 @@ export const RenewalList = z.object({
    * need not look for new members.
    */
   configurationIndex: z.int(),
+  /** As in the status, but missing if there are none. */
+  unreachable: z.array(z.string()).optional(),
 });
 export type RenewalList = z.infer<typeof RenewalList>;
 

@@ -172,6 +172,14 @@ describe.each<[string, (db: Client, options: ReadOptions) => Promise<unknown>]>(
   });
 });
 
+it('a client of connectNode serves a get beside many that wait for their minIndex', async () => {
+  const cluster = new FakeCluster();
+  cluster.intercept = ({ query }) => (query.includes('minIndex') ? 'silence' : undefined);
+  const db = connectNode('http://n2', { fetch: cluster.fetch });
+  void burst(100, (name, i) => db.get(name, { minIndex: 2000 + i }));
+  expect(await after(10, db.get('a'))).toBe('a');
+});
+
 it('ends a queued call at its timeout or signal, and never sends it', async () => {
   const cluster = new FakeCluster();
   const db = cluster.connect('http://n2');

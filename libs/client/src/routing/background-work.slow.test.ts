@@ -63,6 +63,20 @@ describe('a client that only renews a lease', () => {
     expect(cluster.to(probe).map(({ node }) => node)).toEqual(['n2', 'n3']);
   });
 
+  it('finds a recovered cluster within 10 s if its home cannot reach that member', async () => {
+    const { cluster } = await withLease();
+    const unreachable = ['n1'];
+    const recovered = { clusterId: 'next', commitIndex: 2e9, role: 'leader' };
+    cluster.intercept = (request) => {
+      const { node, route } = request;
+      return route === renewal
+        ? Response.json(Object.assign(cluster.locks.answer(request), { unreachable }))
+        : cluster.status(node, node === 'n1' ? recovered : { unreachable });
+    };
+    await pass(10_000);
+    expect(cluster.to(renewal).at(-1)?.node).toBe('n1');
+  });
+
   it('keeps its lease when all members are replaced within two renewals', async () => {
     const { cluster, lease } = await withLease();
     const members = ['n4', 'n5', 'n6'];

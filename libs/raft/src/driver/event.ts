@@ -54,11 +54,15 @@ export type RunnerEvent =
   | { readonly type: 'founding'; readonly clusterId: string; readonly members: readonly string[] }
   /** The attempt to bootstrap the cluster failed. The node tries again. */
   | { readonly type: 'founding-failed'; readonly error: string }
-  /** This node has a list of initial members, but is in no cluster yet. The message says why, and what to do. */
+  /**
+   * This node has a list of initial members, but is in no cluster yet, or it was recovered and has
+   * not taken over yet. The message says why, and what to do.
+   */
   | { readonly type: 'founding-waits'; readonly why: FoundingObstacle; readonly message: string }
   /**
-   * The cluster `clusterId` claims this node or a member in its list. This node has stopped serving requests, so that the
-   * two clusters do not both take writes. The message says what to do.
+   * The cluster `clusterId` claims this node or a member in its list, or has replaced this node's
+   * cluster. This node has stopped serving requests, so that the two clusters do not both take
+   * writes. The message says what to do.
    */
   | { readonly type: 'founded-twice'; readonly clusterId: string; readonly message: string }
   /** All known members of the second cluster have left it. This node serves again. */

@@ -18,6 +18,13 @@ export interface Claimant {
   readonly clusterId: string;
   /** `host:port`; null if it runs a version that does not report its address. */
   readonly address: string | null;
+  /**
+   * Present if one of the two clusters was restored or recovered from the other.
+   * - `successor`: its cluster has replaced this node's. Only `forgetCluster` ends this claim.
+   * - `predecessor`: this node's cluster has replaced its cluster, which had a leader afterwards.
+   * - `witness`: a member of this node's own cluster, which the predecessor `clusterId` claims.
+   */
+  readonly kind?: 'successor' | 'predecessor' | 'witness';
 }
 
 /** What a node has learned from others about its own volume, and must still know after a restart. */
@@ -25,6 +32,8 @@ export interface VolumeNotes {
   /** This is not null while the volume lacks data that the node has acknowledged. */
   readonly rollback: Rollback | null;
   readonly claimants: readonly Claimant[];
+  /** The successor that `forgetCluster` has forgotten last. It claims this node only if it serves. */
+  readonly forgottenSuccessor?: string;
 }
 
 /** What a node finds when it starts. */

@@ -29,7 +29,7 @@ export interface ServingObstacles {
   awaited(): string | null;
   /** Why the node does not serve beside a second cluster, and what to do. null if it knows no second cluster. */
   conflict(): string | null;
-  /** Why members reject this node's program, and what to do. null if no member rejects it. */
+  /** Why this node has no leader, if that is known: members reject its program, or it waits. */
   refusal?(): string | null;
 }
 

@@ -89,16 +89,16 @@ it('a restored node beside running members serves nothing, and returns with an e
   await expectOneCluster([await start('n1'), second, third], ['monday', 'tuesday']);
 });
 
-it('a restored cluster continues beside a leftover member, and stops when the old cluster has a leader again', async () => {
+it('a restored cluster continues when the majority of the old cluster returns, which stops', async () => {
   await stop(old);
   const restored = await start('n1', monday, []);
   await untilReady(restored);
-  await cluster.open('n2', { log: old[1].log });
-  await untilEvent(restored, 'connection-refused');
+  for (const { id, log } of old.slice(1)) {
+    const returned = await cluster.open(id, { log });
+    await untilEvent(returned, 'founded-twice');
+    expect(returned.node.unreadiness).toContain('a restore has replaced its cluster');
+  }
   await expectOneCluster([restored], ['monday']);
-  await cluster.open('n3', { log: old[2].log });
-  await untilEvent(restored, 'founded-twice');
-  expect(restored.node.unreadiness).toContain('second cluster');
 });
 
 it('each restore of one backup continues above all indexes that were used before', async () => {

@@ -19,8 +19,8 @@ export interface ForgetOptions {
 
 /**
  * Makes a node forget that another cluster claims it as a member. While such a claim is stored, the node neither serves requests nor
- * creates a cluster. Use this function when the other cluster is permanently gone. If the other cluster still runs, it claims the node
- * again. The node's data does not change.
+ * creates a cluster. Use this function when the other cluster is permanently gone, or has stopped
+ * serving too. If it still serves, it claims the node again. The node's data does not change.
  * @returns the ids of the clusters that still claim the node
  * @throws StorageError `in-use` while the node runs, `foreign` for another node's volume, `corrupt`, `full`, or `failed`. The code is
  * also `failed` if the given cluster does not claim the node.
@@ -44,7 +44,11 @@ export async function forgetCluster(options: ForgetOptions): Promise<readonly st
         `the cluster ${clusterId} does not claim ${id}. Nothing was changed. Clusters that claim it: ${others.join(', ') || 'none'}.`,
       );
     }
-    await writeNotes(diskFiles, dir, { ...notes, claimants });
+    const isSuccessor = notes.claimants.some(
+      (claimant) => claimant.clusterId === clusterId && claimant.kind === 'successor',
+    );
+    const forgotten = isSuccessor && { forgottenSuccessor: clusterId };
+    await writeNotes(diskFiles, dir, { ...notes, claimants, ...forgotten });
     return others;
   } finally {
     // A lock that remains is replaced when this process has ended.

@@ -69,7 +69,9 @@ export async function planRecovery(options: RecoveryOptions): Promise<RecoveryPl
  *   among equal terms, the highest index (paper §5.4.1).
  * - The node gets a new cluster id, so members of the old cluster are rejected. To return, they must be emptied and
  *   joined again.
- * - At its next start, a node with a snapshot store continues far above all indexes of the old cluster.
+ * - At its next start, the node waits 3 seconds, and does not serve if its old cluster contacts it
+ *   with a leader. Otherwise it takes over: old members that reach it afterwards stop serving.
+ * - At that start, a node with a snapshot store continues far above all indexes of the old cluster.
  * - The file `recoveries.jsonl` in the volume and a note in the configuration entry record the recovery.
  *
  * An interrupted recovery does no harm: the node cannot elect a leader until the recovery is repeated.

@@ -1,0 +1,45 @@
+import type { NodeId } from '../../core/entry.js';
+import type { Claimant } from '../../storage/log-store.js';
+import { howToMove } from '../../transport/handshake.js';
+import { howToForget } from './obstacle.js';
+
+/** The claimant that an operator must hear of first. A successor outlasts all other claimants. */
+export function mainClaimant(claimants: readonly Claimant[]): Claimant | undefined {
+  return claimants.find(({ kind }) => kind === 'successor') ?? claimants[0];
+}
+
+/** Tells the operator why the node `id` does not serve, and what to do. null without claimants. */
+export function describeConflict(
+  id: NodeId,
+  ownCluster: string,
+  claimants: readonly Claimant[],
+): string | null {
+  const main = mainClaimant(claimants);
+  if (main === undefined) return null;
+  const { clusterId: other, nodeId, address } = main;
+  switch (main.kind) {
+    case 'successor':
+      return (
+        `${id} does not serve, because a recovery or a restore has replaced its cluster with the cluster ${other}, which has ${nodeId} at ${address ?? 'an unknown address'}. ` +
+        `Nothing was deleted, and ${id} may have writes that the new cluster lacks. ${howToMove(id, other)}. ` +
+        `If the new cluster serves nothing either, you can keep the old one instead. On each node that reports this: ${howToForget('the node', other)}.`
+      );
+    case 'predecessor':
+    case 'witness':
+      return (
+        `${id} does not serve, because its cluster has replaced the cluster ${other}, but that cluster has been seen with a leader since. ` +
+        'Both may have acknowledged writes, so decide whose data to keep. ' +
+        `To keep the new cluster, on each node that reports this: ${howToForget('the node', other)}. If the old cluster still serves, stop its nodes first. ` +
+        `To keep the old cluster, do the same on each of its nodes with \`quorate forget-cluster ${ownCluster}\`. ` +
+        'Then keep copies of the volumes of the cluster that you gave up, start its nodes with empty volumes, and add them.'
+      );
+    case undefined: {
+      const others = claimants.map((each) => each.nodeId).join(' and ');
+      return (
+        `${id} does not serve, because there is a second cluster, ${other}, with ${others}. Decide whose data to keep. ` +
+        `${howToMove(id, other)}. To keep the cluster of ${id}, stop ${others}, keep copies of their volumes, and start each with an empty volume. ` +
+        `If the second cluster is permanently gone, ${howToForget(id, other)}.`
+      );
+    }
+  }
+}

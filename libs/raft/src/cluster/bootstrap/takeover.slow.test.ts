@@ -1,0 +1,262 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { temporaryFolder } from '@quorate/test-kit';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import type { RaftNodeOptions } from '../../driver/options.js';
+import { RaftNode } from '../../node/raft-node.js';
+import {
+  eventsOf,
+  failoverElections,
+  listOf,
+  TestCluster,
+  type TestNode,
+  until,
+  untilEvent,
+  untilReady,
+  word,
+} from '../../node/test/cluster.js';
+import { KeptWords } from '../../node/test/snapshots.js';
+import { fileLog, fileSnapshots } from '../../storage/disk-stores.js';
+import { forgetCluster } from '../../storage/recovery/forget-cluster.js';
+import { recoverVolume } from '../../storage/recovery/recover.js';
+
+/** The wait does not end while a test runs. */
+const endlessWait = { foundingWaitMs: 600_000 };
+
+let folder: string;
+let cluster: TestCluster;
+let old: [TestNode, TestNode, TestNode];
+let oldId: string;
+
+beforeEach(async () => {
+  folder = temporaryFolder(onTestFinished);
+  cluster = new TestCluster(failoverElections);
+  const first = await start('n1');
+  await first.node.bootstrap();
+  const second = await cluster.join(await start('n2'), first);
+  old = [first, second, await cluster.join(await start('n3'), first)];
+  const { index } = await first.node.propose(word('before'));
+  for (const each of old) await until(each, ({ durableIndex }) => durableIndex >= index);
+  oldId = first.node.status.clusterId!;
+});
+afterEach(() => cluster[Symbol.asyncDispose]());
+
+function storesOf(volume: string) {
+  const dir = join(folder, volume);
+  return { log: fileLog({ dir }), snapshots: fileSnapshots({ dir: join(dir, 'snapshots') }) };
+}
+
+type Start = Partial<RaftNodeOptions<number>> & { readonly volume?: string };
+
+async function start(id: string, { volume = id, ...options }: Start = {}): Promise<TestNode> {
+  const words = new KeptWords();
+  const stores = storesOf(volume);
+  return { ...(await cluster.open(id, { ...stores, stateMachine: words, ...options })), words };
+}
+
+const stop = (...nodes: TestNode[]) => Promise.all(nodes.map(({ node }) => node.close()));
+
+async function recover(id: string, volume = id): Promise<string> {
+  const { snapshots } = storesOf(volume);
+  const dir = join(folder, volume);
+  return (await recoverVolume({ id, dir, snapshots, reason: 'a test' })).newClusterId;
+}
+
+async function backUp(): Promise<Buffer> {
+  await old[0].node.snapshot();
+  return buffer(old[0].node.exportSnapshot());
+}
+
+function restore(id: string, volume: string, backup: Buffer) {
+  return RaftNode.restore({ id, ...storesOf(volume), source: Readable.from([backup]) });
+}
+
+async function restartWithout(stopped: TestNode, clusterId: string): Promise<TestNode> {
+  const { id } = stopped;
+  await stop(stopped);
+  await forgetCluster({ id, dir: join(folder, id), clusterId });
+  return start(id);
+}
+
+async function expectServes(each: TestNode, ...words: string[]): Promise<void> {
+  await untilReady(each);
+  await each.node.propose(word(words.at(-1)!));
+  expect(await each.node.read(() => each.words.list)).toEqual(['before', ...words]);
+}
+
+async function expectStops(each: TestNode, reason: string): Promise<void> {
+  await until(each, ({ removed }) => removed);
+  expect(each.node.unreadiness).toContain(reason);
+  await expect(each.node.propose(word('never'))).rejects.toThrow(reason);
+  await expect(each.node.read(() => 0, { consistency: 'local' })).rejects.toThrow(reason);
+}
+
+const expectReplaced = (each: TestNode, by: string | null) =>
+  expectStops(each, `has replaced its cluster with the cluster ${by}`);
+
+/** All nodes stop. Then n1 is recovered, and takes a write. */
+async function takenOver() {
+  await stop(...old);
+  const newId = await recover('n1');
+  const successor = await start('n1');
+  await expectServes(successor, 'after');
+  return { successor, newId };
+}
+
+/** n2 and n3 have returned behind a cut link, have taken a write, and have then met the successor. */
+async function contested() {
+  const { successor, newId } = await takenOver();
+  const added = await cluster.join(await start('n4'), successor);
+  cluster.isolate(successor);
+  const returned = [await start('n2'), await start('n3')] as const;
+  await expectServes(returned[0], 'meanwhile');
+  cluster.network.heal();
+  for (const each of returned) await expectReplaced(each, newId);
+  for (const each of [successor, added]) await expectStops(each, `forget-cluster ${oldId}`);
+  return { successor, added, returned, newId };
+}
+
+it('the returning majority of a recovered cluster stops, and can join it with empty volumes', async () => {
+  const { successor, newId } = await takenOver();
+  const returned = [await start('n2'), await start('n3')] as const;
+  for (const each of returned) await expectReplaced(each, newId);
+  await stop(returned[0]);
+  const emptied = await cluster.join(await start('n2', { volume: 'empty' }), successor);
+  await expectServes(emptied, 'after', 'next');
+  expect(eventsOf(successor, 'founded-twice')).toEqual([]);
+});
+
+it('a replaced node stays stopped after a restart, and when the node that it met is emptied', async () => {
+  const { successor, newId } = await takenOver();
+  const returned = await start('n2');
+  await expectReplaced(returned, newId);
+  await stop(successor, returned);
+  const restarted = await start('n2');
+  await expectReplaced(restarted, newId);
+  // An ordinary claim would end with the first probe. The probes of n1 have the same pace.
+  const transport = cluster.network.transport('n1:1');
+  const probe = vi.spyOn(transport, 'probe');
+  await start('n1', { volume: 'empty', transport });
+  await expect.poll(() => probe.mock.calls.length, { timeout: 50_000 }).toBeGreaterThan(2);
+  await expectReplaced(restarted, newId);
+});
+
+it('a member that has joined the successor later stops the old nodes too', async () => {
+  const { successor, newId } = await takenOver();
+  await cluster.join(await start('n2', { volume: 'empty' }), successor);
+  await stop(successor);
+  await expectReplaced(await start('n3'), newId);
+});
+
+it('a second recovery replaces both earlier clusters, and neither stops it', async () => {
+  const { successor } = await takenOver();
+  await stop(await cluster.join(await start('n4'), successor), successor);
+  const latestId = await recover('n1');
+  const latest = await start('n1');
+  await untilReady(latest);
+  for (const id of ['n2', 'n4']) await expectReplaced(await start(id), latestId);
+  await expectServes(latest, 'after', 'next');
+});
+
+it('a node that is recovered by mistake yields, also after a restart during its wait', async () => {
+  await stop(old[0]);
+  await recover('n1');
+  await cluster.leaderOf(old[1], old[2]);
+  cluster.isolate(old[0]);
+  const waiting = await start('n1', endlessWait);
+  expect(waiting.node.unreadiness).toContain('it was recovered, and waits');
+  await expect(waiting.node.campaign({ timeoutMs: 100 })).rejects.toThrow('it was recovered');
+  await stop(waiting);
+  cluster.network.heal();
+  const mistaken = await start('n1', endlessWait);
+  await expectStops(mistaken, `second cluster, ${oldId}`);
+  await stop(mistaken);
+  await untilEvent(await start('n1'), 'connection-refused');
+  await expectServes(old[1], 'next');
+  expect(old.flatMap((each) => eventsOf(each, 'founded-twice'))).toEqual([]);
+});
+
+it('a cluster that has taken over does not wait again after a restart', async () => {
+  const { successor } = await takenOver();
+  await stop(successor);
+  await expectServes(await start('n1', endlessWait), 'after', 'next');
+});
+
+it.each(['recovered', 'restored'])(
+  'a %s node takes over although a member without a leader contacts it during the wait',
+  async (how) => {
+    const backup = await backUp();
+    await stop(...old);
+    await (how === 'recovered' ? recover('n1') : restore('n1', how, backup));
+    const leftover = await start('n2');
+    const volume = how === 'recovered' ? 'n1' : how;
+    const successor = await start('n1', { volume, foundingWaitMs: 500 });
+    await expectServes(successor, 'after');
+    await expectReplaced(leftover, successor.node.status.clusterId);
+  },
+);
+
+it('a restored node without a list yields to its old cluster if that has a leader', async () => {
+  const backup = await backUp();
+  await stop(old[0]);
+  await cluster.leaderOf(old[1], old[2]);
+  await restore('n1', 'restored', backup);
+  const mistaken = await start('n1', { volume: 'restored', foundingWaitMs: 1000 });
+  expect(await untilEvent(mistaken, 'founding-waits')).toMatchObject({
+    why: 'restored-beside-cluster',
+  });
+  await expectServes(old[1], 'next');
+});
+
+it('a restored cluster of several nodes stops an old node through a member that began empty', async () => {
+  const backup = await backUp();
+  await stop(...old);
+  await restore('n1', 'restored', backup);
+  const initialMembers = listOf('n1', 'n2');
+  const founder = await start('n1', { volume: 'restored', initialMembers });
+  const other = await start('n2', { volume: 'empty', initialMembers });
+  await expectServes(other, 'after');
+  await stop(founder);
+  await expectReplaced(await start('n3'), other.node.status.clusterId);
+});
+
+it('after both clusters have stopped, forgetting the old one keeps the successor', async () => {
+  const { successor, added, returned, newId } = await contested();
+  await restartWithout(successor, oldId);
+  await expectServes(added, 'after', 'next');
+  for (const each of returned) await expectReplaced(each, newId);
+});
+
+it('after both clusters have stopped, forgetting the successor keeps the old one', async () => {
+  const { successor, added, returned, newId } = await contested();
+  const kept = await restartWithout(returned[0], newId);
+  await restartWithout(returned[1], newId);
+  await expectServes(kept, 'meanwhile', 'next');
+  for (const each of [successor, added]) await expectStops(each, `forget-cluster ${newId}`);
+});
+
+it('a forgotten successor that still serves stops the node again', async () => {
+  const { newId } = await takenOver();
+  const returned = await start('n2');
+  await expectReplaced(returned, newId);
+  await expectReplaced(await restartWithout(returned, newId), newId);
+});
+
+it('a recovered copy at another address serves, and stops no node that has heard of that address', async () => {
+  await stop(old[0]);
+  cpSync(join(folder, 'n1'), join(folder, 'copy'), { recursive: true });
+  await recover('n1', 'copy');
+  const transport = cluster.network.transport('staging:1');
+  const copy = await start('n1', { volume: 'copy', transport });
+  await expectServes(copy, 'staged');
+  await stop(old[1], old[2]);
+  // A node also dials a silent member at its listed address.
+  const initialMembers = [{ id: 'n1', address: 'staging:1' }, ...listOf('n2', 'n3')];
+  const member = await start('n2', { initialMembers });
+  await untilEvent(copy, 'stranger-refused');
+  await stop(copy);
+  await start('n3');
+  await expectServes(member, 'next');
+});

@@ -9,14 +9,13 @@ export {
   type FileSnapshotsOptions,
 } from './storage/disk-stores.js';
 export { forgetCluster, type ForgetOptions } from './storage/recovery/forget-cluster.js';
-export {
-  planRecovery,
-  type RecoverOptions,
-  recoverVolume,
-  type RecoveryOptions,
-} from './storage/recovery/recover.js';
+export { planRecovery, recoverVolume } from './storage/recovery/recover.js';
 export type { RecoveryPlan } from './storage/recovery/plan.js';
-export type { RecoveryRecord } from './storage/recovery/recover.js';
+export type {
+  RecoverOptions,
+  RecoveryOptions,
+  RecoveryRecord,
+} from './storage/recovery/recover-on.js';
 export type { TcpLimits } from './transport/limits.js';
 export {
   type TcpTransport,

@@ -66,6 +66,7 @@ export { synced } from './storage/files/synced.js';
 export type { ReadableFile, VolumeFile, VolumeFiles } from './storage/files/volume-files.js';
 export { LogImage } from './storage/log-image.js';
 export { reconcile } from './storage/reconcile.js';
+export { recoverOn } from './storage/recovery/recover-on.js';
 export { FileSnapshots } from './storage/snapshots/file-snapshots.js';
 export { snapshotFileName, snapshotsAmong } from './storage/snapshots/names.js';
 export type { SnapshotPlace } from './storage/snapshots/snapshot-directory.js';

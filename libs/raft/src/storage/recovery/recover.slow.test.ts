@@ -7,12 +7,13 @@ import {
 } from '../../core/configuration.js';
 import { StorageError } from '../../errors.js';
 import { entryOf, logWrite } from '../../testing/writes.js';
+import { logParts } from '../disk-stores.js';
 import { FaultyFiles, type Fault, type FileOperation } from '../files/faulty-files.js';
 import { FileSnapshots } from '../snapshots/file-snapshots.js';
 import { crashAt, randomFrom } from '../test/faults.js';
 import { logOn } from '../test/small-log.js';
 import type { OwnAddress } from './own-address.js';
-import { recordPath, recoverOn } from './recover.js';
+import { recordPath, recoverOn } from './recover-on.js';
 
 let fault: (operation: FileOperation) => Fault | null;
 let random: () => number;
@@ -60,7 +61,7 @@ async function writeMember(members = three): Promise<void> {
 }
 
 function recover(clusterId = 'c2') {
-  return recoverOn(files, request, { at, clusterId });
+  return recoverOn(logParts('/v', files), request, { at, clusterId });
 }
 
 async function state() {
@@ -125,7 +126,7 @@ describe('recovery after a lost quorum', () => {
     await snapshots.save({ index: 9, term: 6, configuration }, [Buffer.from('state')]);
     await snapshots.close();
     const withSnapshots = { ...request, snapshots: snapshotsOn(files) };
-    const record = await recoverOn(files, withSnapshots, { at, clusterId: 'c2' });
+    const record = await recoverOn(logParts('/v', files), withSnapshots, { at, clusterId: 'c2' });
     expect(record).toMatchObject({
       members: [...members, member('n5')],
       last: { index: 9, term: 6 },
@@ -166,7 +167,11 @@ describe('recovery after a lost quorum', () => {
 
 describe('the address that a recovery records', () => {
   async function recordedWith(addresses: OwnAddress): Promise<string | undefined> {
-    const { address } = await recoverOn(files, { ...request, ...addresses }, { at, clusterId });
+    const { address } = await recoverOn(
+      logParts('/v', files),
+      { ...request, ...addresses },
+      { at, clusterId },
+    );
     const { entries } = await state();
     const configuration = decodeConfiguration(entries.at(entries.length - 1)!.data);
     expect(configuration.members).toMatchObject([{ id: 'n1', address }]);
@@ -210,7 +215,11 @@ describe('recovery is refused', () => {
 
   test('if the volume belongs to another node, or the node runs', async () => {
     await writeMember();
-    const other = recoverOn(files, { ...request, id: 'n2' }, { at, clusterId: 'c2' });
+    const other = recoverOn(
+      logParts('/v', files),
+      { ...request, id: 'n2' },
+      { at, clusterId: 'c2' },
+    );
     await expect(other).rejects.toMatchObject({ code: 'foreign' });
     const log = logOn(files, oneSegment);
     await log.open('n1');
@@ -221,7 +230,11 @@ describe('recovery is refused', () => {
 
   test('if no reason is given, or entries are missing', async () => {
     await writeMember();
-    const withoutReason = recoverOn(files, { ...request, reason: ' ' }, { at, clusterId: 'c2' });
+    const withoutReason = recoverOn(
+      logParts('/v', files),
+      { ...request, reason: ' ' },
+      { at, clusterId: 'c2' },
+    );
     await expect(withoutReason).rejects.toThrow('the recovery of n1 needs a reason');
     const log = logOn(files, oneSegment);
     await log.open('n1');

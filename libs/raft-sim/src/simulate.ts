@@ -21,6 +21,7 @@ import { Releases } from './programs/releases.js';
 import { Recovery } from './recovery.js';
 import type { SimulationReport } from './report.js';
 import { trySlowDisks } from './slow-disks-trial.js';
+import { TakeoverTrial } from './takeover-trial.js';
 import { Random, type Span } from './time/random.js';
 import { Timeline } from './time/timeline.js';
 import { randomRunConfig, healedDiskMs, type RunConfig } from './run-config.js';
@@ -164,7 +165,11 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   if (!isBroken()) oracles.history.judge();
   if (isWell() && hasTrials) {
     await tryCopiedVolume(cluster, random);
-    if (config.hasInitialMembers && !isBroken()) await tryToFoundAgain(cluster, random);
+  }
+  // Each of these two trials ends the cluster.
+  if (isWell() && hasTrials) {
+    if (config.hasInitialMembers) await tryToFoundAgain(cluster, random);
+    else await new TakeoverTrial(context).run();
   }
   const uncounted = lost ? 'a majority of voters lost its disks' : idle;
 

@@ -12,6 +12,10 @@ const guarantees = 'docs/applications/guarantees.md';
 
 export const rules = {
   oneCluster: rule('a cluster is bootstrapped once', 'cluster/bootstrap/rule.ts'),
+  oneServes: rule(
+    'after a recovery, only the right cluster serves',
+    'cluster/bootstrap/takeover.ts',
+  ),
   noCopies: rule('no member accepts a copy of another', 'cluster/address-book.ts'),
   trueRollbacks: rule('only a rolled-back volume is reported as one', 'core/rollback.ts'),
   electionSafety: rule('election safety: one leader a term', 'paper §5.2, figure 3'),

@@ -22,7 +22,7 @@ function withAnswers(
   });
 }
 
-/** Faults in forming a cluster (cluster/bootstrap/rule.ts). */
+/** Faults in forming a cluster (cluster/bootstrap). */
 export const bootstrapFaults: readonly Planted[] = [
   {
     name: 'founds-without-the-silent',
@@ -68,5 +68,23 @@ export const bootstrapFaults: readonly Planted[] = [
     breaks: ['oneCluster', 'liveness'],
     weather: wrongLists,
     nodes: 7,
+  },
+  {
+    name: 'ignores-its-successor',
+    what: 'a member of a replaced cluster goes on after the recovered node has rejected it',
+    product: withNode(({ claims }) => {
+      claims.rejectedBy = () => undefined;
+    }),
+    breaks: ['oneServes'],
+    weather: { hasInitialMembers: false },
+  },
+  {
+    name: 'takes-over-without-waiting',
+    what: 'a recovered node serves before its old cluster has had time to contact it',
+    product: withNode(({ takeover }) => {
+      takeover.wait = () => undefined;
+    }),
+    breaks: ['oneServes'],
+    weather: { hasInitialMembers: false, hasAutopilot: false },
   },
 ];

@@ -76,6 +76,13 @@ export class Volume {
     };
   }
 
+  /** Makes the model expect these contents, which it has not seen being written. */
+  assume({ identity, hardState, base, entries }: StoredState): void {
+    this.clusterId = identity.clusterId;
+    this.image = new LogImage();
+    this.image.apply([{ id: 0, hardState, base, commit: 0, entries: [...entries] }]);
+  }
+
   holds(index: LogIndex, term: Term): boolean {
     const { base, entries } = this.image;
     if (index <= base.index) return index < base.index || base.term === term;

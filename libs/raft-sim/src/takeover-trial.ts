@@ -1,0 +1,123 @@
+import type { FaultContext } from './faults/fault.js';
+import { rules } from './oracles/rules.js';
+import type { Span } from './time/random.js';
+import type { SimNode } from './world/sim-node.js';
+
+/** Longer than the wait of a recovered node, and than an election on a slow disk. */
+const stepMs = 10_000;
+/** How long a result must last: several election timeouts and rounds of probes. */
+const settleMs = 4000;
+/** A restart after this time is within the wait of a recovered node. */
+const waitingMs: Span = [0, 2500];
+const bootMs: Span = [0, 1500];
+
+const leads = ({ process }: SimNode) => process?.core.role === 'leader';
+const hasStopped = ({ process }: SimNode) => process?.core.isRemoved === true;
+
+/** After a run, recovers one member as a new cluster, and checks which cluster serves. */
+export class TakeoverTrial {
+  private readonly survivor: SimNode;
+  private readonly others: readonly SimNode[];
+
+  constructor(private readonly context: FaultContext) {
+    const { nodes } = context.cluster;
+    this.survivor = context.random.pick(nodes);
+    this.others = nodes.filter((node) => node !== this.survivor);
+  }
+
+  async run(): Promise<void> {
+    const { cluster, administrator, random } = this.context;
+    administrator.isPaused = true;
+    const isWhole = () =>
+      cluster.areAddressesDurable && cluster.committed.members.length === cluster.nodes.length;
+    await cluster.wait(stepMs, isWhole);
+    if (!isWhole() || this.others.length < 2) return;
+    // An autopilot would remove the survivor as soon as the others had a leader.
+    if (cluster.world.hasAutopilot) return this.majorityReturns();
+    await random.pick([
+      () => this.majorityReturns(),
+      () => this.recoveredByMistake(),
+      () => this.bothHaveServed(),
+      () => this.copyElsewhere(),
+    ])();
+  }
+
+  /** All machines lose power, and the others boot after the recovered node has taken over. */
+  private async majorityReturns(): Promise<void> {
+    const { cluster, random } = this.context;
+    const successor = await this.takeOver();
+    for (const node of this.others) {
+      cluster.world.timeline.after(random.between(bootMs), () => node.start());
+    }
+    await this.expect('the old nodes stop, and the recovered node leads', () => {
+      return this.others.every(hasStopped) && leads(successor);
+    });
+  }
+
+  private async recoveredByMistake(): Promise<void> {
+    this.survivor.crash('kill');
+    if (!(await this.othersElect())) return;
+    const mistaken = await this.recover(this.survivor.address);
+    await this.expect('the recovered node stops, and the old cluster keeps a leader', () => {
+      return hasStopped(mistaken) && this.others.some(leads) && !this.others.some(hasStopped);
+    });
+  }
+
+  /** The others boot behind a cut link, and have a leader when it heals. */
+  private async bothHaveServed(): Promise<void> {
+    const { links } = this.context.cluster.world;
+    const successor = await this.takeOver();
+    links.raise({ mode: 'cut', blocks: (from, to) => [from, to].includes(successor.id) });
+    for (const node of this.others) node.start();
+    if (!(await this.othersElect())) return;
+    links.heal();
+    await this.expect('both clusters stop', () => [successor, ...this.others].every(hasStopped));
+  }
+
+  private async copyElsewhere(): Promise<void> {
+    const { survivor } = this;
+    survivor.crash('kill');
+    const copy = await this.recover(`${survivor.id}-staging:9000`);
+    survivor.start();
+    const { nodes } = this.context.cluster;
+    await this.expect('both the cluster and its copy have a leader', () => {
+      return leads(copy) && nodes.some(leads) && !nodes.some(hasStopped);
+    });
+  }
+
+  private async takeOver(): Promise<SimNode> {
+    for (const node of this.context.cluster.nodes) node.crash('power-loss');
+    const successor = await this.recover(this.survivor.address);
+    await this.expect('the recovered node leads', () => leads(successor), 0);
+    return successor;
+  }
+
+  /** Starts a recovered node, and sometimes restarts it during its wait. */
+  private async recover(address: string): Promise<SimNode> {
+    const { cluster, random } = this.context;
+    const recovered = await this.survivor.recoveredCopy(address);
+    recovered.start();
+    if (random.chance(0.5)) {
+      await cluster.wait(random.between(waitingMs));
+      recovered.crash('power-loss');
+      recovered.start();
+    }
+    return recovered;
+  }
+
+  /** Whether the others have a lasting leader. Their priorities may forbid that. */
+  private async othersElect(): Promise<boolean> {
+    const { cluster } = this.context;
+    await cluster.wait(stepMs, () => this.others.some(leads));
+    await cluster.wait(settleMs);
+    return this.others.some(leads);
+  }
+
+  /** The result must come about, and must hold again after `lastsMs`. */
+  private async expect(result: string, holds: () => boolean, lastsMs = settleMs): Promise<void> {
+    const { cluster } = this.context;
+    await cluster.wait(stepMs, holds);
+    await cluster.wait(lastsMs);
+    if (!holds()) cluster.world.journal.violate(rules.oneServes, `expected that ${result}`);
+  }
+}

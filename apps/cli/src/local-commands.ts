@@ -67,7 +67,7 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
     .option(...address);
   offline(
     'forget-cluster <id>',
-    'resume serving after a split brain, once the other cluster is permanently gone',
+    'resume serving after a split brain, once the other cluster is gone or has stopped',
   );
 }
 

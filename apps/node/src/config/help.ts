@@ -33,7 +33,7 @@ export function help(): string {
     '  restore FILE            create a new cluster from a backup',
     '  recover [--reason ...]  print the state of this node after quorum loss; with a reason, turn it',
     '                          into a new single-node cluster',
-    '  forget-cluster ID       resume serving after a split brain, once the cluster with this id is permanently gone',
+    '  forget-cluster ID       resume serving after a split brain, once the cluster with this id is gone or has stopped',
     'The first two keep the address that the cluster has recorded for this node. --address HOST:PORT overrides it.',
     'With --json they print one line of JSON.',
     '',

@@ -2,7 +2,7 @@ import type { Config } from '@quorate/embed/internals';
 import { forgetCluster } from '@quorate/raft';
 import type { Report } from './report.js';
 
-/** Lets this node serve again after a second cluster that has claimed it is gone for good. */
+/** Lets this node serve again after the cluster that has claimed it is gone or has stopped. */
 export async function forget({ id, volumeDir: dir }: Config, clusterId: string): Promise<Report> {
   const claimedBy = await forgetCluster({ id, dir, clusterId });
   const next =

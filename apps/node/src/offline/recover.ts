@@ -33,7 +33,8 @@ export async function recover(
     `${id} is now the only member of a new cluster, ${recovered.newClusterId}, at ${recovered.address}.\n` +
     `${quorumCheck} If one is healthy, the old cluster still works and has the latest data: leave its volumes alone, ` +
     `start ${id} with an empty volume and without RAFT_BOOTSTRAP, and run \`quorate members add ${id} ${recovered.address} --url URL\`.\n` +
-    `Otherwise, start this node, and check its data. Only then empty the volumes of the other nodes and join them to it.\n`;
+    `Otherwise, start this node, and check its data. Only then empty the volumes of the other nodes and join them to it.\n` +
+    `An old node that returns with its data stops serving as soon as it reaches ${id}.\n`;
   return { facts: recovered, text };
 }
 
@@ -51,7 +52,7 @@ function described(
     'If one is healthy, the cluster still has its majority: do not recover.',
     'Otherwise, compare the remaining nodes, and choose the one whose log ends in the highest',
     'term, and among these the one with the highest index. Entries after that index are lost, even if they',
-    'were committed. Only if the other nodes will never return, turn it into a new cluster.',
+    'were committed. Only if you cannot get the other nodes back, turn it into a new cluster.',
     'To do that, repeat this command with a reason:',
     '',
     "  --reason 'why the majority is lost'",

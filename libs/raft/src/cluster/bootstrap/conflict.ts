@@ -1,6 +1,6 @@
-import type { NodeId } from '../../core/entry.js';
 import type { Claimant } from '../../storage/log-store.js';
 import { howToMove } from '../../transport/handshake.js';
+import type { ClusterIdentity } from '../cluster-identity.js';
 import { howToForget } from './obstacle.js';
 
 /** The claimant that an operator must hear of first. A successor outlasts all other claimants. */
@@ -8,10 +8,9 @@ export function mainClaimant(claimants: readonly Claimant[]): Claimant | undefin
   return claimants.find(({ kind }) => kind === 'successor') ?? claimants[0];
 }
 
-/** Tells the operator why the node `id` does not serve, and what to do. null without claimants. */
+/** Tells the operator why this node does not serve, and what to do. null without claimants. */
 export function describeConflict(
-  id: NodeId,
-  ownCluster: string,
+  { id, clusterId: ownCluster, address: ownAddress }: ClusterIdentity,
   claimants: readonly Claimant[],
 ): string | null {
   const main = mainClaimant(claimants);
@@ -21,8 +20,9 @@ export function describeConflict(
     case 'successor':
       return (
         `${id} does not serve, because a recovery or a restore has replaced its cluster with the cluster ${other}, which has ${nodeId} at ${address ?? 'an unknown address'}. ` +
-        `Nothing was deleted, and ${id} may have writes that the new cluster lacks. ${howToMove(id, other)}. ` +
-        `If the new cluster serves nothing either, you can keep the old one instead. On each node that reports this: ${howToForget('the node', other)}.`
+        `Nothing was deleted. To join the new cluster, stop ${id} and move its volume aside, because it may have writes that the new cluster lacks. ` +
+        `Start ${id} with an empty volume and without RAFT_BOOTSTRAP, and run \`quorate members add ${id} ${ownAddress}\` on the new cluster. ` +
+        `Only if the new cluster is gone or has stopped too, you can keep the old one instead. On each node that reports this: ${howToForget('the node', other)}.`
       );
     case 'predecessor':
     case 'witness':

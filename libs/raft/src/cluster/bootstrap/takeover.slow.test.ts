@@ -17,6 +17,7 @@ import {
   untilReady,
   word,
 } from '../../node/test/cluster.js';
+import { FakeClock } from '../../node/test/fake-clock.js';
 import { KeptWords } from '../../node/test/snapshots.js';
 import { fileLog, fileSnapshots } from '../../storage/disk-stores.js';
 import { forgetCluster } from '../../storage/recovery/forget-cluster.js';
@@ -176,6 +177,20 @@ it('a node that is recovered by mistake yields, also after a restart during its 
   await untilEvent(await start('n1'), 'connection-refused');
   await expectServes(old[1], 'next');
   expect(old.flatMap((each) => eventsOf(each, 'founded-twice'))).toEqual([]);
+});
+
+it('the time in which the event loop is blocked does not use up the wait', async () => {
+  await stop(...old);
+  await recover('n1');
+  const clock = new FakeClock();
+  const recovered = await start('n1', { clock, foundingWaitMs: 2000 });
+  const { term } = recovered.node.status;
+  clock.sleep(10_000);
+  await clock.pass(2500);
+  expect(recovered.node.status.term).toBe(term);
+  await clock.pass(500);
+  expect(recovered.node.status.term).toBe(term + 1);
+  await clock.meanwhile(recovered.node.close());
 });
 
 it('a cluster that has taken over does not wait again after a restart', async () => {

@@ -205,3 +205,17 @@ it('a log of 0.1c opens with its notes of a rollback and of another cluster', as
     claimants: [{ nodeId: 'n2', clusterId: 'c2', address: 'n2.invalid:9000' }],
   });
 });
+
+it('a log of 0.18 opens with its notes of the clusters before and after a recovery', async () => {
+  const { log } = storesIn(join(await volumesOf('0.18-notes'), 'n1'));
+  onTestFinished(() => log.close());
+  expect((await log.open('n1')).notes).toEqual({
+    rollback: null,
+    claimants: [
+      { nodeId: 'n2', clusterId: 'c1', address: 'n2.invalid:9000', kind: 'predecessor' },
+      { nodeId: 'n3', clusterId: 'c1', address: 'n3.invalid:9000', kind: 'witness' },
+      { nodeId: 'n4', clusterId: 'c4', address: 'n4.invalid:9000', kind: 'successor' },
+    ],
+    forgottenSuccessor: 'c3',
+  });
+});

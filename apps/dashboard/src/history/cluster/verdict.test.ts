@@ -246,6 +246,14 @@ test('blank nodes with a list of initial members say what they wait for, and ask
   expect(verdictSaid(observed({ n1: n1!, n2: n2!, n3: n3! })).reasons).toEqual([awaited]);
 });
 
+test('a node that another cluster has stopped says so first, whichever cluster the page shows', () => {
+  const unreadiness = 'n2 does not serve, because a recovery has replaced its cluster.';
+  const stopped = { ...status('n2'), leader: null, removed: true, unreadiness };
+  for (const words of [stopped, { ...stopped, clusterId: 'replaced' }]) {
+    expect(verdictSaid(observed({ n2: { words } })).reasons[0]).toBe(unreadiness);
+  }
+});
+
 test('a node says what it waits for only three seconds after its start', () => {
   const awaited = 'n2 and n3 do not respond.';
   const verdictAfter = (ms: number) =>

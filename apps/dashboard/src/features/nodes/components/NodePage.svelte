@@ -1,5 +1,6 @@
 <script lang="ts">
   import { backend } from '../../../api/backend.js';
+  import { clusterConflictOf } from '../../../history/cluster/reasons.js';
   import { useCluster } from '../../../state/context.js';
   import { href } from '../../../state/route.js';
   import CopyButton from '../../../ui/CopyButton.svelte';
@@ -11,7 +12,7 @@
   const { id }: { id: string } = $props();
 
   const cluster = useCluster();
-  const { at, nodes } = $derived(cluster.view);
+  const { at, nodes, configuration } = $derived(cluster.view);
   const node = $derived(nodes.find((one) => one.id === id));
 </script>
 
@@ -32,9 +33,11 @@
   </header>
   {#if node}
     {const { status, process, problem } = $derived(node)}
+    {const conflict = $derived(clusterConflictOf(node, configuration))}
     <NodeTable nodes={[node]} />
     {#if status?.clusterId === null}<p>Its volume is empty: it has not joined a cluster.</p>{/if}
-    {#if node.membership === 'removed'}<p>
+    {#if conflict}<p class="warning">{conflict}</p>
+    {:else if node.membership === 'removed'}<p>
         The cluster has removed it. It is inactive until it joins again.
       </p>{/if}
     {#if !process}<p>

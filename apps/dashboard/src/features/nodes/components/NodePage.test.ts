@@ -165,3 +165,11 @@ test('while the page shows the past, no action on the node is available', () => 
     expect(one).toHaveProperty('disabled', true);
   }
 });
+
+test('a node of a replaced cluster says why it has stopped, and is not called removed by its cluster', () => {
+  const unreadiness = 'n2 does not serve, because a recovery has replaced its cluster.';
+  const stopped = { ...status('n2'), clusterId: 'replaced', removed: true, unreadiness };
+  const text = words(show('n2', observed({ n2: { words: stopped } })));
+  expect(text).toContain(unreadiness);
+  expect(text).not.toContain('The cluster has removed it');
+});

@@ -65,15 +65,53 @@ test.each([
   expect(await causeOf((url) => (url.endsWith('/health/live') ? 200 : status))).toBe(refusal);
 });
 
-test('a proxy that leaves WebSockets unanswered is named within seven seconds', async () => {
-  expect(await causeOf(() => 200, 'timeout')).toBe('websocket');
+test('sockets that time out are no evidence of a proxy', async () => {
+  expect(await causeOf(() => 200, 'timeout')).toBeUndefined();
+});
+
+test('a node that needs five seconds for each response connects', async () => {
+  const slowMs = 5_000;
+  // Fake timers do not control the timer of `AbortSignal.timeout`.
+  vi.spyOn(AbortSignal, 'timeout').mockImplementation((ms) => {
+    const controller = new AbortController();
+    setTimeout(() => controller.abort(new DOMException('', 'TimeoutError')), ms);
+    return controller.signal;
+  });
+  const respond = (_url: string, { signal }: RequestInit) =>
+    new Promise((resolve, reject) => {
+      setTimeout(() => resolve(new Response()), slowMs);
+      signal?.addEventListener('abort', () => reject(signal.reason as Error));
+    });
+  vi.stubGlobal('fetch', respond);
+  vi.spyOn(realBackend, 'socket').mockImplementation((_url, { timeoutMs }) => {
+    const events = new EventEmitter();
+    const connect = () =>
+      timeoutMs > slowMs
+        ? setTimeout(() => events.emit('connect'), slowMs)
+        : setTimeout(() => events.emit('connect_error', new Error('timeout')), timeoutMs);
+    return Object.assign(events, { connect, close: vi.fn() });
+  });
+  const onLink = vi.fn();
+  stream = openStream('http://localhost', '/health/live', onLink);
+  await vi.advanceTimersByTimeAsync(2_000);
+  expect(onLink.mock.lastCall?.[1]).toContain('within 2 s');
+  await vi.advanceTimersByTimeAsync(15_000);
+  expect(onLink).toHaveBeenLastCalledWith('open', null);
+});
+
+test("a slow response is no evidence that a node rejects the page's origin", async () => {
+  const statusOf = (_url: string, { mode }: RequestInit) => {
+    if (mode === 'cors') throw new DOMException('', 'TimeoutError');
+    return 200;
+  };
+  expect(await causeOf(statusOf)).not.toBe('origin');
 });
 
 test('attempts that began before a node was ready do not count against a proxy', async () => {
-  const readyAt = Date.now() + 3_000;
+  const readyAt = Date.now() + 6_000;
   const statusOf = (url: string) =>
     url.endsWith('/health/live') || Date.now() > readyAt ? 200 : 503;
-  expect(await causeOf(statusOf, 'timeout')).toBeUndefined();
+  expect(await causeOf(statusOf)).toBeUndefined();
 });
 
 test("a supervisor that rejects the page's origin is not taken for a proxy without WebSockets", async () => {

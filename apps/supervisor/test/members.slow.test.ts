@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { NodeStatus, ProcessList } from '@quorate/contract';
 import { eventually, listenOnFreePort, Program, temporaryFolder } from '@quorate/test-kit';
 import { afterEach, expect, it, onTestFinished } from 'vitest';
+import { DataDirectory } from '../src/data/data-directory.js';
 import { Api, endSupervisors, ownPlace, startSupervisor } from './supervisor-process.js';
 
 const nodeScript = fileURLToPath(new URL('../../node/dist/main.js', import.meta.url));
@@ -66,11 +67,15 @@ it('--nodes gives a new node a free id if a member that was joined by hand has i
 });
 
 it('--nodes brings a deleted local member back under its id, and reports no new cluster', async () => {
-  const { port, url, start, change, supervisor } = await localCluster(3);
+  const { dataDir, port, url, start, change, supervisor } = await localCluster(3);
   const members = await membersAt(url);
   await new Api(port).post('/n2/kill');
-  await change('DELETE', '/api/nodes/n2');
+  expect((await fetch(`${url}/api/nodes/n2`, { method: 'DELETE' })).status).toBe(409);
   await supervisor.end('SIGTERM');
+  // Earlier releases deleted members, and their data directories must still work.
+  const data = new DataDirectory(dataDir);
+  data.save(data.load().filter(({ id }) => id !== 'n2'));
+  data.emptyVolume('n2');
 
   expect((await start('--nodes=3')).output).not.toContain('New cluster');
   await change('GET', '/nodes/n2/health/ready');

@@ -176,3 +176,27 @@ it('--fresh deletes an unfinished recovery with the other data', async () => {
   data.empty();
   expect(readdirSync(dataDir).filter((name) => /volumes|recovery/.test(name))).toEqual([]);
 });
+
+it('keeps learners as learners, also the one whose log it recovers from', async () => {
+  rmSync(dataDir, { recursive: true });
+  await start('--nodes=3').printed('Ctrl-C stops everything');
+  const expectRolesAt = (id: string) =>
+    eventually(async () => {
+      const { members } = NodeStatus.parse(await (await fetch(`${url}/nodes/${id}/status`)).json());
+      const roles = Object.fromEntries(members.map((member) => [member.id, member.role]));
+      expect(roles).toEqual({ n1: 'voter', n2: 'learner', n3: 'learner' });
+    });
+  for (const id of ['n2', 'n3']) {
+    await eventually(async () => {
+      const demotion = await fetch(`${url}/nodes/n1/members/${id}/demote`, { method: 'POST' });
+      expect(demotion.ok).toBe(true);
+    });
+  }
+  await expectRolesAt('n3');
+  await api.post('/n3/stop');
+  for (const path of ['/n1/kill', '/n1/wipe', '/n2/kill', '/n2/wipe']) await api.post(path);
+  expect(await (await recover()).json()).toMatchObject({ survivor: 'n3', rejoining: ['n1', 'n2'] });
+  await eventually(async () => expect((await list()).recovery).not.toHaveProperty('rejoining'));
+  await expectRolesAt('n1');
+  expect(new DataDirectory(dataDir).load().filter((place) => place.toBeLearner)).toEqual([]);
+});

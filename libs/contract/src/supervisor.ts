@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { NodeStatus } from './node.js';
 
 /** `paused`: stopped by SIGSTOP. For `exited`, see `exitCode` and `exitSignal`. */
 export const ProcessState = z.enum(['starting', 'running', 'paused', 'stopping', 'exited']);
@@ -46,15 +47,26 @@ export const Recovery = z.union([
     step: z.enum(['rebuilding', 'done']),
     survivor: z.string(),
     keptIn: z.string(),
+    /** The members that join the survivor. Missing once they have joined, or have failed to. */
+    rejoining: z.array(z.string()).optional(),
     /** Why this step has failed, and what to do. */
     problem: z.string().optional(),
   }),
 ]);
 export type Recovery = z.infer<typeof Recovery>;
 
+/** The members of a cluster, as one node has reported them. */
+export const ReportedConfiguration = NodeStatus.pick({
+  clusterId: true,
+  members: true,
+  outgoing: true,
+  configurationIndex: true,
+});
+export type ReportedConfiguration = z.infer<typeof ReportedConfiguration>;
+
 /**
- * All node processes. `DELETE /api/nodes/{id}` removes a stopped node and its data, and answers with the
- * remaining ones.
+ * All node processes. `DELETE /api/nodes/{id}` deletes a stopped node and its data, and responds
+ * with the remaining ones. It is rejected for a node that is, or may be, a member.
  */
 export const ProcessList = z.object({
   processes: z.array(NodeProcess),
@@ -62,6 +74,11 @@ export const ProcessList = z.object({
   elsewhere: z.array(NodeAddress).optional(),
   /** Members of a local cluster that were started by hand. The supervisor proxies them too. Missing if there are none. */
   joined: z.array(NodeAddress).optional(),
+  /**
+   * The configuration that the local nodes reported last, even if all are down now. Missing if it
+   * is unknown, or if no member has that cluster's data any more.
+   */
+  configuration: ReportedConfiguration.optional(),
   /** The latest recovery since the supervisor started. */
   recovery: Recovery.optional(),
 });

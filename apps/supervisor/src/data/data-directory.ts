@@ -22,6 +22,8 @@ const RecoveryPlan = z.object({
   survivor: PlaceId,
   /** The members that join the survivor with empty volumes. */
   rejoin: z.array(PlaceId),
+  /** The members that were learners, which may include the survivor. */
+  learners: z.array(PlaceId).default([]),
   /** The folder in `old-volumes/` that receives all other volumes. */
   folder: PlaceId,
 });

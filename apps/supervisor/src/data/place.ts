@@ -27,6 +27,8 @@ export const Place = z.object({
   raftPort: Port,
   /** Whether the supervisor still has to join the node to the cluster. */
   toJoin: z.boolean(),
+  /** Present while a recovery still has to make the node a learner again. */
+  toBeLearner: z.literal(true).optional(),
   /** The node's standing in the configuration at `index`. Missing until the supervisor has seen it as a member. */
   membership: z
     .object({ clusterId: z.string(), index: z.number(), removed: z.boolean() })

@@ -21,3 +21,12 @@ it('loads the plan from a recovery.json of 0.17', () => {
   expect(plan).toMatchObject({ survivor: 'n3', rejoin: ['n1', 'n2'] });
   expect(data.oldVolumesOf(plan)).toMatch(/old-volumes.\d{4}-.*Z$/);
 });
+
+it('loads the learners from a cluster.json and a recovery.json of 0.18', () => {
+  const data = new DataDirectory(temporaryFolder(onTestFinished));
+  const recorded = (name: string) => new URL(`../../test/${name}-0.18.json`, import.meta.url);
+  copyFileSync(recorded('cluster'), join(data.path, 'cluster.json'));
+  copyFileSync(recorded('recovery'), data.planFile);
+  expect(data.load().map(({ toBeLearner }) => toBeLearner)).toEqual([undefined, undefined, true]);
+  expect(data.loadPlan()?.learners).toEqual(['n3']);
+});

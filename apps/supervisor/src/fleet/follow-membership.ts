@@ -10,20 +10,6 @@ const pollMs = 1000;
 export async function followMembership(fleet: Fleet, signal: AbortSignal): Promise<void> {
   do {
     await sleep(pollMs, undefined, { signal }).catch(() => undefined);
-    await pollMembership(fleet);
+    await fleet.pollMembership();
   } while (!signal.aborted);
-}
-
-/** Ignores the nodes of a cluster that a recovery has replaced, because their indexes can be higher than the new cluster's. */
-export async function pollMembership(fleet: Fleet): Promise<void> {
-  const statuses = await fleet.statuses();
-  const replaced = fleet.replacedClusters;
-  const [newest] = statuses
-    .filter(({ clusterId }) => clusterId !== null && !replaced.includes(clusterId))
-    .sort(
-      (a, b) =>
-        b.configurationIndex - a.configurationIndex ||
-        Number(b.configurationCommitted) - Number(a.configurationCommitted),
-    );
-  if (newest) fleet.setConfiguration(newest, statuses);
 }

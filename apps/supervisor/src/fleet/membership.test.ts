@@ -1,7 +1,8 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { configuration, fakeFleet } from '../../test/fixtures.js';
+import { configuration, fakeFleet, fakeNode, fleetIn } from '../../test/fixtures.js';
+import type { DataDirectory } from '../data/data-directory.js';
 import { followMembership } from './follow-membership.js';
 import type { Fleet } from './fleet.js';
 import type { Status } from './node-client.js';
@@ -28,6 +29,69 @@ it('treats a removed node as a new one after it has been wiped', async () => {
   const { fleet } = await fakeFleet(2);
   for (const status of [both, without]) fleet.setConfiguration(status);
   expect(await fleet.perform('n2', 'wipe')).not.toHaveProperty('removed');
+});
+
+function fillVolume(data: DataDirectory, id: string, identity = '{"clusterId":"c"}'): void {
+  mkdirSync(data.volumeOf(id), { recursive: true });
+  writeFileSync(join(data.volumeOf(id), 'identity.json'), identity);
+}
+
+/** Gives the members the peer addresses of the fleet's nodes. */
+function atOwnPorts(status: Status, { nodes }: Fleet): Status {
+  const portOf = (id: string) => nodes.find((node) => node.id === id)?.place.raftPort;
+  const members = status.members.map((one) => ({ ...one, address: `h:${portOf(one.id)}` }));
+  return { ...status, members };
+}
+
+const ofFollower = { ...without, role: 'follower' } as const;
+
+it.each<[string, Status[], RegExp]>([
+  ['is a member', [both], /n2 is a member/],
+  ['is not removed yet', [both, { ...without, configurationCommitted: false }], /n2 is a member/],
+  ['joined after a lagging log ends', [both, configuration(1, ['n1'])], /n2 is a member/],
+  ['was never reported', [], /may be a member/],
+  ['is unknown only to a follower', [ofFollower], /may be a member/],
+])('does not delete a stopped node that %s', async (_, statuses, reason) => {
+  const { fleet, data } = await fakeFleet(2);
+  fillVolume(data, 'n2');
+  for (const status of statuses) fleet.setConfiguration(atOwnPorts(status, fleet));
+  await expect(fleet.forget('n2')).rejects.toThrow(reason);
+  expect(existsSync(data.volumeOf('n2'))).toBe(true);
+});
+
+it('does not delete a node whose volume cannot be read', async () => {
+  const { fleet, data } = await fakeFleet(2);
+  fillVolume(data, 'n2', 'corrupt');
+  await expect(fleet.forget('n2')).rejects.toThrow('may be a member');
+});
+
+it('does not delete a wiped member after a restart, before any node has reported', async () => {
+  const { fleet, data, pids } = await fakeFleet(2);
+  fleet.setConfiguration(both);
+  pids.release();
+  const restarted = await fleetIn(data, fakeNode);
+  await expect(restarted.fleet.forget('n2')).rejects.toThrow('n2 is a member');
+});
+
+it.each([
+  ['was removed after the last poll', [both]],
+  ['joined and left between two polls', []],
+])('deletes a node that %s', async (_, polled) => {
+  const { fleet, data } = await fakeFleet(2);
+  fillVolume(data, 'n2');
+  for (const status of polled) fleet.setConfiguration(atOwnPorts(status, fleet));
+  report(fleet, [without]);
+  await fleet.forget('n2');
+  expect(existsSync(data.volumeOf('n2'))).toBe(false);
+});
+
+it('reports the members of stopped nodes for as long as one of them has the data', async () => {
+  const { fleet, data } = await fakeFleet(2);
+  fillVolume(data, 'n2');
+  fleet.setConfiguration(both);
+  expect(fleet.report().configuration?.members).toEqual(both.members);
+  await fleet.perform('n2', 'wipe');
+  expect(fleet.report().configuration).toBeUndefined();
 });
 
 /** Makes the nodes appear to run, with these statuses in their order. */

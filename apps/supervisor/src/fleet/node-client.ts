@@ -65,8 +65,13 @@ export class NodeClient {
   }
 
   /** Adds another node to this node's cluster. @throws QuorateError */
-  async join(nodeId: string, raftPort: number): Promise<void> {
-    const query = { nodeId, raftPort, host: loopback };
+  async join(nodeId: string, raftPort: number, learner: boolean): Promise<void> {
+    const query = { nodeId, raftPort, host: loopback, learner };
     await this.#client.request({ method: 'POST', path: '/join', query }, z.unknown());
+  }
+
+  /** Makes a voter of this node's cluster a learner. @throws QuorateError */
+  async demote(id: string): Promise<void> {
+    await this.#client.request({ method: 'POST', path: `/members/${id}/demote` }, z.unknown());
   }
 }

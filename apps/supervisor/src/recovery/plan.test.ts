@@ -27,6 +27,7 @@ it.each([
   expect(planRecovery(logs, nodesWith(logs), null)).toEqual({
     survivor: 'n2',
     rejoin: ['n1', 'n3', 'n4', 'n5'],
+    learners: [],
   });
 });
 
@@ -50,13 +51,46 @@ it('does not recover from a node that has left, even if its log is the newest', 
   expect(planRecovery(logs, nodesWith(logs), null)).toEqual({
     survivor: 'n1',
     rejoin: ['n3', 'n4', 'n5'],
+    learners: [],
   });
 });
 
 it('recovers if only one half of a joint configuration has lost its majority', () => {
   const logs = [log('n1', 1, 1), log('n2', 1, 1), log('n3', 1, 1)];
-  const joint = { clusterId: 'c', members: five.slice(2), outgoing: five.slice(0, 3) };
+  const joint = {
+    clusterId: 'c',
+    members: five.slice(2),
+    outgoing: five.slice(0, 3),
+    configurationIndex: 1,
+  };
   expect(planRecovery(logs, nodesWith(logs), joint).survivor).toBe('n1');
+});
+
+const withLearners = (...ids: string[]) =>
+  five.map((one) => (ids.includes(one.id) ? { ...one, role: 'learner' as const } : one));
+
+it('keeps learners as learners, except one that was catching up to become a voter', () => {
+  const members = withLearners('n4', 'n5').map((one) => ({ ...one, promote: one.id === 'n4' }));
+  const logs = [log('n1', 1, 10, members)];
+  expect(planRecovery(logs, nodesWith(logs), null).learners).toEqual(['n5']);
+});
+
+it.each([
+  [11, ['n3']],
+  [9, ['n5']],
+])('takes the roles reported at index %i only if no log reaches it', (configurationIndex, ids) => {
+  const logs = [log('n1', 1, 10, withLearners('n5'))];
+  const members = withLearners('n3');
+  const reported = { clusterId: 'c', members, outgoing: null, configurationIndex };
+  expect(planRecovery(logs, nodesWith(logs), reported).learners).toEqual(ids);
+});
+
+it('recovers from a learner only if its log is newer than that of every voter', () => {
+  const survivorAt = (index: number) => {
+    const logs = [log('n1', 1, index, withLearners('n1')), log('n2', 1, 10, withLearners('n1'))];
+    return planRecovery(logs, nodesWith(logs), null).survivor;
+  };
+  expect([survivorAt(10), survivorAt(11)]).toEqual(['n2', 'n1']);
 });
 
 const atOtherPort = five.map((one) => (one.id === 'n5' ? { ...one, address: 'h:1' } : one));

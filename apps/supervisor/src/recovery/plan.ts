@@ -1,4 +1,4 @@
-import { electorateOf, isQuorum, Member, type NodeStatus } from '@quorate/contract';
+import { electorateOf, isQuorum, Member, type ReportedConfiguration } from '@quorate/contract';
 import { z } from 'zod';
 import type { RecoveryPlan } from '../data/data-directory.js';
 import { SupervisorError } from '../errors.js';
@@ -8,13 +8,18 @@ import type { NodeProcess } from '../fleet/node-process.js';
 export const LogReport = z.object({
   id: z.string(),
   clusterId: z.string(),
-  members: z.array(Member.pick({ id: true, address: true, role: true })),
+  members: z.array(
+    Member.pick({ id: true, address: true, role: true }).extend({
+      /** Whether a learner becomes a voter when it has caught up. */
+      promote: z.boolean().optional(),
+    }),
+  ),
   last: z.object({ term: z.number(), index: z.number() }),
 });
 export type LogReport = z.infer<typeof LogReport>;
 
 type LocalNode = Pick<NodeProcess, 'id' | 'place' | 'removed' | 'clusterId'>;
-type Configuration = Pick<NodeStatus, 'clusterId' | 'members' | 'outgoing'>;
+type Configuration = Omit<ReportedConfiguration, 'configurationIndex'>;
 
 /**
  * Allows a recovery only if this cluster can never have a quorum again. A voter with its data counts even if it is
@@ -42,7 +47,7 @@ export function checkQuorumIsLost(configuration: Configuration, nodes: readonly 
 }
 
 /**
- * Chooses the member with the newest log (Raft paper §5.4.1), and the members that join it.
+ * Chooses the member with the newest log (Raft paper §5.4.1), the members that join it, and their roles.
  * @param logs of the nodes that have data and are not removed
  * @param reported the last configuration that a running node has reported
  * @throws SupervisorError `conflict`
@@ -50,10 +55,12 @@ export function checkQuorumIsLost(configuration: Configuration, nodes: readonly 
 export function planRecovery(
   logs: readonly LogReport[],
   nodes: readonly LocalNode[],
-  reported: Configuration | null,
-): Pick<RecoveryPlan, 'survivor' | 'rejoin'> {
+  reported: ReportedConfiguration | null,
+): Pick<RecoveryPlan, 'survivor' | 'rejoin' | 'learners'> {
+  const isVoter = ({ id, members }: LogReport) =>
+    Number(members.some((member) => member.id === id && member.role === 'voter'));
   const newestFirst = logs.toSorted(
-    (a, b) => b.last.term - a.last.term || b.last.index - a.last.index,
+    (a, b) => b.last.term - a.last.term || b.last.index - a.last.index || isVoter(b) - isVoter(a),
   );
   const [newest] = newestFirst;
   const isListed = (id: string) => newest?.members.some((member) => member.id === id) ?? false;
@@ -72,7 +79,20 @@ export function planRecovery(
   const rejoin = nodes
     .filter((node) => node.id !== survivor.id && !node.removed)
     .filter((node) => isListed(node.id) || joinedLater(node));
-  return { survivor: survivor.id, rejoin: rejoin.map(({ id }) => id) };
+  // An earlier recovery may have been interrupted before it restored these roles.
+  const pending = nodes.filter(({ place }) => place.toBeLearner).map(({ id }) => id);
+  const learners = [...new Set([...learnersIn(newest, reported), ...pending])];
+  return { survivor: survivor.id, rejoin: rejoin.map(({ id }) => id), learners };
+}
+
+/** The members that are meant to stay learners. The last change of a role may be in no log. */
+function learnersIn(log: LogReport, reported: ReportedConfiguration | null): string[] {
+  const isNewer =
+    reported?.clusterId === log.clusterId && reported.configurationIndex > log.last.index;
+  const isCatchingUp = (id: string) => log.members.some((one) => one.id === id && one.promote);
+  return (isNewer ? reported : log).members
+    .filter(({ id, role }) => role === 'learner' && !isCatchingUp(id))
+    .map(({ id }) => id);
 }
 
 /** A log's report merges the halves of a joint configuration, which only a node's status tells apart. */

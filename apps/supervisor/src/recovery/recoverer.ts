@@ -2,7 +2,6 @@ import type { Recovery } from '@quorate/contract';
 import type { DataDirectory, RecoveryPlan } from '../data/data-directory.js';
 import { messageOf, SupervisorError } from '../errors.js';
 import type { Fleet } from '../fleet/fleet.js';
-import { pollMembership } from '../fleet/follow-membership.js';
 import type { NodeProcess } from '../fleet/node-process.js';
 import { form } from '../formation.js';
 import { checkQuorumIsLost, LogReport, planRecovery, refusal } from './plan.js';
@@ -59,7 +58,7 @@ export class Recoverer {
   /** Stops all nodes, compares their logs and stores the plan. If it fails, the nodes run as before. */
   async #decide(): Promise<RecoveryPlan> {
     const { fleet, data } = this.#init;
-    await pollMembership(fleet);
+    await fleet.pollMembership();
     // The comparison stops the nodes, which must not happen to a cluster that works.
     if (fleet.configuration) checkQuorumIsLost(fleet.configuration, fleet.nodes);
     else if (fleet.nodes.some(({ state, clusterId }) => state !== 'exited' && clusterId !== null)) {
@@ -81,7 +80,8 @@ export class Recoverer {
       data.savePlan(plan);
       return plan;
     } catch (error) {
-      fleet.setRecovery(earlier);
+      // The joins of an earlier recovery were aborted.
+      fleet.setRecovery(earlier?.step === 'done' ? { ...earlier, rejoining: undefined } : earlier);
       // The fleet reports a node that ends.
       await Promise.allSettled(wereUp.map((node) => node.start()));
       throw error instanceof SupervisorError ? error : refusal(`${messageOf(error)}.`);
@@ -109,13 +109,16 @@ export class Recoverer {
     const facts = this.#factsOf(plan);
     const { survivor, keptIn } = facts;
     fleet.setRecovery({ step: 'rebuilding', ...facts });
+    const rejoining = fleet.nodes
+      .filter(({ id, place }) => id !== survivor && (place.toJoin || plan.rejoin.includes(id)))
+      .map(({ id }) => id);
     try {
       const node = this.#survivorOf(plan);
       const others = fleet.nodes.filter((other) => other !== node);
       for (const { id } of others) data.moveAside(id, plan);
       await node.runOffline(['recover', '--reason', reason], signal);
-      const joining = others.filter(({ id, place }) => place.toJoin || plan.rejoin.includes(id));
-      fleet.setToJoin(new Set(joining.map(({ id }) => id)));
+      fleet.setToJoin(new Set(rejoining));
+      fleet.setToBeLearners(plan.learners);
       // The fleet only warns if it cannot save, but the plan must not go before this list is stored.
       data.save(fleet.nodes.map(({ place }) => place));
       data.removePlan();
@@ -128,7 +131,7 @@ export class Recoverer {
       throw new SupervisorError('conflict', problem, { outcome: 'unknown' });
     }
     say(`Recovered the cluster from ${survivor}. Any other volumes are now in ${keptIn}.`);
-    const done = { step: 'done', ...facts } as const;
+    const done = { step: 'done', ...facts, rejoining } as const;
     fleet.setRecovery(done);
     return done;
   }

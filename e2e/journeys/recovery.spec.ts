@@ -1,13 +1,14 @@
 import { ClusterPage } from '../support/pages/cluster.js';
 import { expect, ownClusterTest as test } from '../support/test.js';
 
-test('after two of three nodes are wiped, Recover restores the cluster with its keys', async ({
+test('a window opened with all nodes down deletes no member, and recovers the keys', async ({
   cluster,
   dashboard,
 }) => {
   const { page } = dashboard;
   const dialog = page.getByRole('dialog');
   const recover = page.getByRole('button', { name: 'Recover the cluster' });
+  const banner = page.getByRole('region', { name: 'Recovery' });
   const askToWipe = async (id: string, forecast: string) => {
     await cluster.act(id, 'kill');
     await dashboard.act(id, 'Wipe');
@@ -33,6 +34,19 @@ test('after two of three nodes are wiped, Recover restores the cluster with its 
   await expect(recover).toBeHidden();
 
   await wipe('n2', 'the quorum is lost permanently');
+
+  await cluster.act('n3', 'kill');
+  await page.reload();
+  await dashboard.expectHealth('quorum-lost');
+  await page.keyboard.press('ControlOrMeta+k');
+  await dialog.getByRole('combobox').fill('node n3');
+  await expect(dialog.getByRole('option').first()).toBeVisible();
+  await expect(dialog).not.toContainText('Delete node');
+  await page.keyboard.press('Escape');
+  for (const id of ['n1', 'n3']) await expect(cluster.forget(id)).rejects.toThrow('is a member');
+  await dashboard.goTo('cluster');
+  await expect(recover).toBeVisible();
+
   await askToWipe('n3', 'the last copy');
   await cluster.act('n3', 'start');
   await expect(dialog).toContainText('no longer available');
@@ -44,13 +58,18 @@ test('after two of three nodes are wiped, Recover restores the cluster with its 
   await expect(events).toContainText(/n2 was wiped.*n1 was wiped/s);
   await expect(new ClusterPage(page).logs).not.toContainText('n2');
   await recover.click();
-  await expect(dialog).toContainText(/writes can be lost.*leases end/);
+  await expect(dialog).toContainText(/writes can be lost.*leases end.*index jumps/);
   await dialog.getByLabel('Type recover to confirm').fill('recover');
   await dialog.getByRole('button', { name: 'Confirm recovery' }).click();
-  await expect(page.getByRole('region', { name: 'Recovery' })).toContainText('recovered from n3');
+  await expect(banner).toContainText(/recovered from n3 at \d\d:\d\d/);
+  await expect(page.getByTestId('verdict')).toContainText('n1 and n2 are rejoining');
   await expect(events).toContainText('The cluster was recovered from n3');
   await dashboard.expectHealthy();
   await expect(events).toContainText(/n1 joined as a voter.*recovered from n3/s);
+  await expect(events).not.toContainText(/removed|empty/);
   await dashboard.askAt('n1');
   await expect(await dashboard.get('colour')).toHaveText('red');
+
+  await cluster.act('n2', 'kill');
+  await expect(banner).toBeHidden();
 });

@@ -1,4 +1,4 @@
-import type { NodeProcess, NodeStatus } from '@quorate/contract';
+import type { NodeProcess, NodeStatus, ProcessList } from '@quorate/contract';
 import { History } from '../src/history/history.js';
 import type { ClusterView } from '../src/history/cluster/cluster-view.js';
 import { frame, leading, process, status } from './fixtures.js';
@@ -12,15 +12,18 @@ export interface Seen {
   readonly ageMs?: number;
 }
 
+/** What the supervisor lists beside its processes. */
+export type Listed = Omit<ProcessList, 'processes'>;
+
 /** The present in tests, page time. */
 export const now = 1_700_000_010_000;
 
 /** The view of a cluster; by default, of three healthy nodes with n1 as leader. */
-export function observed(seen: Record<string, Seen> = {}): ClusterView {
-  return observedHistory(seen).viewAt(now);
+export function observed(seen: Record<string, Seen> = {}, listed: Listed = {}): ClusterView {
+  return observedHistory(seen, listed).viewAt(now);
 }
 
-export function observedHistory(seen: Record<string, Seen> = {}): History {
+export function observedHistory(seen: Record<string, Seen> = {}, listed: Listed = {}): History {
   const all: Record<string, Seen> = { n1: { words: leading() }, n2: {}, n3: {}, ...seen };
   const history = new History();
   const t = now - 10_000;
@@ -28,7 +31,7 @@ export function observedHistory(seen: Record<string, Seen> = {}): History {
   const processes = Object.entries(all).flatMap(([id, one]) =>
     one.process === null ? [] : (one.process ?? process(id)),
   );
-  history.take({ t, kind: 'processes', list: { processes } });
+  history.take({ t, kind: 'processes', list: { processes, ...listed } });
   for (const [node, { words = status(node), ageMs = 100 }] of Object.entries(all)) {
     if (words === null) continue;
     history.take({ t, kind: 'link', node, link: 'open', problem: null });

@@ -29,8 +29,10 @@ export function wipeText(node: string, { outcome, holders }: AfterWipe): string 
       return `${deleted} Only ${keep}, which is no majority of the voters: the quorum is lost permanently. Only a recovery can restore it, and may lose writes.`;
     case 'data-lost':
       return `${node} has the last copy of the cluster's data. All keys are lost permanently, unless you have a backup.`;
+    case 'may-be-last':
+      return `${node} may have the last copy of the cluster's data: this page knows of no other. If so, all keys are lost permanently, unless you have a backup.`;
     case 'unknown':
-      return `${deleted} ${keep}. No member reports, so this page cannot tell whether the quorum is lost permanently. Start a node to find out.`;
+      return `${deleted} ${keep}. The voters are unknown, so this page cannot tell whether the quorum is lost permanently. Start the nodes to find out.`;
   }
 }
 

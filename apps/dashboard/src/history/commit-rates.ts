@@ -1,3 +1,4 @@
+import type { NodeStatus } from '@quorate/contract';
 import type { NodeHistory } from './node-history.js';
 
 /** Entries committed from each of these times to the next one. */
@@ -5,18 +6,21 @@ export function committedBetween(
   nodes: readonly NodeHistory[],
   times: readonly number[],
 ): number[] {
-  const committed = times.map((t) => committedBy(nodes, t));
-  return committed.slice(1).map((now, at) => {
-    const before = committed[at];
+  const furthest = times.map((t) => furthestAt(nodes, t));
+  return furthest.slice(1).map((now, at) => {
+    const before = furthest[at];
     // Entries committed before the first frame belong to no known second.
-    return now === null || before === null || before === undefined ? 0 : Math.max(0, now - before);
+    if (!now || !before) return 0;
+    // A recovery or a restore makes another cluster, and skips indexes.
+    if (now.clusterId !== before.clusterId) return 0;
+    return Math.max(0, now.commitIndex - before.commitIndex);
   });
 }
 
-/** The highest reported commit index; null if there is none. */
-function committedBy(nodes: readonly NodeHistory[], t: number): number | null {
-  return nodes.reduce<number | null>((highest, { frames }) => {
-    const commit = frames.at(t)?.frame.status.commitIndex;
-    return commit === undefined ? highest : Math.max(highest ?? 0, commit);
-  }, null);
+/** The status with the highest commit index. */
+function furthestAt(nodes: readonly NodeHistory[], t: number): NodeStatus | undefined {
+  return nodes.reduce<NodeStatus | undefined>((furthest, { frames }) => {
+    const status = frames.at(t)?.frame.status;
+    return status && status.commitIndex > (furthest?.commitIndex ?? -1) ? status : furthest;
+  }, undefined);
 }

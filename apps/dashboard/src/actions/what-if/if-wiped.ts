@@ -1,4 +1,5 @@
 import type { ClusterView } from '../../history/cluster/cluster-view.js';
+import { isListed } from '../../history/cluster/configuration.js';
 import type { NodeView } from '../../history/cluster/node-view.js';
 import { clusterInVolume, isLostPermanently } from '../../history/cluster/volumes.js';
 import { ifDown } from './what-if.js';
@@ -12,7 +13,8 @@ export interface AfterWipe {
    * - `refill-later`: the same, once they are back
    * - `quorum-lost`: some have the data, but too few voters ever to elect a leader
    * - `data-lost`: it is the last copy
-   * - `unknown`: others have the data, but no node has reported who votes
+   * - `may-be-last`: no other copy is known, but the page cannot see every volume
+   * - `unknown`: others have the data, but it is not known who votes
    */
   readonly outcome:
     | 'nothing'
@@ -21,31 +23,35 @@ export interface AfterWipe {
     | 'refill-later'
     | 'quorum-lost'
     | 'data-lost'
+    | 'may-be-last'
     | 'unknown';
-  /** The other nodes with the same cluster's data. A removed node has only an old copy, and does not count. */
+  /** The other nodes that are known to have the data. A removed node's old copy does not count. */
   readonly holders: readonly string[];
 }
 
 export function ifWiped(node: NodeView, view: ClusterView): AfterWipe {
   const clusterId = clusterInVolume(node);
-  const holders = view.nodes
-    .filter((other) => other.id !== node.id && other.membership !== 'removed')
-    .filter((other) =>
-      [undefined, clusterId ?? view.configuration.clusterId].includes(clusterInVolume(other)),
-    )
+  const others = view.nodes.filter(
+    ({ id, membership }) => id !== node.id && membership !== 'removed',
+  );
+  const holders = others
+    .filter((other) => {
+      const held = clusterInVolume(other);
+      return held !== null && held === (clusterId ?? view.configuration.clusterId);
+    })
     .map(({ id }) => id);
-  return { outcome: outcomeOf(node, holders, view), holders };
+  if (clusterId === null) return { outcome: 'nothing', holders };
+  if (holders.length > 0) return { outcome: outcomeBesideCopies(node, view), holders };
+  const isUnsure = others.some((other) => clusterInVolume(other) === undefined);
+  return { outcome: isUnsure ? 'may-be-last' : 'data-lost', holders };
 }
 
-function outcomeOf(
-  node: NodeView,
-  holders: readonly string[],
-  view: ClusterView,
-): AfterWipe['outcome'] {
-  if (clusterInVolume(node) === null) return 'nothing';
-  if (holders.length === 0) return 'data-lost';
-  if (node.membership === 'removed' || node.membership === 'outsider') return 'no-member';
-  if (view.configuration.members.length === 0) return 'unknown';
+function outcomeBesideCopies(node: NodeView, view: ClusterView): AfterWipe['outcome'] {
+  if (node.membership === 'removed') return 'no-member';
+  // Only a leader is sure to know all members.
+  if (!isListed(node.id, view.configuration)) {
+    return view.leadership.confirmed ? 'no-member' : 'unknown';
+  }
   if (isLostPermanently(view, [node.id])) return 'quorum-lost';
   return ifDown(view, [node.id]).after.outage === null ? 'refill' : 'refill-later';
 }

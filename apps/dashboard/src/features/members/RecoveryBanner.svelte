@@ -1,38 +1,26 @@
 <script lang="ts">
-  import type { Recovery } from '@quorate/contract';
   import { tabStorage } from '../../api/node-token.js';
   import { useCluster } from '../../state/context.js';
+  import { recoveryNews } from './logic/recovery-news.js';
 
   /** The progress and the result of a recovery, above every page. */
   const cluster = useCluster();
-  const recovery = $derived(cluster.recording ? undefined : cluster.present.recovery);
-  const text = $derived(recovery && textOf(recovery));
+  const news = $derived(cluster.recording ? null : recoveryNews(cluster.history, cluster.present));
   const closedKey = 'quorate.closed-recovery';
-  let closedText = $state(tabStorage()?.getItem(closedKey));
+  let closed = $state(tabStorage()?.getItem(closedKey));
 
-  function close(): void {
-    closedText = text;
-    tabStorage()?.setItem(closedKey, text ?? '');
-  }
-
-  function textOf(state: Recovery): string {
-    if (state.step === 'comparing') {
-      return 'Recovering: the nodes stop, and their logs are compared.';
-    }
-    const { step, survivor, keptIn, problem } = state;
-    if (step === 'rebuilding') {
-      return problem ?? `Recovering from ${survivor}, which has the newest log.`;
-    }
-    const next = problem ?? `The other nodes' old volumes, if they had any, are in ${keptIn}.`;
-    return `The cluster was recovered from ${survivor}. ${next}`;
+  function close(key: string): void {
+    closed = key;
+    tabStorage()?.setItem(closedKey, key);
   }
 </script>
 
-{#if text && text !== closedText}
+{#if news && (news.key === undefined || news.key !== closed)}
+  {const key = $derived(news.key)}
   <section aria-label="Recovery">
-    <p role="status">{text}</p>
-    {#if recovery?.step === 'done'}
-      <button type="button" class="button" onclick={close}>Close</button>
+    <p role="status">{news.text}</p>
+    {#if key !== undefined}
+      <button type="button" class="button" onclick={() => close(key)}>Close</button>
     {/if}
   </section>
 {/if}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { useActions, usePlayhead } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
-  import { recoverId } from './recovery-actions.js';
+  import { notNeeded, recoverId } from './recovery-actions.js';
 
   /** While the quorum is lost: Recover, or the manual if the page cannot recover this cluster. */
   const actions = useActions();
@@ -14,5 +14,14 @@
 {#if recover?.unavailable === null}
   <ActionButton action={recover} />
 {:else if recover}
+  {#if recover.unavailable !== notNeeded}
+    <span>Recover is not available. {recover.unavailable}</span>
+  {/if}
   <a href={manual} target="_blank" rel="noreferrer" title={recover.unavailable}>How to repair</a>
 {/if}
+
+<style>
+  span {
+    color: var(--ink-soft);
+  }
+</style>

@@ -25,7 +25,9 @@ test('after a permanent loss of quorum, Recover replaces the Join buttons, and w
   expect(labels).toEqual(['Recover']);
   expect(screen.getByText(/n1 and n2 have lost their data/)).toBeTruthy();
   expect(action?.confirm).toMatchObject({ grade: 'typed', word: 'recover' });
-  expect(action?.confirm?.impact).toMatch(/data of n3\..*writes can be lost.*leases end/);
+  expect(action?.confirm?.impact).toMatch(
+    /data of n3\..*writes can be lost.*leases end.*index jumps/,
+  );
 });
 
 test('a lost quorum is explained before a full store, in which no key can be removed until then', () => {
@@ -50,6 +52,11 @@ test.each<[string, Record<string, Seen>, string]>([
   expect(action?.unavailable).toContain(reason);
   expect(labels).toContain('How to repair');
   expect(labels).not.toContain('Recover');
+});
+
+test('the page says why it cannot recover a cluster with a member that was started by hand', () => {
+  offered({ ...lost, n2: elsewhere(emptied('n2')) });
+  expect(screen.getByText(/Recover is not available.*does not run n2/)).toBeTruthy();
 });
 
 test('only the voter with data is offered for a start, and nothing suggests that an empty one catches up', () => {

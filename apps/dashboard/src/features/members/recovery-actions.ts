@@ -13,6 +13,10 @@ interface Dependencies {
 
 export const recoverId = 'recover';
 
+/** Why Recover is unavailable in an ordinary outage, for which the verdict has the advice. */
+export const notNeeded =
+  'A majority still has its data. Start or resume these nodes, and heal their links.';
+
 /** Recover is listed while the quorum is lost, with the reason if it is not the right repair. */
 export function recoveryActions({ cluster, membership }: Dependencies): Action[] {
   const { present } = cluster;
@@ -20,7 +24,7 @@ export function recoveryActions({ cluster, membership }: Dependencies): Action[]
   const hasFailed = recovery?.step === 'rebuilding' && recovery.problem !== undefined;
   const isLost = verdict.health === 'quorum-lost' || verdict.health === 'no-quorum-seen';
   if (backend().isSimulated || !(isLost || hasFailed)) return [];
-  const isRunning = membership.isRecovering || (recovery && recovery.step !== 'done' && !hasFailed);
+  const isRunning = membership.isRecovering;
   const holders = hasFailed ? [recovery.survivor] : holdersOf(present);
   const source = `${list(holders, 'or')}${verb(holders, '', ', whichever has the newest log')}`;
   return [
@@ -35,8 +39,9 @@ export function recoveryActions({ cluster, membership }: Dependencies): Action[]
         grade: 'typed',
         name: 'Confirm recovery',
         impact:
-          `All nodes stop, and a new cluster starts from the data of ${source}. The other members join it with empty volumes; their old volumes are kept. ` +
-          'Acknowledged writes can be lost, and writes that timed out can take effect. All leases end, which releases their locks and deletes their keys.',
+          `All nodes stop, and a new cluster starts from the data of ${source}. The other members rejoin in their roles, with empty volumes; their old volumes are kept. ` +
+          'Acknowledged writes can be lost, and writes that timed out can take effect. All leases end, which releases their locks and deletes their keys. ' +
+          'The log index jumps ahead, usually by billions, so that no version or fencing token is used twice.',
         whatIf: null,
         word: 'recover',
       },
@@ -63,8 +68,6 @@ function whyNoRecovery(view: ClusterView): string | null {
   );
   if (foreign) return `This dashboard does not run ${foreign.id}, so it cannot compare the logs.`;
   if (view.supervisor !== 'open') return 'The supervisor is not responding.';
-  if (!isLostPermanently(view)) {
-    return 'A majority still has its data. Start or resume these nodes, and heal their links.';
-  }
+  if (!isLostPermanently(view)) return notNeeded;
   return holdersOf(view).length === 0 ? 'No member has data to recover from.' : null;
 }

@@ -1,7 +1,10 @@
 import { type ProcessAction, processControlObstacle } from '@quorate/contract';
 import { ifWiped } from '../../actions/what-if/if-wiped.js';
 import { impactOf } from '../../actions/what-if/impact.js';
+import type { ClusterView } from '../../history/cluster/cluster-view.js';
+import { isListed } from '../../history/cluster/configuration.js';
 import type { NodeView } from '../../history/cluster/node-view.js';
+import { clusterInVolume } from '../../history/cluster/volumes.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import type { NodeCommands } from '../../state/node-commands.svelte.js';
 import { action, type Action, type Confirm } from '../../actions/action.js';
@@ -28,7 +31,7 @@ const startAdvice = 'its service manager can start it, or you can run its comman
 export function processActions(deps: Dependencies): Action[] {
   return deps.cluster.present.nodes.flatMap((node) => [
     ...possible(node).map((command) => processAction(command, node, deps)),
-    ...(isForgettable(node) ? [forgetting(node, deps)] : []),
+    ...(isForgettable(node, deps.cluster.present) ? [forgetting(node, deps)] : []),
   ]);
 }
 
@@ -80,9 +83,11 @@ function whyUnavailable(
   return `${id} does not report to this page. If it is down, ${startAdvice}`;
 }
 
-/** Only a stopped node that is not a member can be forgotten. */
-function isForgettable({ process, membership }: NodeView): boolean {
-  return process?.state === 'exited' && membership !== 'voter' && membership !== 'learner';
+/** Only a stopped node that is known to be no member can be deleted. The supervisor checks too. */
+function isForgettable(node: NodeView, { configuration }: ClusterView): boolean {
+  if (node.process?.state !== 'exited' || isListed(node.id, configuration)) return false;
+  if (node.membership === 'removed') return true;
+  return configuration.members.length > 0 && clusterInVolume(node) === null;
 }
 
 /** Also deletes the node's data. */

@@ -1,4 +1,4 @@
-import type { Member, NodeStatus } from '@quorate/contract';
+import type { Member, NodeStatus, ReportedConfiguration } from '@quorate/contract';
 import type { Electorate } from './quorum.js';
 
 /** The members of the cluster. */
@@ -15,7 +15,7 @@ export interface Configuration {
 }
 
 /** The configuration in a node's log; an empty one without a status. */
-export function configurationOf(status: NodeStatus | undefined): Configuration {
+export function configurationOf(status: ReportedConfiguration | undefined): Configuration {
   const { members = [], outgoing = null, clusterId = null } = status ?? {};
   return {
     members,
@@ -33,6 +33,19 @@ export function withNewestConfiguration(statuses: readonly NodeStatus[]): NodeSt
     .filter(({ members }) => members.length > 0)
     .sort((a, b) => b.lastTerm - a.lastTerm || b.configurationIndex - a.configurationIndex)[0];
 }
+
+/** The supervisor knows the members of nodes that stopped before this page could hear them. */
+export function newerOf(
+  heard: ReportedConfiguration | undefined,
+  ofSupervisor: ReportedConfiguration | undefined,
+): ReportedConfiguration | undefined {
+  if (!heard || heard.clusterId !== ofSupervisor?.clusterId) return heard ?? ofSupervisor;
+  return ofSupervisor.configurationIndex > heard.configurationIndex ? ofSupervisor : heard;
+}
+
+/** Whether the new or the old configuration has this node, even if its volume is empty. */
+export const isListed = (id: string, { members, leaving }: Configuration): boolean =>
+  [...members, ...leaving].some((member) => member.id === id);
 
 /** All voters of the new and the old configuration. */
 export const allVoters = ({ electorate }: Configuration): string[] => [

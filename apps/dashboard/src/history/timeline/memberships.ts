@@ -15,6 +15,8 @@ export interface MembershipChange {
   readonly members: readonly MemberOf[];
   /** Whether it is a joint configuration. */
   readonly joint: boolean;
+  /** Whether a recovery made it. The members that it lacks were not removed, but will rejoin. */
+  readonly isRecovery?: boolean;
 }
 
 export const membershipTypes = ['configuration-changed'] as const;

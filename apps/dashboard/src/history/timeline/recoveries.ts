@@ -9,7 +9,15 @@ export function recoveriesOf(history: Received): MembershipChange[] {
     const { survivor: node, keptIn } = list.recovery;
     const members = [{ id: node, role: 'voter' }] as const;
     // The supervisor does not report the entry's index.
-    byFolder.set(keptIn, { key: `recovery/${t}`, t, node, index: NaN, members, joint: false });
+    byFolder.set(keptIn, {
+      key: `recovery/${t}`,
+      t,
+      node,
+      index: NaN,
+      members,
+      joint: false,
+      isRecovery: true,
+    });
   }
   return [...byFolder.values()];
 }

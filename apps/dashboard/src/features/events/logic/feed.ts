@@ -8,7 +8,7 @@ import { nodeLines } from './node-lines.js';
 import { processLines } from './process-lines.js';
 import { roomLines } from './room-lines.js';
 import { storeLines } from './store-lines.js';
-import { volumeLines } from './volume-lines.js';
+import { awaitsRejoin, volumeLines } from './volume-lines.js';
 
 export const maxLines = 100;
 
@@ -45,7 +45,9 @@ function clusterLines(history: History, until: number): FeedLine[] {
   const timeline = timelineOf(history);
   const known = cache.get(timeline);
   if (known?.until === until) return known.lines;
-  const entries = history.events.between(-Infinity, until);
+  const entries = history.events
+    .between(-Infinity, until)
+    .filter((entry) => !awaitsRejoin(entry, history));
   const openedAt = history.span?.from ?? -Infinity;
   const lines = withLeaders(history, until, [
     ...processLines(timeline, until),

@@ -1,3 +1,4 @@
+import type { EventLogEntry } from '../../../history/event-log.js';
 import type { History } from '../../../history/history.js';
 import { recoveriesOf } from '../../../history/timeline/recoveries.js';
 import { type FeedLine, lineOf } from './line.js';
@@ -16,4 +17,11 @@ export function volumeLines(history: History, until: number): FeedLine[] {
     .filter(({ t }) => t <= until)
     .map(({ t, node }) => lineAt(t, `The cluster was recovered from ${node}`));
   return [...wipes, ...recoveries];
+}
+
+/** An empty node does not know that the supervisor is about to join it, so its advice is wrong. */
+export function awaitsRejoin(entry: EventLogEntry, history: History): boolean {
+  if (entry.kind !== 'event' || entry.event.type !== 'founding-waits') return false;
+  const recovery = history.processes.at(entry.t)?.list.recovery;
+  return recovery?.step === 'done' && (recovery.rejoining ?? []).includes(entry.node);
 }

@@ -96,6 +96,20 @@ test("the lag is what the leader reports, however old the follower's own report 
   ]);
 });
 
+test.each([
+  ['is empty', status('n2', { clusterId: null, commitIndex: 0 })],
+  ['has joined, but has no entries', status('n2', { clusterId: 'new', commitIndex: 0 })],
+  ['last reported from the old cluster', status('n2', { commitIndex: 9 })],
+])('the indexes that a recovery skips are no lag of a node that %s', (_, follower) => {
+  const history = new History();
+  const leader = leading('n1', { clusterId: 'new', firstClusterId: 'c1', commitIndex: 5e11 });
+  const peers = leader.peers.map((peer) => ({ ...peer, match: 0 }));
+  for (const one of [{ ...leader, peers }, follower]) {
+    history.take({ t: 1_000, kind: 'frame', node: one.id, frame: frame(one) });
+  }
+  expect(curvesOf(history, named('Replication lag'), [1_500]).cluster).toEqual([0]);
+});
+
 test('a node that has never answered the leader is behind by what it reports itself', () => {
   const history = new History();
   const leader = leading('n1', { commitIndex: 12 });

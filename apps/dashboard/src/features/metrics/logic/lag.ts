@@ -41,6 +41,11 @@ export function lagOf({ id, frames }: NodeHistory, { t, leader }: LeaderReport):
   const peer = leader.peers.find((one) => one.id === id);
   if (!peer) return null;
   // Until its first answer, a leader does not know what a follower has. A node that is cut off never answers.
-  const has = peer.match > 0 ? peer.match : frames.at(t)?.frame.status.commitIndex;
-  return has === undefined ? null : Math.max(0, leader.commitIndex - has);
+  const own = frames.at(t)?.frame.status;
+  const has = peer.match > 0 ? peer.match : own?.commitIndex;
+  if (has === undefined) return null;
+  // A recovery or a restore skips indexes, so an index from before it gives no number of entries.
+  const hasSkipped = ![undefined, leader.clusterId].includes(leader.firstClusterId);
+  const isFromBefore = peer.match === 0 && (has === 0 || own?.clusterId !== leader.clusterId);
+  return hasSkipped && isFromBefore ? null : Math.max(0, leader.commitIndex - has);
 }

@@ -12,7 +12,9 @@
       ? 'up to date'
       : catchUp.by === 'snapshot'
         ? `snapshot ${percent} %, ${sizeText(catchUp.missing)} left`
-        : `${count(catchUp.missing, 'entry', 'entries')} behind`,
+        : catchUp.share === 0
+          ? 'no entries yet'
+          : `${count(catchUp.missing, 'entry', 'entries')} behind`,
   );
 </script>
 

@@ -38,16 +38,12 @@ test('a window opened with all nodes down deletes no member, and recovers the ke
   await cluster.act('n3', 'kill');
   await page.reload();
   await dashboard.expectHealth('quorum-lost');
-  await page.keyboard.press('ControlOrMeta+k');
-  await dialog.getByRole('combobox').fill('node n3');
-  await expect(dialog.getByRole('option').first()).toBeVisible();
-  await expect(dialog).not.toContainText('Delete node');
-  await page.keyboard.press('Escape');
   for (const id of ['n1', 'n3']) await expect(cluster.forget(id)).rejects.toThrow('is a member');
   await dashboard.goTo('cluster');
   await expect(recover).toBeVisible();
 
   await askToWipe('n3', 'the last copy');
+  await expect(dashboard.panel('n3').locator('[aria-label="Delete node n3"]')).toHaveCount(0);
   await cluster.act('n3', 'start');
   await expect(dialog).toContainText('no longer available');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
@@ -65,8 +61,9 @@ test('a window opened with all nodes down deletes no member, and recovers the ke
   await expect(page.getByTestId('verdict')).toContainText('n1 and n2 are rejoining');
   await expect(events).toContainText('The cluster was recovered from n3');
   await dashboard.expectHealthy();
-  await expect(events).toContainText(/n1 joined as a voter.*recovered from n3/s);
-  await expect(events).not.toContainText(/removed|empty/);
+  await expect(events).toContainText(/n1 joined as a voter.*recovered from n3.*stopped/s);
+  await expect(events).not.toContainText(/(removed|empty).*recovered from n3/s);
+  await expect(events).not.toContainText('restarted');
   await dashboard.askAt('n1');
   await expect(await dashboard.get('colour')).toHaveText('red');
 

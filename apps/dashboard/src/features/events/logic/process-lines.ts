@@ -16,7 +16,7 @@ export function processLines(timeline: Timeline, until: number): FeedLine[] {
   for (const event of timeline.processEvents.filter(({ t }) => t <= until)) {
     const before = changes.findLast(({ node }) => node === event.node);
     if (event.what !== 'started') changes.push(event);
-    else if (before?.what === 'stopped' && event.t - before.t < oneActionMs) {
+    else if (before && isRestart(before, event, timeline)) {
       changes[changes.indexOf(before)] = { ...before, what: 'restarted' };
     } else if (!joinsSoon(event, timeline, until)) changes.push(event);
   }
@@ -28,6 +28,12 @@ export function processLines(timeline: Timeline, until: number): FeedLine[] {
     const harmed = what === 'started' || what === 'resumed' ? [] : nodes;
     return lineOf(burst, what, `${list(nodes)} ${was}${what}${detail}`, harmed);
   });
+}
+
+/** A recovery stops the nodes, and starts them with other data. */
+function isRestart(stop: Change, start: ProcessEvent, { memberships }: Timeline): boolean {
+  if (stop.what !== 'stopped' || start.t - stop.t >= oneActionMs) return false;
+  return !memberships.some(({ isRecovery, t }) => isRecovery && t >= stop.t && t <= start.t);
 }
 
 /** The line about a new member stands for its start too. */

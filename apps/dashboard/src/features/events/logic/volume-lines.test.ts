@@ -1,7 +1,8 @@
 import type { NodeProcess, Recovery } from '@quorate/contract';
 import { expect, test } from 'vitest';
-import { killed, process } from '../../../../test/fixtures.js';
+import { killed, process, three } from '../../../../test/fixtures.js';
 import { now, observedHistory } from '../../../../test/observed.js';
+import { Recorded } from '../../../../test/recorded.js';
 import { logsOf } from '../../../history/logs/node-log.js';
 import { feedOf } from './feed.js';
 
@@ -27,6 +28,25 @@ test('a wipe and a recovery get one line each', () => {
   expect(feedOf(wipedAndRecovered(), Infinity).map(({ text }) => text)).toEqual([
     'The cluster was recovered from n1',
     'n3 was wiped',
+  ]);
+});
+
+test("a recovery reports no removals, and none of a waiting node's advice until the joins end", () => {
+  const recorded = new Recorded();
+  const listAt = (ms: number, rejoining?: string[]) => {
+    const recovery = { step: 'done', survivor: 'n1', keptIn: '/old', rejoining } as const;
+    const list = { processes: three.map(({ id }) => process(id)), recovery };
+    recorded.history.take({ t: recorded.t(ms), kind: 'processes', list });
+  };
+  const configuration = { index: 1, members: three, outgoing: null };
+  recorded.event('n1', 0, 'configuration-changed', { configuration, committed: true });
+  listAt(10, ['n2', 'n3']);
+  recorded.event('n2', 20, 'founding-waits', { why: 'other', text: 'empty the volume' });
+  listAt(30);
+  recorded.event('n3', 40, 'founding-waits', { why: 'other', text: 'still waiting' });
+  expect(feedOf(recorded.history, Infinity).map(({ text }) => text)).toEqual([
+    'n3: still waiting',
+    'The cluster was recovered from n1',
   ]);
 });
 

@@ -108,10 +108,18 @@ test('a final space is visible wherever the key is named, and Copy gives the rea
   await expect(page.getByRole('dialog')).toContainText(shown);
 });
 
-test('deleting a key can be undone', async ({ cluster, dashboard }) => {
+test('deleting a key confirms only the value that was shown, and can be undone', async ({
+  cluster,
+  dashboard,
+}) => {
   const { main } = dashboard;
-  await cluster.set('n1', 'stock/pears', 'four');
+  await cluster.set('n1', 'stock/pears', 'three');
   await dashboard.goTo('data?key=stock%2Fpears');
+  await main.getByRole('button', { name: 'Delete stock/pears' }).click();
+  await cluster.set('n1', 'stock/pears', 'four');
+  await expect(main.getByTestId('key')).toContainText('four');
+  // An assertion that waits would also pass when the first click is forgotten after some seconds.
+  expect(await main.getByRole('button', { name: 'Confirm delete' }).count()).toBe(0);
   await main.getByRole('button', { name: 'Delete stock/pears' }).click();
   await main.getByRole('button', { name: 'Confirm delete stock/pears' }).click();
   await expect(main.getByText('There is no such key.')).toBeVisible();
@@ -120,6 +128,47 @@ test('deleting a key can be undone', async ({ cluster, dashboard }) => {
   await main.getByRole('button', { name: 'Undo the change of stock/pears' }).click();
   await expect(main.getByTestId('key')).toContainText('four');
   expect(await cluster.get('n1', 'stock/pears')).toBe('four');
+});
+
+test('Undo writes if the key is as the page left it or has expired on time, and otherwise asks', async ({
+  cluster,
+  dashboard,
+}) => {
+  const { main } = dashboard;
+  const button = (name: string) => main.getByRole('button', { name, exact: true });
+  const undo = button('Undo the change of host');
+  const stored = async () => {
+    const response = await fetch(`${await cluster.urlOf('n1')}/kv/host`);
+    return response.ok ? [await response.text(), response.headers.has('quorate-ttl-ms')] : null;
+  };
+  async function saveWithTtl(seconds: number): Promise<void> {
+    await expect(main.getByRole('group', { name: 'Value' })).toHaveText('old');
+    await button('Edit').click();
+    await main.getByRole('textbox', { name: 'Value' }).fill('new');
+    await main.getByLabel('Expires').selectOption('after');
+    await main.getByLabel('Time to live').fill(String(seconds));
+    await button('Save').click();
+    await expect(undo).toBeVisible();
+  }
+  await cluster.set('n1', 'host', 'old');
+  await dashboard.goTo('data?key=host');
+
+  await saveWithTtl(1);
+  await expect.poll(stored, { intervals: [100] }).toBeNull();
+  await undo.click();
+  await expect.poll(stored).toEqual(['old', false]);
+
+  await saveWithTtl(86_400);
+  await cluster.request('n1', 'POST', '/touch/host?ttlMs=600000');
+  await undo.click();
+  const conflict = main.getByTestId('conflict');
+  await expect(conflict).toContainText(
+    /current value expires in \d+.min.*old value never expires/s,
+  );
+  await expect(conflict.getByRole('row')).toHaveText([/current\s*new/, /old\s*old/]);
+  expect(await stored()).toEqual(['new', true]);
+  await button('Restore the old value').click();
+  await expect.poll(stored).toEqual(['old', false]);
 });
 
 test('a deletion whose response is lost can be retried at another node, and then undone', async ({

@@ -42,9 +42,10 @@
   const whyNotEdit = $derived(
     whyNot(key) ?? (formats?.text === null ? 'Binary values cannot be edited here.' : null),
   );
+  const removalId = $derived(`remove-key:${encodeURIComponent(key)}`);
   const removal = $derived(
     action({
-      id: `remove-key:${encodeURIComponent(key)}`,
+      id: removalId,
       group: 'data',
       label: 'Delete',
       name: `Delete ${visible(key)}`,
@@ -60,6 +61,16 @@
       run: remove,
     }),
   );
+
+  // The first click was for the value that was shown then, so it does not confirm another.
+  const index = $derived(found?.index);
+  $effect(() => {
+    void index;
+    const id = removalId;
+    return () => {
+      if (confirmation.isArmed(id)) confirmation.withdraw();
+    };
+  });
 
   /** Deletes the key only if it still has the value that is shown. */
   function remove(): void {
@@ -114,8 +125,7 @@
     <QueueWarning {key} />
     {#if whyNot(key)}<p class="note">{whyNot(key)}</p>{/if}
     {#if confirmation.isArmed(removal.id)}<p class="problem" id="{removal.id}-impact">
-        Deletes the key on every node. You can undo it, unless someone creates the key again. Esc
-        cancels.
+        Deletes the key on every node. You can undo it. Esc cancels.
       </p>{/if}
     {#if found && formats}<ValueView value={found.value} {formats} />{/if}
   {:else if !problem}

@@ -7,9 +7,9 @@
   import { visible } from '../../../text/visible.js';
   import { requestOf } from '../logic/kv-request.js';
   import { useDrafts } from '../state/drafts.js';
+  import { Undo } from '../state/undo.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
-  import type { Write } from '../state/write.svelte.js';
-  import { isConflict } from '../state/writes.svelte.js';
+  import { isConflict, type Write } from '../state/write.svelte.js';
   import CopyCurl from './CopyCurl.svelte';
 
   /** An undo or a retry is sent to `address`. */
@@ -24,15 +24,23 @@
     `${write.isUndo ? 'Undo: ' : ''}${operation.verb === 'set' ? 'Write' : 'Delete'} ${name}`,
   );
   const isExpired = ({ deadline }: Write) => deadline <= cluster.present.at;
-  const canRetry = $derived(problem && isInDoubt && !(write.undone && isExpired(write.undone)));
+  const undo = $derived(write instanceof Undo ? write : null);
+  const isTooLate = $derived(undo?.undone ? isExpired(undo.undone) : false);
+  const canRetry = $derived(problem && isInDoubt && !isTooLate);
 
   function explain(failure: Problem): string {
     // The error of a retry says nothing about the first attempt.
     if (isInDoubt) return `${causeText(failure)} This may have taken effect.`;
     if (!isConflict(failure)) return failureText(failure);
+    if (undo) return 'The key is not as this page left it. Nothing was written.';
     return write.before === null
       ? 'The key exists already. Nothing was written.'
       : 'The key changed in the meantime. Nothing was written.';
+  }
+
+  /** The first page loads the comparison only when it is needed. */
+  async function loadUndoConflict() {
+    return (await import('./UndoConflict.svelte')).default;
   }
 </script>
 
@@ -49,27 +57,41 @@
   </button>
 {/snippet}
 
-<div data-testid="write" data-state={problem ? 'failed' : index === null ? 'requested' : 'done'}>
-  <p>
-    <b class="clamped" {title}>{title}</b>
-    {#if problem}
-      <span data-field="problem">{explain(problem)}</span>
-      {#if canRetry}Retry finds out, and applies it at most once.{/if}
-      Sent to {write.address.id}.
-    {:else if index === null}
-      Sent to {write.address.id}, no response yet…
-    {:else}
-      Committed at index {integer(index)}, via {write.address.id}.
-      {#if isExpired(write)}The previous value has expired, so this cannot be undone.{/if}
+{#snippet summary()}
+  <div data-testid="write" data-state={problem ? 'failed' : index === null ? 'requested' : 'done'}>
+    <p>
+      <b class="clamped" {title}>{title}</b>
+      {#if problem}
+        <span data-field="problem">{explain(problem)}</span>
+        {#if canRetry}Retry finds out, and applies it at most once.{/if}
+        Sent to {write.address.id}.
+      {:else if index === null}
+        Sent to {write.address.id}, no response yet…
+      {:else}
+        Committed at index {integer(index)}, via {write.address.id}.
+        {#if isExpired(write)}The previous value has expired, so this cannot be undone.{/if}
+      {/if}
+    </p>
+    {#if address && canRetry}
+      {@render button('Retry', () => void writes.retry(write, address))}
+    {:else if address && write.isUndoable && !isExpired(write)}
+      {@render button(write.isUndo ? 'Redo' : 'Undo', () => void writes.undo(write, address))}
     {/if}
-  </p>
-  {#if address && canRetry}
-    {@render button('Retry', () => void writes.retry(write, address))}
-  {:else if address && writes.canUndo(write) && !isExpired(write)}
-    {@render button(write.isUndo ? 'Redo' : 'Undo', () => void writes.undo(write, address))}
-  {/if}
-  <CopyCurl request={requestOf(write.address.url, operation)} label="curl" />
-</div>
+    <CopyCurl request={requestOf(write.address.url, operation)} label="curl" />
+  </div>
+{/snippet}
+
+{#if undo?.conflict && undo.undone && !isTooLate}
+  {#await loadUndoConflict()}
+    {@render summary()}
+  {:then UndoConflict}
+    <UndoConflict {undo} undone={undo.undone} theirs={undo.conflict.theirs} {address} />
+  {:catch}
+    {@render summary()}
+  {/await}
+{:else}
+  {@render summary()}
+{/if}
 
 <style>
   div {

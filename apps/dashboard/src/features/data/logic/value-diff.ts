@@ -16,9 +16,12 @@ export type DiffLine =
   /** A run of equal lines, folded. */
   | { readonly kind: 'folded'; readonly lines: number };
 
+/** A key that does not exist has no lines. */
+const linesOf = (text: string | null) => text?.split('\n') ?? [];
+
 /** Compares the current value with the draft, line by line; null if they differ too much. */
-export function diffValues(theirs: string, yours: string): DiffLine[] | null {
-  const changes = diffArrays(theirs.split('\n'), yours.split('\n'), { maxEditLength: maxEdits });
+export function diffValues(theirs: string | null, yours: string | null): DiffLine[] | null {
+  const changes = diffArrays(linesOf(theirs), linesOf(yours), { maxEditLength: maxEdits });
   if (changes === undefined) return null;
   const lines: DiffLine[] = [];
   let theirLine = 1;
@@ -43,7 +46,8 @@ export function diffValues(theirs: string, yours: string): DiffLine[] | null {
 }
 
 function folded(lines: readonly DiffLine[], isFirst: boolean, isLast: boolean): DiffLine[] {
-  const head = isFirst ? 0 : context;
+  // Equal values still show how they begin.
+  const head = isFirst && !isLast ? 0 : context;
   const tail = isLast ? 0 : context;
   const hidden = lines.length - head - tail;
   if (hidden <= 1) return [...lines];

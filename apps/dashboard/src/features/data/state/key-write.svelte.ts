@@ -2,7 +2,8 @@ import { type Problem, problemOf } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-stream.js';
 import type { Found, Lifetime, Shown } from '../logic/kv-request.js';
 import { readKey } from './kv-api.js';
-import { isConflict, type Writes } from './writes.svelte.js';
+import { isConflict } from './write.svelte.js';
+import type { Writes } from './writes.svelte.js';
 
 /** The one way to write a value: it replaces only what the user was shown, and has a conflict otherwise. */
 export class KeyWrite {

@@ -1,63 +1,82 @@
-import { QuorateError } from '@quorate/client';
 import { type Problem, problemOf } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-stream.js';
 import { pageTime } from '../../../state/page-clock.js';
-import type { Replaced, Shown, WriteOperation } from '../logic/kv-request.js';
+import { type Expiry, expiryOf, type KeyState } from '../logic/key-state.js';
+import type { Found, Replaced, Shown, WriteOperation } from '../logic/kv-request.js';
 import { mayBeApplied, newIdempotencyKey } from '../logic/retry.js';
 import { readKey, writeKey } from './kv-api.js';
 
-/** One write from this page, and what it takes to undo it. It is applied at most once, however often it is sent. */
+/** A key as a linearizable read has found it; null if it does not exist. */
+export type Present = (Found & { readonly expiry: Expiry }) | null;
+
+/**
+ * One write from this page, and what it takes to undo it. It is applied at most once, however
+ * often it is sent.
+ */
 export class Write {
   /** The node of the latest attempt. */
   address: Address;
+  operation: WriteOperation;
   /** The entry that has made the change; null until a node has acknowledged it. */
   index = $state<number | null>(null);
   /** Why the latest attempt failed. */
   problem = $state.raw<Problem | null>(null);
   /** Whether an attempt has failed, but may have been applied. */
   isInDoubt = $state(false);
-  /** What it has left in its key, once it is done. An undo that restores this value gives it a new index. */
-  result = $state.raw<Shown | null>(null);
   /** False while it is being undone, and once that is done or impossible. */
   isUndoable = $state(false);
-  /** Page time at which the replaced value would have expired. With a lease, only the cluster knows. */
-  deadline = $state(Infinity);
-  #lease: number | undefined;
+  /** What it has left in its key, once it is done. */
+  left: KeyState = null;
+  /** Whether it takes the key back to an earlier state. Undoing such a write is a redo. */
+  readonly isUndo: boolean = false;
+  /** That of the replaced value; null if the write has kept it, or there was none. */
+  protected replacedExpiry = $state.raw<Expiry | null>(null);
+  #firstSentAt: number | undefined;
   readonly #idempotencyKey = newIdempotencyKey();
 
-  /** @param undone the write that this one undoes, until it has done so */
   constructor(
     address: Address,
-    readonly operation: WriteOperation,
-    readonly before: Replaced,
-    readonly isUndo: boolean,
-    public undone: Write | null,
+    operation: WriteOperation,
+    public before: Replaced,
   ) {
+    this.operation = $state.raw(operation);
     this.address = $state.raw(address);
   }
 
-  /** The operation that restores what this one has replaced; null if that is unknown, or has expired. */
+  /** The value that it has written; null for a deletion, and until it is done. */
+  get result(): Shown | null {
+    const { operation, index } = this;
+    return operation.verb === 'set' && index !== null ? { ...operation, index } : null;
+  }
+
+  /** When the replaced value would have expired, page time. With a lease, only the cluster knows. */
+  get deadline(): number {
+    return this.replacedExpiry?.latest ?? Infinity;
+  }
+
+  /** The operation that restores what this one has replaced; null if that is unknown or expired. */
   inverse(): WriteOperation | null {
     const { before, operation, deadline } = this;
     const { key } = operation;
     const leftMs = Math.ceil(deadline - pageTime());
     if (before === 'any' || leftMs <= 0) return null;
     if (before === null) return { verb: 'remove', key };
+    if (operation.verb === 'set' && operation.keepTtl) return { ...operation, value: before.value };
     const ttlMs = deadline === Infinity ? undefined : leftMs;
-    const keepTtl = keepsLifetime(operation);
-    return { verb: 'set', key, value: before.value, keepTtl, ttlMs, lease: this.#lease };
+    return { verb: 'set', key, value: before.value, ttlMs, lease: this.replacedExpiry?.lease };
   }
 
   /** Never rejects. */
   async send(address: Address): Promise<void> {
-    const { operation, before } = this;
     [this.address, this.problem] = [address, null];
     let isSent = false;
     try {
-      await this.#readLifetime();
+      await this.prepare();
       isSent = true;
+      const { operation, before } = this;
+      this.#firstSentAt ??= pageTime();
       const { index } = await writeKey(address, operation, before, this.#idempotencyKey);
-      this.result = operation.verb === 'set' ? { ...operation, index } : null;
+      this.left = stateAfter(operation, this.#firstSentAt);
       [this.index, this.isInDoubt, this.isUndoable] = [index, false, before !== 'any'];
     } catch (error) {
       const problem = problemOf(error, 'change');
@@ -66,27 +85,34 @@ export class Write {
     }
   }
 
-  /** A touch changes a key's TTL or lease without a new index, so the write's condition does not show that they are as the user saw them. */
-  async #readLifetime(): Promise<void> {
-    const { address, operation, before } = this;
+  /**
+   * Runs before each attempt. A touch changes a key's TTL or lease without a new index, so the
+   * write's condition does not show that they are still as the user saw them.
+   */
+  protected async prepare(): Promise<void> {
+    const { operation, before } = this;
     if (before === null || before === 'any' || keepsLifetime(operation)) return;
-    const now = await readKey({ address, consistency: 'linearizable' }, operation.key);
-    // The write then fails, or an earlier attempt was applied.
-    if (now?.index !== before.index) return;
-    if (this.undone !== null && wasTouched(now, this.undone.operation)) {
-      throw new QuorateError('condition-failed', 'Another client has changed the expiry.');
-    }
-    this.#lease = now.lease;
-    this.deadline = now.lease === undefined ? pageTime() + (now.ttlMs ?? Infinity) : Infinity;
+    const present = await this.readPresent();
+    // With another index, the write fails, or an earlier attempt was applied.
+    if (present?.index === before.index) this.replacedExpiry = present.expiry;
+  }
+
+  protected async readPresent(): Promise<Present> {
+    const { address, operation } = this;
+    const sentAt = pageTime();
+    const found = await readKey({ address, consistency: 'linearizable' }, operation.key);
+    return found && { ...found, expiry: expiryOf(found, sentAt, pageTime()) };
   }
 }
 
-/** Whether a key's TTL or lease cannot be what this write has given it. A shorter TTL may only have run down. */
-function wasTouched(now: Shown, written: WriteOperation): boolean {
-  if (written.verb !== 'set' || written.keepTtl) return false;
-  if (now.lease !== undefined || written.lease !== undefined) return now.lease !== written.lease;
-  if (now.ttlMs === undefined || written.ttlMs === undefined) return now.ttlMs !== written.ttlMs;
-  return now.ttlMs > written.ttlMs;
+function stateAfter(operation: WriteOperation, sentAt: number): KeyState {
+  if (operation.verb === 'remove') return null;
+  const { value, keepTtl } = operation;
+  return keepTtl ? { value } : { value, expiry: expiryOf(operation, sentAt, pageTime()) };
 }
 
-const keepsLifetime = (operation: WriteOperation) => operation.verb === 'set' && operation.keepTtl;
+export const keepsLifetime = (operation: WriteOperation): boolean =>
+  operation.verb === 'set' && operation.keepTtl === true;
+
+/** Whether nothing was written because the key was not as expected. */
+export const isConflict = (problem: Problem | null) => problem?.code === 'condition-failed';

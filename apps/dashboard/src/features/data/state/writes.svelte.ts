@@ -1,6 +1,7 @@
 import type { Problem } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-stream.js';
 import type { Replaced, Shown, WriteOperation } from '../logic/kv-request.js';
+import { type Expected, Undo } from './undo.svelte.js';
 import { Write } from './write.svelte.js';
 
 /** Writes that are kept, with the data to undo them. */
@@ -54,7 +55,7 @@ export class Writes {
     const [last] = this.#all;
     const isRepeated =
       last?.isInDoubt && identityOf(last.operation, last.before) === identityOf(operation, before);
-    const write = isRepeated ? last : this.#add(new Write(address, operation, before, false, null));
+    const write = isRepeated ? last : this.#add(new Write(address, operation, before));
     return this.#send(write, address);
   }
 
@@ -64,39 +65,45 @@ export class Writes {
     await this.inOrder(address, write.operation.key, () => this.#send(write, address));
   }
 
-  /** A key's writes are undone from the newest to the oldest. */
-  canUndo(write: Write): boolean {
-    const newest = this.#doneTo(write.operation.key)[0];
-    return write.isUndoable && newest?.result?.index === write.result?.index;
+  /** The write that can be undone next, now that this undo has ended without a question. */
+  nextToUndo(undo: Write): Write | undefined {
+    if (!(undo instanceof Undo) || undo.conflict !== null) return undefined;
+    if (undo.undone) return undo.problem && undo.undone.isUndoable ? undo.undone : undefined;
+    if (!undo.isUndo) return undefined;
+    return this.#doneTo(undo.operation.key).find((one) => !one.isUndo && one.isUndoable);
   }
 
-  /** The write that can be undone next, now that this undo is done. */
-  nextToUndo({ isUndo, index, operation }: Write): Write | undefined {
-    if (!isUndo || index === null) return undefined;
-    return this.#doneTo(operation.key).find((one) => !one.isUndo && this.canUndo(one));
-  }
-
-  /** Undoes a write, unless another client has changed the key since, or the replaced value has expired. */
-  async undo(write: Write, address: Address): Promise<void> {
+  /**
+   * Restores what a write has replaced, unless that has expired.
+   * @param expected by default, what the write has left. After a conflict, what the user was shown
+   */
+  async undo(write: Write, address: Address, expected: Expected = write.left): Promise<void> {
+    if (!write.isUndoable) return;
     write.isUndoable = false;
     await this.inOrder(address, write.operation.key, async () => {
       const inverse = write.inverse();
       if (inverse === null) return;
-      const undo = new Write(address, inverse, write.result, !write.isUndo, write);
-      await this.#send(this.#add(undo), address);
+      this.cancelUndo(write);
+      await this.#send(this.#add(new Undo(address, inverse, write, expected)), address);
     });
+  }
+
+  /** Removes the failed undo of a write from the list. The write can still be undone. */
+  cancelUndo(write: Write): void {
+    this.#all = this.#all.filter((one) => !(one instanceof Undo && one.undone === write));
   }
 
   /** An undo evicts no older write, because it replaces the one that it undoes. */
   #add(write: Write): Write {
-    this.#all = [write, ...this.#all].slice(0, write.undone ? kept + 1 : kept);
+    this.#all = [write, ...(write instanceof Undo ? this.#all : this.#all.slice(0, kept - 1))];
     return write;
   }
 
   async #send(write: Write, address: Address): Promise<Problem | null> {
+    const undone = write instanceof Undo ? write.undone : null;
     await write.send(address);
     const { operation, problem, result } = write;
-    if (write.undone) this.#settleUndo(write, write.undone);
+    if (undone) this.#settleUndo(write, undone);
     if (problem !== null) return problem;
     this.show(operation.key, result);
     const queue = this.#queues.get(queueId(address, operation.key));
@@ -106,17 +113,9 @@ export class Writes {
     return null;
   }
 
-  #settleUndo(undo: Write, undone: Write): void {
-    const { problem, isInDoubt, operation, result } = undo;
-    if (problem !== null) {
-      undone.isUndoable = !isInDoubt && !isConflict(problem) && problem.code !== 'lease-not-found';
-      return;
-    }
-    undo.undone = null;
-    this.#all = this.#all.filter((one) => one !== undone);
-    for (const earlier of this.#doneTo(operation.key)) {
-      if (versionOf(earlier.result) === versionOf(undone.before)) earlier.result = result;
-    }
+  #settleUndo({ problem, isInDoubt }: Write, undone: Write): void {
+    if (problem === null) this.#all = this.#all.filter((one) => one !== undone);
+    else undone.isUndoable = !isInDoubt && problem.code !== 'lease-not-found';
   }
 
   #doneTo(key: string): Write[] {
@@ -130,6 +129,3 @@ const identityOf = (operation: WriteOperation, before: Replaced) =>
   JSON.stringify([operation, versionOf(before)]);
 
 const queueId = ({ id }: Address, key: string) => JSON.stringify([id, key]);
-
-/** Whether nothing was written because another client had changed the key. */
-export const isConflict = (problem: Problem | null) => problem?.code === 'condition-failed';

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { FakeStore } from '../../../../test/fake-store.js';
 import { backend } from '../../../api/backend.js';
+import type { Undo } from './undo.svelte.js';
 import { Writes } from './writes.svelte.js';
 
 const address = { id: 'n1', url: 'http://localhost:8000' };
@@ -19,11 +20,13 @@ afterEach(() => {
 });
 
 const latest = () => writes.all[0]!;
+/** What the latest undo has found instead of what it expected; undefined without a conflict. */
+const found = () => (latest() as Undo).conflict?.theirs;
 
 test('a write is pending until the node has answered', async () => {
   const done = writes.perform(address, { verb: 'set', key: 'k', value: 'v' }, null);
   expect(latest().index).toBeNull();
-  expect(writes.canUndo(latest())).toBe(false);
+  expect(latest().isUndoable).toBe(false);
   await done;
   expect(latest().index).toBe(1);
 });
@@ -68,7 +71,7 @@ test('a new key is undone by removing it, once', async () => {
   const [write] = writes.all;
   await writes.undo(write!, address);
   expect(store.get('k')).toBeNull();
-  expect(writes.canUndo(write!)).toBe(false);
+  expect(write!.isUndoable).toBe(false);
 });
 
 test('a failed write shows the error and cannot be undone', async () => {
@@ -135,6 +138,8 @@ test.each([
   [{}, '?ttlMs=3000000'],
   [{}, '?lease=7'],
   [{ ttlMs: 5000 }, '?ttlMs=3000000'],
+  [{ ttlMs: 3_000_000 }, '?ttlMs=5000'],
+  [{ ttlMs: 5000 }, ''],
   [{ lease: 6 }, '?lease=7'],
 ])("after a write with %o, another client's touch with %s stops the undo", async (own, touch) => {
   shownKey('?ttlMs=19000');
@@ -164,17 +169,138 @@ test("all of a key's kept writes can be undone, from the newest to the oldest", 
   const done = [];
   for (const value of values) done.push(await change(value));
   for (const [at, write] of [...done.entries()].toReversed()) {
-    expect(writes.canUndo(write)).toBe(true);
+    expect(write.isUndoable).toBe(true);
     await writes.undo(write, address);
     expect(store.get('k')).toBe(['first', ...values][at]);
   }
 });
 
-test('a write cannot be undone before a later one of its key', async () => {
+test('an undo does not overwrite a later write of this page without a question', async () => {
   shownKey();
-  const [older, newer] = [await change('a'), await change('b')];
-  expect([writes.canUndo(older), writes.canUndo(newer)]).toEqual([false, true]);
+  const older = await change('a');
+  await change('b');
+  await writes.undo(older, address);
+  expect([store.get('k'), found()?.index]).toEqual(['b', 3]);
 });
+
+/** Replaces the value that the page has shown, with a TTL of a minute, at page time 0. */
+async function writeWithTtl() {
+  setTime(0);
+  const operation = { verb: 'set', key: 'k', value: 'mine', ttlMs: 60_000 } as const;
+  await writes.perform(address, operation, writes.shown('k'));
+  return latest();
+}
+
+test("an undo restores the old value after the write's own TTL has run out", async () => {
+  shownKey();
+  const write = await writeWithTtl();
+  setTime(60_000);
+  store.remove('k');
+  await writes.undo(write, address);
+  expect([store.get('k'), store.lifetimeOf('k')]).toEqual(['first', {}]);
+});
+
+test('the old value outlives two writes whose TTLs have run out', async () => {
+  shownKey();
+  const older = await writeWithTtl();
+  await writeWithTtl();
+  setTime(60_000);
+  store.remove('k');
+  await writes.undo(older, address);
+  expect(store.get('k')).toBe('first');
+});
+
+test('a TTL that has only run down does not stop an undo', async () => {
+  shownKey();
+  const write = await writeWithTtl();
+  setTime(40_000);
+  store.touch('k', '?ttlMs=20500');
+  await writes.undo(write, address);
+  expect(store.get('k')).toBe('first');
+});
+
+test('a key that is gone before its deadline is restored only if the user chooses that', async () => {
+  shownKey();
+  const write = await writeWithTtl();
+  store.remove('k');
+  await writes.undo(write, address);
+  expect([store.get('k'), found()]).toEqual([null, null]);
+  await writes.undo(write, address, found());
+  expect([store.get('k'), writes.all.length]).toEqual(['first', 1]);
+});
+
+test('a key that was renamed and renamed back is as the page left it', async () => {
+  shownKey();
+  const write = await change('mine');
+  store.remove('k');
+  store.set('k', 'mine');
+  await writes.undo(write, address);
+  expect(store.get('k')).toBe('first');
+});
+
+test("the user's choice replaces only the value that the conflict has shown", async () => {
+  shownKey();
+  const write = await change('mine');
+  store.set('k', 'theirs');
+  await writes.undo(write, address);
+  store.set('k', 'unseen');
+  await writes.undo(write, address, found());
+  expect(store.get('k')).toBe('unseen');
+  await writes.undo(write, address, found());
+  expect(store.get('k')).toBe('first');
+  await writes.undo(latest(), address);
+  expect(store.get('k')).toBe('unseen');
+});
+
+test("another client's write between an undo's read and its write is a conflict", async () => {
+  shownKey();
+  const write = await change('mine');
+  vi.stubGlobal('fetch', (url: string, init: RequestInit) => {
+    if (init.method === 'PUT') store.set('k', 'theirs');
+    return store.fetch(url, init);
+  });
+  await writes.undo(write, address);
+  expect([store.get('k'), found()?.index]).toEqual(['theirs', 3]);
+});
+
+test('an expired key that kept its TTL is not restored as a permanent key', async () => {
+  shownKey('?ttlMs=19000');
+  const operation = { verb: 'set', key: 'k', value: 'mine', keepTtl: true, ttlMs: 19_000 } as const;
+  await writes.perform(address, operation, writes.shown('k'));
+  const write = latest();
+  store.remove('k');
+  await writes.undo(write, address);
+  await writes.undo(write, address, found());
+  expect([store.get('k'), store.lifetimeOf('k')]).toEqual(['first', { ttlMs: '19000' }]);
+});
+
+test('undoing the creation of a key that has expired writes nothing', async () => {
+  const write = await writeWithTtl();
+  setTime(60_000);
+  store.remove('k');
+  await writes.undo(write, address);
+  expect([store.asked, found()]).toEqual([['PUT k', 'GET k'], null]);
+});
+
+test('failed undos evict no write, and leave it undoable', async () => {
+  shownKey();
+  const write = await change('mine');
+  store.failure = { status: 503, code: 'no-leader' };
+  for (let i = 0; i < 12; i++) await writes.undo(write, address);
+  expect([writes.all.length, writes.nextToUndo(latest())]).toEqual([2, write]);
+});
+
+test.each(['request', 'response'] as const)(
+  'an undo whose %s is lost is applied once by a retry',
+  async (part) => {
+    shownKey();
+    const write = await change('mine');
+    store.loses = part;
+    await writes.undo(write, address);
+    await writes.retry(latest(), address);
+    expect([store.get('k'), latest().index]).toEqual(['first', 3]);
+  },
+);
 
 test("another client's write between two undos stops the second", async () => {
   shownKey();

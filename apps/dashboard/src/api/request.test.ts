@@ -23,6 +23,29 @@ test('reads that hang at one node leave connections for writes and for other nod
   expect(sent).toBe(10);
 });
 
+test("an import that hangs at its node leaves one of the browser's six connections to find another", async () => {
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const [paused, other] = ['http://localhost/nodes/n1', 'http://localhost/nodes/n2'];
+  let fail = (_error: Error): void => undefined;
+  const hanging = new Promise<Response>((_resolve, reject) => (fail = reject));
+  const sent: string[] = [];
+  vi.stubGlobal('location', { href: 'http://localhost/' });
+  vi.stubGlobal('fetch', (url: string) => {
+    sent.push(url);
+    return hanging;
+  });
+  const client = clientOptions(paused);
+
+  const requests = Array.from({ length: 4 }, () => [
+    client.fetch(`${paused}/batch`, { method: 'POST' }),
+    client.fetch(`${paused}/status`, {}),
+  ]).flat();
+  const ended = Promise.allSettled([...requests, client.fetch(`${other}/status`, {})]);
+  expect(sent.slice(5)).toEqual([`${other}/status`]);
+  fail(new Error('timeout'));
+  await ended;
+});
+
 test.each([
   [401, 'reload the page to sign in'],
   [413, 'A proxy limits the size'],

@@ -1,3 +1,4 @@
+import { backend } from '../api/backend.js';
 import type { Impact } from './what-if/impact.js';
 import type { AfterWipe } from './what-if/if-wiped.js';
 import type { Availability } from '../history/cluster/availability.js';
@@ -16,6 +17,9 @@ export function impactText(impact: Impact): string {
 export function wipeText(node: string, { outcome, holders }: AfterWipe): string {
   const deleted = `All data of ${node} is deleted.`;
   const keep = `${list(holders)} ${verb(holders, 'keeps its', 'keep their')} data`;
+  // The playground has neither a recovery nor backups.
+  const { isSimulated } = backend();
+  const unlessBackup = isSimulated ? '' : ', unless you have a backup';
   switch (outcome) {
     case 'nothing':
       return `The volume of ${node} holds no data.`;
@@ -26,11 +30,11 @@ export function wipeText(node: string, { outcome, holders }: AfterWipe): string 
     case 'refill-later':
       return `${deleted} ${keep}, so ${node} can copy it once they run and have a leader.`;
     case 'quorum-lost':
-      return `${deleted} Only ${keep}, which is no majority of the voters: the quorum is lost permanently. Only a recovery can restore it, and may lose writes.`;
+      return `${deleted} Only ${keep}, which is no majority of the voters: the quorum is lost permanently.${isSimulated ? '' : ' Only a recovery can restore it, and may lose writes.'}`;
     case 'data-lost':
-      return `${node} has the last copy of the cluster's data. All keys are lost permanently, unless you have a backup.`;
+      return `${node} has the last copy of the cluster's data. All keys are lost permanently${unlessBackup}.`;
     case 'may-be-last':
-      return `${node} may have the last copy of the cluster's data: this page knows of no other. If so, all keys are lost permanently, unless you have a backup.`;
+      return `${node} may have the last copy of the cluster's data: this page knows of no other. If so, all keys are lost permanently${unlessBackup}.`;
     case 'unknown':
       return `${deleted} ${keep}. The voters are unknown, so this page cannot tell whether the quorum is lost permanently. Start the nodes to find out.`;
   }

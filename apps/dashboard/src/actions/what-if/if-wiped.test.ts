@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { blank, killed, member, process, status } from '../../../test/fixtures.js';
 import { observed, type Seen } from '../../../test/observed.js';
+import { backend, useBackend } from '../../api/backend.js';
 import { wipeText } from '../impact-texts.js';
 import { ifWiped } from './if-wiped.js';
 
@@ -54,4 +55,13 @@ test.each<[string, Record<string, Seen>, RegExp]>([
 
 test('wiping a removed node promises no copy', () => {
   expect(forecastFor('n4', { n4: removed })).toMatch(/not a member.*loses nothing\.$/);
+});
+
+test("the playground's forecasts offer neither a recovery nor a backup", () => {
+  const real = backend();
+  onTestFinished(() => useBackend(real));
+  useBackend({ ...real, isSimulated: true });
+  const seen = { n2: wiped('n2'), n3: down('n3') };
+  expect(forecastFor('n3', seen)).toMatch(/lost permanently\.$/);
+  expect(forecastFor('n3', { ...seen, n1: wiped('n1') })).toMatch(/lost permanently\.$/);
 });

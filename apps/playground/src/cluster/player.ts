@@ -162,6 +162,8 @@ export class Player {
     begin();
     await this.#current.runUntil(now);
     this.#server.update();
+    // The page dates the results by this report, as it does in a replay.
+    this.#post();
   }
 
   /** Stops time where a safety rule breaks, unless a script sets the speed. */

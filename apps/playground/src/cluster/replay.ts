@@ -32,7 +32,10 @@ type Destination = Pick<Moment, 'actions' | 'until' | 'step'> & {
   readonly puzzle?: Pick<Attempt, 'moves'>;
 };
 
-/** Brings a run that has begun to a moment. Yields the time before each action, and at least every `sliceMs`. */
+/**
+ * Brings a run that has begun to a moment. Yields the time at least every `sliceMs`, and before and
+ * after each action, because the page dates a change of a process by the arrival of its report.
+ */
 export async function* replay(
   run: Run,
   { actions, until, step, puzzle }: Destination,
@@ -57,6 +60,7 @@ export async function* replay(
       run.answer(action.request).catch(() => undefined);
     } else run.intervene(action);
     await run.runUntil(timeline.now);
+    yield timeline.now;
   }
   yield* runTo(until);
   while (step !== undefined && isBeforeStop(run, step)) {

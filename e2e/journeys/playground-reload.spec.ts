@@ -23,18 +23,20 @@ async function stopTime(page: Page): Promise<void> {
   await expect(button(page, 'Run')).toBeEnabled();
 }
 
-test('a run returns after a reload, a lesson and another site, until the playground is opened anew', async ({
+test('a run returns after a reload, a lesson, another site and a new visit, until New cluster', async ({
   page,
 }) => {
   await page.goto(server.url);
   await button(page, 'Kill n1').click();
   await expect(start(page)).toBeVisible();
   await stopTime(page);
+  await page.getByLabel('Speed').selectOption('10×');
   const time = await clock(page).innerText();
   async function expectRun(): Promise<void> {
     await expect(clock(page)).toHaveText(time);
     await expect(start(page)).toBeVisible();
     await expect(button(page, 'Run')).toBeEnabled();
+    await expect(page.getByLabel('Speed')).toHaveValue('10');
   }
   await page.reload();
   await expectRun();
@@ -53,29 +55,44 @@ test('a run returns after a reload, a lesson and another site, until the playgro
 
   await page.goto('about:blank');
   await page.goto(server.url);
+  await expectRun();
+
+  await button(page, 'Link and new cluster').click();
+  await button(page, 'New cluster').click();
   await expect(button(page, 'Kill n1')).toBeVisible();
 });
 
-test('the run of a link keeps what the visitor has added, and goes on running', async ({
+test('a link shows the Events of its run, and keeps what the visitor adds beside their own run', async ({
   page,
 }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(server.url);
   await button(page, 'Kill n1').click();
-  await expect(start(page)).toBeVisible();
+  const events = page.getByRole('region', { name: 'Events' });
+  await expect(events).toContainText('elected after');
+  await stopTime(page);
+  const [time, lines] = [await clock(page).innerText(), await events.textContent()];
   await button(page, 'Link and new cluster').click();
   await button(page, 'Copy link').click();
   await expect(page.getByText('The link is copied')).toBeVisible();
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await expect(clock(page)).toHaveText(time);
+  await expect(events).toHaveText(lines ?? '');
   await button(page, 'Run').click();
   await start(page).click();
   await expect(page).not.toHaveURL(/replay=/);
   await page.reload();
-  await expect(page.getByRole('region', { name: 'Events' })).toContainText(/n1 (was re)?started/);
+  await expect(events).toContainText(/n1 (was re)?started/);
   await expect(button(page, 'Stop time')).toBeEnabled();
+
+  await page.goto(server.url);
+  await expect(clock(page)).toHaveText(time);
+  await expect(events).toHaveText(lines ?? '');
 });
 
-test('a replayed run has the whole past of a node that was restarted in it', async ({ page }) => {
+test('a replayed run has the whole past of a restarted node, and a reload keeps a rewind', async ({
+  page,
+}) => {
   const file = new URL('../../libs/raft-sim/replay-version.json', import.meta.url);
   const { version } = JSON.parse(readFileSync(file, 'utf8')) as { version: string };
   const path = '/api/nodes/n2/restart';
@@ -90,6 +107,8 @@ test('a replayed run has the whole past of a node that was restarted in it', asy
   await expect(button(page, 'Continue from 10.000 s')).toBeVisible();
   await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters');
   await expect(page.getByTestId('verdict')).not.toContainText('does not report');
+  await page.reload();
+  await expect(button(page, 'Continue from 10.000 s')).toBeVisible();
 });
 
 test('the score of a lesson survives a reload, and a new attempt starts empty', async ({

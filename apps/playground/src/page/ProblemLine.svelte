@@ -13,6 +13,8 @@
         return `This link names the fault “${problem.name}”, which this version does not know. A new cluster was started instead.`;
       case 'other-version':
         return 'This run is from another version of the playground. Its actions can be replayed, but the run may differ.';
+      case 'own-run-of-other-version':
+        return 'Your run is from another version of the playground. Its actions were replayed, but the run may differ.';
       case 'long-link':
         return 'This run has so much data that a web server may reject its link.';
       case 'failed':

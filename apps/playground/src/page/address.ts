@@ -10,11 +10,9 @@ export function replaceAddress(address: string | URL): void {
 /** Lets Back return to the present address. */
 export const keepAddress = (): void => history.pushState(null, '', location.href);
 
-/** Whether this page was loaded by a reload, Back or Forward, and not opened anew. */
-export function isRevisit(): boolean {
-  const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  return load?.type === 'reload' || load?.type === 'back_forward';
-}
+/** Takes the time of a rewind out of the address. */
+export const hashWithoutTime = (): string =>
+  /[?&]t=/.test(location.hash) ? location.hash.replace(/\?.*/, '') : location.hash;
 
 /** Calls `open` when Back or Forward has led to another query. */
 export function followHistory(open: () => unknown): void {

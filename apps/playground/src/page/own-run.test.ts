@@ -20,6 +20,8 @@ function stubStorage(maxLength = Infinity): Map<string, string> {
   return items;
 }
 
+const running = { speed: 0.2, isPaused: false };
+const paused = { speed: 10, isPaused: true };
 const kill = request(null, 'POST /api/nodes/n1/kill');
 const write: Action = {
   type: 'request',
@@ -29,14 +31,38 @@ const write: Action = {
 test('a saved run returns with its actions, its time and its speed', async () => {
   stubStorage();
   const moment = visit(kill, write);
-  saveOwnRun(moment, 0.2);
-  expect(await loadOwnRun()).toEqual({ link: { type: 'exact', moment }, speed: 0.2 });
+  saveOwnRun('own', moment, running);
+  expect(await loadOwnRun('own')).toEqual({ link: { type: 'exact', moment }, pace: running });
+});
+
+test("a continued link is kept beside the visitor's own run, each with its speed", async () => {
+  stubStorage();
+  saveOwnRun('own', visit(kill), paused);
+  saveOwnRun('continued', visit(write), running);
+  expect([await loadOwnRun('own'), await loadOwnRun('continued')]).toEqual([
+    { link: { type: 'exact', moment: visit(kill) }, pace: paused },
+    { link: { type: 'exact', moment: visit(write) }, pace: running },
+  ]);
+});
+
+test.each([
+  ['0', { speed: undefined, isPaused: true }],
+  ['10', { speed: 10, isPaused: false }],
+])('a run that 0.17 has saved with the speed %s opens', async (speed, pace) => {
+  const items = stubStorage();
+  items.set(
+    runKey,
+    '{"version":"13","seed":7,"fault":null,"actions":[{"type":"request","request":{"node":null,"method":"POST","path":"/api/nodes/n1/kill","headers":{},"body":null},"at":2000}],"until":3000}',
+  );
+  items.set('quorate.playground.speed', speed);
+  const moment = { seed: 7, until: 3000, actions: [{ ...kill, at: 2000 }] };
+  expect(await loadOwnRun('own')).toMatchObject({ link: { moment }, pace });
 });
 
 test('a run that has long been idle returns two minutes after its last action', async () => {
   stubStorage();
-  saveOwnRun({ ...visit(kill), until: 36_000_000 }, 1);
-  expect((await loadOwnRun())?.link).toMatchObject({ moment: { until: 121_000 } });
+  saveOwnRun('own', { ...visit(kill), until: 36_000_000 }, running);
+  expect((await loadOwnRun('own'))?.link).toMatchObject({ moment: { until: 121_000 } });
 });
 
 test.each([
@@ -44,16 +70,16 @@ test.each([
   ['damaged', '{"version":'],
 ])('a saved run is checked like a link: %s', async (type, json) => {
   const items = stubStorage();
-  saveOwnRun(visit(), 0);
+  saveOwnRun('own', visit(), paused);
   items.set(runKey, json);
-  expect((await loadOwnRun())?.link.type).toBe(type);
+  expect((await loadOwnRun('own'))?.link.type).toBe(type);
 });
 
 test('a run that does not fit stays in the page, and leaves no older run for a reload', async () => {
   const items = stubStorage(100);
-  saveOwnRun(visit(), 0);
+  saveOwnRun('own', visit(), paused);
   expect(items.has(runKey)).toBe(true);
-  saveOwnRun(visit(kill, write), 0);
+  saveOwnRun('own', visit(kill, write), paused);
   expect(items.has(runKey)).toBe(false);
-  expect((await loadOwnRun())?.link).toMatchObject({ moment: visit(kill, write) });
+  expect((await loadOwnRun('own'))?.link).toMatchObject({ moment: visit(kill, write) });
 });

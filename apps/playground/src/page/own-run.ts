@@ -1,4 +1,4 @@
-// The run of the visitor's own cluster. A tab keeps one, in the format of a link, while it reloads or shows a lesson.
+// The runs that a tab keeps, in the format of a link, while it reloads or shows something else.
 import replays from '@quorate/raft-sim/replay-version.json' with { type: 'json' };
 import type { ReadLink } from '../links/link.js';
 import { jsonOf } from '../links/packing.js';
@@ -8,23 +8,41 @@ import { loadFromTab, saveInTab } from './tab-storage.js';
 /** A run returns at most this long after its last action, ms: a replay of a night without input would take too long. */
 const maxIdleMs = 120_000;
 
-export interface OwnRun {
-  readonly link: ReadLink;
-  /** 0 if it was paused. */
+/** A tab keeps the visitor's own run, and beside it the latest link in which they have acted. */
+export type Slot = 'own' | 'continued';
+
+export interface Pace {
+  /** The speed while time runs; 1 is real time. */
   readonly speed: number;
+  readonly isPaused: boolean;
 }
 
+export interface OwnRun {
+  readonly link: ReadLink;
+  /** The speed is undefined for a paused run that 0.17 has saved. */
+  readonly pace: Omit<Pace, 'speed'> & { readonly speed: number | undefined };
+}
+
+const nameIn = (slot: Slot, name: string) => (slot === 'own' ? name : `${slot}.${name}`);
+
+export const hasOwnRun = (): boolean => loadFromTab('run') !== null;
+
 /** Synchronous, because a page that is being left cannot wait. */
-export function saveOwnRun({ seed, fault, actions, until }: Moment, speed: number): void {
-  const end = Math.min(until, (actions.at(-1)?.at ?? 0) + maxIdleMs);
-  saveInTab('run', jsonOf({ version: replays.version, seed, fault, actions, until: end }));
-  saveInTab('speed', String(speed));
+export function saveOwnRun(slot: Slot, moment: Moment, { speed, isPaused }: Pace): void {
+  const { seed, fault, actions } = moment;
+  const until = Math.min(moment.until, (actions.at(-1)?.at ?? 0) + maxIdleMs);
+  saveInTab(nameIn(slot, 'run'), jsonOf({ version: replays.version, seed, fault, actions, until }));
+  saveInTab(nameIn(slot, 'speed'), String(isPaused ? 0 : speed));
+  saveInTab(nameIn(slot, 'chosen-speed'), String(speed));
 }
 
 /** null if this tab has none. */
-export async function loadOwnRun(): Promise<OwnRun | null> {
-  const json = loadFromTab('run');
+export async function loadOwnRun(slot: Slot): Promise<OwnRun | null> {
+  const json = loadFromTab(nameIn(slot, 'run'));
   if (json === null) return null;
   const { readUnpacked } = await import('../links/link.js');
-  return { link: readUnpacked(json), speed: Number(loadFromTab('speed')) };
+  const speed = Number(loadFromTab(nameIn(slot, 'speed')));
+  const chosen = Number(loadFromTab(nameIn(slot, 'chosen-speed')));
+  const pace = { speed: speed || chosen || undefined, isPaused: !speed };
+  return { link: readUnpacked(json), pace };
 }

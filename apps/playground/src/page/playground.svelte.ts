@@ -3,12 +3,19 @@ import { openPage, routeOf } from '@quorate/dashboard/page';
 import type { Job } from '@quorate/raft-sim/job';
 import type { Component } from 'svelte';
 import type { LinkProblem } from '../links/link.js';
-import type { NodeChange, Moment, RecordedAction, Report, SafetyViolation } from '../protocol.js';
+import {
+  type NodeChange,
+  type Moment,
+  type RecordedAction,
+  type Report,
+  type SafetyViolation,
+  startTime,
+} from '../protocol.js';
 import type { Attempt, Board, Move } from '../puzzles/board.js';
 import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
-import { followHistory, isRevisit, keepAddress, replaceAddress } from './address.js';
+import { followHistory, hashWithoutTime, keepAddress, replaceAddress } from './address.js';
 import { tellWorker, worker } from './cluster-worker.js';
-import { loadOwnRun, saveOwnRun } from './own-run.js';
+import { hasOwnRun, loadOwnRun, type Pace, saveOwnRun, type Slot } from './own-run.js';
 import { SimulationView } from './simulation-view.svelte.js';
 import { WorkerBackend } from './worker-backend.js';
 
@@ -20,6 +27,7 @@ const bootstrappedAt = 1_000;
 export type Problem =
   | LinkProblem
   | { readonly type: 'long-link' }
+  | { readonly type: 'own-run-of-other-version' }
   | { readonly type: 'failed'; readonly reason: string | undefined };
 
 /** The cluster in this tab, its time, and the dashboard on it. */
@@ -49,8 +57,10 @@ export class Playground implements Embedding {
   #opened = $state.raw(newCluster());
   #actions: RecordedAction[] = [];
   #run = 0;
-  /** Whether the run is the visitor's own, which no address names. */
-  #isOwn = false;
+  /** Where the tab keeps the run; null for one that its address opens again. */
+  #slot: Slot | null = null;
+  /** The hash with which the page was loaded. Its rewind waits until the run has been replayed. */
+  #loadedHash: string | null = location.hash;
   #closePage: (() => Promise<void>) | null = null;
 
   /** The components and the lab are passed in, because they import this class. */
@@ -64,7 +74,8 @@ export class Playground implements Embedding {
     worker.onerror = ({ message }) => (this.problem = { type: 'failed', reason: message });
     followHistory(() => this.openAddress());
     // A browser may discard a hidden tab without `pagehide`.
-    for (const type of ['pagehide', 'visibilitychange']) addEventListener(type, () => this.#keep());
+    addEventListener('visibilitychange', () => this.#keep());
+    addEventListener('pagehide', () => this.#leave());
   }
 
   /** The fault that all nodes have; null for none. */
@@ -118,7 +129,8 @@ export class Playground implements Embedding {
     await this.#showLesson(id, step);
   }
 
-  async #showLesson(id: string | null, step?: number): Promise<void> {
+  /** @param slot the kept run that the address names, which is shown unless the id is a lesson's */
+  async #showLesson(id: string | null, step?: number, slot?: Slot): Promise<void> {
     this.#lesson = id;
     this.offersLesson = false;
     this.#writeAddress(0);
@@ -134,7 +146,9 @@ export class Playground implements Embedding {
         until: 0,
       });
       if (lesson.isBreakRaft && step === undefined) this.setSpeed(scriptSpeeds.fast);
-    } else if (this.script !== undefined || this.attempt || this.#run === 0) await this.#resume();
+    } else if (slot ? slot !== this.#slot : this.script !== undefined || this.attempt) {
+      await this.#resume(slot ?? 'own');
+    }
   }
 
   /** @param id of a puzzle that exists */
@@ -157,68 +171,87 @@ export class Playground implements Embedding {
   /** Opens what the address names: a run, a lesson, a puzzle, an exercise, or else the visitor's own cluster. */
   async openAddress(): Promise<void> {
     const query = new URLSearchParams(location.search);
+    const slot = query.has('continued') ? 'continued' : 'own';
     const { missing, params } = routeOf(location.hash);
     // A link opens its run or lesson even if it names a page that the dashboard lacks.
     if (missing !== undefined) replaceAddress(`${location.search}#/cluster`);
     if (['replay', 'run', 'seed'].some((name) => query.has(name))) await this.#openLink(query);
     else if (query.has('lab')) await this.openLab(this);
     else if (query.has('lesson') || params.lessons !== undefined) {
-      await this.#showLesson(query.get('lesson') ?? '', Number(query.get('step')) - 1);
+      await this.#showLesson(query.get('lesson') ?? '', Number(query.get('step')) - 1, slot);
     } else if (query.has('puzzle')) {
       const id = query.get('puzzle') ?? '';
       const { drawId, findPuzzle } = await import('../puzzles/catalogue.js');
       const puzzle = findPuzzle(id);
       if (puzzle) this.#showPuzzle({ id: drawId(puzzle), moves: [], hasRule: false });
-      else await this.#showLesson(id);
-    } else if (this.#run > 0) await this.#showLesson(null);
-    else if (isRevisit()) await this.#resume();
-    else this.start();
+      else await this.#showLesson(id, undefined, slot);
+    } else if (this.#run > 0) await this.#showLesson(null, undefined, slot);
+    else await this.#resume(slot);
   }
 
-  /** Starts a new cluster. */
+  /** Starts a new cluster. Nothing else replaces the visitor's own run. */
   start(): void {
-    this.#openOwn(newCluster(), initialSpeed);
+    this.#openKept('own', newCluster(), { speed: initialSpeed, isPaused: false });
   }
 
-  /** Returns to the visitor's own run, or starts one. */
-  async #resume(): Promise<void> {
+  /** Returns to a run that the tab keeps, or starts one if it has none. */
+  async #resume(slot: Slot): Promise<void> {
     const run = this.#run;
-    const own = await loadOwnRun();
+    const kept = await loadOwnRun(slot);
     if (this.#run !== run) return;
-    if (own?.link.type === 'exact') this.#openOwn(own.link.moment, own.speed);
-    else this.start();
-    if (own?.link.type === 'other-version') this.problem = own.link;
+    if (kept === null || !('moment' in kept.link)) {
+      return slot === 'own' ? this.start() : this.#resume('own');
+    }
+    const { link, pace } = kept;
+    this.#openKept(slot, link.moment, { ...pace, speed: pace.speed ?? initialSpeed });
+    if (link.type === 'other-version') this.problem = { type: 'own-run-of-other-version' };
   }
 
-  #openOwn(moment: Moment, speed: number): void {
+  #openKept(slot: Slot, moment: Moment, pace: Pace): void {
     this.open(moment);
-    this.setSpeed(speed);
-    this.#isOwn = true;
-    saveOwnRun(moment, speed);
+    this.speed = pace.speed;
+    this.setSpeed(pace.isPaused ? 0 : pace.speed);
+    this.#keepIn(slot);
+    saveOwnRun(slot, moment, pace);
+  }
+
+  #keepIn(slot: Slot): void {
+    this.#slot = slot;
+    this.#writeAddress(0);
   }
 
   /** A run that is still being replayed was saved when it was opened. */
   #keep(): void {
-    if (!this.#isOwn || this.replaying) return;
-    saveOwnRun(this.#momentAt(this.elapsedMs), this.isPaused ? 0 : this.speed);
+    if (this.#slot === null || this.replaying) return;
+    saveOwnRun(this.#slot, this.#momentAt(this.elapsedMs), this);
+  }
+
+  /** Back may revive this page after a later page has continued the run, so it loads that again. */
+  #leave(): void {
+    const slot = this.#slot;
+    if (slot === null) return;
+    this.#keep();
+    this.#slot = null;
+    this.#loadedHash = location.hash;
+    addEventListener('pageshow', () => void this.#resume(slot), { once: true });
   }
 
   #record(action: RecordedAction): void {
     this.#actions.push(action);
     const { script, puzzle, job } = this.#opened;
-    if (script ?? puzzle ?? job ?? this.labPage) return;
-    // A link in the address no longer replays this run.
-    if (this.lesson === null && location.search !== '') this.#writeAddress(0);
-    this.#isOwn = true;
+    if (this.#slot ?? script ?? puzzle ?? job ?? this.labPage) return;
+    // The link in the address no longer replays this run.
+    this.#keepIn(hasOwnRun() ? 'continued' : 'own');
   }
 
   /** Replays a run up to a moment, and pauses there. */
   open(moment: Moment): void {
     this.#keep();
-    this.#isOwn = false;
+    this.#slot = null;
     const run = ++this.#run;
     // The old page closes its sockets at once, before the worker begins the next run.
     void this.#closePage?.();
+    // A run that has just begun has no past that the dashboard could show.
     replaceAddress(location.pathname + location.search + hashWithoutTime());
     this.#opened = { ...moment, step: undefined };
     this.#lesson = moment.script ?? this.#lesson;
@@ -258,8 +291,9 @@ export class Playground implements Embedding {
 
   /** Goes back to an earlier time. What follows it now may be different. */
   continueFrom(until: number): void {
-    if (this.#isOwn) this.#openOwn(this.#momentAt(until), 0);
-    else this.open(this.#momentAt(until));
+    const moment = this.#momentAt(until);
+    if (this.#slot) this.#openKept(this.#slot, moment, { speed: this.speed, isPaused: true });
+    else this.open(moment);
   }
 
   /** An address that replays this run up to a time. */
@@ -284,6 +318,7 @@ export class Playground implements Embedding {
     const query = new URLSearchParams();
     if (this.lesson !== null) query.set('lesson', this.lesson);
     if (step > 0) query.set('step', String(step + 1));
+    if (this.#slot === 'continued') query.set('continued', '1');
     const address = new URL(location.href);
     address.search = query.toString();
     replaceAddress(address);
@@ -311,14 +346,18 @@ export class Playground implements Embedding {
       }
     }
     if (!replaying) this.board = board;
+    if (!replaying) this.#restoreRewind();
     if (speed > 0) this.speed = speed;
     if (violations.length !== this.violations.length) this.violations = violations;
   }
-}
 
-/** A run that has just begun has no past that the dashboard could show. */
-function hashWithoutTime(): string {
-  return /[?&]t=/.test(location.hash) ? location.hash.replace(/\?.*/, '') : location.hash;
+  #restoreRewind(): void {
+    const hash = this.#loadedHash;
+    if (hash === null) return;
+    this.#loadedHash = null;
+    const { t } = routeOf(hash).params;
+    if (Number(t) <= startTime + this.elapsedMs) location.replace(hash);
+  }
 }
 
 function newCluster(): Moment {

@@ -2,12 +2,12 @@
   import type { Address } from '../../../api/node-stream.js';
   import { duration } from '../../../text/notation.js';
   import { visible } from '../../../text/visible.js';
+  import type { Lifetime } from '../logic/kv-request.js';
   import { useDrafts } from '../state/drafts.js';
   import type { Expected, Undo } from '../state/undo.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
   import type { Present, Write } from '../state/write.svelte.js';
   import Comparison from './Comparison.svelte';
-  import TimeLeft from './TimeLeft.svelte';
 
   interface Props {
     readonly undo: Undo;
@@ -26,37 +26,33 @@
   const hasChoice = $derived(theirs !== null || old !== null);
   const mayForce = $derived(theirs !== null && undo.isRepeated);
   const disabled = $derived(address === null || whyNot() !== null || !undone.isUndoable);
+  const showsExpiry = $derived(
+    [theirs, old].some((one) => (one?.lease ?? one?.ttlMs) !== undefined),
+  );
+
+  function expiryText({ lease, ttlMs }: Lifetime): string {
+    if (lease !== undefined) return `has lease ${lease}`;
+    return ttlMs === undefined ? 'never expires' : `expires in ${duration(ttlMs)}`;
+  }
 
   function replace(expected: Expected): void {
     if (address) void writes.undo(undone, address, expected);
   }
 </script>
 
-{#snippet expiry(lease: number | undefined, deadline: number)}
-  {#if lease !== undefined}has lease {lease}.
-  {:else if deadline === Infinity}never expires.
-  {:else}expires <TimeLeft until={deadline} />.{/if}
-{/snippet}
-
 <Comparison values={hasChoice ? [theirs?.value ?? null, old?.value ?? null] : null} name="old">
   {#snippet reason()}
     <b class="clamped" title={name}>{undo.isUndo ? 'Undo' : 'Redo'}: {name}</b>
     {#if theirs}
       <b>The key is not as this page left it. Nothing was written.</b>
-      The current value {@render expiry(theirs.lease, theirs.expiry.latest)}
     {:else}
       <b>The key has expired or was deleted. Nothing was written.</b>
     {/if}
+    {#if theirs && showsExpiry}The current value {expiryText(theirs)}.{/if}
     {#if old === null}
-      It did not exist before your change.
-    {:else if !old.keepTtl}
-      The old value {@render expiry(old.lease, undone.deadline)}
-    {:else if theirs}
-      The old value would keep that expiry.
-    {:else if old.lease !== undefined}
-      It can be created again with lease {old.lease}, unless that has ended.
-    {:else if old.ttlMs !== undefined}
-      If you create it again, it expires in {duration(old.ttlMs)}.
+      The key did not exist before your change.
+    {:else if showsExpiry}
+      The old value {old.keepTtl && theirs ? 'would keep that expiry' : expiryText(old)}.
     {/if}
     {#if mayForce}If the key changes too often, you can replace any value. This cannot be undone.{/if}
   {/snippet}

@@ -239,9 +239,11 @@ export class Playground implements Embedding {
   #record(action: RecordedAction): void {
     this.#actions.push(action);
     const { script, puzzle, job } = this.#opened;
-    if (this.#slot ?? script ?? puzzle ?? job ?? this.labPage) return;
-    // The link in the address no longer replays this run.
-    this.#keepIn(hasOwnRun() ? 'continued' : 'own');
+    if (script ?? puzzle ?? job ?? this.labPage) return;
+    // A link in the address no longer replays this run.
+    if (this.#slot === null) this.#keepIn(hasOwnRun() ? 'continued' : 'own');
+    // The next page may read the tab's storage before this one hears that it is left.
+    this.#keep();
   }
 
   /** Replays a run up to a moment, and pauses there. */

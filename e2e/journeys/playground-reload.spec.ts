@@ -57,9 +57,18 @@ test('a run returns after a reload, a lesson, another site and a new visit, unti
   await page.goto(server.url);
   await expectRun();
 
+  const stored = await page.evaluate(() => Object.entries<string>(sessionStorage));
   await button(page, 'Link and new cluster').click();
   await button(page, 'New cluster').click();
   await expect(button(page, 'Kill n1')).toBeVisible();
+
+  // Playwright disables the back/forward cache. A page from it finds what a later page has stored.
+  await page.evaluate((items) => {
+    dispatchEvent(new Event('pagehide'));
+    for (const [name, text] of items) sessionStorage.setItem(name, text);
+    dispatchEvent(new Event('pageshow'));
+  }, stored);
+  await expectRun();
 });
 
 test('a link shows the Events of its run, and keeps what the visitor adds beside their own run', async ({

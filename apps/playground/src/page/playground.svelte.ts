@@ -200,7 +200,9 @@ export class Playground implements Embedding {
     const kept = await loadOwnRun(slot);
     if (this.#run !== run) return;
     if (kept === null || !('moment' in kept.link)) {
-      return slot === 'own' ? this.start() : this.#resume('own');
+      if (slot === 'own') this.start();
+      else await this.#resume('own');
+      return;
     }
     const { link, pace } = kept;
     this.#openKept(slot, link.moment, { ...pace, speed: pace.speed ?? initialSpeed });

@@ -49,7 +49,7 @@ export class Write {
     return operation.verb === 'set' && index !== null ? { ...operation, index } : null;
   }
 
-  /** When the replaced value would have expired, page time. With a lease, only the cluster knows. */
+  /** The page time at which the replaced value would have expired; Infinity with a lease. */
   get deadline(): number {
     return this.replacedExpiry?.latest ?? Infinity;
   }

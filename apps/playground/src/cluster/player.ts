@@ -161,8 +161,12 @@ export class Player {
     this.#lastStep = null;
     begin();
     await this.#current.runUntil(now);
+    this.#reportAction();
+  }
+
+  /** The page dates a kill by its report, so a run and its replay both send that immediately. */
+  #reportAction(): void {
     this.#server.update();
-    // The page dates the results by this report, as it does in a replay.
     this.#post();
   }
 
@@ -202,7 +206,7 @@ export class Player {
 
   async #replayTo(moment: Parameters<typeof replay>[1]): Promise<void> {
     const current = this.#current;
-    for await (const now of replay(current, moment, updateMs)) {
+    for await (const now of replay(current, moment, updateMs, () => this.#reportAction())) {
       if (this.#isReplaced) break;
       await this.#serveObservers();
       await this.#untilSeen();

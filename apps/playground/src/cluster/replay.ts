@@ -33,13 +33,15 @@ type Destination = Pick<Moment, 'actions' | 'until' | 'step'> & {
 };
 
 /**
- * Brings a run that has begun to a moment. Yields the time at least every `sliceMs`, and before and
- * after each action, because the page dates a change of a process by the arrival of its report.
+ * Brings a run that has begun to a moment. Yields the time before each action, and at least every
+ * `sliceMs`.
+ * @param onAction called after each action and its immediate results
  */
 export async function* replay(
   run: Run,
   { actions, until, step, puzzle }: Destination,
   sliceMs: number,
+  onAction?: () => void,
 ): AsyncGenerator<number> {
   const { timeline } = run;
   async function* runTo(time: number) {
@@ -60,7 +62,7 @@ export async function* replay(
       run.answer(action.request).catch(() => undefined);
     } else run.intervene(action);
     await run.runUntil(timeline.now);
-    yield timeline.now;
+    onAction?.();
   }
   yield* runTo(until);
   while (step !== undefined && isBeforeStop(run, step)) {

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Client, QuorateError, WatchEvent } from '@quorate/client';
 import { Lifetime, type Random, type Span } from '@quorate/raft-sim/parts';
+import { compareRandomCalls } from '../random-calls.js';
 import type { Delay } from './findings.js';
 import { currentHost, sleep } from './virtual-globals.js';
 import type { World } from './world.js';
@@ -21,6 +22,7 @@ const pausesMs: Record<string, Span> = {
 };
 const command = 'command';
 const oneUrl = 'one-url';
+const unawaited = 'unawaited';
 const delayOf: Record<string, Delay> = { [command]: 'firstCallMs', [oneUrl]: 'oneUrlMs' };
 const prefix = 'writes/';
 
@@ -61,6 +63,8 @@ export class Applications {
         return Promise.all(tasks);
       }).catch((error: unknown) => this.world.findings.add('an unexpected error', String(error)));
     }
+    const random = this.world.random.fork();
+    void this.#inProcess(unawaited, (db) => this.#callUnawaited(db, random));
   }
 
   /** Resolves while writes are in flight, so that a fault can hit them at any stage. */
@@ -159,6 +163,23 @@ export class Applications {
       if (burst < 0 && id === 'busy' && random.chance(0.01)) burst = 30;
       void (random.chance(0.4) ? this.#read(id, db) : this.#write(id, db, random.chance(0.3)));
       await sleep(random.between(burst > 0 ? [5, 40] : pauseMs));
+    }
+  }
+
+  /** Each burst has keys of its own, and its results must be those of a Map. */
+  async #callUnawaited(db: Client, random: Random): Promise<void> {
+    const { findings } = this.world;
+    const pause = () => (random.chance(0.3) ? sleep(random.early([1, 400])) : undefined);
+    for (let burst = 0; this.#isCalling; burst++) {
+      const keys = db.withPrefix(`${unawaited}/${burst}/`);
+      this.#openCalls++;
+      const { difference, errors } = await compareRandomCalls(keys, 20, () => random.next(), pause);
+      this.#openCalls--;
+      if (difference !== null) findings.add('calls lose their order', `${burst}: ${difference}`);
+      for (const { code } of errors.map((error) => this.#expected(error))) {
+        findings.addInEpisode('a minority fails a call', `${unawaited}, ${burst}: ${code}`);
+      }
+      await sleep(random.between([1, 1500]));
     }
   }
 

@@ -4,6 +4,7 @@ export type Rule =
   | 'a write is applied twice'
   | 'a write has the wrong outcome'
   | 'a read is stale'
+  | 'calls lose their order'
   | 'locks overlap'
   | 'a watch has a gap'
   | 'a minority fails a call'

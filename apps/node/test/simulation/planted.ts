@@ -12,6 +12,10 @@ export const plantedBugs: Record<string, PlantedBug> = {
     rule: 'a write is applied twice',
     edit: ["=== 'get' || operation.session !== undefined", "=== 'get'"],
   },
+  'a call does not wait for the earlier calls on its key': {
+    rule: 'calls lose their order',
+    edit: ['if (call.isOrdered) this.#enter(turn);', ''],
+  },
   'a holder trusts its lease for longer than the TTL': {
     rule: 'locks overlap',
     edit: ['const trustedShare = 0.9;', 'const trustedShare = 1.5;'],

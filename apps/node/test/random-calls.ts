@@ -12,6 +12,11 @@ interface RandomCall {
 
 const textOf = (value: number | undefined) => (value === undefined ? null : String(value));
 
+function written(model: Model, key: string, value: number): null {
+  model.set(key, value);
+  return null;
+}
+
 function callsOn(key: string, other: string, value: number): Omit<RandomCall, 'name'>[] {
   const read = (model: Model) => textOf(model.get(key));
   return [
@@ -19,7 +24,7 @@ function callsOn(key: string, other: string, value: number): Omit<RandomCall, 'n
     { make: (db) => db.get(key, { consistency: 'lease' }), expected: read },
     {
       make: (db) => db.set(key, String(value)).then(() => null),
-      expected: (model) => model.set(key, value) && null,
+      expected: (model) => written(model, key, value),
     },
     {
       // Another client of the same connection names the same key.
@@ -45,7 +50,7 @@ function callsOn(key: string, other: string, value: number): Omit<RandomCall, 'n
         return results[0]?.found?.text() ?? null;
       },
       expected: (model) =>
-        model.has(key) ? textOf(model.get(other)) : model.set(other, value) && null,
+        model.has(key) ? textOf(model.get(other)) : written(model, other, value),
     },
   ];
 }

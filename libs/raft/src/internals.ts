@@ -106,4 +106,4 @@ export type { TypedMachine } from './typed/typed-machine.js';
 export type { TypedReplica } from './typed/typed-replica.js';
 export { checkLiteral, checkOptions, type OptionNames } from './check-options.js';
 export { plainOptions } from './driver/validate-options.js';
-export { ProposalChain } from './driver/calls/call.js';
+export { ProposalChain } from './driver/calls/proposal-chain.js';

@@ -12,7 +12,12 @@ function node(id: string, clusterId: string | null, membership?: Place['membersh
   return { id, clusterId, place, removed: membership?.removed ?? false };
 }
 
-function log(id: string, term: number, index: number, members = five): LogReport {
+function log(
+  id: string,
+  term: number,
+  index: number,
+  members: LogReport['members'] = five,
+): LogReport {
   return { id, clusterId: 'c', members, last: { term, index } };
 }
 

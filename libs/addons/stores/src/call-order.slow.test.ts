@@ -14,7 +14,7 @@ describe.each([
   ['short keys', ''],
   ['keys that are stored as hashes', 'x'.repeat(200)],
 ])('with %s, an unawaited write and then a deletion leave nothing', (_, start) => {
-  const keys = Array.from({ length: 50 }, (_, at) => start + at);
+  const keys = Array.from({ length: 50 }, (_, at) => `${start}${at}`);
   const nothing = keys.map(() => undefined);
 
   it('in the store of Keyv, also after setMany', async () => {
@@ -35,7 +35,7 @@ describe.each([
     [5, () => new Keyv({ store: keyvStore(newClient()) })],
     [6, () => new Keyv6({ store: keyvStore(newClient()) as never })],
   ])('through Keyv %i', async (_version, open) => {
-    const keyv = open();
+    const keyv = open() as Keyv;
     const calls = [];
     for (const key of keys) {
       calls.push(keyv.set(key, 'old'));

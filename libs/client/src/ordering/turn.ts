@@ -1,10 +1,8 @@
-import { isRead, type KeyCall } from '../keys/key-call.js';
-
 /**
  * Consecutive calls on one key that need no order among themselves: one call that writes the key,
  * or any number that only read or test it. The groups of a key form a queue.
  */
-export interface Group {
+export interface Group<Call> {
   readonly key: string;
   readonly isShared: boolean;
   /** The number of its turns that are not over. */
@@ -15,16 +13,16 @@ export interface Group {
    */
   newest: number;
   /** Its turns, while the group before it is not over. null from then on. */
-  waiting: Turn[] | null;
-  next: Group | null;
+  waiting: Turn<Call>[] | null;
+  next: Group<Call> | null;
 }
 
 /**
  * The place of a call among the calls on its keys. A turn is over when its call has ended and all
  * earlier turns are over. So a call that ends while it waits lets no later call pass an earlier one.
  */
-export class Turn {
-  readonly groups: Group[] = [];
+export class Turn<Call> {
+  readonly groups: Group<Call>[] = [];
   /** The number of its groups that wait. */
   waitsFor = 0;
   /** Whether the call was sent in the batch of the calls that it waits for. */
@@ -32,9 +30,9 @@ export class Turn {
   isOver = false;
   /** Its position among the reads that have not joined their keys; -1 if it is none of them. */
   slot = -1;
-  readonly isWrite: boolean;
 
-  constructor(readonly call: KeyCall) {
-    this.isWrite = !isRead(call.operation);
-  }
+  constructor(
+    readonly call: Call,
+    readonly isWrite: boolean,
+  ) {}
 }

@@ -46,7 +46,7 @@ export class WriteOrder<Write> {
   #proposeAll(): void {
     const withheld = new Map<string, HttpError>();
     for (const write of this.writes) {
-      const checked = this.#checked.get(write) as Checked;
+      const checked = this.#checked.get(write)!;
       const keys = 'error' in checked || withheld.size > 0 ? this.keysOf(write) : [];
       const error =
         'error' in checked
@@ -63,7 +63,7 @@ export class WriteOrder<Write> {
 /** It has the code of the earlier error, so that a client treats both writes alike. */
 function errorForLater(earlier: unknown): HttpError | undefined {
   const error = knownHttpError(earlier);
-  if (error === null || !error.body.retryable) return undefined;
+  if (!error?.body.retryable) return undefined;
   const message =
     'An earlier operation of this batch on the same key has to be sent again, so this one has not run. Nothing was changed. Send both again, in their order.';
   return new HttpError(error.status, { ...error.body, message, outcome: 'not-applied' });

@@ -33,7 +33,7 @@ export function describeConflict(
         `To keep the old cluster, do the same on each of its nodes with \`quorate forget-cluster ${ownCluster}\`. ` +
         'Then keep copies of the volumes of the cluster that you gave up, start its nodes with empty volumes, and add them.'
       );
-    case undefined: {
+    default: {
       const others = claimants.map((each) => each.nodeId).join(' and ');
       return (
         `${id} does not serve, because there is a second cluster, ${other}, with ${others}. Decide whose data to keep. ` +

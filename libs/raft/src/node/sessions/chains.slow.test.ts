@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ProposalChain } from '../../driver/calls/call.js';
+import { ProposalChain } from '../../driver/calls/proposal-chain.js';
 import { holdWrites, TestCluster, type TestNode, until, word } from '../test/cluster.js';
 
 const timing = { heartbeatMs: 25, electionMs: [5_000, 10_000], stallMs: 60_000 } as const;

@@ -18,10 +18,12 @@ updates:
     ignore:
       # It must be the version that @nestjs/platform-fastify pins, or the server is bundled with two copies.
       - dependency-name: fastify
-      # These majors match our oldest Node.js, the compiler API that our tools use, and the tested versions of Keyv.
+      # These majors match our oldest Node.js, the compiler API that our tools use, the range of rollup-plugin-dts, and the tested versions of Keyv.
       - dependency-name: '@types/node'
         update-types: ['version-update:semver-major']
       - dependency-name: typescript
+        update-types: ['version-update:semver-major']
+      - dependency-name: rollup
         update-types: ['version-update:semver-major']
       - dependency-name: keyv
         update-types: ['version-update:semver-major']

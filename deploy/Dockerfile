@@ -1,11 +1,11 @@
 # A node, the command `quorate`, the dashboard and the playground. Build it from the repository's root:
 #   docker build -f deploy/Dockerfile -t quorate-node:0.18.0 .
-FROM node:24-slim AS build
+FROM node:26-slim AS build
 WORKDIR /quorate
 COPY . .
 RUN npm run prepare
 
-FROM node:24-alpine
+FROM node:26-alpine
 COPY --from=build /quorate/package.json /quorate/LICENSE /quorate/deploy/healthcheck.cjs /quorate/
 COPY --from=build /quorate/built /quorate/built
 RUN ln -s /quorate/built/cli/bin/quorate.js /usr/local/bin/quorate \

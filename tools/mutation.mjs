@@ -11,8 +11,7 @@ import { install } from './lib/install.mjs';
 import { refuseWindows } from './lib/windows.mjs';
 import { root, runTool, ToolError } from './lib/workspace.mjs';
 
-/** Stryker 10 does not support Node.js 20. */
-const packages = ['@stryker-mutator/core@9.6.1', '@stryker-mutator/vitest-runner@9.6.1'];
+const packages = ['@stryker-mutator/core@10.3.0', '@stryker-mutator/vitest-runner@10.3.0'];
 const folder = join(root, '.stryker');
 const library = join(root, 'libs', 'raft');
 const usage =

@@ -13,11 +13,6 @@ jobs:
     # This image has Google Chrome, which the end-to-end tests find in PATH.
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    strategy:
-      fail-fast: false
-      matrix:
-        # The oldest version that package.json allows, and the later LTS versions. The image uses 24.
-        node: ['20.19.0', '22', '24', 'lts/*']
     steps:
       - uses: actions/checkout@v7
         with:
@@ -26,7 +21,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       # It installs the dependencies, and runs `npm test` and `npm run test:all`.
       - run: .ci/run
@@ -42,7 +37,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: lts/*
+          node-version: 26
           cache: npm
       # It installs the dependencies and a browser.
       - run: npm test
@@ -57,7 +52,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: lts/*
+          node-version: 26
           cache: npm
       # It installs the dependencies, and builds the package.
       - run: npm run prepare

@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process';
 import { rm } from 'node:fs/promises';
-import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
 import {
   eventually,
@@ -14,7 +13,6 @@ import {
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 
 const project = temporaryFolder(afterAll);
-const hasSqlite = isBuiltin('node:sqlite');
 const sqlite = './node_modules/quorate/examples/sqlite';
 const [copy, ...tutorial] = samplesOf('docs/library/tutorial.md', 'shell');
 
@@ -60,7 +58,6 @@ class ExampleNode {
 const examples = [
   {
     name: 'key-value',
-    isSupported: true,
     blocks: tutorial,
     printed: { joined: '{"value":"hello"}', killed: '{"previous":"hello"}\n' },
     write: (key: string) => `/set?key=${key}&value=7`,
@@ -69,7 +66,6 @@ const examples = [
   },
   {
     name: 'sqlite',
-    isSupported: hasSqlite,
     blocks: samplesOf('examples/sqlite/README.md', 'shell'),
     printed: { joined: '{"name":"shop","balance":30}', killed: '' },
     write: (key: string) => `/account?name=${key}&balance=7`,
@@ -86,8 +82,7 @@ const examples = [
 it.for(examples)(
   'the example $name keeps its writes through a join, a killed leader, a restart from a snapshot and a wiped first node',
   { timeout: 300_000 },
-  async ({ name, isSupported, blocks, printed, write, read, invalid }, { skip }) => {
-    skip(!isSupported, 'needs node:sqlite');
+  async ({ name, blocks, printed, write, read, invalid }) => {
     const first = await freePorts(6);
     const [starts, calls, afterKill = ''] = blocks.map((block) =>
       block.replaceAll(/\b([89])\d0(\d)\b/g, (_, kind, n) =>
@@ -133,12 +128,7 @@ it.for(examples)(
   },
 );
 
-it('without node:sqlite, the SQLite example names the version that it needs', () => {
-  const flag = hasSqlite ? '--no-experimental-sqlite' : '';
-  expect(() => shell(`node ${flag} ${sqlite}/server.mjs`)).toThrow('use Node.js 22.13 or later');
-});
-
-describe.skipIf(!hasSqlite)("the SQLite example's state machine", () => {
+describe("the SQLite example's state machine", () => {
   const run = (code: string, limit = 'unlimited') =>
     shell(
       `ulimit -f ${limit}; node --input-type=module -e "$1"`,

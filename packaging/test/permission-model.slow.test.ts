@@ -5,11 +5,7 @@ import { packBuiltPackage, Program, temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
 import { run } from './bullmq/project.js';
 
-const known = process.allowedNodeEnvironmentFlags;
-const flags = [
-  known.has('--permission') ? '--permission' : '--experimental-permission',
-  ...['--allow-fs-read=*', '--allow-fs-write=*', '--allow-net'].filter((flag) => known.has(flag)),
-];
+const flags = ['--permission', '--allow-fs-read=*', '--allow-fs-write=*', '--allow-net'];
 const sync = "fs.promises.open('.').then((handle) => handle.sync())";
 const allowsSyncs = spawnSync(process.execPath, [...flags, '-e', sync]).status === 0;
 

@@ -121,7 +121,11 @@ const unrestricted = [
   'libs/raft-sim/src/{store,planted}/**',
 ];
 
-/** Of the entries that match a file, Oxlint uses only the last. So inner folders come last, and repeat the outer folders' rules. */
+/**
+ * Of the entries that match a file, Oxlint uses only the last. So inner folders come last, and
+ * repeat the outer folders' rules.
+ * @type {import('oxlint').OxlintOverride[]}
+ */
 export const importRules = [...new Set(table.map(([folder]) => folder))].sort().map((folder) => {
   const patterns = table.flatMap(([outer, ...rules]) =>
     `${folder}/`.startsWith(`${outer}/`) ? rules : [],

@@ -19,16 +19,16 @@ test('on native Windows, `npm test` says in one line to use WSL', () => {
   assert.match(stderr, /^.*Use WSL.*\n$/);
 });
 
-test('a checkout accepts only the versions of Node.js that can build it', () => {
+test('a checkout accepts only the supported versions of Node.js', () => {
   const check = (version) =>
     run(`
       Object.defineProperty(process.versions, 'node', { value: '${version}' });
       await import('./check-node.mjs');`);
-  for (const version of ['20.19.0', '22.12.0', '23.0.0']) assert.equal(check(version).status, 0);
-  for (const version of ['20.18.3', '21.7.3', '22.2.0', '22.11.0']) {
+  for (const version of ['26.0.0', '27.1.0']) assert.equal(check(version).status, 0);
+  for (const version of ['20.19.0', '25.9.0']) {
     const { status, stderr } = check(version);
     assert.equal(status, 1, version);
-    assert.match(stderr, /^Quorate needs Node.js 20.19 or newer to build, but not 21 to 22.11/);
+    assert.match(stderr, /^Quorate needs Node.js 26 or newer/);
   }
 });
 

@@ -35,8 +35,9 @@ function prop<Values extends [unknown, ...unknown[]]>(
   options: fc.Parameters<Values> = {},
 ) {
   return (name: string, holds: (...values: Values) => unknown): void => {
-    const property = fc.asyncProperty<Values>(...arbitraries, async (...values) => {
-      await holds(...values);
+    const property = fc.property<Values>(...arbitraries, async (...values) => {
+      // The last argument is the context of the run.
+      await holds(...(values.slice(0, -1) as Values));
     });
     vitestTest(name, () => fc.assert(property, options));
   };

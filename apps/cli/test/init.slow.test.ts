@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellWord } from '@quorate/contract';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import { readNodeConfig } from '../../node/src/config/config-file.js';
 import { CommandError } from '../src/errors.js';
@@ -142,9 +142,9 @@ it('reads different spellings of a list alike', () => {
   );
 });
 
-it('refuses a list, or writes settings that need no quotes', () => {
+it('refuses a list, or writes settings that need no quotes', async () => {
   const unit = fc.constantFrom('a', '1', ',n2=', ...'=:.[]/#$%@\n'.split(''));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, maxLength: 5 }), (rest) => {
       try {
         const plan = newPlan(`n1=${rest}`, '');

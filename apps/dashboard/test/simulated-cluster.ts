@@ -178,7 +178,7 @@ export class SimulatedCluster {
   }
 
   async #start({ seed = 1, limits = {}, elections = {} }: Setup): Promise<void> {
-    const numbers = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 499 });
+    const numbers = await fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 499 });
     let drawn = 0;
     const network = memoryNetwork();
     const initialMembers = this.ids.map((id) => ({ id, address: `${id}:9000` }));

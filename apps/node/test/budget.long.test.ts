@@ -8,7 +8,7 @@ import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { quickElections } from '@quorate/test-kit/clusters/cluster-node';
 import { likeContainer, withMemoryLimit } from '@quorate/test-kit/clusters/memory-limit';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { io } from 'socket.io-client';
 import { expect, it, onTestFinished } from 'vitest';
 import { ask, askOnChannel, fitsChannel, type Habit, habits } from './careless-client.js';
@@ -47,7 +47,7 @@ interface Burst {
 }
 
 /** Every kind of request with every habit on both ways, in an order and at nodes that follow from the seed. */
-function plan(): Burst[] {
+async function plan(): Promise<Burst[]> {
   const pairs = [...Object.keys(heavyRequests), 'dashboard'].flatMap((kind) => {
     const request = heavyRequests[kind];
     const ways = request !== undefined && fitsChannel(request) ? [false, true] : [false];
@@ -58,7 +58,7 @@ function plan(): Burst[] {
     node: fc.nat(2),
     percent: fc.integer({ min: 70, max: 100 }),
   });
-  const draws = fc.sample(fc.noBias(draw), { seed, numRuns: pairs.length });
+  const draws = await fc.sample(fc.noBias(draw), { seed, numRuns: pairs.length });
   return pairs.map((pair, i) => ({ ...pair, ...draws[i]! })).toSorted((a, b) => a.order - b.order);
 }
 
@@ -143,7 +143,7 @@ it(`three nodes with 512 MiB keep their leader and answer or refuse every reques
 
   // Real clients have machines of their own. These must not take the processor from a node.
   setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
-  const bursts = plan();
+  const bursts = await plan();
   const counts: Record<string, number> = {};
   const wrong = new Set<string>();
   const lane = async () => {

@@ -5,7 +5,7 @@ import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it, onTestFinished } from 'vitest';
 
-// These tests need a JDK 17, Maven and Go 1.23, or later versions, with access to Maven Central and the Go module proxy.
+// These tests need JDK 25, Maven 3.10 and Go 1.27, with access to Maven Central and the Go module proxy.
 
 const generator = 'org.openapitools:openapi-generator-cli:7.27.0';
 const maven = 'mvn --batch-mode --quiet';

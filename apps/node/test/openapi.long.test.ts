@@ -6,7 +6,7 @@ import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-// These tests need Python 3.11 or later. They install their packages from PyPI into a temporary folder.
+// These tests need Python 3.15. They install their packages from PyPI into a temporary folder.
 
 const dir = mkdtempSync(join(tmpdir(), 'quorate-openapi-'));
 const fileOf = (name: string) => join(import.meta.dirname, 'python', name);

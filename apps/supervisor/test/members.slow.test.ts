@@ -134,24 +134,21 @@ it('does not run a node again that was removed while it was down, and can delete
   expect((await list()).processes.map(({ id }) => id)).toEqual(['n2', 'n3']);
 });
 
-it.runIf(process.allowedNodeEnvironmentFlags.has('--use-env-proxy'))(
-  'reaches its nodes directly when the environment names an HTTP proxy',
-  async () => {
-    let connections = 0;
-    const proxy = createServer().on('connection', (socket) => {
-      connections++;
-      socket.destroy();
-    });
-    onTestFinished(() => void proxy.close());
-    const address = `http://127.0.0.1:${await listenOnFreePort(proxy)}`;
-    const { url } = await localCluster(2, {
-      NODE_USE_ENV_PROXY: '1',
-      HTTP_PROXY: address,
-      http_proxy: address,
-      NO_PROXY: undefined,
-      no_proxy: undefined,
-    });
-    expect(await (await fetch(`${url}/nodes/n2/status`)).json()).toMatchObject({ id: 'n2' });
-    expect(connections).toBe(0);
-  },
-);
+it('reaches its nodes directly when the environment names an HTTP proxy', async () => {
+  let connections = 0;
+  const proxy = createServer().on('connection', (socket) => {
+    connections++;
+    socket.destroy();
+  });
+  onTestFinished(() => void proxy.close());
+  const address = `http://127.0.0.1:${await listenOnFreePort(proxy)}`;
+  const { url } = await localCluster(2, {
+    NODE_USE_ENV_PROXY: '1',
+    HTTP_PROXY: address,
+    http_proxy: address,
+    NO_PROXY: undefined,
+    no_proxy: undefined,
+  });
+  expect(await (await fetch(`${url}/nodes/n2/status`)).json()).toMatchObject({ id: 'n2' });
+  expect(connections).toBe(0);
+});

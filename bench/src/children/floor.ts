@@ -21,7 +21,7 @@ function store(bytes: Buffer, onStored: () => void): void {
 
 // A follower sends back what it has stored. So the leader only counts bytes, and messages need no format.
 const server = createServer({ noDelay: true }, (leader) => {
-  leader.on('data', (bytes) => store(bytes, () => leader.write(bytes)));
+  leader.on('data', (bytes: Buffer) => store(bytes, () => leader.write(bytes)));
 });
 await once(server.listen(0, '127.0.0.1'), 'listening');
 

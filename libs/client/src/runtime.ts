@@ -3,7 +3,7 @@ export function hasNodeFunctions(): boolean {
   return typeof setImmediate === 'function' && !('EdgeRuntime' in globalThis);
 }
 
-/** Bundles for browsers would reject an import from Node.js. Node.js 22.2 lacks `getBuiltinModule`. */
+/** Bundles for browsers would reject an import from Node.js. A bundler's stand-in may lack functions. */
 export function nodeProcess(): Partial<typeof process> | undefined {
   return hasNodeFunctions() ? globalThis.process : undefined;
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareKeys } from './index.js';
 
@@ -10,11 +10,11 @@ const codePoint = fc.oneof(
 );
 const key = fc.array(codePoint).map((points) => String.fromCodePoint(...points));
 
-test('keys are ordered by their UTF-8 bytes', () => {
+test('keys are ordered by their UTF-8 bytes', async () => {
   const inOrder = fc.property(key, key, (a, b) => {
     expect(Math.sign(compareKeys(a, b))).toBe(Buffer.compare(Buffer.from(a), Buffer.from(b)));
   });
-  fc.assert(inOrder);
+  await fc.assert(inOrder);
 });
 
 test('a code point above U+FFFF is ordered after all others', () => {

@@ -25,7 +25,7 @@ describe.each([
   const tool = (name: string) => join(project, 'node_modules/.bin', name);
 
   beforeAll(async () => {
-    const tools = ['typescript@5', '@types/node@20', 'jest@30', '@types/jest@30'];
+    const tools = ['typescript@5', '@types/node@26', 'jest@30', '@types/jest@30'];
     await installWithPnpm(project, nest, `bullmq@${bullmq}`, ...tools);
     await compile(project, tool('tsc'), 'jest');
   });

@@ -42,7 +42,7 @@ async function findNode(folder) {
   }
   const prefix = join(folder, 'node');
   const source = ['--override-channels', '--channel', 'conda-forge', '--platform', 'win-64'];
-  const code = await run('micromamba', ['create', '-qy', '-p', prefix, ...source, 'nodejs=20']);
+  const code = await run('micromamba', ['create', '-qy', '-p', prefix, ...source, 'nodejs=26']);
   if (code !== 0) throw new ToolError(`micromamba could not download Node.js. ${advice}`);
   return join(prefix, 'node.exe');
 }

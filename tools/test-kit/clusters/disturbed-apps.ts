@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished } from 'vitest';
 import { Program, until } from '../index.mjs';
 
@@ -82,7 +82,7 @@ export type Step = readonly [name: string, run: () => Promise<unknown>];
 /** Runs the steps in an order that follows from the seed. */
 export async function runShuffled(steps: Step[]) {
   const orders = fc.noBias(fc.shuffledSubarray(steps, { minLength: steps.length }));
-  for (const [name, run] of fc.sample(orders, { seed, numRuns: 1 }).flat()) {
+  for (const [name, run] of (await fc.sample(orders, { seed, numRuns: 1 })).flat()) {
     console.log(name);
     await run();
   }

@@ -59,7 +59,8 @@
           {age === null
             ? 'No contact yet.'
             : `The page shows the last known state, from ${duration(age)} ago.`}
-        </b> Retrying once a second.
+        </b>
+        Retrying once a second.
       </p>
       <button type="button" class="button" onclick={cluster.retry}>
         <Icon name="retry" size={15} />Retry now

@@ -16,7 +16,7 @@
   {:else if supervisor === 'open'}
     <i aria-hidden="true"></i>
     <span class="words" title="{heard} of {count(nodes.length, 'node')} connected">
-      <span class="hidden-text">Connected. </span>Live
+      <span class="hidden-text">Connected.</span>Live
     </span>
   {:else if cluster.view.verdict.health !== 'disconnected'}
     {const problem = $derived(

@@ -25,9 +25,11 @@
 </script>
 
 <Dialog title="Help" onclose={overlay.close}>
-  {#if docs}<p>
+  {#if docs}
+    <p>
       The <a href={docs} target="_blank" rel="noreferrer">REST API docs</a> describe every route.
-    </p>{/if}
+    </p>
+  {/if}
   {#if preferences.chosen.shortcuts === 'off'}
     <p>Single-key shortcuts are off. Turn them on in the settings.</p>
   {/if}

@@ -24,7 +24,9 @@
 <svelte:document {onkeydown} />
 
 {#if message !== undefined}
-  {#await import('../features/cluster/messages/TracedMessage.svelte') then { default: TracedMessage }}
+  {#await
+    import('../features/cluster/messages/TracedMessage.svelte') then { default: TracedMessage }
+  }
     <TracedMessage key={message} />
   {/await}
 {/if}

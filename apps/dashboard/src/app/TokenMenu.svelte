@@ -23,8 +23,12 @@
     {#if role && access.scope}
       {const { read, write } = $derived(access.scope)}
       <p class="eyebrow">This token reads only <code>{starred(read)}</code></p>
-      {#if write.length > 0}<p class="eyebrow">It writes only <code>{starred(write)}</code></p>{/if}
-    {:else if role}<p class="eyebrow">This token can {allows[role]}.</p>{/if}
+      {#if write.length > 0}
+        <p class="eyebrow">It writes only <code>{starred(write)}</code></p>
+      {/if}
+    {:else if role}
+      <p class="eyebrow">This token can {allows[role]}.</p>
+    {/if}
     <div class="menu-items">
       <button type="button" class="button" onclick={access.ask}>Use another token</button>
       {#if access.hasOwnToken}

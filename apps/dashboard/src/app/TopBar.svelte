@@ -34,9 +34,11 @@
       leader
       <b class="mono" data-field="leader">{leadership.leader ?? 'none'}</b>
     </span>
-    {#if verdict.tolerance !== null}<span class={{ hidden: verdict.health !== 'healthy' }}>
+    {#if verdict.tolerance !== null}
+      <span class={{ hidden: verdict.health !== 'healthy' }}>
         tolerates <b>{toleranceText(verdict.tolerance)}</b>
-      </span>{/if}
+      </span>
+    {/if}
   </p>
   {#if !isSimulated}<Connection />{/if}
   <div class="tools">

@@ -41,8 +41,11 @@
   title={action.unavailable ?? action.confirm?.impact}
   onclick={click}
 >
-  {#if armed}<span class="clamped">{action.confirm?.name}</span>{:else}{action.busy ??
-      action.label}{/if}
+  {#if armed}
+    <span class="clamped">{action.confirm?.name}</span>
+  {:else}
+    {action.busy ?? action.label}
+  {/if}
 </button>
 
 <style>

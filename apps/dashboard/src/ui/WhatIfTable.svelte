@@ -24,7 +24,9 @@
 </script>
 
 <table>
-  <caption class="hidden-text">The cluster before and after</caption>
+  <caption class="hidden-text">
+    The cluster before and after
+  </caption>
   <thead>
     <tr>
       <td></td>

@@ -1,4 +1,4 @@
-import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
+import { type ELDHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
 import type { MetricsSample } from '@quorate/contract';
 import { versions } from '../version.js';
 
@@ -9,7 +9,7 @@ const RESOLUTION_MS = 50;
 export class ProcessMeter {
   /** The uptime is that of the node, which can restart within its process. */
   readonly #startedAt = performance.now();
-  #delay: IntervalHistogram | null = null;
+  #delay: ELDHistogram | null = null;
   #cpu = process.cpuUsage();
 
   /** Measures the delay of the event loop until `stop`. */

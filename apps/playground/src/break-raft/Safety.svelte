@@ -30,9 +30,9 @@
 {:else}
   <h2>Safety properties of Raft</h2>
 {/if}
-{#if broken}<p>
-    All nodes have the fault “{broken.title}”. Time stops when a property is violated.
-  </p>{/if}
+{#if broken}
+  <p>All nodes have the fault “{broken.title}”. Time stops when a property is violated.</p>
+{/if}
 <ul aria-label="Safety properties of Raft">
   {#each violations as { rule, at, detail } (rule)}
     <li class="broken">

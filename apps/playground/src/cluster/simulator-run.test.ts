@@ -30,7 +30,7 @@ test('the page sees the run of the simulator until its violation, which comes at
   await run.runUntil(violation.at + 1_000);
   expect(run.isOver).toBe(true);
   const { detail, at } = violation;
-  expect(run.violations).toEqual([{ rule: 'Leader Completeness', detail, at }]);
+  expect(run.violations).toEqual([{ rule: 'Election Safety', detail, at }]);
   expect(run.timeline.now).toBe(at);
 });
 

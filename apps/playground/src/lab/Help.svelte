@@ -34,12 +34,13 @@
     </button>
   </div>
   <small translate="yes">
-    Write plain JavaScript. All nodes and runs share variables outside your function. <code>
-      console.log
-    </code> output appears on each call’s card.
+    Write plain JavaScript. All nodes and runs share variables outside your function.
+    <code>console.log</code> output appears on each call’s card.
   </small>
   <div aria-live="polite">
-    {#each exercise.hints.slice(0, shownHints) as text (text)}<p><Prose {text} /></p>{/each}
+    {#each exercise.hints.slice(0, shownHints) as text (text)}
+      <p><Prose {text} /></p>
+    {/each}
     {#if rule && answer}
       <p>
         The solution is below. The library has the same rule in

@@ -21,7 +21,9 @@
 </script>
 
 <svelte:window onhashchange={() => lab.followAddress(playground)} />
-<svelte:head><title>{bench?.exercise.title} · Lab · Quorate</title></svelte:head>
+<svelte:head>
+  <title>{bench?.exercise.title} · Lab · Quorate</title>
+</svelte:head>
 
 {#if playground.problem}<ProblemLine problem={playground.problem} />{/if}
 {#if bench}

@@ -55,8 +55,8 @@
     </p>
   {:else if editors.length === 1}
     <p translate="yes">
-      <b>The starting code contains at least one bug.</b> Click Check to test it against figure 2 of the
-      Raft paper, and then fix it.
+      <b>The starting code contains at least one bug.</b> Click Check to test it against figure 2 of
+      the Raft paper, and then fix it.
     </p>
   {/if}
   {#each editors as { rule, view } (rule.id)}

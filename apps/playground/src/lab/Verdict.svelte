@@ -45,7 +45,9 @@
         {outcome.hasNotStarted ? 'The check could not start' : titles[outcome.verdict]}
       </h3>
       <p translate="yes">{explanation(outcome)}</p>
-      {#each new Set(outcome.warnings) as warning (warning)}<p><b>{warning}</b></p>{/each}
+      {#each new Set(outcome.warnings) as warning (warning)}
+        <p><b>{warning}</b></p>
+      {/each}
       {#if bench.hasJudgedOuterVariable}
         <p>
           <b>All nodes and all runs share a variable outside the function. Keep no state in it.</b>
@@ -65,7 +67,9 @@
           </button>
         </p>
       {/if}
-      {#if isEdited}<p><b>The code has changed since this check.</b></p>{/if}
+      {#if isEdited}
+        <p><b>The code has changed since this check.</b></p>
+      {/if}
     </div>
   {/key}
 {:else if link?.verdict ?? link?.run}
@@ -73,8 +77,9 @@
     <h3>Not checked on this page</h3>
     <p>
       {#if link.verdict}The link says: “{titles[link.verdict]}”.{/if}
-      {#if link.run}The board replays the link’s recorded results, which need not come from this
-        code.{/if}
+      {#if link.run}
+        The board replays the link’s recorded results, which need not come from this code.
+      {/if}
       Click Check to see for yourself.
     </p>
   </div>

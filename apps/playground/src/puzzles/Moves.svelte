@@ -50,7 +50,9 @@
 {/snippet}
 
 <ul aria-label="Nodes">
-  {#each cluster.view.nodes as node (node.id)}<li><NodeMoves {node} /></li>{/each}
+  {#each cluster.view.nodes as node (node.id)}
+    <li><NodeMoves {node} /></li>
+  {/each}
 </ul>
 <header>
   <h3 tabindex="-1" bind:this={heading}>
@@ -71,11 +73,10 @@
     <li>
       <span>
         None.
-        {#if count > 0}A candidate asks again after a timeout, and a leader resends a lost entry
-          after
-          {session.puzzle.actions.includes('heartbeat')
-            ? 'a heartbeat'
-            : 'the follower restarts'}.{/if}
+        {#if count > 0}
+          A candidate asks again after a timeout, and a leader resends a lost entry after
+          {session.puzzle.actions.includes('heartbeat') ? 'a heartbeat' : 'the follower restarts'}.
+        {/if}
       </span>
     </li>
   {/each}

@@ -52,9 +52,11 @@
   <h2 tabindex="-1" {@attach focusTitle}>Puzzle {position + 1}: <Prose text={puzzle.title} /></h2>
   <p hidden={isFolded}>
     <Prose
-      text={attempt?.hasRule
-        ? `The rule is on again, so no moves reach the goal. ${puzzle.without?.rule ?? ''}`
-        : puzzle.situation}
+      text={
+        attempt?.hasRule
+          ? `The rule is on again, so no moves reach the goal. ${puzzle.without?.rule ?? ''}`
+          : puzzle.situation
+      }
     />
   </p>
   <p class={['goal', { small: isFolded }]}><Prose text="Goal: {puzzle.goal}" /></p>
@@ -93,9 +95,9 @@
             {@render button('Replay with the rule on', () => session.replayWithRule())}
           {/if}
         {/if}
-        {#if next}{@render button(`Next: ${next.title}`, () =>
-            playground.openPuzzle(drawId(next)),
-          )}{/if}
+        {#if next}
+          {@render button(`Next: ${next.title}`, () => playground.openPuzzle(drawId(next)))}
+        {/if}
       </div>
     {/if}
     {#if board.possible.length > 0}

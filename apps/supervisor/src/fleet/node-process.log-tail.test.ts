@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LogTail } from './node-process.js';
 
-it('returns complete lines, however the output is split into chunks', () => {
+it('returns complete lines, however the output is split into chunks', async () => {
   const line = fc.string({ minLength: 1, maxLength: 20 }).filter((text) => /^\w+$/.test(text));
   const cuts = fc.array(fc.nat(400), { maxLength: 20 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { maxLength: 20 }), cuts, (lines, positions) => {
       const log = new LogTail();
       const output = lines.map((text) => `${text}\n`).join('');

@@ -9,7 +9,7 @@ import { roleOf } from './backend/role.js';
 // that stores nothing.
 
 /** The version that this project's package.json installs. */
-export const testedVersion = '6.9.0';
+export const testedVersion = '6.9.14';
 const maxWorkerMs = 10_000;
 const options = { connection: {} };
 

@@ -1,5 +1,5 @@
 import { runs } from '@quorate/test-kit/properties';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { LogWrite } from '../core/effects.js';
 import type { Entry } from '../core/entry.js';
@@ -66,7 +66,7 @@ const seed = fc.integer();
 describe('a log on disk', () => {
   test('keeps acknowledged writes after a crash at any operation, and the one in flight whole or not at all', async () => {
     await fc.assert(
-      fc.asyncProperty(seed, steps, async (seed, steps) => {
+      fc.property(seed, steps, async (seed, steps) => {
         let operations = 0;
         const count = (): null => {
           operations += 1;
@@ -83,7 +83,7 @@ describe('a log on disk', () => {
 
   test('loses no acknowledged write in reused segment files after crashes', async () => {
     await fc.assert(
-      fc.asyncProperty(seed, manySteps, async (seed, steps) => {
+      fc.property(seed, manySteps, async (seed, steps) => {
         const random = randomFrom(seed);
         const fault = (): Fault | null => (random() < 0.01 ? 'crash' : null);
         await new Run(seed, fault).all(steps);
@@ -94,7 +94,7 @@ describe('a log on disk', () => {
 
   test('accepts the same writes again after repeated crashes and disk errors, and loses none', async () => {
     await fc.assert(
-      fc.asyncProperty(seed, steps, fc.nat(12), async (seed, steps, percent) => {
+      fc.property(seed, steps, fc.nat(12), async (seed, steps, percent) => {
         const random = randomFrom(seed);
         let faults = 0;
         const fault = (): Fault | null => {
@@ -110,7 +110,7 @@ describe('a log on disk', () => {
 
   test('continues without a restart after the disk was full for a time', async () => {
     await fc.assert(
-      fc.asyncProperty(seed, steps, fc.nat(30), fc.nat(20), async (seed, steps, from, length) => {
+      fc.property(seed, steps, fc.nat(30), fc.nat(20), async (seed, steps, from, length) => {
         let operations = 0;
         const fault = ({ grows }: FileOperation): Fault | null => {
           operations += 1;

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { runs } from '@quorate/test-kit/properties';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { LogWrite } from '../core/effects.js';
 import { StorageError } from '../errors.js';
@@ -95,7 +95,7 @@ describe('a damaged log', () => {
     const files = await volume();
     const ends = segments.map((path) => endOfContent(files.node(path).content, headerBytes));
     await fc.assert(
-      fc.asyncProperty(fc.nat(2), fc.nat(), fc.nat(254), async (segment, n, bit) => {
+      fc.property(fc.nat(2), fc.nat(), fc.nat(254), async (segment, n, bit) => {
         const path = segments[segment]!;
         const offset = n % ends[segment]!;
         fc.pre(!isSeal(offset));
@@ -125,7 +125,7 @@ describe('a damaged log', () => {
   test('opens with all acknowledged writes, or is refused, when a byte after the last frame has changed', async () => {
     const files = await volume();
     await fc.assert(
-      fc.asyncProperty(fc.nat(2), fc.nat(), fc.nat(254), async (segment, n, bit) => {
+      fc.property(fc.nat(2), fc.nat(), fc.nat(254), async (segment, n, bit) => {
         const node = files.node(segments[segment]!);
         const end = endOfContent(node.content, headerBytes);
         const offset = end + (n % (node.size - end));

@@ -1,5 +1,5 @@
 import { runs } from '@quorate/test-kit/properties';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { LogWrite } from '../core/effects.js';
 import type { Entries } from '../core/entry.js';
@@ -35,7 +35,7 @@ describe('reading entries from a log in files', () => {
       maxLength: 25,
       size: 'max',
     });
-    const readsModel = fc.asyncProperty(anyBatches, fc.nat(600_000), async (batches, maxBytes) => {
+    const readsModel = fc.property(anyBatches, fc.nat(600_000), async (batches, maxBytes) => {
       const { log, files } = await opened(undefined, 2 ** 20);
       const model = new LogImage();
       let term = 0;

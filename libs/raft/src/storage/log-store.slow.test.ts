@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
 import { runs } from '@quorate/test-kit/properties';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { LogWrite } from '../core/effects.js';
 import type { Entries, EntryType } from '../core/entry.js';
@@ -54,7 +54,7 @@ describe.each(Object.entries(kinds))('a log %s', (_, blank) => {
 
   test('holds the result of all its writes each time it is opened again', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.array(anyWrite, { maxLength: 3 }), { maxLength: 12 }),
         async (batches) => {
           const volume = await blank();

@@ -253,7 +253,7 @@ describe('a peer', () => {
 
     const parser = new FrameParser(2 * 1024 * 1024);
     const payloads: Buffer[] = [];
-    peer.on('data', (chunk) => payloads.push(...payloadsOf(chunk, parser)));
+    peer.on('data', (chunk: Buffer) => payloads.push(...payloadsOf(chunk, parser)));
     peer.resume();
     await eventually(() => expect(handler.peerState).toHaveBeenLastCalledWith('n2', up));
     node.send('n2', appendOf(7));

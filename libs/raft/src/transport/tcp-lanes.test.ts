@@ -23,7 +23,7 @@ const append = appendOf(10);
 function collect(socket: Socket): Buffer[] {
   const payloads: Buffer[] = [];
   const parser = new FrameParser(64 * 1024 * 1024);
-  socket.on('data', (chunk) => payloads.push(...payloadsOf(chunk, parser)));
+  socket.on('data', (chunk: Buffer) => payloads.push(...payloadsOf(chunk, parser)));
   return payloads;
 }
 

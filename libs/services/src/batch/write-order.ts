@@ -46,7 +46,8 @@ export class WriteOrder<Write> {
   #proposeAll(): void {
     const withheld = new Map<string, HttpError>();
     for (const write of this.writes) {
-      const checked = this.#checked.get(write)!;
+      const checked = this.#checked.get(write);
+      if (checked === undefined) continue;
       const keys = 'error' in checked || withheld.size > 0 ? this.keysOf(write) : [];
       const error =
         'error' in checked

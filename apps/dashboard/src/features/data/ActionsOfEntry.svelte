@@ -12,7 +12,11 @@
 </script>
 
 {#await request(node, { path, query }, StateHistory) then { items: [entry] }}
-  {#if entry?.index === index}<ol aria-label="Actions"><StateEntry {entry} {state} /></ol>{/if}
+  {#if entry?.index === index}
+    <ol aria-label="Actions">
+      <StateEntry {entry} {state} />
+    </ol>
+  {/if}
 {:catch}
   <p class="note">Its arguments and changes could not be read.</p>
 {/await}

@@ -75,9 +75,11 @@
       <label class="field">
         Heals automatically after
         <select bind:value={injector.ttl}>
-          {#each ttls as ttl (ttl)}<option value={ttl}>
+          {#each ttls as ttl (ttl)}
+            <option value={ttl}>
               {roughDuration(ttl * 1_000)}
-            </option>{/each}
+            </option>
+          {/each}
         </select>
       </label>
     {/if}

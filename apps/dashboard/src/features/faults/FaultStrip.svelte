@@ -67,7 +67,7 @@
 {#if injector.problem}
   <section role="alert">
     <p>{failureText(injector.problem)}</p>
-    <button type="button" class="button" onclick={() => (injector.problem = null)}> Close </button>
+    <button type="button" class="button" onclick={() => (injector.problem = null)}>Close</button>
   </section>
 {/if}
 

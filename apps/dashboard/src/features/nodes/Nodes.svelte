@@ -28,9 +28,9 @@
     {:else}
       <NodeTable {nodes} />
     {/if}
-    {#if configuration.clusterId}<p class="eyebrow">
-        Cluster id: <code>{configuration.clusterId}</code>
-      </p>{/if}
+    {#if configuration.clusterId}
+      <p class="eyebrow">Cluster id: <code>{configuration.clusterId}</code></p>
+    {/if}
   </div>
 {/if}
 

@@ -98,7 +98,7 @@ const messages = fc.array(
   { maxLength: 30 },
 );
 
-prop.prop([messages, fc.infiniteStream(fc.boolean())])(
+prop.prop([messages, fc.iterator(fc.boolean(), { minLength: Infinity })])(
   'however the words of the two ends come in, each message is one flight with both its times',
   (given, turns) => {
     const recorded = new Recorded();

@@ -35,7 +35,9 @@
       {/if}
     </div>
   {/if}
-  {#if call.output}<div class="mono output"><b>console:</b> {call.output}</div>{/if}
+  {#if call.output}
+    <div class="mono output"><b>console:</b> {call.output}</div>
+  {/if}
 </details>
 
 <style>

@@ -97,10 +97,12 @@
             {ending.detail}
             {#if ending.property}This violates <b>{ending.property}</b> (figure 3).{/if}
           </p>
-          {#if cause}<p data-testid="cause">
+          {#if cause}
+            <p data-testid="cause">
               <b>The bug, in step {harmful}:</b>
               {differenceOf(cause)}
-            </p>{/if}
+            </p>
+          {/if}
         </div>
       {/if}
     </div>

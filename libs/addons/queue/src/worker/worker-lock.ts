@@ -94,8 +94,6 @@ export class WorkerLock {
 /** Returns the host and the process id as JSON. It does not import `node:os`, which would break bundles for browsers. */
 function ownProcess(): string {
   if (!hasNodeFunctions() || typeof process !== 'object') return '';
-  // Node.js 22.2 lacks this function.
-  const { getBuiltinModule } = process as Partial<typeof process>;
-  const host = getBuiltinModule?.('node:os').hostname() ?? process.env.HOSTNAME;
+  const host = process.getBuiltinModule('node:os').hostname();
   return JSON.stringify({ host, pid: process.pid });
 }

@@ -1,5 +1,5 @@
 import { runs } from '@quorate/test-kit/properties';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Deadline } from './deadline-records.js';
 import { Deadlines } from './deadlines.js';
@@ -31,7 +31,7 @@ function restore(deadlines: Deadlines, now: number, saved: readonly Deadline[]):
   restoration.finish(now);
 }
 
-it('ends the same deadlines in the same order as a sorted list, also with urgent ones and after a restore', () => {
+it('ends the same deadlines in the same order as a sorted list, also with urgent ones and after a restore', async () => {
   const isUrgent = (name: string) => name.endsWith('3');
   const property = fc.property(fc.array(step, { minLength: 200 }), (steps) => {
     let isOn = false;
@@ -60,7 +60,7 @@ it('ends the same deadlines in the same order as a sorted list, also with urgent
     expect(deadlines.size).toBe(model.size);
     expect(deadlines.nameLength).toBe([...model.keys()].join('').length);
   });
-  fc.assert(property, { numRuns: runs(30) });
+  await fc.assert(property, { numRuns: runs(30) });
 });
 
 it('a snapshot in progress keeps the deadlines as they were', () => {

@@ -1,5 +1,5 @@
 import { runs } from '@quorate/test-kit/properties';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isSealed, reseal, seal, tableEnd, unseal } from './seal.js';
 import { sectorBytes } from './sectors.js';
@@ -13,8 +13,8 @@ const frame = fc.tuple(fc.integer({ min: 1, max: 700 }), fc.nat(255)).map(([sect
   return bytes;
 });
 
-test('each sector of a sealed frame has a seal, and unseal restores the content', () => {
-  fc.assert(
+test('each sector of a sealed frame has a seal, and unseal restores the content', async () => {
+  await fc.assert(
     fc.property(frame, (frame) => {
       const original = Buffer.from(frame);
       seal(frame, table, 9);
@@ -31,8 +31,8 @@ test('each sector of a sealed frame has a seal, and unseal restores the content'
   );
 });
 
-test('reseal restores the bytes that unseal has changed, even if the seals were wrong', () => {
-  fc.assert(
+test('reseal restores the bytes that unseal has changed, even if the seals were wrong', async () => {
+  await fc.assert(
     fc.property(frame, (frame) => {
       const found = Buffer.from(frame);
       unseal(frame, table);

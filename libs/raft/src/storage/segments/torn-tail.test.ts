@@ -1,5 +1,5 @@
 import { runs } from '@quorate/test-kit/properties';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { LogWrite } from '../../core/effects.js';
 import { logWrite } from '../../testing/writes.js';
@@ -54,8 +54,8 @@ function torn(written: Buffer, before: Buffer, isLost: (sector: number) => boole
 }
 
 describe('the end of the last segment', () => {
-  test('is clean if nothing was written there', () => {
-    fc.assert(
+  test('is clean if nothing was written there', async () => {
+    await fc.assert(
       fc.property(before, position, (segment, at) => {
         expect(classifyTail(segment, at, sequence, segmentId)).toEqual({ kind: 'clean' });
       }),
@@ -69,8 +69,8 @@ describe('the end of the last segment', () => {
     expect(classifyTail(segment, sectorBytes, sequence, segmentId)).toEqual({ kind: 'clean' });
   });
 
-  test('is torn, up to the last written sector, if any sectors of the last frame did not reach the disk', () => {
-    fc.assert(
+  test('is torn, up to the last written sector, if any sectors of the last frame did not reach the disk', async () => {
+    await fc.assert(
       fc.property(before, position, data, isLost, (before, position, data, isLost) => {
         const frame = encoded(valueOf(data));
         const written = Buffer.from(before);
@@ -89,8 +89,8 @@ describe('the end of the last segment', () => {
     );
   });
 
-  test('is damaged if any byte of a complete frame has changed, except for the seals', () => {
-    fc.assert(
+  test('is damaged if any byte of a complete frame has changed, except for the seals', async () => {
+    await fc.assert(
       fc.property(before, position, data, fc.nat(), fc.nat(254), (before, at, data, n, bits) => {
         const frame = encoded(valueOf(data));
         const changed = n % frame.length;
@@ -173,8 +173,8 @@ function concurrentFrames(sizes: readonly number[]): { segment: Buffer; starts: 
 const sizes = fc.array(fc.integer({ min: 1, max: 9000 }), { minLength: 3, maxLength: 3 });
 
 describe('frames that were in flight at the same time', () => {
-  test('are torn if any of their sectors did not reach the disk', () => {
-    fc.assert(
+  test('are torn if any of their sectors did not reach the disk', async () => {
+    await fc.assert(
       fc.property(sizes, isLost, (sizes, isLost) => {
         const { segment: written, starts } = concurrentFrames(sizes);
         const segment = torn(written, Buffer.alloc(written.length), isLost);
@@ -190,8 +190,8 @@ describe('frames that were in flight at the same time', () => {
     );
   });
 
-  test('are damaged if a byte of one has changed, even if later ones did not reach the disk', () => {
-    fc.assert(
+  test('are damaged if a byte of one has changed, even if later ones did not reach the disk', async () => {
+    await fc.assert(
       fc.property(sizes, fc.nat(2), fc.nat(), fc.nat(2), (sizes, one, n, left) => {
         const { segment, starts } = concurrentFrames(sizes);
         const at = starts[one]!;

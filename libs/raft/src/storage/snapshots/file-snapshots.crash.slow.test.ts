@@ -1,5 +1,5 @@
 import { runs } from '@quorate/test-kit/properties';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
 import { StorageError } from '../../errors.js';
@@ -32,7 +32,7 @@ const seed = fc.integer();
 describe('a snapshot store on disk', () => {
   test('has a complete latest snapshot after a crash at any operation', async () => {
     await fc.assert(
-      fc.asyncProperty(seed, steps, async (seed, steps) => {
+      fc.property(seed, steps, async (seed, steps) => {
         let operations = 0;
         await new Run(seed, () => {
           operations += 1;
@@ -48,7 +48,7 @@ describe('a snapshot store on disk', () => {
 
   test('can still save and receive snapshots after repeated crashes and disk errors', async () => {
     await fc.assert(
-      fc.asyncProperty(seed, steps, fc.nat(12), async (seed, steps, percent) => {
+      fc.property(seed, steps, fc.nat(12), async (seed, steps, percent) => {
         const random = randomFrom(seed);
         let faults = 0;
         const fault = (): Fault | null => {

@@ -1,5 +1,5 @@
 import { runs } from '@quorate/test-kit/properties';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { SnapshotInfo, SnapshotMeta } from '../../core/snapshot.js';
 import { logWrite } from '../../testing/writes.js';
@@ -203,7 +203,7 @@ describe('a damaged snapshot', () => {
     const path = `/s/${id}.snapshot`;
     const before = await names();
     await fc.assert(
-      fc.asyncProperty(fc.nat(bytes - 1), fc.nat(254), async (offset, bit) => {
+      fc.property(fc.nat(bytes - 1), fc.nat(254), async (offset, bit) => {
         files.node(path).damage(offset, bit + 1);
         expect(await refusal()).toMatch(new RegExp(`^${path} is corrupt at byte \\d+: `));
         files.node(path).damage(offset, bit + 1);

@@ -28,7 +28,7 @@ export class TlsHandshake {
     );
     socket.on('error', (error) => this.close(describeSystemError(error)));
     socket.on('close', () => this.close('the connection closed'));
-    socket.once('data', (start) => this.begin(start));
+    socket.once('data', (start: Buffer) => this.begin(start));
   }
 
   close(reason: string): void {

@@ -29,9 +29,9 @@
       <li>
         <p>
           <b>{at === 0 ? 'New' : 'Old'}</b>
-          {#each voters as id (id)}<span class={{ stored: hasEntry(id) }}>
-              {id}{hasEntry(id) ? '✓' : ''}
-            </span>{/each}
+          {#each voters as id (id)}
+            <span class={{ stored: hasEntry(id) }}>{id}{hasEntry(id) ? '✓' : ''}</span>
+          {/each}
         </p>
         <p>#{index} on {stored} of {voters.length}: {stored >= quorum ? 'a' : 'no'} majority</p>
       </li>

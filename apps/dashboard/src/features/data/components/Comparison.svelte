@@ -46,7 +46,9 @@
         <tbody>
           {#each lines as line, at (at)}
             {#if line.kind === 'folded'}
-              <tr class="folded"><td colspan="4">⋯ {count(line.lines, 'unchanged line')}</td></tr>
+              <tr class="folded">
+                <td colspan="4">⋯ {count(line.lines, 'unchanged line')}</td>
+              </tr>
             {:else}
               <tr class={line.kind}>
                 <td class="number">{line.theirs ?? ''}</td>
@@ -66,9 +68,7 @@
         </tbody>
       </table>
     </div>
-    <p class="legend">
-      <span class="theirs">− current</span> <span class="yours">+ {name}</span>
-    </p>
+    <p class="legend"><span class="theirs">− current</span> <span class="yours">+ {name}</span></p>
   {:else if values}
     <p>The two values cannot be compared line by line.</p>
   {/if}

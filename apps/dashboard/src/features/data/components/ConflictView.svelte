@@ -28,12 +28,16 @@
           : 'The key exists already. Nothing was written.'}
       </b>
       The current value was committed at index {integer(theirs.index)}.
-      {#if mayForce}If the key changes too often, you can overwrite any value. This cannot be
-        undone.{/if}
+      {#if mayForce}
+        If the key changes too often, you can overwrite any value. This cannot be undone.
+      {/if}
     {:else}
       <b>The key has expired or was deleted. Nothing was written.</b>
-      {#if lease !== undefined}It can be created again with lease {lease}, unless that has ended.
-      {:else if ttlMs !== undefined}If you create it again, it expires in {duration(ttlMs)}.{/if}
+      {#if lease !== undefined}
+        It can be created again with lease {lease}, unless that has ended.
+      {:else if ttlMs !== undefined}
+        If you create it again, it expires in {duration(ttlMs)}.
+      {/if}
     {/if}
   {/snippet}
   {#snippet choices()}
@@ -46,9 +50,7 @@
       {theirs ? 'Overwrite' : 'Create it again'}
     </button>
     <button type="button" class="button" onclick={takeTheirs}>Discard mine</button>
-    {#if editAgain}<button type="button" class="button" onclick={editAgain}>
-        Edit again
-      </button>{/if}
+    {#if editAgain}<button type="button" class="button" onclick={editAgain}>Edit again</button>{/if}
     <!-- Last, so that a double click on the first button cannot hit it. -->
     {#if mayForce}
       <button type="button" class="button danger" disabled={isBusy} onclick={() => overwrite(true)}>

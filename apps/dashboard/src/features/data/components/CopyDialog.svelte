@@ -48,7 +48,8 @@
 <Dialog title="{verb} {visible(from)}" {onclose}>
   <form class="pane" style:padding="0" {onsubmit}>
     <p class="note">
-      Value: <bdi class="mono">
+      Value:
+      <bdi class="mono">
         {startOf(textOf(shown.value) ?? '') || sizeText(shown.value.length)}
       </bdi>
     </p>
@@ -57,19 +58,24 @@
       <!-- svelte-ignore a11y_autofocus -->
       <input bind:value={copy.to} readonly={isBusy} autofocus {...verbatim} />
     </label>
-    {#if visible(to) !== to}<p class="warning">
-        This name has invisible characters: {visible(to)}
-      </p>{/if}
+    {#if visible(to) !== to}
+      <p class="warning">This name has invisible characters: {visible(to)}</p>
+    {/if}
     <p class="note">
-      {#if shown.lease !== undefined}The new key keeps lease {shown.lease}.
-      {:else if shown.ttlMs !== undefined}The new key keeps the remaining TTL.{/if}
+      {#if shown.lease !== undefined}
+        The new key keeps lease {shown.lease}.
+      {:else if shown.ttlMs !== undefined}
+        The new key keeps the remaining TTL.
+      {/if}
       An existing key is never overwritten.
     </p>
     <QueueWarning key={to} hasQueue={verb === 'Rename' && isQueueKey(from)} />
     {#if problem}<p class="problem" role="alert">{problem}</p>{/if}
-    {#if isPending && !isBusy}<p class="warning" role="alert">
+    {#if isPending && !isBusy}
+      <p class="warning" role="alert">
         The first attempt may have taken effect. Retry is safe: it applies the change at most once.
-      </p>{/if}
+      </p>
+    {/if}
     <footer class="buttons" style:justify-content="end">
       <button type="button" class="button" onclick={onclose}>
         {isPending ? 'Close' : 'Cancel'}

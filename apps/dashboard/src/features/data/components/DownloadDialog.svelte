@@ -62,16 +62,18 @@
     <label class="field">
       Key prefix<input bind:value={prefix} placeholder="All keys" {...verbatim} />
     </label>
-    {#if router.params.q}<p class="warning">
-        The export ignores your search, and includes all keys with this prefix.
-      </p>{/if}
+    {#if router.params.q}
+      <p class="warning">The export ignores your search, and includes all keys with this prefix.</p>
+    {/if}
   {:else}
     <p class="note">
       The whole store at one log index. Check the file with <code>npx quorate verify FILE</code>. To
       restore it, see <code>npx quorate restore --help</code>.
     </p>
   {/if}
-  {#if store.source?.consistency === 'local'}<p class="warning">
+  {#if store.source?.consistency === 'local'}
+    <p class="warning">
       This is the local copy of {store.source.address.id}. It may lack the latest writes.
-    </p>{/if}
+    </p>
+  {/if}
 </JobDialog>

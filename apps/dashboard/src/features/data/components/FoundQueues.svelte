@@ -18,9 +18,11 @@
   const found = $derived(search.answer?.value);
 </script>
 
-{#if found?.isComplete === false}<p class="warning" role="status">
+{#if found?.isComplete === false}
+  <p class="warning" role="status">
     The search has reached its limit, so there may be more queues.
-  </p>{/if}
+  </p>
+{/if}
 {#if found?.isComplete === false || within}
   <label class="field">
     Search only under this prefix

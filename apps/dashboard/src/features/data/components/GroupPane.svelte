@@ -47,7 +47,9 @@
   {#if prefix !== ''}
     <details bind:open={showsUsage}>
       <summary>Storage used by this folder</summary>
-      {#if showsUsage}<div class="pane"><Usage {prefix} /></div>{/if}
+      {#if showsUsage}
+        <div class="pane"><Usage {prefix} /></div>
+      {/if}
     </details>
   {/if}
   <p>
@@ -60,9 +62,11 @@
       <span class="clamped">{removal}…</span>
     </button>
   </p>
-  {#if isSearch}<p class="note">
+  {#if isSearch}
+    <p class="note">
       This button would also delete keys that the search does not show. Clear the search first.
-    </p>{/if}
+    </p>
+  {/if}
 </article>
 
 {#if isRemoving}<RemovalDialog title={removal} {prefix} onclose={() => (isRemoving = false)} />{/if}

@@ -85,9 +85,8 @@
   {#if refusal !== null}<p class="problem" role="alert">{refusal}</p>{/if}
   {#if forbidden}
     <p class="problem" role="alert">
-      Your token writes only under {access.scope?.write.map(visible).join(', ')}, but the file has “{visible(
-        forbidden,
-      )}”. Remove such keys from the file, or use another token.
+      Your token writes only under {access.scope?.write.map(visible).join(', ')}, but the file has
+      “{visible(forbidden)}”. Remove such keys from the file, or use another token.
     </p>
   {/if}
   {#if input}

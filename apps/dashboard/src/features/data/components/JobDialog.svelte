@@ -56,8 +56,9 @@
       {#if job.state === 'ready'}
         {@render children()}
       {:else}
-        {#if job.isRunning && total}<progress max={total} value={job.progress} aria-label={title}
-          ></progress>{/if}
+        {#if job.isRunning && total}
+          <progress max={total} value={job.progress} aria-label={title}></progress>
+        {/if}
         <p role="status">
           {#if isInDoubt}
             <b>The outcome is unknown.</b>
@@ -74,12 +75,14 @@
         <button type="button" class="button" onclick={leave}>
           {job.state === 'ready' ? 'Cancel' : job.isRunning ? 'Stop' : 'OK'}
         </button>
-        {#if job.state === 'ready'}<button
+        {#if job.state === 'ready'}
+          <button
             class={['button', start.loses ? 'danger' : 'primary']}
             disabled={!start.isPossible}
           >
             {start.label}
-          </button>{/if}
+          </button>
+        {/if}
       </footer>
     </form>
   </Dialog>

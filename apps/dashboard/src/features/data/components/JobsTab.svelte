@@ -19,7 +19,9 @@
     {#key queue}
       <QueueTable queues={[queue]} listed={job ? undefined : listed} />
       <FindJob queues={[queue]} />
-      {#if !job}{#key listed}<QueueJobs {queue} {listed} />{/key}{/if}
+      {#if !job}
+        {#key listed}<QueueJobs {queue} {listed} />{/key}
+      {/if}
     {/key}
   {:else}
     {#key within}<FoundQueues {within} />{/key}

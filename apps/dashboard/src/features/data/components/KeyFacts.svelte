@@ -51,11 +51,12 @@
     <dt>Expires</dt>
     <dd data-field="expiry">
       {#if ttlMs === undefined}never{:else}<TimeLeft until={at + ttlMs} />{/if}
-      {#if lease !== undefined}· <a
-          href={href('data', 'leases', { ...router.params, lease: String(lease) })}
-        >
+      {#if lease !== undefined}
+        ·
+        <a href={href('data', 'leases', { ...router.params, lease: String(lease) })}>
           Lease {lease}
-        </a>{/if}
+        </a>
+      {/if}
     </dd>
   </div>
 </dl>

@@ -84,9 +84,11 @@
   {#if problem}<ReadProblem {problem} />{/if}
   {#if answer}
     {const { address, consistency } = $derived(answer.source)}
-    {#if found}<KeyFacts {key} {found} readAt={answer.at} />{:else}<p class="note">
-        There is no such key.
-      </p>{/if}
+    {#if found}
+      <KeyFacts {key} {found} readAt={answer.at} />
+    {:else}
+      <p class="note">There is no such key.</p>
+    {/if}
     <div class="buttons">
       <button
         type="button"
@@ -98,11 +100,9 @@
         {found ? 'Edit' : 'Create it'}
       </button>
       {#if formats}
-        {#if formats.text !== null}<CopyButton
-            text={formats.text}
-            name="Copy value"
-            label="Copy value"
-          />{/if}
+        {#if formats.text !== null}
+          <CopyButton text={formats.text} name="Copy value" label="Copy value" />
+        {/if}
         <CopyCurl
           request={requestOf(address.url, { verb: 'get', key, consistency })}
           label="Copy as curl"
@@ -124,9 +124,11 @@
     </div>
     <QueueWarning {key} />
     {#if whyNot(key)}<p class="note">{whyNot(key)}</p>{/if}
-    {#if confirmation.isArmed(removal.id)}<p class="problem" id="{removal.id}-impact">
+    {#if confirmation.isArmed(removal.id)}
+      <p class="problem" id="{removal.id}-impact">
         Deletes the key on every node. You can undo it. Esc cancels.
-      </p>{/if}
+      </p>
+    {/if}
     {#if found && formats}<ValueView value={found.value} {formats} />{/if}
   {:else if !problem}
     <p class="note">Reading…</p>

@@ -53,9 +53,13 @@
   <section>
     <h3 class="eyebrow">{title}</h3>
     <ul class="mono">
-      {#each names as name (name)}<li>
+      {#each names as name (name)}
+        <li>
           <a href={href('data', tab, { ...router.params, [parameter]: name })}>{visible(name)}</a>
-        </li>{:else}<li>–</li>{/each}
+        </li>
+      {:else}
+        <li>–</li>
+      {/each}
     </ul>
   </section>
 {/snippet}

@@ -24,16 +24,14 @@
       columns={['Lease', 'Keys and locks', 'Expires']}
       read={readLeases}
       idOf={({ id }: Lease) => id}
-      empty={access.scope
-        ? 'No lease belongs to the name of your token.'
-        : 'No client has a lease.'}
+      empty={
+        access.scope ? 'No lease belongs to the name of your token.' : 'No client has a lease.'
+      }
     >
       {#snippet row({ id, ttlMs, remainingMs, owner, contents }: Lease, at: number)}
         <tr class={{ selected: id === selected }}>
           <th scope="row">
-            <a href={href('data', 'leases', { ...router.params, lease: String(id) })}>
-              Lease {id}
-            </a>
+            <a href={href('data', 'leases', { ...router.params, lease: String(id) })}>Lease {id}</a>
             {#if owner !== undefined}<p class="eyebrow">owned by {owner}</p>{/if}
           </th>
           <td>
@@ -59,10 +57,14 @@
   </div>
   <div class="card pane details" data-testid="lease">
     {#key selected}
-      {#if selected === null}<p class="note">
+      {#if selected === null}
+        <p class="note">
           A client renews its lease while it runs. When the lease ends, its keys are deleted and its
           locks are released. Select a lease to see all, or to revoke it.
-        </p>{:else}<LeasePane id={selected} />{/if}
+        </p>
+      {:else}
+        <LeasePane id={selected} />
+      {/if}
     {/key}
   </div>
 </div>

@@ -55,12 +55,13 @@
 </script>
 
 {#snippet requester({ lease, owner, value, encoding }: LockRequester)}
-  {#if encoding === 'utf8' && value !== ''}<span class="mono" title={value}>
+  {#if encoding === 'utf8' && value !== ''}
+    <span class="mono" title={value}>
       {value.slice(0, previewLength)}
-    </span> ·{/if}
-  <a href={href('data', 'leases', { ...router.params, lease: String(lease) })}>
-    Lease {lease}
-  </a>
+    </span>
+    ·
+  {/if}
+  <a href={href('data', 'leases', { ...router.params, lease: String(lease) })}>Lease {lease}</a>
   {#if owner !== undefined}<span class="note">owned by {owner}</span>{/if}
 {/snippet}
 
@@ -81,11 +82,14 @@
       name="Locks"
       columns={['Lock', 'Holder', 'Fencing token', 'Waiters', 'Action']}
       read={(source: Source, after: string) =>
-        readJson(source, '/locks', LockList, { prefix: listed, after })}
+        readJson(source, '/locks', LockList, { prefix: listed, after })
+      }
       idOf={({ name }: Lock) => name}
-      empty={listed === ''
-        ? 'No lock is held. A lock appears here while a client holds it.'
-        : 'No such lock is held.'}
+      empty={
+        listed === ''
+          ? 'No lock is held. A lock appears here while a client holds it.'
+          : 'No such lock is held.'
+      }
     >
       {#snippet row(lock: Lock)}
         <tr>

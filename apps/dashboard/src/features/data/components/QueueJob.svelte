@@ -74,8 +74,13 @@
     {#if namesQueue}<p class="eyebrow">{job.state} in {queue.prefix}{queue.name}</p>{/if}
   </th>
   <td class="mono">
-    {#if data.length <= previewLength}{data}{:else}
-      <details><summary>{data.slice(0, previewLength)}…</summary>{data}</details>
+    {#if data.length <= previewLength}
+      {data}
+    {:else}
+      <details>
+        <summary>{data.slice(0, previewLength)}…</summary>
+        {data}
+      </details>
     {/if}
   </td>
   <td data-name="Attempts">{job.attempts}</td>
@@ -86,9 +91,9 @@
   </td>
   <td>
     <div class="buttons" aria-live="polite">
-      {#each result || job.hasEnded ? [] : offers[job.state] as offer (offer)}<ActionButton
-          action={actionOf(offer)}
-        />{/each}
+      {#each result || job.hasEnded ? [] : offers[job.state] as offer (offer)}
+        <ActionButton action={actionOf(offer)} />
+      {/each}
       {result}
     </div>
   </td>

@@ -72,7 +72,8 @@
     {job}
     {total}
     describe={(jobs: number) =>
-      `${jobs < total ? `${integer(jobs)} of ` : ''}${count(Math.max(jobs, total), 'job')} ${done}.`}
+      `${jobs < total ? `${integer(jobs)} of ` : ''}${count(Math.max(jobs, total), 'job')} ${done}.`
+    }
     start={{ label, isPossible: !unavailable, loses: change === 'remove', run }}
     onclose={() => ([asked, total, refreshes] = [null, 0, refreshes + 1])}
   >

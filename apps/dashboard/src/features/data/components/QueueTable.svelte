@@ -44,9 +44,11 @@
 </script>
 
 {#if rows.problem}<ReadProblem problem={rows.problem} />{/if}
-{#if isOld && rows.answer}<p class="warning">
+{#if isOld && rows.answer}
+  <p class="warning">
     These are the last known counts, read {duration(cluster.present.at - readAt)} ago.
-  </p>{/if}
+  </p>
+{/if}
 <table class={['rows', { old: isOld }]} aria-label="Queues">
   <thead>
     <tr>
@@ -63,13 +65,17 @@
         </th>
         {#each jobStates as jobs, at (jobs)}
           <td data-name={columns[at + 1]} class={{ problem: jobs === 'failed' && row.failed > 0 }}>
-            {#if row.kind === 'bullmq'}{integer(row[jobs])}{:else}<a
+            {#if row.kind === 'bullmq'}
+              {integer(row[jobs])}
+            {:else}
+              <a
                 href={href('data', 'jobs', { ...params, jobs })}
                 aria-label="{integer(row[jobs])} {jobs}"
                 aria-current={jobs === listed}
               >
                 {integer(row[jobs])}
-              </a>{/if}
+              </a>
+            {/if}
           </td>
         {/each}
         <td data-name={columns[5]} class={{ warning: row.isPaused ?? row.workers === 0 }}>
@@ -78,7 +84,9 @@
         <td data-name={columns[6]} class={{ warning: isLate(row, now) }}>{ageOf(row)}</td>
       </tr>
     {:else}
-      <tr><td class="note" colspan={columns.length}>Reading…</td></tr>
+      <tr>
+        <td class="note" colspan={columns.length}>Reading…</td>
+      </tr>
     {/each}
   </tbody>
 </table>

@@ -15,12 +15,16 @@
 </script>
 
 <table hidden={shown.length === 0}>
-  <caption class="eyebrow">{title}</caption>
+  <caption class="eyebrow">
+    {title}
+  </caption>
   <tbody>
     {#each shown as { usedBytes, ...part }, at (at)}
       <tr>
         <th scope="row">
-          {#if 'label' in part}{part.label}{:else}
+          {#if 'label' in part}
+            {part.label}
+          {:else}
             {const target = $derived('key' in part ? { key: part.key } : { prefix: part.prefix })}
             <a class="mono" href={linkTo(target, router.params)}>
               {visible(target.key ?? target.prefix)}

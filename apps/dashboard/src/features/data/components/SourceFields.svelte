@@ -54,9 +54,11 @@
       title={levels[consistency]}
       onchange={({ currentTarget }) => onconsistency(Consistency.parse(currentTarget.value))}
     >
-      {#each Consistency.options as level (level)}<option value={level}>
+      {#each Consistency.options as level (level)}
+        <option value={level}>
           {levels[level]}
-        </option>{/each}
+        </option>
+      {/each}
     </select>
   </label>
 {/if}

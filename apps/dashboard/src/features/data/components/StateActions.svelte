@@ -29,8 +29,9 @@
 {:else if page}
   <p class="note">
     {#if !place.path}Select a value to see which actions changed it.{/if}
-    {#if /\/\d+(\/|$)/.test(place.path)}In an array, the list follows the position, even if the item
-      has moved.{/if}
+    {#if /\/\d+(\/|$)/.test(place.path)}
+      In an array, the list follows the position, even if the item has moved.
+    {/if}
     The log names only actions that changed something. An action has a time if this page was open.
   </p>
   <ol aria-label="Actions">

@@ -25,10 +25,14 @@
     from {entry.replica} · entry {integer(entry.index)}
     {#if entry.callCount > 1}· {integer(entry.callCount)} actions made these changes together{/if}
   </p>
-  {#if entry.kind !== 'actions'}<p><b>{titles[entry.kind]}</b></p>{/if}
+  {#if entry.kind !== 'actions'}
+    <p><b>{titles[entry.kind]}</b></p>
+  {/if}
   {#each entry.calls as { action, arguments: args, result }, at (at)}
     <p>
-      <code><b><bdi>{action}</bdi></b>(<bdi>{args}</bdi>)</code>
+      <code>
+        <b><bdi>{action}</bdi></b>(<bdi>{args}</bdi>)
+      </code>
       {#if result !== null}<span class="note">returned</span> <bdi class="mono">{result}</bdi>{/if}
     </p>
   {/each}
@@ -40,9 +44,13 @@
     {#each entry.changes as { path, type, value }, at (at)}
       <p>
         <bdi class="mono note">{state}{path}</bdi>
-        {#if type === 'set'}= <bdi class="mono">{value}</bdi>
-        {:else if type === 'shifted'}lost {count(Number(value), 'item')} at its front
-        {:else}was {type === 'unknown' ? 'changed' : type}{/if}
+        {#if type === 'set'}
+          = <bdi class="mono">{value}</bdi>
+        {:else if type === 'shifted'}
+          lost {count(Number(value), 'item')} at its front
+        {:else}
+          was {type === 'unknown' ? 'changed' : type}
+        {/if}
       </p>
     {/each}
     <AndMore all={entry.changeCount} shown={entry.changes} />

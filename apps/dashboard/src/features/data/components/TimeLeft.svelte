@@ -11,6 +11,9 @@
 
 <span data-field="time-left">
   <!-- The cluster's time does not advance without a leader. -->
-  {#if !cluster.present.leadership.confirmed}at an unknown time
-  {:else}{leftMs > 0 ? `in ${duration(Math.max(1_000, leftMs))}` : 'now'}{/if}
+  {#if !cluster.present.leadership.confirmed}
+    at an unknown time
+  {:else}
+    {leftMs > 0 ? `in ${duration(Math.max(1_000, leftMs))}` : 'now'}
+  {/if}
 </span>

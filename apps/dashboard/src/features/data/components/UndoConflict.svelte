@@ -54,7 +54,9 @@
     {:else if showsExpiry}
       The old value {old.keepTtl && theirs ? 'would keep that expiry' : expiryText(old)}.
     {/if}
-    {#if mayForce}If the key changes too often, you can replace any value. This cannot be undone.{/if}
+    {#if mayForce}
+      If the key changes too often, you can replace any value. This cannot be undone.
+    {/if}
   {/snippet}
   {#snippet choices()}
     <button type="button" class="button" onclick={() => writes.cancelUndo(undone)}>

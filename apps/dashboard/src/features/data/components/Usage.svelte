@@ -52,8 +52,8 @@
   <SizeTable title="Largest folders" total={usedBytes} parts={[...largestFolders, others]} />
   <SizeTable title="Largest keys" total={usedBytes} parts={largestKeys} />
   <p class="note">
-    {sizeText(usedBytes)} in keys, as the quota counts them: value, name, expiry and 48 bytes for each
-    key.
+    {sizeText(usedBytes)} in keys, as the quota counts them: value, name, expiry and 48 bytes for
+    each key.
   </p>
 {:else if read.problem}
   <ReadProblem problem={read.problem} again={store.refresh} />

@@ -29,7 +29,8 @@
     <select
       value={view}
       onchange={({ currentTarget: { value: chosen } }) =>
-        router.set({ view: chosen === formats.best ? null : chosen })}
+        router.set({ view: chosen === formats.best ? null : chosen })
+      }
     >
       {#each valueViews as one (one)}<option value={one}>{labels[one]}</option>{/each}
     </select>
@@ -60,13 +61,13 @@
     {:else}
       <!-- Only an element that takes the focus can be scrolled by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <pre role="group" tabindex="0" aria-label="Value">{isCut
-          ? text.slice(0, maxCharacters)
-          : text}</pre>
+      <pre role="group" tabindex="0" aria-label="Value">{
+        isCut ? text.slice(0, maxCharacters) : text
+      }</pre>
       {#if isCut}
         <p class="note">
           The first {integer(maxCharacters)} of {count(text.length, 'character')} are shown.
-          <button type="button" class="button" onclick={() => (showsAll = true)}> Show all </button>
+          <button type="button" class="button" onclick={() => (showsAll = true)}>Show all</button>
         </p>
       {/if}
     {/if}

@@ -36,13 +36,14 @@
     {const conflict = $derived(clusterConflictOf(node, configuration))}
     <NodeTable nodes={[node]} />
     {#if status?.clusterId === null}<p>Its volume is empty: it has not joined a cluster.</p>{/if}
-    {#if conflict}<p class="warning">{conflict}</p>
-    {:else if node.membership === 'removed'}<p>
-        The cluster has removed it. It is inactive until it joins again.
-      </p>{/if}
-    {#if !process}<p>
-        Started elsewhere: only its service manager or its command can start it.
-      </p>{/if}
+    {#if conflict}
+      <p class="warning">{conflict}</p>
+    {:else if node.membership === 'removed'}
+      <p>The cluster has removed it. It is inactive until it joins again.</p>
+    {/if}
+    {#if !process}
+      <p>Started elsewhere: only its service manager or its command can start it.</p>
+    {/if}
     {#if node.liveness === 'live'}
       {#each status?.connections.filter(({ connected }) => !connected) ?? [] as peer (peer.id)}
         <p class="warning">

@@ -56,9 +56,9 @@
     {#key all}
       <!-- Only an element that takes the focus can be scrolled by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <pre tabindex="0" role="group" aria-labelledby="log-title" {@attach toEnd}>{lines.join(
-          '\n',
-        )}</pre>
+      <pre tabindex="0" role="group" aria-labelledby="log-title" {@attach toEnd}>{
+        lines.join('\n')
+      }</pre>
     {/key}
   {/if}
 </section>

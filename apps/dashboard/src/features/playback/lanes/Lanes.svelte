@@ -133,9 +133,9 @@
     <div class="band"><TermTape /></div>
   </div>
 </section>
-{#if router.params.lanes === 'save'}<SaveRecording
-    onclose={() => router.set({ lanes: 'open' })}
-  />{/if}
+{#if router.params.lanes === 'save'}
+  <SaveRecording onclose={() => router.set({ lanes: 'open' })} />
+{/if}
 
 <style>
   section {

@@ -1,4 +1,3 @@
-// Oxlint finds this file only with `--config`. It would find a TypeScript file by itself, but Node.js 20 cannot load that.
 import { defineConfig } from 'oxlint';
 import { importRules } from './tools/lib/layers.mjs';
 

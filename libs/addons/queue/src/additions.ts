@@ -1,5 +1,5 @@
 import type { Client, Condition, Operation } from '@quorate/client';
-import { type Deadline, warnOnce } from '@quorate/client/internals';
+import { type Deadline, warnOnce, withoutOrder } from '@quorate/client/internals';
 import { TransactionBatcher } from './transaction-batcher.js';
 import { type Layout, mayHaveFailed } from './layout.js';
 import { StoredJobs } from './stored-jobs.js';
@@ -19,7 +19,10 @@ interface NewJob {
   readonly writes: readonly Operation[];
 }
 
-/** All queues of a client share one batcher and its limits, because an application may call `queue` anew for each job. */
+/**
+ * All queues of a client share one batcher and its limits, because an application may call `queue`
+ * anew for each job. Its batches all write a notification key, so they must not wait for each other.
+ */
 const batchersByClient = new WeakMap<Client, TransactionBatcher>();
 
 export async function addJob(
@@ -28,7 +31,8 @@ export async function addJob(
   conditions: readonly Condition[] = [],
 ): Promise<AddResult> {
   const batcher =
-    batchersByClient.get(db) ?? new TransactionBatcher(db, { timeoutMs: db.timeoutMs });
+    batchersByClient.get(db) ??
+    new TransactionBatcher(db, withoutOrder({ timeoutMs: db.timeoutMs }));
   batchersByClient.set(db, batcher);
   const transaction = {
     job: layout.key('jobs', id),

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { after, errorBody, FakeCluster, type Received, refusal } from '../test/fake-cluster.js';
+import { withoutOrder } from './without-order.js';
 
 const written = { index: 1, term: 1 };
 
@@ -52,6 +53,12 @@ describe('while a write is pending', () => {
       db.get('a', { consistency: 'bounded' }),
     ]);
     expect(await after(10, calls)).toEqual([written, 'a', 'a']);
+  });
+
+  it('a transaction of an add-on that orders itself does not wait', async () => {
+    const { db } = await withPendingWrite();
+    const call = db.txn({ then: [{ type: 'remove', key: 'a' }] }, withoutOrder({}));
+    expect(await after(10, call)).toMatchObject(written);
   });
 
   it('a timeout or a signal ends a wait, and lets no later call pass', async () => {

@@ -4,6 +4,7 @@ import {
   QuorateError,
   type TransactionResult,
 } from '@quorate/client';
+import { withoutOrder } from '@quorate/client/internals';
 import { root } from '../layout.js';
 import { uniqueName } from '../unique-name.js';
 import type { Draft, Write } from './draft.js';
@@ -86,8 +87,11 @@ export class Committer {
     }
 
     const { if: conditions, then: writes } = transaction;
+    // The receipt orders the chain, so its transactions may be in flight together.
     const answer =
-      conditions.length > 0 ? this.store.db.txn(transaction, options) : Promise.resolve(undefined);
+      conditions.length > 0
+        ? this.store.db.txn(transaction, withoutOrder(options))
+        : Promise.resolve(undefined);
     const state = { hasSucceeded: false, isInDoubt: false };
     const sent = { conditions, writes, receipt, purpose, reserves, needs, answer, ...state };
     // `isCommitted` handles an error, unless an earlier transaction has failed. This one cannot be applied then.

@@ -104,6 +104,19 @@ it('a pending read holds up a write of its key, but no call that only reads or t
   expect(await after(100, db.remove('a'))).toBe('open');
 });
 
+it('a read with minIndex waits for the earlier writes of its key, but holds up no later one', async () => {
+  const { cluster, db, respond } = await withPendingWrite();
+  cluster.answer('GET /kv', 'silence', 'silence');
+  void db.get('a', { minIndex: 9 }).catch(() => null);
+  const removal = db.remove('a');
+  await after(100, removal);
+  expect(requests(cluster)).toEqual(['set a']);
+  respond();
+  expect(await after(10, removal)).not.toBe('open');
+  void db.get('a', { minIndex: 10 }).catch(() => null);
+  expect(await after(10, db.set('a', '2'))).toMatchObject(written);
+});
+
 describe('calls on one key in one tick', () => {
   it('share a batch, in which a read between two writes has a session', async () => {
     const cluster = new FakeCluster();

@@ -1,5 +1,5 @@
 import type { Client } from '@quorate/client';
-import { shellSafeJson } from '@quorate/contract';
+import { type NodeStatus, shellSafeJson } from '@quorate/contract';
 import { jsonOf } from '@quorate/transfer';
 import { CommandError, exitCodeOf, exitCodes, messageOf } from './errors.js';
 import type { Output } from './output.js';
@@ -13,6 +13,8 @@ export interface Printer extends Output {
 /** Input, output and the connection of a command. */
 export interface Context extends Printer {
   readonly client: Client;
+  /** The status at each URL, whatever its cluster; null without a response. Empty for one URL. */
+  statusesAtUrls(): Promise<(NodeStatus | null)[]>;
   /** Standard input. */
   input(): AsyncIterable<Uint8Array>;
 }

@@ -29,6 +29,8 @@ it('a majority that returns after a recovery serves nothing, and joins as `statu
     return errors;
   });
   expect(advice).not.toContain('A majority of the voters must run');
+  const all = await quorateAt(cluster.nodes.map(({ url }) => url).join(), ['status']);
+  for (const { id } of lost) expect(all.errors).toContain(`${id} ${reason}`);
   expect((await node.fetch('/kv/a')).ok).toBe(false);
 
   await node.stop();

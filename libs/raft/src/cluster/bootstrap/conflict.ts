@@ -3,6 +3,9 @@ import { howToMove } from '../../transport/handshake.js';
 import type { ClusterIdentity } from '../cluster-identity.js';
 import { howToForget } from './obstacle.js';
 
+/** If the old cluster just resumed, its fencing tokens would fall, and no client would return. */
+const recoverOld = "stop the old cluster's nodes, and run `quorate recover` on one of them";
+
 /** The claimant that an operator must hear of first. A successor outlasts all other claimants. */
 export function mainClaimant(claimants: readonly Claimant[]): Claimant | undefined {
   return claimants.find(({ kind }) => kind === 'successor') ?? claimants[0];
@@ -10,7 +13,7 @@ export function mainClaimant(claimants: readonly Claimant[]): Claimant | undefin
 
 /** Tells the operator why this node does not serve, and what to do. null without claimants. */
 export function describeConflict(
-  { id, clusterId: ownCluster, address: ownAddress }: ClusterIdentity,
+  { id, address: ownAddress }: ClusterIdentity,
   claimants: readonly Claimant[],
 ): string | null {
   const main = mainClaimant(claimants);
@@ -22,7 +25,8 @@ export function describeConflict(
         `${id} does not serve, because a recovery or a restore has replaced its cluster with the cluster ${other}, which has ${nodeId} at ${address ?? 'an unknown address'}. ` +
         `Nothing was deleted. To join the new cluster, stop ${id} and move its volume aside, because it may have writes that the new cluster lacks. ` +
         `Start ${id} with an empty volume and without RAFT_BOOTSTRAP, and run \`quorate members add ${id} ${ownAddress}\` on the new cluster. ` +
-        `Only if the new cluster is gone or has stopped too, you can keep the old one instead. On each node that reports this: ${howToForget('the node', other)}.`
+        `Only if the new cluster is gone or has stopped too, you can keep the old data instead: ${recoverOld}. ` +
+        `If no client has used the new cluster, this is enough on each node that reports it: ${howToForget('the node', other)}.`
       );
     case 'predecessor':
     case 'witness':
@@ -30,8 +34,8 @@ export function describeConflict(
         `${id} does not serve, because its cluster has replaced the cluster ${other}, but that cluster has been seen with a leader since. ` +
         'Both may have acknowledged writes, so decide whose data to keep. ' +
         `To keep the new cluster, on each node that reports this: ${howToForget('the node', other)}. If the old cluster still serves, stop its nodes first. ` +
-        `To keep the old cluster, do the same on each of its nodes with \`quorate forget-cluster ${ownCluster}\`. ` +
-        'Then keep copies of the volumes of the cluster that you gave up, start its nodes with empty volumes, and add them.'
+        `To keep the old data, ${recoverOld}. ` +
+        'Then keep copies of the volumes of all nodes that still do not serve, start those with empty volumes, and add them.'
       );
     default: {
       const others = claimants.map((each) => each.nodeId).join(' and ');

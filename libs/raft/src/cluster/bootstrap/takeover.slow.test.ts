@@ -249,7 +249,18 @@ it('after both clusters have stopped, forgetting the successor keeps the old one
   const kept = await restartWithout(returned[0], newId);
   await restartWithout(returned[1], newId);
   await expectServes(kept, 'meanwhile', 'next');
-  for (const each of [successor, added]) await expectStops(each, `forget-cluster ${newId}`);
+  for (const each of [successor, added]) await expectStops(each, 'quorate recover');
+});
+
+it('after both clusters have stopped, recovering the old one keeps its data at higher indexes', async () => {
+  const { successor, added, returned } = await contested();
+  await stop(...returned);
+  const { commitIndex } = successor.node.status;
+  await recover('n2');
+  const kept = await start('n2');
+  await expectServes(kept, 'meanwhile', 'next');
+  expect(kept.node.status.commitIndex).toBeGreaterThan(commitIndex);
+  for (const each of [successor, added]) expect(each.node.status.leader).toBeNull();
 });
 
 it('a forgotten successor that still serves stops the node again', async () => {

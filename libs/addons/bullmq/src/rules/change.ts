@@ -14,12 +14,12 @@ export function promoteById(queue: QueueDraft, id: string): void {
 
 export function promote(queue: QueueDraft, job: JobRecord): void {
   delete job.delay;
-  endDelay(queue, job, job.priority);
+  endDelay(queue, job);
 }
 
-/** As with Redis, `promoteJobs` lets a job wait without its priority, and the job still shows its delay. */
-export function endDelay(queue: QueueDraft, job: JobRecord, priority = 0): void {
-  queue.makeReady(job, false, priority);
+/** As with Redis, a job still shows its delay after `promoteJobs`. */
+export function endDelay(queue: QueueDraft, job: JobRecord): void {
+  queue.makeReady(job);
   queue.emit('waiting', { jobId: job.id, prev: 'delayed' });
 }
 
@@ -60,16 +60,16 @@ export function retry(
   const job = queue.existingJob(id, 'reprocessJob', state);
   if (options.resetAttemptsMade) delete job.attemptsMade;
   if (options.resetAttemptsStarted) delete job.attemptsStarted;
-  reopen(queue, job, job.opts.lifo === true && !job.priority, job.priority);
+  reopen(queue, job, job.opts.lifo === true && !job.priority);
 }
 
-/** Lets a finished job run again. As with Redis, `retryJobs` lets it wait without its priority. */
-export function reopen(queue: QueueDraft, job: JobRecord, isFirst = false, priority = 0): void {
+/** Lets a finished job run again. */
+export function reopen(queue: QueueDraft, job: JobRecord, isFirst = false): void {
   tellParentOfRetry(queue, job);
   queue.emit('waiting', { jobId: job.id, prev: job.state });
   if (job.state === 'failed') delete job.failedReason;
   else delete job.returnvalue;
   delete job.processedOn;
   delete job.finishedOn;
-  queue.makeReady(job, isFirst, priority);
+  queue.makeReady(job, isFirst);
 }

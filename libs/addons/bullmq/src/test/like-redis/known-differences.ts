@@ -60,14 +60,6 @@ const excludedCalls: Record<string, (step: Step) => boolean | undefined> = {
     const next = view.schedulers.find(({ key }) => key === args[0])?.next;
     return times.some((time) => time >= Date.now() && time !== next);
   },
-  '`drain` on Redis removes the waiting job of a scheduler, which then never runs again': ({
-    kind,
-    view,
-  }) =>
-    kind === 'drain' &&
-    view.schedulers.some(
-      ({ key, next }) => view.jobs[`repeat:${key}:${next}`]?.state === 'waiting',
-    ),
   'Redis lets a job be its own parent': ({ kind, args, job }) =>
     kind === 'addChild' && (args[0] as { opts: JobsOptions }).opts.jobId === job?.id,
   'Redis removes waiting jobs newest first, so it releases several parents in another order': ({

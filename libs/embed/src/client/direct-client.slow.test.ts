@@ -60,7 +60,7 @@ describe('the client in the process', () => {
     expect([await db.getEntry('a', local), await db.get('b', local)]).toEqual([entry, null]);
     expect(await db.getEntry('a')).toEqual(entry);
     expect(run).not.toHaveBeenCalled();
-    await expect(db.get('', local)).rejects.toMatchObject({ code: 'bad-request' });
+    expect(await db.get('', local)).toBeNull();
     const later = db.get('a', { ...local, minIndex: index + 1 });
     await db.set('a', '2');
     expect(await later).toBe('2');

@@ -40,7 +40,7 @@ it('`status` warns of a member that is older than the previous release', async (
   );
   vi.spyOn(client, 'memberStatuses').mockResolvedValue(reports);
   const context = silentContext();
-  await status({ ...context, client, json: false });
+  await status({ ...context, client, json: false, statusesAtUrls: () => Promise.resolve([]) });
   expect(context.printError.mock.calls).toEqual([[containing('n1 runs 0.9.0, which is older')]]);
 });
 
@@ -82,7 +82,7 @@ it('`status` shows the leader that was elected while it waited for a hanging mem
 
   await eventually(async () => {
     vi.spyOn(client, 'memberStatuses').mockResolvedValueOnce(before);
-    await status({ ...context, client, json: false });
+    await status({ ...context, client, json: false, statusesAtUrls: () => Promise.resolve([]) });
     expect(context.print).toHaveBeenLastCalledWith(expect.stringMatching(/^n\d +leader /m));
   });
 });

@@ -105,7 +105,7 @@ describe.each(kinds)('the client of %s', (_kind, open) => {
       ['invalid-argument', db.set('a', 1 as never)],
       ['invalid-argument', db.set('a', '1', { ifIndex: 0.5 })],
       ['invalid-argument', db.setJson('a', 1n)],
-      ['invalid-argument', db.get('\ud800')],
+      ['invalid-argument', db.set('\ud800', '1')],
       ['invalid-argument', db.removePrefix('')],
       ['not-text', db.get('bytes')],
       ['not-json', db.getJson('text')],

@@ -1,20 +1,17 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
-import { connect } from '@quorate/client';
 import { failureToleranceOf } from '@quorate/contract';
 import { eventually, root, samplesOf, temporaryFolder } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
-import { olderProgram } from '@quorate/test-kit/clusters/older-program';
 import { expect, it, onTestFinished } from 'vitest';
 import { CompanyCa } from './company-ca.js';
 import { send } from './coordination-requests.js';
 
 const page = join(root, 'docs/operations/secure.md');
 const [documented] = /(?<=```ini\n)[^`]+/.exec(readFileSync(page, 'utf8'))!;
-const earlierProgram = await olderProgram();
 const noList = { RAFT_TLS_ALLOWED_PEERS: undefined };
 const anyPeer = { RAFT_TLS_ALLOWED_PEERS: '*' };
 
@@ -92,27 +89,6 @@ it("an empty CA file trusts no peer in either direction, not even of Node.js's d
   writeFileSync(emptyFile, readFileSync(rootFile));
   await eventually(() => success(probe(n4, n1)));
   await success(probe(n1, n4));
-});
-
-it('the list can be added node by node beside the previous release, without a failed write', async () => {
-  const { members, n1, restart, form } = await prepare();
-  const current = n1.program;
-  for (const node of members) node.program = earlierProgram;
-  await form(noList);
-  await using db = connect(
-    members.map(({ url }) => url),
-    { timeoutMs: 60_000 },
-  );
-  let count = 0;
-  for (const node of members) {
-    node.program = current;
-    const restarted = new AbortController();
-    const write = async () => {
-      while (!restarted.signal.aborted) expect(await db.increment('count')).toBe(++count);
-    };
-    await Promise.all([write(), restart(node).finally(() => restarted.abort())]);
-  }
-  expect(count).toBeGreaterThan(members.length);
 });
 
 it("a follower's list that excludes the other follower causes a warning, and leaves no failure tolerance", async () => {

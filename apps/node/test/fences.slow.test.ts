@@ -84,7 +84,16 @@ const requests = [
 ];
 
 it('the tables have each method and route that takes a fence', () => {
-  expect(new Set(methods.map(([name]) => name))).toEqual(methodsTaking('fence'));
+  // Reads and watches accept a lock's argument, but change nothing that a fence could protect.
+  const readers = [
+    ...methodsTaking('consistency'),
+    ...methodsTaking('after'),
+    'mirror',
+    'watchHolder',
+  ];
+  expect(new Set(methods.map(([name]) => name))).toEqual(
+    methodsTaking('fence').difference(new Set(readers)),
+  );
   // The parameter `lock` of a watch is no fence.
   expect(new Set([...requests.map(([name]) => name), 'watch'])).toEqual(routesTaking('lock'));
 });

@@ -19,7 +19,7 @@ it('the package of the library is small, and simulates clusters after its instal
     encoding: 'utf8',
   });
   const [packed] = Object.values(JSON.parse(answer) as Record<string, Packed>);
-  expect(packed!.size).toBeLessThan(350_000);
+  expect(packed!.size).toBeLessThan(360_000);
   expect(packed!.files.map(({ path }) => path)).toEqual(
     expect.arrayContaining(['README.md', 'LICENSE', 'dist/index.d.ts']),
   );

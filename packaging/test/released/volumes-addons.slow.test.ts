@@ -7,7 +7,7 @@ import type * as Topic from '@quorate/topic';
 import { Queue, QueueEvents, Worker } from 'bullmq';
 import session from 'express-session';
 import { Keyv } from 'keyv';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { bullOptions, messagesOf, storeKeys } from './volumes/addons.mjs';
 import { places, startApplication, ttlMs } from './volumes/application.mjs';
 import { isSince, releasesSince, unpack } from './volumes/archives.mjs';
@@ -69,7 +69,11 @@ describe.each(['0.3', '0.4', '0.5', '0.6', ...releasesSince('0.16')])(
       const stores = opened.load('quorate/stores') as typeof Stores;
       expect(await new Keyv(stores.keyvStore(db)).get(key)).toBe('tea');
       const logins = stores.sessionStore(db, session);
-      expect(await promisify(logins.get.bind(logins))(key)).toMatchObject({ user: 'ann' });
+      // From 0.17, a login has a deadline, which has passed since the volume was recorded.
+      const beforeRecording = vi.spyOn(Date, 'now').mockReturnValue(Date.parse('2027-01-01'));
+      const login = await promisify(logins.get.bind(logins))(key);
+      beforeRecording.mockRestore();
+      expect(login).toMatchObject({ user: 'ann' });
       const limiter = stores.rateLimitStore(db);
       limiter.init({ windowMs: ttlMs, limit: 5 });
       expect([

@@ -82,17 +82,35 @@ it.each(['get a --token=s3cret', 'lock a mysql -ps3cret', 'set a my s3cret'])(
   },
 );
 
-it.each(['list', 'remove --prefix', 'export', 'usage', 'locks'])(
-  '`%s` says that * is no wildcard, if the prefix matches nothing',
-  async (command) => {
-    const { errors } = await quorate([...command.split(' '), 'fir*']);
-    expect(errors).toContain('a prefix is not a pattern');
-  },
-);
+it.each([
+  'list fir*',
+  'remove --prefix fir*',
+  'export fir*',
+  'usage fir*',
+  'locks fir*',
+  'watch fir*',
+  'watch first fir*',
+  'limit set fir* 1KiB',
+  'limit list fir*',
+  'limit remove fir*',
+])('`%s` fails without output, because * is no wildcard', async (line) => {
+  const errors = containing('a prefix is not a pattern');
+  expect(await quorate(line.split(' '))).toMatchObject({ code: 2, output: '', errors });
+});
 
-it('`list` gives no hint for keys that contain *', async () => {
+it('a prefix with * works for keys that contain *', async () => {
   await quorate(['set', '*.example.com', '1']);
-  expect(await quorate(['list', '*.'])).toMatchObject({ errors: '' });
+  for (const line of [
+    'list *.',
+    'export *.',
+    'usage *.',
+    'limit set *. 1KiB',
+    'remove --prefix *.',
+    'limit list *.',
+    'limit remove *.',
+  ]) {
+    expect(await quorate(line.split(' ')), line).toMatchObject({ code: 0 });
+  }
 });
 
 it.each(['export Köln', 'list Köln --json', 'get Köln --json'])(
@@ -440,8 +458,14 @@ describe('`import`', () => {
     expect(await quorate(['list', 'own/'])).toMatchObject({ output: '' });
   });
 
-  it('warns about an empty input', async () => {
-    expect(await quorate(['import'])).toMatchObject({ code: 0, errors: containing('has no keys') });
+  it.each(['import', 'import --dry-run'])('`%s` fails after a failed pipe', async (line) => {
+    const errors = containing('the input is empty');
+    expect(await quorate(line.split(' '))).toMatchObject({ code: 1, output: '', errors });
+  });
+
+  it('accepts an export that says it has no keys, with a warning', async () => {
+    const errors = containing('has no keys');
+    expect(await quorate(['import'], { input: '[]' })).toMatchObject({ code: 0, errors });
   });
 
   it('keeps the last value of a repeated key', async () => {

@@ -83,6 +83,7 @@ it.each([
   [['set', '40MiB'], 'a prefix and then a size'],
   [['set', '40', 'MiB'], 'a prefix and then a size'],
   [['set', '40MiB', 'bad/'], 'a prefix and then a size'],
+  [['set', 'bad/*', '40MiB'], 'a prefix is not a pattern'],
   [['set', '', '40MiB'], 'The prefix is empty'],
   [['remove', ''], 'The prefix is empty'],
   [['remove'], "argument 'prefix'"],
@@ -102,8 +103,8 @@ it('a limit below the present use keeps the keys, and says that writes are refus
   expect((await quorate('get low/a')).code).toBe(0);
 });
 
-it('a prefix that no key has, such as a pattern, gets a warning', async () => {
-  expect((await quorate('limit set star/* 1KiB')).errors).toContain("No key begins with 'star/*'");
+it('a prefix that no key has gets a warning', async () => {
+  expect((await quorate('limit set later/ 1KiB')).errors).toContain("No key begins with 'later/'");
 });
 
 it('the built program warns once about a size without a unit, in its own format', async () => {

@@ -21,7 +21,7 @@ import { type Context, type Printer, show, showChange } from '../context.js';
 import { CommandError, exitCodeOf, exitCodes, hasCode, messageOf } from '../errors.js';
 import { bytesOf, readAll } from '../input.js';
 import { keyCount } from '../output.js';
-import { explainWildcard } from './literal-prefix.js';
+import { rejectWildcard } from './literal-prefix.js';
 
 const accessTimeoutMs = 3000;
 
@@ -60,8 +60,8 @@ async function printExport(
     printer.progress(`exported ${keyCount(keys)}`);
   }
   if (keys === 0 && prefix !== '') {
+    rejectWildcard(prefix);
     printer.printError(`quorate: warning: No key begins with ${jsonOf(prefix)}.\n`);
-    explainWildcard(printer, prefix);
   }
 }
 

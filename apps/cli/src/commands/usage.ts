@@ -3,7 +3,7 @@ import { printable } from '@quorate/transfer';
 import { type Context, show } from '../context.js';
 import { keyCount, table } from '../output.js';
 import { limitTable } from './limits.js';
-import { explainWildcard } from './literal-prefix.js';
+import { rejectWildcard } from './literal-prefix.js';
 
 const partNames: Readonly<Record<keyof QuotaParts, string>> = {
   keys: 'keys',
@@ -25,8 +25,8 @@ export async function usage(
   if (found.limits.length > 0) sections.push(limitTable(found.limits));
   if (found.largestFolders.length > 0) sections.push(folderTable(found));
   if (found.largestKeys.length > 0) sections.push(keyTable(found));
+  if (found.keys === 0) rejectWildcard(prefix);
   await show(context, found, sections.join('\n\n'));
-  if (found.keys === 0) explainWildcard(context, prefix);
 }
 
 function quotaTable({ quota: { usedBytes, limitBytes, parts } }: Usage): string {

@@ -71,7 +71,11 @@ describe.each([
   });
 });
 
-test.each(['', '[]\n', '{"header":{"revision":4}}\n'])(
+test.each(['', '\n', ' \r\n', '\uFEFF'])('the empty input %j is rejected', (text) => {
+  expect(() => read(text)).toThrow('the input is empty');
+});
+
+test.each(['[]\n', '{"header":{"revision":4}}\n'])(
   'the export of an empty store, %j, has no keys',
   (text) => {
     expect(read(text)).toEqual([]);

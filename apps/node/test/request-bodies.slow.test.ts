@@ -91,8 +91,19 @@ it.each([
   ['{}', form],
   ['{ }\n', 'text/plain'],
   ['null', json],
+  ['[]', json],
+  ['""', json],
+  ['""', form],
 ])('the body %j of the type %s counts as none', async (body, type) => {
   expect(await success(sendAs(type, 'DELETE /kv/a', body))).toMatchObject({ existed: true });
+});
+
+it.each([
+  ['POST /set', '{"key":"a","value":"b"}'],
+  ['POST /join', '\n{ "nodeId": "n2", "raftPort": 9000 }'],
+  ['POST /txn', '{"then":[]}'],
+])('%s names the content type that its JSON lacks', async (line, body) => {
+  expect((await failure(sendAs(form, line, body), 415)).message).toContain('application/json');
 });
 
 it('a body adds to the query, but cannot replace one of its parameters', async () => {

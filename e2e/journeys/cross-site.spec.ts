@@ -96,7 +96,8 @@ test('the address bar changes a key only after a click on a page that shows the 
   const read = `/get?${new URLSearchParams({ key })}`;
   expect((await fetch(node + read)).status).toBe(404);
   await page.getByRole('button').click();
-  await expect(page.locator('body')).toContainText('"index"');
+  await expect(page.getByRole('heading')).toHaveText('The key was set');
+  await expect(page.getByRole('definition')).toHaveText([key, value]);
   expect(await (await fetch(node + read)).text()).toBe(value);
 
   for (const url of [node, `${cluster.url}/nodes/n1`]) {
@@ -107,7 +108,10 @@ test('the address bar changes a key only after a click on a page that shows the 
   await page.goto(`${node}/remove?${new URLSearchParams({ key })}`);
   expect((await fetch(node + read)).status).toBe(200);
   await page.getByRole('button', { name: 'Remove this key' }).click();
-  await expect(page.locator('body')).toContainText('"existed":true');
+  await expect(page.getByRole('heading')).toHaveText('The key was removed');
+  await page.goto(`${node}/remove?${new URLSearchParams({ key })}`);
+  await page.getByRole('button').click();
+  await expect(page.getByRole('heading')).toHaveText('The key did not exist');
 });
 
 test('a typed address that redirects to a node changes no key', async ({

@@ -1,4 +1,5 @@
 import { type ArgumentsHost, Catch, type ExceptionFilter } from '@nestjs/common';
+import type { Written } from '@quorate/contract';
 import { invalidRequest, type RawQuery } from '@quorate/http';
 import type { FastifyReply } from 'fastify';
 import type { z } from 'zod';
@@ -8,6 +9,9 @@ import { sendError } from './error-filter.js';
 /** Another site could frame the page, and trick the user into a click. */
 const policy =
   "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'";
+
+const warning =
+  'Nothing has changed yet. Another site can redirect you to this address, so continue only if you want this change.';
 
 /** Shows a change from the address bar in place of the guard's 403, with a button that sends it as a POST. */
 @Catch(UnconfirmedChange)
@@ -20,29 +24,41 @@ export class ConfirmationPage implements ExceptionFilter {
 
   catch(_error: UnconfirmedChange, host: ArgumentsHost): void {
     const reply = host.switchToHttp().getResponse<FastifyReply>();
-    const query = reply.request.query as RawQuery;
-    const { error } = this.schema.safeParse(query);
+    const { error } = this.schema.safeParse(reply.request.query);
     if (error !== undefined) return sendError(reply, invalidRequest(error.issues));
-    void reply
-      .header('content-security-policy', policy)
-      .type('text/html; charset=utf-8')
-      .send(pageOf(this.action, query));
+    // A form without `action` is sent to the page's own URL, so the query arrives unchanged. In a
+    // field, a browser would rewrite line breaks. The button has no `autofocus`, because the user
+    // has just pressed Enter.
+    const form = `<form method="post"><button>${this.action}</button></form>`;
+    void reply.send(pageFor(reply, `${this.action}?`, warning, form));
   }
 }
 
 /**
- * A form without `action` is sent to the page's own URL, so the query arrives unchanged. In a field, a browser would
- * rewrite line breaks. The button has no `autofocus`, because the user has just pressed Enter.
+ * The response to a change: a page for the button of the confirmation page, and otherwise `result`.
+ * @param heading for example `The key was set`
  */
-function pageOf(action: string, query: RawQuery): string {
-  const rows = Object.entries(query).map(
+export function resultOrPage<Result extends Written>(
+  reply: FastifyReply,
+  result: Result,
+  heading: string,
+): Result | string {
+  const { 'sec-fetch-mode': mode, 'sec-fetch-site': site } = reply.request.headers;
+  if (mode !== 'navigate' || site !== 'same-origin') return result;
+  return pageFor(reply, heading, `The cluster has committed this as log entry ${result.index}.`);
+}
+
+/** Sets the headers of a page that lists the request's parameters, and returns its HTML. */
+function pageFor(reply: FastifyReply, heading: string, text: string, form = ''): string {
+  void reply.header('content-security-policy', policy).type('text/html; charset=utf-8');
+  const rows = Object.entries(reply.request.query as RawQuery).map(
     ([name, value]) => `<dt>${asText(name)}</dt><dd>${asText(String(value))}</dd>`,
   );
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
-<title>${action}? · Quorate</title>
+<title>${heading} · Quorate</title>
 <style>
   html { color-scheme: light dark; font: 1rem/1.5 system-ui, sans-serif }
   main { max-width: 36rem; margin: 3rem auto; padding: 0 1rem }
@@ -50,10 +66,10 @@ function pageOf(action: string, query: RawQuery): string {
   button { padding: 0.5rem 1rem; font: inherit }
 </style>
 <main>
-<h1>${action}?</h1>
-<p>Nothing has changed yet. Another site can redirect you to this address, so continue only if you want this change.</p>
+<h1>${heading}</h1>
+<p>${text}</p>
 <dl translate="no">${rows.join('')}</dl>
-<form method="post"><button>${action}</button></form>
+${form}
 </main>
 </html>
 `;

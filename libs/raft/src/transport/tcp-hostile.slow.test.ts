@@ -38,7 +38,7 @@ function damaged(message: Message): Buffer {
 
 describe('an unknown connection', () => {
   const invalidHellos: [string, Buffer, RegExp][] = [
-    ['sends HTTP', Buffer.from('GET / HTTP/1.1\r\n\r\n'), /a frame of 542393671 bytes/],
+    ['sends HTTP', Buffer.from('GET / HTTP/1.1\r\n\r\n'), /sent an HTTP request/],
     ['announces a huge hello', header(0xffff_ffff, 0), /a frame of 4294967295 bytes/],
     ['sends a hello larger than 64 KiB', frameOf(Buffer.alloc(65_537)), /a frame of 65537 bytes/],
     ['sends a hello that is not JSON', frameOf(Buffer.from('hello')), /not JSON/],
@@ -50,7 +50,7 @@ describe('an unknown connection', () => {
       const peer = await dialAsN2(address);
       const unknown = await dial(address);
       const remote = `127.0.0.1:${unknown.localPort!}`;
-      unknown.write(bytes);
+      unknown.resume().write(bytes);
       await closed(unknown);
       await eventually(() => expect(handler.refused).toHaveBeenCalledTimes(1));
       expect(handler.refused).toHaveBeenCalledWith(remote, expect.stringMatching(reason));
@@ -58,6 +58,13 @@ describe('an unknown connection', () => {
       await eventually(() => expect(handler.received).toHaveBeenCalledTimes(1));
     });
   }
+
+  test.each(['GET', 'POST', 'DELETE'])('gets the cause as a response to %s', async (method) => {
+    const { address } = await startN1();
+    const response = await fetch(`http://${address}/set?key=a&value=b`, { method });
+    expect(response.status).toBe(501);
+    expect(await response.text()).toContain('peer port');
+  });
 
   test('is closed after the handshake timeout if it sends nothing', async () => {
     const { handler, address } = await startN1({ handshakeMs: 30 });
@@ -167,7 +174,7 @@ describe('a peer', () => {
     const address = await serve((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
     await expect(node.probe(address)).rejects.toMatchObject({
       code: 'peer-mismatch',
-      message: expect.stringContaining(address) as string,
+      message: expect.stringMatching(`${address}.*is an HTTP server`) as string,
     });
   });
 

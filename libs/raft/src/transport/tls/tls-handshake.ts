@@ -3,6 +3,7 @@ import { createServer } from 'node:tls';
 import type { TLSSocket } from 'node:tls';
 import { frameOf } from '../frame.js';
 import { encodeAnswer } from '../handshake.js';
+import { HTTP_REQUEST, httpRejection, looksLikeHttpRequest } from '../stray-http.js';
 import { describeSystemError, looksLikeTls, NOT_TLS } from '../system-error.js';
 import type { TlsIdentity } from './tls-identity.js';
 
@@ -40,15 +41,13 @@ export class TlsHandshake {
 
   private begin(start: Buffer): void {
     const { socket, owner, identity } = this;
+    if (looksLikeHttpRequest(start)) return this.reject(httpRejection, HTTP_REQUEST);
     if (!looksLikeTls(start)) {
-      this.end(() => owner.failed(NOT_TLS));
       const refusal = {
         code: 'tls-mismatch',
         message: 'the node there uses TLS, and this node does not',
       };
-      socket.write(frameOf(encodeAnswer({ refusal })));
-      socket.destroySoon();
-      return;
+      return this.reject(frameOf(encodeAnswer({ refusal })), NOT_TLS);
     }
     socket.pause();
     socket.unshift(start);
@@ -57,6 +56,12 @@ export class TlsHandshake {
     server.on('secureConnection', (secured) => this.end(() => owner.secured(secured)));
     server.on('tlsClientError', (error) => this.close(describeSystemError(error)));
     server.emit('connection', socket);
+  }
+
+  private reject(response: Buffer, reason: string): void {
+    this.end(() => this.owner.failed(reason));
+    this.socket.write(response);
+    this.socket.destroySoon();
   }
 
   private end(report: () => void): void {

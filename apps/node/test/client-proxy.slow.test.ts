@@ -16,9 +16,9 @@ import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { io } from 'socket.io-client';
-import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { linked } from './client-kinds.js';
-import { hasNginx, nginxBefore } from './nginx.js';
+import { installedNginx, startNginx } from './nginx.js';
 
 let url: string;
 
@@ -33,9 +33,41 @@ const [settingsOfManual = '', httpsSettings = ''] = samplesOf(
   'nginx',
 );
 
-it.runIf(hasNginx)(
-  "with the manual's settings, nginx passes on channels, large bodies, watches and the stream",
-  async () => {
+/** The address of a server whose accept queue is full. Linux then ignores new connections, like a machine without power. */
+async function silentServer(): Promise<string> {
+  const port = await freePorts(1);
+  const script = `require('net').createServer().listen(${port}, '127.0.0.1', 1, () => {
+    console.log('listening');
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+  })`;
+  const server = Program.node(['-e', script]);
+  onTestFinished(() => server[Symbol.asyncDispose]());
+  await server.printed('listening');
+  for (let queued = 0; queued < 2; queued++) {
+    const socket = createConnection(port, '127.0.0.1').on('error', () => undefined);
+    await once(socket, 'connect');
+  }
+  return `http://127.0.0.1:${port}`;
+}
+
+/** A server that responds to everything with 200, and counts the connections that it has accepted. */
+async function standIn(port: number) {
+  const server = createServer((_, response) => response.end()).listen(port, '127.0.0.1');
+  const stop = () => {
+    server.close();
+    server.closeAllConnections();
+  };
+  onTestFinished(stop);
+  const counted = { connections: 0, stop };
+  server.on('connection', () => counted.connections++);
+  await once(server, 'listening');
+  return counted;
+}
+
+describe.for(installedNginx)('$version', ({ program, version }) => {
+  const nginxBefore = startNginx.bind(null, program);
+
+  it("with the manual's settings, nginx passes on channels, large bodies, watches and the stream", async () => {
     const proxy = `http://${await nginxBefore(url, settingsOfManual)}`;
     const root = connect(proxy, { discover: false });
     onTestFinished(() => root.close());
@@ -53,45 +85,39 @@ it.runIf(hasNginx)(
     const stream = io(proxy, { transports: ['websocket'], extraHeaders: { origin: proxy } });
     onTestFinished(() => void stream.close());
     await until('the stream is connected', () => stream.connected);
-  },
-);
+  });
 
-it.runIf(hasNginx).each([
-  ['PUT', '/kv/once'],
-  ['DELETE', '/kv/once'],
-  ['GET', '/set?key=once&value=first'],
-])(
-  "with the manual's settings, nginx does not repeat %s %s when its response is lost",
-  async (method, path) => {
-    await success(fetch(`${url}/kv/once`, { method: 'PUT', body: 'later' }));
-    const failing = createServer((request) => request.socket.destroy());
-    onTestFinished(() => void failing.close());
-    const others = [`http://127.0.0.1:${await listenOnFreePort(failing)}`, url];
-    // The request is first passed on from a stopped node.
-    const stopped = `http://127.0.0.1:${await freePorts(1)}`;
-    for (const [first = '', ...rest] of [others, [stopped, ...others]]) {
-      const address = await nginxBefore(first, settingsOfManual, rest);
-      expect((await fetch(`http://${address}${path}`, { method })).status).toBe(502);
-      expect(await (await fetch(`${url}/kv/once`)).text()).toBe('later');
-    }
-  },
-);
+  it.each([
+    ['PUT', '/kv/once'],
+    ['DELETE', '/kv/once'],
+    ['GET', '/set?key=once&value=first'],
+  ])(
+    "with the manual's settings, nginx does not repeat %s %s when its response is lost",
+    async (method, path) => {
+      await success(fetch(`${url}/kv/once`, { method: 'PUT', body: 'later' }));
+      const failing = createServer((request) => request.socket.destroy());
+      onTestFinished(() => void failing.close());
+      const others = [`http://127.0.0.1:${await listenOnFreePort(failing)}`, url];
+      // The request is first passed on from a stopped node.
+      const stopped = `http://127.0.0.1:${await freePorts(1)}`;
+      for (const [first = '', ...rest] of [others, [stopped, ...others]]) {
+        const address = await nginxBefore(first, settingsOfManual, rest);
+        expect((await fetch(`http://${address}${path}`, { method })).status).toBe(502);
+        expect(await (await fetch(`${url}/kv/once`)).text()).toBe('later');
+      }
+    },
+  );
 
-it.runIf(hasNginx)(
-  "with the manual's settings, nginx passes a write on past two stopped nodes",
-  async () => {
+  it("with the manual's settings, nginx passes a write on past two stopped nodes", async () => {
     const port = await freePorts(2);
     const others = [`http://127.0.0.1:${port + 1}`, url];
     const address = await nginxBefore(`http://127.0.0.1:${port}`, settingsOfManual, others);
     const body = 'x'.repeat(100_000);
     await success(fetch(`http://${address}/kv/passed`, { method: 'POST', body }));
     expect(await (await fetch(`${url}/kv/passed`)).text()).toBe(body);
-  },
-);
+  });
 
-it.runIf(hasNginx)(
-  "with the manual's settings for HTTPS, nginx accepts only a node whose certificate it trusts",
-  async () => {
+  it("with the manual's settings for HTTPS, nginx accepts only a node whose certificate it trusts", async () => {
     const [trusted = '', other = ''] = [1, 2].map(() => {
       const cwd = temporaryFolder(onTestFinished);
       const command =
@@ -112,46 +138,26 @@ it.runIf(hasNginx)(
       return (await fetch(`http://${await nginxBefore(node.url, settings)}/health/live`)).status;
     };
     expect([await statusTrusting(trusted), await statusTrusting(other)]).toEqual([200, 502]);
-  },
-);
+  });
 
-/** The address of a server whose accept queue is full. Linux then ignores new connections, like a machine without power. */
-async function silentServer(): Promise<string> {
-  const port = await freePorts(1);
-  const script = `require('net').createServer().listen(${port}, '127.0.0.1', 1, () => {
-    console.log('listening');
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
-  })`;
-  const server = Program.node(['-e', script]);
-  onTestFinished(() => server[Symbol.asyncDispose]());
-  await server.printed('listening');
-  for (let queued = 0; queued < 2; queued++) {
-    const socket = createConnection(port, '127.0.0.1').on('error', () => undefined);
-    await once(socket, 'connect');
-  }
-  return `http://127.0.0.1:${port}`;
-}
+  it.runIf(process.platform === 'linux')(
+    "with the manual's settings, nginx passes a request on to the next node if one is silent",
+    async () => {
+      const address = await nginxBefore(url, settingsOfManual, [await silentServer()]);
+      for (const value of ['1', '2']) {
+        // nginx would wait 60 seconds by default.
+        const signal = AbortSignal.timeout(30_000);
+        const response = await fetch(`http://${address}/kv/silent`, {
+          method: 'PUT',
+          body: value,
+          signal,
+        });
+        expect(response.status).toBe(200);
+      }
+    },
+  );
 
-it.runIf(hasNginx && process.platform === 'linux')(
-  "with the manual's settings, nginx passes a request on to the next node if one is silent",
-  async () => {
-    const address = await nginxBefore(url, settingsOfManual, [await silentServer()]);
-    for (const value of ['1', '2']) {
-      // nginx would wait 60 seconds by default.
-      const signal = AbortSignal.timeout(30_000);
-      const response = await fetch(`http://${address}/kv/silent`, {
-        method: 'PUT',
-        body: value,
-        signal,
-      });
-      expect(response.status).toBe(200);
-    }
-  },
-);
-
-it.runIf(hasNginx)(
-  "with the manual's settings, long polling stays at one node, and writes succeed although that node is cut off",
-  async () => {
+  it("with the manual's settings, long polling stays at one node, and writes succeed although that node is cut off", async () => {
     await using cluster = await Cluster.start(HostedNode, 3, { QUORATE_CHAOS: 'on' });
     const [first, ...others] = cluster.nodes.map((node) => node.url);
     const proxy = `http://${await nginxBefore(first!, settingsOfManual, others)}`;
@@ -185,41 +191,74 @@ it.runIf(hasNginx)(
     onTestFinished(() => db.close());
     for (let count = 1; count <= 3; count++) expect(await db.increment('count')).toBe(count);
     expect(stream.connected).toBe(true);
-  },
-);
+  });
 
-it.runIf(hasNginx).each([
-  ['over HTTP', false],
-  ['with a channel', true],
-])(
-  "behind nginx's limit of 1 MB, a refusal fails only the call that caused it, %s",
-  async (name, waitsForChannel) => {
-    const withDefaultLimit = settingsOfManual.replace(/^client_max_body_size .*/, '');
-    const address = await nginxBefore(url, waitsForChannel ? withDefaultLimit : undefined);
-    const root = connect(`http://${address}`, { discover: false });
-    onTestFinished(() => root.close());
-    const db = linked(root, undefined, { waitsForChannel }).withPrefix(name);
-    const setAll = (value: string, ...keys: string[]) =>
-      db.txn({ then: keys.map((key) => ({ type: 'set', key, value })) });
-    const tooLarge = { code: 'not-a-node', status: 413, outcome: 'not-applied' };
-    // In JSON, each of these characters takes six bytes. So such calls begin in a batch with others.
-    const escaped = '\u0001'.repeat(200_000);
-    const others: [() => Promise<unknown>, object][] = [
-      [() => setAll('x'.repeat(600_000), 'refused/a', 'refused/b'), { reason: tooLarge }],
-      [() => setAll(escaped, 'refused/c'), { reason: tooLarge }],
-      [() => db.set('escaped', escaped), { status: 'fulfilled' }],
-      [() => db.set('bytes', new Uint8Array(900_000).fill(255)), { status: 'fulfilled' }],
-      [() => db.set('refused/d', '', { ifIndex: 1 }), { reason: { code: 'condition-failed' } }],
-      [() => db.set('refused/e', '', { lease: 1 }), { reason: { code: 'lease-not-found' } }],
-    ];
-    const small = () => Array.from({ length: 20 }, () => db.increment('counter'));
-    const counts = [];
-    for (const [other, ending] of others) {
-      const [before, settled, after] = [small(), Promise.allSettled([other()]), small()];
-      counts.push(...(await Promise.all([...before, ...after])));
-      expect(await settled).toMatchObject([ending]);
-    }
-    expect(counts.toSorted((a, b) => a - b)).toEqual(counts.map((_, i) => i + 1));
-    expect(await db.count('refused/')).toBe(0);
-  },
-);
+  it.each([
+    ['over HTTP', false],
+    ['with a channel', true],
+  ])(
+    "behind nginx's limit of 1 MB, a refusal fails only the call that caused it, %s",
+    async (name, waitsForChannel) => {
+      const withDefaultLimit = settingsOfManual.replace(/^client_max_body_size .*/, '');
+      const address = await nginxBefore(url, waitsForChannel ? withDefaultLimit : undefined);
+      const root = connect(`http://${address}`, { discover: false });
+      onTestFinished(() => root.close());
+      const db = linked(root, undefined, { waitsForChannel }).withPrefix(`${version} ${name}`);
+      const setAll = (value: string, ...keys: string[]) =>
+        db.txn({ then: keys.map((key) => ({ type: 'set', key, value })) });
+      const tooLarge = { code: 'not-a-node', status: 413, outcome: 'not-applied' };
+      // In JSON, each of these characters takes six bytes. So such calls begin in a batch with others.
+      const escaped = '\u0001'.repeat(200_000);
+      const others: [() => Promise<unknown>, object][] = [
+        [() => setAll('x'.repeat(600_000), 'refused/a', 'refused/b'), { reason: tooLarge }],
+        [() => setAll(escaped, 'refused/c'), { reason: tooLarge }],
+        [() => db.set('escaped', escaped), { status: 'fulfilled' }],
+        [() => db.set('bytes', new Uint8Array(900_000).fill(255)), { status: 'fulfilled' }],
+        [() => db.set('refused/d', '', { ifIndex: 1 }), { reason: { code: 'condition-failed' } }],
+        [() => db.set('refused/e', '', { lease: 1 }), { reason: { code: 'lease-not-found' } }],
+      ];
+      const small = () => Array.from({ length: 20 }, () => db.increment('counter'));
+      const counts = [];
+      for (const [other, ending] of others) {
+        const [before, settled, after] = [small(), Promise.allSettled([other()]), small()];
+        counts.push(...(await Promise.all([...before, ...after])));
+        expect(await settled).toMatchObject([ending]);
+      }
+      expect(counts.toSorted((a, b) => a - b)).toEqual(counts.map((_, i) => i + 1));
+      expect(await db.count('refused/')).toBe(0);
+    },
+  );
+
+  // On a reused connection, a request to a machine without power gets no connect timeout.
+  it.each(['/kv/a', '/channel', '/socket.io/'])(
+    "with the manual's settings, nginx reuses no connection for %s",
+    async (path) => {
+      const port = await freePorts(2);
+      const node = await standIn(port + 1);
+      // This node is stopped, so the first request to `/kv/a` passes through `@unsent`.
+      const first = `http://127.0.0.1:${port}`;
+      const address = await nginxBefore(first, settingsOfManual, [`http://127.0.0.1:${port + 1}`]);
+      for (let count = 1; count <= 4; count++) {
+        expect((await fetch(`http://${address}${path}`)).status).toBe(200);
+        expect(node.connections).toBe(count);
+      }
+    },
+  );
+
+  it("with the manual's settings, nginx uses a restarted node again after two seconds", async () => {
+    const port = await freePorts(2);
+    const [first = '', second = ''] = [port, port + 1].map((one) => `http://127.0.0.1:${one}`);
+    const nextToRestart = await standIn(port + 1);
+    const address = await nginxBefore(first, settingsOfManual, [second]);
+    expect((await fetch(`http://${address}/kv/a`)).status).toBe(200);
+    const failedAt = Date.now();
+    await standIn(port);
+    nextToRestart.stop();
+    // A busy machine only makes this wait longer, which cannot fail the test.
+    await until('two seconds have passed', () => Date.now() > failedAt + 2100);
+    expect((await fetch(`http://${address}/kv/a`)).status).toBe(200);
+  });
+});
+
+// Vitest fails a file without tests.
+if (installedNginx.length === 0) it.skip('needs nginx');

@@ -6,9 +6,9 @@ import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { likeContainer } from '@quorate/test-kit/clusters/memory-limit';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { expect, it, onTestFinished } from 'vitest';
-import { hasNginx, nginxBefore } from './nginx.js';
+import { installedNginx, startNginx } from './nginx.js';
 
-const hasPrograms = hasNginx && spawnSync('curl', ['-V']).status === 0;
+const hasCurl = spawnSync('curl', ['-V']).status === 0;
 
 function started(program: string, ...args: string[]) {
   const running = new Program(program, args);
@@ -16,9 +16,9 @@ function started(program: string, ...args: string[]) {
   return running;
 }
 
-it.runIf(hasPrograms)(
-  'curl -N shows a change through a default nginx after 70 quiet seconds',
-  async () => {
+it.runIf(hasCurl).for(installedNginx)(
+  'curl -N shows a change through a default $version after 70 quiet seconds',
+  async ({ program }) => {
     await using cluster = await Cluster.start(NodeProcess, 1);
     const node = cluster.nodes[0]!;
     const curl = started(
@@ -26,7 +26,7 @@ it.runIf(hasPrograms)(
       '-sN',
       '--noproxy',
       '*',
-      `${await nginxBefore(node.url)}/watch?prefix=config/`,
+      `${await startNginx(program, node.url)}/watch?prefix=config/`,
     );
     for (let count = 1; count <= 70_000 / watchProgressMs; count++) {
       await until(`progress ${count}`, () => curl.output.split('event: progress').length > count);

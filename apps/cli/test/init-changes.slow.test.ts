@@ -199,11 +199,11 @@ describe('secrets', () => {
   });
 
   it('warns of a line of tokens as a node does, and refuses what a node refuses', async () => {
-    appendFileSync(pathOf('tokens'), 'writer 3f9c billing\n');
-    expect((await init('--update')).errors).toMatch(/warning: .*line 4 .*easy to guess/);
-    edit('tokens', 'writer 3f9c', 'writter 3f9c');
+    appendFileSync(pathOf('tokens'), 'writer "3f9c3f9c3f9c3f9c" billing\n');
+    expect((await init('--update')).errors).toMatch(/warning: .*line 4 .*quotes/);
+    edit('tokens', '"3f9c3f9c3f9c3f9c"', '3f9c');
     const { code, errors } = await init('--update');
-    expect([code, errors]).toEqual([1, expect.stringContaining('line 4 does not begin with')]);
+    expect([code, errors]).toEqual([1, expect.stringContaining('fewer than 16 characters')]);
   });
 
   it('client.sh warns if it is loaded from a copy of the folder', () => {
@@ -280,8 +280,8 @@ describe('a folder of plan 1', () => {
   });
 
   it.each([
-    ['a token was added to a copy', /$/, 'writer secret billing\n', 0, 'line 4'],
-    ['a token was replaced in a copy', /\w+ app/, 'secret app', 0, 'line 2'],
+    ['a token was added to a copy', /$/, 'writer 5e0a5e0a5e0a5e0a billing\n', 0, 'line 4'],
+    ['a token was replaced in a copy', /\w+ app/, '5e0a5e0a5e0a5e0a app', 0, 'line 2'],
     ['a token was withdrawn from an older copy', /.* app\n/, '', 100, 'line 2'],
   ])('lets the user decide if %s', async (_, from, to, age, line) => {
     edit('n2/tokens', from, to);

@@ -8,7 +8,8 @@ import { containing } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 
 it('`status` and the metrics name a member with other tokens, and one without any', async () => {
-  const authorization = 'Bearer shared';
+  const shared = '3f9c'.repeat(8);
+  const authorization = `Bearer ${shared}`;
   class GuardedNode extends HostedNode {
     override fetch(path: string, init?: RequestInit): Promise<Response> {
       return super.fetch(path, { ...init, headers: { authorization } });
@@ -16,7 +17,10 @@ it('`status` and the metrics name a member with other tokens, and one without an
   }
   const folder = temporaryFolder(onTestFinished);
   const fileWith = (name: string, token: string) => {
-    writeFileSync(join(folder, name), `operator shared ops\nwriter ${token} billing\n`);
+    writeFileSync(
+      join(folder, name),
+      `operator ${shared} ops\nwriter ${token}-token-0123456789 billing\n`,
+    );
     return join(folder, name);
   };
   const env = { QUORATE_TOKENS_FILE: fileWith('tokens', 'new') };
@@ -29,7 +33,7 @@ it('`status` and the metrics name a member with other tokens, and one without an
   await restart(n2, { QUORATE_TOKENS_FILE: fileWith('forgotten', 'old') });
   await restart(n3, { QUORATE_TOKENS_FILE: undefined });
 
-  writeFileSync(join(folder, 'token'), 'shared');
+  writeFileSync(join(folder, 'token'), shared);
   await eventually(async () => {
     const { errors, code } = await quorateAt(n4.url, ['status', `--token-file=${folder}/token`]);
     expect(code).toBe(0);

@@ -12,7 +12,7 @@ import { serve } from '../src/server.js';
 import { send } from './coordination-requests.js';
 import { RawChannel } from './raw-channel.js';
 
-const headersOf = (name: string) => ({ authorization: `Bearer ${name}-token` });
+const headersOf = (name: string) => ({ authorization: `Bearer ${name}-token-0123456789` });
 
 class GuardedNode extends HostedNode {
   app: INestApplication | undefined;
@@ -40,7 +40,10 @@ let node: GuardedNode;
 
 beforeAll(async () => {
   const file = join(dir, 'tokens');
-  writeFileSync(file, tokens.map(([role, name]) => `${role} ${name}-token ${name}\n`).join(''));
+  writeFileSync(
+    file,
+    tokens.map(([role, name]) => `${role} ${name}-token-0123456789 ${name}\n`).join(''),
+  );
   cluster = await Cluster.start(GuardedNode, 1, { QUORATE_TOKENS_FILE: file });
   node = cluster.nodes[0]!;
 });

@@ -18,7 +18,7 @@ export function tokenLinesIn(
 ): TokenLine[] {
   const text = draft.read(file);
   try {
-    return parseTokenLines(text, warn);
+    return parseTokenLines(text, { warn });
   } catch (cause) {
     throw new Error(
       `A node would reject ${draft.pathOf(file)}: ${messageOf(cause)}. Nothing was changed.`,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Log } from '@quorate/embed/internals';
 import { temporaryFolder, until } from '@quorate/test-kit';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Tokens } from './tokens.js';
+import { readTokens, Tokens } from './tokens.js';
 
 const [ann, leaked, next] = ['3f9c'.repeat(8), 'a71b'.repeat(8), '5e0d'.repeat(8)];
 
@@ -40,6 +40,14 @@ it('a deleted token is revoked although another line has a typo, also for open c
   ]);
   expect(listener).toHaveBeenCalled();
   expect(hasSameDigest).toBe(false);
+});
+
+it('a line without its token stops the start, although another line is valid', () => {
+  const file = join(temporaryFolder(onTestFinished), 'tokens');
+  writeFileSync(file, `operator ${ann} ann\noperator  ops team\n`);
+  const error = /^QUORATE_TOKENS_FILE: line 2 is invalid, because its token is missing/;
+  expect(() => new Tokens(file, new Log(() => undefined), AbortSignal.abort())).toThrow(error);
+  expect(() => readTokens(file)).toThrow(error);
 });
 
 it('a missing file revokes no token', async () => {

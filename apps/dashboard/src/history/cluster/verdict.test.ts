@@ -319,7 +319,9 @@ test.each([
 ])('a tokens file with %j puts the cluster at risk, and the node is named', (fields, text) => {
   const verdict = verdictSaid(observed({ n2: { words: status('n2', fields) } }));
   expect(verdict.headline).toBe(`At risk: the tokens file of n2 ${text}`);
-  expect(verdict.reasons).toContain('Correct the tokens file. The log of the node has the reason.');
+  expect(verdict.reasons).toContain(
+    'Correct the tokens file before the next start. The log of the node has the reason.',
+  );
 });
 
 test('a rejected certificate file puts the cluster at risk, and the node is named', () => {

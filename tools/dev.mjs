@@ -30,6 +30,7 @@ async function serveSources(supervisor) {
     server: {
       proxy: {
         '/api': toSupervisor,
+        '/login': toSupervisor,
         '/playground': toSupervisor,
         '/nodes': { ...toSupervisor, ws: true },
         '/socket.io': { ...toSupervisor, ws: true },

@@ -155,13 +155,12 @@ async function setUp() {
   expect(await admin.run(docs.with('set greeting'))).toContain('leader');
 
   const dashboard = admin.start(`. quorate-cluster/client.sh\n${docs.with('quorate dashboard')}`);
-  const [link] = await dashboard.until('it prints its login link', () =>
-    /http\S+login\?secret=\w+/.exec(dashboard.stdout),
+  const [secret] = await dashboard.until('it prints its login link', () =>
+    /(?<=login#secret=)\w+/.exec(dashboard.stdout),
   );
   const key = 'http://localhost:8080/nodes/n3/kv/greeting';
   expect(await admin.run(`curl -s ${key}`)).toContain('unauthorized');
-  await admin.run(`curl -sSf --cookie-jar cookies '${link}'`);
-  await admin.reaches(`--cookie cookies ${key}`);
+  await admin.reaches(`-H 'Quorate-Login: ${secret}' ${key}`);
   await admin.stop();
 }
 

@@ -1,21 +1,33 @@
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { freePorts } from '@quorate/test-kit';
+import { expiringCertificate } from '@quorate/test-kit/expiring-certificate';
 import { Dashboard } from '../support/dashboard.js';
 import { loginLinkOf, ownPrograms, supervisor } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
+import { ReverseProxy } from '../support/reverse-proxy.js';
 
 const operator = '3f9c'.repeat(12);
 const reader = '71ad'.repeat(12);
+const team = '5e0a'.repeat(12);
 const { newFolder, start } = ownPrograms();
 /** Of the local cluster, with the operator's token, and of a dashboard that connects to it with the reader's. */
 let links: { local: string; connected: string };
+/** Serves the connected dashboard over TLS, in a folder. */
+let proxy: ReverseProxy;
+
+const roleIn = (page: Page) => page.getByRole('button', { name: /^Role: / });
+
+test.use({ ignoreHTTPSErrors: true });
 
 test.beforeAll(async () => {
   const dir = newFolder();
   const tokens = join(dir, 'tokens');
-  await writeFile(tokens, `operator ${operator} admin\nreader ${reader} guest\n`);
+  await writeFile(
+    tokens,
+    `operator ${operator} admin\nreader ${reader} guest\nwriter:team/ ${team} team\n`,
+  );
   const port = await freePorts(8);
   const ports = [`--port=${port}`, `--http-port=${port + 2}`, `--raft-port=${port + 5}`];
   const local = start([supervisor, `--data-dir=${dir}`, ...ports], {
@@ -25,24 +37,30 @@ test.beforeAll(async () => {
     RAFT_ELECTION_MS: '3000-6000',
   });
   await local.printed('Ctrl-C');
+  const { cert, key } = expiringCertificate(newFolder(), 'proxy', 30);
+  const tls = { cert: await readFile(cert), key: await readFile(key) };
+  proxy = await ReverseProxy.start(port + 1, { tls });
   const connected = start([supervisor, `--connect=127.0.0.1:${port + 2}`, `--port=${port + 1}`], {
     QUORATE_TOKEN: reader,
+    QUORATE_ALLOWED_ORIGINS: new URL(proxy.url).origin,
   });
   links = { local: await loginLinkOf(local), connected: await loginLinkOf(connected) };
 });
+
+test.afterAll(() => proxy.stop());
 
 test("each login link gives its server's role, and its secret leaves the address bar", async ({
   page,
 }) => {
   const { origin } = new URL(links.local);
   const dashboard = new Dashboard(page, origin);
-  const role = page.getByRole('button', { name: /^Role: / });
+  const role = roleIn(page);
   await page.goto(links.connected);
   await expect(role).toHaveAccessibleName('Role: reader');
   await page.goto(links.local);
   await expect(role).toHaveAccessibleName('Role: operator');
   expect(page.url()).not.toMatch(/login|secret/);
-  expect(await page.evaluate(() => document.cookie)).toBe('');
+  expect(await page.context().cookies()).toEqual([]);
   await dashboard.expectHealthy();
   await dashboard.set('greeting', 'hello');
   await dashboard.openNode('n3');
@@ -66,3 +84,89 @@ for (const server of ['local', 'connected'] as const) {
     await new Dashboard(page, origin).expectHealthy();
   });
 }
+
+test('the login works behind TLS in a folder, and no address of a request has its secret', async ({
+  page,
+}) => {
+  const { hash } = new URL(links.connected);
+  const urls: string[] = [];
+  page.on('request', (request) => urls.push(request.url().replace(/#.*/, '')));
+  page.on('websocket', (socket) => urls.push(socket.url()));
+  await page.goto(`${proxy.url}login${hash}`);
+  await expect(roleIn(page)).toHaveAccessibleName('Role: reader');
+  const dashboard = new Dashboard(page, proxy.url);
+  await dashboard.expectHealthy();
+  await dashboard.get('missing');
+  await expect(dashboard.keyForm).toContainText('There is no such key');
+  expect(urls).toContainEqual(expect.stringMatching(/^wss:.*\/quorate\/nodes\/n1\//));
+  expect(urls.join()).not.toContain(hash.replace('#secret=', ''));
+});
+
+test('a server on another port of the host gets nothing of the login', async ({ page }) => {
+  await page.goto(links.local);
+  await expect(roleIn(page)).toBeVisible();
+  const sent: Promise<unknown>[] = [];
+  const { origin } = new URL(links.connected);
+  page.on('request', (one) => one.url().startsWith(origin) && sent.push(one.allHeaders()));
+  await page.goto(origin);
+  await expect(page.getByRole('dialog')).toContainText('need a token');
+  const secret = new URL(links.local).hash.replace('#secret=', '');
+  expect(JSON.stringify(await Promise.all(sent))).not.toContain(secret);
+});
+
+test('one login closes the token dialog of an open tab, and counts for a new tab', async ({
+  page,
+  context,
+}) => {
+  const { origin } = new URL(links.connected);
+  await page.goto(origin);
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await (await context.newPage()).goto(links.connected);
+  await expect(roleIn(page)).toHaveAccessibleName('Role: reader');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  const later = await context.newPage();
+  await later.goto(origin);
+  await expect(roleIn(later)).toHaveAccessibleName('Role: reader');
+});
+
+test('a wrong link says where the right one is, and ends no login', async ({ page }) => {
+  const { origin } = new URL(links.local);
+  const advice = page.getByText('prints a new link at each start');
+  await page.goto(links.local.replace('#', '?'));
+  await expect(advice).toBeVisible();
+  await page.goto(links.local);
+  await expect(roleIn(page)).toBeVisible();
+  await page.goto(`${origin}/login${new URL(links.connected).hash}`);
+  await expect(advice).toBeVisible();
+  await page.getByRole('link', { name: 'open the dashboard' }).click();
+  await expect(roleIn(page)).toHaveAccessibleName('Role: operator');
+});
+
+test("a node's metrics open with the login", async ({ page }) => {
+  await page.goto(links.connected);
+  await expect(roleIn(page)).toBeVisible();
+  await new Dashboard(page, links.connected).goTo('metrics');
+  const opened = page.waitForEvent('popup');
+  await page.getByRole('link', { name: 'Metrics of n1 in Prometheus format' }).click();
+  await expect((await opened).locator('body')).toContainText('quorate_role');
+});
+
+test('after a change of token, the page has no value that the former token has read or written', async ({
+  page,
+}) => {
+  const dashboard = new Dashboard(page, links.local);
+  await dashboard.open();
+  await dashboard.expectHealthy();
+  await dashboard.set('salary', 'confidential');
+  await expect(await dashboard.get('salary')).toContainText('confidential');
+  await roleIn(page).click();
+  await page.getByRole('button', { name: 'Use another token' }).click();
+  await page.getByLabel('Token', { exact: true }).fill(team);
+  await page.keyboard.press('Enter');
+  await expect(roleIn(page)).toHaveAccessibleName('Role: writer');
+  await expect(dashboard.keyForm.getByRole('textbox', { name: 'Value' })).toHaveValue('');
+  await expect(page.locator('body')).not.toContainText(/salary|confidential/);
+  await dashboard.goTo('data');
+  await expect(page.getByLabel('Search keys')).toBeVisible();
+  await expect(page.locator('body')).not.toContainText(/salary|confidential/);
+});

@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { connectNode } from '@quorate/client';
 import { eventually, freePorts } from '@quorate/test-kit';
 import { Dashboard } from '../support/dashboard.js';
-import { loginLinkOf, ownPrograms, supervisor } from '../support/own-programs.js';
+import { logIn, loginLinkOf, ownPrograms, supervisor } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
 import { ReverseProxy } from '../support/reverse-proxy.js';
 
@@ -42,7 +42,7 @@ test.beforeAll(async () => {
   await eventually(() => connectNode(`${url}/nodes/n3`, { token: reader }).get('greeting'));
 });
 
-test.beforeEach(({ page }) => page.request.get(loginLink));
+test.beforeEach(({ page }) => logIn(page, loginLink));
 
 test("a reader sees why actions are disabled, enters an operator's token, and forgets it again", async ({
   page,
@@ -145,7 +145,7 @@ test('behind a proxy that passes no WebSockets, the verdict is unknown and names
   const proxy = await ReverseProxy.start(Number(new URL(url).port));
   const verdict = page.getByTestId('verdict');
   proxy.refusedSockets = /^\/nodes\//;
-  await page.goto(proxy.url);
+  await page.goto(`${proxy.url}login${new URL(loginLink).hash}`);
   await expect(verdict).toContainText('Unknown: no WebSocket reaches n1, n2 and n3.');
   await expect(verdict).not.toContainText('QUORATE_ALLOWED_ORIGINS');
 

@@ -26,7 +26,7 @@ test.beforeAll(async () => {
     QUORATE_TOKEN: token,
   });
   loginLink = new URL(await loginLinkOf(server));
-  proxy = await ReverseProxy.start(port, 'user:password');
+  proxy = await ReverseProxy.start(port, { login: 'user:password' });
   const node = connectNode(`http://127.0.0.1:${port}/nodes/n1`, { token });
   await eventually(() => node.set('greeting', 'hello'));
 });
@@ -37,8 +37,10 @@ test("behind a proxy with a password, the login link gives the supervisor's toke
   page,
 }) => {
   const dashboard = new Dashboard(page, proxy.url);
-  await page.goto(`${proxy.url}login${loginLink.search}`);
-  await expect(page).toHaveURL((url) => url.href.startsWith(proxy.url) && url.search === '');
+  await page.goto(`${proxy.url}login${loginLink.hash}`);
+  await expect(page).toHaveURL(
+    (url) => url.href.startsWith(proxy.url) && !url.href.includes('login'),
+  );
   await dashboard.goTo('data');
   await expect(dashboard.main.getByRole('tree').getByText('greeting')).toBeVisible();
 });

@@ -7,7 +7,7 @@ import { queue } from '@quorate/queue';
 import { eventually, freePorts, Program } from '@quorate/test-kit';
 import { accessibilityViolations } from '../support/accessibility.js';
 import { Dashboard } from '../support/dashboard.js';
-import { loginLinkOf, ownPrograms, supervisor } from '../support/own-programs.js';
+import { logIn, loginLinkOf, ownPrograms, supervisor } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
 import { CopyDialog } from '../support/pages/copy-dialog.js';
 
@@ -55,7 +55,7 @@ test.beforeAll(async () => {
   await eventually(() => connectNode(`${url}/nodes/n3`, { token: team }).get('shared-motd'));
 });
 
-test.beforeEach(({ page }) => page.request.get(loginLink));
+test.beforeEach(({ page }) => logIn(page, loginLink));
 
 test('a scoped token sees the cluster and its own data, and no request of the page is refused', async ({
   page,

@@ -1,10 +1,18 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, request, type Server } from 'node:http';
+import { createServer as createTlsServer, Server as TlsServer } from 'node:https';
 import { type AddressInfo, connect } from 'node:net';
 import { type Duplex, pipeline } from 'node:stream';
 
 const folder = /^\/quorate/;
 const challenge = 'Basic realm="proxy"';
+
+interface ProxyOptions {
+  /** `user:password` that each request must have, as with `auth_basic` of nginx. */
+  readonly login?: string;
+  /** With these, the proxy terminates TLS. */
+  readonly tls?: { readonly cert: Buffer; readonly key: Buffer };
+}
 
 /** Serves everything of another local server below the path /quorate/, as a web server in front of it does. */
 export class ReverseProxy {
@@ -21,18 +29,19 @@ export class ReverseProxy {
 
   private constructor(private readonly server: Server) {}
 
-  /**
-   * @param ports several ones take turns, as behind a load balancer
-   * @param login `user:password` that each request must have, as with `auth_basic` of nginx
-   */
-  static async start(ports: number | readonly number[], login?: string): Promise<ReverseProxy> {
+  /** @param ports several ones take turns, as behind a load balancer */
+  static async start(
+    ports: number | readonly number[],
+    { login, tls }: ProxyOptions = {},
+  ): Promise<ReverseProxy> {
     const all = [ports].flat();
     let turn = 0;
     const nextPort = () => all[turn++ % all.length] ?? 0;
     const isRefused = ({ headers }: IncomingMessage) =>
       login !== undefined && headers.authorization !== `Basic ${btoa(login)}`;
     const pathOf = ({ url = '' }: IncomingMessage) => url.replace(folder, '');
-    const server = createServer((incoming, response) => {
+    const server: Server = tls ? createTlsServer(tls) : createServer();
+    server.on('request', (incoming, response) => {
       if (proxy.expiredLogin) {
         response.writeHead(proxy.expiredLogin, { location: '/login' }).end();
         return;
@@ -88,7 +97,8 @@ export class ReverseProxy {
   }
 
   get url(): string {
-    return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/quorate/`;
+    const scheme = this.server instanceof TlsServer ? 'https' : 'http';
+    return `${scheme}://127.0.0.1:${(this.server.address() as AddressInfo).port}/quorate/`;
   }
 
   closeSockets(): void {

@@ -16,7 +16,13 @@ export function openPage(
   useBackend(backend);
   ignoreComposingEnter();
   ignoreRepeatedPresses();
-  const app = mount(App, { target, context: new Map([[embeddingKey, embedding]]) });
+  const context = new Map([[embeddingKey, embedding]]);
+  const show = () => mount(App, { target, context, props: { startOver } });
+  let app = show();
+  function startOver(): void {
+    void unmount(app);
+    app = show();
+  }
   return () => unmount(app);
 }
 

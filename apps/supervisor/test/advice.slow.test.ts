@@ -107,7 +107,7 @@ it('prints commands that send the token if the nodes require one', async () => {
   const supervisor = await ready([...args, '--nodes=1'], env);
   await expectCommandsWork(supervisor, env);
   expect(supervisor.output).not.toContain(env.QUORATE_TOKEN);
-  expect(supervisor.output).toMatch(/Dashboard +http:\S+\/login\?secret=\w{48}\n/);
+  expect(supervisor.output).toMatch(/Dashboard +http:\S+\/login#secret=\w{48}\n/);
 });
 
 /** A reserved address that no machine has, so that the test opens no port to the network. */

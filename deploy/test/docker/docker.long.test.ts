@@ -188,11 +188,10 @@ describe('Compose', () => {
   const nodes = ['n1', 'n2', 'n3'];
   const of = (service: string) => `$(docker compose ps --all --quiet ${service})`;
   const pageKey = 'localhost:8080/nodes/n2/kv/greeting';
-  /** curl with the cookie of the dashboard's latest login link. */
+  /** curl with the secret of the dashboard's latest login link. */
   const loggedIn = () =>
-    `path=$({ ${checkout.documented('logs dashboard').trim()}; } | grep -o '/login?secret=[0-9a-f]*' | tail -n 1)
-    curl -sf -o /dev/null --cookie-jar ../cookies "localhost:8080$path"
-    curl -s --cookie ../cookies`;
+    `link=$({ ${checkout.documented('logs dashboard').trim()}; } | grep -o '/login#secret=[0-9a-f]*' | tail -n 1)
+    curl -s -H "Quorate-Login: \${link#*=}"`;
   /** The lines of the manual that give a shell the client settings. */
   const client = () =>
     checkout

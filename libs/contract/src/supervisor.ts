@@ -151,6 +151,18 @@ export interface SupervisorToClient {
 /** Carries a page's token to the supervisor. A reverse proxy in between may need `Authorization` for its own password. */
 export const pageTokenHeader = 'quorate-token';
 
+/** Carries the secret of the login link to the supervisor. */
+export const loginHeader = 'quorate-login';
+
+/**
+ * Followed by the secret, a WebSocket subprotocol: the only header that a browser lets a page set
+ * for a socket. Offer another subprotocol first, because a server has to confirm one.
+ */
+export const loginProtocol = 'quorate-login.';
+
+/** Followed by the path of the dashboard's folder, the key of the secret in `localStorage`. */
+export const loginStorageKey = 'quorate.login:';
+
 /**
  * Marks a `HEAD /nodes/{id}/…` that only asks whether the node is up. If it is not, the supervisor answers 204 with this
  * header instead of 502, because a browser logs each error status in its console.

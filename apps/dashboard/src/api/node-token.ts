@@ -1,4 +1,5 @@
 import type { Access, AccessRole } from '@quorate/contract';
+import { tabStorage } from './storage.js';
 
 const storageKey = 'quorate.token';
 
@@ -46,12 +47,3 @@ class NodeToken {
 }
 
 export const nodeToken = new NodeToken();
-
-/** Reading `sessionStorage` throws in browsers that forbid storage. */
-export function tabStorage(): Storage | null {
-  try {
-    return window.sessionStorage;
-  } catch {
-    return null;
-  }
-}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { backend } from '../api/backend.js';
-  import { tabStorage } from '../api/node-token.js';
+  import { tabStorage } from '../api/storage.js';
   import { useCluster } from '../state/context.js';
   import { clusterName, wayBackKey } from './shown-name.js';
 

@@ -30,7 +30,10 @@
       <!-- svelte-ignore a11y_autofocus -->
       <input type="password" bind:value={token} autocomplete="off" autofocus />
     </label>
-    <p class="eyebrow">This browser tab keeps it until you close the tab.</p>
+    <p class="eyebrow">
+      This browser tab keeps it until you close the tab. With another token, the page forgets its
+      history, its values and your unsaved edits.
+    </p>
     <button class="button primary">Use this token</button>
   </form>
 </Dialog>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { backend } from '../api/backend.js';
-  import { tabStorage } from '../api/node-token.js';
+  import { tabStorage } from '../api/storage.js';
   import { lessonsUrl } from '../state/route.js';
   import { useCluster, useOverlay, useRouter } from '../state/context.js';
   import Icon from '../ui/Icon.svelte';

@@ -43,11 +43,13 @@ const actionProviders = [
 /**
  * Creates and connects the state that lives as long as the page. Only `App` and tests see all of it.
  * @param storage keeps the settings between visits; null if the browser forbids it
+ * @param startOver replaces the page, and with it all this state
  */
 export function createServices(
   window: Pick<Window, 'location' | 'history'>,
   storage: SettingsStorage | null,
   embedding: Embedding = {},
+  startOver: () => void = () => undefined,
 ) {
   const announcer = new Announcer();
   const notices = new Notices();
@@ -69,7 +71,7 @@ export function createServices(
     notice: notices.add,
   });
   const services = {
-    access: new Access(cluster.retry),
+    access: new Access(cluster.retry, startOver),
     announcer,
     appearance: new Appearance(preferences),
     injector: new FaultInjector(cluster, storage),

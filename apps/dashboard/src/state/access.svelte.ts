@@ -8,12 +8,22 @@ export class Access {
   #hasOwnToken = $state(nodeToken.value !== null);
   #isRefused = $state(false);
   #isAsking = $state(false);
+  /** What the page was granted before a new login, until a node has accepted that login. */
+  #beforeLogin: Granted | null = null;
 
-  /** @param reconnect opens the sockets again: a node reads the token only when a socket connects */
-  constructor(private readonly reconnect: () => void) {
+  /**
+   * @param reconnect opens the sockets again: a node reads the token only when a socket connects
+   * @param startOver replaces the page by a new one, which has nothing that this one has read or written
+   */
+  constructor(
+    private readonly reconnect: () => void,
+    private readonly startOver: () => void,
+  ) {
     nodeToken.listen({
       accepted: (access) => {
-        this.#granted = access;
+        const before = this.#beforeLogin ?? access;
+        [this.#granted, this.#beforeLogin] = [access, null];
+        if (JSON.stringify(before) !== JSON.stringify(access)) startOver();
       },
       unknown: () => {
         // The user may have closed the dialog, so it opens only after the first refusal of a token.
@@ -75,11 +85,23 @@ export class Access {
   readonly forget = (): void => this.use('');
 
   use(token: string): void {
+    const isOther = token !== (nodeToken.value ?? '');
     nodeToken.keep(token);
     this.#hasOwnToken = token !== '';
     this.#granted = null;
     this.#isRefused = false;
     this.#isAsking = false;
-    this.reconnect();
+    if (isOther) this.startOver();
+    else this.reconnect();
+  }
+
+  /**
+   * Call this when another tab has opened a login link. A restarted server usually has the same
+   * token as before, so the page keeps its unsaved edits unless the nodes grant something else.
+   */
+  loggedIn(): void {
+    this.#beforeLogin ??= this.#granted;
+    const keepsOwnToken = !this.#isAsking && !this.#isRefused;
+    this.use(keepsOwnToken ? (nodeToken.value ?? '') : '');
   }
 }

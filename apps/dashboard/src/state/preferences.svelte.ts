@@ -50,12 +50,3 @@ export class Preferences {
     this.storage?.setItem(`quorate.${name}`, String(choice));
   }
 }
-
-/** Reading `localStorage` throws in browsers that forbid storage. */
-export function browserStorage(): SettingsStorage | null {
-  try {
-    return window.localStorage;
-  } catch {
-    return null;
-  }
-}

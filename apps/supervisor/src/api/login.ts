@@ -1,12 +1,12 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import { pageTokenHeader } from '@quorate/contract';
+import { loginHeader, loginProtocol, pageTokenHeader } from '@quorate/contract';
 import { digestOf, errorBody, HttpError } from '@quorate/http';
 import type { ClientToken } from '@quorate/system';
 import type { FastifyInstance } from 'fastify';
+import { loginPage } from './login-page.js';
 
-/** The name ends with the page's host and port, because a browser shares cookies between all ports of a host. */
-const loginCookie = /(?<=(?:^|; *)quorate-login-[\w-]*=)\w+/g;
+const protocolHeader = 'sec-websocket-protocol';
 
 /** Decides who may act with the server's access token: the browsers that have opened its login link. */
 export class Login {
@@ -17,13 +17,12 @@ export class Login {
 
   /** The address that users open: the login link, or without a token, the dashboard itself. */
   linkTo(dashboardUrl: string): string {
-    return this.token === null ? dashboardUrl : `${dashboardUrl}/login?secret=${this.#secret}`;
+    return this.token === null ? dashboardUrl : `${dashboardUrl}/login#secret=${this.#secret}`;
   }
 
   /** The server's token, if it is lent to the sender of these headers. */
-  lentToken({ cookie = '' }: IncomingHttpHeaders): string | null {
-    const hasLoggedIn = cookie.match(loginCookie)?.some((one) => isSame(one, this.#secret));
-    return hasLoggedIn === true ? this.#currentToken() : null;
+  lentToken(headers: IncomingHttpHeaders): string | null {
+    return this.#hasSecret(headers) ? this.#currentToken() : null;
   }
 
   /** Whether the sender may control the node processes and read their output, which no node can check. */
@@ -41,24 +40,21 @@ export class Login {
     );
   }
 
-  /**
-   * The redirect takes the secret out of the address bar. It is relative, and the cookie has no `Path`, so both keep the
-   * folder of a reverse proxy.
-   */
-  addRoute(app: FastifyInstance): void {
-    app.get<{ Querystring: { secret?: unknown } }>('/login', ({ query, headers, host }, reply) => {
-      if (!isSame(String(query.secret), this.#secret)) {
-        throw forbidden(
-          'This login link is not valid. Open the link that the dashboard server has printed at its latest start.',
-        );
-      }
-      const cookie = `quorate-login-${host.replaceAll(/\W/g, '-')}=${this.#secret}`;
-      const secure = headers['x-forwarded-proto'] === 'https' ? '; Secure' : '';
-      return reply
-        .header('set-cookie', `${cookie}; HttpOnly; SameSite=Strict${secure}`)
-        .header('cache-control', 'no-store')
-        .redirect('./');
+  /** The page of the login link, and the request with which that page checks its secret. */
+  addRoutes(app: FastifyInstance): void {
+    app.get('/login', (_request, reply) => reply.type('text/html').send(loginPage));
+    app.get('/api/login', ({ headers }, reply) => {
+      if (this.#hasSecret(headers))
+        return reply.code(204).header('cache-control', 'no-store').send();
+      throw forbidden(
+        'This login link is not valid. Open the link that the dashboard server has printed at its latest start.',
+      );
     });
+  }
+
+  #hasSecret(headers: IncomingHttpHeaders): boolean {
+    const ofSocket = protocolsIn(headers).find(isLogin)?.slice(loginProtocol.length);
+    return isSame(String(headers[loginHeader] ?? ofSocket), this.#secret);
   }
 
   #currentToken(): string | null {
@@ -70,6 +66,21 @@ export class Login {
 export function tokenOfPage(headers: IncomingHttpHeaders): string | undefined {
   const { [pageTokenHeader]: token, authorization = '' } = headers;
   return typeof token === 'string' ? token : /^bearer\b *(.*)$/i.exec(authorization)?.[1];
+}
+
+/** The headers that a node may see. It could act with the server's token if it knew the secret. */
+export function withoutLogin(headers: IncomingHttpHeaders): IncomingHttpHeaders {
+  const { [loginHeader]: _secret, [protocolHeader]: _offered, ...others } = headers;
+  const protocols = protocolsIn(headers).filter((protocol) => !isLogin(protocol));
+  return protocols.length === 0 ? others : { ...others, [protocolHeader]: protocols.join(', ') };
+}
+
+function protocolsIn(headers: IncomingHttpHeaders): string[] {
+  return headers[protocolHeader]?.match(/[^\s,]+/g) ?? [];
+}
+
+function isLogin(protocol: string): boolean {
+  return protocol.startsWith(loginProtocol);
 }
 
 function isSame(given: string, secret: string): boolean {

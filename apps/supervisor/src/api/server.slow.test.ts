@@ -37,11 +37,12 @@ async function supervisor(nodes = 1, atEnd: AtEnd = onTestFinished, token: Clien
   return { fleet, data, pageDirs, ...(await start()), again: start };
 }
 
-/** Opens a login link, and returns the header that a browser sends afterwards. */
-async function logIn(link: string) {
-  const { headers } = await fetch(link, { redirect: 'manual' });
-  return { cookie: headers.get('set-cookie')?.split(';')[0] ?? '' };
-}
+/** The header that a browser sends after it has opened a login link. */
+const loginOf = (link: string) => ({ 'quorate-login': link.replace(/.*#secret=/, '') });
+
+/** The same for a WebSocket. */
+const protocolsOf = (link: string) =>
+  `sec-websocket-protocol: quorate, quorate-login.${loginOf(link)['quorate-login']}`;
 
 /** Shared by all tests that only read. n1 runs, n2 does not. */
 let shared: Awaited<ReturnType<typeof supervisor>>;
@@ -353,7 +354,7 @@ it('passes on the cluster that a request names, with the token that its file has
   const { url, link, fleet } = await supervisor(1, onTestFinished, () => token);
   await startAll(fleet);
   token = 'new';
-  const headers = { ...(await logIn(link)), 'quorate-cluster': 'c1' };
+  const headers = { ...loginOf(link), 'quorate-cluster': 'c1' };
   const answer = await fetch(`${url}/nodes/n1/echo`, { headers });
   expect(await answer.json()).toMatchObject({ cluster: 'c1', authorization: 'Bearer new' });
 });
@@ -363,32 +364,32 @@ async function tokenAtNode(url: string, headers: Record<string, string>) {
   return ((await answer.json()) as { authorization?: string }).authorization;
 }
 
-async function handshakeAtNode(port: number, cookie: string): Promise<string> {
+async function handshakeAtNode(port: number, link: string): Promise<string> {
   const socket = connect(port, '127.0.0.1').setEncoding('utf8');
-  const headers = `host: localhost\r\nconnection: upgrade\r\nupgrade: websocket\r\ncookie: ${cookie}`;
+  const headers = `host: localhost\r\nconnection: upgrade\r\nupgrade: websocket\r\n${protocolsOf(link)}`;
   socket.write(`GET /nodes/n1/socket.io/ HTTP/1.1\r\n${headers}\r\n\r\n`);
   return String((await once(socket, 'data'))[0]);
 }
 
-it('responds to the login link with a cookie that scripts and other sites cannot use, and a redirect without the secret', async () => {
-  const { link } = await supervisor(1, onTestFinished, 'ours');
-  const { headers } = await fetch(link, { redirect: 'manual' });
-  expect(headers.get('location')).toBe('./');
-  expect(headers.get('set-cookie')).toMatch(/; HttpOnly; SameSite=Strict$/);
-  for (const wrong of [`${link}0`, link.replace(/\?.*/, '')]) {
-    const answer = await fetch(wrong, { redirect: 'manual' });
-    expect([answer.status, answer.headers.has('set-cookie')]).toEqual([403, false]);
-  }
+it('confirms only the secret of its own login link, and sets no cookie', async () => {
+  const { url, link } = await supervisor(1, onTestFinished, 'ours');
+  const responses = await Promise.all([
+    fetch(link),
+    ...[loginOf(link), loginOf(`${link}0`), {}].map((headers) =>
+      fetch(`${url}/api/login`, { headers }),
+    ),
+  ]);
+  expect(responses.map(({ status }) => status)).toEqual([200, 204, 403, 403]);
+  expect(responses.flatMap(({ headers }) => headers.getSetCookie())).toEqual([]);
 });
 
 it('lends its token neither to a visitor without a login, nor for the login of an earlier start', async () => {
   const { link, fleet, again } = await supervisor(1, onTestFinished, 'ours');
   await startAll(fleet);
-  const earlier = await logIn(link);
   const { url, port } = await again();
-  for (const cookie of ['', earlier.cookie]) {
-    expect(await tokenAtNode(url, { cookie })).toBeUndefined();
-    expect(await handshakeAtNode(port, cookie)).toMatch(/^HTTP\/1.1 101(?!.*ours)/s);
+  for (const earlier of ['', link]) {
+    expect(await tokenAtNode(url, loginOf(earlier))).toBeUndefined();
+    expect(await handshakeAtNode(port, earlier)).toMatch(/^HTTP\/1.1 101(?!.*ours)/s);
   }
   expect(await tokenAtNode(url, { 'quorate-token': 'theirs' })).toBe('Bearer theirs');
 });
@@ -411,7 +412,7 @@ it('with a token, lets only a login or that token control the processes and read
       expect((await fetch(`${url}/api/nodes${path}`, { method, headers })).status).toBe(403);
     }
   }
-  for (const headers of [await logIn(link), { authorization: 'Bearer ours' }]) {
+  for (const headers of [loginOf(link), { authorization: 'Bearer ours' }]) {
     for (const output of await outputsFor(headers)) expect(output).toContain('listening');
     expect((await post(`${url}/api/nodes/n1/restart`, undefined, headers)).status).toBe(200);
   }
@@ -420,24 +421,23 @@ it('with a token, lets only a login or that token control the processes and read
 it('adds its token to the requests of a browser that has logged in, unless the page has sent its own token', async () => {
   const { url, link, port, fleet } = await supervisor(1, onTestFinished, 'ours');
   await startAll(fleet);
-  const { cookie } = await logIn(link);
-  const tokenOf = (headers: object) => tokenAtNode(url, { cookie: `a=b; ${cookie}`, ...headers });
+  const tokenOf = (headers: object) => tokenAtNode(url, { ...loginOf(link), ...headers });
   expect(await tokenOf({})).toBe('Bearer ours');
   expect(await tokenOf({ authorization: 'Bearer theirs' })).toBe('Bearer theirs');
   const ofProxy = { authorization: `Basic ${btoa('user:password')}` };
   expect(await tokenOf(ofProxy)).toBe('Bearer ours');
   expect(await tokenOf({ ...ofProxy, 'quorate-token': 'theirs' })).toBe('Bearer theirs');
-  expect(await handshakeAtNode(port, cookie)).toContain('Bearer ours');
+  expect(await handshakeAtNode(port, link)).toContain('Bearer ours');
   const { origins } = (await (await fetch(`${url}/api/supervisor`)).json()) as SupervisorInfo;
   expect(origins).toEqual([]);
 });
 
-/** A supervisor with a token, and the joined member `guest`, which responds with the token or cookie that it gets. */
+/** A supervisor with a token, and the joined member `guest`, which responds with the credentials that it gets. */
 async function withGuest(headers: Record<string, string> = {}) {
   const guest = createServer((incoming, response) => {
-    response
-      .writeHead(200, headers)
-      .end(incoming.headers.authorization ?? incoming.headers.cookie ?? 'no token');
+    const secret = incoming.rawHeaders.find((text) => text.includes('login'));
+    const { authorization, cookie } = incoming.headers;
+    response.writeHead(200, headers).end(secret ?? cookie ?? authorization ?? 'no token');
   }).listen(0, '127.0.0.1');
   onTestFinished(() => void guest.close());
   await once(guest, 'listening');
@@ -447,16 +447,21 @@ async function withGuest(headers: Record<string, string> = {}) {
   return served;
 }
 
-it("sends a joined member the page's token, but never its own or the login cookie", async () => {
+it("sends a joined member the page's token, but never its own or the login secret", async () => {
   const { url, link, port } = await withGuest();
-  const { cookie } = await logIn(link);
   const tokenOf = async (headers = {}) =>
-    (await fetch(`${url}/nodes/guest/status`, { headers: { cookie, ...headers } })).text();
+    (
+      await fetch(`${url}/nodes/guest/status`, {
+        headers: { cookie: 'a=b', ...loginOf(link), ...headers },
+      })
+    ).text();
   expect(await tokenOf()).toBe('no token');
   expect(await tokenOf({ 'quorate-token': 'theirs' })).toBe('Bearer theirs');
   const socket = connect(port, '127.0.0.1').setEncoding('utf8');
   const headers = 'host: localhost\r\nconnection: upgrade\r\nupgrade: websocket';
-  socket.write(`GET /nodes/guest/socket.io/ HTTP/1.1\r\ncookie: ${cookie}\r\n${headers}\r\n\r\n`);
+  socket.write(
+    `GET /nodes/guest/socket.io/ HTTP/1.1\r\n${protocolsOf(link)}\r\n${headers}\r\n\r\n`,
+  );
   let received = '';
   socket.on('data', (text: string) => (received += text));
   await eventually(() => expect(received).toContain('no token'));

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tabStorage } from '../../api/node-token.js';
+  import { tabStorage } from '../../api/storage.js';
   import { useCluster } from '../../state/context.js';
   import { recoveryNews } from './logic/recovery-news.js';
 

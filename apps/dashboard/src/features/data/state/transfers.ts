@@ -1,7 +1,8 @@
 import { connect, QuorateError } from '@quorate/client';
 import { ManagedQueue, type QueueAddress } from '@quorate/job-admin';
 import { type CheckedImport, exportLines, writeImport } from '@quorate/transfer';
-import { clientOptions, leadsToSupervisor } from '../../../api/request.js';
+import { leadsToSupervisor } from '../../../api/login.js';
+import { clientOptions } from '../../../api/request.js';
 import type { Cluster } from '../../../state/cluster.svelte.js';
 import { download } from '../../../ui/download.js';
 import type { Source } from './kv-api.js';

@@ -13,7 +13,7 @@ export class Access {
 
   /**
    * @param reconnect opens the sockets again: a node reads the token only when a socket connects
-   * @param startOver replaces the page by a new one, which has nothing that this one has read or written
+   * @param startOver replaces the page by one that has none of its values
    */
   constructor(
     private readonly reconnect: () => void,

@@ -44,11 +44,12 @@ export class Login {
   addRoutes(app: FastifyInstance): void {
     app.get('/login', (_request, reply) => reply.type('text/html').send(loginPage));
     app.get('/api/login', ({ headers }, reply) => {
-      if (this.#hasSecret(headers))
-        return reply.code(204).header('cache-control', 'no-store').send();
-      throw forbidden(
-        'This login link is not valid. Open the link that the dashboard server has printed at its latest start.',
-      );
+      if (!this.#hasSecret(headers)) {
+        throw forbidden(
+          'This login link is not valid. Open the link that the dashboard server has printed at its latest start.',
+        );
+      }
+      return reply.code(204).header('cache-control', 'no-store').send();
     });
   }
 
@@ -70,7 +71,9 @@ export function tokenOfPage(headers: IncomingHttpHeaders): string | undefined {
 
 /** The headers that a node may see. It could act with the server's token if it knew the secret. */
 export function withoutLogin(headers: IncomingHttpHeaders): IncomingHttpHeaders {
-  const { [loginHeader]: _secret, [protocolHeader]: _offered, ...others } = headers;
+  const others = Object.fromEntries(
+    Object.entries(headers).filter(([name]) => name !== loginHeader && name !== protocolHeader),
+  );
   const protocols = protocolsIn(headers).filter((protocol) => !isLogin(protocol));
   return protocols.length === 0 ? others : { ...others, [protocolHeader]: protocols.join(', ') };
 }

@@ -14,7 +14,7 @@ export const entries = {
   stores: built('libs/addons/stores/dist/index'),
   topic: built('libs/addons/topic/dist/index'),
   'socket.io': built('libs/addons/socket.io/dist/index'),
-  raft: built('libs/raft/dist/index'),
+  raft: built('packaging/raft'),
   'raft/simulation': built('libs/raft-sim/dist/index'),
   'raft/testing': built('libs/raft/dist/testing/index'),
   embed: built('libs/embed/dist/index'),

@@ -1,5 +1,6 @@
 import { embed } from '@quorate/embed';
-import { fromEnvironment, inMemory, replicate, Replicated } from '@quorate/raft';
+import { inMemory, replicate, Replicated } from '@quorate/raft';
+import { fromEnvironment } from '@quorate/settings';
 import { temporaryFolder } from '@quorate/test-kit';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Stock, use, Warehouse } from './stock.js';

@@ -23,7 +23,7 @@ const reports: Report[] = [
   {
     name: 'library',
     entries: /^raft/,
-    libraries: ['raft'],
+    libraries: ['raft', 'settings'],
     includeForgottenExports: false,
     baseTypes: ['CoreStatus'],
   },

@@ -61,7 +61,8 @@ const table = [
   ['libs/raft-sim', only('raft')],
   ['libs/contract', only(), inBrowsers],
   ['libs/http', only('contract')],
-  ['libs/system', only('contract', 'raft/environment')],
+  ['libs/system', only('contract')],
+  ['libs/settings', only('contract', 'http', 'raft', 'system')],
   ['libs/client', only('contract'), inBrowsers],
   ...layers('libs/client/src', [
     ['time'],
@@ -87,7 +88,7 @@ const table = [
       'An embedded node loads no framework: the application passes the server in.',
     ),
   ],
-  ['libs/nest', only('client', 'embed', 'raft', 'queue', 'bullmq', 'socket.io')],
+  ['libs/nest', only('client', 'embed', 'raft', 'settings', 'queue', 'bullmq', 'socket.io')],
   ['apps/node', never(['@quorate/{supervisor,dashboard}'], 'A node runs without them.')],
   ...each(
     'apps/node/src',

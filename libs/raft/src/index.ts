@@ -1,7 +1,5 @@
 export * from './browser.js';
 export { readBackup } from './node/snapshots/read-backup.js';
-export { fromEnvironment } from './placement/from-environment.js';
-export { parseMemberList } from './placement/member-list.js';
 export {
   fileLog,
   type FileLogOptions,

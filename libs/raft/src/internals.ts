@@ -33,6 +33,9 @@ export { systemClock } from './driver/clock.js';
 export { quantile } from './driver/observability/metrics.js';
 export { isSeldom } from './driver/observability/tap.js';
 export { type ItemsAfter, Ring } from './driver/observability/ring.js';
+export { quietMs } from './driver/options.js';
+export { checkId, idPattern, invalid, must } from './driver/settings.js';
+export { messageOf } from './any-error.js';
 export { AddressBook } from './cluster/address-book.js';
 export { exchangeDigests } from './node/exchange-digests.js';
 export { setElectionDeadline } from './node/election-deadline.js';
@@ -52,9 +55,8 @@ export { applyWith } from './replica/sessions/replica.js';
 export { Replica } from './replica/sessions/replica.js';
 export { decodeSessionEntry, encodeSessionEntry } from './replica/sessions/session-entry.js';
 export type { Reply } from './cluster/bootstrap/rule.js';
-export { loneClusterFault, openPeerPortFault, sharedCaFault } from './placement/start-rules.js';
 export { realClock } from './placement/test-clock.js';
-export { heapUse, sha256 } from './platform.js';
+export { heapUse, sha256, warn } from './platform.js';
 export { FileLog } from './storage/file-log.js';
 export {
   type Fault as FileFault,
@@ -71,8 +73,15 @@ export { FileSnapshots } from './storage/snapshots/file-snapshots.js';
 export { snapshotFileName, snapshotsAmong } from './storage/snapshots/names.js';
 export type { SnapshotPlace } from './storage/snapshots/snapshot-directory.js';
 export { isCode } from './storage/storage-fault.js';
+export { identityPath } from './storage/volume/identity.js';
 export type { VolumeLock } from './storage/volume/lock.js';
 export type { VolumeParts } from './storage/volume/volume.js';
+export {
+  formatAddress,
+  type HostAndPort,
+  isUnspecified,
+  parseAddress,
+} from './transport/address.js';
 export {
   FrameParser,
   messageFrame,
@@ -88,7 +97,7 @@ export { MemoryTransport } from './transport/memory-transport.js';
 export type { DialHello, End, Wire } from './transport/memory-wire.js';
 export { type ProtocolRange, PROTOCOLS } from './transport/protocol.js';
 export { allowedPeersFault, isAllowed, parseAllowedPeers } from './transport/tls/allowed-peers.js';
-export { alsoRaftError } from './errors.js';
+export { alsoRaftError, refusal } from './errors.js';
 export { keyOwnersFeature } from './replica/sessions/keyed-results.js';
 export { argumentsOf, type Call, callsText, encodeCall } from './typed/calls.js';
 export { type TypedResult, typedResultBytes } from './typed/commands.js';
@@ -105,5 +114,5 @@ export { machineOf, mapFailures, nameOf, refusalOf, releaseOnFailure } from './t
 export type { TypedMachine } from './typed/typed-machine.js';
 export type { TypedReplica } from './typed/typed-replica.js';
 export { checkLiteral, checkOptions, type OptionNames } from './check-options.js';
-export { plainOptions } from './driver/validate-options.js';
+export { nodeOptions, plainOptions } from './driver/validate-options.js';
 export { ProposalChain } from './driver/calls/proposal-chain.js';

@@ -1,5 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
-import { meantPath, readSecretFile } from './settings.js';
+import { readSecretFile } from './secret-file.js';
+import { meantPath } from './value-syntax.js';
 import { decodeText } from './text.js';
 
 /** null if there is no token. A function returns the one that its file has now, and never throws. */

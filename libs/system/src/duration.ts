@@ -1,4 +1,4 @@
-import { unquoted } from './settings.js';
+import { unquoted } from './value-syntax.js';
 
 /** From the largest to the smallest. Months and years have no fixed length. */
 const units = [

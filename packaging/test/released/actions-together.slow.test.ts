@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { freePorts, releasedCheckout, root, temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import type * as Raft from '../../../libs/raft/dist/index.js';
+import type * as Raft from '../../raft.js';
 
 const previous = await releasedCheckout();
 

@@ -1,10 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { JoinQuery, MemberChange, MembersChanged } from '@quorate/contract';
-import { type Config, isHost } from '@quorate/embed/internals';
+import type { Config } from '@quorate/embed/internals';
 import { badRequest, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import { RaftError } from '@quorate/raft';
-import { formatAddress } from '@quorate/raft/environment';
+import { formatAddress } from '@quorate/raft/internals';
+import { isHost } from '@quorate/settings';
 import { MembershipService, raftHttpError, type RequestContext } from '@quorate/services';
 import { CONFIG } from '../injection-tokens.js';
 

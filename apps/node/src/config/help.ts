@@ -1,5 +1,5 @@
 import { curlProgram } from '@quorate/contract';
-import { Environment } from '@quorate/embed/internals';
+import { Environment } from '@quorate/settings';
 
 /** All environment variables of a node. `byDefault` is null if the description names the default, or there is none. */
 export function variables() {

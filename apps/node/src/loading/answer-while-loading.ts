@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Healthy } from '@quorate/contract';
-import type { Endpoint } from '@quorate/embed/internals';
+import type { Endpoint } from '@quorate/settings';
 import { errorBody, HttpError, OpenConnections } from '@quorate/http';
 import type { FastifyInstance } from 'fastify';
 import { sendError } from '../http/error-filter.js';

@@ -1,5 +1,5 @@
 import { homedir } from 'node:os';
-import { fromEnvironment } from '@quorate/raft';
+import { fromEnvironment } from '@quorate/settings';
 import { describe, expect, it } from 'vitest';
 import { ConfigError, readConfig } from './config.js';
 

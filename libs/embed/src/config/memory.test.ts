@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
+import { parseSize } from '@quorate/contract';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { readConfig } from './config.js';
 import { memoryOfProcess, planMemory } from './memory.js';
-import { Size } from './environment.js';
 
 const MIB = 2 ** 20;
 const configWith = (quota: string) => readConfig({ QUORATE_QUOTA: quota }, false);
@@ -51,7 +51,7 @@ test('the default quotas and budgets are those in the manual', () => {
   const rows = [...page.matchAll(/^\| (\d+ .iB) +\| (\d+ .iB) +\| (\d+ .iB) /gm)];
   expect(rows.length).toBeGreaterThan(3);
   for (const row of rows) {
-    const [total, heap, quota] = row.slice(1).map((size) => Size.parse(size));
+    const [total, heap, quota] = row.slice(1).map((size) => parseSize(size));
     const plan = planMemory({ total: total!, heap: heap! });
     expect(plan.quotaBytes).toBe(quota);
     expect(page).toMatch(

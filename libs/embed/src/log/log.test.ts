@@ -1,6 +1,6 @@
+import type { LogFormat, LogLevel } from '@quorate/settings';
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { LogFormat, LogLevel } from '../config/environment.js';
 import { Log, toLines } from './log.js';
 
 function record(level: LogLevel, format: LogFormat) {

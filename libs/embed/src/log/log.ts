@@ -1,5 +1,5 @@
 import { isError } from '@quorate/client/internals';
-import type { LogFormat, LogLevel } from '../config/environment.js';
+import type { LogFormat, LogLevel } from '@quorate/settings';
 import type { Logger } from '../options.js';
 
 /** Additional data of a log line, for programs that read the log. */

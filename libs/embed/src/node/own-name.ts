@@ -1,8 +1,8 @@
 import dns from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isUnspecified } from '@quorate/raft/environment';
-import type { Endpoint } from '../config/endpoints.js';
+import { isUnspecified } from '@quorate/raft/internals';
+import type { Endpoint } from '@quorate/settings';
 import type { NodeEnvironment } from './open-node.js';
 
 /** In Kubernetes, a pod's name resolves only some time after its start. */

@@ -1,6 +1,3 @@
-// The Raft library has no dependencies and reads settings too, so it defines their syntax.
-export { meantPath, plainValue, readSecretFile, unquoted } from '@quorate/raft/environment';
-
 /** The error message for an address that is only a port, or null. `URL` would read 31000 as the host 0.0.121.24. */
 export function missingHostError(address: string): string | null {
   const port = /^(?:https?:\/\/)?([1-9]\d{0,4})(?:\/|$)/i.exec(address)?.[1];

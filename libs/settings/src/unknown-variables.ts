@@ -1,7 +1,7 @@
 import { closest, distance } from 'fastest-levenshtein';
-import { Environment } from './environment.js';
+import { settingNames } from './names.js';
 
-const settings = Object.keys(Environment.shape);
+const settings: readonly string[] = settingNames;
 const prefix = /^(RAFT|QUORATE)_/;
 
 /** A node may inherit these from Quorate's other programs, its scripts and its image. */

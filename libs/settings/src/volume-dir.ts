@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { expandHome, plainValue, unquoted } from '@quorate/raft/environment';
+import { expandHome, plainValue, unquoted } from '@quorate/system';
 
 /** The directory of the volume, and a warning for the user or null. */
 export interface VolumeDir {

@@ -1,25 +1,19 @@
 import { parseSize } from '@quorate/contract';
 import { originIn } from '@quorate/http';
-import {
-  parseFile,
-  parseHost,
-  parsePort,
-  parseSwitch,
-  unquoted,
-  variableParsers,
-} from '@quorate/raft/environment';
-import { durationIn } from '@quorate/system';
+import { durationIn, unquoted } from '@quorate/system';
 import { z } from 'zod';
+import type { SettingName } from './names.js';
+import { parseFile, parseHost, parsePort, parseSwitch, variableParsers } from './variables.js';
 
 // Schemas for the values of environment variables.
 
-export const LogLevel = z.enum(['debug', 'info', 'warn', 'error']);
-export const LogFormat = z.enum(['pretty', 'json']);
+const LogLevel = z.enum(['debug', 'info', 'warn', 'error']);
+const LogFormat = z.enum(['pretty', 'json']);
 
 export type LogLevel = z.infer<typeof LogLevel>;
 export type LogFormat = z.infer<typeof LogFormat>;
 
-/** The schema for a parser of the Raft library, which `fromEnvironment` uses too. */
+/** The schema for a parser that `fromEnvironment` uses too. */
 function parsedBy<Value>(parse: (text: string) => Value) {
   return z.string().transform((text, context) => {
     try {
@@ -73,7 +67,7 @@ const Count = z
   .transform(Number);
 
 /** In bytes. */
-export const Size = z
+const Size = z
   .string()
   .transform(parseSize)
   .pipe(z.number('must be a size, for example 512MiB or 1.5GiB'))
@@ -215,6 +209,6 @@ export const Environment = z.object({
   LOG_FORMAT: LogFormat.optional().describe(
     'pretty or json. Default: pretty on a terminal, otherwise json.',
   ),
-});
+} satisfies Record<SettingName, z.ZodType>);
 
 export type Environment = z.infer<typeof Environment>;

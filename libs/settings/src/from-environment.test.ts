@@ -1,10 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { inspect } from 'node:util';
+import { inMemory, replicate, Replicated } from '@quorate/raft';
 import { freePorts, temporaryFolder } from '@quorate/test-kit';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { replicate, Replicated } from '../typed/replicated.js';
 import { fromEnvironment } from './from-environment.js';
-import { inMemory } from './in-memory.js';
 
 const member = { RAFT_NODE_ID: 'a', RAFT_INITIAL_MEMBERS: 'a=localhost:9000' };
 

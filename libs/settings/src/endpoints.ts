@@ -1,8 +1,9 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
-import { isUnspecified, listedAddress, parseAddress } from '@quorate/raft/environment';
-import { isFor } from '../tls/pem-files.js';
+import { isUnspecified, parseAddress } from '@quorate/raft/internals';
 import type { Environment } from './environment.js';
+import { listedAddress } from './peer-endpoint.js';
+import { isFor } from './tls-files.js';
 
 /** The address on which a server listens, and the host that others use to reach it. */
 export interface Endpoint {

@@ -1,4 +1,4 @@
-import { formatAddress, type HostAndPort, parseAddress } from '../transport/address.js';
+import { formatAddress, type HostAndPort, parseAddress } from '@quorate/raft/internals';
 import type { Variables } from './variables.js';
 
 /** Where this node listens for peers, and where they connect to it. The defaults come from its entry in the list of initial members. */

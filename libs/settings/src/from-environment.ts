@@ -1,29 +1,31 @@
-import { X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { messageOf } from '../any-error.js';
-import { checkOptions } from '../check-options.js';
-import { quietMs, type RaftNodeOptions } from '../driver/options.js';
-import { checkId, invalid, must } from '../driver/settings.js';
-import { nodeOptions } from '../driver/validate-options.js';
-import { refusal } from '../errors.js';
-import { warn } from '../platform.js';
-import { fileLog, fileSnapshots } from '../storage/disk-stores.js';
-import { isUnspecified } from '../transport/address.js';
-import { tcpTransport } from '../transport/tcp-transport.js';
-import { allowedPeersFault } from '../transport/tls/allowed-peers.js';
-import type { TcpTls } from '../transport/tls/tls-identity.js';
-import { inMemory, type Placement } from './in-memory.js';
-import { peerEndpoint } from './peer-endpoint.js';
 import {
-  checkKeyPair,
-  parseCertificate,
-  readSecretFile,
-  separatePemBlocks,
-} from './secret-files.js';
+  fileLog,
+  fileSnapshots,
+  inMemory,
+  type Placement,
+  type RaftNodeOptions,
+  type TcpTls,
+  tcpTransport,
+} from '@quorate/raft';
+import {
+  allowedPeersFault,
+  checkId,
+  checkOptions,
+  invalid,
+  isUnspecified,
+  messageOf,
+  must,
+  nodeOptions,
+  quietMs,
+  refusal,
+  warn,
+} from '@quorate/raft/internals';
+import { readSecretFile, unquoted } from '@quorate/system';
+import { peerEndpoint } from './peer-endpoint.js';
 import { loneClusterFault, openPeerPortFault, sharedCaFault } from './start-rules.js';
-import { unquoted } from './value-syntax.js';
+import { checkKeyPair, parseCertificate, separatePemBlocks } from './tls-files.js';
 import { cleanValue, variableParsers, type Variables } from './variables.js';
 
 const tlsNames = ['RAFT_TLS_CERT_FILE', 'RAFT_TLS_KEY_FILE', 'RAFT_TLS_CA_FILE'] as const;
@@ -53,7 +55,7 @@ export function fromEnvironment(
   const member = isAlone ? inMemory() : memberOf(variables, isInsecure);
   // Not `.quorate`, where the command `quorate` keeps the volumes of its key-value store.
   const dir = volume === undefined ? join('.quorate-state', member.id) : volumePath(volume);
-  if (isAlone && !mayBootstrap) reject(loneClusterFault(dir, environment.NODE_ENV, readFileSync));
+  if (isAlone && !mayBootstrap) reject(loneClusterFault(dir, environment.NODE_ENV));
   return {
     ...member,
     ...(holdFeatures !== undefined && { holdFeatures }),
@@ -133,7 +135,7 @@ function tlsOf(variables: Variables): TcpTls | null {
     );
     checkKeyPair({ cert: 'RAFT_TLS_CERT_FILE', key: 'RAFT_TLS_KEY_FILE' }, { cert, key });
     parseCertificate('RAFT_TLS_CA_FILE', ca);
-    const shared = variables.RAFT_TLS_ALLOWED_PEERS ? null : sharedCaFault(ca, X509Certificate);
+    const shared = variables.RAFT_TLS_ALLOWED_PEERS ? null : sharedCaFault(ca);
     if (shared !== null) throw new Error(`RAFT_TLS_CA_FILE: ${shared}`);
     return { cert, key, ca };
   } catch (error) {

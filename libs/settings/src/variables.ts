@@ -1,9 +1,8 @@
 import { existsSync } from 'node:fs';
-import { idPattern } from '../driver/settings.js';
-import type { InitialMember } from '../transport/hello-parts.js';
-import { parseAllowedPeers } from '../transport/tls/allowed-peers.js';
+import type { InitialMember } from '@quorate/raft';
+import { idPattern, parseAllowedPeers } from '@quorate/raft/internals';
+import { meantPath, plainValue, unquoted } from '@quorate/system';
 import { isHost, parseMemberList } from './member-list.js';
-import { meantPath, plainValue, unquoted } from './value-syntax.js';
 
 /**
  * The variables that `fromEnvironment`, `embed` and `quorate node` all read. A parser takes the result of `cleanValue`, and throws an

@@ -1,43 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { isIP } from 'node:net';
-import { createSecureContext } from 'node:tls';
-import { checkKeyPair, readSecretFile, separatePemBlocks } from '@quorate/raft/environment';
-import { decodeText } from '@quorate/system';
-
-/** A PEM file, and the variable that names it. */
-export interface PemFile {
-  readonly variable: string;
-  readonly path: string;
-}
-
-/** A value for each file. The names are those of the TLS options of Node.js: `cert`, `key`, `ca`. */
-export type Each<Name extends string, Value> = Readonly<Record<Name | 'cert' | 'key', Value>>;
-
-export function fileError({ variable }: PemFile, reason: string): Error {
-  return new Error(`${variable}: ${reason}`);
-}
-
-/** @throws Error that names the variable and the cause, if no server can be started with these files */
-export function readPems<Name extends string>(files: Each<Name, PemFile>): Each<Name, string> {
-  const pem = Object.fromEntries(
-    Object.entries<PemFile>(files).map(([name, file]) => [name, readPem(file)]),
-  ) as Each<Name, string>;
-  checkKeyPair({ cert: files.cert.variable, key: files.key.variable }, pem);
-  try {
-    createSecureContext(pem);
-  } catch (error) {
-    throw fileError(files.cert, `the TLS certificates are invalid: ${(error as Error).message}`);
-  }
-  return pem;
-}
-
-export function readPem({ variable, path }: PemFile): string {
-  return separatePemBlocks(decodeText(readSecretFile(variable, path)));
-}
-
-export function isFor(certificate: X509Certificate, host: string): boolean {
-  return (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)) !== undefined;
-}
+import type { PemFile } from '@quorate/settings';
 
 /** Leaves out damaged certificates. */
 function certificatesIn(text: string): X509Certificate[] {

@@ -1,7 +1,6 @@
 import { isIP } from 'node:net';
-import { idPattern } from '../driver/settings.js';
-import { formatAddress, isUnspecified } from '../transport/address.js';
-import type { InitialMember } from '../transport/hello-parts.js';
+import type { InitialMember } from '@quorate/raft';
+import { formatAddress, idPattern, isUnspecified } from '@quorate/raft/internals';
 
 /**
  * Reads `n1=host1:9000,n2=host2:9000`. Nodes compare their lists, so different spellings of one list have the same

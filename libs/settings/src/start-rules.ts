@@ -1,9 +1,8 @@
 // The settings with which a node must not start, whether `quorate node`, `embed` or `fromEnvironment` has read them. Each rule returns
-// the error message, or null. Browsers load the internals too, so the callers pass in what a rule needs of Node.js.
-import type { X509Certificate } from 'node:crypto';
-import type { readFileSync } from 'node:fs';
-import { identityPath } from '../storage/volume/identity.js';
-import type { HostAndPort } from '../transport/address.js';
+// the error message, or null.
+import { X509Certificate } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { type HostAndPort, identityPath } from '@quorate/raft/internals';
 
 const loopback = /^(localhost|::1|127\.[\d.]+)$/;
 
@@ -30,11 +29,11 @@ const ownAuthority = 'CN=Quorate authority';
  * @param ca the text of `RAFT_TLS_CA_FILE`
  * @returns a message without a final full stop, to follow the file's name
  */
-export function sharedCaFault(ca: string, Certificate: typeof X509Certificate): string | null {
+export function sharedCaFault(ca: string): string | null {
   for (const block of ca.split(/(?=-----BEGIN )/)) {
     let certificate: X509Certificate;
     try {
-      certificate = new Certificate(block);
+      certificate = new X509Certificate(block);
     } catch {
       // TLS trusts no block that OpenSSL cannot read.
       continue;
@@ -55,13 +54,9 @@ export function sharedCaFault(ca: string, Certificate: typeof X509Certificate): 
  * For a node without cluster variables. In production, it is probably a replica that lacks them, or a one-off command.
  * @param nodeEnv `NODE_ENV` among the given variables, which overrides that of the process
  */
-export function loneClusterFault(
-  volumeDir: string,
-  nodeEnv: string | undefined,
-  read: typeof readFileSync,
-): string | null {
+export function loneClusterFault(volumeDir: string, nodeEnv: string | undefined): string | null {
   const isProduction = (nodeEnv ?? process.env.NODE_ENV) === 'production';
-  if (!isProduction || hasCluster(volumeDir, read)) return null;
+  if (!isProduction || hasCluster(volumeDir)) return null;
   return (
     `NODE_ENV is production, and this node has no cluster variables. It would create a new cluster in ${volumeDir}, whose writes no other replica sees. ` +
     'A replica needs RAFT_NODE_ID and RAFT_INITIAL_MEMBERS. ' +
@@ -71,9 +66,11 @@ export function loneClusterFault(
 }
 
 /** A volume that cannot be read counts too, because opening it reports the cause. */
-function hasCluster(volumeDir: string, read: typeof readFileSync): boolean {
+function hasCluster(volumeDir: string): boolean {
   try {
-    const identity = JSON.parse(read(identityPath(volumeDir), 'utf8')) as { clusterId: unknown };
+    const identity = JSON.parse(readFileSync(identityPath(volumeDir), 'utf8')) as {
+      clusterId: unknown;
+    };
     return identity.clusterId !== null;
   } catch (error) {
     return (error as NodeJS.ErrnoException).code !== 'ENOENT';

@@ -1,0 +1,2 @@
+export * from '@quorate/raft';
+export { fromEnvironment, parseMemberList } from '@quorate/settings';

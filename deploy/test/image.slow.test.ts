@@ -84,6 +84,23 @@ describe.runIf(process.platform === 'linux')('the health check', () => {
     expect(await healthOf(process, { HTTP_SERVER_PORT: String(port) })).toEqual(healthy);
   });
 
+  it.each<[string, (line: string) => string | Buffer]>([
+    ['after an empty value', (line) => `QUORATE_ALLOWED_HOSTS= \n${line}`],
+    ['after a byte order mark', (line) => `\uFEFF${line}\r\n`],
+    [
+      'among comments',
+      (line) => `# HTTP_SERVER_PORT=1\r export ${line}\t# not 2\r#HTTP_SERVER_PORT=3`,
+    ],
+    ['in UTF-16LE', (line) => Buffer.from(`\uFEFF${line}\r\n`, 'utf16le')],
+    ['in UTF-16BE', (line) => Buffer.from(`\uFEFF${line}\r\n`, 'utf16le').swap16()],
+  ])('reads the same port as the node from a line %s', async (_, contentOf) => {
+    const { dir, port, env } = await nodeSettings();
+    const file = join(dir, 'node.env');
+    writeFileSync(file, contentOf(`HTTP_SERVER_PORT=${port}`));
+    const node = start('node', ['--config', file], { ...env, RAFT_BOOTSTRAP: 'on' });
+    await eventually(async () => expect(await healthOf(node)).toEqual(healthy));
+  });
+
   it('passes for `start --container` while n1 is paused or killed, and fails without a quorum', async () => {
     const [dir, port] = [temporaryFolder(onTestFinished), await freePorts(7)];
     const ports = [`--port=${port}`, `--http-port=${port + 1}`, `--raft-port=${port + 4}`];

@@ -2,19 +2,13 @@ import { isLoopback } from '@quorate/contract';
 import { allowedPeersFault, formatAddress, isUnspecified } from '@quorate/raft/internals';
 import { httpEndpoint } from './endpoints.js';
 import type { Environment } from './environment.js';
-import { listedAddress, peerEndpoint } from './peer-endpoint.js';
+import { listedAddress, peerEndpoint, peerTlsPaths } from './peer-endpoint.js';
+import type { Variables } from './variables.js';
 
-/** Files that only work together, by their purpose. */
-const fileSets = {
-  'TLS between nodes': ['RAFT_TLS_CERT_FILE', 'RAFT_TLS_KEY_FILE', 'RAFT_TLS_CA_FILE'],
-  HTTPS: ['QUORATE_TLS_CERT_FILE', 'QUORATE_TLS_KEY_FILE'],
-} as const;
-
-/** Errors that concern more than one variable. */
+/** Errors that concern more than one variable of a whole node. */
 export function contradictions(values: Environment): string[] {
   const faults: string[] = [];
-  const peers = peerEndpoint(values);
-  if (values.HTTP_SERVER_PORT === peers.port) {
+  if (values.HTTP_SERVER_PORT === peerEndpoint(values).port) {
     faults.push(
       `HTTP_SERVER_PORT and RAFT_SERVER_PORT are both ${values.HTTP_SERVER_PORT}: they must differ`,
     );
@@ -24,33 +18,32 @@ export function contradictions(values: Environment): string[] {
       `RAFT_ELECTION_MS starts at ${values.RAFT_ELECTION_MS[0]}: it must start above ${values.RAFT_HEARTBEAT_MS} (RAFT_HEARTBEAT_MS)`,
     );
   }
-  for (const [server, { advertise }] of Object.entries({
-    HTTP: httpEndpoint(values),
-    RAFT: peers,
-  })) {
-    if (isUnspecified(advertise)) {
-      faults.push(
-        `${server}_HOST='${advertise}' means all addresses of this machine: set ${server}_ADVERTISE_HOST to one that others can reach`,
-      );
-    }
-  }
-  faults.push(...faultsOfList(values));
   const [, longestElectionMs] = values.RAFT_ELECTION_MS;
   if (values.RAFT_AUTOPILOT !== 'off' && values.RAFT_AUTOPILOT_DEAD_AFTER_MS < longestElectionMs) {
     faults.push(
       `RAFT_AUTOPILOT_DEAD_AFTER_MS=${values.RAFT_AUTOPILOT_DEAD_AFTER_MS}: it must be at least the longest election timeout, ${longestElectionMs} (RAFT_ELECTION_MS)`,
     );
   }
-  for (const [purpose, variables] of Object.entries(fileSets)) {
-    const missing = variables.filter((name) => values[name] === undefined);
-    if (missing.length > 0 && missing.length < variables.length) {
-      faults.push(
-        `${purpose} needs all of ${variables.join(', ')}: set ${missing.join(' and ')} too`,
-      );
-    }
-  }
+  return [
+    ...faults,
+    ...faultsOfHost('HTTP', httpEndpoint(values).advertise),
+    ...faultsOfFiles('HTTPS', ['QUORATE_TLS_CERT_FILE', 'QUORATE_TLS_KEY_FILE'], values),
+    ...peerContradictions(values),
+  ];
+}
+
+type MemberVariables = Variables & { readonly RAFT_NODE_ID: string };
+
+/** Errors that concern more than one of the variables that every member of a cluster reads. */
+export function peerContradictions(values: MemberVariables): string[] {
+  const tlsNames = ['RAFT_TLS_CERT_FILE', 'RAFT_TLS_KEY_FILE', 'RAFT_TLS_CA_FILE'] as const;
+  const faults = [
+    ...faultsOfHost('RAFT', peerEndpoint(values).advertise),
+    ...faultsOfList(values),
+    ...faultsOfFiles('TLS between nodes', tlsNames, values),
+  ];
   const id = values.RAFT_NODE_ID;
-  const hasTls = fileSets['TLS between nodes'].every((name) => values[name] !== undefined);
+  const hasTls = peerTlsPaths(values) !== null;
   const peersFault = allowedPeersFault(values.RAFT_TLS_ALLOWED_PEERS, id, hasTls);
   if (peersFault !== null) faults.push(`RAFT_TLS_ALLOWED_PEERS must be ${peersFault}`);
   if (values.RAFT_VOLUME_DIR === undefined && (id === '.' || id === '..')) {
@@ -59,9 +52,27 @@ export function contradictions(values: Environment): string[] {
   return faults;
 }
 
+function faultsOfHost(server: 'HTTP' | 'RAFT', advertise: string): string[] {
+  if (!isUnspecified(advertise)) return [];
+  return [
+    `${server}_HOST='${advertise}' means all addresses of this machine: set ${server}_ADVERTISE_HOST to one that others can reach`,
+  ];
+}
+
+/** For files that only work together. */
+function faultsOfFiles<Name extends string>(
+  purpose: string,
+  names: readonly Name[],
+  values: Partial<Record<NoInfer<Name>, unknown>>,
+): string[] {
+  const missing = names.filter((name) => values[name] === undefined);
+  if (missing.length === 0 || missing.length === names.length) return [];
+  return [`${purpose} needs all of ${names.join(', ')}: set ${missing.join(' and ')} too`];
+}
+
 /** Contradictions between the list of initial members and the other variables. */
-function faultsOfList(values: Environment): string[] {
-  const { RAFT_INITIAL_MEMBERS: members, RAFT_NODE_ID: id, RAFT_HOST: host } = values;
+function faultsOfList(values: MemberVariables): string[] {
+  const { RAFT_INITIAL_MEMBERS: members = [], RAFT_NODE_ID: id, RAFT_HOST: host } = values;
   const listed = listedAddress(values);
   if (listed === null) {
     const similar = members.find((member) => member.id.toLowerCase() === id.toLowerCase());

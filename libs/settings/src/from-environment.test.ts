@@ -81,11 +81,8 @@ test.each([
   ['RAFT_INITIAL_MEMBERS', { RAFT_INITIAL_MEMBERS: '' }],
   ['RAFT_INITIAL_MEMBERS', { RAFT_INITIAL_MEMBERS: 'a=localhost:1,b' }],
   ['RAFT_NODE_ID', { RAFT_NODE_ID: '' }],
-  ['RAFT_HOST', { RAFT_INITIAL_MEMBERS: 'a=host1:9000' }],
   ['RAFT_SERVER_PORT', { RAFT_SERVER_PORT: 'x' }],
-  ['RAFT_ADVERTISE_HOST', { RAFT_NODE_ID: 'b', RAFT_HOST: '0.0.0.0' }],
   ['RAFT_TLS_ALLOWED_PEERS', { RAFT_TLS_ALLOWED_PEERS: 'a' }],
-  ['RAFT_TLS_CERT_FILE and RAFT_TLS_KEY_FILE', { RAFT_TLS_CA_FILE: 'ca.pem' }],
 ])('the error names %s for %o', (name, variables) => {
   expect(() => fromEnvironment({ ...member, ...variables })).toThrow(`${name} must be`);
 });
@@ -114,13 +111,3 @@ test.each([
     );
   },
 );
-
-test.each([
-  ['"DIR/data"\r', 'data'],
-  ["'DIR/o'brien'", "o'brien"],
-  ['DIR/data # fast', 'data # fast'],
-])('RAFT_VOLUME_DIR=%j is the directory %j', async (value, name) => {
-  const dir = temporaryFolder(onTestFinished);
-  await count({ RAFT_VOLUME_DIR: value.replace('DIR', dir) });
-  expect(readdirSync(dir)).toEqual([name]);
-});

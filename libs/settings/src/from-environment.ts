@@ -1,4 +1,3 @@
-import { homedir } from 'node:os';
 import { join } from 'node:path';
 import {
   fileLog,
@@ -10,11 +9,8 @@ import {
   tcpTransport,
 } from '@quorate/raft';
 import {
-  allowedPeersFault,
   checkId,
   checkOptions,
-  invalid,
-  isUnspecified,
   messageOf,
   must,
   nodeOptions,
@@ -22,14 +18,23 @@ import {
   refusal,
   warn,
 } from '@quorate/raft/internals';
-import { readSecretFile, unquoted } from '@quorate/system';
-import { peerEndpoint } from './peer-endpoint.js';
-import { loneClusterFault, openPeerPortFault, sharedCaFault } from './start-rules.js';
-import { checkKeyPair, parseCertificate, separatePemBlocks } from './tls-files.js';
+import {
+  applicationVolumeDir,
+  isAlone,
+  isClusterVariable,
+  misspellings,
+  withoutBlanks,
+} from './application-variables.js';
+import { peerContradictions } from './contradictions.js';
+import { loneClusterFault, purposeOf, recordingPurpose } from './lone-volume.js';
+import { openPeerPortFault } from './open-peer-port.js';
+import { peerEndpoint, peerTlsPaths } from './peer-endpoint.js';
+import { peerFiles, readPeerPems } from './tls-files.js';
 import { cleanValue, variableParsers, type Variables } from './variables.js';
+import { volumeDirOf } from './volume-dir.js';
 
-const tlsNames = ['RAFT_TLS_CERT_FILE', 'RAFT_TLS_KEY_FILE', 'RAFT_TLS_CA_FILE'] as const;
 const names = Object.keys(variableParsers) as (keyof Variables)[];
+const isOwn = (name: string) => /^(RAFT|QUORATE)_/i.test(name);
 
 /** @inline */
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -37,29 +42,30 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /**
  * The options of a node from `RAFT_NODE_ID`, `RAFT_INITIAL_MEMBERS`, `RAFT_VOLUME_DIR`, `RAFT_HOLD_FEATURES` and the
  * variables for its address and TLS. Without variables, it is a single node that opens no port. With `NODE_ENV=production`, such
- * a node creates its cluster only with `RAFT_BOOTSTRAP=on`. A peer port on a network address needs TLS, or `QUORATE_INSECURE=on`.
+ * a node needs `RAFT_BOOTSTRAP=on` once, for a new volume and for one from development.
+ * A peer port on a network address needs TLS, or `QUORATE_INSECURE=on`.
  * @throws RaftError `invalid-argument`, which names the variable
  */
 export function fromEnvironment(
   environment: Environment = process.env,
 ): Placement & Pick<RaftNodeOptions<unknown>, 'holdFeatures'> {
   rejectOptions(environment);
-  const {
-    RAFT_VOLUME_DIR: volume,
-    RAFT_HOLD_FEATURES: holdFeatures,
-    RAFT_BOOTSTRAP: mayBootstrap = false,
-    QUORATE_INSECURE: isInsecure = false,
-    ...variables
-  } = variablesOf(environment);
-  const isAlone = Object.keys(variables).length === 0;
-  const member = isAlone ? inMemory() : memberOf(variables, isInsecure);
-  // Not `.quorate`, where the command `quorate` keeps the volumes of its key-value store.
-  const dir = volume === undefined ? join('.quorate-state', member.id) : volumePath(volume);
-  if (isAlone && !mayBootstrap) reject(loneClusterFault(dir, environment.NODE_ENV));
+  // A file's byte order mark may have become part of its first name.
+  const given = Object.entries(environment).map(([name, text]) => [name.trim(), text] as const);
+  const texts = withoutBlanks(Object.fromEntries(given.filter(([name]) => isOwn(name))));
+  reject(...misspellings(texts, (setting) => setting in variableParsers));
+  const variables = variablesOf(texts);
+  const member = isAlone(texts) ? inMemory() : memberOf(variables, Object.keys(texts));
+  const { RAFT_VOLUME_DIR = applicationVolumeDir(texts), RAFT_HOLD_FEATURES: holdFeatures } =
+    variables;
+  const { path: dir, warning } = volumeDirOf(RAFT_VOLUME_DIR);
+  if (warning !== null) warn(warning);
+  const purpose = purposeOf(environment.NODE_ENV, variables.RAFT_BOOTSTRAP ?? false);
+  if (isAlone(texts)) reject(loneClusterFault(dir, purpose));
   return {
     ...member,
     ...(holdFeatures !== undefined && { holdFeatures }),
-    log: fileLog({ dir }),
+    log: recordingPurpose(fileLog({ dir }), dir, purpose),
     snapshots: fileSnapshots({ dir: join(dir, 'snapshots') }),
   };
 }
@@ -73,71 +79,53 @@ function rejectOptions(environment: Environment): void {
   checkOptions('fromEnvironment', given, Object.fromEntries(names.map((name) => [name, true])));
 }
 
-function reject(fault: string | null): void {
-  if (fault !== null) throw refusal('invalid-argument', fault);
+function reject(...results: (string | null)[]): void {
+  const faults = results.filter((fault) => fault !== null);
+  if (faults.length === 0) return;
+  throw refusal('invalid-argument', faults.map((fault) => fault.replace(/\.?$/, '.')).join('\n'));
 }
 
-/** Existing volumes are stored under this reading of the value, so it must not change. */
-function volumePath(given: string): string {
-  return given
-    .trim()
-    .replace(/^(["'])(.*)\1$/, '$2')
-    .replace(/^~(?=\/|$)/, homedir);
-}
-
-/** An empty variable counts as not set, unless it restricts access. */
-function variablesOf(environment: Environment): Variables {
+function variablesOf(texts: Readonly<Record<string, string>>): Variables {
   const variables: Record<string, unknown> = {};
-  for (const [given, text] of Object.entries(environment)) {
-    if (text === undefined || !/^(RAFT_|QUORATE_INSECURE$)/.test(given.trim())) continue;
-    const name = names.find((known) => known === given.trim());
-    const value = cleanValue(given.trim(), text);
-    if (unquoted(value) === '' && name !== 'RAFT_TLS_ALLOWED_PEERS') continue;
+  for (const [given, text] of Object.entries(texts)) {
+    const name = names.find((known) => known === given);
+    if (name === undefined) {
+      if (given.startsWith('RAFT_'))
+        warn(`${given} is ignored. The library reads ${names.join(', ')}.`);
+      continue;
+    }
     try {
-      if (name === undefined) warn(`${given} is ignored. The library reads ${names.join(', ')}.`);
-      else variables[name] = variableParsers[name](value);
+      variables[name] = variableParsers[name](cleanValue(name, text));
     } catch (error) {
-      reject(`${name} ${messageOf(error)}.`);
+      reject(`${name} ${messageOf(error)}`);
     }
   }
   return variables;
 }
 
-function memberOf(variables: Variables, isInsecure: boolean): Omit<Placement, 'log' | 'snapshots'> {
+function memberOf(variables: Variables, given: string[]): Omit<Placement, 'log' | 'snapshots'> {
   const { RAFT_NODE_ID: id = '', RAFT_INITIAL_MEMBERS: members = [] } = variables;
-  const others = Object.keys(variables).join(', ');
+  const others = given.filter(isClusterVariable).join(', ');
   must(
     members.length > 0,
     'RAFT_INITIAL_MEMBERS',
     `like n1=host1:9000,n2=host2:9000,n3=host3:9000: it is needed with ${others}`,
   );
   checkId('RAFT_NODE_ID', id);
-  const { advertise: own, address, ...listen } = peerEndpoint(variables);
-  const isReachable = variables.RAFT_HOST !== undefined || ['localhost', listen.host].includes(own);
-  must(isReachable, 'RAFT_HOST', `the address to listen on, or 0.0.0.0, for a node at ${own}`);
-  must(!isUnspecified(own), 'RAFT_ADVERTISE_HOST', 'a host that other nodes can reach');
+  reject(...peerContradictions({ ...variables, RAFT_NODE_ID: id }));
+  const { host, port, address } = peerEndpoint(variables);
+  const listen = { host, port };
   const tls = tlsOf(variables);
-  const allowedPeers = variables.RAFT_TLS_ALLOWED_PEERS;
-  const peersFault = allowedPeersFault(allowedPeers, id, tls !== null);
-  if (peersFault !== null) throw invalid('RAFT_TLS_ALLOWED_PEERS', peersFault);
+  const { RAFT_TLS_ALLOWED_PEERS: allowedPeers, QUORATE_INSECURE: isInsecure = false } = variables;
   reject(openPeerPortFault(listen, { hasTls: tls !== null, isInsecure }));
   const transport = tcpTransport({ listen, advertise: address, ...(tls && { tls }), allowedPeers });
   return { id, transport, initialMembers: members, foundingWaitMs: quietMs };
 }
 
 function tlsOf(variables: Variables): TcpTls | null {
-  const missing = tlsNames.filter((name) => variables[name] === undefined);
-  if (missing.length === tlsNames.length) return null;
-  must(missing.length === 0, missing.join(' and '), 'set too, because TLS needs all three files');
+  const paths = peerTlsPaths(variables);
   try {
-    const [cert = '', key = '', ca = ''] = tlsNames.map((name) =>
-      separatePemBlocks(readSecretFile(name, variables[name] ?? '').toString()),
-    );
-    checkKeyPair({ cert: 'RAFT_TLS_CERT_FILE', key: 'RAFT_TLS_KEY_FILE' }, { cert, key });
-    parseCertificate('RAFT_TLS_CA_FILE', ca);
-    const shared = variables.RAFT_TLS_ALLOWED_PEERS ? null : sharedCaFault(ca);
-    if (shared !== null) throw new Error(`RAFT_TLS_CA_FILE: ${shared}`);
-    return { cert, key, ca };
+    return paths && readPeerPems(peerFiles(paths), variables.RAFT_TLS_ALLOWED_PEERS);
   } catch (error) {
     throw refusal('invalid-argument', `${messageOf(error)}.`);
   }

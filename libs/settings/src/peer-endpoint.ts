@@ -15,3 +15,9 @@ export function listedAddress(variables: Variables): HostAndPort | null {
   const listed = variables.RAFT_INITIAL_MEMBERS?.find(({ id }) => id === variables.RAFT_NODE_ID);
   return parseAddress(listed?.address ?? '');
 }
+
+/** The files that protect the peer port; null unless all three are set. */
+export function peerTlsPaths(variables: Variables) {
+  const { RAFT_TLS_CERT_FILE: cert, RAFT_TLS_KEY_FILE: key, RAFT_TLS_CA_FILE: ca } = variables;
+  return cert === undefined || key === undefined || ca === undefined ? null : { cert, key, ca };
+}

@@ -3,6 +3,7 @@ import { isIP } from 'node:net';
 import { createSecureContext } from 'node:tls';
 import { messageOf } from '@quorate/raft/internals';
 import { decodeText, readSecretFile } from '@quorate/system';
+import { sharedCaFault } from './shared-ca.js';
 
 /** A PEM file, and the variable that names it. */
 export interface PemFile {
@@ -31,6 +32,27 @@ export function readPems<Name extends string>(files: Each<Name, PemFile>): Each<
   return pem;
 }
 
+/** The files for TLS between nodes. */
+export function peerFiles(paths: Each<'ca', string>): Each<'ca', PemFile> {
+  return {
+    cert: { variable: 'RAFT_TLS_CERT_FILE', path: paths.cert },
+    key: { variable: 'RAFT_TLS_KEY_FILE', path: paths.key },
+    ca: { variable: 'RAFT_TLS_CA_FILE', path: paths.ca },
+  };
+}
+
+/** @throws Error as `readPems` does, and unless the CA file admits the members and nobody else */
+export function readPeerPems(
+  files: Each<'ca', PemFile>,
+  allowedPeers: readonly string[] | undefined,
+): Each<'ca', string> {
+  const pem = readPems<'ca'>(files);
+  parseCertificate(files.ca.variable, pem.ca);
+  const fault = allowedPeers === undefined ? sharedCaFault(pem.ca) : null;
+  if (fault !== null) throw fileError(files.ca, fault);
+  return pem;
+}
+
 export function readPem({ variable, path }: PemFile): string {
   return separatePemBlocks(decodeText(readSecretFile(variable, path)));
 }
@@ -40,7 +62,7 @@ export function isFor(certificate: X509Certificate, host: string): boolean {
 }
 
 /** Files without a final line break are often concatenated, and OpenSSL cannot read two blocks that share a line. */
-export function separatePemBlocks(text: string): string {
+function separatePemBlocks(text: string): string {
   return text.replaceAll(/(-----END [\w ]+-----)\s*/g, '$1\n');
 }
 
@@ -50,7 +72,7 @@ export function parseCertificate(variable: string, pem: string): X509Certificate
 }
 
 /** @throws Error unless the files hold a certificate and its private key */
-export function checkKeyPair(variables: KeyPair, pem: KeyPair): void {
+function checkKeyPair(variables: KeyPair, pem: KeyPair): void {
   const certificate = parseCertificate(variables.cert, pem.cert);
   const content = 'a private key in PEM format, without a passphrase';
   const key = parsePem(variables.key, content, () => createPrivateKey(pem.key));

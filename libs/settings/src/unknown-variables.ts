@@ -1,5 +1,7 @@
+import { resolve } from 'node:path';
 import { closest, distance } from 'fastest-levenshtein';
 import { settingNames } from './names.js';
+import { holdsVolume } from './volume-dir.js';
 
 const settings: readonly string[] = settingNames;
 const prefix = /^(RAFT|QUORATE)_/;
@@ -48,6 +50,19 @@ export function nearMisses(env: NodeJS.ProcessEnv, meant: readonly string[]) {
     const setting = near.length === 0 ? null : closest(word ?? name, near);
     return setting === null || env[setting] !== undefined ? [] : [{ name, setting }];
   });
+}
+
+/** @param volumeDir the directory that the node would use */
+export function nearMissFault(
+  { name, setting }: { readonly name: string; readonly setting: string },
+  volumeDir: string,
+): string {
+  const error = `${JSON.stringify(name)} is not a setting, and ${setting} is not set. Rename it to ${setting}, or remove it.`;
+  if (setting !== 'RAFT_VOLUME_DIR') return error;
+  const dir = resolve(volumeDir);
+  return holdsVolume(dir)
+    ? `${error} This node has stored its data in the default directory, ${dir}. Set RAFT_VOLUME_DIR to that directory, or move the data first. If the other directory holds a volume too, do not merge them.`
+    : `${error} The default directory, ${dir}, holds no data.`;
 }
 
 /** Allows for another prefix, another word for a path, a typo before that word, and a missing word. */

@@ -3,6 +3,7 @@ import type { InitialMember } from '@quorate/raft';
 import { idPattern, parseAllowedPeers } from '@quorate/raft/internals';
 import { meantPath, plainValue, unquoted } from '@quorate/system';
 import { isHost, parseMemberList } from './member-list.js';
+import { strayTextIn, volumeDirOf } from './volume-dir.js';
 
 /**
  * The variables that `fromEnvironment`, `embed` and `quorate node` all read. A parser takes the result of `cleanValue`, and throws an
@@ -55,13 +56,21 @@ export function parseHost(text: string): string {
 
 export function parseFile(text: string): string {
   const path = meantPath(existsSync(meantPath(text)) ? text : plainValue(text));
-  check(path !== '', 'the path of a file');
+  check(path !== '', 'the path of a file, but is empty. Set it, or remove the variable');
   return path;
 }
 
 /** Returns the text unchanged, because an existing volume may have its quotes or spaces in its name. */
 function parseDirectory(text: string): string {
-  check(unquoted(text) !== '', 'the path of a directory');
+  check(
+    unquoted(text) !== '',
+    'the path of a directory, but is empty. Set it, or remove the variable to use the default directory',
+  );
+  const stray = strayTextIn(volumeDirOf(text).path);
+  check(
+    stray === null,
+    `a plain path, but ${stray ?? ''} would become part of a directory's name. Write the path without variables, quotes and comments. If that name is intended, create the directory first`,
+  );
   return text;
 }
 

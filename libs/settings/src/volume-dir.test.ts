@@ -47,9 +47,6 @@ it('of two volumes, the one with exactly the given name is used, and the warning
   expect(warning).toContain(String.raw`"data\r", not "data"`);
 });
 
-it.each(['${STATE}/data', 'data # why', '"data'])(
-  'a new volume named %s gets a warning',
-  (given) => {
-    expect(volumeDirOf(given).warning).toContain("part of the directory's name");
-  },
-);
+it.each(['${STATE}/data', 'data # why', '"data'])('a volume named %s gets a warning', (given) => {
+  expect(volumeDirOf(given).warning).toContain("part of the directory's name");
+});

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { expandHome, plainValue, unquoted } from '@quorate/system';
+import { expandHome, plainValue } from '@quorate/system';
 
 /** The directory of the volume, and a warning for the user or null. */
 export interface VolumeDir {
@@ -13,9 +13,9 @@ export interface VolumeDir {
  * directory's name.
  */
 export function volumeDirOf(given: string, home?: string): VolumeDir {
-  const meant = expandHome(unquoted(given), home);
+  const meant = expandHome(given.trim().replace(/^(["'])(.*)\1$/s, '$2'), home);
   const path =
-    [given, expandHome(given, home), meant].find(hasFiles) ??
+    [given, expandHome(given, home), meant, given.trim()].find(hasFiles) ??
     otherSpellings(given, home).find((dir) => existsSync(join(dir, 'snapshots'))) ??
     (existsSync(given) ? given : meant);
   if (path !== meant) {
@@ -24,10 +24,27 @@ export function volumeDirOf(given: string, home?: string): VolumeDir {
       'Stop the node, and give the directory and the variable the same plain name.';
     return { path, warning };
   }
-  const [literal] = /\$[{(]?\w+[})]?|\s#|^["']|["']$/.exec(path) ?? [];
+  const literal = literalsIn(path)[0]?.[0];
   if (literal === undefined) return { path, warning: null };
   const warning = `RAFT_VOLUME_DIR='${path}': ${literal.trim()} is taken as part of the directory's name. If that is not intended, write the plain path.`;
   return { path, warning };
+}
+
+/**
+ * The variable, comment or quote that would become the name of a new directory; null if there is
+ * none. In a container, that directory would lie outside the mount.
+ */
+export function strayTextIn(path: string): string | null {
+  const stray = literalsIn(path).find(({ index }) => {
+    const nameLength = path.slice(index).search(/[/\\]|$/);
+    return !existsSync(path.slice(0, index + nameLength));
+  });
+  return stray?.[0].trim() ?? null;
+}
+
+/** Finds what a shell would have replaced or removed, but Docker and systemd pass on. */
+function literalsIn(path: string) {
+  return [...path.matchAll(/\$[{(]?\w+[})]?|%[A-Z_]\w+%|(?:^|\s)#|"|^'|'$/gi)];
 }
 
 export function holdsVolume(dir: string): boolean {

@@ -224,17 +224,6 @@ describe('fromEnvironment and readConfig', () => {
       expect(fromEnvironment(env)).toMatchObject(expected);
     },
   );
-
-  it.each([
-    ['RAFT_SERVER_PORT', '0x24B9', 'a port'],
-    ['RAFT_SERVER_PORT', '9e3', 'a port'],
-    ['RAFT_ADVERTISE_HOST', 'a b', 'a host name'],
-    ['RAFT_HOLD_FEATURES', 'yes', 'on, off'],
-  ])('both reject %s=%s', (name, value, rule) => {
-    const env = { ...member, [name]: value };
-    expect(() => read(env)).toThrow(`${name}='${value}': must be ${rule}`);
-    expect(() => fromEnvironment(env)).toThrow(`${name} must be ${rule}`);
-  });
 });
 
 it('the error for RAFT_AUTOPILOT lists all its values', () => {

@@ -181,7 +181,7 @@ test('the log says for which members the node waits', async () => {
   const logger = { log: vi.fn(), warn: vi.fn(), error: vi.fn() };
   await start({ imports: [RaftModule.forRoot(members('n1', 'n2', 'n3')[0])] }, logger);
   await vi.waitFor(
-    () => expect(logger.log).toHaveBeenCalledWith(expect.stringMatching(/n2.*n3/), 'Raft'),
+    () => expect(logger.warn).toHaveBeenCalledWith(expect.stringMatching(/n2.*n3/), 'Raft'),
     30_000,
   );
 });

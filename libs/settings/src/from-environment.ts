@@ -90,8 +90,9 @@ function variablesOf(texts: Readonly<Record<string, string>>): Variables {
   for (const [given, text] of Object.entries(texts)) {
     const name = names.find((known) => known === given);
     if (name === undefined) {
-      if (given.startsWith('RAFT_'))
+      if (given.startsWith('RAFT_')) {
         warn(`${given} is ignored. The library reads ${names.join(', ')}.`);
+      }
       continue;
     }
     try {

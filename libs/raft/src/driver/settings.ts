@@ -291,7 +291,7 @@ export function must(holds: boolean, name: string, rule: string): void {
   if (!holds) throw invalid(name, rule);
 }
 
-export function invalid(name: string, rule: string): RaftError {
+function invalid(name: string, rule: string): RaftError {
   return new RaftError('invalid-argument', `${name} must be ${rule}.`, {
     outcome: 'not-applied',
     retryable: false,

@@ -226,8 +226,10 @@ describe.each(['embed', 'fromEnvironment'] as const)('in an application, %s', (w
   it('opens no peer port with RAFT_BOOTSTRAP=on alone', async () => {
     const listen = vi.spyOn(Server.prototype, 'listen');
     expect(await count(confirmed)).toBe(1);
-    // The volume's lock listens on a path.
-    expect(JSON.stringify(listen.mock.calls)).not.toContain('9000');
+    // The volume's lock listens too, but on a path.
+    const targets = listen.mock.calls.map(([target]) => target as unknown);
+    expect(targets).not.toContainEqual(expect.any(Number));
+    expect(targets).not.toContainEqual(expect.objectContaining({ port: 9000 }));
   });
 });
 

@@ -77,17 +77,14 @@ it("with the manual's command, a dedicated intermediate admits no certificate of
   await logs(n1, /the certificate of n4 is not trusted/);
 });
 
-it("an empty CA file trusts no peer in either direction, not even of Node.js's default CAs, until it is repaired", async () => {
+it('a running node keeps its CA if the file becomes empty', async () => {
   const { ca, n1, n4, start } = await prepare();
-  const [rootFile, emptyFile] = [join(ca.dir, 'ca.pem'), join(ca.dir, 'empty.pem')];
-  writeFileSync(emptyFile, '');
-  const empty = { ...anyPeer, RAFT_TLS_CA_FILE: emptyFile, NODE_EXTRA_CA_CERTS: rootFile };
-  await Promise.all([start(n1, empty), start(n4, anyPeer)]);
-  await failure(probe(n4, n1), 422, 'peer-unreachable');
-  await failure(probe(n1, n4), 422, 'peer-unreachable');
-
-  writeFileSync(emptyFile, readFileSync(rootFile));
-  await eventually(() => success(probe(n4, n1)));
+  const ownFile = join(ca.dir, 'own.pem');
+  writeFileSync(ownFile, readFileSync(join(ca.dir, 'ca.pem')));
+  await Promise.all([start(n1, { ...anyPeer, RAFT_TLS_CA_FILE: ownFile }), start(n4, anyPeer)]);
+  writeFileSync(ownFile, '');
+  await logs(n1, /RAFT_TLS_CA_FILE must hold a certificate.*previous certificate stays in use/);
+  await success(probe(n4, n1));
   await success(probe(n1, n4));
 });
 

@@ -47,6 +47,8 @@ test('the playground replays an election with captions, and time runs afterwards
 
 test('each button of the first screen changes the page without an error', async ({ page }) => {
   test.slow();
+  // Otherwise each visit would continue the run of the one before it.
+  await page.addInitScript(() => sessionStorage.clear());
   // While time is stopped, only the click can change the page.
   async function openStopped(): Promise<void> {
     await open(page);

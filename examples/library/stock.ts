@@ -38,7 +38,11 @@ export class Warehouse extends Replicated(
           delete state.counts;
         },
       },
-      2: ({ items }) => Object.values(items).forEach((item) => (item.reserved = 0)),
+      // The second release would add items without `reserved`.
+      2: {
+        stopsOlderPrograms: true,
+        migrate: ({ items }) => Object.values(items).forEach((item) => (item.reserved = 0)),
+      },
     },
   },
 ) {}

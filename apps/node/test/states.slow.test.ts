@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 class Stock extends Replicated(
   { items: new Map<string, { count: number }>() },
   { add: (state, name: string, count: number) => void state.items.set(name, { count }) },
-  { migrations: { 1: () => undefined } },
+  { migrations: { 1: { stopsOlderPrograms: false, migrate: () => undefined } } },
 ) {}
 
 let cluster: Cluster<HostedNode>;

@@ -152,7 +152,12 @@ describe.each(['volume', 'backup'])('`embed` with formerState opens the %s', (so
     ['0.16', { tax: 19 }, { retired: 2 }],
   ])('of `replicate` in %s, and repeats no migration', async (version, nested, returned) => {
     const settings = { currency: 'EUR', tax: 19 };
-    const migrations = { 1: () => expect.unreachable('The recorded release has run it.') };
+    const migrations = {
+      1: {
+        stopsOlderPrograms: false,
+        migrate: () => expect.unreachable('The recorded release has run it.'),
+      },
+    };
     const stock = new (Replicated({ ...initial, settings, retired: 2 }, actions, { migrations }))();
     const options = { states: { stock }, formerState: 'stock' };
     const { node, db } = await startEmbedded(await volumesOf(version, source), options);

@@ -101,7 +101,12 @@ describe('clocks and random numbers in typed state', () => {
 
   test('the seed repeats a run whose actions and migrations use them, also beside another run', async () => {
     const take: Take = ({ orders }, n) => [orders.set(n, everything()).get(0), orders.get(n)];
-    const migrations = { 1: ({ orders }: State) => void orders.set(0, everything()) };
+    const migrations = {
+      1: {
+        stopsOlderPrograms: false,
+        migrate: ({ orders }: State) => void orders.set(0, everything()),
+      },
+    };
     const releases = [stock(take), stock(take, { migrations })];
     const [once, again] = await Promise.all([run(releases), run(releases)]);
     expect(once).toMatchObject(passed);
@@ -151,7 +156,9 @@ describe('several releases in the simulator', () => {
   });
 
   test('a migration that breaks the invariant is reported', async () => {
-    const migrations = { 1: (state: State) => void (state.left = -1000) };
+    const migrations = {
+      1: { stopsOlderPrograms: false, migrate: (state: State) => void (state.left = -1000) },
+    };
     const report = await run([stock(takeWhatIsLeft), stock(takeWhatIsLeft, { migrations })]);
     expect(report.violation?.rule).toEqual(rules.invariant);
   });

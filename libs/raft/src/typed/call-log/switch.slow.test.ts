@@ -176,7 +176,11 @@ test('a backup of version 0.1 opens whole in a release with other actions and a 
     snapshots: options.snapshots,
     source,
   });
-  const Later = Replicated(initial, { add }, { migrations: { 1: (s) => add(s, 'y', 1) } });
+  const Later = Replicated(
+    initial,
+    { add },
+    { migrations: { 1: { stopsOlderPrograms: false, migrate: (s) => add(s, 'y', 1) } } },
+  );
   const { state } = await open(new Later(), options);
   expect(await state.withKey('order-1').add('x', 40)).toBe(100);
   expect(await state.read((s) => s)).toEqual({ stock: { x: 100, y: 1 }, since: new Date(5) });

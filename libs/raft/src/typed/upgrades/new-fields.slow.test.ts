@@ -40,6 +40,8 @@ function remove(machine: TypedMachine, path: string): TypedMachine {
   return log(machine, { patch: workspace.patch() });
 }
 
+const compatible = (migrate: CallableFunction) => ({ stopsOlderPrograms: false, migrate });
+
 const paths = fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 1, maxLength: 3 });
 const events = fc.array(fc.tuple(fc.constantFrom('add', 'delete', 'roll back'), paths), {
   size: 'medium',
@@ -104,7 +106,7 @@ it('an initial state with another random key at each start adds neither entries 
 
 it('a migration finds a new field below the top missing, and a warning names one that it leaves out', () => {
   const warned = expectWarnings();
-  const migrations = { 1: (s: { stats: { sum?: number } }) => (s.stats.sum ??= 7) };
+  const migrations = { 1: compatible((s: { stats: { sum?: number } }) => (s.stats.sum ??= 7)) };
   const migrated = release(
     release(null, { stats: {} }),
     { stats: { sum: 0, max: 0 } },
@@ -119,7 +121,7 @@ it.each(['tags', 'doc.tags'])(
   'the field %s that a migration has removed returns once with a later release, and not with a rollback',
   (path) => {
     const withField = (value: number) => _.set({ doc: {} }, path, value);
-    const options = { migrations: { 1: (s: object) => _.unset(s, path) } };
+    const options = { migrations: { 1: compatible((s: object) => _.unset(s, path)) } };
     const migrated = release(release(null, withField(1)), { doc: {} }, options);
     const rolledBack = release(migrated, withField(1));
     expect(rolledBack.stored.root).toEqual({ doc: {} });
@@ -131,15 +133,15 @@ it.each(['tags', 'doc.tags'])(
 );
 
 it('a migration can use a field that an earlier release has removed, and that its own release brings back', () => {
-  const first = { 1: (s: { tags?: number[] }) => delete s.tags };
-  const migrations = { ...first, 2: (s: { tags: number[] }) => s.tags.push(2) };
+  const first = { 1: compatible((s: { tags?: number[] }) => delete s.tags) };
+  const migrations = { ...first, 2: compatible((s: { tags: number[] }) => s.tags.push(2)) };
   const removed = release(release(null, { tags: [1] }), {}, { migrations: first });
   expect(release(removed, { tags: [] }, { migrations }).stored.root).toEqual({ tags: [2] });
 });
 
 it('a field that a migration deletes against its own initial state stays deleted, with a warning', () => {
   const warned = expectWarnings();
-  const migrations = { 1: (s: { rum?: number }) => delete s.rum };
+  const migrations = { 1: compatible((s: { rum?: number }) => delete s.rum) };
   expect(release(release(null, { rum: 1 }), { rum: 1 }, { migrations }).stored.root).toEqual({});
   expect(warned).toHaveBeenCalledWith(expect.stringContaining('field rum'), 'QuorateWarning');
 });

@@ -2,7 +2,7 @@ import { eventually } from '@quorate/test-kit';
 import { describe, expect, expectTypeOf, test, vi } from 'vitest';
 import { FakeClock } from '../../node/test/fake-clock.js';
 import { inMemory } from '../../placement/in-memory.js';
-import type { ReplicatedOptions } from '../definition.js';
+import type { Migration, MigrationFunction } from '../definition.js';
 import { Replicated } from '../replicated.js';
 import { Cluster, open, statesOf, type TestReplica, untilReady } from '../test/cluster.js';
 import { expectWarnings } from '../test/warnings.js';
@@ -17,8 +17,12 @@ const withCents: Account = { cents: 0 };
 const pay = (state: Account, n: number) => (state.euros = (state.euros ?? 0) + n);
 const payCents = (state: Account, n: number) => (state.cents = (state.cents ?? 0) + n);
 const First = Replicated(withEuros, { pay });
-const migrating = (migrations: NonNullable<ReplicatedOptions<Account>['migrations']>) =>
+const migrating = (migrations: Record<number, Migration<Account>>) =>
   Replicated(withCents, { payCents }, { migrations });
+const compatible = (migrate: MigrationFunction<Account>) => ({
+  stopsOlderPrograms: false,
+  migrate,
+});
 
 function toCents(state: Account): void {
   state.cents = (state.cents ?? 0) + (state.euros ?? 0) * 100;
@@ -64,7 +68,10 @@ test('each migration runs once in the cluster, in order, and older programs keep
   await older!.state.pay(5);
   const listener = vi.fn();
   older!.state.onChange(listener);
-  const Second = migrating({ 1: toCents, 2: (state) => payCents(state, state.cents ?? 0) });
+  const Second = migrating({
+    1: compatible(toCents),
+    2: compatible((state) => payCents(state, state.cents ?? 0)),
+  });
   await untilReady(await cluster.start('a', new Second()));
   expect(await older!.state.pay(1)).toBe(1);
   expect(listener).toHaveBeenCalledWith({ action: null });
@@ -75,7 +82,7 @@ test('each migration runs once in the cluster, in order, and older programs keep
 
 test('the first call and the first read of a release see its migration', async () => {
   const start = await afterFirstRelease();
-  const { state } = await start(new (migrating({ 1: toCents }))());
+  const { state } = await start(new (migrating({ 1: compatible(toCents) }))());
   expect(await Promise.all([state.read(({ euros }) => euros), state.payCents(1)])).toEqual([
     undefined,
     501,
@@ -98,7 +105,7 @@ test('a migration can stop older programs, which stay members', async () => {
 
 test('a new cluster starts from the initial state and runs no migration, but stops older programs', async () => {
   const migrate = vi.fn();
-  const Second = migrating({ 1: { migrate, stopsOlderPrograms: true }, 2: migrate });
+  const Second = migrating({ 1: { migrate, stopsOlderPrograms: true }, 2: compatible(migrate) });
   const cluster = new Cluster('a');
   const [first] = await cluster.startAll(Second);
   await first!.state.payCents(1);
@@ -148,14 +155,14 @@ test.each<[string, (state: Account) => unknown]>([
 ])('a migration changes nothing and names itself when it fails with: %s', async (reason, bad) => {
   const warned = expectWarnings();
   const start = await afterFirstRelease();
-  const { state, node } = await start(new (migrating({ 1: bad }))());
+  const { state, node } = await start(new (migrating({ 1: compatible(bad) }))());
   const message = expect.stringMatching(`migration 1 failed.*${reason}`) as string;
   await expect(state.payCents(1)).rejects.toMatchObject({ code: 'migration-failed', message });
   await expect(state.read(() => 0)).rejects.toMatchObject({ code: 'migration-failed' });
   expect(node.unreadiness).toEqual(message);
   await eventually(() => expect(warned).toHaveBeenCalledWith(message, 'QuorateWarning'));
   expect(await statesOf([await start(new First())])).toEqual([{ euros: 5 }]);
-  expect(await statesOf([await start(new (migrating({ 1: toCents }))())])).toEqual([
+  expect(await statesOf([await start(new (migrating({ 1: compatible(toCents) }))())])).toEqual([
     { cents: 500 },
   ]);
 });
@@ -182,7 +189,7 @@ test('a failed migration is retried after 10 seconds, and only if the state has 
     attempts.push(clock.now());
     expect(state.euros).toBe(7);
   };
-  const { node } = await start('a', new (migrating({ 1: needsSeven }))());
+  const { node } = await start('a', new (migrating({ 1: compatible(needsSeven) }))());
   await passUntil(() => expect(attempts).not.toEqual([]));
   await clock.pass(30_000);
   expect(attempts).toHaveLength(1);
@@ -200,25 +207,37 @@ test('a failed migration advises no rollback to a release that an earlier one ha
   const start = await afterFirstRelease();
   const Second = migrating({
     1: { migrate: toCents, stopsOlderPrograms: true },
-    2: () => expect.fail('on purpose'),
+    2: compatible(() => expect.fail('on purpose')),
   });
   await expect(statesOf([await start(new Second())])).rejects.toThrow('that has migration 1');
 });
 
 test('a migration has the type of the state, unless it names an older one', () => {
-  const migrations = { 1: (state: { cents: string }) => state.cents };
+  const migrations = {
+    1: { stopsOlderPrograms: false, migrate: (state: { cents: string }) => state.cents },
+  };
   expectTypeOf(
     new (Replicated(withCents, { payCents }, { migrations }))().payCents,
   ).returns.resolves.toBeNumber();
-  migrating({ 1: (state) => expectTypeOf(state).toEqualTypeOf<Account>() });
+  migrating({
+    1: {
+      stopsOlderPrograms: false,
+      migrate: (state) => expectTypeOf(state).toEqualTypeOf<Account>(),
+    },
+  });
+});
+
+test('the type of a migration requires stopsOlderPrograms', () => {
+  expectTypeOf(toCents).not.toExtend<Migration<Account>>();
+  expectTypeOf({ migrate: toCents }).not.toExtend<Migration<Account>>();
 });
 
 test('migrations that the state has had can be removed, and the others are missed', async () => {
   expectWarnings();
   const start = await afterFirstRelease();
-  const Third = migrating({ 2: (state) => payCents(state, 1) });
+  const Third = migrating({ 2: compatible((state) => payCents(state, 1)) });
   await expect(statesOf([await start(new Third())])).rejects.toThrow('migration 1 failed');
-  await untilReady(await start(new (migrating({ 1: toCents }))()));
+  await untilReady(await start(new (migrating({ 1: compatible(toCents) }))()));
   expect(await statesOf([await start(new Third())])).toEqual([{ cents: 501 }]);
 });
 
@@ -236,7 +255,9 @@ test('a migration of more than one command gets through while another replica wr
   const filled = () => older!.state.read(({ items }) => items.filter(({ text }) => text).length);
   const newer = cluster.start(
     'c',
-    new (Replicated(initial, actions, { migrations: { 1: grow } }))(),
+    new (Replicated(initial, actions, {
+      migrations: { 1: { stopsOlderPrograms: false, migrate: grow } },
+    }))(),
   );
   const seen = new Set<number>();
   for (let count = 1; !seen.has(300); count++) {
@@ -249,11 +270,21 @@ test('a migration of more than one command gets through while another replica wr
 });
 
 test.each<[string, unknown]>([
-  ['numbered without gaps', { migrations: [toCents] }],
-  ['numbered without gaps', { migrations: { 1: toCents, 3: toCents } }],
-  ['numbered without gaps', { migrations: { first: toCents } }],
-  ['migration 1 must be a function', { migrations: { 1: { up: toCents } } }],
-  ['migration 1 must be a function', { migrations: { 1: async () => await Promise.resolve() } }],
+  ['numbered without gaps', { migrations: [compatible(toCents)] }],
+  ['numbered without gaps', { migrations: { 1: compatible(toCents), 3: compatible(toCents) } }],
+  ['numbered without gaps', { migrations: { first: compatible(toCents) } }],
+  ['{ stopsOlderPrograms: true, migrate(state) { … } }', { migrations: { 1: toCents } }],
+  ['states stopsOlderPrograms', { migrations: { 1: { migrate: toCents } } }],
+  [
+    'states stopsOlderPrograms',
+    { migrations: { 1: { migrate: toCents, stopsOlderPrograms: 'no' } } },
+  ],
+  ['states stopsOlderPrograms', { migrations: { 1: null } }],
+  ['migration 1 must be a function', { migrations: { 1: { stopsOlderPrograms: true } } }],
+  [
+    'migration 1 must be a function',
+    { migrations: { 1: compatible(async () => await Promise.resolve()) } },
+  ],
   ['Replicated has no option 1', { 1: toCents }],
   ['migrations must be', { migrations: toCents }],
   ['migrations must be', { migrations: null }],

@@ -39,7 +39,7 @@ export type RaftErrorCode =
   | 'older-member'
   /** A migration of typed state has stopped programs that lack it, such as this one. */
   | 'older-program'
-  /** A migration of this program threw. The `cause` is its error. */
+  /** A migration of this program threw, with its error as the `cause`, or a needed one is missing. */
   | 'migration-failed'
   /** When a log of action calls switched to changes, this replica's typed state differed from that of the others. */
   | 'state-differs'

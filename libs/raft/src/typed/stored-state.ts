@@ -35,7 +35,7 @@ export const noHistory: History = {
  */
 export class StoredState {
   root: object;
-  /** The names at the top of all initial states in the log, and their shapes: see upgrades/new-fields.ts. null before the first one. */
+  /** The names at the top of all initial states in the log, and their shapes: see upgrades/nested-fields.ts. null before the first one. */
   fields: ReadonlySet<string> | null = null;
   history: History | null = null;
   /** Only a named state is measured. */

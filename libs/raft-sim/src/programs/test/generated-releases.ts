@@ -4,7 +4,7 @@ import { textOf } from '../../workload/text-of.js';
 type Container = unknown[] | Map<string, unknown> | Record<string, unknown>;
 
 export interface State {
-  data: Record<string, unknown>;
+  data: Container;
   /** The number of migrations that the data has had. */
   migrations: number;
   /** Each release brings one more field at the top, which counts its changes. */
@@ -94,7 +94,8 @@ function generateMigration(random: Random): Migration {
   return {
     stopsOlderPrograms: random.chance(0.3),
     migrate(state) {
-      state.data = { d: state.data };
+      // Inside plain objects, the state would also get the new fields of the initial state.
+      state.data = new Map([['d', state.data]]);
       edit(state.data, ++state.migrations);
     },
   };

@@ -97,24 +97,80 @@ it('a state from version 0.2 gets no deleted entry back, but the fields of later
   ]);
 });
 
-it('an initial state with another random key at each start adds neither entries nor shapes', () => {
-  expectWarnings();
+it('an initial state with another random key at each start is rejected, and opens without that key', () => {
   const first = release(null, { admins: { id1: { name: 'root' } } });
-  const { stored } = release(first, { admins: { id2: { name: 'root' } } });
-  expect([stored.root, stored.fields]).toEqual([first.stored.root, first.stored.fields]);
+  expect(() => release(first, { admins: { id2: { name: 'root' } } })).toThrow(
+    /adds admins.id2 and removes admins.id1.*remove them from the initial state/,
+  );
+  expect(release(first, { admins: {} }).stored.root).toEqual(first.stored.root);
 });
 
-it('a migration finds a new field below the top missing, and a warning names one that it leaves out', () => {
+it('a release that replaces a nested field fails at its start, until it has a migration', async () => {
   const warned = expectWarnings();
-  const migrations = { 1: compatible((s: { stats: { sum?: number } }) => (s.stats.sum ??= 7)) };
-  const migrated = release(
-    release(null, { stats: {} }),
-    { stats: { sum: 0, max: 0 } },
-    { migrations },
+  const cluster = new Cluster('a');
+  const First = Replicated({ rules: { open: true } }, {});
+  await statesOf(await cluster.startAll(First));
+  const initial = { rules: { max: 0 } };
+  const { state, node } = await cluster.start('a', new (Replicated(initial, { get: () => 1 }))());
+  const message = expect.stringMatching('adds rules.max and removes rules.open') as string;
+  await eventually(() => expect(warned).toHaveBeenCalledWith(message, 'QuorateWarning'));
+  expect(node.unreadiness).toEqual(message);
+  const failed = { code: 'migration-failed', outcome: 'not-applied', message };
+  await expect(state.get()).rejects.toMatchObject(failed);
+  await expect(state.read(() => 0, { consistency: 'local' })).rejects.toMatchObject(failed);
+
+  expect(await statesOf(await cluster.startAll(First))).toEqual([{ rules: { open: true } }]);
+  const Second = Replicated(initial, {}, { migrations: { 1: compatible(() => undefined) } });
+  expect(await statesOf(await cluster.startAll(Second))).toEqual([
+    { rules: { open: true, max: 0 } },
+  ]);
+});
+
+it('a release starts on a log that removes a nested field in one release, and adds another in the next', async () => {
+  const cluster = new Cluster('a');
+  for (const rules of [{ open: true }, {}, { max: 1 }]) {
+    await statesOf(await cluster.startAll(Replicated({ rules }, {})));
+  }
+  const replicas = await cluster.startAll(Replicated({ rules: { max: 1, min: 1 } }, {}));
+  expect(await statesOf(replicas)).toEqual([{ rules: { open: true, max: 1, min: 1 } }]);
+});
+
+it('all migrations find a new nested field missing, and it gets its initial value unless one sets it', () => {
+  const migrations = {
+    1: compatible(() => undefined),
+    2: compatible((s: { stats: { sum?: number } }) => (s.stats.sum ??= 7)),
+  };
+  const first = remove(release(null, { stats: { deleted: 1 } }), 'stats.deleted');
+  const initial = { stats: { deleted: 1, sum: 0, limits: { max: 100 } } };
+  const migrated = release(first, initial, { migrations });
+  expect(migrated.stored.root).toEqual({ stats: { sum: 7, limits: { max: 100 } } });
+  const restarted = release(remove(migrated, 'stats.limits.max'), initial, { migrations });
+  expect(restarted.stored.root).toEqual({ stats: { sum: 7, limits: {} } });
+});
+
+it('an object that a migration creates gets the new fields of the initial state', () => {
+  const create = (s: { open: boolean; rules: object }) => (s.rules = { open: s.open });
+  const { stored } = release(
+    release(null, { open: false, other: { max: 1 } }),
+    { rules: { open: true, max: 100 }, other: { max: 1 } },
+    { migrations: { 1: compatible(create) } },
   );
-  const later = release(migrated, { stats: { sum: 0, max: 0, min: 0 } }, { migrations });
-  expect(later.stored.root).toEqual({ stats: { sum: 7, min: 0 } });
-  expect(warned).toHaveBeenCalledWith(expect.stringContaining('stats.max'), 'QuorateWarning');
+  expect(stored.root).toMatchObject({ rules: { open: false, max: 100 } });
+});
+
+it('an object that a migration moves gets its new fields, but no entry that an action has deleted', () => {
+  const warned = expectWarnings();
+  function move(s: { prices?: object; menu?: object | undefined }) {
+    s.menu = s.prices;
+    delete s.prices;
+  }
+  const { stored } = release(
+    remove(release(null, { prices: { tea: 1, rum: 2 } }), 'prices.rum'),
+    { menu: { tea: 1, rum: 2, gin: 3 } },
+    { migrations: { 1: compatible(move) } },
+  );
+  expect(stored.root).toEqual({ menu: { tea: 1, gin: 3 } });
+  expect(warned).toHaveBeenCalledWith(expect.stringContaining('menu.rum'), 'QuorateWarning');
 });
 
 it.each(['tags', 'doc.tags'])(
@@ -160,13 +216,37 @@ it('all replicas read the same random initial values before any action, also tho
   }
 });
 
-it('without a leader, a local read gets the initial values of its own program with a warning, and waits only once', async () => {
-  const warned = expectWarnings();
-  const [a, b] = await new Cluster('alone', 'b').startAll(Replicated({ n: 1 }, {}));
-  const { state, node } = a!;
+/** Starts a release whose initial values the log lacks, and then loses the majority. */
+async function withoutLeader(initial: object, earlier?: object) {
+  const cluster = new Cluster('a', 'b');
+  if (earlier !== undefined) await statesOf(await cluster.startAll(Replicated(earlier, {})));
+  const [a, b] = await cluster.startAll(Replicated(initial, {}));
   await b!.node.close();
-  await eventually(() => expect(node.status.leader).toBeNull());
-  expect(await state.read(({ n }) => n, { consistency: 'local', timeoutMs: 20 })).toBe(1);
-  expect(await state.read(({ n }) => n, { consistency: 'local', timeoutMs: 600_000 })).toBe(1);
-  expect(warned).toHaveBeenCalledWith(expect.stringContaining('initial values'), 'QuorateWarning');
-});
+  await eventually(() => expect(a!.node.status.leader).toBeNull());
+  return (timeoutMs: number) => a!.state.read((all) => all, { consistency: 'local', timeoutMs });
+}
+
+it.each<[string, object, object?]>([
+  ['a first release', { n: 0, stats: { note: '', last: null }, users: new Map(), list: [] }],
+  ['a later release', { rules: { max: 9, count: 0 }, list: [] }, { rules: { max: 9 } }],
+])(
+  'without a leader, a local read gets the blank initial values of %s, and waits only once',
+  async (_name, initial, earlier) => {
+    const read = await withoutLeader(initial, earlier);
+    expect([await read(20), await read(600_000)]).toEqual([initial, initial]);
+  },
+);
+
+it.each<[string, object, object?]>([
+  ['a number', { seed: 0.5 }],
+  ['a date', { stats: { since: new Date() } }],
+  ['an item', { ids: ['x'] }],
+  ['a new field', { n: 0, secret: 'x' }, { n: 0 }],
+  ['a new nested field', { keys: { secret: 'x' } }, { keys: {} }],
+])(
+  'without a leader, a local read never gets %s that may be random and is not in the log',
+  async (_name, initial, earlier) => {
+    const read = await withoutLeader(initial, earlier);
+    await expect(read(20)).rejects.toMatchObject({ code: 'deadline', outcome: 'not-applied' });
+  },
+);

@@ -136,7 +136,7 @@ test('the label of a link counts its messages, and opens the newest', async ({ p
   await page.goto(`${server.url}?puzzle=make-n3-leader`);
   await button(page, 'n3: Expire its timer').click();
   await button(page, 'n3: Expire its timer').click();
-  await button(page, 'vote? from n3 to n1, term 3, and 1 more').click();
+  await button(page, 'vote? +1 more, from n3 to n1, term 3').click();
   await page.getByRole('button', { name: 'Deliver', exact: true }).click();
   await expect(page.getByText('n1 votes for n3 in term 3.').last()).toBeVisible();
   await expect(button(page, 'vote? from n3 to n1, term 2')).toHaveCSS('border-style', 'dashed');

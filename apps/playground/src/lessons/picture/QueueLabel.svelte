@@ -17,8 +17,9 @@
   const { newest, count } = $derived(queue);
   const { id, from, to, message } = $derived(newest);
   const text = $derived(labelOf(message, true));
-  const more = $derived(count > 1 ? `, and ${count - 1} more` : '');
-  const name = $derived(`${text} from ${from} to ${to}, term ${message.term}${more}`);
+  /** The name begins with the visible text, by which a user of voice control selects the label. */
+  const more = $derived(count > 1 ? ` +${count - 1} more,` : '');
+  const name = $derived(`${text}${more} from ${from} to ${to}, term ${message.term}`);
 </script>
 
 <svelte:element

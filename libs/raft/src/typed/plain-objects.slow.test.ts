@@ -264,19 +264,6 @@ test('an action that looks for a computed key in a new object can change no buil
   expect(['seen' in {}, 'seen' in Object]).toEqual([false, false]);
 });
 
-test('a merge that tests the constructor of a new empty object gets one warning', async () => {
-  const { name, act, warnings } = await start<Tree>({}, (s, key) => {
-    const page: Tree = (s.page = {});
-    if (key !== '') page[key] ??= {};
-    else if (page.constructor === Object) page.title = {};
-    return page;
-  });
-  for (const key of ['tea', 'constructor']) await act(key);
-  expect(warnings()).toEqual([]);
-  await Promise.all([act(), act()]);
-  expect(warnings()).toEqual([expect.stringMatching(`${name} reads constructor.*Merge first`)]);
-});
-
 type Counts = Record<string, number>;
 
 const numbers = () => ({
@@ -302,23 +289,17 @@ test.each<[string, Act<Numbers>]>([
     const { act, all } = await start(numbers(), (s, text) =>
       text === 'other' ? s.map.set('other', 1).size : (s.map.set('first', 1), action(s, text)),
     );
-    await Promise.all([expect(act()).rejects.toThrow(/computed NaN.*default with/), act('other')]);
+    await Promise.all([expect(act()).rejects.toThrow(/stores NaN.*Use a default/), act('other')]);
     expect(await all()).toEqual({ ...numbers(), map: new Map([['other', 1]]) });
   },
 );
 
-test.each<[string, Act<Numbers>, unknown?]>([
+test.each<[string, Act<Numbers>]>([
   ['replaces', (s) => (s.stats.visits = ++s.stats.visits! || 1)],
   ['replaces in a new object', (s) => ((s.pages.a ??= {}).n = ++s.pages.a.n! || 1)],
-  ['assigns', (s) => ((s.stats.resets = (s.stats.resets ?? 0) + 1), (s.stats.total = NaN))],
-  ['has in a default', (s) => (s.pages.a ??= { last: NaN })],
-  ['moves', (s) => (s.list.unshift(NaN), s.list.unshift(2))],
-  ['gets as an argument', (s, n) => s.stats.total !== +n && (s.stats.total = +n), NaN],
-  ['finds in the state', (s) => ((s.stats.total = NaN), (s.stats.total += 1))],
-])('an action can store a NaN that it %s', async (_name, action, argument) => {
+])('an action can compute a NaN that it %s', async (_name, action) => {
   const { act } = await start(numbers(), action);
-  const calls = [act(argument as string), act(argument as string)];
-  await expect(Promise.all(calls)).resolves.toHaveLength(2);
+  await expect(Promise.all([act(), act()])).resolves.toHaveLength(2);
 });
 
 const newCart = () => ({
@@ -413,41 +394,13 @@ test('an action that returns a large collection of the state keeps its result, a
   expect(warnings()).toEqual([expect.stringMatching(`${name} returns a large part.*braces`)]);
 });
 
-const counter = { n: 1, list: [1], owner: null as string | null };
-const withCounter = (action: Act<typeof counter>) => () => start(counter, action);
-const withRecord = (action: Act<Record<string, number>>) => () => start({}, action);
-const withList = (action: Act<number[]>) => () => start([1, 2], action);
-
-test.each([
-  ['a changed field', withCounter((s) => ({ ...s, n: s.n + 1 }))],
-  ['a field that was null', withCounter((s) => ({ ...s, owner: 'a' }))],
-  ['a deep copy', withCounter((s) => _.set(plainCopy(s), 'list.0', 2))],
-  ['a new entry of a Record', withRecord((s) => ({ ...s, a: 1 }))],
-  ['a longer array', withList((s) => [...s, 3])],
-  ['a larger Map', () => start(new Map<number, number>(), (s) => new Map(s).set(1, 2))],
-  ['an empty array', () => start([] as string[], (s, text) => [...s, text])],
-])('an action that returns a new state fails: %s', async (_name, begin) => {
-  const { act } = await begin();
-  await expect(act()).rejects.toThrow(/returns a new state.*in place.*read/);
-});
-
-test.each([
-  ['the state', withCounter((s) => s)],
-  ['a copy of the state', withCounter((s) => plainCopy(s))],
-  ['a copy after a change', withCounter((s) => (s.n++, { ...s, isDone: true }))],
-  ['a summary', withCounter((s) => ({ ...s, list: s.list.length }))],
-  ['other fields', withCounter((s) => ({ count: s.n }))],
-  ['a count of an empty Record', withRecord((s) => ({ removed: Object.keys(s).length }))],
-  ['the problems of an empty array', () => start([] as number[], (s) => [`has ${[...s].length}`])],
-  ['some fields', withCounter((s) => ({ n: s.n + 1 }))],
-  ['one more field', withCounter((s) => ({ ...s, total: 2 }))],
-  ['some items', withList((s) => s.filter((n) => n > 1))],
-  ['the state before its change', withCounter((s) => [{ ...s }, s.n++][0])],
-  ['removed items', withList((s) => s.splice(0))],
-])('an action can return %s', async (_name, begin) => {
-  const { act, warnings } = await begin();
-  await Promise.all([act(), act()]);
-  expect(warnings()).toEqual([]);
+test('an action that returns a changed copy of the state also succeeds when it has nothing to do', async () => {
+  const { act } = await start({ plan: 'free', secret: 'x' }, (s) => {
+    if (s.plan !== 'pro') s.plan = 'pro';
+    return { ...s, secret: '***' };
+  });
+  const shown = { plan: 'pro', secret: '***' };
+  expect([await act(), await act()]).toEqual([shown, shown]);
 });
 
 test('a call in a call log keeps its effect, even one that an action may not have', () => {

@@ -69,6 +69,7 @@ const initial = () => ({
   ]),
   set: new Set<unknown>([1, 2]),
   lists: {} as Record<number, Item[]>,
+  noNumber: NaN,
   date: new Date(0),
   bytes: new Uint8Array(4),
 });
@@ -103,7 +104,7 @@ const steps: ((state: State, n: number) => unknown)[] = [
   (s, n) => [s.set.delete(n), s.set.has(itemOf(s, n)), s.set.size],
   (s) => s.set.clear(),
   (s) => [...s.map.keys(), ...s.set].forEach((key) => typeof key === 'object' && (key as Item).n++),
-  (s, n) => s.map.set([undefined, NaN, 5n, '1'][n], { n }).size,
+  (s, n) => s.map.set([undefined, s.noNumber, 5n, '1'][n], { n }).size,
   (s, n) => (s.lists[n] = s.lists[3 - n] ?? []).push(itemOf(s, n)),
   (s, n) => s.lists[n]?.shift(),
   (s, n) => s.date.setTime(n),

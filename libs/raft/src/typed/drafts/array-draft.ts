@@ -28,7 +28,6 @@ export class ArrayDraft extends GuardedHandler implements Draft, ProxyHandler<un
     if (name === 'shift') return () => this.shift();
     const index = indexOf(name);
     if (index !== null) return this.changes.at(index);
-    if (name === Symbol.iterator || name === 'concat') this.views.run?.listed(this.base);
     return Reflect.get(this.base, name);
   }
 

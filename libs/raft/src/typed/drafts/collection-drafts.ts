@@ -75,7 +75,6 @@ function draftOf(base: object, changes: KeyedChanges, views: Views, own: object)
         if (name === Symbol.toStringTag || name === 'constructor') {
           views.run?.needsRealCollections();
         }
-        if (name === Symbol.iterator) views.run?.listed(base);
         return Reflect.get(Object.hasOwn(own, name) ? own : base, name);
     }
   };

@@ -1,12 +1,10 @@
+/* oxlint-disable typescript/no-unsafe-argument, typescript/no-unsafe-assignment, typescript/no-unsafe-call, typescript/no-unsafe-member-access, typescript/no-unsafe-return -- The actions build states of any shape. */
 import { fc, runs, test } from '@quorate/test-kit/properties';
 import * as toolkit from 'es-toolkit';
 import _ from 'lodash';
 import { describe, expect } from 'vitest';
 import { plainCopy } from '../../values/copy.js';
-import { actionsOn } from '../test/run-action.js';
-
-// oxlint-disable-next-line typescript/no-explicit-any
-type Tree = Record<string, any>;
+import { actionsOn, type Tree } from '../test/run-action.js';
 
 const oneOf = <T extends object>(choices: T) =>
   fc.constantFrom(...(Object.keys(choices) as (keyof T & string)[]));
@@ -39,7 +37,9 @@ describe('dictionaries', () => {
       const { act, state, text } = start(list, source);
       act((s, given) => {
         const counts = places[place](s);
-        for (const one of sources[source](s, given)) counts[one] = (counts[one] ?? 0) + 1;
+        for (const one of sources[source](s, given)) {
+          counts[one] = ((counts[one] ?? 0) as number) + 1;
+        }
       }, text);
       const counted = Object.entries(places[place](state())).filter(([key]) => key !== 'title');
       const groups = Map.groupBy(list, (one) => one);
@@ -53,7 +53,7 @@ describe('dictionaries', () => {
       const { act, text } = start(list, source);
       const found = act((s, given) => {
         const banned = places[place](s);
-        return sources[source](s, given).filter((one) => banned[one] || one in banned);
+        return sources[source](s, given).filter((one) => Boolean(banned[one]) || one in banned);
       }, text);
       expect(found).toEqual([]);
     },
@@ -63,7 +63,7 @@ describe('dictionaries', () => {
     const { act, state } = actionsOn<Tree>({});
     act((s, text) => {
       const counts = places['a new object with fields'](s);
-      counts[atob(text)] = (counts[atob(text)] ?? 0) + 1;
+      counts[atob(text)] = ((counts[atob(text)] ?? 0) as number) + 1;
     }, btoa('constructor'));
     expect(JSON.stringify(state())).toBe('{"at":{"title":1,"constructor":1}}');
   });
@@ -84,7 +84,7 @@ describe('dictionaries', () => {
 
 describe('merges', () => {
   const isObject = (value: unknown) => typeof value === 'object' && value !== null;
-  const mergeBy = (isPlain: (value: Tree) => boolean) =>
+  const mergeBy = (isPlain: (value: Tree | undefined) => boolean) =>
     function merge(into: Tree, from: Tree): void {
       for (const [name, value] of Object.entries(from)) {
         if (!isPlain(value)) into[name] = value;
@@ -201,7 +201,10 @@ describe('aliases and constants', () => {
     (first, second) => {
       const [constant, { act }] = [{ tags: [] as number[] }, actionsOn(initial())];
       const add = (way: keyof typeof stores, id: number) =>
-        act((s) => (constant.tags.push(id), stores[way](s, id, constant)));
+        act((s) => {
+          constant.tags.push(id);
+          stores[way](s, id, constant);
+        });
       add(first, 1);
       expect(() => add(second, 2)).toThrow('plainCopy');
     },
@@ -217,7 +220,7 @@ describe('NaN', () => {
     'object that was just stored': (s: Tree, n: number) => ((s.at ??= {}).n = n),
   };
   const sources = {
-    'missing field': (s: Tree): number => s.points + 5,
+    'missing field': (s: Tree): number => (s.points as number) + 5,
     literal: () => NaN,
     argument: (_s: Tree, given: number) => given,
     state: (s: Tree): number => s.readings[0] * 2,

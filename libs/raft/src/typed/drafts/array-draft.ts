@@ -12,7 +12,7 @@ export class ArrayDraft extends GuardedHandler implements Draft, ProxyHandler<un
   constructor(
     readonly base: unknown[],
     content: List,
-    private readonly views: Views,
+    views: Views,
   ) {
     super();
     this.changes = new ListChanges(content, views);

@@ -1,9 +1,9 @@
+/* oxlint-disable typescript/no-unsafe-assignment, typescript/no-unsafe-call, typescript/no-unsafe-member-access, typescript/no-unsafe-return -- The actions build states of any shape. */
 import { fc, test } from '@quorate/test-kit/properties';
 import { expect, onTestFinished } from 'vitest';
-import { actionsOn } from '../test/run-action.js';
-
-// oxlint-disable-next-line typescript/no-explicit-any
-type Tree = Record<string, any>;
+import { Replicated } from '../replicated.js';
+import { open } from '../test/cluster.js';
+import { actionsOn, type Tree } from '../test/run-action.js';
 
 function setPath(root: Tree, path: readonly string[]): void {
   let object = root;
@@ -15,7 +15,14 @@ function setPath(root: Tree, path: readonly string[]): void {
 const treeOf = (path: readonly string[]) =>
   path.reduceRight<unknown>((inner, name) => ({ [name]: inner }), true);
 
-const builtIns = [Object, Function, Array, Map, Object.keys, Object.prototype.toString.bind]
+const builtIns = [
+  Object,
+  Function,
+  Array,
+  Map,
+  Object.keys,
+  Reflect.get(Function.prototype, 'bind'),
+]
   .flatMap((one) => [one, one.prototype as object | undefined])
   .concat(Object.getOwnPropertyNames(Object.prototype).map((name) => ({})[name as never]))
   .filter((one) => one !== undefined);
@@ -87,13 +94,36 @@ for (const [name, place] of Object.entries(unguarded)) {
     (path) => {
       const before = pictureOfBuiltIns();
       const { act, state } = actionsOn<Tree>({ n: 0 });
-      const action = (s: Tree, text: string) => (s.n++, setPath(place(s), atob(text).split('.')));
+      const action = (s: Tree, text: string) => {
+        s.n++;
+        setPath(place(s), atob(text).split('.'));
+      };
       expect(() => act(action, btoa(path))).toThrow(/built-in object.*undone.*Map/);
       expectBuiltIns(before);
       expect(state()).toEqual({ n: 0 });
     },
   );
 }
+
+test.each(['__proto__.isAdmin', 'constructor.keys'])(
+  'of concurrent calls, only the one with the decoded path %s fails, and none sees its change',
+  async (path) => {
+    const actions = {
+      set: (_s: Tree, text: string) => setPath({}, atob(text).split('.')),
+      look: (s: Tree, note: string) => [(s.note = note), 'isAdmin' in {}, typeof Object.keys],
+    };
+    const { state } = await open(new (Replicated<Tree, typeof actions>({}, actions))());
+    const [, ...seen] = await Promise.all([
+      expect(state.set(btoa(path))).rejects.toThrow('built-in object'),
+      state.look('tea'),
+      state.look('valueOf'),
+    ]);
+    expect(seen).toEqual([
+      ['tea', false, 'function'],
+      ['valueOf', false, 'function'],
+    ]);
+  },
+);
 
 test('an action keeps what the application has added to a built-in object', () => {
   actionsOn({ n: 0 }).act((s) => s.n++);

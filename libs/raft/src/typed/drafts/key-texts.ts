@@ -2,7 +2,7 @@ import type { BuiltIns } from './built-ins.js';
 import { isInherited } from './inherited-part.js';
 
 const inheritedNames = new RegExp(Object.getOwnPropertyNames(Object.prototype).join('|'), 'gi');
-/** A letter, so that a marked word is still one word after an action has split or cleaned the text. */
+/** A letter, so that a marked word stays one word when an action splits or cleans the text. */
 const mark = 'q';
 
 /** The text with a mark after each inherited name, as in `constructorq`. */

@@ -10,13 +10,17 @@ export interface Printer extends Output {
   readonly json: boolean;
 }
 
+/** Input and output of a command that needs no cluster. */
+export interface LocalContext extends Printer {
+  /** Standard input. */
+  input(): AsyncIterable<Uint8Array>;
+}
+
 /** Input, output and the connection of a command. */
-export interface Context extends Printer {
+export interface Context extends LocalContext {
   readonly client: Client;
   /** The status at each URL, whatever its cluster; null without a response. Empty for one URL. */
   statusesAtUrls(): Promise<(NodeStatus | null)[]>;
-  /** Standard input. */
-  input(): AsyncIterable<Uint8Array>;
 }
 
 /** Prints a result as one line of JSON or, by default, as this text. */

@@ -136,7 +136,8 @@ it.each([
     };
     let errors = '';
     const printError = (text: string) => (errors += text);
-    await status({ client, print: () => Promise.resolve(), printError } as unknown as Context);
+    const silent = { print: () => Promise.resolve(), statusesAtUrls: () => Promise.resolve([]) };
+    await status({ ...silent, client, printError } as unknown as Context);
     expect(errors.match(/(?<=Connection from )\w+ to \w+/g)).toEqual(links);
   },
 );

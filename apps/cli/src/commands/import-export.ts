@@ -17,7 +17,7 @@ import {
   writeImport,
 } from '@quorate/transfer';
 import { keysOfBackup } from '../backup-files.js';
-import { type Context, type Printer, show, showChange } from '../context.js';
+import { type Context, type LocalContext, type Printer, show, showChange } from '../context.js';
 import { CommandError, exitCodeOf, exitCodes, hasCode, messageOf } from '../errors.js';
 import { bytesOf, readAll } from '../input.js';
 import { keyCount } from '../output.js';
@@ -31,11 +31,7 @@ export function exportKeys(context: Context, prefix: string): Promise<void> {
 }
 
 /** Like `exportKeys`, but reads a backup. It prints nothing until the whole backup is verified. */
-export async function exportBackup(
-  io: Omit<Context, 'client'>,
-  prefix: string,
-  file: string,
-): Promise<void> {
+export async function exportBackup(io: LocalContext, prefix: string, file: string): Promise<void> {
   io.progress('verifying the backup');
   const keys = await keysOfBackup(
     bytesOf(io, file),

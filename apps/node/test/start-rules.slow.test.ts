@@ -76,6 +76,10 @@ const slips: [Variables, RegExp][] = [
   [{ RAFT_VOLUME_DIR: '' }, /RAFT_VOLUME_DIR must be .* empty.* remove the variable/],
   [{ RAFT_VOLUME_DIR: ' ""\r' }, /RAFT_VOLUME_DIR must be .* empty/],
   [{ RAFT_VOLUME_DIR: '${DATA}/n1' }, /RAFT_VOLUME_DIR must be a plain path, but \${DATA} would/],
+  [{ RAFT_VOLUME_DIR: '{{ dir }}' }, /plain path, but {{ would/],
+  [{ RAFT_VOLUME_DIR: 'undefined/data' }, /plain path, but undefined would/],
+  [{ RAFT_VOLUME_DIR: '“data”' }, /plain path, but “ would/],
+  [{ RAFT_DIR: 'data' }, /"RAFT_DIR" is not a setting.* to RAFT_VOLUME_DIR/],
   [{ RAFT_VOLUME_DIR: 'data/$POD' }, /plain path, but \$POD would/],
   [{ RAFT_VOLUME_DIR: '%APPDATA%/n1' }, /plain path, but %APPDATA% would/],
   [{ RAFT_VOLUME_DIR: 'data # on the SSD' }, /plain path, but # would.*create the directory/],
@@ -186,6 +190,7 @@ describe.each(['embed', 'fromEnvironment'] as const)('in an application, %s', (w
     cpSync('.quorate-state/n1', 'copy', { recursive: true });
     const copy = { ...production, RAFT_VOLUME_DIR: 'copy' };
     await expect(count(copy)).rejects.toThrow(fromDevelopment);
+    await expect(count({ ...copy, ...member })).rejects.toThrow(fromDevelopment);
     await expect(count({ ...copy, RAFT_BOOTSTRAP: 'off' })).rejects.toThrow(fromDevelopment);
     expect(await count({ ...copy, ...confirmed })).toBe(2);
     expect(await count({ RAFT_VOLUME_DIR: 'copy' })).toBe(3);

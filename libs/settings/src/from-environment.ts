@@ -60,8 +60,9 @@ export function fromEnvironment(
     variables;
   const { path: dir, warning } = volumeDirOf(RAFT_VOLUME_DIR);
   if (warning !== null) warn(warning);
-  const purpose = purposeOf(environment.NODE_ENV, variables.RAFT_BOOTSTRAP ?? false);
-  if (isAlone(texts)) reject(loneClusterFault(dir, purpose));
+  const listed = variables.RAFT_INITIAL_MEMBERS?.length ?? 0;
+  const purpose = purposeOf({ ...texts, NODE_ENV: environment.NODE_ENV ?? '' }, listed);
+  reject(loneClusterFault(dir, purpose));
   return {
     ...member,
     ...(holdFeatures !== undefined && { holdFeatures }),

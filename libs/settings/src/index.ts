@@ -1,11 +1,6 @@
 // The rules by which `quorate node`, `embed` and `fromEnvironment` read their variables.
 
-export {
-  applicationVolumeDir,
-  isAlone,
-  misspellings,
-  withoutBlanks,
-} from './application-variables.js';
+export { applicationVolumeDir, misspellings, withoutBlanks } from './application-variables.js';
 export { contradictions } from './contradictions.js';
 export { type Endpoint, httpEndpoint, type PeerEndpoint, portWarnings } from './endpoints.js';
 export { Environment, type LogFormat, type LogLevel } from './environment.js';
@@ -31,5 +26,5 @@ export {
   shortenedNames,
   unknownVariables,
 } from './unknown-variables.js';
-export { cleanValue, isPathVariable, parseSwitch } from './variables.js';
+export { cleanValue, isPathVariable } from './variables.js';
 export { volumeDirOf } from './volume-dir.js';

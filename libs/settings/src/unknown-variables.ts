@@ -69,7 +69,7 @@ export function nearMissFault(
 function isNear(name: string, setting: string): boolean {
   const stemOf = (text: string) => text.replace(prefix, '').replace(pathSuffix, '');
   const isPath = pathSuffix.test(name);
-  const stem = isPath ? stemOf(name).replace(/^DATA$/, 'VOLUME') : stemOf(name);
+  const stem = isPath ? stemOf(name).replace(/^(DATA)?$/, 'VOLUME') : stemOf(name);
   if (distance(stem, stemOf(setting)) <= (isPath ? 2 : 0)) return true;
   const words = name.replace(prefix, '').split('_');
   return words.length > 1 && words.every((word) => setting.split('_').includes(word));

@@ -42,9 +42,13 @@ export function strayTextIn(path: string): string | null {
   return stray?.[0].trim() ?? null;
 }
 
-/** Finds what a shell would have replaced or removed, but Docker and systemd pass on. */
+/** Finds what a shell or a template would have replaced or removed, but Docker and systemd pass on. */
 function literalsIn(path: string) {
-  return [...path.matchAll(/\$[{(]?\w+[})]?|%[A-Z_]\w+%|(?:^|\s)#|"|^'|'$/gi)];
+  return [
+    ...path.matchAll(
+      /\$[{(]?\w+[})]?|%[A-Z_]\w+%|\{\{|(?<=^|[/\\])undefined(?=[/\\]|$)|(?:^|\s)#|["“”]|^'|'$/gi,
+    ),
+  ];
 }
 
 export function holdsVolume(dir: string): boolean {

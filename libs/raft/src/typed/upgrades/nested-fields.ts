@@ -2,7 +2,6 @@
  * Finds the fields that a release has added below the top of its initial state. For that,
  * `StoredState.fields` also holds the shape of each plain object there, as JSON.
  */
-import { warnOnce } from '../../warn-once.js';
 import { type Fields, kindOf } from '../../values/kinds.js';
 import type { Definition } from '../definition.js';
 
@@ -22,6 +21,8 @@ export interface NewShape {
   readonly initial: Fields;
   readonly target: Fields;
   readonly added: readonly string[];
+  /** A missing field that is not added, because an action may have deleted it. */
+  readonly withheld?: string | undefined;
   /**
    * A field that the release has removed beside the added ones, without a migration. It may have
    * been renamed, or the names may be data, such as a random id. Then nothing can be added.
@@ -51,11 +52,11 @@ export function newShapes(
       return { added: missing, replaced: lastNames.find((name) => !names.includes(name)) };
     }
     // No shape describes this object: an action has created it, or the log is older than shapes.
-    if (!isMigrating) return { added: withoutDeleted(path, missing, new Set(missing)) };
+    if (!isMigrating) return withoutDeleted(missing, new Set(missing));
     if (earlier.length > 0) return { added: missing };
     // The migration may have moved the object here, from a path that this release no longer has.
     const former = [...logged.values()].flat().filter(([from]) => !has(definition.initial, from));
-    return { added: withoutDeleted(path, missing, namesIn(former)) };
+    return withoutDeleted(missing, namesIn(former));
   };
 
   const visit = (path: Path, initial: unknown, target: unknown) => {
@@ -79,14 +80,11 @@ export function newShapes(
 }
 
 /** A field that an action has deleted must stay deleted, so this leaves out each that may be one. */
-function withoutDeleted(path: Path, missing: string[], doubtful: ReadonlySet<string>): string[] {
-  const first = missing.find((name) => doubtful.has(name));
-  if (first !== undefined) {
-    warnOnce(
-      `The state does not get ${[...path, first].join('.')} from its initial state, because an action may have deleted it. If the state needs it, add it in a migration.`,
-    );
-  }
-  return missing.filter((name) => !doubtful.has(name));
+function withoutDeleted(missing: string[], doubtful: ReadonlySet<string>) {
+  return {
+    added: missing.filter((name) => !doubtful.has(name)),
+    withheld: missing.find((name) => doubtful.has(name)),
+  };
 }
 
 /** By the JSON of their paths, the oldest first. */

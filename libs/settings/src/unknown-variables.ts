@@ -67,9 +67,11 @@ export function nearMissFault(
 
 /** Allows for another prefix, another word for a path, a typo before that word, and a missing word. */
 function isNear(name: string, setting: string): boolean {
+  // QUORATE_DIR, in contrast, may name the program's directory.
+  if (/^RAFT_(DIR(ECTORY)?|FOLDER|PATH)$/.test(name)) return setting === 'RAFT_VOLUME_DIR';
   const stemOf = (text: string) => text.replace(prefix, '').replace(pathSuffix, '');
   const isPath = pathSuffix.test(name);
-  const stem = isPath ? stemOf(name).replace(/^(DATA)?$/, 'VOLUME') : stemOf(name);
+  const stem = isPath ? stemOf(name).replace(/^DATA$/, 'VOLUME') : stemOf(name);
   if (distance(stem, stemOf(setting)) <= (isPath ? 2 : 0)) return true;
   const words = name.replace(prefix, '').split('_');
   return words.length > 1 && words.every((word) => setting.split('_').includes(word));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { freePorts, type Program, root } from '@quorate/test-kit';
 import { Dashboard } from '../support/dashboard.js';
-import { loginLinkOf, ownPrograms } from '../support/own-programs.js';
+import { logIn, loginLinkOf, ownPrograms } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
 import { ClusterPage } from '../support/pages/cluster.js';
 import { pauseAt, replayElection, replayOn } from '../support/pages/replay.js';
@@ -35,7 +35,7 @@ async function connectTo(nodeUrl: string, page: Page, env: NodeJS.ProcessEnv = {
   const url = `http://127.0.0.1:${port}`;
   const server = start([quorate, 'dashboard', '--connect', nodeUrl, '--port', String(port)], env);
   await server.until('it serves the page', async () => (await fetch(url)).ok);
-  if (env.QUORATE_TOKEN !== undefined) await page.request.get(await loginLinkOf(server));
+  if (env.QUORATE_TOKEN !== undefined) await logIn(page, await loginLinkOf(server));
   const dashboard = new Dashboard(page, url);
   await dashboard.open();
   return dashboard;
@@ -128,7 +128,10 @@ test('with TLS and tokens, a reader can neither kill nor restart a node, and an 
     const response = await page.request.post(
       new URL(`nodes/n2/process/${action}`, page.url()).href,
       {
-        headers: { origin: new URL(page.url()).origin },
+        headers: {
+          origin: new URL(page.url()).origin,
+          authorization: `Bearer ${tokenOf('reader')}`,
+        },
       },
     );
     expect(await response.json()).toMatchObject({ code: 'needs-operator' });

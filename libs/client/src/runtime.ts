@@ -3,7 +3,7 @@ export function hasNodeFunctions(): boolean {
   return typeof setImmediate === 'function' && !('EdgeRuntime' in globalThis);
 }
 
-/** Bundles for browsers would reject an import from Node.js. A bundler's stand-in may lack functions. */
+/** Bundles for browsers would reject an import from Node.js, and may have a partial `process`. */
 export function nodeProcess(): Partial<typeof process> | undefined {
   return hasNodeFunctions() ? globalThis.process : undefined;
 }

@@ -41,7 +41,7 @@ export function peerFiles(paths: Each<'ca', string>): Each<'ca', PemFile> {
   };
 }
 
-/** @throws Error as `readPems` does, and unless the CA file admits the members and nobody else */
+/** @throws Error as `readPems` does, and if the CA file is empty or would admit other services */
 export function readPeerPems(
   files: Each<'ca', PemFile>,
   allowedPeers: readonly string[] | undefined,

@@ -21,7 +21,7 @@ interface NewJob {
 
 /**
  * All queues of a client share one batcher and its limits, because an application may call `queue`
- * anew for each job. Its batches all write a notification key, so they must not wait for each other.
+ * anew for each job. Batches share a notification key, and must not wait for each other.
  */
 const batchersByClient = new WeakMap<Client, TransactionBatcher>();
 

@@ -17,6 +17,7 @@ export * from './loopback.js';
 export * from './member-identity.js';
 export * from './members.js';
 export * from './metrics.js';
+export * from './node-kind.js';
 export * from './node.js';
 export * from './prefix-limits.js';
 export * from './process-control.js';

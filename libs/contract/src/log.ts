@@ -43,9 +43,12 @@ export const LogEntry = z.object({
   /** What a command without `command` is about. */
   subject: z
     .object({
-      /** Such as `txn`, `batch`, `touch`, `acquire`, `renew-lease` or `state`. Later versions can add some. */
+      /**
+       * Such as `txn`, `batch`, `touch`, `acquire`, `renew-lease` or `state`. It is `custom` on a
+       * node without the store. Later versions can add some.
+       */
       kind: z.string(),
-      /** The first keys, the lock, or the actions of a named state. */
+      /** The first keys, the lock, the actions of a named state, or the label of a custom command. */
       names: z.array(z.string()),
       /** Whether the command has more keys than `names` lists. */
       more: z.boolean(),

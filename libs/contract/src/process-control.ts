@@ -1,6 +1,6 @@
 const obstacles = {
   embedded:
-    'is embedded, and never ends or restarts its application. Use the service manager of that application.',
+    'is embedded in an application, and never ends or restarts it. Use the terminal or the service manager of that application.',
   supervised: "runs under a supervisor. Kill or restart it in that supervisor's dashboard.",
   'volume-lost':
     'has lost its volume, so its memory may hold the only copy of the data. Within seconds of the loss, its log says how to save the data.',

@@ -1,14 +1,15 @@
 <script lang="ts">
-  import { useRouter } from '../state/context.js';
-  import { href, pages } from '../state/route.js';
+  import { useCluster, useRouter } from '../state/context.js';
+  import { href, pagesOf } from '../state/route.js';
   import { pageName } from './shown-name.js';
 
   /** A tab for each page. */
+  const cluster = useCluster();
   const router = useRouter();
 </script>
 
 <nav aria-label="Pages">
-  {#each pages as page (page)}
+  {#each pagesOf(cluster) as page (page)}
     {const isCurrent = $derived(router.missing === null && router.page === page)}
     <a href={href(page)} aria-current={isCurrent ? 'page' : undefined}>
       {pageName(page)}

@@ -11,11 +11,11 @@
   );
   const role = $derived(isWithdrawn ? null : access.role);
   const starred = (prefixes: readonly string[]) => prefixes.map((one) => `${one}*`).join(' ');
-  const allows = {
+  const allows = $derived({
     reader: 'only read',
-    writer: 'read and write keys, but not change the cluster',
-    operator: 'change keys and the cluster',
-  };
+    writer: `read${cluster.hasStore ? ' and write keys' : ''}, but not change the cluster`,
+    operator: `change ${cluster.hasStore ? 'keys and ' : ''}the cluster`,
+  });
 </script>
 
 {#if role !== null || access.hasOwnToken}

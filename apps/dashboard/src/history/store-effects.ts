@@ -2,8 +2,16 @@ import { mergedEffect, type NameSample, nameSample, type StoreEffect } from '@qu
 import type { NodeHistory } from './node-history.js';
 import { Series } from './series.js';
 
-/** An effect on the store, or actions of typed states. */
-export type Effect = StoreEffect | { readonly type: 'action'; readonly names: NameSample };
+/** Actions of typed states, or the labels of a custom state machine's commands. */
+interface Calls {
+  readonly type: 'action' | 'command';
+  readonly names: NameSample;
+}
+
+export type Effect = StoreEffect | Calls;
+
+const isCalls = (effect: Effect): effect is Calls =>
+  effect.type === 'action' || effect.type === 'command';
 
 /** The effects of one type from `since` to `t`. */
 interface TimedEffect {
@@ -17,9 +25,9 @@ interface TimedEffect {
 const keptAsOneMs = 500;
 
 export function merged(one: Effect, other: Effect): Effect {
-  if (one.type !== 'action' && other.type !== 'action') return mergedEffect(one, other);
+  if (!isCalls(one) && !isCalls(other)) return mergedEffect(one, other);
   const first = [...one.names.first, ...other.names.first];
-  return { type: 'action', names: nameSample(first, one.names.more + other.names.more) };
+  return { type: one.type, names: nameSample(first, one.names.more + other.names.more) };
 }
 
 /** Reads each record of a node's trace once. Each type has its own limit, so that writes push out no lock or lease. */
@@ -33,6 +41,7 @@ class EffectReader {
       if (record.kind !== 'mark') continue;
       for (const effect of record.effects ?? []) this.#add(id, t, effect);
       if (record.actions) this.#add(id, t, { type: 'action', names: record.actions });
+      if (record.labels) this.#add(id, t, { type: 'command', names: record.labels });
     }
     this.#read = trace.dropped + trace.length;
   }

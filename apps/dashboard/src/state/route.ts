@@ -1,6 +1,11 @@
 export const pages = ['cluster', 'nodes', 'data', 'metrics'] as const;
 export type Page = (typeof pages)[number];
 
+/** The pages that apply to a cluster. */
+export function pagesOf({ hasStore }: { readonly hasStore: boolean }): readonly Page[] {
+  return pages.filter((page) => hasStore || page !== 'data');
+}
+
 export interface Route {
   readonly page: Page;
   /** What the page shows in detail, for example a node's id; null for the whole page. */

@@ -85,6 +85,9 @@
     {/if}
   {:else}
     <p class="problem">Fault injection is disabled: start the nodes with QUORATE_CHAOS=on.</p>
+    {#if !cluster.hasStore}
+      <p>This needs RaftModule: a node with serveNode cannot inject faults.</p>
+    {/if}
   {/if}
   <div>
     {#if apply}<ActionButton action={apply} />{/if}

@@ -7,7 +7,7 @@ const pieceLength = 256 * 1024;
 
 export interface RecordingOptions {
   readonly span: Span;
-  /** Leave out the output of the processes. Recordings never contain keys and values. */
+  /** Leave out the output of the processes. Recordings never contain keys, values or commands. */
   readonly redacted: boolean;
   readonly product: string;
   /** Wall clock, ms since 1970. */

@@ -10,7 +10,7 @@
   import ActionsOfEntry from '../../data/ActionsOfEntry.svelte';
   import { useWhyNoTrace } from '../why-no-trace.js';
   import { describeEffects } from './effects.js';
-  import { cellOf, cellTexts, type EntryMark, markOf, marks } from './log-cells.js';
+  import { cellOf, cellTexts, descriptionOf, type EntryMark, markOf, marks } from './log-cells.js';
 
   /** One entry of one node's log. `subject` is the node and the index, as `n1:42`. */
   const { subject }: { subject: string } = $props();
@@ -37,16 +37,13 @@
 {/snippet}
 
 {#snippet content(entry: LogEntry, mark: EntryMark, url: string)}
-  {const { command, text, subject, condition, effects, bytes } = $derived(entry)}
+  {const { command, subject, condition, effects, bytes } = $derived(entry)}
   <dl>
     {@render fact('Effect', effects && describeEffects(effects))}
     {@render fact('Kind', mark && marks[mark].text)}
     {@render fact('Command', command && `${command.operation} '${visible(command.key)}'`)}
     {#if command?.operation === 'set'}{@render fact('Value', command.preview ?? 'not text')}{/if}
-    {@render fact(
-      mark ? 'Members' : command ? 'Options' : 'Command',
-      text && visibleInQuotes(text),
-    )}
+    {@render fact(mark ? 'Members' : command ? 'Options' : 'Command', descriptionOf(entry))}
     {@render fact(command ? 'Only if' : 'Condition', condition && visibleInQuotes(condition))}
     {@render fact('Bytes', integer(bytes))}
   </dl>

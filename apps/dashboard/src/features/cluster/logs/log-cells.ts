@@ -3,7 +3,7 @@ import { isQueueKey, queueOfKey } from '@quorate/job-admin';
 import { isTopicKey } from '@quorate/topic/internals';
 import { beginsTerm, type NodeLog, termAt } from '../../../history/logs/node-log.js';
 import { integer } from '../../../text/notation.js';
-import { visible } from '../../../text/visible.js';
+import { oneLine, visible, visibleInQuotes } from '../../../text/visible.js';
 
 /** A `conflicting` entry differs from the leader's, and will be removed. No node has an `unwritten` one. */
 export type LogCell =
@@ -57,7 +57,7 @@ export const marks = {
     label: 'no-op',
     text: 'the empty entry that begins a leader’s term or precedes a change of voters',
   },
-  session: { sign: '◷', label: '◷ clock', text: 'the leader’s clock, sessions and renewed leases' },
+  session: { sign: '◷', label: '◷ clock', text: 'the leader’s clock, sessions and renewals' },
 };
 
 export type EntryMark = keyof typeof marks | null;
@@ -113,6 +113,11 @@ const verbs: Partial<Record<string, string>> = {
   'remove-limit': 'no limit',
 };
 
+/** The node's description of an entry, for display. An application's label can be any text. */
+export function descriptionOf({ text, subject }: LogEntry): string | null {
+  return text && (subject?.kind === 'custom' ? oneLine(text) : visibleInQuotes(text));
+}
+
 /** What fits into the square of a command: its keys and value, or what it is about. */
 export function summaryOf({ type, command, text, subject }: LogEntry): string {
   if (command) {
@@ -123,6 +128,7 @@ export function summaryOf({ type, command, text, subject }: LogEntry): string {
   }
   if (!subject) return text ?? type;
   const { kind } = subject;
+  if (kind === 'custom') return oneLine(subject.names.join(', '));
   const all = kind === 'state' ? subject.names : [...new Set(subject.names.map(shortened))];
   const names = all.filter((name) => all.length === 1 || name !== sharedByQueues);
   // Each step of a job writes several keys of its queue.

@@ -2,14 +2,14 @@ import type { NameSample, StoreEffect } from '@quorate/contract';
 import type { History } from '../../../history/history.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 import { list, verb } from '../../../text/phrases.js';
-import { visible } from '../../../text/visible.js';
+import { oneLine, visible } from '../../../text/visible.js';
 import { burstsOf, type FeedLine, lineOf } from './line.js';
 import { type Effect, effectsOf, merged } from '../../../history/store-effects.js';
 
 /** Effects of one type that follow each other within this time have one line, ms. */
 const burstMs = 1_500;
 
-/** What the entries have done to keys, locks, leases and states, as the leader of that time has reported it. */
+/** What the entries have done to keys, locks, leases and states, or their labels, as the leader of that time has reported it. */
 export function storeLines(history: History, until: number): FeedLine[] {
   const effects = timelineOf(history).tenures.flatMap(({ node, from, to }) =>
     effectsOf(history.of(node), from, Math.min(until, to ?? until)),
@@ -26,7 +26,8 @@ export function storeLines(history: History, until: number): FeedLine[] {
 
 /** `key “a”`, `keys “a”, “b”, “c” and others`. `more` counts repeats too, so it is not shown. */
 function named(noun: string, { first, more }: NameSample): string {
-  const names = first.map((name) => (noun === 'Lease' ? name : `“${visible(name)}”`));
+  const shown = noun === 'Command' ? oneLine : visible;
+  const names = first.map((name) => (noun === 'Lease' ? name : `“${shown(name)}”`));
   const all = more === 0 ? names : [...names, 'others'];
   return `${verb(first, noun, `${noun}s`)} ${list(all)}`;
 }
@@ -37,6 +38,8 @@ function inWords(effect: Effect): string {
   switch (effect.type) {
     case 'action':
       return `${named('Action', names)} ran`;
+    case 'command':
+      return `${named('Command', names)} ${was} applied`;
     case 'set':
       return `${named('Key', names)} ${was} written`;
     case 'remove':

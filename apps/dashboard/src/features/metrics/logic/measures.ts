@@ -13,6 +13,7 @@ export interface Measure {
     | ((sample: MetricsSample, quotaBytes: number | null) => number | null | undefined);
   /** The axis reaches at least this figure. */
   readonly top?: number;
+  readonly needsStore?: boolean;
 }
 
 const mib = 2 ** 20;
@@ -59,6 +60,7 @@ export const measures: readonly Measure[] = [
     read: ({ store }, quotaBytes) =>
       store && quotaBytes ? (100 * store.usedBytes) / quotaBytes : null,
     top: 100,
+    needsStore: true,
   },
 ];
 

@@ -1,11 +1,13 @@
 <script lang="ts">
   import { useRecordings } from '../recordings.svelte.js';
+  import { useCluster } from '../../../state/context.js';
   import { download } from '../../../ui/download.js';
   import Dialog from '../../../ui/Dialog.svelte';
 
   /** Writes all that is known into a file. */
   const { onclose }: { onclose: () => void } = $props();
 
+  const cluster = useCluster();
   const recordings = useRecordings();
   let redacted = $state(false);
 
@@ -23,7 +25,8 @@
       <input type="checkbox" bind:checked={redacted} />Leave out the output of the processes
     </label>
     <p class="eyebrow">
-      A recording holds states, events, messages and metrics. It never holds keys or values.
+      A recording holds states, events, messages and metrics. It never holds
+      {cluster.hasStore ? 'keys or values' : 'commands or their labels'}.
     </p>
     <div>
       <button type="button" class="button" onclick={onclose}>Cancel</button>

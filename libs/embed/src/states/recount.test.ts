@@ -19,7 +19,7 @@ async function start(cluster: Cluster, lacks: string[] = []) {
   Object.assign(machine, { features: machine.features.filter((name) => !lacks.includes(name)) });
   const options = { ...(await cluster.optionsOf('a')), attributes: quotaAttributes(quotaBytes) };
   const node = cluster.track(await RaftNode.open({ ...options, stateMachine: machine }));
-  machine.attach(node, { clock: options.clock, timeoutMs: 30_000 });
+  machine.attach(node, { timeoutMs: 30_000 });
   return { table, machine, node };
 }
 

@@ -1,5 +1,7 @@
 import type { NodeId } from '../core/entry.js';
+import type { Bound } from '../driver/calls/bounded.js';
 import type { Failures } from '../driver/calls/failures.js';
+import type { Scheduler } from '../driver/clock.js';
 import type { Meters } from '../driver/observability/meters.js';
 
 /** All that typed state and an embedded node use of a `RaftNode` besides its public members. */
@@ -8,6 +10,12 @@ export interface NodeInternals {
   readonly closing: AbortSignal;
   /** Calls `stop` when `closing` aborts. Each state needs such a call, and Node.js warns about a signal with many listeners. */
   onClosing(stop: () => void): void;
+  /** The node's clock, which is simulated in a simulation. */
+  readonly clock: Scheduler;
+  /** The timeout of a call that names none. */
+  readonly defaultTimeoutMs: number;
+  /** Waits for work until its timeout passes on the node's clock, or its signal aborts. */
+  bounded<T>(work: Promise<T>, bound: Omit<Bound, 'clock'>): Promise<T>;
   /** Makes the errors of calls, with what the node knows about its leader. */
   readonly failures: Pick<
     Failures,

@@ -1,5 +1,4 @@
-import { checkOptions, type OptionNames } from '../check-options.js';
-import { checkKey, checkTimeout, must } from '../driver/settings.js';
+import { checkKey, checkOptions, checkTimeout, must, type OptionNames } from '../typed-support.js';
 import { isObject } from './calls.js';
 
 /** The feature with which a change can depend on locks. Older programs would apply it without them. */

@@ -1,9 +1,7 @@
 /** Calls of actions, and their results. Both are JSON, with values as tokens. */
-import { isError, messageOf } from '../any-error.js';
+import { isError, messageOf, must, UnstorableError } from '../typed-support.js';
+import { decode, encode, isLiteral, type Literal, type Token } from './values/value-codec.js';
 import { RaftError } from '../errors.js';
-import { must } from '../driver/settings.js';
-import { decode, encode, isLiteral, type Literal, type Token } from '../values/value-codec.js';
-import { UnstorableError } from '../values/unstorable.js';
 
 /** Half the limit of a command, so that a call fits into any batch. */
 const maxValueBytes = 4 * 1024 * 1024;

@@ -1,7 +1,7 @@
 /** The commands of typed state: a line of JSON, followed by the bytes of a change if there is one. */
 import type { LogIndex, NodeId } from '../core/entry.js';
 import { RaftError } from '../errors.js';
-import { fingerprintOf } from '../replica/sessions/kept-result.js';
+import { fingerprintOf } from '../typed-support.js';
 import { type EncodedResult, final } from './calls.js';
 
 export type Header = { readonly from: NodeId } & (

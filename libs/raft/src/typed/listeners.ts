@@ -1,7 +1,5 @@
-import { messageOf } from '../any-error.js';
-import { outsideOfOverrides } from '../caller-context.js';
+import { messageOf, outsideOfOverrides, warn } from '../typed-support.js';
 import type { LogIndex } from '../core/entry.js';
-import { warn } from '../platform.js';
 import { type EncodedResult, argumentsOf, type Call, resultOf } from './calls.js';
 
 export type Listener = (change: object) => unknown;

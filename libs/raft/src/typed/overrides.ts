@@ -2,10 +2,10 @@
  * A subclass can override an action, for example to check its arguments. The options of `with` must then pass through the
  * application's method to `super`. An asynchronous context carries them, because the method may await, and may need its own `this`.
  */
-import { overrideContext as context } from '../caller-context.js';
-import { RaftError, refusal } from '../errors.js';
-import { sha256 } from '../platform.js';
+import { overrideContext as context, sha256 } from '../typed-support.js';
+import { RaftError } from '../errors.js';
 import type { ActionOptions } from './action-options.js';
+import { final } from './calls.js';
 
 type Method = (...args: unknown[]) => unknown;
 
@@ -47,8 +47,10 @@ export function callOverride(
   send: () => unknown,
 ): unknown {
   if (context === null) {
-    const message = `In a browser, with() cannot pass its options through the subclass's ${action}. Give that method another name.`;
-    throw refusal('invalid-argument', message);
+    const message =
+      `In a browser, with() cannot pass its options through the subclass's ${action}. ` +
+      'Give that method another name. Nothing was changed.';
+    throw new RaftError('invalid-argument', message, final);
   }
   if (runningAt(state)?.action === action) return send();
   return runAs(state, action, options, () =>

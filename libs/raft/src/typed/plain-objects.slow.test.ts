@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import _ from 'lodash';
 import { expect, test } from 'vitest';
-import { plainCopy } from '../values/copy.js';
+import { plainCopy } from './values/plain-copy.js';
 import { callsText, encodeCall } from './calls.js';
 import { machineOf, Replicated } from './replicated.js';
 import { open } from './test/cluster.js';

@@ -1,5 +1,5 @@
 import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
-import { messageOf } from '../any-error.js';
+import { messageOf } from '../typed-support.js';
 import { CannotApplyError, RaftError } from '../errors.js';
 import { Session } from '../node/sessions/session.js';
 import { inMemory } from '../placement/in-memory.js';

@@ -1,9 +1,8 @@
 import type { LogIndex } from '../core/entry.js';
 import { CannotApplyError } from '../errors.js';
 import type { Restoration } from '../replica/state-machine.js';
-import { copy } from '../values/copy.js';
-import { type Fields, kindOf, setField } from '../values/kinds.js';
-import { Decoder, Encoder, type Token } from '../values/value-codec.js';
+import { copy, type Fields, kindOf, setField } from '../typed-support.js';
+import { Decoder, Encoder, type Token } from './values/value-codec.js';
 import { noParts, parseJson, type ReceivedParts } from './commands.js';
 import { StateSize } from './named/state-size.js';
 

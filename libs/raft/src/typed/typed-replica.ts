@@ -1,4 +1,4 @@
-import { outsideOfOverrides } from '../caller-context.js';
+import { outsideOfOverrides } from '../typed-support.js';
 import type { ReadOptions } from '../driver/options.js';
 import type { Header } from './commands.js';
 import { ActionSender } from './sending/action-sender.js';

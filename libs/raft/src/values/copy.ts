@@ -2,15 +2,6 @@ import { byteLengthOf, isScalar, type Kind, kindOf, kinds } from './kinds.js';
 import { UnstorableError } from './unstorable.js';
 
 /**
- * A deep copy of a part of the state, made of plain objects, arrays, Maps and Sets. In an action or a query, use this function instead
- * of `structuredClone`, which throws when it gets the state.
- * @throws TypeError if the value holds something that cannot be stored
- */
-export function plainCopy<T>(value: T): T {
-  return copy(value, 'the value');
-}
-
-/**
  * A deep copy. It uses no recursion, because the size of the stack differs between machines.
  * @param name of the value in an error
  * @param known objects that have their copy already. The new ones are added.

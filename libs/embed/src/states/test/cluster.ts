@@ -71,7 +71,7 @@ export class Cluster {
     const machine = new NodeMachine(states, options);
     const given = { ...(await this.optionsOf(id)), attributes: quotaAttributes(this.quotaBytes) };
     const node = await RaftNode.open({ ...given, stateMachine: machine });
-    machine.attach(node, { clock: given.clock, timeoutMs: 30_000 });
+    machine.attach(node, { timeoutMs: 30_000 });
     return { node: this.track(node), machine };
   }
 }

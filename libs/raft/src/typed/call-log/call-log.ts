@@ -1,8 +1,8 @@
 import type { LogIndex, NodeId } from '../../core/entry.js';
 import { CannotApplyError } from '../../errors.js';
 import type { Command } from '../../replica/state-machine.js';
-import { sha256 } from '../../platform.js';
-import { decode, type Token } from '../../values/value-codec.js';
+import { sha256 } from '../../typed-support.js';
+import { decode, type Token } from '../values/value-codec.js';
 import { type EncodedResult, argumentsOf, type Call, errorAnswer, resultAnswer } from '../calls.js';
 import type { Header, TypedResult } from '../commands.js';
 import type { Definition } from '../definition.js';

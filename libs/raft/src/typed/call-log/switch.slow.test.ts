@@ -1,11 +1,11 @@
 import { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { changesFeature } from '../../replica/features.js';
+import { changesFeature } from '../../typed-support.js';
+import { encode } from '../values/value-codec.js';
 import { RaftNode } from '../../node/raft-node.js';
 import { inMemory } from '../../placement/in-memory.js';
 import { eventually } from '../../testing/eventually.js';
-import { encode } from '../../values/value-codec.js';
 import { callsText, encodeCall } from '../calls.js';
 import { own } from '../commands.js';
 import { machineOf, Replicated } from '../replicated.js';

@@ -1,10 +1,8 @@
-import { everyMember } from '../../core/configuration.js';
+import { changesFeature, warn } from '../../typed-support.js';
 import type { NodeId } from '../../core/entry.js';
 import { RaftError } from '../../errors.js';
-import { changesFeature } from '../../replica/features.js';
 import type { RaftNode } from '../../node/raft-node.js';
 import type { RaftStatus } from '../../node/status.js';
-import { warn } from '../../platform.js';
 import { encodeCommand } from '../commands.js';
 import type { Proposer } from '../sending/proposer.js';
 import { noHistory } from '../stored-state.js';
@@ -40,7 +38,8 @@ export async function switchToChanges(callLog: CallLog, proposer: Proposer): Pro
 
 /** The digest of a majority of the members, and the members that have logged none. */
 function tally({ digests }: CallLog, { configuration }: RaftStatus) {
-  const ids = everyMember(configuration).map(({ id }) => id);
+  const { members, outgoing } = configuration;
+  const ids = [...new Set([...members, ...(outgoing ?? [])].map(({ id }) => id))];
   const all = ids.flatMap((id) => digests.get(id) ?? []);
   return {
     majority: all.find((one) => all.filter((other) => other === one).length > ids.length / 2),

@@ -1,5 +1,5 @@
 /** A change as bytes: a line of JSON, and a second one with the calls that have made it, which only listeners need. */
-import type { Token } from '../../values/value-codec.js';
+import type { Token } from '../values/value-codec.js';
 import type { Fence } from '../action-options.js';
 import type { EncodedResult, Call } from '../calls.js';
 import { parseJson, splitLine } from '../commands.js';

@@ -1,5 +1,5 @@
-import { isScalar } from '../../values/kinds.js';
-import { decode, encode, isLiteral, type Token } from '../../values/value-codec.js';
+import { isScalar } from '../../typed-support.js';
+import { decode, encode, isLiteral, type Token } from '../values/value-codec.js';
 import { type Edit, ownContents } from '../drafts/content.js';
 
 /** Changes to a state as JSON. A patch fits only the state that it was made from. */

@@ -3,7 +3,7 @@ import { fc, runs, test } from '@quorate/test-kit/properties';
 import * as toolkit from 'es-toolkit';
 import _ from 'lodash';
 import { describe, expect } from 'vitest';
-import { plainCopy } from '../../values/copy.js';
+import { plainCopy } from '../values/plain-copy.js';
 import { actionsOn, type Tree } from '../test/run-action.js';
 
 const oneOf = <T extends object>(choices: T) =>

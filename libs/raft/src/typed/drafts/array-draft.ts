@@ -1,4 +1,4 @@
-import { fieldOf } from '../../values/kinds.js';
+import { fieldOf } from '../../typed-support.js';
 import type { Edit, List } from './content.js';
 import { type Draft, GuardedHandler, shownAs, type Views } from './draft.js';
 import { ListChanges } from './list-changes.js';

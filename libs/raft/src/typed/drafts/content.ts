@@ -1,5 +1,4 @@
-import { hashNames } from '../../values/hash-tables.js';
-import { type Fields, kindOf, setField } from '../../values/kinds.js';
+import { type Fields, hashNames, kindOf, setField } from '../../typed-support.js';
 
 /**
  * All changes to one object, as a flat list. The log holds edits, so these forms must not change:

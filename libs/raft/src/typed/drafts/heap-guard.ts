@@ -1,4 +1,4 @@
-import { heapUse } from '../../platform.js';
+import { heapUse } from '../../typed-support.js';
 
 const MIB = 1024 * 1024;
 const usableShare = 0.85;

@@ -1,4 +1,4 @@
-import { messageOf } from '../../any-error.js';
+import { messageOf } from '../../typed-support.js';
 import type { KeyTexts } from './key-texts.js';
 
 const remedy =

@@ -1,7 +1,7 @@
 import { shapeOf } from '@quorate/test-kit';
 import { isDeep, seededRandom } from '@quorate/test-kit/properties';
 import { expect, test } from 'vitest';
-import { decode, encode, type Token } from '../../values/value-codec.js';
+import { decode, encode, type Token } from '../values/value-codec.js';
 import { noEdits } from '../changes/patch.js';
 import { StateSize } from './state-size.js';
 

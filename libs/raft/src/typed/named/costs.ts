@@ -1,5 +1,5 @@
 /** What the parts of a state count towards the quota, in bytes. These numbers decide the results of commands, so a change needs a new feature. */
-import { byteLengthOf, type KindName, kindOf } from '../../values/kinds.js';
+import { byteLengthOf, type KindName, kindOf } from '../../typed-support.js';
 import { isObject } from '../calls.js';
 
 /** The feature with which states count by `heap`. Until then they count by `first`. */

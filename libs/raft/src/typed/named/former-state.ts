@@ -1,4 +1,4 @@
-import { changesFeature, isActionFeature } from '../../replica/features.js';
+import { changesFeature, isActionFeature } from '../../typed-support.js';
 import type { Configuration } from '../../core/configuration.js';
 import type { LogIndex } from '../../core/entry.js';
 import { CannotApplyError, RaftError, RefusedCommandError } from '../../errors.js';

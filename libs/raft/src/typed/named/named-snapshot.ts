@@ -4,7 +4,7 @@
  */
 import type { LogIndex } from '../../core/entry.js';
 import { CannotApplyError } from '../../errors.js';
-import { StartedChunks } from '../../replica/started-chunks.js';
+import { StartedChunks } from '../../typed-support.js';
 import type { Restoration } from '../../replica/state-machine.js';
 import { parseJson } from '../commands.js';
 import { StoredState } from '../stored-state.js';

@@ -1,18 +1,18 @@
-import { changesFeature } from '../../replica/features.js';
+import {
+  changesFeature,
+  checkTimeout,
+  type KeyStore,
+  maxKeyBytes,
+  must,
+  onceFeature,
+  oncePerPeriodFeature,
+  sha256,
+} from '../../typed-support.js';
 import type { Configuration } from '../../core/configuration.js';
 import type { LogIndex } from '../../core/entry.js';
 import type { RaftError } from '../../errors.js';
-import { defaultTimeoutMs } from '../../driver/calls/caller.js';
-import { schedulerOf, systemClock } from '../../driver/clock.js';
-import type { Clock } from '../../driver/options.js';
 import type { RaftNode } from '../../node/raft-node.js';
-import { checkTimeout, must } from '../../driver/settings.js';
 import type { Command, Restoration } from '../../replica/state-machine.js';
-import { sha256 } from '../../platform.js';
-import { onceFeature } from '../../replica/sessions/claims.js';
-import { oncePerPeriodFeature } from '../../replica/sessions/jobs.js';
-import type { KeyStore } from '../../replica/sessions/keyed-results.js';
-import { maxKeyBytes } from '../../replica/sessions/session-rules.js';
 import { fencesFeature, type Fence } from '../action-options.js';
 import { mustBeOwn, own, type TypedResult } from '../commands.js';
 import { checkStateName, definitionOf } from '../definition.js';
@@ -43,8 +43,6 @@ export interface StorePorts {
 }
 
 export interface AttachOptions {
-  /** The clock of the node. */
-  readonly clock?: Clock | undefined;
   /** See `ReplicateOptions.timeoutMs`. */
   readonly timeoutMs?: number | undefined;
 }
@@ -154,11 +152,9 @@ export class NamedStates {
   }
 
   /** Makes the instances usable. @throws RaftError `invalid-argument` */
-  attach(open: RaftNode<unknown>, options: AttachOptions = {}): void {
-    const { clock = systemClock, timeoutMs = defaultTimeoutMs } = options;
+  attach(open: RaftNode<unknown>, { timeoutMs }: AttachOptions = {}): void {
     const node = open as RaftNode<TypedResult>;
-    const scheduler = schedulerOf(clock);
-    checkTimeout(timeoutMs);
+    if (timeoutMs !== undefined) checkTimeout(timeoutMs);
     for (const [name, instance] of Object.entries(this.instances)) {
       const machine = machineOf(instance);
       const route: Route = {
@@ -166,7 +162,7 @@ export class NamedStates {
         address: (command) =>
           machine === this.former.machine ? command : own(addressed(name, command)),
       };
-      const proposer: Proposer = new Proposer(node, scheduler, timeoutMs, route);
+      const proposer: Proposer = new Proposer(node, timeoutMs, route);
       connect(instance, new TypedReplica(proposer, machine));
       this.former.attach(name, proposer);
     }

@@ -1,7 +1,7 @@
 /** Reads a change of a named state from its command, without the state that it was made from. */
 import type { LogIndex, NodeId } from '../../core/entry.js';
-import { kindOf } from '../../values/kinds.js';
-import { decode, isLiteral, type Token } from '../../values/value-codec.js';
+import { kindOf } from '../../typed-support.js';
+import { decode, isLiteral, type Token } from '../values/value-codec.js';
 import { argumentsOf, type EncodedResult, isObject, resultOf } from '../calls.js';
 import { decodeChange, reportsOf } from '../changes/change.js';
 import type { Patch } from '../changes/patch.js';

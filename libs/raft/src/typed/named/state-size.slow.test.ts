@@ -1,6 +1,6 @@
 import { fc, runs, test } from '@quorate/test-kit/properties';
 import { expect, vi } from 'vitest';
-import { Decoder, encode } from '../../values/value-codec.js';
+import { Decoder, encode } from '../values/value-codec.js';
 import { editsOf, noEdits } from '../changes/patch.js';
 import { Workspace } from '../changes/workspace.js';
 import { applyEdit, ownContents } from '../drafts/content.js';

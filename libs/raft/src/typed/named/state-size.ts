@@ -1,4 +1,4 @@
-import { kindOf, kinds } from '../../values/kinds.js';
+import { kindOf, kinds } from '../../typed-support.js';
 import { isObject } from '../calls.js';
 import type { Edits } from '../changes/patch.js';
 import { type Edit, ownContents } from '../drafts/content.js';

@@ -1,8 +1,6 @@
 import type { RaftError } from '../../errors.js';
-import { bounded } from '../../driver/calls/bounded.js';
+import { isScalar, must } from '../../typed-support.js';
 import type { CallOptions } from '../../driver/options.js';
-import { must } from '../../driver/settings.js';
-import { isScalar } from '../../values/kinds.js';
 import { type ActionOptions, fencesFeature } from '../action-options.js';
 import { encodeCall } from '../calls.js';
 import type { Action } from '../definition.js';
@@ -84,13 +82,12 @@ export class ActionSender {
     timeoutMs: number,
     signal?: AbortSignal,
   ): Promise<unknown> {
-    const { clock, node } = this.parts.proposer;
-    const { failures } = node.internals;
+    const { internals } = this.parts.proposer.node;
+    const { failures } = internals;
     const terms = () =>
       ({ timeoutMs, outcome: waiting.isInFlight ? 'unknown' : 'not-applied' }) as const;
     const abandon = (error: RaftError) => (waiting.abandoned = error);
-    return bounded(result, {
-      clock,
+    return internals.bounded(result, {
       timeoutMs,
       signal,
       timedOut: () => abandon(failures.deadline(terms())),

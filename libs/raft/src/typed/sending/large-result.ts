@@ -1,4 +1,4 @@
-import { warnOnce } from '../../warn-once.js';
+import { warnOnce } from '../../typed-support.js';
 import type { EncodedResult } from '../calls.js';
 
 const largeResultCharacters = 16 * 1024;

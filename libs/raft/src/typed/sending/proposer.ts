@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/entry.js';
 import { RaftError } from '../../errors.js';
-import type { Scheduler } from '../../driver/clock.js';
+import type { NodeInternals } from '../../typed-support.js';
 import type { CallOptions } from '../../driver/options.js';
 import type { RaftNode } from '../../node/raft-node.js';
 import type { Session } from '../../node/sessions/session.js';
@@ -18,15 +18,16 @@ export interface Route {
 /** Proposes the commands of one replica through a session, so that each is applied once and its result is known. */
 export class Proposer {
   readonly id: NodeId;
+  readonly clock: NodeInternals['clock'];
   private session: Session<TypedResult> | null = null;
 
   constructor(
     readonly node: RaftNode<TypedResult>,
-    readonly clock: Scheduler,
-    readonly timeoutMs: number,
+    readonly timeoutMs = node.internals.defaultTimeoutMs,
     private readonly route?: Route,
   ) {
     this.id = node.status.id;
+    this.clock = node.internals.clock;
   }
 
   get hasSession(): boolean {

@@ -1,5 +1,4 @@
 import { RaftError } from '../../errors.js';
-import type { Settle } from '../../driver/calls/call.js';
 import type { Fence } from '../action-options.js';
 import { type EncodedResult, resultOf } from '../calls.js';
 import type { TypedResult } from '../commands.js';
@@ -10,7 +9,7 @@ const batchLimit = { calls: 1024, characters: 256 * 1024 };
 const waitingLimit = { calls: 262_144, characters: 64 * 1024 * 1024 };
 
 /** A call that has not ended. */
-export interface Waiting extends Settle<unknown> {
+export interface Waiting extends Omit<PromiseWithResolvers<unknown>, 'promise'> {
   readonly action: string;
   readonly act: Action;
   /** The JSON of a `Call`. */

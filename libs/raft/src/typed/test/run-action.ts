@@ -1,4 +1,4 @@
-import { copy } from '../../values/copy.js';
+import { copy } from '../../typed-support.js';
 import { argumentsOf, type Call, encodeCall } from '../calls.js';
 import { Workspace } from '../changes/workspace.js';
 import { BuiltIns } from '../drafts/built-ins.js';

@@ -2,7 +2,7 @@
  * Finds the fields that a release has added below the top of its initial state. For that,
  * `StoredState.fields` also holds the shape of each plain object there, as JSON.
  */
-import { type Fields, kindOf } from '../../values/kinds.js';
+import { type Fields, kindOf } from '../../typed-support.js';
 import type { Definition } from '../definition.js';
 
 /** Each shape repeats its path, so a long chain of objects would fill the log. */

@@ -3,7 +3,7 @@ import _ from 'lodash';
 import { expect, it } from 'vitest';
 import { inMemory } from '../../placement/in-memory.js';
 import { eventually } from '../../testing/eventually.js';
-import { encode } from '../../values/value-codec.js';
+import { encode } from '../values/value-codec.js';
 import { type LoggedChange, encodeChange } from '../changes/change.js';
 import { Workspace } from '../changes/workspace.js';
 import { encodeCommand } from '../commands.js';

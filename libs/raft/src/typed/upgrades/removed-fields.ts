@@ -2,7 +2,7 @@
  * A field at the top that a migration has removed is a new field again for later releases. `StoredState.fields` never loses
  * a name, so it gets one mark for the removal, and one for the return.
  */
-import { warnOnce } from '../../warn-once.js';
+import { warnOnce } from '../../typed-support.js';
 import type { Definition } from '../definition.js';
 
 const [removed, returned] = ['\0removed', '\0returned'];

@@ -1,7 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import { fc, test } from '@quorate/test-kit/properties';
 import { expect, it } from 'vitest';
-import { copy } from './copy.js';
+import { copy } from '../../typed-support.js';
 import { decode, Decoder, encode, Encoder, type Token } from './value-codec.js';
 
 const values = fc.anything({ withBigInt: true, withDate: true, withMap: true, withSet: true });

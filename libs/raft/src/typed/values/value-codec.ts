@@ -6,8 +6,14 @@
  * `{ a: [1n] }` is `["Object"], 2, "a", ["Array"], 1, ["bigint", "1"]`. The token `["at", n]` refers to an object
  * outside of the value, which both sides know by this number.
  */
-import { byteLengthOf, isKindName, type Kind, kindOf, kinds } from './kinds.js';
-import { UnstorableError } from './unstorable.js';
+import {
+  byteLengthOf,
+  isKindName,
+  type Kind,
+  kindOf,
+  kinds,
+  UnstorableError,
+} from '../../typed-support.js';
 
 export type Literal = string | number | boolean | null;
 export type Token = Literal | readonly [tag: string, detail?: string | number];

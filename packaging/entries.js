@@ -25,7 +25,7 @@ export const entries = {
 };
 
 /** A browser gets `raft/browser` for `quorate/raft`. */
-export const entriesWithBrowser = { ...entries, 'raft/browser': built('libs/raft/dist/browser') };
+export const entriesWithBrowser = { ...entries, 'raft/browser': built('packaging/raft-browser') };
 
 /** The entries whose types an entry also exports, because its signatures use them. */
 export const borrowedTypes = {

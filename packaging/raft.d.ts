@@ -1,2 +1,3 @@
 export * from '@quorate/raft';
+export * from '@quorate/typed';
 export { fromEnvironment, parseMemberList } from '@quorate/settings';

@@ -1,3 +1,4 @@
-// `quorate/raft` also reads a node's variables, by the same rules as the other entries.
+// `quorate/raft` also has typed state, and reads a node's variables as the other entries do.
 export * from '@quorate/raft';
+export * from '@quorate/typed';
 export { fromEnvironment, parseMemberList } from '@quorate/settings';

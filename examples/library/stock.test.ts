@@ -1,5 +1,6 @@
 import { embed } from '@quorate/embed';
-import { inMemory, replicate, Replicated } from '@quorate/raft';
+import { inMemory } from '@quorate/raft';
+import { replicate, Replicated } from '@quorate/typed';
 import { fromEnvironment } from '@quorate/settings';
 import { temporaryFolder } from '@quorate/test-kit';
 import { expect, onTestFinished, test, vi } from 'vitest';

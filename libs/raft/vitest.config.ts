@@ -10,7 +10,6 @@ const countingTimers = [
 /** These tests replace modules or measure the whole process. So each file runs in its own process. */
 const alone = [
   'src/driver/calls/calls.open-calls.test.ts',
-  'src/typed/named/costs.slow.test.ts',
   'src/transport/{frame,tcp-transport,versions}.test.ts',
 ];
 

@@ -23,7 +23,7 @@ const reports: Report[] = [
   {
     name: 'library',
     entries: /^raft/,
-    libraries: ['raft', 'settings'],
+    libraries: ['raft', 'settings', 'typed'],
     includeForgottenExports: false,
     baseTypes: ['CoreStatus'],
   },

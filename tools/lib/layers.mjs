@@ -40,7 +40,11 @@ const each = (root, folders, rule) => folders.map((folder) => [`${root}/${folder
 /** Each row has a folder and its rules. They also hold for all folders inside it. */
 const table = [
   ...['apps', 'libs', 'packaging', 'tools'].map((folder) => [folder, withAnyPath]),
-  ['libs/raft', only(), never(['**/raft-sim/**'], 'The library does not know its simulator.')],
+  [
+    'libs/raft',
+    only(),
+    never(['**/{raft-sim,typed}/**'], 'The library knows neither its simulator nor typed state.'),
+  ],
   ['libs/raft/src/core', never(['../**'], 'core/ imports only core/.')],
   ...layers('libs/raft/src', [
     ['core'],
@@ -49,16 +53,24 @@ const table = [
     ['driver'],
     ['cluster'],
     ['node'],
-    ['typed'],
     ['placement', 'testing'],
   ]),
   // Browsers run only parts of storage/ and transport/. browser.test.ts checks those parts.
   ...each(
     'libs/raft/src',
-    ['core', 'codec', 'values', 'replica', 'driver', 'cluster', 'node', 'typed'],
+    ['core', 'codec', 'values', 'replica', 'driver', 'cluster', 'node'],
     inBrowsers,
   ),
-  ['libs/raft-sim', only('raft')],
+  [
+    'libs/typed',
+    only('raft'),
+    never(
+      ['@quorate/raft/**', '!@quorate/raft/typed-support', '../**/raft/**'],
+      'Of the Raft library, typed state imports only the public API and typed-support.',
+    ),
+    inBrowsers,
+  ],
+  ['libs/raft-sim', only('raft', 'typed')],
   ['libs/contract', only(), inBrowsers],
   ['libs/http', only('contract')],
   ['libs/system', only('contract')],
@@ -88,14 +100,20 @@ const table = [
       'An embedded node loads no framework: the application passes the server in.',
     ),
   ],
-  ['libs/nest', only('client', 'embed', 'raft', 'settings', 'queue', 'bullmq', 'socket.io')],
+  [
+    'libs/nest',
+    only('client', 'embed', 'raft', 'typed', 'settings', 'queue', 'bullmq', 'socket.io'),
+  ],
   ['apps/node', never(['@quorate/{supervisor,dashboard}'], 'A node runs without them.')],
   ...each(
     'apps/node/src',
     ['access', 'config'],
     never(['../*/**', '!../access/*'], 'The other folders import access/ and config/.'),
   ),
-  ['apps/supervisor', never(['@quorate/raft'], 'The supervisor is outside of the cluster.')],
+  [
+    'apps/supervisor',
+    never(['@quorate/{raft,typed}'], 'The supervisor is outside of the cluster.'),
+  ],
   ['apps/playground/src', inBrowsers],
   ['apps/dashboard', only('client', 'contract', 'job-admin', 'topic', 'transfer')],
   ...layers('apps/dashboard/src', [

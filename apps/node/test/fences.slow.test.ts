@@ -1,6 +1,6 @@
 import { type Client, connect, connectNode, type Fence } from '@quorate/client';
 import { embed } from '@quorate/embed';
-import { Replicated } from '@quorate/raft';
+import { Replicated } from '@quorate/typed';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { Replicated } from '@quorate/raft';
+import { Replicated } from '@quorate/typed';
 import { routes } from '@quorate/services/routes';
 import { samplesOf } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';

@@ -10,7 +10,7 @@ import {
 import { Server } from 'node:net';
 import { embed } from '@quorate/embed';
 import { Log, startNode } from '@quorate/embed/internals';
-import { replicate, Replicated } from '@quorate/raft';
+import { replicate, Replicated } from '@quorate/typed';
 import { fromEnvironment } from '@quorate/settings';
 import { freePorts, temporaryFolder } from '@quorate/test-kit';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';

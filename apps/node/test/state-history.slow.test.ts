@@ -1,5 +1,5 @@
 import { StateHistory } from '@quorate/contract';
-import { Replicated } from '@quorate/raft';
+import { Replicated } from '@quorate/typed';
 import { until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';

@@ -1,5 +1,5 @@
 import { LogPage, StateLevel, StateList } from '@quorate/contract';
-import { Replicated } from '@quorate/raft';
+import { Replicated } from '@quorate/typed';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { createHistogram } from 'node:perf_hooks';
-import type * as Library from '@quorate/raft';
+import * as raft from '@quorate/raft';
+import * as typed from '@quorate/typed';
 import type { Outcome } from '../load/load.js';
 import { answerCalls } from './answer-calls.js';
 
@@ -11,9 +12,10 @@ interface ProposalLoad {
   readonly until: { readonly seconds: number } | { readonly commands: number };
 }
 
-const { fileLog, fileSnapshots, RaftNode, replicate, Replicated, tcpTransport } = (await import(
-  process.env.MEMBER_LIBRARY ?? '@quorate/raft'
-)) as typeof Library;
+const own = { ...raft, ...typed };
+const { MEMBER_LIBRARY } = process.env;
+const { fileLog, fileSnapshots, RaftNode, replicate, Replicated, tcpTransport } =
+  MEMBER_LIBRARY === undefined ? own : ((await import(MEMBER_LIBRARY)) as typeof own);
 
 const empty: Record<string, number> = {};
 

@@ -150,7 +150,7 @@ export function startLibraryMember(
     MEMBER_DIR: join(dir, id),
     MEMBER_ITEMS: String(items),
     ...(checkout !== undefined && {
-      MEMBER_LIBRARY: pathToFileURL(join(checkout, 'libs/raft/dist/index.js')).href,
+      MEMBER_LIBRARY: pathToFileURL(join(checkout, 'built/raft.js')).href,
     }),
   });
 }

@@ -1,5 +1,6 @@
 export { Client, QuorateError } from '@quorate/client';
-export { type ActionOptions, plainCopy, RaftError, Replicated } from '@quorate/raft';
+export { RaftError } from '@quorate/raft';
+export { type ActionOptions, plainCopy, Replicated } from '@quorate/typed';
 // The package also exports the types of the client and the library here. These have the same name in both.
 export type {
   CallOptions as RaftCallOptions,

@@ -1,5 +1,6 @@
 export { Client, QuorateError } from '@quorate/client';
-export { type ActionOptions, plainCopy, RaftError, Replicated } from '@quorate/raft';
+export { RaftError } from '@quorate/raft';
+export { type ActionOptions, plainCopy, Replicated } from '@quorate/typed';
 export { httpExceptionOf } from './http-exceptions.js';
 export { OncePerCluster } from './jobs/once-per-cluster.js';
 export { QueueWorker, type QueueWorkerOptions } from './jobs/queue-workers.js';

@@ -18,7 +18,7 @@ function filesThatNeedNode(entry: string): string[] {
   return [...found];
 }
 
-it.each(['browser.ts', 'internals.ts'])(
+it.each(['browser.ts', 'internals.ts', 'typed-support.ts'])(
   '%s reaches Node.js only through platform.ts, which a browser replaces',
   (entry) => {
     expect(filesThatNeedNode(entry)).toEqual(['platform.ts']);

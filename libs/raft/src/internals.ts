@@ -42,7 +42,6 @@ export { setElectionDeadline } from './node/election-deadline.js';
 export { type AsyncRestoration, isThenable } from './replica/async-methods.js';
 export { checkMachine } from './replica/check-machine.js';
 export { checkedChunks } from './replica/checked-snapshots.js';
-export { assignIdentity, identityOf } from './typed/identity.js';
 export { warnOnce } from './warn-once.js';
 export type { Applied } from './replica/sessions/applied.js';
 export type { NodeParts } from './node/node-parts.js';
@@ -99,20 +98,6 @@ export { type ProtocolRange, PROTOCOLS } from './transport/protocol.js';
 export { allowedPeersFault, isAllowed, parseAllowedPeers } from './transport/tls/allowed-peers.js';
 export { alsoRaftError, refusal } from './errors.js';
 export { keyOwnersFeature } from './replica/sessions/keyed-results.js';
-export { argumentsOf, type Call, callsText, encodeCall } from './typed/calls.js';
-export { type TypedResult, typedResultBytes } from './typed/commands.js';
-export { checkStates } from './typed/named/named-snapshot.js';
-export { describeStateCommand, firstActionOf } from './typed/named/named-commands.js';
-export { type AttachOptions, NamedStates, type StateSummary } from './typed/named/named-states.js';
-export {
-  EarlierObject,
-  type PathEdit,
-  type RecordedChange,
-  recordedChange,
-} from './typed/named/recorded-change.js';
-export { machineOf, mapFailures, nameOf, refusalOf, releaseOnFailure } from './typed/replicated.js';
-export type { TypedMachine } from './typed/typed-machine.js';
-export type { TypedReplica } from './typed/typed-replica.js';
 export { checkLiteral, checkOptions, type OptionNames } from './check-options.js';
 export { nodeOptions, plainOptions } from './driver/validate-options.js';
 export { ProposalChain } from './driver/calls/proposal-chain.js';

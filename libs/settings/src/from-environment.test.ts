@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { inspect } from 'node:util';
-import { inMemory, replicate, Replicated } from '@quorate/raft';
+import { inMemory } from '@quorate/raft';
+import { replicate, Replicated } from '@quorate/typed';
 import { freePorts, temporaryFolder } from '@quorate/test-kit';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { fromEnvironment } from './from-environment.js';

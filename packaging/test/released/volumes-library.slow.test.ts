@@ -1,13 +1,7 @@
 import { join } from 'node:path';
 import { embed, type EmbedOptions } from '@quorate/embed';
-import {
-  memoryNetwork,
-  RaftNode,
-  RefusedCommandError,
-  replicate,
-  Replicated,
-  type StateMachine,
-} from '@quorate/raft';
+import { memoryNetwork, RaftNode, RefusedCommandError, type StateMachine } from '@quorate/raft';
+import { replicate, Replicated } from '@quorate/typed';
 import { eventually, temporaryFolder } from '@quorate/test-kit';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { places } from './volumes/application.mjs';

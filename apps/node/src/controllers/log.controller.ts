@@ -3,7 +3,7 @@ import { ApiTags } from '@nestjs/swagger';
 import type { LogPage, LogQuery } from '@quorate/contract';
 import { inTurn, NodeMachine } from '@quorate/embed/internals';
 import { RaftService } from '@quorate/nest';
-import { describeStateCommand } from '@quorate/raft/internals';
+import { describeStateCommand } from '@quorate/typed/internals';
 import { kept, logPage } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
 import { Endpoint } from '../http/endpoint.js';

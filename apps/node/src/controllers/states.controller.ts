@@ -12,7 +12,7 @@ import type {
 import { NodeMachine } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
-import type { StateSummary } from '@quorate/raft/internals';
+import type { StateSummary } from '@quorate/typed/internals';
 import { checkRead, KvService, mayRead } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
 import { clusterErrors, Endpoint } from '../http/endpoint.js';

@@ -3,10 +3,10 @@ import { startOf } from '@quorate/http';
 import type { LogView } from '@quorate/raft';
 import {
   type PathEdit,
-  type RecordedChange,
   recordedChange,
+  type RecordedChange,
   type StateSummary,
-} from '@quorate/raft/internals';
+} from '@quorate/typed/internals';
 import { namesIn } from './state-level.js';
 import { lineLength, lineOf, pathText } from './state-text.js';
 

@@ -1,6 +1,6 @@
 import type { StateValueKind } from '@quorate/contract';
 import { startOf } from '@quorate/http';
-import { EarlierObject } from '@quorate/raft/internals';
+import { EarlierObject } from '@quorate/typed/internals';
 import { type Child, kindOf, StateValues } from './state-values.js';
 
 /** The greatest length of a value inside the preview of a collection. */

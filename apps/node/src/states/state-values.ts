@@ -1,5 +1,5 @@
 import type { StateValueKind } from '@quorate/contract';
-import type { StateSummary } from '@quorate/raft/internals';
+import type { StateSummary } from '@quorate/typed/internals';
 
 /** A field of an object, an entry of a Map, or an item of an array or a Set, whose key is its position. */
 export interface Child {

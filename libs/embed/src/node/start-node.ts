@@ -1,6 +1,6 @@
 import { sizeText } from '@quorate/contract';
 import { type BootstrapOptions, RaftError, type RaftNode, StorageError } from '@quorate/raft';
-import { releaseOnFailure } from '@quorate/raft/internals';
+import { releaseOnFailure } from '@quorate/typed/internals';
 import type { Config } from '../config/config.js';
 import { describeMemory } from '../config/memory.js';
 import { checkPorts } from '../config/open-ports.js';

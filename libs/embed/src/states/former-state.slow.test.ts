@@ -1,14 +1,8 @@
 import { join } from 'node:path';
 import { encodeCommand } from '@quorate/kv';
-import {
-  fileLog,
-  fileSnapshots,
-  inMemory,
-  memoryNetwork,
-  RaftNode,
-  replicate,
-} from '@quorate/raft';
-import { machineOf } from '@quorate/raft/internals';
+import { fileLog, fileSnapshots, inMemory, memoryNetwork, RaftNode } from '@quorate/raft';
+import { replicate } from '@quorate/typed';
+import { machineOf } from '@quorate/typed/internals';
 import { eventually } from '@quorate/test-kit';
 import { expect, onTestFinished, test } from 'vitest';
 import { NodeMachine } from './node-machine.js';

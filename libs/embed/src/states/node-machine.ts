@@ -9,15 +9,15 @@ import {
   type Restoration,
   type StateMachine,
 } from '@quorate/raft';
+import { joinExtensions } from '@quorate/raft/internals';
 import {
   type AttachOptions,
   firstActionOf,
-  joinExtensions,
   NamedStates,
   type StateSummary,
   type TypedResult,
   typedResultBytes,
-} from '@quorate/raft/internals';
+} from '@quorate/typed/internals';
 
 /** A new way of counting waits while it would take the store above this share of its quota. */
 const recountShare = 0.9;

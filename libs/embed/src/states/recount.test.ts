@@ -1,5 +1,6 @@
 import { quotaAttributes } from '@quorate/kv';
-import { RaftNode, Replicated } from '@quorate/raft';
+import { RaftNode } from '@quorate/raft';
+import { Replicated } from '@quorate/typed';
 import { eventually } from '@quorate/test-kit';
 import { expect, test } from 'vitest';
 import { NodeMachine } from './node-machine.js';

@@ -1,7 +1,7 @@
 import type { Client } from '@quorate/client';
 import { embed, type Embedded } from '@quorate/embed';
 import type { Period, RaftNode } from '@quorate/raft';
-import { mapFailures, nameOf, refusalOf } from '@quorate/raft/internals';
+import { mapFailures, nameOf, refusalOf } from '@quorate/typed/internals';
 import { rethrowWithStatus } from '../http-exceptions.js';
 import { forwarded, type StateClass, type StoreOptions } from '../options.js';
 import { Host } from './host.js';

@@ -7,7 +7,7 @@ import {
 } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import type { Period } from '@quorate/raft';
-import { identityOf } from '@quorate/raft/internals';
+import { identityOf } from '@quorate/typed/internals';
 import { Host, type ScheduledJob } from '../hosts/host.js';
 import { type Provided, providedBy } from './marked-methods.js';
 import { scheduledMethods, type Guard, type MarkedMethod } from './once-per-cluster.js';

@@ -1,5 +1,5 @@
 import type { DiscoveryService } from '@nestjs/core';
-import { assignIdentity } from '@quorate/raft/internals';
+import { assignIdentity } from '@quorate/typed/internals';
 
 export interface Provided {
   readonly instance: object;

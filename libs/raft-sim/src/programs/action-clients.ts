@@ -1,5 +1,5 @@
 import type { RaftError } from '@quorate/raft';
-import { machineOf } from '@quorate/raft/internals';
+import { machineOf } from '@quorate/typed/internals';
 import type { Caller, Ended } from '../load/caller.js';
 import { afterAll, Client, type Load, type Pace } from '../load/client.js';
 import { rules } from '../oracles/rules.js';

@@ -1,5 +1,6 @@
-import { replicate, type LogIndex, type RaftNode, type ReplicatedState } from '@quorate/raft';
-import { machineOf, type TypedMachine, type TypedReplica } from '@quorate/raft/internals';
+import type { LogIndex, RaftNode } from '@quorate/raft';
+import { replicate, type ReplicatedState } from '@quorate/typed';
+import { machineOf, type TypedMachine, type TypedReplica } from '@quorate/typed/internals';
 import type { Journal } from '../journal.js';
 import { rules } from '../oracles/rules.js';
 import { startDate, withGlobals, type Globals } from '../time/globals.js';

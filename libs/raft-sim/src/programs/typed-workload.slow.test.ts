@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { Replicated } from '@quorate/raft';
-import { machineOf } from '@quorate/raft/internals';
+import { Replicated } from '@quorate/typed';
+import { machineOf } from '@quorate/typed/internals';
 import { describe, expect, test, vi } from 'vitest';
 import { rules } from '../oracles/rules.js';
 import { simulate } from '../simulate.js';

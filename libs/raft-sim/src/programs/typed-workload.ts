@@ -1,13 +1,13 @@
-import type { ActionArguments, ReplicatedState } from '@quorate/raft';
+import type { ActionArguments, ReplicatedState } from '@quorate/typed';
 import {
   argumentsOf,
   type Call,
   callsText,
-  checkOptions,
   encodeCall,
   machineOf,
   type TypedMachine,
-} from '@quorate/raft/internals';
+} from '@quorate/typed/internals';
+import { checkOptions } from '@quorate/raft/internals';
 import type { Random } from '../time/random.js';
 import type { Workload } from '../workload/workload.js';
 

@@ -1,6 +1,6 @@
+import { warnings } from '@quorate/test-kit/warnings';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { encodeConfiguration } from '../core/configuration.js';
-import { expectWarnings } from '../typed/test/warnings.js';
 import { restorationStep } from './async-methods.js';
 import { Replica } from './sessions/replica.js';
 import { encodeSessionEntry, type SessionEntry } from './sessions/session-entry.js';
@@ -9,14 +9,14 @@ import { Deadlines } from './time/deadlines.js';
 test('a restoration gets a warning after 10 s of waiting, and the wait continues', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const warned = expectWarnings();
+  const warned = warnings();
   const resumed = vi.fn();
   await restorationStep(Promise.resolve());
   restorationStep(new Promise(vi.fn())).then(resumed, resumed);
   await vi.advanceTimersByTimeAsync(9999);
-  expect(warned).not.toHaveBeenCalled();
+  expect(warned).toEqual([]);
   await vi.advanceTimersByTimeAsync(1);
-  expect(warned.mock.calls).toEqual([[expect.stringContaining('for 10 s'), 'QuorateWarning']]);
+  expect(warned).toEqual([expect.stringContaining('for 10 s')]);
   await vi.runAllTimersAsync();
   expect(resumed).not.toHaveBeenCalled();
 });

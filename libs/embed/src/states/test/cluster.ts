@@ -1,5 +1,6 @@
 import { encodeCommand, quotaAttributes } from '@quorate/kv';
-import { inMemory, memoryNetwork, RaftNode, Replicated } from '@quorate/raft';
+import { inMemory, memoryNetwork, RaftNode } from '@quorate/raft';
+import { Replicated } from '@quorate/typed';
 import { eventually } from '@quorate/test-kit';
 import { expect, onTestFinished } from 'vitest';
 import { NodeMachine, type NodeMachineOptions } from '../node-machine.js';

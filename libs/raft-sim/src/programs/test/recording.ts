@@ -1,4 +1,5 @@
-import { type RaftError, Replicated, type ReplicatedClass, type StateChange } from '@quorate/raft';
+import type { RaftError } from '@quorate/raft';
+import { Replicated, type ReplicatedClass, type StateChange } from '@quorate/typed';
 import { textOf } from '../../workload/text-of.js';
 import type { Workload } from '../../workload/workload.js';
 import { workloadOf } from '../typed-workload.js';

@@ -1,0 +1,2 @@
+export * from '../libs/raft/dist/browser.js';
+export * from '@quorate/typed';

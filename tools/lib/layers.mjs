@@ -53,7 +53,7 @@ const table = [
     ['driver'],
     ['cluster'],
     ['node'],
-    ['placement', 'testing'],
+    ['testing'],
   ]),
   // Browsers run only parts of storage/ and transport/. browser.test.ts checks those parts.
   ...each(

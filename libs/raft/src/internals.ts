@@ -54,7 +54,7 @@ export { applyWith } from './replica/sessions/replica.js';
 export { Replica } from './replica/sessions/replica.js';
 export { decodeSessionEntry, encodeSessionEntry } from './replica/sessions/session-entry.js';
 export type { Reply } from './cluster/bootstrap/rule.js';
-export { realClock } from './placement/test-clock.js';
+export { realClock } from './node/test-clock.js';
 export { heapUse, sha256, warn } from './platform.js';
 export { FileLog } from './storage/file-log.js';
 export {

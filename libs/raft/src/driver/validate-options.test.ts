@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { RefusedCommandError } from '../errors.js';
-import { inMemory } from '../placement/in-memory.js';
+import { inMemory } from '../node/in-memory.js';
 import { RaftNode } from '../node/raft-node.js';
 
 const command = Uint8Array.of(1);

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { RaftNode } from '../node/raft-node.js';
-import { inMemory } from '../placement/in-memory.js';
+import { inMemory } from '../node/in-memory.js';
 import { Deadlines } from './time/deadlines.js';
 
 const command = Uint8Array.of(1);

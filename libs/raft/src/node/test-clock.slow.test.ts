@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { RaftNode } from '../node/raft-node.js';
+import { RaftNode } from './raft-node.js';
 import { Deadlines } from '../replica/time/deadlines.js';
 import { inMemory } from './in-memory.js';
 

@@ -1,6 +1,6 @@
 import { NestFactory } from '@nestjs/core';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import type { Config, OpenNode, NodeEnvironment } from '@quorate/embed/internals';
+import type { OpenNode, ServerConfig, ServerContext } from '@quorate/embed/internals';
 import { OriginGuard } from '@quorate/http';
 import { Audit } from './access/audit.js';
 import type { Tokens } from './access/tokens.js';
@@ -14,15 +14,15 @@ import type { OwnProcess } from './process/process.service.js';
 
 /** Creates the Nest application of an open node, with its HTTP and WebSocket adapters. */
 export async function createApp(
-  environment: NodeEnvironment,
+  context: ServerContext,
   open: OpenNode,
   tokens: Tokens | null,
   own: OwnProcess | null,
 ): Promise<NestFastifyApplication> {
-  const { config, log, certificates } = environment;
+  const { config, log, certificates } = context;
   const origins = originGuardOf(config);
   const app = await NestFactory.create<NestFastifyApplication>(
-    AppModule.forRoot(environment, open, tokens, origins, own),
+    AppModule.forRoot({ ...context, tokens, origins, own }, open),
     createAdapter(origins, certificates.https, { budget: open.budget }),
     {
       logger: new NestLogger(log),
@@ -38,13 +38,13 @@ export async function createApp(
   http.tokens = tokens;
   http.connections.warnings = open.warnings;
   app.useWebSocketAdapter(
-    new GuardedIoAdapter(app, origins, access, tokens, http, config.channels),
+    new GuardedIoAdapter(app, origins, access, tokens, http, open.allowsChannels),
   );
   app.get(ApiDocument).describe(app);
   return app;
 }
 
-export function originGuardOf(config: Config): OriginGuard {
+export function originGuardOf(config: ServerConfig): OriginGuard {
   return new OriginGuard({
     hosts: [config.http.host, config.http.advertise, ...config.allowedHosts],
     hostsSetting: 'QUORATE_ALLOWED_HOSTS',

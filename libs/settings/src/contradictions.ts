@@ -1,7 +1,7 @@
 import { isLoopback } from '@quorate/contract';
 import { allowedPeersFault, formatAddress, isUnspecified } from '@quorate/raft/internals';
 import { httpEndpoint } from './endpoints.js';
-import type { Environment } from './environment.js';
+import type { Environment, ServerEnvironment } from './environment.js';
 import { listedAddress, peerEndpoint, peerTlsPaths } from './peer-endpoint.js';
 import type { Variables } from './variables.js';
 
@@ -26,9 +26,19 @@ export function contradictions(values: Environment): string[] {
   }
   return [
     ...faults,
-    ...faultsOfHost('HTTP', httpEndpoint(values).advertise),
-    ...faultsOfFiles('HTTPS', ['QUORATE_TLS_CERT_FILE', 'QUORATE_TLS_KEY_FILE'], values),
+    ...serverContradictions(values, listedAddress(values)?.host),
     ...peerContradictions(values),
+  ];
+}
+
+/** Errors that concern more than one of the server's variables. @param listedHost see `httpEndpoint` */
+export function serverContradictions(
+  values: ServerEnvironment,
+  listedHost: string | undefined,
+): string[] {
+  return [
+    ...faultsOfHost('HTTP', httpEndpoint(values, listedHost).advertise),
+    ...faultsOfFiles('HTTPS', ['QUORATE_TLS_CERT_FILE', 'QUORATE_TLS_KEY_FILE'], values),
   ];
 }
 

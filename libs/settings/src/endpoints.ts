@@ -1,8 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { isUnspecified, parseAddress } from '@quorate/raft/internals';
-import type { Environment } from './environment.js';
-import { listedAddress } from './peer-endpoint.js';
+import type { ServerEnvironment } from './environment.js';
 import { isFor } from './tls-files.js';
 
 /** The address on which a server listens, and the host that others use to reach it. */
@@ -18,16 +17,22 @@ export interface PeerEndpoint extends Endpoint {
   readonly address: string;
 }
 
-/** The HTTP endpoint of this node. Its advertised host may come from the list of initial members. */
-export function httpEndpoint(values: Environment): Endpoint {
+/**
+ * The HTTP endpoint of this node.
+ * @param listedHost the node's host in the list of members, which it may advertise
+ */
+export function httpEndpoint(values: ServerEnvironment, listedHost: string | undefined): Endpoint {
   const { HTTP_HOST: host, HTTP_SERVER_PORT: port, HTTP_ADVERTISE_HOST: advertised } = values;
-  const listed = listedAddress(values)?.host ?? host;
+  const listed = listedHost ?? host;
   const needsListed =
     isUnspecified(host) || (hasCertificateFor(values, listed) && !hasCertificateFor(values, host));
   return { host, port, advertise: advertised ?? (needsListed ? listed : host) };
 }
 
-function hasCertificateFor({ QUORATE_TLS_CERT_FILE: file }: Environment, host: string): boolean {
+function hasCertificateFor(
+  { QUORATE_TLS_CERT_FILE: file }: ServerEnvironment,
+  host: string,
+): boolean {
   try {
     // A pipe can be read only once.
     if (file === undefined || !statSync(file).isFile()) return false;

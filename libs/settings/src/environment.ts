@@ -212,3 +212,19 @@ export const Environment = z.object({
 } satisfies Record<SettingName, z.ZodType>);
 
 export type Environment = z.infer<typeof Environment>;
+
+/** The variables of a node's HTTP server, which needs no store. */
+export const ServerEnvironment = Environment.pick({
+  HTTP_SERVER_PORT: true,
+  HTTP_HOST: true,
+  HTTP_ADVERTISE_HOST: true,
+  QUORATE_CHAOS: true,
+  QUORATE_TLS_CERT_FILE: true,
+  QUORATE_TLS_KEY_FILE: true,
+  QUORATE_TOKENS_FILE: true,
+  QUORATE_INSECURE: true,
+  QUORATE_ALLOWED_ORIGINS: true,
+  QUORATE_ALLOWED_HOSTS: true,
+});
+
+export type ServerEnvironment = z.infer<typeof ServerEnvironment>;

@@ -3,7 +3,7 @@
 export { applicationVolumeDir, misspellings, withoutBlanks } from './application-variables.js';
 export { contradictions } from './contradictions.js';
 export { type Endpoint, httpEndpoint, type PeerEndpoint, portWarnings } from './endpoints.js';
-export { Environment, type LogFormat, type LogLevel } from './environment.js';
+export { Environment, type LogFormat, type LogLevel, ServerEnvironment } from './environment.js';
 export { fromEnvironment } from './from-environment.js';
 export { loneClusterFault, type Purpose, purposeOf, recordingPurpose } from './lone-volume.js';
 export { isHost, parseMemberList } from './member-list.js';

@@ -1,9 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { AutopilotStatus, NodeStatus } from '@quorate/contract';
-import type { Config } from '@quorate/embed/internals';
+import type { ServedNode } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
-import { CONFIG, READ_STATUS, STOP_SIGNAL } from '../injection-tokens.js';
+import { READ_STATUS, READ_UNREADINESS } from '../injection-tokens.js';
 import { ProcessService } from '../process/process.service.js';
 import { TokenChecks } from './token-checks.js';
 
@@ -13,8 +13,7 @@ export class ClusterService {
   constructor(
     private readonly raft: RaftService,
     @Inject(READ_STATUS) private readonly readStatus: () => NodeStatus,
-    @Inject(STOP_SIGNAL) private readonly stopped: AbortSignal,
-    @Inject(CONFIG) private readonly config: Config,
+    @Inject(READ_UNREADINESS) private readonly readUnreadiness: ServedNode['unreadiness'],
     private readonly tokenChecks: TokenChecks,
     private readonly processes: ProcessService,
   ) {}
@@ -26,17 +25,18 @@ export class ClusterService {
 
   /** What the autopilot of this node would do now about members that have failed. */
   get autopilot(): AutopilotStatus {
-    const plan = this.raft.node.autopilot?.plan() ?? null;
-    const mode = this.config.autopilot?.dryRun === true ? 'dry-run' : 'on';
+    const { autopilot, internals } = this.raft.node;
+    const plan = autopilot?.plan() ?? null;
+    const mode = internals.options.autopilot?.dryRun === true ? 'dry-run' : 'on';
     return {
-      mode: this.config.autopilot === null ? 'off' : mode,
+      mode: autopilot === null ? 'off' : mode,
       plan: plan && { remove: plan.remove, keep: [...plan.keep] },
     };
   }
 
   /** Why this node cannot serve requests; null if it can. */
   get unreadiness(): string | null {
-    return this.stopped.aborted ? `${this.config.id} is stopping.` : this.raft.unreadiness;
+    return this.readUnreadiness();
   }
 
   /** @throws HttpError 503 with the reason if this node cannot serve requests. */

@@ -1,25 +1,28 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { JoinQuery, MemberChange, MembersChanged } from '@quorate/contract';
-import type { Config } from '@quorate/embed/internals';
 import { badRequest, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import { RaftError } from '@quorate/raft';
-import { formatAddress } from '@quorate/raft/internals';
+import { formatAddress, parseAddress } from '@quorate/raft/internals';
 import { isHost } from '@quorate/settings';
 import { MembershipService, raftHttpError, type RequestContext } from '@quorate/services';
-import { CONFIG } from '../injection-tokens.js';
 
 @Injectable()
 export class JoinService {
   constructor(
     @Inject(RaftService) private readonly raft: RaftService,
     private readonly membership: MembershipService,
-    @Inject(CONFIG) private readonly config: Config,
   ) {}
 
   /** Adds a member. A node without a cluster first creates one, but only if the new member can be reached. */
   async join(context: RequestContext, query: JoinQuery): Promise<MembersChanged> {
-    const { nodeId: id, host = this.config.raft.advertise, raftPort, learner } = query;
+    const own = this.raft.node.status;
+    const {
+      nodeId: id,
+      host = parseAddress(own.address ?? '')?.host ?? '127.0.0.1',
+      raftPort,
+      learner,
+    } = query;
     if (!isHost(host)) throw badRequest(`host='${host}' is not a host name or IP address.`);
     const changes: MemberChange[] = [
       { type: 'add', id, address: formatAddress({ host, port: raftPort }), learner },
@@ -36,7 +39,7 @@ export class JoinService {
       if (!(cause instanceof RaftError)) throw cause;
       // A part of the request is applied, whatever the outcome of the rest.
       const { status, body } = raftHttpError(cause);
-      const message = `${this.config.id} has bootstrapped a cluster. The next step, adding ${id}, has failed: ${body.message}`;
+      const message = `${own.id} has bootstrapped a cluster. The next step, adding ${id}, has failed: ${body.message}`;
       throw new HttpError(status, { ...body, message, outcome: 'unknown' }, { cause });
     }
   }

@@ -6,13 +6,12 @@ import {
   WebSocketGateway,
   WebSocketServer,
 } from '@nestjs/websockets';
-import { type ClientToNode, maxKeyBytes, type NodeToClient, Resume } from '@quorate/contract';
-import { Log, NodeMachine } from '@quorate/embed/internals';
+import { type ClientToNode, type NodeToClient, Resume } from '@quorate/contract';
+import { Log } from '@quorate/embed/internals';
 import { errorBody } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import {
   eventBatch,
-  KeySubscription,
   MetricsHistory,
   MetricsSampler,
   NodeBudget,
@@ -29,21 +28,14 @@ import { ProcessMeter } from '../metrics/process-meter.js';
 import { machineClock } from './machine-clock.js';
 import { isFlooded, isIdle, MAX_SOCKETS, type NodeSocket } from './node-socket.js';
 import { PacedLoop } from './paced-loop.js';
+import { rejectMessage } from './reject-message.js';
 import { SendMemory } from './send-memory.js';
 import { StateFeed } from './state-feed.js';
 
 /** The socket.io room of all clients that receive status frames. */
 const WATCHING = 'watching';
 const FEED_INTERVAL_MS = 50;
-const Prefix = z.string().max(maxKeyBytes).nullable();
 const Switch = z.boolean();
-
-const usage: Readonly<Record<keyof ClientToNode, string>> = {
-  resume:
-    "'resume' needs the last event that you have received, or { run: null, seq: 0 } for all events.",
-  trace: "Send 'resume' first, and then 'trace' with true or false.",
-  keys: `Send 'resume' first, and then 'keys' with null or a prefix of at most ${maxKeyBytes} characters.`,
-};
 
 /**
  * Streams the node's state over socket.io. A new client has a feed, which sends `role`, `term` and `commit-index`. After it
@@ -70,7 +62,6 @@ export class NodeGateway
   constructor(
     private readonly raft: RaftService,
     @Inject(RUN_ID) private readonly run: string,
-    private readonly machine: NodeMachine,
     private readonly budget: NodeBudget,
     private readonly trace: TraceService,
     private readonly metrics: MetricsService,
@@ -122,7 +113,7 @@ export class NodeGateway
   @SubscribeMessage('resume')
   async resume(socket: NodeSocket, message: unknown): Promise<void> {
     const resume = Resume.safeParse(message);
-    if (!resume.success) reject(socket, 'resume');
+    if (!resume.success) rejectMessage(socket, 'resume');
     if (isFlooded(socket)) socket.disconnect(true);
     // Nest calls handlers asynchronously, so an earlier message may have closed the socket.
     if (!resume.success || socket.disconnected) return;
@@ -141,17 +132,13 @@ export class NodeGateway
   followTrace(socket: NodeSocket, message: unknown): void {
     const viewer = this.#viewers.get(socket);
     const on = Switch.safeParse(message);
-    if (!on.success || viewer === undefined) reject(socket, 'trace');
+    if (!on.success || viewer === undefined) rejectMessage(socket, 'trace');
     else viewer.follow(on.data ? this.trace.open() : null);
   }
 
-  @SubscribeMessage('keys')
-  watchKeys(socket: NodeSocket, message: unknown): void {
-    const viewer = this.#viewers.get(socket);
-    const prefix = Prefix.safeParse(message);
-    if (!prefix.success || viewer === undefined) reject(socket, 'keys');
-    else if (prefix.data === null) viewer.subscribe(null);
-    else viewer.subscribe(new KeySubscription(this.machine.store, prefix.data));
+  /** undefined until the client has sent `resume`. */
+  viewerOf(socket: NodeSocket): Viewer | undefined {
+    return this.#viewers.get(socket);
   }
 
   #startFeed(socket: NodeSocket): void {
@@ -198,11 +185,6 @@ export class NodeGateway
     const metrics = this.#history?.next(now) ?? null;
     for (const [, viewer] of idle) viewer.send({ now, appliedIndex: status.appliedIndex, metrics });
   }
-}
-
-function reject(socket: NodeSocket, event: keyof ClientToNode): void {
-  socket.emit('refused', { event, error: errorBody('bad-request', usage[event]) });
-  socket.disconnect(true);
 }
 
 function eventsOf({ node }: RaftService, run: string) {

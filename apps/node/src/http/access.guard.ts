@@ -1,6 +1,6 @@
 import { type CanActivate, type ExecutionContext, Inject, Injectable } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
-import type { OpenNode } from '@quorate/embed/internals';
+import type { ServedNode } from '@quorate/embed/internals';
 import { errorBody, HttpError, isFromAddressBar, OriginGuard, type Token } from '@quorate/http';
 import { checkPermission, type RoutePermission } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
@@ -49,7 +49,7 @@ export class AccessGuard implements CanActivate {
     @Inject(Tokens) private readonly tokens: Tokens | null,
     private readonly methods: AllowedMethods,
     private readonly audit: Audit,
-    @Inject(WARNINGS) private readonly warnings: OpenNode['warnings'],
+    @Inject(WARNINGS) private readonly warnings: ServedNode['warnings'],
   ) {}
 
   canActivate(context: ExecutionContext): boolean {

@@ -1,11 +1,5 @@
-import {
-  failureToleranceOf,
-  lastBackupKey,
-  type PrefixLimit,
-  type TokenCheck,
-} from '@quorate/contract';
-import type { Certificates, NodeMachine } from '@quorate/embed/internals';
-import { bytesOf, type KvStateMachine } from '@quorate/kv';
+import { failureToleranceOf, type TokenCheck } from '@quorate/contract';
+import type { Certificates } from '@quorate/embed/internals';
 import type { RaftService } from '@quorate/nest';
 import type {
   Consistency,
@@ -14,12 +8,7 @@ import type {
   StepDownReason,
   Tally,
 } from '@quorate/raft';
-import {
-  type NodeBudget,
-  type Principal,
-  visibleLimits,
-  type WatchService,
-} from '@quorate/services';
+import type { NodeBudget, Principal } from '@quorate/services';
 import type { ClusterService } from '../cluster/cluster.service.js';
 import type { ConnectionLimit } from '../http/connection-limit.js';
 import { versions } from '../version.js';
@@ -71,36 +60,24 @@ const startedAt = Date.now() / 1000 - process.uptime();
 
 interface Sources {
   readonly raft: RaftService;
-  readonly machine: NodeMachine;
   readonly budget: NodeBudget;
-  readonly watches: WatchService;
   readonly cluster: ClusterService;
   readonly certificates: Certificates;
   readonly requests: RequestCounter;
   readonly connections: ConnectionLimit;
-  /** A scoped token must not see the prefixes outside its scope, or the names of other tokens. */
+  /** A scoped token must not see the names of other tokens. */
   readonly caller: Principal | undefined;
 }
 
-/** All metrics of a node with their present values, in the order of `/metrics`. */
+/** The metrics of any node with their present values, in the order of `/metrics`. */
 export function metricsOf(sources: Sources): Metric[] {
-  const { machine, budget, cluster, certificates, requests, connections } = sources;
+  const { budget, cluster, certificates, requests, connections } = sources;
   const { node } = sources.raft;
-  const { store } = machine;
   const { status } = node;
   const { members } = status.configuration;
   const { proposals, reads, queues, log, storage, snapshots, ...rest } = node.metrics();
   const { messages, elections, replication, transport } = rest;
-  const { counts, quota } = store;
-  const { keysWithTtl, leases, locks } = store.store;
-  const limits = visibleLimits(store, sources.caller);
-  const byPrefix = (valueOf: (limit: PrefixLimit) => number | null) =>
-    limits.flatMap((limit) => {
-      const value = valueOf(limit);
-      return value === null ? [] : [labelled({ prefix: limit.prefix }, value)];
-    });
   const cpu = process.cpuUsage();
-  const watches = sources.watches.hub.metrics;
   const own = cluster.status;
   const { tokenChecks = [], isTokensFileInvalid = false, ignoredTokenLines = [], disk } = own;
   return [
@@ -146,7 +123,11 @@ export function metricsOf(sources: Sources): Metric[] {
       'Ready voters that can fail before writes stop; negative if too few are ready. Only the leader sees lagging and stalled voters.',
       failureToleranceOf(own, [own]).tolerance,
     ),
-    gauge('quorate_keys', 'Keys in the store.', store.size),
+    gauge(
+      'quorate_features_waiting',
+      'Cluster features that are not enabled yet, for example until all members are upgraded.',
+      node.features.status.waiting.length,
+    ),
 
     // Writes and reads
     counter('quorate_proposals_total', 'Writes committed and applied.', proposals.accepted),
@@ -276,57 +257,6 @@ export function metricsOf(sources: Sources): Metric[] {
       transport?.brokenFrames,
     ),
 
-    // The store. Its counters include the entries that the node applied again at its start.
-    gauge('quorate_keys_with_ttl', 'Keys with their own TTL.', keysWithTtl),
-    gauge('quorate_leases', 'Active leases.', leases.size),
-    gauge('quorate_locks', 'Locks that are held.', locks.size),
-    gauge('quorate_lock_waiters', 'Requests waiting for a lock.', locks.requests - locks.size),
-    counter('quorate_transactions_total', 'Transactions in the log.', counts.transactions),
-    counter('quorate_expired_keys_total', 'Keys that expired.', counts.expiredKeys),
-    counter('quorate_expired_leases_total', 'Leases that expired.', counts.expiredLeases),
-    counter('quorate_lock_grants_total', 'Lock acquisitions.', counts.lockGrants),
-    gauge(
-      'quorate_features_waiting',
-      'Cluster features that are not enabled yet, for example until all members are upgraded.',
-      node.features.status.waiting.length,
-    ),
-    gauge('quorate_quota_used_bytes', 'Usage of the storage quota.', quota.usedBytes),
-    gauge(
-      'quorate_quota_limit_bytes',
-      'The storage quota of the cluster; 0 while it has none.',
-      quota.limitBytes ?? 0,
-    ),
-    gauge(
-      'quorate_quota_member_bytes',
-      'The storage quota that this node can hold.',
-      machine.ownQuota.bytes,
-    ),
-    counter(
-      'quorate_quota_refusals_total',
-      'Writes rejected by the storage quota.',
-      counts.quotaRefusals,
-    ),
-    gauge(
-      'quorate_prefix_used_bytes',
-      'Storage quota used by the keys under a prefix that has a limit.',
-      byPrefix(({ usedBytes }) => usedBytes),
-    ),
-    gauge(
-      'quorate_prefix_limit_bytes',
-      'The storage limit of a key prefix.',
-      byPrefix(({ limitBytes }) => limitBytes),
-    ),
-    counter(
-      'quorate_prefix_refusals_total',
-      'Writes rejected by a prefix limit.',
-      byPrefix(({ prefix }) => store.store.limits.refusalsOf(prefix)),
-    ),
-    gauge(
-      'quorate_last_backup_seconds',
-      'Unix time of the last verified and recorded backup, in seconds; 0 for none.',
-      lastBackupSeconds(store),
-    ),
-
     // The budget
     gauge('quorate_budget_used_bytes', 'Usage of the memory budget for clients.', budget.usedBytes),
     gauge(
@@ -359,7 +289,7 @@ export function metricsOf(sources: Sources): Metric[] {
     gauge('quorate_volume_free_bytes', 'Free space on the disk of the volume.', disk?.freeBytes),
     gauge('quorate_volume_size_bytes', 'Size of the disk of the volume.', disk?.sizeBytes),
 
-    // Requests and watches
+    // Requests
     counter(
       'quorate_http_requests_total',
       'Completed requests, over HTTP and on channels.',
@@ -369,27 +299,6 @@ export function metricsOf(sources: Sources): Metric[] {
       'quorate_token_requests_total',
       'Completed requests, by the name of their access token.',
       sources.caller?.scope ? undefined : requests.tokenSamples,
-    ),
-    gauge('quorate_watch_streams', 'Open watch streams.', watches.streams),
-    counter(
-      'quorate_watch_starts_total',
-      'Opened watch streams. The reason is resumed, or the cause of the reset.',
-      by('reason', watches.starts),
-    ),
-    counter(
-      'quorate_watch_endings_total',
-      'Watch streams that this node has ended.',
-      by('reason', watches.endings),
-    ),
-    gauge(
-      'quorate_watch_history_bytes',
-      'Size of the change history retained for watches.',
-      watches.historyBytes,
-    ),
-    gauge(
-      'quorate_watch_oldest_index',
-      'Lowest index after which a watch can resume here.',
-      watches.oldestIndex,
     ),
 
     // Certificates and tokens
@@ -432,13 +341,6 @@ function withZeros<Name extends string>(
 /** 1 for the current name, 0 for all others. */
 function flags(names: readonly string[], current: string | null): Record<string, number> {
   return Object.fromEntries(names.map((name) => [name, Number(name === current)]));
-}
-
-/** The time is the value of a key, so all nodes know it, also after a restart. */
-function lastBackupSeconds({ keys }: KvStateMachine): number {
-  const stored = keys.get(lastBackupKey);
-  const time = stored === undefined ? 0 : Date.parse(bytesOf(stored.value).toString());
-  return Number.isNaN(time) ? 0 : time / 1000;
 }
 
 function expirySeconds({ https, peers }: Certificates): Record<string, number> {

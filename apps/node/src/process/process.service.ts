@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { type ProcessControl, processControlObstacle } from '@quorate/contract';
-import { Certificates, type Config } from '@quorate/embed/internals';
+import { Certificates, type ServerConfig } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import { readTokens } from '../access/tokens.js';
@@ -10,6 +10,8 @@ import { CONFIG, OWN_PROCESS } from '../injection-tokens.js';
 export interface OwnProcess {
   readonly kill: () => void;
   readonly restart: () => void;
+  /** Whether the local cluster's supervisor controls the process. */
+  readonly isSupervised: boolean;
 }
 
 /** Decides whether a request may kill or restart this node. As with all fault injection, the quorum is not checked. */
@@ -17,7 +19,7 @@ export interface OwnProcess {
 export class ProcessService {
   constructor(
     private readonly raft: RaftService,
-    @Inject(CONFIG) private readonly config: Config,
+    @Inject(CONFIG) private readonly config: ServerConfig,
     @Inject(OWN_PROCESS) private readonly own: OwnProcess | null,
     private readonly certificates: Certificates,
   ) {}
@@ -26,7 +28,7 @@ export class ProcessService {
   get control(): ProcessControl {
     if (this.own === null) return 'embedded';
     if (this.raft.node.internals.isVolumeLost()) return 'volume-lost';
-    if (this.config.isSupervised) return 'supervised';
+    if (this.own.isSupervised) return 'supervised';
     return this.config.chaos ? 'offered' : 'chaos-off';
   }
 

@@ -1,7 +1,8 @@
 import { homedir } from 'node:os';
 import { fromEnvironment } from '@quorate/settings';
 import { describe, expect, it } from 'vitest';
-import { ConfigError, readConfig } from './config.js';
+import { readConfig } from './config.js';
+import { ConfigError } from './variables.js';
 
 const read = (env: NodeJS.ProcessEnv) => readConfig(env, false);
 

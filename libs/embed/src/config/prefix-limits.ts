@@ -1,7 +1,7 @@
 import { type LimitSize, limitSizeAdvice, maxKeyBytes, parseLimitSize } from '@quorate/contract';
 import { limitAttributes } from '@quorate/kv';
 import type { EmbedOptions } from '../options.js';
-import { ConfigError } from './config.js';
+import { ConfigError } from './variables.js';
 
 /** All attributes of a member have 4096 bytes. The others need the rest. */
 const maxPublishedBytes = 3000;

@@ -3,7 +3,7 @@ import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
 import { embed } from '../embed.js';
 import type { Server } from '../options.js';
-import type { StartingNode } from './start-node.js';
+import type { StartingNode } from '../server/served-node.js';
 
 const logger = { info: String, warn: String, error: String };
 

@@ -4,23 +4,16 @@ import { releaseOnFailure } from '@quorate/typed/internals';
 import type { Config } from '../config/config.js';
 import { describeMemory } from '../config/memory.js';
 import { checkPorts } from '../config/open-ports.js';
+import { ownUrl } from '../config/server-config.js';
 import type { Log } from '../log/log.js';
 import type { EmbedOptions, Logger, RunningServer, Server } from '../options.js';
 import { pause } from '../real-timers.js';
+import type { StartingNode } from '../server/served-node.js';
 import { NodeMachine } from '../states/node-machine.js';
 import { Certificates } from '../tls/certificate.js';
 import { findListenError } from './failures.js';
-import { type OpenNode, openNode, type NodeEnvironment } from './open-node.js';
+import { type OpenNode, openNode } from './open-node.js';
 import { checkOwnName } from './own-name.js';
-import { ownUrl } from './raft-options.js';
-
-/** What a server gets. It checks its own files before it opens the node, and answers probes meanwhile. */
-export interface StartingNode extends NodeEnvironment {
-  /** Every call returns the same node. */
-  readonly open: () => Promise<OpenNode>;
-  /** Sets the first step of a stop, during which the node still serves. That step must not reject. */
-  readonly beforeStop: (step: () => Promise<void>) => void;
-}
 
 export interface RunningNode extends OpenNode {
   /** Transfers leadership if possible, answers the open requests, and closes all servers and files. */
@@ -65,7 +58,7 @@ async function startOnce(config: Config, log: Log, options: StartOptions): Promi
     const environment = { config, log, ended, certificates: new Certificates(config, log, ended) };
     const open = () => (opening ??= openNode(environment, machine, options));
     // The public type of a server hides what it gets.
-    listening = await (server as Server<StartingNode> | undefined)?.start({
+    listening = await (server as Server<StartingNode<OpenNode>> | undefined)?.start({
       ...environment,
       open,
       beforeStop: (step) => (leave = step),

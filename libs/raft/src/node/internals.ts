@@ -3,9 +3,12 @@ import type { Bound } from '../driver/calls/bounded.js';
 import type { Failures } from '../driver/calls/failures.js';
 import type { Scheduler } from '../driver/clock.js';
 import type { Meters } from '../driver/observability/meters.js';
+import type { RaftNodeOptions } from '../driver/options.js';
 
 /** All that typed state and an embedded node use of a `RaftNode` besides its public members. */
 export interface NodeInternals {
+  /** The options with which the node was opened. */
+  readonly options: RaftNodeOptions<unknown>;
   /** Aborts when the node begins to close. */
   readonly closing: AbortSignal;
   /** Calls `stop` when `closing` aborts. Each state needs such a call, and Node.js warns about a signal with many listeners. */

@@ -27,6 +27,10 @@ export class FileLog implements LogStore {
     this.parts = parts;
   }
 
+  get dir(): string {
+    return this.parts.dir;
+  }
+
   async open(nodeId: string): Promise<StoredState> {
     const { dir, files, lock: take } = this.parts;
     try {

@@ -3,7 +3,7 @@ import { freePorts, temporaryFolder, until } from '@quorate/test-kit';
 import { onTestFinished, vi } from 'vitest';
 import { embed, type Embedded, type EmbedOptions } from '../../index.js';
 import type { OpenNode } from '../open-node.js';
-import type { StartingNode } from '../start-node.js';
+import type { StartingNode } from '../../server/served-node.js';
 
 const logger = { info: vi.fn(), warn: vi.fn(), error: vi.fn() };
 const machines = new WeakMap<object, OpenNode['machine']>();

@@ -32,6 +32,10 @@ export class FileSnapshots implements SnapshotStore {
     this.place = place;
   }
 
+  get dir(): string {
+    return this.place.dir;
+  }
+
   async open(volume: VolumeIdentity, log?: DurableLog): Promise<SnapshotInfo | null> {
     if (this.opened !== null) {
       throw new StorageError('in-use', `the snapshots in ${this.place.dir} are open already`);

@@ -5,7 +5,7 @@ import type { StoreMetrics } from './store-metrics.js';
 
 const INTERVAL_MS = 1000;
 
-export type NodeMetrics = RaftMetrics & { readonly store: StoreMetrics };
+export type NodeMetrics = RaftMetrics & { readonly store?: StoreMetrics };
 
 /** Measures the process of the node between two readings. */
 export interface ProcessMeter {
@@ -77,11 +77,13 @@ function changes(before: NodeMetrics, after: NodeMetrics, seconds: number): Chan
       failed: rate(total(after.reads.failed), total(before.reads.failed)),
       latency: quantiles(difference(after.reads.latency, before.reads.latency)),
     },
-    store: {
-      ...after.store,
-      quotaRefusals: rate(after.store.quotaRefusals, before.store.quotaRefusals),
-      budgetRefusals: rate(after.store.budgetRefusals, before.store.budgetRefusals),
-    },
+    ...(after.store && {
+      store: {
+        ...after.store,
+        quotaRefusals: rate(after.store.quotaRefusals, before.store?.quotaRefusals ?? 0),
+        budgetRefusals: rate(after.store.budgetRefusals, before.store?.budgetRefusals ?? 0),
+      },
+    }),
     log: {
       committed: rate(after.log.committed, before.log.committed),
       applied: rate(after.log.applied, before.log.applied),

@@ -163,15 +163,19 @@ it("an active user stays logged in beyond the cookie's first expiry", async () =
   }
 });
 
-it('a session without the metadata of version 11.2 lasts as long as its key, which Express may have renewed', async () => {
+it('a session without the metadata of version 11.2 is renewed, and ends with its cookie', async () => {
   const db = newClient();
   const send = await replica(db);
   const { cookie } = await send(visit);
   const stored = await onlySession(db);
   const older = { ...(stored.json() as object), __fastifySessionMetadata: undefined };
   await db.setJson(stored.key, older, { ttlMs: hourMs });
-  advanceClock(3 * hourMs);
-  expect((await send(visits, cookie)).result).toBe(1);
+  for (let n = 0; n < 2; n++) {
+    advanceClock(1.5 * hourMs);
+    expect((await send(visits, cookie)).result).toBe(1);
+  }
+  await db.setJson(stored.key, older, { ttlMs: hourMs });
+  expect((await send(visits, cookie)).result).toBe(0);
 });
 
 it('Express renews a shared login for Fastify too, and ends it at the same time', async () => {
@@ -228,6 +232,81 @@ it('a logout between the read and the write of a save is not undone', async () =
   onTestFinished(() => spy.mockRestore());
   expect(await send(visit, cookie)).toEqual({ result: 2, cookie: '' });
   expect([spy.mock.calls.length > 0, await db.count()]).toEqual([true, 0]);
+});
+
+it.each<[string, Handler, number]>([
+  ['only reads', visits, 2],
+  ['changes only the cookie', (request) => request.session.options({ maxAge: 5 * hourMs }), 5],
+])('a request that %s keeps the data of a concurrent request', async (_, handler, hours) => {
+  const db = newClient();
+  const [one, other] = [await replica(db), await replica(db)];
+  const { cookie } = await one(visit);
+  await one(async (request) => {
+    await other(visit, cookie);
+    handler(request);
+  }, cookie);
+  const stored = await onlySession(db);
+  expect([stored.json(), hoursOf(stored.ttlMs!)]).toMatchObject([{ visits: 2 }, hours]);
+});
+
+/** Runs the work between the read and the write of the next save. */
+function duringNextSave(db: Client, work: () => Promise<unknown>): void {
+  const prototype = Object.getPrototypeOf(db) as Client;
+  const reads = vi.spyOn(prototype, 'getEntry');
+  onTestFinished(() => reads.mockRestore());
+  reads.mockImplementationOnce(async function (this: Client, ...read) {
+    const entry = await this.getEntry(...read);
+    await work();
+    return entry;
+  });
+}
+
+it('a renewal is dropped without a retry if another request writes first', async () => {
+  const db = newClient();
+  const [one, other] = [await replica(db), await replica(db)];
+  const { cookie } = await one(visit);
+  await one(() => duringNextSave(db, () => other(visit, cookie)), cookie);
+  const stored = await onlySession(db);
+  expect([stored.json(), stored.version]).toMatchObject([{ visits: 2 }, 2]);
+});
+
+it.each([
+  ['maxAge', { maxAge: 2 * hourMs }, { maxAge: 5 * hourMs }],
+  [
+    'fixed expiry',
+    { expires: new Date(Date.now() + 2 * hourMs) },
+    { expires: new Date(Date.now() + 5 * hourMs) },
+  ],
+])('a new %s is stored although a renewal writes first', async (_, before, after) => {
+  const db = newClient();
+  const options = { cookie: { secure: false, ...before } };
+  const [one, other] = [await replica(db, options), await replica(db, options)];
+  const { cookie } = await one(visit);
+  await one((request) => {
+    request.session.options(after);
+    duringNextSave(db, () => other(visits, cookie));
+  }, cookie);
+  expect(hoursOf((await onlySession(db)).ttlMs!)).toBe(5);
+});
+
+it.each(['new', 'stored'])(
+  'stores a change that is made while a %s session is saved',
+  async (kind) => {
+    const send = await replica(newClient(), { saveUninitialized: true });
+    const first = kind === 'new' ? '' : (await send(visit)).cookie;
+    const { cookie } = await send(async (request) => {
+      const saving = request.session.save();
+      request.session.visits = 7;
+      await saving;
+    }, first);
+    expect((await send(visits, cookie)).result).toBe(7);
+  },
+);
+
+it('regenerate drops the data, also if the request changes nothing afterwards', async () => {
+  const send = await replica(newClient());
+  const { cookie } = await send(regenerate, (await send(visit)).cookie);
+  expect((await send(visits, cookie)).result).toBe(0);
 });
 
 it('simultaneous requests of a browser all keep its cookie', async () => {

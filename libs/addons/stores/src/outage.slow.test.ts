@@ -78,10 +78,6 @@ it('the calls of one operation share the timeoutMs of the store', async () => {
   expect(limits).toEqual([1000, 400]);
 });
 
-it.each([0, -1, Number.NaN, '1s', null, true])('refuses the timeoutMs %s at once', (value) => {
-  expect(() => keyvStore(db, { timeoutMs: value as never })).toThrow('number of milliseconds');
-});
-
 it('without a majority, the cache of the docs computes its value', async () => {
   expect(await cache.wrap('menu', () => 'computed')).toBe('computed');
 });

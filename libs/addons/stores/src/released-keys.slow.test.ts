@@ -1,17 +1,17 @@
 import { promisify } from 'node:util';
 import type { Client } from '@quorate/client';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
-import { hourMs, hoursOf } from '@quorate/test-kit/hours';
+import { hourMs } from '@quorate/test-kit/hours';
 import session from 'express-session';
 import { Keyv } from 'keyv';
-import { beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { keyvStore, rateLimitStore, sessionStore, throttlerStorage } from './index.js';
 
 /** The hashes under which the keys `'#a'` and `7` are stored. */
 const textHash = '#ccc66411293a794f77ee325d4baf638dd351a0fd7c6f1fc747e6eb701d1fd9a7';
 const numberHash = '#7902699be42c8a8e46fbbb4501726517e86b22c56a189f7625a6da49081b2451';
 
-/** What the stores of 0.2.0 wrote. Requests have renewed the session beyond the expiry in its value. */
+/** What the stores of 0.2.0 wrote. */
 const written = {
   'keyv/keyv/keyv:a': String.raw`{"value":"{\"value\":1}"}`,
   [`keyv/a%2Fb/${textHash}`]: String.raw`{"key":"#a","value":"{\"value\":2}"}`,
@@ -56,13 +56,13 @@ it('both limiters continue the counters of 0.2.0', async () => {
   expect(await hit('blocked')).toMatchObject({ isBlocked: true });
 });
 
-it('save() keeps a login of 0.2.0 whose user has only read for longer than maxAge', async () => {
+it('a login of 0.2.0 is valid until its stored cookie expires', async () => {
   const store = sessionStore(db, session);
-  const load = promisify(store.load.bind(store));
-  const login = (await load('#a')) as session.Session;
-  await promisify(login.save.bind(login))();
-  const saved = await load('#a');
-  expect([saved?.changes, hoursOf(saved!.cookie.maxAge!)]).toEqual([1, 1]);
+  const get = promisify(store.get.bind(store));
+  expect(await get('#a')).toBeNull();
+  vi.setSystemTime('2019-12-31T23:59:00Z');
+  onTestFinished(() => void vi.useRealTimers());
+  expect(await get('#a')).toMatchObject({ changes: 1 });
 });
 
 it('a login of 0.17.0 has ended at its deadline, although its key remains', async () => {

@@ -3,6 +3,8 @@
 /** The fields of a login session that the store reads. */
 export interface Session {
   id?: unknown;
+  /** Only `@fastify/session` has this method. It ignores changes to the cookie. */
+  isModified?(): boolean;
   readonly cookie?: {
     expires?: Date | string | null | undefined;
     originalExpires?: unknown;
@@ -25,10 +27,14 @@ export function hasExactExpiry({ cookie, __fastifySessionMetadata: metadata }: S
   return Boolean(cookie?.expires) && (metadata !== undefined || cookie?.originalMaxAge === null);
 }
 
-/** A session that is stored without `endsAt` and without an exact expiry lasts as long as its key. */
+/**
+ * A session that is stored without `endsAt` ends with its stored cookie. If that cookie has no
+ * expiry either, the session lasts as long as its key.
+ */
 export function deadlineOf(stored: Session): number {
   const { expires, endsAt } = stored.cookie ?? {};
-  return expires && hasExactExpiry(stored) ? new Date(expires).getTime() : (endsAt ?? Infinity);
+  const expiry = expires ? new Date(expires).getTime() : Infinity;
+  return hasExactExpiry(stored) ? expiry : (endsAt ?? expiry);
 }
 
 /**

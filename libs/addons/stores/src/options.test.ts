@@ -1,0 +1,22 @@
+import { connect } from '@quorate/client';
+import session from 'express-session';
+import { afterAll, describe, expect, it } from 'vitest';
+import { keyvStore, rateLimitStore, sessionStore, throttlerStorage } from './index.js';
+
+const db = connect('http://n1', { fetch: () => Promise.reject(new Error('no cluster')) });
+afterAll(() => db.close());
+
+describe.each<[string, (options: object) => unknown]>([
+  ['keyvStore', (options) => keyvStore(db, options)],
+  ['rateLimitStore', (options) => rateLimitStore(db, options)],
+  ['sessionStore', (options) => sessionStore(db, session, options)],
+  ['throttlerStorage', (options) => throttlerStorage(db, options)],
+])('%s', (_, create) => {
+  it.each([0, -1, Number.NaN, '1000', null, true])('rejects the timeoutMs %j', (timeoutMs) => {
+    expect(() => create({ timeoutMs })).toThrow('number of milliseconds');
+  });
+
+  it('rejects an unknown option, and names it', () => {
+    expect(() => create({ prefix: 'a/', timeoutMs: 1000, prefx: 'a/' })).toThrow('option prefx');
+  });
+});

@@ -13,6 +13,7 @@ import {
   eventType,
   isRecoverable,
   type Packet,
+  randomId,
   type SavedSession,
 } from './messages.js';
 import { Progress } from './progress.js';
@@ -38,6 +39,8 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
   readonly #progress = new Map<string, Progress>();
   readonly #restored = new Map<string, RestoredSocket>();
   #closing: Promise<void> | null = null;
+  /** Whether the next call of `serverCount` is that of socket.io for a broadcast. */
+  #isCountForBroadcast = false;
 
   constructor(nsp: Namespace, relay: Relay) {
     super(nsp);
@@ -53,9 +56,9 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     return this.nsp.sockets.size > 0;
   }
 
-  receive(message: ClusterMessage | ClusterResponse, before?: string): void {
+  receive(message: ClusterMessage, before?: string): void {
     if (message.type !== MessageType.BROADCAST || message.data.requestId !== undefined) {
-      return this.onMessage(message as ClusterMessage);
+      return this.onMessage(message);
     }
     const { packet, opts } = message.data;
     this.#deliver(packet as Packet, { ...setsOf(opts), flags: opts.flags }, before);
@@ -113,8 +116,29 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     return super.disconnectSockets(localOnly(opts), close);
   }
 
+  /**
+   * socket.io waits for `serverCount()` calls of `onCount`, whichever servers they are from, which
+   * goes wrong while a server starts or closes. So this adapter matches the answers to their
+   * servers, and appears to socket.io as one server with all sockets.
+   */
+  override broadcastWithAck(
+    packet: Packet,
+    opts: BroadcastOptions,
+    onCount: (count: number) => void,
+    onAck: (value: unknown) => void,
+  ): void {
+    const remote = opts.flags?.local ? Promise.resolve(0) : this.#askSockets(packet, opts, onAck);
+    const addRemote = (local: number) => {
+      remote.then((count) => count === null || onCount(local + count)).catch(this.#relay.report);
+    };
+    Adapter.prototype.broadcastWithAck.call(this, packet, opts, addRemote, onAck);
+    this.#isCountForBroadcast = true;
+  }
+
   override serverCount(): Promise<number> {
-    return this.#relay.requests.serverCount();
+    const isForBroadcast = this.#isCountForBroadcast;
+    this.#isCountForBroadcast = false;
+    return isForBroadcast ? Promise.resolve(1) : this.#relay.requests.serverCount();
   }
 
   override async fetchSockets(opts: BroadcastOptions): Promise<unknown[]> {
@@ -123,32 +147,36 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     const send = (requestId: string) =>
       this.publish({ type: MessageType.FETCH_SOCKETS, data: { requestId, opts: listsOf(opts) } });
     const timeoutMs = opts.flags?.timeout === 0 ? undefined : opts.flags?.timeout;
-    const { error, values } = await this.#relay.requests.ask(send, timeoutMs);
+    const { error, values } = await this.#relay.requests.ask(send, { timeoutMs });
     if (error) throw error;
     return [...(await local), ...values];
   }
 
-  override async serverSideEmit(args: unknown[]): Promise<void> {
+  /** It is not `async`, because socket.io ignores the promise, so only a throw reaches the caller. */
+  override serverSideEmit(args: unknown[]): Promise<void> {
     const type = MessageType.SERVER_SIDE_EMIT;
     const acknowledge = args.at(-1);
     if (typeof acknowledge !== 'function') {
       this.publish({ type, data: { packet: args } });
-      return;
+      return Promise.resolve();
     }
     const send = (requestId: string) =>
       this.publish({ type, data: { requestId, packet: args.slice(0, -1) } });
-    const { error, values } = await this.#relay.requests.ask(send);
-    try {
-      (acknowledge as (...results: unknown[]) => void)(error, values);
-    } catch (thrown) {
-      this.#relay.report(thrown);
-    }
+    return this.#relay.requests
+      .ask(send)
+      .then(({ error, values }) => (acknowledge as (...results: unknown[]) => void)(error, values))
+      .catch(this.#relay.report);
   }
 
   override persistSession(session: SavedSession): void {
     const { history } = this.#relay;
     const progress = history && this.#progress.get(session.sid)?.savedAt(history.offset);
-    if (progress) this.#relay.send({ ...session, ...progress, type: 'save', nsp: this.nsp.name });
+    if (!progress) return;
+    try {
+      this.#relay.send({ ...session, ...progress, type: 'save', nsp: this.nsp.name });
+    } catch (error) {
+      this.#relay.report(error);
+    }
   }
 
   /** Rejects if the session cannot be recovered in full. socket.io then starts a new session. */
@@ -173,6 +201,31 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
   protected doPublishResponse(askerId: string, response: ClusterResponse): Promise<void> {
     this.#relay.answer(askerId, { ...response, uid: this.#relay.id });
     return Promise.resolve();
+  }
+
+  /** Resolves with the number of the other servers' sockets when all have acknowledged, or with null at the timeout. */
+  #askSockets(
+    packet: Packet,
+    opts: BroadcastOptions,
+    onAck: (value: unknown) => void,
+  ): Promise<number | null> {
+    const { requests, id: uid } = this.#relay;
+    const data = { requestId: randomId(), opts: listsOf(opts) };
+    // The event keeps its place among this server's events, so it cannot wait for the list of servers.
+    this.publish({ type: MessageType.BROADCAST, data: { ...data, packet } });
+    // A later list may name a server that started after the event. No server has the namespace of
+    // this second request, so each answers `absent`, which counts only if it is the first answer.
+    const askAgain = () =>
+      this.#relay.send({ type: MessageType.FETCH_SOCKETS, uid, nsp: '', data });
+    const send = requests.knowsServers ? () => undefined : askAgain;
+    let count = 0;
+    const counted = (value: unknown) => {
+      count++;
+      onAck(value);
+    };
+    const timeoutMs = opts.flags?.timeout ?? 0;
+    const asked = requests.ask(send, { requestId: data.requestId, timeoutMs, onAck: counted });
+    return asked.then(({ error }) => (error ? null : count));
   }
 
   #onConnect({ id, conn, client }: Socket): void {

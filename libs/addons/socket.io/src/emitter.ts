@@ -3,7 +3,8 @@ import { checkNames, must } from '@quorate/client/internals';
 import type { Topic } from '@quorate/topic';
 import { adapterTopic, maxListedBytes } from '@quorate/topic/internals';
 import { type ClusterMessage, MessageType } from 'socket.io-adapter';
-import { allSockets, type Audience, encode, eventType, randomId } from './messages.js';
+import { encode } from './encoding/envelope.js';
+import { allSockets, type Audience, eventType, randomId } from './messages.js';
 import { fitsOneKey } from './parts.js';
 
 export interface EmitterOptions {

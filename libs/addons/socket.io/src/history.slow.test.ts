@@ -1,7 +1,8 @@
 import { MessageType } from 'socket.io-adapter';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { encode } from './encoding/envelope.js';
 import { History, deadConnectionMs } from './history.js';
-import { encode, type Envelope } from './messages.js';
+import type { Envelope } from './messages.js';
 import { Progress } from './progress.js';
 
 const maxAwayMs = 1000;

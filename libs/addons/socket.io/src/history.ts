@@ -1,9 +1,9 @@
 import { MessageType } from 'socket.io-adapter';
+import { decode } from './encoding/envelope.js';
 import type { Arrival } from './inbox.js';
 import { type KeptMessage, MessageLog } from './message-log.js';
 import {
   type Audience,
-  decode,
   type Envelope,
   isRecoverable,
   type Message,

@@ -49,6 +49,17 @@ const optionNames = ['topic', 'keepMs', 'onError', 'heartbeatInterval', 'heartbe
  *   offset.
  * - It missed a `socketsJoin`, `socketsLeave` or `disconnectSockets` that applied to it.
  * - The cluster is out of space, or has not responded within ten seconds.
+ * - Its `socket.data` holds a value that cannot be sent. `onError` names that value.
+ *
+ * A browser gets an event as it would from its own server, with your `parser`. Acknowledgements,
+ * `socket.data` and the arguments of `serverSideEmit` keep JSON, `undefined`, every number, binary
+ * data, and each Date, Map, Set, RegExp, URL and Error. An instance of another class arrives as the
+ * result of its `toJSON`, or as a plain object with its fields.
+ *
+ * A BigInt, a circular reference, a function, a symbol, and an object without public fields, such
+ * as a Promise, cannot be sent. `emit` and `serverSideEmit` then throw, and `fetchSockets` and
+ * `serverSideEmitWithAck` reject. Such an acknowledgement goes to the `onError` of the browser's
+ * server, and the broadcast times out. An event omits functions and symbols, as every parser does.
  *
  * `fetchSockets` and `serverSideEmitWithAck` time out after five seconds. For a longer timeout, use
  * `io.timeout(ms).fetchSockets()`. An event, or one server's response to `fetchSockets`, may have
@@ -82,7 +93,8 @@ export function createAdapter(
         'keepMs is below maxDisconnectionDuration, so a new server cannot recover all sockets. Leave keepMs out.',
       );
     }
-    const settings = { name, keepMs, maxAwayMs, leaseMs };
+    const hasDefaultParser = server._opts.parser === undefined;
+    const settings = { name, keepMs, maxAwayMs, leaseMs, hasDefaultParser };
     return new Relay(db, settings, reporter(onError));
   }
 

@@ -1,9 +1,9 @@
 import { QuorateError } from '@quorate/client';
 import { asQuorateError, backoffMs, kindOf, pause, Waiters } from '@quorate/client/internals';
 import type { Topic } from '@quorate/topic';
+import { encode } from './encoding/envelope.js';
 import {
   allSockets,
-  encode,
   type Envelope,
   memoryOf,
   type Message,
@@ -63,6 +63,7 @@ export class Outbox {
     private readonly topic: Topic<string>,
     private readonly report: Report,
     private readonly ended: AbortSignal,
+    private readonly hasDefaultParser: boolean,
   ) {}
 
   /** Whether no message waits, apart from a probe. */
@@ -79,7 +80,7 @@ export class Outbox {
     if (this.#state === 'held') void this.#storeAll();
   }
 
-  /** @throws TypeError if the message has no JSON */
+  /** @throws if the message cannot be encoded */
   send(message: Message): SentMessage {
     const sent = this.#enqueue(message);
     if (message.type !== 'probe') this.#lastContentNumber = this.lastNumber;
@@ -88,7 +89,7 @@ export class Outbox {
 
   #enqueue(message: Message): SentMessage {
     const envelope = this.#envelope(this.lastNumber + 1, message);
-    const text = encode(envelope);
+    const text = encode(envelope, this.hasDefaultParser);
     const isWhole = fitsOneKey(text);
     const notice = noticeFor(message, text);
     if (this.#bytes >= maxBytes) {

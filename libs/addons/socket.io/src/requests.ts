@@ -10,9 +10,21 @@ interface Answers {
   readonly values: unknown[];
 }
 
-interface OpenRequest {
+interface AskOptions {
+  readonly timeoutMs?: number | undefined;
+  /** The id of a request that was sent before this call. */
+  readonly requestId?: string;
+  /** Gets the acknowledgements of a broadcast as they arrive. */
+  readonly onAck?: (value: unknown) => void;
+}
+
+interface OpenRequest extends Pick<AskOptions, 'onAck'> {
+  /** The first answer of each server. */
   readonly answers: Map<string, readonly unknown[]>;
+  /** For each server, how many of the acknowledgements that it has announced are still to come. */
+  readonly dueAcks: Map<string, number>;
   readonly waiters: Waiters;
+  error: Error | null;
 }
 
 /** Collects an answer to a request from each other server. It stops waiting for a server that leaves meanwhile. */
@@ -23,50 +35,95 @@ export class Requests {
   /** @param others returns the ids of the other servers; null while they are not known */
   constructor(private readonly others: () => readonly string[] | null) {}
 
+  get knowsServers(): boolean {
+    return this.others() !== null;
+  }
+
   /** Never rejects, because socket.io would not catch it. */
   async serverCount(): Promise<number> {
-    await this.#serverListWaiters.until(() => this.others() !== null, defaultTimeoutMs);
+    await this.#serverListWaiters.until(() => this.knowsServers, defaultTimeoutMs);
     return 1 + (this.others()?.length ?? 0);
   }
 
-  ask(send: (requestId: string) => void, timeoutMs = defaultTimeoutMs): Promise<Answers> {
-    return withDeadline(timeoutMs, (deadline) => this.#ask(send, deadline));
+  /**
+   * Never rejects. For a broadcast, it also waits for the sockets of each server that has answered.
+   * @param send called when the other servers are known, unless there are none
+   */
+  async ask(send: (requestId: string) => void, options: AskOptions = {}): Promise<Answers> {
+    const { timeoutMs = defaultTimeoutMs, requestId = randomId() } = options;
+    const waiters = new Waiters();
+    const open: OpenRequest = {
+      ...options,
+      answers: new Map(),
+      dueAcks: new Map(),
+      waiters,
+      error: null,
+    };
+    this.#open.set(requestId, open);
+    try {
+      await withDeadline(timeoutMs, (deadline) =>
+        this.#untilAnswered(open, () => send(requestId), deadline),
+      );
+    } catch (error) {
+      open.error = error as Error;
+    }
+    this.#open.delete(requestId);
+    return { error: open.error, values: [...open.answers.values()].flat() };
   }
 
-  async #ask(send: (requestId: string) => void, deadline: Deadline): Promise<Answers> {
+  async #untilAnswered(open: OpenRequest, send: () => void, deadline: Deadline): Promise<void> {
     // A server that starts after the request was sent never answers it. So the list of servers must be known before sending.
-    if (this.others() === null) {
-      await this.#serverListWaiters.until(() => this.others() !== null, deadline.leftMs);
+    if (!this.knowsServers) {
+      await this.#serverListWaiters.until(() => this.knowsServers, deadline.leftMs);
     }
     const asked = this.others();
     if (asked === null) {
       const problem = 'timeout reached: the cluster has not named the other servers yet';
-      return { error: new QuorateError('timeout', problem, { retryable: true }), values: [] };
+      throw new QuorateError('timeout', problem, { retryable: true });
     }
 
-    const requestId = randomId();
-    const open: OpenRequest = { answers: new Map(), waiters: new Waiters() };
     const missing = () => {
       const present = this.others();
-      return asked.filter((id) => !open.answers.has(id) && present?.includes(id)).length;
+      const silent = asked.filter((id) => !open.answers.has(id) && present?.includes(id));
+      return [...open.dueAcks.values()].reduce((sum, due) => sum + due, silent.length);
     };
-    this.#open.set(requestId, open);
-    if (asked.length > 0) send(requestId);
-    const isComplete = await open.waiters.until(() => missing() === 0, deadline.leftMs);
-    this.#open.delete(requestId);
-    const values = [...open.answers.values()].flat();
-    if (isComplete) return { error: null, values };
-    const problem = `timeout reached: missing ${missing()} responses`;
-    return {
-      error: new QuorateError('timeout', problem, { outcome: 'unknown', retryable: true }),
-      values,
-    };
+    if (asked.length > 0) send();
+    const isOver = () => open.error !== null || missing() === 0;
+    if (!(await open.waiters.until(isOver, deadline.leftMs))) {
+      const problem = `timeout reached: missing ${missing()} responses`;
+      throw new QuorateError('timeout', problem, { outcome: 'unknown', retryable: true });
+    }
   }
 
+  /** It also takes the answer of a server that is too new to be listed. */
   onAnswer(from: string, requestId: string, values: readonly unknown[]): void {
     const open = this.#open.get(requestId);
-    open?.answers.set(from, values);
-    open?.waiters.check();
+    if (open === undefined || open.answers.has(from)) return;
+    open.answers.set(from, values);
+    open.waiters.check();
+  }
+
+  /** A server answers a broadcast with the number of its sockets, before it sends their acknowledgements. */
+  onCount(from: string, requestId: string, count: number): void {
+    this.#open.get(requestId)?.dueAcks.set(from, count);
+    this.onAnswer(from, requestId, []);
+  }
+
+  onAck(from: string, requestId: string, value: unknown): void {
+    const open = this.#open.get(requestId);
+    const due = open?.dueAcks.get(from) ?? 0;
+    if (open === undefined || due === 0) return;
+    open.dueAcks.set(from, due - 1);
+    open.onAck?.(value);
+    open.waiters.check();
+  }
+
+  onRejected(requestId: string, problem: string): void {
+    const open = this.#open.get(requestId);
+    if (open === undefined) return;
+    const message = `Another server has handled the request, but could not respond. ${problem}`;
+    open.error = new QuorateError('invalid-argument', message, { outcome: 'unknown' });
+    open.waiters.check();
   }
 
   onServersChanged(): void {

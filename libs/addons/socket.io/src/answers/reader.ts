@@ -1,8 +1,9 @@
 import type { Client, Entry } from '@quorate/client';
 import { retry, withDeadline } from '@quorate/client/internals';
 import { keysOf } from '@quorate/topic/internals';
+import { decode } from '../encoding/envelope.js';
 import { type Inbox, maxSenders } from '../inbox.js';
-import { decode, type Envelope } from '../messages.js';
+import type { Envelope } from '../messages.js';
 import { PartJoiner } from '../parts.js';
 import type { Report } from '../reporter.js';
 import type { StoredAnswers } from './format.js';

@@ -1,6 +1,7 @@
 import { type Client, QuorateError, type Transaction } from '@quorate/client';
 import { isRefusal, isTemporary, kindOf, retry, Waiters } from '@quorate/client/internals';
-import { encode, type Message, memoryOf, type Part } from '../messages.js';
+import { encode } from '../encoding/envelope.js';
+import { type Message, memoryOf, type Part } from '../messages.js';
 import type { Outbox } from '../outbox.js';
 import { checkSize, partsOf, takeGroup } from '../parts.js';
 import type { Report } from '../reporter.js';
@@ -43,7 +44,7 @@ export class AnswerSender {
     private readonly ended: AbortSignal,
   ) {}
 
-  /** @throws if the answer has no JSON or is too large, or if too many answers wait */
+  /** @throws if the answer cannot be encoded or is too large, or if too many answers wait */
   send(askerId: string, message: Message): void {
     const text = encode({ from: this.own.id, number: 0, message });
     checkSize(text);

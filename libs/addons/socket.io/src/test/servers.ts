@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { Client } from '@quorate/client';
 import { eventually, listenOnFreePort } from '@quorate/test-kit';
 import { Server, type ServerOptions } from 'socket.io';
-import { io as connectSocket, type Socket } from 'socket.io-client';
+import { io as connectSocket, type ManagerOptions, type Socket } from 'socket.io-client';
 import { expect, onTestFinished, vi } from 'vitest';
 import { type AdapterOptions, createAdapter } from '../index.js';
 
@@ -50,12 +50,17 @@ export class Browser {
   readonly events: unknown[][] = [];
   socket!: Socket;
 
-  static async at({ url }: Replica, nsp = '/'): Promise<Browser> {
+  static async at(
+    { url }: Replica,
+    nsp = '/',
+    options: Partial<ManagerOptions> = {},
+  ): Promise<Browser> {
     const browser = new Browser();
     browser.socket = connectSocket(url + nsp, {
       forceNew: true,
       reconnection: false,
       transports: ['websocket'],
+      ...options,
     });
     onTestFinished(() => void browser.socket.disconnect());
     browser.socket.onAny((...event: unknown[]) => browser.events.push(event));

@@ -1,7 +1,7 @@
 import type { Client } from '@quorate/client';
 import { eventually } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
-import { gate } from '@quorate/test-kit/promises';
+import { all, gate } from '@quorate/test-kit/promises';
 import { expect, it, vi } from 'vitest';
 import { Browser, type Replica, startReplica, untilAllJoined } from './test/servers.js';
 
@@ -19,7 +19,7 @@ async function voter(replica: Replica, name: string): Promise<Browser> {
 function hold(db: Client, method: 'lease' | 'txn'): () => void {
   const { open, opened } = gate();
   const call = db[method].bind(db) as (...args: unknown[]) => Promise<never>;
-  vi.spyOn(db, method).mockImplementation((...args) => opened.then(() => call(...args)));
+  vi.spyOn(db, method).mockImplementation((...args: unknown[]) => opened.then(() => call(...args)));
   return open;
 }
 
@@ -43,7 +43,7 @@ it('while a server starts, a broadcast waits for the browsers of a slow server',
   const votes = Promise.all([
     a.io.timeout(timeoutMs).emitWithAck('vote'),
     new Promise((resolve) =>
-      remote!.timeout(timeoutMs).emit('vote', (...all: unknown[]) => resolve(all)),
+      remote!.timeout(timeoutMs).emit('vote', (...args: unknown[]) => resolve(args)),
     ),
   ]);
   await eventually(() => expect(removals).toHaveBeenCalled());
@@ -63,7 +63,7 @@ it('a broadcast does not wait for a server that leaves without a response', asyn
   const respond = hold(c.db, 'txn');
   const votes = a.io.timeout(timeoutMs).emitWithAck('vote');
   const servers = 'topics/socket.io/v1/servers/';
-  const newest = (await Array.fromAsync(a.db.list(servers))).sort((x, y) => y.index - x.index)[0]!;
+  const newest = (await all(a.db.list(servers))).sort((x, y) => y.index - x.index)[0]!;
   const rejoin = gate();
   vi.spyOn(c.db, 'set').mockImplementationOnce(() => rejoin.opened as Promise<never>);
   await a.db.remove(newest.key);

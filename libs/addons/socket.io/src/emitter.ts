@@ -1,7 +1,6 @@
 import { type Client, QuorateError } from '@quorate/client';
 import { checkNames, must } from '@quorate/client/internals';
-import type { Topic } from '@quorate/topic';
-import { adapterTopic, maxListedBytes } from '@quorate/topic/internals';
+import { type AdapterTopic, adapterTopic, maxListedBytes } from '@quorate/topic/internals';
 import { type ClusterMessage, MessageType } from 'socket.io-adapter';
 import { encode } from './encoding/envelope.js';
 import { allSockets, type Audience, eventType, randomId } from './messages.js';
@@ -46,7 +45,7 @@ export function createEmitter(db: Client, options: EmitterOptions = {}): Emitter
   return emitterFor(adapterTopic(db, name, keepMs), '/', allSockets);
 }
 
-function emitterFor(messages: Topic<string>, nsp: string, audience: Audience): Emitter {
+function emitterFor(messages: AdapterTopic, nsp: string, audience: Audience): Emitter {
   const opts = { ...audience, flags: {} };
   const adding = (list: keyof Audience) => (rooms: string | readonly string[]) =>
     emitterFor(messages, nsp, { ...audience, [list]: audience[list].concat(rooms) });

@@ -1,6 +1,6 @@
 import { QuorateError } from '@quorate/client';
 import { asQuorateError, backoffMs, kindOf, pause, Waiters } from '@quorate/client/internals';
-import type { Topic } from '@quorate/topic';
+import type { AdapterTopic } from '@quorate/topic/internals';
 import { encode } from './encoding/envelope.js';
 import {
   allSockets,
@@ -60,7 +60,7 @@ export class Outbox {
   /** @param ended when this signal has aborted, a failed message is not sent again */
   constructor(
     private readonly id: string,
-    private readonly topic: Topic<string>,
+    private readonly topic: AdapterTopic,
     private readonly report: Report,
     private readonly ended: AbortSignal,
     private readonly hasDefaultParser: boolean,
@@ -196,12 +196,10 @@ export class Outbox {
   /** Repeats the messages until each is stored or replaced by a notice, or until the server has ended. */
   async #storeGroup(group: WaitingMessage[]): Promise<void> {
     for (let rest = [...group], failures = 0; rest.length > 0; failures++) {
-      const errors = await this.#publish(rest);
-      const [error] = errors;
-      if (error === undefined) return;
+      const error = await this.#publish(rest);
+      if (error === null) return;
       const isTooLarge = kindOf(error) === 'too-large';
-      const isInDoubt =
-        errors.length < rest.length || errors.some(({ outcome }) => outcome === 'unknown');
+      const isInDoubt = error.outcome === 'unknown';
       if (!isTooLarge || rest.length === 1) this.report(error);
       await pause(backoffMs(failures, { firstMs: isTooLarge ? 1 : 100 }), { signal: this.ended });
       if (isInDoubt) await this.#readToEnd();
@@ -217,12 +215,12 @@ export class Outbox {
     }
   }
 
-  /** Resolves with the error of each message that has failed. */
-  async #publish(messages: readonly WaitingMessage[]): Promise<QuorateError[]> {
+  /** Resolves with the error, or with null if the messages are stored. */
+  #publish(messages: readonly WaitingMessage[]): Promise<QuorateError | null> {
     this.#hasMissed = false;
-    const results = await Promise.allSettled(messages.map(({ text }) => this.topic.publish(text)));
-    return results.flatMap((one) =>
-      one.status === 'rejected' ? [asQuorateError(one.reason, null)] : [],
+    return this.topic.publishGroup(messages.map(({ text }) => text)).then(
+      () => null,
+      (error: unknown) => asQuorateError(error, null),
     );
   }
 

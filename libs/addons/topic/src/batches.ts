@@ -15,6 +15,8 @@ export const maxListedBytes = maxValueBytes - '[]'.length;
 export interface EncodedMessage {
   readonly kind: Kind;
   readonly content: string | Uint8Array;
+  /** How many messages the content lists, separated by commas. Default 1. */
+  readonly count?: number;
 }
 
 /**
@@ -30,6 +32,11 @@ export function encodeMessage(data: unknown): EncodedMessage {
     if (json.length <= maxListedBytes) return { kind, content: json };
   }
   return { kind, content: new Uint8Array(data) };
+}
+
+/** Encodes texts that are stored together or not at all. Their list must fit into one value. */
+export function encodeGroup(texts: readonly string[]): EncodedMessage {
+  return { kind: 'json', content: JSON.stringify(texts).slice(1, -1), count: texts.length };
 }
 
 function encodeJson(json: string): EncodedMessage {

@@ -36,8 +36,6 @@ export interface PublishOptions {
   readonly trimmer: Trimmer | undefined;
   /** Aborts the call. Messages with different signals do not share a batch. */
   readonly signal: AbortSignal | undefined;
-  /** If true, all messages of a refused batch fail. The caller can then send them again in their order. */
-  readonly failsAsBatch: boolean;
 }
 
 interface WaitingMessage extends EncodedMessage, PublishOptions {
@@ -124,7 +122,7 @@ class Publisher {
         return this.#send(batch);
       }
       const mayFitInHalves = kindOf(error) === 'too-large' || (isFull && length > minSplitLength);
-      if (mayFitInHalves && isRefusal(error) && batch.length > 1 && !newest.failsAsBatch) {
+      if (mayFitInHalves && isRefusal(error) && batch.length > 1) {
         await this.#send(batch.slice(0, batch.length >> 1));
         await this.#send(batch.slice(batch.length >> 1));
       } else for (const { call } of batch) call.rejectAs(error);
@@ -136,7 +134,7 @@ class Publisher {
     const { kind, content, keepMs } = newest;
     const isSmall = typeof content === 'string';
     const folder = isSmall && kind === 'buffer' ? buffersFolder : '';
-    const name = `${this.#id}-${++this.#lastBatchNumber}-${batch.length}`;
+    const name = `${this.#id}-${++this.#lastBatchNumber}-${countOf(batch)}`;
     const key = this.keys.batches + folder + name;
     if (isSmall) {
       const value = listOf(
@@ -189,7 +187,7 @@ class Publisher {
     // If the call timed out during the upload of its parts, its caller was told that nothing was published. That must stay true.
     if (!newest.call.isOpen) return;
     const number = this.#lastBatchNumber;
-    writes.push({ type: 'increment', key: this.keys.count, by: batch.length });
+    writes.push({ type: 'increment', key: this.keys.count, by: countOf(batch) });
     // If an earlier batch reaches the cluster after this batch, it finds a higher number in this key, and writes nothing.
     const latest = this.keys.publishers + this.#id;
     if (this.#isInDoubt) {
@@ -207,6 +205,10 @@ class Publisher {
       throw error;
     }
   }
+}
+
+function countOf(batch: readonly EncodedMessage[]): number {
+  return batch.reduce((sum, { count = 1 }) => sum + count, 0);
 }
 
 function sizeClassOf({ content }: EncodedMessage): keyof typeof maxWaitingLength {

@@ -3,8 +3,8 @@ import {
   isTemporary,
   kindOf,
   maxTxnOperations,
+  readSpace,
   type RoomShortage,
-  roomShortage,
   warnOnce,
 } from '@quorate/client/internals';
 import { costOf, partsPrefixOf, type TopicKeys } from './keys.js';
@@ -14,6 +14,8 @@ export type SizeLimit = number | 'give-way';
 
 /** The next check is due after a client has stored this many bytes, or after this time. */
 const usualInterval = { bytes: 32 * 1024, ms: 1000 };
+/** Far from a shortage, a client stores this share of the free space between two checks. Other clients publish too. */
+const uncheckedShare = 1 / 256;
 /** A client keeps at most this many trimmers. Dropping one is harmless: its topic only gets its next check early. */
 const maxTrimmers = 1000;
 
@@ -109,14 +111,18 @@ export class Trimmer {
   }
 
   async #giveWay(refusedBytes: number, signal: Signal): Promise<void> {
-    const readShortage = async () =>
-      (await roomShortage(this.db, this.keys.batches, { signal })) ?? shortageFor(refusedBytes);
-    const first = await readShortage();
-    this.#interval = first === null ? usualInterval : intervalAtLimit(first.keepBytes, 0);
-    if (first === null) return;
+    const read = () => readSpace(this.db, this.keys.batches, { signal });
+    const space = await read();
+    const first = space.shortage ?? shortageFor(refusedBytes);
+    if (first === null) {
+      const bytes = Math.max(space.bytesUntilShortage * uncheckedShare, usualInterval.bytes);
+      this.#interval = { ...usualInterval, bytes };
+      return;
+    }
+    this.#interval = intervalAtLimit(first.keepBytes, 0);
     const stored = await this.#list(signal);
     // Other clients may have added or removed messages meanwhile.
-    const shortage = await readShortage();
+    const shortage = (await read()).shortage ?? shortageFor(refusedBytes);
     if (shortage === null) {
       this.#interval = usualInterval;
       return;

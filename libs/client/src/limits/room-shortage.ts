@@ -22,16 +22,25 @@ export async function roomShortage(
   prefix: string,
   options: CallOptions = {},
 ): Promise<RoomShortage | null> {
+  return (await readSpace(db, prefix, options)).shortage;
+}
+
+/** Like `roomShortage`, and also returns how many bytes can be added before there is a shortage. */
+export async function readSpace(
+  db: Client,
+  prefix: string,
+  options: CallOptions,
+): Promise<{ shortage: RoomShortage | null; bytesUntilShortage: number }> {
   const { items, quota } = await db.limits(prefix, options);
   const rooms = [quota, ...items.filter((limit) => (db.prefix + prefix).startsWith(limit.prefix))];
-  const short = rooms.flatMap(({ usedBytes, limitBytes }) => {
+  const limited = rooms.flatMap(({ usedBytes, limitBytes }) => {
     if (limitBytes === null) return [];
     const excessBytes = usedBytes - Math.floor(limitBytes * givesWayFrom);
-    return excessBytes > 0 ? [{ excessBytes, keepBytes: Math.floor(limitBytes * keptShare) }] : [];
+    return [{ excessBytes, keepBytes: Math.floor(limitBytes * keptShare) }];
   });
-  if (short.length === 0) return null;
-  return {
-    excessBytes: Math.max(...short.map(({ excessBytes }) => excessBytes)),
-    keepBytes: Math.min(...short.map(({ keepBytes }) => keepBytes)),
-  };
+  const excessBytes = Math.max(...limited.map((room) => room.excessBytes));
+  if (excessBytes <= 0) return { shortage: null, bytesUntilShortage: -excessBytes };
+  const short = limited.filter((room) => room.excessBytes > 0);
+  const keepBytes = Math.min(...short.map((room) => room.keepBytes));
+  return { shortage: { excessBytes, keepBytes }, bytesUntilShortage: 0 };
 }

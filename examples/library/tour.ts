@@ -21,6 +21,7 @@ import { logStoreSuite } from 'quorate/raft/testing';
 
 /** A command is a word. Its result is the new count of that word. */
 export class WordCount implements StateMachine<number> {
+  readonly hasStableSnapshots = true;
   #counts = new Map<string, number>();
 
   apply({ data }: Command): number {

@@ -111,14 +111,14 @@ export class Driver<Result = unknown> implements NodeContext {
     this.events = events;
     this.node = node;
     this.currentTuning = tuning;
-    this.failures = new Failures(id, core, node);
-    this.calls = new Calls(this, clock, Math.floor(random() * 2 ** 40));
-    this.outbox = new Outbox(this, clock);
-    this.writer = new LogWriter(log, this, this.outbox, clock);
     this.applier = new Applier(
       { apply: (entry) => this.apply(entry), advanced: () => this.advanced() },
       clock,
     );
+    this.failures = new Failures(id, core, node, this.applier);
+    this.calls = new Calls(this, clock, Math.floor(random() * 2 ** 40));
+    this.outbox = new Outbox(this, clock);
+    this.writer = new LogWriter(log, this, this.outbox, clock);
     this.brake = new ApplyBrake(this, this.applier);
     this.snapshots =
       snapshots &&
@@ -134,6 +134,10 @@ export class Driver<Result = unknown> implements NodeContext {
 
   get appliedIndex(): LogIndex {
     return this.applier.appliedIndex;
+  }
+
+  get waitsForSnapshot(): boolean {
+    return this.applier.waitsForSnapshot;
   }
 
   metrics(): Omit<RaftMetrics, 'transport'> {

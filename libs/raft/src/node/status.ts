@@ -3,6 +3,7 @@ import type { PeerConnection } from '../cluster/peers.js';
 import { findMember, type Configuration } from '../core/configuration.js';
 import { maxLagMs } from '../core/freshness.js';
 import type { CoreStatus } from '../core/status.js';
+import { snapshotPause } from '../driver/calls/failures.js';
 import type { LeaderHint } from '../errors.js';
 import type { SessionsStatus } from '../replica/sessions/session-event.js';
 
@@ -34,6 +35,8 @@ interface ReadinessFacts {
   readonly committed: Configuration;
   /** The greatest possible age of the applied state, compared with the leader's commit index. */
   readonly stalenessMs: number;
+  /** Whether committed entries wait until a snapshot has read the state. */
+  readonly waitsForSnapshot: boolean;
   /** See `ServingObstacles.refusal`. */
   readonly refusal: string | null;
 }
@@ -72,6 +75,7 @@ export function unreadinessOf(status: RaftStatus, facts: ReadinessFacts): string
   }
   const member = findMember(facts.committed, id);
   if (facts.stalenessMs > maxLagMs(status.timing) || member?.incarnation !== status.incarnation) {
+    if (facts.waitsForSnapshot) return snapshotPause(id);
     return `${id} has applied the log up to index ${status.appliedIndex}, and has not caught up with the leader yet.`;
   }
   return member.role === 'learner' && member.promote

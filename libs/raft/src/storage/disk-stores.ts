@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { resolve } from 'node:path';
 import { checkOptions, type OptionNames } from '../check-options.js';
+import { realTime } from '../platform.js';
 import { FileLog } from './file-log.js';
 import { diskFiles } from './files/disk-files.js';
 import { poll, recheckWhileMissing } from './files/poll.js';
@@ -58,5 +59,6 @@ export function fileSnapshots(options: FileSnapshotsOptions): SnapshotStore {
   // The store recreates a missing directory with its parents. So it must not notice a missing volume before the log does.
   const pollPatiently: typeof poll = (check, report) =>
     poll(() => recheckWhileMissing(check, (lost) => lost === path), report);
-  return new FileSnapshots({ dir: path, files: diskFiles, retain, poll: pollPatiently });
+  const now = () => realTime.performance.now();
+  return new FileSnapshots({ dir: path, files: diskFiles, retain, poll: pollPatiently, now });
 }

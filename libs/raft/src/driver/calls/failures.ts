@@ -16,6 +16,7 @@ import {
   droppedResult,
   refusalPrefix,
 } from '../../replica/sessions/command-failure.js';
+import type { Applier } from '../effects/applier.js';
 
 /** The properties of a call that its error message contains. */
 interface FailedCall {
@@ -33,12 +34,18 @@ export interface ServingObstacles {
   refusal?(): string | null;
 }
 
+/** Why a node applies no entries although they are committed, and how to avoid that. */
+export function snapshotPause(id: NodeId): string {
+  return `${id} applies no commands until it has read its state for a snapshot. To avoid this pause, let the state machine's snapshot() copy the state first, and set hasStableSnapshots.`;
+}
+
 /** Creates the errors of this node's calls. Each says what happened, whether it may have taken effect, and what to do. */
 export class Failures {
   constructor(
     private readonly id: NodeId,
     private readonly core: Pick<RaftCore, 'configuration' | 'leader' | 'storageFault'>,
     private readonly node: ServingObstacles,
+    private readonly applier?: Pick<Applier, 'waitsForSnapshot'>,
   ) {}
 
   /** The leader that this node follows, or itself. */
@@ -91,7 +98,7 @@ export class Failures {
 
   deadline({ timeoutMs, outcome }: FailedCall): RaftError {
     const message = `${this.id} got no response within ${timeoutMs} ms: ${inWords(outcome)}`;
-    return this.error('deadline', outcome, true, message);
+    return this.error('deadline', outcome, true, this.withPause(message));
   }
 
   /** @param ageMs the greatest possible age of this node's state; Infinity if it is unknown */
@@ -101,13 +108,13 @@ export class Failures {
         ? 'does not know how old its state is'
         : `may be ${Math.ceil(ageMs)} ms behind the cluster`;
     const message = `${this.id} ${age}, and could not confirm a state of at most ${maxStaleMs} ms within ${timeoutMs} ms. Allow an older state, or read from another node.`;
-    return this.error('stale', 'not-applied', true, message);
+    return this.error('stale', 'not-applied', true, this.withPause(message));
   }
 
   /** A read waited for an entry that this node did not apply in time. */
   behind({ timeoutMs }: FailedCall, minIndex: LogIndex, appliedIndex: LogIndex): RaftError {
     const message = `${this.id} has applied the log up to index ${appliedIndex}, but did not reach index ${minIndex} within ${timeoutMs} ms. Try again.`;
-    return this.error('deadline', 'not-applied', true, message);
+    return this.error('deadline', 'not-applied', true, this.withPause(message));
   }
 
   /** A read waited for an async `finish`. */
@@ -182,6 +189,10 @@ export class Failures {
   tooManyWaiting(limit: string): RaftError {
     const message = `${this.id} has reached its limit of open requests (${limit}). Nothing was changed; try again later.`;
     return this.error('overloaded', 'not-applied', true, message);
+  }
+
+  private withPause(message: string): string {
+    return this.applier?.waitsForSnapshot ? `${message} ${snapshotPause(this.id)}` : message;
   }
 
   private explain(refusal: Refusal): string {

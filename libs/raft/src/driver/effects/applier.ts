@@ -55,6 +55,11 @@ export class Applier {
     return this.backlog.reduce((sum, { length }) => sum + length, 0) - this.position;
   }
 
+  /** Whether committed entries wait for a snapshot: see `freeze`. */
+  get waitsForSnapshot(): boolean {
+    return this.frozen !== null && this.backlog.length > 0;
+  }
+
   push(entries: Entries): void {
     if (entries.length === 0) return;
     this.backlog.push(entries);

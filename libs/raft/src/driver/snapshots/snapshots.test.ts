@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { StorageError } from '../../errors.js';
+import { sliceMs } from '../effects/applier.js';
 import { heldSnapshots as setup, settle, snapshotAt } from '../test/held-snapshots.js';
 
 const snapshot = snapshotAt(9);
@@ -79,7 +80,7 @@ describe('while log writes are in flight', () => {
 });
 
 describe('restoring a snapshot', () => {
-  it('passes one chunk at a time to the state machine, and yields to the event loop in between', async () => {
+  it('passes each chunk to the state machine, and finishes after the last', async () => {
     const { snapshots, state, told, done, pending } = setup();
     snapshots.perform({ type: 'restore', snapshot });
     expect(told).toEqual(['restoring']);
@@ -90,6 +91,26 @@ describe('restoring a snapshot', () => {
     await done(null);
     expect(state.chunks).toEqual([10, 3]);
     expect(told).toEqual(['restoring', 'restored 9']);
+  });
+
+  it.each([
+    ['quick chunks share a turn of the event loop', 0, 0],
+    ['slow chunks let the event loop run', sliceMs, 100],
+  ])('%s', async (_name, chunkMs, turns) => {
+    const { snapshots, state, clock } = setup();
+    let now = 0;
+    vi.spyOn(clock, 'now').mockImplementation(() => now);
+    const soon = vi.spyOn(clock, 'soon');
+    snapshots.options.store.load = async function* () {
+      for (let chunk = 0; chunk < 100; chunk++) {
+        now += chunkMs;
+        yield await Promise.resolve(data);
+      }
+    };
+    snapshots.perform({ type: 'restore', snapshot });
+    await vi.runAllTimersAsync();
+    expect(state.chunks).toHaveLength(100);
+    expect(soon).toHaveBeenCalledTimes(turns);
   });
 
   it('is cancelled when a newer snapshot has to be restored', async () => {

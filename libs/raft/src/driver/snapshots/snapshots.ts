@@ -6,7 +6,7 @@ import { StorageError } from '../../errors.js';
 import type { LogStore } from '../../storage/log-store.js';
 import { sleep } from '../clock.js';
 import type { NodeContext } from '../context.js';
-import type { Applier } from '../effects/applier.js';
+import { type Applier, sliceMs } from '../effects/applier.js';
 import type { LogWriter } from '../effects/log-writer.js';
 import type { SnapshotAttempt } from '../event.js';
 import { type AsyncRestoration, isThenable, restorationStep } from '../../replica/async-methods.js';
@@ -176,7 +176,8 @@ export class Snapshots {
   }
 
   /**
-   * Writes a snapshot's chunks to `state`, one chunk in each turn of the event loop. Returns false if the disk has failed.
+   * Writes a snapshot's chunks to `state`, in slices between which the event loop runs. Returns
+   * false if the disk has failed.
    * @throws if another attempt cannot help
    */
   private async load(
@@ -184,7 +185,9 @@ export class Snapshots {
     state: AsyncRestoration,
     signal: AbortSignal,
   ): Promise<boolean> {
+    const { clock } = this.driver;
     let isInStateMachine = false;
+    let sliceEnd = clock.now() + sliceMs;
     try {
       for await (const chunk of this.options.store.load(snapshot)) {
         signal.throwIfAborted();
@@ -192,8 +195,10 @@ export class Snapshots {
         const written = state.write(chunk);
         if (isThenable(written)) await this.waitFor(written, signal);
         isInStateMachine = false;
-        await new Promise<void>((resolve) => this.driver.clock.soon(resolve));
+        if (clock.now() < sliceEnd) continue;
+        await new Promise<void>((resolve) => clock.soon(resolve));
         signal.throwIfAborted();
+        sliceEnd = clock.now() + sliceMs;
       }
       return true;
     } catch (error) {

@@ -1,5 +1,6 @@
 import { messageOf } from '../../any-error.js';
 import type { SnapshotMachine } from '../../replica/state-machine.js';
+import { ChunkQueue } from '../../storage/snapshots/chunk-queue.js';
 import { sleep } from '../clock.js';
 import type { NodeContext } from '../context.js';
 import { type Applier, sliceMs } from '../effects/applier.js';
@@ -8,6 +9,8 @@ import { type Applier, sliceMs } from '../effects/applier.js';
 export const readAheadBytes = 64 * 1024 * 1024;
 /** A store that asks for no chunk in this time does not hold commands back any longer. */
 const storePatienceMs = 250;
+/** How much is read at a time while the store stalls. */
+const stalledSliceBytes = 256 * 1024;
 
 export type FreezableApplier = Pick<Applier, 'appliedIndex' | 'isHeld' | 'freeze' | 'unfreeze'>;
 
@@ -28,10 +31,11 @@ export class StateReader implements Iterable<Uint8Array> {
   readonly isLive: boolean;
   /** null after its last chunk, or a failure. */
   private source: Iterator<Uint8Array> | null;
-  /** A queue of two stacks, because `shift` is slow on a long array. */
-  private newer: Uint8Array[] = [];
-  private older: Uint8Array[] = [];
-  private queuedBytes = 0;
+  /**
+   * The chunks that the store has not asked for yet. Those of a live state are copies, because the
+   * bytes may be a part of that state, or a buffer that the machine fills again for the next chunk.
+   */
+  private readonly queue: ChunkQueue | Uint8Array[];
   private askedAt = 0;
   private failure: { readonly error: unknown } | null = null;
   private readonly sourceEnded = new AbortController();
@@ -44,6 +48,7 @@ export class StateReader implements Iterable<Uint8Array> {
   ) {
     this.source = machine.snapshot()[Symbol.iterator]();
     this.isLive = machine.hasStableSnapshots !== true;
+    this.queue = this.isLive ? new ChunkQueue() : [];
     if (this.isLive) applier.freeze(() => this.close(new StateReplacedError()));
     this.readChunk();
     this.throwIfFailed();
@@ -58,12 +63,10 @@ export class StateReader implements Iterable<Uint8Array> {
 
   *[Symbol.iterator](): Generator<Uint8Array> {
     for (;;) {
-      if (this.older.length + this.newer.length === 0) this.readChunk();
+      if (this.queue.length === 0) this.readChunk();
       this.throwIfFailed();
-      if (this.older.length === 0) [this.older, this.newer] = [this.newer.reverse(), this.older];
-      const chunk = this.older.pop();
+      const chunk = this.queue.shift();
       if (chunk === undefined) return;
-      this.queuedBytes -= chunk.length;
       this.askedAt = this.driver.clock.now();
       yield chunk;
     }
@@ -81,6 +84,10 @@ export class StateReader implements Iterable<Uint8Array> {
     }
   }
 
+  private get queuedBytes(): number {
+    return this.queue instanceof ChunkQueue ? this.queue.bytes : 0;
+  }
+
   private get isFull(): boolean {
     return this.queuedBytes >= readAheadBytes;
   }
@@ -95,21 +102,21 @@ export class StateReader implements Iterable<Uint8Array> {
     }
   }
 
+  /** Reads at least one chunk. Beyond a full queue, it reads only a little, because the store may resume. */
   private async readSlice(): Promise<void> {
     const { clock } = this.driver;
     await new Promise<void>((resolve) => clock.soon(resolve));
     const end = clock.now() + sliceMs;
+    const maxBytes = Math.max(readAheadBytes, this.queuedBytes + stalledSliceBytes);
     do this.readChunk();
-    while (this.source !== null && !this.isFull && clock.now() < end);
+    while (this.source !== null && this.queuedBytes < maxBytes && clock.now() < end);
   }
 
   private readChunk(): void {
     try {
       const next = this.source?.next();
       if (next === undefined || next.done === true) return this.endSource();
-      // The bytes may be a part of the live state, or a buffer that the machine fills again for the next chunk.
-      this.newer.push(this.isLive ? Buffer.from(next.value) : next.value);
-      this.queuedBytes += next.value.length;
+      this.queue.push(next.value);
     } catch (error) {
       this.close(error);
     }

@@ -76,9 +76,10 @@ export function heldSnapshots(limits: Partial<Limits> = {}, lastIndex = 0) {
     lastIndex,
     snapshotMeta: snapshotAt,
   };
+  const clock = { ...systemClock, soon: (fire: () => void) => void setTimeout(fire, 0) };
   const driver: Partial<NodeContext> = {
     tuning: { timing: defaultTiming, limits: { ...defaultLimits, snapshotPercent: 0, ...limits } },
-    clock: { ...systemClock, soon: (fire) => void setTimeout(fire, 0) },
+    clock,
     replica: { extensions: {} } as NodeContext['replica'],
     core: core as RaftCore,
     step: (input) => void inputs.push(input),
@@ -119,6 +120,7 @@ export function heldSnapshots(limits: Partial<Limits> = {}, lastIndex = 0) {
     saves,
     closedLoads,
     writer,
+    clock,
     /** The operations that have begun and not ended. */
     pending: async () => {
       await settle();

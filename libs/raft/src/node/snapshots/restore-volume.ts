@@ -11,6 +11,7 @@ import {
   ownAddressOf,
 } from '../../storage/recovery/own-address.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
+import { ChunkQueue } from '../../storage/snapshots/chunk-queue.js';
 import { FileSnapshots } from '../../storage/snapshots/file-snapshots.js';
 import { checkId } from '../../driver/settings.js';
 import { imported, readExport } from '../../driver/snapshots/snapshot-stream.js';
@@ -90,19 +91,19 @@ export async function restoreVolume(options: RestoreOptions): Promise<RestoredVo
 
 interface Contents {
   readonly backup: SnapshotInfo;
-  readonly chunks: readonly Uint8Array[];
+  readonly chunks: ChunkQueue;
 }
 
 /** Touches no volume, so a damaged source leaves nothing behind. */
 async function readWithoutStore({ source, name = 'source' }: RestoreOptions): Promise<Contents> {
-  const chunks: Uint8Array[] = [];
-  return { backup: await readExport(source, name, (chunk) => void chunks.push(chunk)), chunks };
+  const chunks = new ChunkQueue();
+  return { backup: await readExport(source, name, (chunk) => chunks.push(chunk)), chunks };
 }
 
 /** An application's own store has its own format, which only that store can read. */
 async function readThroughStore({ source, snapshots }: RestoreOptions): Promise<Contents> {
   const backup = await imported(snapshots, source);
-  const chunks: Uint8Array[] = [];
+  const chunks = new ChunkQueue();
   for await (const chunk of snapshots.load(backup)) chunks.push(chunk);
   return { backup, chunks };
 }

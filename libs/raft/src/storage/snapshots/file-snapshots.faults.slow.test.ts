@@ -70,12 +70,12 @@ async function names(): Promise<string[]> {
 }
 
 describe('saving a snapshot', () => {
-  test('requests a chunk only when the previous one is written', async () => {
+  test('requests a chunk only when the previous 64 KiB are written', async () => {
     const writtenAt: number[] = [];
     const chunks = function* () {
       for (let n = 0; n < 4; n += 1) {
         writtenAt.push(operations.filter(({ kind }) => kind === 'write').length);
-        yield Buffer.alloc(1000);
+        yield Buffer.alloc(64 * 1024);
       }
     };
     await store.save(metaAt(1), chunks());

@@ -144,7 +144,7 @@ export class FileSnapshots implements SnapshotStore {
     if (this.needsRepair) await attempt(`cannot repair ${this.place.dir}`, directory.repair());
     this.needsRepair = false;
     const path = directory.ownPath;
-    const writer = await SnapshotWriter.create(directory.files, path, meta);
+    const writer = await SnapshotWriter.create(this.place, path, meta);
     try {
       for (const chunk of chunks) {
         await writer.chunk(chunk);

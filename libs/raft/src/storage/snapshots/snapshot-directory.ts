@@ -22,6 +22,8 @@ export interface SnapshotPlace {
   readonly retain: number;
   /** Absent on simulated disks, which no other process can change. */
   readonly poll?: typeof poll;
+  /** Monotonic time in milliseconds. Absent on simulated disks, where a seed decides each write. */
+  readonly now?: () => number;
 }
 
 /**

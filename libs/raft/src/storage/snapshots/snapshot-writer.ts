@@ -3,16 +3,21 @@ import type { SnapshotMeta } from '../../core/snapshot.js';
 import { StorageError } from '../../errors.js';
 import { removeIfThere } from '../files/if-there.js';
 import { closeFailed } from '../files/close-failed.js';
-import type { VolumeFile, VolumeFiles } from '../files/volume-files.js';
+import type { VolumeFile } from '../files/volume-files.js';
 import { attempt } from '../storage-fault.js';
-import { encodeHeader, encodeTrailer, endMark, maxChunkBytes, sliceBytes, u32 } from './format.js';
+import { encodeHeader, encodeTrailer, endMark, maxChunkBytes, sliceBytes } from './format.js';
+import type { SnapshotPlace } from './snapshot-directory.js';
 
 /** Sync after this many bytes, so that syncs of the log do not have to wait for one large sync. */
 export const syncBytes = 4 * 1024 * 1024;
+/** Small chunks share a write of this size, so that the time of a save follows its bytes. */
+const sharedWriteBytes = 64 * 1024;
+/** The event loop runs only during a write, so chunks that are slow to make are written sooner. */
+const maxCollectMs = 5;
 
 /** Writes a snapshot to a new file, in slices. All methods @throw StorageError `full`, `failed` */
 export class SnapshotWriter {
-  private readonly files: VolumeFiles;
+  private readonly place: SnapshotPlace;
   private readonly path: string;
   private readonly file: VolumeFile;
   private position = 0;
@@ -21,26 +26,30 @@ export class SnapshotWriter {
   private chunks = 0;
   private dataBytes = 0;
   /**
-   * Lengths and checksums wait here, so that they are written together with data. One buffer serves all writes, because
-   * new ones would cause a full garbage collection every few megabytes.
+   * The bytes of the next write. One buffer serves all writes, because new ones would cause a full
+   * garbage collection every few megabytes.
    */
   private buffer = Buffer.alloc(0);
   private unwritten = 0;
+  /** The bytes of `buffer` from here to `unwritten` are not part of `checksum` yet. */
+  private summed = 0;
+  private flushedAt: number;
 
-  private constructor(files: VolumeFiles, path: string, file: VolumeFile) {
-    this.files = files;
+  private constructor(place: SnapshotPlace, path: string, file: VolumeFile) {
+    this.place = place;
+    this.flushedAt = this.now();
     this.path = path;
     this.file = file;
   }
 
   static async create(
-    files: VolumeFiles,
+    place: SnapshotPlace,
     path: string,
     meta: SnapshotMeta,
   ): Promise<SnapshotWriter> {
-    const file = await attempt(`cannot create ${path}`, files.create(path));
-    const writer = new SnapshotWriter(files, path, file);
-    writer.add(encodeHeader(meta));
+    const file = await attempt(`cannot create ${path}`, place.files.create(path));
+    const writer = new SnapshotWriter(place, path, file);
+    writer.append(encodeHeader(meta));
     writer.addChecksum();
     return writer;
   }
@@ -53,20 +62,24 @@ export class SnapshotWriter {
           'Make smaller chunks.',
       );
     }
-    this.add(u32(data.length));
-    for (let at = 0; at < data.length; at += sliceBytes) {
-      this.add(data.subarray(at, at + sliceBytes));
+    this.appendU32(data.length);
+    let rest = data;
+    for (; rest.length > sliceBytes; rest = rest.subarray(sliceBytes)) {
+      this.append(rest.subarray(0, sliceBytes));
       await this.flush();
     }
+    this.append(rest);
     this.addChecksum();
     this.chunks += 1;
     this.dataBytes += data.length;
+    const isDue = this.unwritten >= sharedWriteBytes || this.now() >= this.flushedAt + maxCollectMs;
+    if (isDue) await this.flush();
   }
 
   /** Durable when it resolves. */
   async end(): Promise<{ readonly checksum: number; readonly bytes: number }> {
-    this.add(u32(endMark));
-    this.add(encodeTrailer(this.chunks, this.dataBytes));
+    this.appendU32(endMark);
+    this.append(encodeTrailer(this.chunks, this.dataBytes));
     this.addChecksum();
     await this.flush();
     await this.try(this.file.datasync());
@@ -77,33 +90,57 @@ export class SnapshotWriter {
   /** Removes the file and ignores errors. What remains is removed when the store is opened again. */
   async abandon(): Promise<void> {
     await closeFailed(this.file);
-    await removeIfThere(this.files, this.path).catch(() => undefined);
+    await removeIfThere(this.place.files, this.path).catch(() => undefined);
   }
 
-  private add(bytes: Uint8Array): void {
-    this.checksum = crc32(bytes, this.checksum);
-    this.append(bytes);
-  }
-
+  /** A checksum covers all earlier bytes, except the other checksums. */
   private addChecksum(): void {
-    this.append(u32(this.checksum));
+    this.sum();
+    this.appendU32(this.checksum);
+    this.summed = this.unwritten;
+  }
+
+  private sum(): void {
+    if (this.summed === this.unwritten) return;
+    this.checksum = crc32(this.buffer.subarray(this.summed, this.unwritten), this.checksum);
   }
 
   private append(bytes: Uint8Array): void {
-    const end = this.unwritten + bytes.length;
-    if (end > this.buffer.length) this.buffer = Buffer.concat([this.buffer], 2 * end);
-    this.buffer.set(bytes, this.unwritten);
-    this.unwritten = end;
+    const at = this.reserve(bytes.length);
+    this.buffer.set(bytes, at);
+  }
+
+  private appendU32(value: number): void {
+    const at = this.reserve(4);
+    this.buffer.writeUInt32LE(value, at);
+  }
+
+  /** Returns the offset of the reserved bytes. It may replace `buffer`. */
+  private reserve(bytes: number): number {
+    const at = this.unwritten;
+    this.unwritten += bytes;
+    if (this.unwritten > this.buffer.length) {
+      this.buffer = Buffer.concat([this.buffer], 2 * this.unwritten);
+    }
+    return at;
   }
 
   private async flush(): Promise<void> {
+    this.sum();
     const bytes = this.buffer.subarray(0, this.unwritten);
     this.unwritten = 0;
+    this.summed = 0;
     await this.try(this.file.write(bytes, this.position));
     this.position += bytes.length;
-    if (this.position - this.synced < syncBytes) return;
-    await this.try(this.file.datasync());
-    this.synced = this.position;
+    if (this.position - this.synced >= syncBytes) {
+      await this.try(this.file.datasync());
+      this.synced = this.position;
+    }
+    this.flushedAt = this.now();
+  }
+
+  private now(): number {
+    return this.place.now?.() ?? 0;
   }
 
   private try<T>(work: Promise<T>): Promise<T> {

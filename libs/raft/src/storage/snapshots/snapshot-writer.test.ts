@@ -1,0 +1,41 @@
+import { expect, it, vi } from 'vitest';
+import { noConfiguration } from '../../core/configuration.js';
+import { MemoryFiles } from '../files/memory-files.js';
+import { SnapshotReader } from './snapshot-reader.js';
+import { SnapshotWriter } from './snapshot-writer.js';
+
+/** Writes the chunks, each of which takes `chunkMs` to make. Resolves with the size of each write. */
+async function writesOf(count: number, chunkBytes: number, chunkMs = 0): Promise<number[]> {
+  const files = new MemoryFiles();
+  await files.makeDirectory('/s');
+  const file = await files.create('/s/file');
+  vi.spyOn(files, 'create').mockResolvedValue(file);
+  const write = vi.spyOn(file, 'write');
+  let now = 0;
+  const place = { dir: '/s', files, retain: 1, now: () => now };
+  const meta = { index: 1, term: 1, configuration: noConfiguration };
+  const writer = await SnapshotWriter.create(place, '/s/file', meta);
+  for (let chunk = 0; chunk < count; chunk++) {
+    now += chunkMs;
+    await writer.chunk(new Uint8Array(chunkBytes));
+  }
+  await writer.end();
+  const chunks = await Array.fromAsync(new SnapshotReader(file, '/s/file', '').all());
+  expect(chunks).toHaveLength(count);
+  return write.mock.calls.map(([bytes]) => bytes.length);
+}
+
+it.each([
+  [1000, 192, 4],
+  [10_000, 0, 2],
+])('%i chunks of %i bytes share %i writes', async (count, chunkBytes, writes) => {
+  expect(await writesOf(count, chunkBytes)).toHaveLength(writes);
+});
+
+it('a large chunk is written in slices', async () => {
+  expect(Math.max(...(await writesOf(1, 3 * 2 ** 20)))).toBeLessThan(1.1 * 2 ** 20);
+});
+
+it('small chunks that are slow to make are written each 5 ms, so that heartbeats continue', async () => {
+  expect(await writesOf(100, 1, 1)).toHaveLength(100 / 5 + 1);
+});

@@ -68,6 +68,7 @@ class PaperNode {
     this.core = new RaftCore(options);
     const raft = this.core['state'] as RaftState;
     this.#raft = raft;
+    raft.assert = () => undefined;
     // Only the decisions commit.
     this.#commitTo = raft.commitTo.bind(raft);
     raft.commitTo = () => undefined;

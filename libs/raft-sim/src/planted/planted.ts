@@ -47,11 +47,18 @@ export interface Planted {
 /** An input without an effect. */
 export const nothing: Input = { type: 'persisted', write: 0 };
 
+/** An assertion would stop a broken node before the simulator or the playground sees the damage. */
+function coreWithoutAssertions(options: CoreOptions): RaftCore {
+  const core = new RaftCore(options);
+  (core['state'] as RaftState).assert = () => undefined;
+  return core;
+}
+
 /** The product with a core that starts from other options. */
 export function withOptions(
   change: (options: CoreOptions) => CoreOptions,
 ): Partial<SystemUnderTest> {
-  return { core: (options) => new RaftCore(change(options)) };
+  return { core: (options) => coreWithoutAssertions(change(options)) };
 }
 
 /** The product with a change in each new core. `raft` is the private state of the core. */
@@ -60,7 +67,7 @@ export function withCore(
 ): Partial<SystemUnderTest> {
   return {
     core: (options) => {
-      const core = new RaftCore(options);
+      const core = coreWithoutAssertions(options);
       breakIt(core['state'] as RaftState, core);
       return core;
     },

@@ -55,6 +55,7 @@ function freeMemory(raft: RaftState, index: LogIndex, kept: number): void {
   const { log, limits, disk } = raft;
   // Entries that are not durable yet must stay: the log on disk cannot start after an entry that it does not have.
   const upTo = Math.min(log.baseKeeping(kept, limits.snapshotBytes, index), disk.durableIndex);
+  raft.assert(upTo <= raft.commitIndex, 'only committed entries leave the memory');
   if (raft.readsLog) log.evict(upTo);
   else log.compact(Math.min(upTo, Math.max(baseForCatchingUp(raft), lowestInMemory(raft, index))));
 }

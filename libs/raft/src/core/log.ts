@@ -3,6 +3,7 @@ import type { Entries, Entry, LogIndex, Term } from './entry.js';
 import { EntryList } from './entry-list.js';
 import { EntryBatch } from './entry-batch.js';
 import { EvictedEntries } from './evicted-entries.js';
+import { assertInvariant } from './invariant.js';
 import { type LogBase, noBase, type SnapshotMeta } from './snapshot.js';
 
 /**
@@ -137,12 +138,17 @@ export class RaftLog {
 
   append(entries: Entries): void {
     const run = EntryBatch.of(entries);
+    assertInvariant(
+      run.length === 0 || run.indexAt(0) === this.lastIndex + 1,
+      'the log has no gap',
+    );
     this.entries.append(run);
     for (const entry of run.ofType('configuration')) this.noteConfiguration(entry);
   }
 
   /** Removes the entry at `from` and all after it, with their configurations. */
   truncate(from: LogIndex): void {
+    assertInvariant(from > this.start.index, 'the log is truncated only after its base');
     this.entries.truncate(this.position(from));
     while (this.configuration.index >= from) this.configurations.pop();
   }

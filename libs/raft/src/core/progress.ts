@@ -1,6 +1,7 @@
 import type { LogIndex, NodeId } from './entry.js';
 import type { ProgressState } from './event.js';
 import { Freshness } from './freshness.js';
+import { assertInvariant } from './invariant.js';
 import type { HeartbeatResponse } from './message.js';
 import type { Limits } from './options.js';
 import type { OutgoingSnapshot } from './outgoing-snapshot.js';
@@ -126,6 +127,7 @@ export class Progress {
       this.inflightSizes.push(bytes);
       this.inflightBytes += bytes;
     }
+    this.assertInvariants();
   }
 
   /** The follower has acknowledged the leader's log up to `match`. */
@@ -143,6 +145,7 @@ export class Progress {
       this.next = this.match + 1;
       this.probing = false;
     }
+    this.assertInvariants();
   }
 
   /** Whether the rejection of a request with this `prevIndex` is late or a duplicate, and must be ignored. */
@@ -156,6 +159,7 @@ export class Progress {
     this.next = Math.max(this.match, mayMatch) + 1;
     this.lastKnownMatch = this.match;
     this.become('probe');
+    this.assertInvariants();
   }
 
   /** The follower may have restarted with an older log. Nothing that it has acknowledged counts until it acknowledges it again. */
@@ -168,6 +172,7 @@ export class Progress {
     // A transfer that has made progress continues, even if there is a newer snapshot.
     if (this.outgoing !== null && this.outgoing.offset > 0) this.outgoing.reconnected();
     else this.endSnapshot();
+    this.assertInvariants();
   }
 
   beginSnapshot(outgoing: OutgoingSnapshot): void {
@@ -214,6 +219,11 @@ export class Progress {
     if (!mayBeLost || now < this.retriedAt + intervalMs) return;
     this.mustRetry = true;
     this.retriedAt = now;
+  }
+
+  private assertInvariants(): void {
+    assertInvariant(this.match < this.next, 'match < next');
+    assertInvariant(this.inflightBytes >= 0, 'inflightBytes >= 0');
   }
 
   private become(state: ProgressState): void {

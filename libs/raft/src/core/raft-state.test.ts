@@ -1,6 +1,7 @@
 import { fc, test } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
 import { LogImage } from '../storage/log-image.js';
+import { noConfiguration } from './configuration.js';
 import type { LogWrite } from './effects.js';
 import type { Entry } from './entry.js';
 import { EntryBatch } from './entry-batch.js';
@@ -34,6 +35,24 @@ function entries(from: number, count: number, term: number): Entry[] {
     data: new Uint8Array([term]),
   }));
 }
+
+describe('a change that would violate an invariant throws', () => {
+  const snapshot = { index: 2, term: 1, configuration: noConfiguration, id: 's', bytes: 1 };
+
+  test.each<[string, (raft: RaftState) => void]>([
+    ['a node votes once in a term', (raft) => raft.setVote('S3')],
+    ['the log has no gap', (raft) => raft.append(entries(5, 1, 1))],
+    ['terms never fall in the log', (raft) => raft.append(entries(4, 1, 0))],
+    ['no entry has a future term', (raft) => raft.append(entries(4, 1, 2))],
+    ['a committed entry is never removed', (raft) => raft.truncate(2)],
+    ['a snapshot replaces only an older state', (raft) => raft.beginAnew(snapshot)],
+  ])('%s', (invariant, change) => {
+    const raft = state(entries(1, 3, 1));
+    raft.setVote('S2');
+    raft.commitTo(2);
+    expect(() => change(raft)).toThrow(`a Raft invariant is violated: ${invariant}`);
+  });
+});
 
 describe('the durable index', () => {
   test('all entries that were read at the start are durable', () => {

@@ -1,6 +1,7 @@
 import { findMember } from './configuration.js';
 import type { LogIndex, NodeId } from './entry.js';
 import { EntryBatch } from './entry-batch.js';
+import { assertInvariant } from './invariant.js';
 import type {
   AppendRequest,
   AppendResponse,
@@ -59,11 +60,10 @@ function nextEntries(raft: RaftState, progress: Progress): EntryBatch | null {
 
 function sendAppend(raft: RaftState, progress: Progress, entries: EntryBatch): void {
   const prevIndex = progress.next - 1;
-  // Such a request would leave a gap in the follower's log (openraft#1795).
-  if (entries.length > 0 && entries.indexAt(0) !== prevIndex + 1) {
-    const first = entries.indexAt(0);
-    throw new Error(`the log returned entry ${first} instead of ${prevIndex + 1}`);
-  }
+  raft.assert(prevIndex <= raft.log.lastIndex, 'next <= lastIndex + 1');
+  // Another request would leave a gap in the follower's log (openraft#1795).
+  const startsAtNext = entries.length === 0 || entries.indexAt(0) === progress.next;
+  assertInvariant(startsAtNext, 'the entries of a request start at next');
   const request: AppendRequest = {
     type: 'append-request',
     term: raft.term,

@@ -191,7 +191,43 @@ const localInput: fc.Arbitrary<Input> = fc.oneof(
 );
 
 /** Any input of a core; two of three are messages. */
-export const anyInput = fc.oneof(
-  { weight: 2, arbitrary: received },
-  { weight: 1, arbitrary: localInput },
+const anyInput = fc.oneof({ weight: 2, arbitrary: received }, { weight: 1, arbitrary: localInput });
+
+/** A well-formed request, which may still contradict the receiver's log and commit index. */
+const appendRequest: fc.Arbitrary<Message> = fc
+  .tuple(fc.record(fieldsOf['append-request']), fc.array(fc.nat({ max: 1 }), { maxLength: 3 }))
+  .map(([request, termSteps]) => {
+    let term = Math.min(request.prevTerm, 2);
+    const prevTerm = term;
+    const run = termSteps.map((step, i): Entry => {
+      term += step;
+      return { index: request.prevIndex + 1 + i, term, type: 'noop', data: new Uint8Array() };
+    });
+    return { ...request, type: 'append-request', term: 6, prevTerm, entries: run };
+  });
+
+/** A response in the first session of the leader of term 2. */
+const appendResponse: fc.Arbitrary<Message> = fc
+  .record(fieldsOf['append-response'])
+  .map((response) => ({ ...response, type: 'append-response', term: 2, session: 1 }));
+
+const fromS2 = (message: Message): Input => ({
+  type: 'message',
+  from: 'S2',
+  incarnation: 'S2#1',
+  message,
+});
+
+/**
+ * A sequence of inputs. In two of three sequences, most messages pass the checks of term, session
+ * and form, and so reach the log or the leader's progress.
+ */
+export const anyInputs = fc.oneof(
+  ...[appendRequest, appendResponse].map((message) =>
+    fc.array(fc.oneof({ weight: 4, arbitrary: message.map(fromS2) }, anyInput), {
+      maxLength: 40,
+      size: 'max',
+    }),
+  ),
+  fc.array(anyInput, { maxLength: 40 }),
 );

@@ -267,7 +267,7 @@ test('a request with entries is never delayed', () => {
 test('a leader throws instead of sending entries that would leave a gap', () => {
   const net = withLeader();
   net.server('S1').core.log.batch = () => EntryBatch.of([command(4, 2)]);
-  expect(() => net.propose('S1', 'x')).toThrow('the log returned entry 4 instead of 3');
+  expect(() => net.propose('S1', 'x')).toThrow('the entries of a request start at next');
 });
 
 test('a leader rejects proposals when exactly `maxUncommittedBytes` are uncommitted', () => {

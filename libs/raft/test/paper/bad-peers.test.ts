@@ -2,7 +2,7 @@ import { fc, test, runs } from '@quorate/test-kit/properties';
 import { describe, expect } from 'vitest';
 import type { Input } from '../../src/core/input.js';
 import type { SnapshotInfo } from '../../src/core/snapshot.js';
-import { anyInput } from '../cluster/arbitrary.js';
+import { anyInputs } from '../cluster/arbitrary.js';
 import { appendResponse, heartbeatResponse, snapshotResponse } from '../cluster/messages.js';
 import { Network, withLeader } from '../cluster/network.js';
 
@@ -59,8 +59,8 @@ const storeReportsLaterTerm: Input[] = [
 ];
 
 describe('arbitrary inputs, valid or not', () => {
-  test.prop([fc.constantFrom(...Object.keys(starts)), fc.array(anyInput, { maxLength: 40 })], {
-    numRuns: runs(100),
+  test.prop([fc.constantFrom(...Object.keys(starts)), anyInputs], {
+    numRuns: runs(200),
     examples: [['a follower', storeReportsLaterTerm]],
   })(
     'no sequence of inputs makes a core throw, change a vote, or reduce its term or commit index',

@@ -3,23 +3,29 @@ import type { LogWrite } from '../core/effects.js';
 import type { Rollback } from '../core/options.js';
 import type { LogBase } from '../core/snapshot.js';
 
-/** The node and cluster that own a volume. Written when the volume is first used, and again when it joins a cluster. */
+/**
+ * The node and cluster that own a volume. The store writes this identity when the volume is first
+ * used, and again when its node joins a cluster.
+ */
 export interface VolumeIdentity {
   readonly nodeId: string;
-  /** Random for each new volume, so an emptied volume differs from the old one of the same node id. */
+  /** A random id for each new volume. It tells an emptied volume from the node's old one. */
   readonly incarnation: string;
-  /** null until the node bootstraps or joins a cluster. */
+  /** The cluster's id. It is null until the node bootstraps or joins a cluster. */
   readonly clusterId: string | null;
 }
 
-/** A member of another cluster that claims this node, or that uses the place of one of its initial members. */
+/**
+ * A member of another cluster that claims this node, or that uses the place of one of this node's
+ * initial members.
+ */
 export interface Claimant {
   readonly nodeId: string;
   readonly clusterId: string;
-  /** `host:port`; null if it runs a version that does not report its address. */
+  /** The claimant's `host:port`. It is null if the claimant's version does not report it. */
   readonly address: string | null;
   /**
-   * Present if one of the two clusters was restored or recovered from the other.
+   * How the clusters are related. It is present if one was restored or recovered from the other.
    * - `successor`: its cluster has replaced this node's. Only `forgetCluster` ends this claim.
    * - `predecessor`: this node's cluster has replaced its cluster, which had a leader afterwards.
    * - `witness`: a member of this node's own cluster, which the predecessor `clusterId` claims.
@@ -27,7 +33,7 @@ export interface Claimant {
   readonly kind?: 'successor' | 'predecessor' | 'witness';
 }
 
-/** What a node has learned from others about its own volume, and must still know after a restart. */
+/** What a node has learned from others about its own volume, and must remember after a restart. */
 export interface VolumeNotes {
   /** This is not null while the volume lacks data that the node has acknowledged. */
   readonly rollback: Rollback | null;
@@ -40,7 +46,10 @@ export interface VolumeNotes {
 export interface StoredState {
   readonly identity: VolumeIdentity;
   readonly hardState: HardState;
-  /** The entry before the first one in `entries`: compacted, or covered by a snapshot. Index 0 for none. */
+  /**
+   * The entry before the first one in `entries`. A snapshot covers it. Its index is 0 if the log
+   * starts with entry 1.
+   */
   readonly base: LogBase;
   /** The commit index at the last write. More entries may be committed. */
   readonly commitIndex: LogIndex;
@@ -62,71 +71,115 @@ export interface TornWrite {
 }
 
 /**
- * Stores a node's identity, term, vote and log durably. Only one node at a time can open a volume. Data is binary, and indexes need
- * 48 bits. While the store is not open, calls reject with StorageError `failed` and the words "is not open".
- * The node retries a failed write, and `RaftNode.open` rejects with the error of a failed `open`.
+ * Stores a node's identity, term, vote and log. "Durable" means that the data survives a power
+ * loss, because Raft's safety depends on it. Test your own store with `logStoreSuite` from
+ * `quorate/raft/testing`.
+ *
+ * An entry's data is binary, and an index needs 48 bits.
+ *
+ * A method rejects with a `StorageError`. While the store is not open, the code is `failed`.
+ * The node never reads an error's message, but operators do. So `logStoreSuite` expects "is not
+ * open" in that message, and the details that `open` and `adopt` describe.
  */
 export interface LogStore {
   /**
-   * Opens the volume, or creates it, and reads its content.
-   * @throws StorageError `in-use`, `foreign` (naming the volume's node, then `nodeId`), `corrupt` (file and offset named).
+   * Opens the volume, or creates it, and reads its content. If this call rejects, `RaftNode.open`
+   * rejects with the same error.
+   *
+   * @throws StorageError `in-use` if the volume is open already. Only one node may use it.
+   * @throws StorageError `foreign` if the volume belongs to another node. The message names that
+   * node first, and then `nodeId`.
+   * @throws StorageError `corrupt` if the data is damaged. The message names the file and offset.
    */
   open(nodeId: string): Promise<StoredState>;
 
   /**
-   * Stores the id of the cluster that the node bootstraps or joins. Durable when the call resolves. While the log has no entries,
-   * a different id replaces the stored id. A store may reject that replacement. That matters when the node has voted for the node
-   * that bootstrapped a cluster, and that node then loses its disk: with such a store, an operator has to empty this node's
-   * volume.
-   * @throws StorageError `foreign` when the store has entries of another cluster, naming "cluster OLD" and then "cluster NEW"
+   * Stores the id of the cluster that the node bootstraps or joins. The id is durable when the call
+   * resolves.
+   *
+   * While the log has no entries, a different id replaces the stored one. A node needs that if it
+   * has voted for the node that bootstrapped a cluster, and that node then loses its disk. A store
+   * may reject the replacement, but an operator must then empty this node's volume.
+   *
+   * @throws StorageError `foreign` if the log has entries of another cluster. The message names
+   * "cluster OLD" first, and then "cluster NEW".
    */
   adopt(clusterId: string): Promise<void>;
 
   /**
-   * Replaces the notes. Durable when it resolves. One call at a time. With a store that lacks this method, a node
-   * forgets its notes at a restart.
+   * Replaces the notes, which the next `open` returns. They are durable when the call resolves.
+   * The node makes one call at a time.
+   *
+   * Without this method, a node forgets its notes at a restart.
    */
   writeNotes?(notes: VolumeNotes): Promise<void>;
 
   /**
-   * Appends the writes in order, with one sync for all of them. They are durable when it resolves. When it
-   * rejects, none of them counts, and the caller may pass them again. One call at a time, unless
-   * `takesBeside` allows more. Such calls settle in order, and when one rejects, all later ones reject too.
-   * Each part of each write counts: a vote or a base can come without entries, and a vote without a new term. An entry replaces
-   * the log from its index on, and a base discards all earlier writes' entries. Entries that would leave a gap reject the batch.
-   * A write's `entries` need not be an array, so serialize `[...entries]`.
-   * @param progressed may be called whenever a part of the work is on the disk. A leader steps down when its
-   * disk reports no progress for `timing.stallMs`, so a store whose writes can take longer must call it.
-   * @throws StorageError `full`, `failed`
+   * Stores a batch of writes in their order. All of them are durable when the call resolves. One
+   * sync for the whole batch is enough.
+   *
+   * Each part of a write can come without the others, so check all of them. For example, a vote
+   * can come without entries, and without a new term.
+   *
+   * - `hardState`, unless it is null, replaces the term and the vote.
+   * - `base`, unless it is null, discards all entries of earlier writes, also those with a higher
+   *   index. The log continues after the base.
+   * - `entries` replace the log from the index of the first one on. They need not be an array, so
+   *   serialize `[...entries]`.
+   * - `commit` is the `commitIndex` that the next `open` returns.
+   *
+   * If entries would leave a gap in the log, reject the whole batch.
+   *
+   * If the call rejects, no write of the batch counts. The node retries, and may pass the same
+   * writes again.
+   *
+   * The node makes one call at a time, unless `takesBeside` allows more. Concurrent calls must
+   * settle in their order, and when one rejects, all later ones must reject too.
+   *
+   * @param progressed reports that a part of the batch is on the disk. A leader steps down if its
+   * disk makes no progress for `timing.stallMs`, so call this function if a write can take longer.
+   * @throws StorageError `full` if the disk has no space, and `failed` for any other cause
    */
   write(batch: readonly LogWrite[], progressed?: () => void): Promise<void>;
 
   /**
-   * Whether to write a batch of this size now, while other writes are in flight. If false, the caller waits
-   * until they have ended, and writes the batch together with what has arrived meanwhile.
+   * Whether the node may write a batch of this size now, while other writes are in flight. A simple
+   * store returns false. The node then waits until those writes have ended, and writes the batch
+   * together with all that has arrived meanwhile.
    */
   takesBeside(bytes: number): boolean;
 
   /**
-   * Discards entries up to this index, as far as that is cheap: a later `open` may still return some of
-   * them. Not durable when it resolves. May run during a write or a read.
-   * @param keepAfter at most `upTo`, which is the default. `readEntries` must still return the entries after it,
-   * until a later call discards them or the store is closed. A later `open` does not need them. It is enough to
-   * discard only the entries up to `keepAfter`.
+   * Frees the space of entries that a snapshot covers. It may run during a write or a read.
+   *
+   * The simplest correct store discards the entries up to `keepAfter`. A store may discard fewer,
+   * such as only whole files, and the result need not be durable. So a later `open` may still
+   * return some of these entries.
+   *
+   * @param upTo the last entry that a later `open` does not need
+   * @param keepAfter is at most `upTo`, which is its default. A follower still needs the entries
+   * after it, so `readEntries` must return them until a later call discards them, or the store is
+   * closed.
    */
   compact(upTo: LogIndex, keepAfter?: LogIndex): Promise<void>;
 
   /**
-   * Consecutive entries from the durable entry at `from` on: at least one, and about `maxBytes` at most. Several
-   * reads may run concurrently, also during a write. A leader uses it for followers that lack entries which were evicted from its
-   * memory. With a store that lacks this method, it keeps more entries in memory and sends more snapshots.
-   * @throws StorageError `failed`, also when it does not have the entry; `corrupt`
+   * Reads consecutive entries, starting with the durable entry at `from`. Returns at least one
+   * entry, and otherwise about `maxBytes` at most. Several reads may run concurrently, also during
+   * a write.
+   *
+   * A leader calls this method for a follower that lacks entries which are no longer in memory.
+   * Without it, a leader keeps more entries in memory, and sends more snapshots.
+   *
+   * @throws StorageError `failed` if the read fails, or the store does not have the entry
+   * @throws StorageError `corrupt` if the data is damaged
    */
   readEntries?(from: LogIndex, maxBytes: number): Promise<Entries>;
 
   /**
-   * Calls `lost` once if the open log is deleted or replaced, so that the next `open` would not find its writes. The node then
-   * writes nothing more until it restarts.
+   * Calls `lost` once if the open log is deleted or replaced, so that the next `open` would not
+   * find its writes. The node then writes nothing more until it restarts.
+   *
    * @returns a function that stops watching
    */
   watchForLoss?(lost: (reason: string) => void): () => void;
@@ -137,6 +190,9 @@ export interface LogStore {
    */
   isInPlace?(): Promise<boolean>;
 
-  /** Waits for calls in flight, then releases the volume. May be called twice, and `open` may follow. */
+  /**
+   * Waits for the calls in flight, and then releases the volume. It may be called twice, and
+   * `open` may follow.
+   */
   close(): Promise<void>;
 }

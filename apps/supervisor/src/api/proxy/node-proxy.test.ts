@@ -7,7 +7,7 @@ import { maxBatchBytes } from '@quorate/contract';
 import { OriginGuard, toHttpError } from '@quorate/http';
 import Fastify from 'fastify';
 import { expect, it, onTestFinished } from 'vitest';
-import { Login } from './login.js';
+import { Login } from '../login.js';
 import { proxyNodes } from './node-proxy.js';
 
 /** Starts the node and a proxy in front of it. Returns the proxy's port. */

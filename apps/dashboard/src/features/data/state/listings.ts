@@ -2,8 +2,16 @@ import { FolderPage, LeaseList, type PrefixLimit, PrefixLimitList, Usage } from 
 import { readJson, type Source } from './kv-api.js';
 import { LiveRead } from './live-read.svelte.js';
 
-/** The pause before a node is asked to visit this many keys again: many times what that takes. */
-export const restMsAfterVisiting = (keys: number) => keys / 50;
+/**
+ * The average rate at which a repeated listing may make a node visit keys. A node visits keys many
+ * times faster, so an open page takes only a small share of its time.
+ */
+const visitedKeysPerMs = 50;
+/** The pause between two reads of the prefix limits. */
+const limitsRestMs = 1_000;
+
+/** How long to wait before repeating a listing for which a node has visited this many keys. */
+export const restMsAfterVisiting = (keys: number) => keys / visitedKeysPerMs;
 
 export function readFolder(source: Source, query: Readonly<Record<string, string>>) {
   return readJson(source, '/folders', FolderPage, query);
@@ -13,14 +21,15 @@ export function readUsage(source: Source, prefix: string): Promise<Usage> {
   return readJson(source, '/usage', Usage, { prefix });
 }
 
-/** Reads the node's own copy. */
+/** The prefix limits, which are read again whenever `revision` changes. */
 export function liveLimits(revision: () => number): LiveRead<PrefixLimit[]> {
-  return new LiveRead(
-    revision,
-    async (source) =>
-      (await readJson({ ...source, consistency: 'local' }, '/limits', PrefixLimitList)).items,
-    () => 1_000,
-  );
+  return new LiveRead(revision, readLimits, () => limitsRestMs);
+}
+
+/** The read is local, so it needs no leader. */
+async function readLimits(source: Source): Promise<PrefixLimit[]> {
+  const { items } = await readJson({ ...source, consistency: 'local' }, '/limits', PrefixLimitList);
+  return items;
 }
 
 export function readLeases(source: Source, after: string): Promise<LeaseList> {

@@ -16,7 +16,6 @@ import {
   droppedResult,
   refusalPrefix,
 } from '../../replica/sessions/command-failure.js';
-import type { Applier } from '../effects/applier.js';
 
 /** The properties of a call that its error message contains. */
 interface FailedCall {
@@ -45,7 +44,7 @@ export class Failures {
     private readonly id: NodeId,
     private readonly core: Pick<RaftCore, 'configuration' | 'leader' | 'storageFault'>,
     private readonly node: ServingObstacles,
-    private readonly applier?: Pick<Applier, 'waitsForSnapshot'>,
+    private readonly applier?: { readonly waitsForSnapshot: boolean },
   ) {}
 
   /** The leader that this node follows, or itself. */

@@ -20,8 +20,9 @@ async function writesOf(count: number, chunkBytes: number, chunkMs = 0): Promise
     await writer.chunk(new Uint8Array(chunkBytes));
   }
   await writer.end();
-  const chunks = await Array.fromAsync(new SnapshotReader(file, '/s/file', '').all());
-  expect(chunks).toHaveLength(count);
+  let chunks = 0;
+  await new SnapshotReader(file, '/s/file', '').check(() => void chunks++);
+  expect(chunks).toBe(count);
   return write.mock.calls.map(([bytes]) => bytes.length);
 }
 

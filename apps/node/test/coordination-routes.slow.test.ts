@@ -1,3 +1,5 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import type { IncomingMessage } from 'node:http';
 import {
   type Lock,
   type LockHolder,
@@ -172,6 +174,26 @@ it('one request renews several leases, names their requests for locks, and leave
 });
 
 describe('a lock', () => {
+  it("suspends the idle timeout of a waiter's connection until it is granted", async () => {
+    const [a, b] = [await newLease(n1), await newLease(n1)];
+    const waiter = `/locks/patient?lease=${b}`;
+    let socket: IncomingMessage['socket'] | undefined;
+    const onRequest = (message: unknown) => {
+      const { request } = message as { request: IncomingMessage };
+      if (request.url === waiter) ({ socket } = request);
+    };
+    subscribe('http.server.request.start', onRequest);
+    onTestFinished(() => void unsubscribe('http.server.request.start', onRequest));
+    await success(send(n1, `POST /locks/patient?lease=${a}`));
+    const granted = success(send(n1, `POST ${waiter}`));
+    await queued(n1, 'patient', 1);
+    const timeoutWhileWaiting = socket?.timeout;
+    await success(send(n1, `DELETE /leases/${a}`));
+    await granted;
+    expect(timeoutWhileWaiting).toBe(0);
+    expect(socket?.timeout).toBeGreaterThan(0);
+  });
+
   it('passes to a waiter that has retried at another node, and the old grant is never repeated', async () => {
     const [a, b] = [await newLease(n1), await newLease(n1)];
     const path = (lease: number) => `/locks/jobs/1?lease=${lease}&request=1`;

@@ -81,6 +81,19 @@ test.each([
   },
 );
 
+test('an open dialog gives the reason, and confirms nothing, once its action is disabled', async () => {
+  const services = servicesSeeing(observed());
+  const asked = { ...services.actions.find('demote:n1')!, run: vi.fn() };
+  const offer = new SvelteMap([['now', asked]]);
+  services.actions.find = () => offer.get('now');
+  renderWith(services, ConfirmDialog, { asked });
+  expect(button('Confirm demote n1').disabled).toBe(false);
+  flushSync(() => offer.set('now', { ...asked, unavailable: 'n1 is the last voter.' }));
+  await fireEvent.submit(screen.getByTestId('confirmation'));
+  expect(asked.run).not.toHaveBeenCalled();
+  expect(screen.getByText('n1 is the last voter.')).toBeTruthy();
+});
+
 test('the dialog of an action that only a button offers follows that button', async () => {
   const services = servicesSeeing(observed());
   const revoke = (impact: string, id = 'revoke:7') => {

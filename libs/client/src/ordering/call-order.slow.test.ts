@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import type { Client } from '../client.js';
 import { after, errorBody, FakeCluster, type Received, refusal } from '../test/fake-cluster.js';
 import { withoutOrder } from './without-order.js';
 
 const written = { index: 1, term: 1 };
+const getOfA = { type: 'get', key: 'a' } as const;
 
 /** Such as `set a`. A transaction shows the operations of its first branch. */
 function namesOf({ route, query, operations }: Received): string[] {
@@ -102,6 +104,28 @@ it('a pending read holds up a write of its key, but no call that only reads or t
   const test = db.txn({ if: [{ key: 'a', exists: true }], then: [{ type: 'remove', key: 'b' }] });
   expect(await after(10, Promise.all([db.get('a'), test]))).toMatchObject(['a', written]);
   expect(await after(100, db.remove('a'))).toBe('open');
+});
+
+describe.each<[string, (db: Client) => Promise<unknown>]>([
+  ['a lease read', (db) => db.get('a', { consistency: 'lease' })],
+  ['a get in a transaction', (db) => db.txn({ then: [getOfA, { type: 'remove', key: 'b' }] })],
+  ['a get in an else branch', (db) => db.txn({ if: [{ key: 'b', exists: true }], else: [getOfA] })],
+])('%s', (_, read) => {
+  it('waits for an earlier write of its key', async () => {
+    const { cluster, db } = await withPendingWrite();
+    await after(100, read(db));
+    expect(requests(cluster)).toEqual(['set a']);
+  });
+
+  it('holds up a later write of its key, but no other read', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect('http://n2');
+    cluster.intercept = ({ route }) => (route.endsWith('/sessions') ? undefined : 'silence');
+    await after(10, read(db));
+    cluster.intercept = () => undefined;
+    expect(await after(10, db.get('a'))).toBe('a');
+    expect(await after(10, db.remove('a'))).toBe('open');
+  });
 });
 
 it('a read with minIndex waits for the earlier writes of its key, but holds up no later one', async () => {

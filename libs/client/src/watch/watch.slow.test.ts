@@ -87,6 +87,20 @@ it.each([
   },
 );
 
+it.each([{}, { after: 1 }])(
+  'onReconnect is not called for the first connection of a watch with %j',
+  async (options) => {
+    const { db, last } = setUp();
+    const onReconnect = vi.fn();
+    await collect(db.watch('', { ...options, onReconnect }));
+    await last().send(('after' in options ? '' : reset(1)) + progress(2));
+    expect(onReconnect).not.toHaveBeenCalled();
+    await last().cut();
+    await last().send(progress(2));
+    expect(onReconnect).toHaveBeenCalledOnce();
+  },
+);
+
 it('onReconnect waits for a slow loop, and is skipped if the stream is lost again meanwhile', async () => {
   const { db, last } = setUp();
   const { log, loop } = await recordedMirror(db);

@@ -11,6 +11,7 @@ const http = { HTTP_HOST: '0.0.0.0', HTTP_ADVERTISE_HOST: 'n1.example' };
 const peers = { RAFT_HOST: '0.0.0.0', RAFT_ADVERTISE_HOST: 'n1.example' };
 const tokens = { QUORATE_TOKENS_FILE: 'tokens' };
 const tls = { RAFT_TLS_CERT_FILE: 'none', RAFT_TLS_KEY_FILE: 'none', RAFT_TLS_CA_FILE: 'none' };
+const https = { QUORATE_TLS_CERT_FILE: 'none', QUORATE_TLS_KEY_FILE: 'none' };
 const passed = /^passed$/;
 
 it.each([
@@ -18,6 +19,8 @@ it.each([
   [peers, /^RAFT_HOST=0.0.0.0 needs TLS.*RAFT_TLS_CERT_FILE.*QUORATE_INSECURE=on.$/],
   [{ ...http, ...peers }, /^HTTP_HOST.*\nRAFT_HOST/],
   [{ ...http, ...peers, ...tokens }, /^RAFT_HOST/],
+  [{ ...http, ...peers, ...tokens, ...https }, /^RAFT_HOST/],
+  [{ ...http, ...https }, /^HTTP_HOST/],
   [{ ...http, ...peers, ...tls }, /^HTTP_HOST.*$/],
   [{ ...http, ...peers, ...tokens, ...tls }, /^RAFT_TLS_CERT_FILE cannot be read/],
   [{ ...http, ...tokens }, passed],

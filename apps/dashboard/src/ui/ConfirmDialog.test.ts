@@ -85,7 +85,7 @@ test('an open dialog gives the reason, and confirms nothing, once its action is 
   const services = servicesSeeing(observed());
   const asked = { ...services.actions.find('demote:n1')!, run: vi.fn() };
   const offer = new SvelteMap([['now', asked]]);
-  services.actions.find = () => offer.get('now');
+  services.actions.find = () => offer.get('now')!;
   renderWith(services, ConfirmDialog, { asked });
   expect(button('Confirm demote n1').disabled).toBe(false);
   flushSync(() => offer.set('now', { ...asked, unavailable: 'n1 is the last voter.' }));

@@ -20,9 +20,9 @@ async function writesOf(count: number, chunkBytes: number, chunkMs = 0): Promise
     await writer.chunk(new Uint8Array(chunkBytes));
   }
   await writer.end();
-  let chunks = 0;
-  await new SnapshotReader(file, '/s/file', '').check(() => void chunks++);
-  expect(chunks).toBe(count);
+  const onChunk = vi.fn();
+  await new SnapshotReader(file, '/s/file', '').check(onChunk);
+  expect(onChunk).toHaveBeenCalledTimes(count);
   return write.mock.calls.map(([bytes]) => bytes.length);
 }
 

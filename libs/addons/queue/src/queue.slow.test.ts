@@ -103,12 +103,15 @@ describe('adding jobs', () => {
     await expect(queue(db, 'q').add(1)).rejects.toMatchObject({ code: 'closed' });
   });
 
-  it('warns once about a name and data, as BullMQ takes them', async () => {
-    const [jobs, warned] = [queue(newClient(), 'habit'), warnings()];
+  it('rejects a name and data, as BullMQ takes them, but accepts a word that is clearly the data', async () => {
+    const jobs = queue(newClient(), 'habit');
+    await expect(jobs.add('welcome', { id: 7 })).rejects.toThrow(/no name.*delayMs: 0/);
+    await hasCounts(jobs, {});
+    await jobs.add('welcome', { id: 7, delayMs: 0 });
+    await jobs.add('welcome');
     await jobs.add('ann', { id: 'welcome-ann' });
-    expect(warned).toEqual([]);
-    await Promise.all([7, 8].map((id) => jobs.add('welcome', { id })));
-    expect(warned).toEqual([expect.stringContaining('a job has no name')]);
+    await jobs.add('ann@example.org', { id: 8 });
+    await hasCounts(jobs, { waiting: 4 });
   });
 
   it('fails only the job that is too large', async () => {
@@ -204,29 +207,50 @@ describe('a worker', () => {
   const removal = { type: 'remove', key: 'photos/1.jpg' };
 
   it.each([
-    ['a number as writes', { reads: 10, writes: 3 }, 'is not a list'],
+    ['a function as writes', { writes: () => [removal] }, 'is not a list'],
+    ['file names as writes', { writes: ['a.txt'] }, ''],
+    ['an unknown operation', { writes: [removal, { type: 'delete', key: 'a' }] }, ''],
+    ['too many writes', { writes: Array(127).fill(removal) }, 'at most 126'],
     ['text as writes', { writes: JSON.stringify([removal]) }, 'is not a list'],
     ['a set as writes', { writes: new Set([removal]) }, 'is not a list'],
     ['an operation as writes', { writes: removal }, 'looks like operations'],
     ['an operation', removal, 'looks like operations'],
     ['a list of operations', [removal], 'looks like operations'],
     ['operations under another name', { write: [removal] }, 'looks like operations'],
-  ])('keeps a job that returns %s as failed, and writes nothing', async (name, result, words) => {
-    const db = newClient();
-    const jobs = queue(db, name);
-    await Promise.all([db.set(removal.key, 'photo'), jobs.add(1)]);
-    startWorker(jobs, () => result, { attempts: 1 });
-    await hasCounts(jobs, { failed: 1 });
-    expect((await jobs.failed().next()).value?.error).toContain(words);
-    expect(await db.get(removal.key)).toBe('photo');
-  });
+  ])(
+    'fails a job that returns %s without a retry, and writes nothing',
+    async (name, result, words) => {
+      const db = newClient();
+      const jobs = queue(db, name);
+      await Promise.all([db.set(removal.key, 'photo'), jobs.add(1)]);
+      const { seen } = startWorker(jobs, () => result);
+      await hasCounts(jobs, { failed: 1 });
+      expect(seen).toHaveLength(1);
+      expect((await jobs.failed().next()).value?.error).toContain(words);
+      expect(await db.get(removal.key)).toBe('photo');
+    },
+  );
 
-  it('finishes a job that returns other data', async () => {
+  it.each([
+    { ...removal, type: 'photo', writes: null },
+    { reads: 3, writes: 5 },
+    { writes: '5 rows' },
+    { writes: true },
+  ])('finishes a job that returns other data: %j', async (result) => {
     const jobs = queue(newClient(), 'q');
     await jobs.add(1);
-    const { errors } = startWorker(jobs, () => ({ ...removal, type: 'photo', writes: null }));
+    const { errors } = startWorker(jobs, () => result);
     await hasCounts(jobs, {});
     expect(errors).toEqual([]);
+  });
+
+  it("retries a job whose handler throws the client's error for an invalid argument", async () => {
+    const db = newClient();
+    const jobs = queue(db, 'q');
+    await jobs.add(1);
+    const { seen } = startWorker(jobs, () => db.set('a', undefined as never), { attempts: 2 });
+    await hasCounts(jobs, { failed: 1 });
+    expect(seen).toHaveLength(2);
   });
 
   it('runs interrupted jobs one at a time before they fail, so that a job that kills its worker fails no other job', async () => {

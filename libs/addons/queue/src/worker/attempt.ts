@@ -1,9 +1,8 @@
-import { type Operation, QuorateError } from '@quorate/client';
+import { QuorateError } from '@quorate/client';
 import { warnOnce } from '@quorate/client/internals';
 import type { ClaimedJob } from './claims.js';
 import type { WorkerContext } from './context.js';
 import type { JobHandler } from '../options.js';
-import { writesOf } from './results.js';
 
 const longJobMinutes = 5;
 
@@ -13,7 +12,7 @@ export interface Failed {
 }
 
 export type Outcome =
-  | { readonly type: 'returned'; readonly writes: readonly Operation[] }
+  | { readonly type: 'returned'; readonly result: unknown }
   | Failed
   | { readonly type: 'interrupted' };
 
@@ -41,8 +40,8 @@ export class Attempt {
       this.#end(
         this.#hasReadSignal && this.#control.signal.aborted ? { type: 'interrupted' } : outcome,
       );
-    this.#call(handler, layout.name).then(
-      (writes) => settle({ type: 'returned', writes }),
+    this.#call(handler).then(
+      (result) => settle({ type: 'returned', result }),
       (error: unknown) => settle({ type: 'threw', error }),
     );
   }
@@ -58,14 +57,14 @@ export class Attempt {
     this.#end({ type: 'interrupted' });
   }
 
-  async #call<T>(handler: JobHandler<T>, queue: string): Promise<Operation[]> {
+  async #call<T>(handler: JobHandler<T>): Promise<unknown> {
     const { data, running } = this.job;
-    if (data === null) return [];
+    if (data === null) return undefined;
     const readSignal = () => {
       this.#hasReadSignal = true;
       return this.#control.signal;
     };
-    const result = await handler({
+    return await handler({
       id: running.id,
       data: data.json() as T,
       attempt: running.attempts,
@@ -73,7 +72,6 @@ export class Attempt {
         return readSignal();
       },
     });
-    return writesOf(result, queue);
   }
 
   #timeOut(timeoutMs: number): void {

@@ -1,5 +1,5 @@
 import { type Operation, QuorateError } from '@quorate/client';
-import { kindOf } from '@quorate/client/internals';
+import { hasCode, kindOf } from '@quorate/client/internals';
 import type { WorkerContext } from './context.js';
 import { TransactionBatcher } from '../transaction-batcher.js';
 import {
@@ -10,7 +10,10 @@ import {
   ticketAfter,
 } from '../layout.js';
 import { maxRetryMs } from '../options.js';
-import { textOf } from './results.js';
+import { textOf, writesOf } from './results.js';
+
+/** How a job with attempts left runs again. A job that may kill its worker runs alone. */
+type Retry = 'with others' | 'alone' | 'never';
 
 /**
  * Stores the end of an attempt: the job is finished, returns to the queue, or fails. Each transition removes the running ticket, on the
@@ -23,14 +26,20 @@ export class JobTransitions {
     this.#batcher = new TransactionBatcher(context.db, context.callOptions);
   }
 
-  /** Applies the writes and removes the job. If a node or a proxy refuses the writes, the attempt fails instead. */
-  async finish(running: RunningTicket, writes: readonly Operation[]): Promise<void> {
-    const key = this.context.layout.key('jobs', running.id);
+  /**
+   * Applies the writes in a handler's result, and removes the job. If a node or a proxy rejects the
+   * writes, the attempt fails instead. Malformed writes fail the job permanently, because a retry
+   * would repeat the handler's work and return them again.
+   */
+  async finish(running: RunningTicket, result: unknown): Promise<void> {
+    const { layout } = this.context;
+    const key = layout.key('jobs', running.id);
     try {
-      await this.#end(running, [...writes, { type: 'remove', key }]);
+      await this.#end(running, [...writesOf(result, layout.name), { type: 'remove', key }]);
     } catch (error) {
       if (kindOf(error) === 'ended') throw error;
-      await this.fail(running, error);
+      const isMalformed = hasCode(error, 'invalid-argument') || hasCode(error, 'bad-request');
+      await this.fail(running, error, isMalformed ? 'never' : 'with others');
     }
   }
 
@@ -47,9 +56,9 @@ export class JobTransitions {
     await this.#end(running, [layout.put(ticket)], layout.notify());
   }
 
-  async fail(running: RunningTicket, error: unknown): Promise<void> {
+  async fail(running: RunningTicket, error: unknown, retry: Retry = 'with others'): Promise<void> {
     try {
-      await this.#storeFailure(running, error, false);
+      await this.#storeFailure(running, error, retry);
     } finally {
       this.#report(running, error);
     }
@@ -63,7 +72,8 @@ export class JobTransitions {
     const message = 'The worker has died, was blocked or was cut off while it ran the job.';
     const error = new QuorateError('lease-lost', message);
     const isStalled = running.attempts >= Math.min(2, this.context.settings.attempts - 1);
-    if (await this.#storeFailure(running, error, isStalled)) this.#report(running, error);
+    const retry = isStalled ? 'alone' : 'with others';
+    if (await this.#storeFailure(running, error, retry)) this.#report(running, error);
   }
 
   #report({ id, attempts }: Ticket, error: unknown): void {
@@ -71,14 +81,10 @@ export class JobTransitions {
   }
 
   /** Stores a failed attempt. If that is refused, it leaves out the error's text, so that the job needs no more room than while it ran. */
-  async #storeFailure(
-    running: RunningTicket,
-    error: unknown,
-    isStalled: boolean,
-  ): Promise<boolean> {
+  async #storeFailure(running: RunningTicket, error: unknown, retry: Retry): Promise<boolean> {
     const record = (text: string) =>
-      running.attempts < this.context.settings.attempts
-        ? this.#retry(running, text, isStalled)
+      retry !== 'never' && running.attempts < this.context.settings.attempts
+        ? this.#retry(running, text, retry === 'alone')
         : this.#giveUp(running, text);
     try {
       return await record(textOf(error));

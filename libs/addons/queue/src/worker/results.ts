@@ -26,8 +26,14 @@ export function writesOf(result: unknown, queue: string): Operation[] {
     ![result, writes, write].flat().some(looksLikeWrite),
     returned('data that looks like operations'),
   );
-  must(writes === undefined || writes === null, returned('a field writes that is not a list'));
+  must(!mayHoldOperations(writes), returned('a field writes that is not a list'));
   return [];
+}
+
+/** A count, as in `{ reads: 3, writes: 5 }`, holds none. Text holds none unless it looks like JSON. */
+function mayHoldOperations(writes: unknown): boolean {
+  if (typeof writes === 'string') return /^\s*[[{]/.test(writes);
+  return isObject(writes) || typeof writes === 'function';
 }
 
 function looksLikeWrite(part: unknown): boolean {

@@ -94,7 +94,7 @@ export class Slots<T> {
 
   async #store({ running, former, fence }: ClaimedJob, outcome: Outcome): Promise<void> {
     const { transitions, policy } = this.parts;
-    if (outcome.type === 'returned') return transitions.finish(running, outcome.writes);
+    if (outcome.type === 'returned') return transitions.finish(running, outcome.result);
     if (outcome.type !== 'interrupted' && (await policy.usesAttempt(outcome, fence))) {
       return transitions.fail(running, outcome.error);
     }

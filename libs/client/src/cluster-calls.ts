@@ -117,15 +117,23 @@ export abstract class ClusterCalls {
     }));
   }
 
-  /** Calls any other route that responds with JSON. A write is retried only if it was definitely not applied. */
+  /**
+   * Calls any other route that responds with JSON. A write is retried only if it was definitely not
+   * applied. An embedded node's client can only send a GET without headers, and gets `not-found`
+   * for a route that only the HTTP server has.
+   */
   async request<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions = {}): Promise<T> {
     checkOptions('request', options);
-    if (!this.nodes.isRemote) throw needsServer('request()');
     checkRequest(request);
     must(
       typeof (schema as Partial<Schema<T>> | undefined)?.safeParse === 'function',
       'The second argument must be the schema of the response, such as a zod schema.',
     );
+    if (!this.nodes.isRemote) {
+      const isPlainRead = effectOf(request) === 'read' && request.headers === undefined;
+      if (!isPlainRead) throw needsServer('request() with a write or with headers');
+      return this.json(request, schema, options);
+    }
     // With `fetch`, because the method, the headers and the body can be all that it accepts.
     return this.#call(request, this.terms(options), async (node, signal) =>
       node.read(await node.send(request, signal), schema),

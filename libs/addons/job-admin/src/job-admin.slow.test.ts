@@ -26,9 +26,9 @@ beforeAll(async () => {
 });
 
 describe.each([
-  ['connected', connected, 1],
-  ['embedded', embedded, null],
-])('a client that is %s', (_, newClient, workers) => {
+  ['connected', connected],
+  ['embedded', embedded],
+])('a client that is %s', (_, newClient) => {
   it('finds the queues of both kinds under any prefix, without reading all their keys', async () => {
     const db = newClient();
     const mail = queue(db.withPrefix('a:'), 'mail');
@@ -39,7 +39,7 @@ describe.each([
     bull.work(never);
     await eventually(async () =>
       expect(await rowsOf(db)).toMatchObject([
-        { kind: 'quorate', prefix: 'a:', name: 'mail', waiting: 499, running: 1, workers },
+        { kind: 'quorate', prefix: 'a:', name: 'mail', waiting: 499, running: 1, workers: 1 },
         { prefix: 'app/', name: 'bull:b/c', delayed: 1, workers: 1, firstDueAt: timestamp + day },
       ]),
     );

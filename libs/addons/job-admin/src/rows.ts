@@ -112,10 +112,8 @@ function earliest(times: readonly number[]): number | null {
   return valid.length > 0 ? Math.floor(Math.min(...valid)) : null;
 }
 
-/** The client of an embedded node cannot list locks, and a token may cover only the jobs of a queue. */
+/** A token may cover only the jobs of a queue. */
 function nullIfRefused(error: unknown): null {
-  if (error instanceof QuorateError && (error.code === 'needs-server' || error.status === 403)) {
-    return null;
-  }
+  if (error instanceof QuorateError && error.status === 403) return null;
   throw error;
 }

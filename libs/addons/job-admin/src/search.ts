@@ -8,9 +8,8 @@ export type Reading = Pick<ReadOptions, 'consistency'>;
 /** Every key of a queue of either kind contains this text. */
 const partOfAllRoots = 'queues/';
 const maxQueues = 200;
-/** The most requests for one prefix. A request ends after a large queue, or after `keysInRequest` other keys. */
+/** The most requests for one prefix. A request ends after a large queue, or after 10,000 other keys. */
 const maxRequests = 300;
-const keysInRequest = 10_000;
 const matchesInRequest = 200;
 const restMsPerRequest = 2_000;
 
@@ -67,7 +66,8 @@ export async function findQueues(
 /** The parts of a prefix that the client's token may read. If there are none, the prefix itself, so that the node explains its refusal. */
 export async function readablePrefixes(db: Client, prefix = ''): Promise<string[]> {
   const access = await db.request({ path: '/access' }, Access).catch((error: unknown) => {
-    if (hasCode(error, 'needs-server') || hasCode(error, 'not-found')) return null;
+    // An embedded node's client has no token, and no such route.
+    if (hasCode(error, 'not-found')) return null;
     throw error;
   });
   const parts = access?.limits?.read.filter((part) => part.startsWith(db.prefix + prefix)) ?? [];
@@ -92,24 +92,6 @@ async function readCandidates(db: Client, range: Range) {
     contains: partOfAllRoots,
     limit: matchesInRequest,
   };
-  try {
-    const { items, next } = await db.request({ path: '/kv', query }, KeySearch);
-    return { keys: items.map(({ key }) => relative(key)), next: next && relative(next) };
-  } catch (error) {
-    if (hasCode(error, 'needs-server')) return listCandidates(db, range);
-    throw error;
-  }
-}
-
-/** Does the work of `readCandidates` for the client of an embedded node, which cannot use `request`. */
-async function listCandidates(db: Client, { prefix, ...options }: Range) {
-  const keys: string[] = [];
-  let examined = 0;
-  for await (const { key } of db.list(prefix, { ...options, keysOnly: true })) {
-    if (key.includes(partOfAllRoots)) keys.push(key);
-    if (keys.length === matchesInRequest || ++examined === keysInRequest) {
-      return { keys, next: key };
-    }
-  }
-  return { keys, next: null };
+  const { items, next } = await db.request({ path: '/kv', query }, KeySearch);
+  return { keys: items.map(({ key }) => relative(key)), next: next && relative(next) };
 }

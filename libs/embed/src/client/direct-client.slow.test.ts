@@ -87,10 +87,18 @@ describe('the client in the process', () => {
     await expect.poll(() => budget.usedBytes, { timeout: 50_000 }).toBe(0);
   });
 
-  it('refuses the calls that send HTTP', async () => {
+  it('reads a JSON route, and refuses the calls that need HTTP', async () => {
     const { db } = await open();
     const refused = { code: 'needs-server', outcome: 'not-applied', retryable: false };
-    await expect(db.request({ path: '/status' }, NodeStatus)).rejects.toMatchObject(refused);
+    expect(await db.request({ path: '/status' }, NodeStatus)).toHaveProperty('id');
+    await db.set('a', '1');
+    for (const request of [
+      { method: 'POST', path: '/snapshot' } as const,
+      { path: '/status', headers: { accept: 'text/plain' } },
+      { path: '/kv/a' },
+    ]) {
+      await expect(db.request(request, NodeStatus)).rejects.toMatchObject(refused);
+    }
     await expect(db.download({ path: '/backup' })).rejects.toMatchObject(refused);
   });
 

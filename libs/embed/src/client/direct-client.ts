@@ -64,7 +64,9 @@ async function answer(
       askLeader: refuseTransfer,
     };
     const answered = await route(services, context, request);
-    return 'json' in answered ? answered.json : undefined;
+    if ('json' in answered) return answered.json;
+    if (method === 'GET') throw needsServer(`The raw response of ${path}`);
+    return undefined;
   } finally {
     memory.release();
   }

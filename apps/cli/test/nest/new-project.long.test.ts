@@ -23,7 +23,7 @@ class Report {
   #text = 'the job has run';
 
   @Cron('* * * * * *')
-  @OncePerCluster()
+  @OncePerCluster('job')
   print() {
     console.log(this.#text);
   }

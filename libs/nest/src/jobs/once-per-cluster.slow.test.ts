@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { INestApplication, LoggerService, Type } from '@nestjs/common';
+import type { INestApplication, Type } from '@nestjs/common';
 import { Cron, Interval, ScheduleModule, SchedulerRegistry } from '@nestjs/schedule';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { OncePerCluster, RaftModule, RaftService, Replicated } from '../index.js';
@@ -12,19 +12,19 @@ class Jobs {
   }
 
   @Cron('0 * * * *', { disabled: true, timeZone: 'UTC' })
-  @OncePerCluster()
+  @OncePerCluster('above')
   above() {
     return Promise.resolve('ran');
   }
 
-  @OncePerCluster()
+  @OncePerCluster('below')
   @Cron('0 * * * *', { disabled: true, timeZone: 'UTC', name: 'below' })
   below() {
     return Promise.resolve('ran');
   }
 
   @Interval(3_600_000)
-  @OncePerCluster()
+  @OncePerCluster('interval')
   interval() {
     return Promise.resolve('ran');
   }
@@ -163,28 +163,6 @@ test('the scheduler is found after a bundler has renamed its class', async () =>
   expect(await at('10:00:00', () => replica!.jobs.above())).toBeUndefined();
 });
 
-test('a job that is named after a minified class gets a warning', async () => {
-  class T {
-    @Interval(3_600_000)
-    @OncePerCluster()
-    unnamed() {
-      return 'ran';
-    }
-
-    @Interval(3_600_000)
-    @OncePerCluster('named')
-    named() {
-      return 'ran';
-    }
-  }
-  const warn = vi.fn<LoggerService['warn']>();
-  const logger = { log: vi.fn(), error: vi.fn(), warn };
-  await start({ imports: [RaftModule.forTest()], providers: [T, Jobs] }, logger);
-  expect(warn.mock.calls).toEqual([
-    [expect.stringContaining("@OncePerCluster('unnamed')"), 'Raft'],
-  ]);
-});
-
 test('a job that fires before the scheduler has registered it still runs', async () => {
   const work = vi.fn();
   await replicasOf([withCron('0 * * * *', { runOnInit: true }, work)]);
@@ -195,7 +173,7 @@ test('a shutdown waits for a run that the scheduler has started', async () => {
   const steps: string[] = [];
   class Slow {
     @Cron('* * * * * *')
-    @OncePerCluster()
+    @OncePerCluster('job')
     async run() {
       steps.push('begin');
       steps.push(await sleep(200, 'end'));
@@ -212,7 +190,7 @@ test('a shutdown waits for a run that the scheduler has started', async () => {
 
 test('a job without a schedule, or without RaftModule, is an error', async () => {
   class Unscheduled {
-    @OncePerCluster()
+    @OncePerCluster('job')
     run() {
       return 'ran';
     }

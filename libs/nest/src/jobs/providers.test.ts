@@ -20,9 +20,8 @@ async function startWith(...lists: Provider[][]) {
     class Feature {}
     return Feature;
   });
-  const logger = { log: vi.fn(), warn: vi.fn(), error: vi.fn() };
   const imports = [RaftModule.forTest(), ScheduleModule.forRoot(), ...features];
-  return { ...(await start({ imports }, logger)), warnings: logger.warn.mock.calls };
+  return start({ imports });
 }
 
 test('a method with @OncePerCluster keeps its name', () => {
@@ -44,9 +43,10 @@ describe.each(proxies)('behind %s', (_, wrap) => {
     expect(await target.run()).toBe('ran');
   });
 
-  test('an alias of a provider with a job gets no warning', async () => {
+  test('an alias of a provider with a job is the same job', async () => {
     const alias = { provide: 'alias', inject: [Importer], useFactory: wrap };
-    expect((await startWith([alias, Importer])).warnings).toEqual([]);
+    const { app } = await startWith([alias, Importer]);
+    expect(await app.get<Importer>('alias').run()).toBe('ran');
   });
 });
 
@@ -62,15 +62,36 @@ describe('a job that several providers have', () => {
     await expect(startWith(...lists)).rejects.toThrow(/Orders.* share the job import/);
   });
 
-  test('gets one warning for one class under two tokens', async () => {
-    const { warnings } = await startWith([named('a'), named('b')]);
-    expect(warnings).toEqual([[expect.stringContaining('share the job import'), 'Raft']]);
+  test('fails the startup for one class under two tokens', async () => {
+    await expect(startWith([named('a'), named('b')])).rejects.toThrow(/job import.*useExisting/);
   });
 
-  test('gets no warning for an alias, or for one class in two modules', async () => {
+  test('is one job for an alias, or for one class in two modules', async () => {
     const alias = { provide: 'alias', useExisting: Importer };
-    expect((await startWith([alias, Importer], [Importer])).warnings).toEqual([]);
+    const { app } = await startWith([alias, Importer], [Importer]);
+    const [one, other] = app.get(Importer, { each: true });
+    expect([await one!.run(), await other!.run()]).toEqual(['ran', undefined]);
   });
+});
+
+test('jobs without a name fail the startup, with the names that keep their claims', async () => {
+  class Base {
+    @Cron('0 0 29 2 *', { disabled: true })
+    @OncePerCluster(undefined as never)
+    print() {
+      return 'ran';
+    }
+
+    @Cron('0 0 29 2 *', { disabled: true })
+    @OncePerCluster('')
+    send() {
+      return 'ran';
+    }
+  }
+  class Report extends Base {}
+  await expect(startWith([Report])).rejects.toThrow(
+    "@OncePerCluster('Report.print') and @OncePerCluster('Report.send')",
+  );
 });
 
 describe('an application with a job and a custom state machine', () => {
@@ -96,7 +117,7 @@ describe('an application with a job and a custom state machine', () => {
 describe('a direct call of a named cron job', () => {
   class Rates {
     @Cron('0 0 29 2 *', { name: 'rates', disabled: true })
-    @OncePerCluster()
+    @OncePerCluster('rates')
     refresh() {
       return Promise.resolve('ran');
     }

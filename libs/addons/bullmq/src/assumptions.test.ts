@@ -38,7 +38,9 @@ it('the check notices a BullMQ that calls the factory without its worker and its
     const factory = this.backendFactory as (name: string) => unknown;
     this.backend = factory('check');
   });
-  expect((await brokenAssumptions()).join()).toMatch(/which class.*Nest may not stop/);
+  expect((await brokenAssumptions()).join()).toMatch(
+    /which class.*Nest may not stop.*jobs to Redis/,
+  );
 });
 
 it('only a newer BullMQ that breaks an assumption causes a warning, and only one', async () => {

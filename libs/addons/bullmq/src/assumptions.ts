@@ -43,6 +43,8 @@ export async function brokenAssumptions(): Promise<string[]> {
       worker?.role === 'worker' && events?.role === 'events' && flows?.role === 'flows',
     'A backend cannot find its worker or listener, so Nest may not stop them.':
       worker?.owner instanceof bullmq.Worker && events?.owner instanceof bullmq.QueueEvents,
+    "A backend cannot change its worker's options, so a sandboxed processor may add jobs to Redis.":
+      worker?.owner instanceof bullmq.Worker && worker.owner.opts === worker.options,
     'A closed backend may count as the failure of a job.':
       !bullmq.isNotConnectionError(connectionClosed()),
     'A worker claims more jobs before it starts the first, so jobs may stall.':
@@ -56,10 +58,10 @@ export async function brokenAssumptions(): Promise<string[]> {
 
 /** Returns what a constructor passes to the factory. The factory throws, so that the constructor starts nothing. */
 function callToFactory(construct: (factory: bullmq.BackendFactory) => unknown) {
-  let call: { owner: unknown; role: string } | undefined;
+  let call: { owner: unknown; options: unknown; role: string } | undefined;
   try {
-    construct(function (this: unknown, name, _options, flags) {
-      call = { owner: this, role: roleOf(name, flags) };
+    construct(function (this: unknown, name, given, flags) {
+      call = { owner: this, options: given, role: roleOf(name, flags) };
       throw new Error('This is only a check.');
     });
   } catch {

@@ -5,7 +5,7 @@ import { checkAssumptions } from './assumptions.js';
 import { Backend } from './backend/backend.js';
 import { roleOf } from './backend/role.js';
 import { OpenQueues } from './open-queues.js';
-import { warnIfSandboxed } from './sandbox-warning.js';
+import { guardSandboxes } from './sandbox-guard.js';
 
 const queuesOfClients = new WeakMap<Client, OpenQueues>();
 
@@ -40,6 +40,9 @@ export interface BackendOptions {
  * before the client. If your token is scoped to `shop/`, pass `db.withPrefix('shop/')`. With a
  * BullMQ that is newer than the tested version, this function checks the parts of BullMQ that it
  * relies on, and warns if they differ.
+ *
+ * One client cannot open a queue with two connections that differ in their Redis server or database,
+ * because they would share their jobs. Give each its own `prefix`. `connection: {}` matches any other.
  *
  * Besides those in the manual, there are these differences from Redis:
  * - Calls from different processes can conflict, for example on a job's progress, a rate limiter or
@@ -88,8 +91,9 @@ export function createBackend(db: Client, settings: BackendOptions = {}): bullmq
   checkAssumptions();
   const queues = queuesOfClients.get(db) ?? new OpenQueues(db);
   queuesOfClients.set(db, queues);
-  return function (this: unknown, name, options, flags) {
-    warnIfSandboxed(this);
-    return new Backend(queues, name, options, roleOf(name, flags), removeJobsWhenFull);
+  return (name, options, flags) => {
+    const role = roleOf(name, flags);
+    if (role === 'worker') guardSandboxes(options);
+    return new Backend(queues, name, options, role, removeJobsWhenFull);
   };
 }

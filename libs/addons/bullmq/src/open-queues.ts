@@ -34,7 +34,7 @@ export class OpenQueues {
     if (this.#queues.get(name)?.deref() === undefined) this.#queues.delete(name);
   });
 
-  constructor(db: Client) {
+  constructor(readonly db: Client) {
     this.#store = new Store(db);
     const access = this.#newAccess(new Layout(''));
     this.trashRemoval = new BackgroundTask(() => emptyTrash(access));

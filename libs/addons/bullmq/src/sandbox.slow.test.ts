@@ -1,10 +1,8 @@
 import { connect } from '@quorate/client';
-import { eventually } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
-import { warnings } from '@quorate/test-kit/warnings';
-import { Queue, Worker } from 'bullmq';
-import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { Queue, Worker, type WorkerOptions } from 'bullmq';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createBackend } from './index.js';
 
 const file = new URL('test/sandboxed-processor.mjs', import.meta.url);
@@ -28,36 +26,40 @@ function closedLater<T extends { close(): Promise<void> }>(one: T): T {
   return one;
 }
 
-it('a worker with a file for its processor causes a warning, and a worker with a function causes none', async () => {
-  const warned = warnings();
-  await closedLater(new Worker('idle', () => Promise.resolve(), options, backend)).waitUntilReady();
-  expect(warned).toEqual([]);
-  await closedLater(new Worker('idle', file, options, backend)).waitUntilReady();
-  expect(warned).toEqual([expect.stringMatching(/'idle'.*setDefaultBackendFactory/)]);
+/** Runs one job, whose processor adds another to the queue `after NAME`. */
+async function runJob(name: string, sandbox: Partial<WorkerOptions>): Promise<unknown> {
+  // Without a backend, BullMQ would look for Redis at this address, and never at its default one.
+  const connection = { host: '127.0.0.1', port: Number(new URL(url).port) };
+  const data = { queueName: `after ${name}`, connection };
+  await closedLater(new Queue(name, options, backend)).add('job', data);
+  const worker = closedLater(new Worker(name, file, { ...options, ...sandbox }, backend));
+  return new Promise((resolve, reject) => {
+    worker.on('completed', (_job, result) => resolve(result));
+    worker.on('failed', (_job, error) => reject(error));
+  });
+}
+
+describe.each([
+  ['child process', false, 'workerForkOptions'],
+  ['worker thread', true, 'workerThreadsOptions'],
+])('a processor in a %s', (name, useWorkerThreads, field) => {
+  it('adds its jobs to Quorate if it sets the backend, and gets the options of its sandbox', async () => {
+    const given = { env: { QUORATE_URL: url }, execArgv: ['--no-deprecation'] };
+    expect(await runJob(name, { useWorkerThreads, [field]: given })).toContain('--no-deprecation');
+    const next = closedLater(new Queue(`after ${name}`, options, backend));
+    expect(await next.getWaiting()).toMatchObject([{ data: 'from the sandbox' }]);
+  });
+
+  it('fails with the remedy if it creates a queue without the backend', async () => {
+    const running = runJob(`forgetful ${name}`, { useWorkerThreads, [field]: { env: {} } });
+    await expect(running).rejects.toThrow('setDefaultBackendFactory(createBackend(');
+  });
 });
 
-it.each([
-  ['child process', false],
-  ['worker thread', true],
-])(
-  'a processor in a %s that sets the backend adds its jobs to Quorate',
-  async (name, useWorkerThreads) => {
-    warnings();
-    const next = closedLater(new Queue(`after the ${name}`, options, backend));
-    // Without the backend, BullMQ would look for Redis at this address, and never at its default one.
-    const connection = { host: '127.0.0.1', port: Number(new URL(url).port) };
-    await closedLater(new Queue(name, options, backend)).add('job', {
-      queueName: next.name,
-      connection,
-    });
-    const env = { QUORATE_URL: url };
-    const sandbox = { useWorkerThreads, workerForkOptions: { env }, workerThreadsOptions: { env } };
-    const worker = closedLater(new Worker(name, file, { ...options, ...sandbox }, backend));
-    await new Promise((resolve, reject) => {
-      worker.on('completed', resolve).on('failed', (_job, error) => reject(error));
-    });
-    await eventually(async () => {
-      expect(await next.getWaiting()).toMatchObject([{ data: 'from the sandbox' }]);
-    });
-  },
-);
+it('a sandbox inherits the arguments of its process, with another port for the debugger', () => {
+  const execArgv = vi.spyOn(process, 'execArgv', 'get');
+  onTestFinished(() => execArgv.mockRestore());
+  execArgv.mockReturnValue(['--no-deprecation', '--inspect=9229']);
+  const { opts } = closedLater(new Worker('idle', null, options, backend));
+  expect(opts.workerForkOptions?.execArgv?.slice(1)).toEqual(['--no-deprecation', '--inspect=0']);
+});

@@ -48,6 +48,20 @@ const mailOf = (app: INestApplicationContext) => app.get<Queue>(getQueueToken('m
 const resultOf = (app: INestApplicationContext, job: Job): Promise<unknown> =>
   job.waitUntilFinished(app.get(Listener).queueEvents);
 
+/** An application that fails to be created cannot be closed, and its connections would serve the queues of later tests. */
+function startOrCleanUp(imports: DynamicModule[], providers: Provider[] = []) {
+  const raft = RaftModule.forTest();
+  const useFactory = (host: Host) =>
+    onTestFinished(async () => {
+      await Promise.all([...host.clientUsers].map((user) => user.close()));
+      await host.close(0);
+    });
+  // These tests also run against the installed package, which does not export the class.
+  const inject = (raft.exports as Type[]).filter(({ name }) => name === 'Host');
+  const cleanup = { provide: 'cleanup', inject, useFactory };
+  return start({ imports: [raft, ...imports], providers: [cleanup, ...providers] });
+}
+
 it.each(['first', 'last'])(
   'runs jobs and flows with the shared options, if RaftModule comes %s',
   async (place) => {
@@ -75,7 +89,7 @@ it('gives a named configuration only to the queues that name it', async () => {
   const imports = [
     RaftModule.forTest(),
     QuorateBullModule.forRoot({ keyPrefix: 'shop/' }),
-    QuorateBullModule.forRoot('other', { keyPrefix: 'other/' }),
+    QuorateBullModule.forRoot('other', { keyPrefix: 'other/', connection }),
     BullModule.registerQueue({ name: 'mail', configKey: 'other' }),
   ];
   const { app } = await start({ imports });
@@ -89,23 +103,12 @@ it('gives a named configuration only to the queues that name it', async () => {
 describe('a leftover connection beside a configKey', () => {
   const mail = { name: 'mail', configKey: 'other' };
   const startWith = (keyPrefix: string, queue: DynamicModule, providers: Provider[] = []) => {
-    const raft = RaftModule.forTest();
     const imports = [
-      raft,
       QuorateBullModule.forRoot({ keyPrefix: 'shop/' }),
       QuorateBullModule.forRoot('other', { keyPrefix }),
       queue,
     ];
-    // An application that fails to be created cannot be closed, and its connections would serve the queues of later tests.
-    const useFactory = (host: Host) =>
-      onTestFinished(async () => {
-        await Promise.all([...host.clientUsers].map((user) => user.close()));
-        await host.close(0);
-      });
-    // These tests also run against the installed package, which does not export the class.
-    const inject = (raft.exports as Type[]).filter(({ name }) => name === 'Host');
-    const cleanup = { provide: 'cleanup', inject, useFactory };
-    return start({ imports, providers: [cleanup, ...providers] });
+    return startOrCleanUp(imports, providers);
   };
   @Processor('mail', { connection } as object)
   class Connected extends Mailer {}
@@ -133,6 +136,45 @@ describe('a leftover connection beside a configKey', () => {
     const { app } = await startWith('shop/', queue, providers);
     expect(await resultOf(app, await mailOf(app).add('ann', {}))).toBe('sent to ann');
   });
+});
+
+describe('a queue with two Redis databases', () => {
+  const eu = { connection: { ...connection, db: 1 } };
+  const us = { connection: { ...connection, db: 2 } };
+  const mail = (options = {}) => BullModule.registerQueue({ name: 'mail', ...options });
+  const rejection = /'bull:mail' is opened with the Redis connections/;
+  @Processor('mail', us as object)
+  class OfUs extends Mailer {}
+
+  it('fails the startup if they come from the module and a processor', async () => {
+    const imports = [QuorateBullModule.forRoot(eu), mail()];
+    await expect(startOrCleanUp(imports, [OfUs])).rejects.toThrow(rejection);
+  });
+
+  it('is rejected if they come from two configurations with one key prefix', async () => {
+    const keyPrefix = 'shop/';
+    const { app } = await startOrCleanUp([
+      QuorateBullModule.forRoot({ ...eu, keyPrefix }),
+      QuorateBullModule.forRoot('us', { ...us, keyPrefix }),
+      BullModule.registerFlowProducer({ name: 'flows', configKey: 'us' }),
+      mail(),
+    ]);
+    const flows = app.get<FlowProducer>(getFlowProducerToken('flows'));
+    await expect(flows.add({ name: 'ann', queueName: 'mail' })).rejects.toThrow(rejection);
+  });
+
+  it("has only one if its own replaces the module's, also for its processor", async () => {
+    const { app } = await startOrCleanUp([QuorateBullModule.forRoot(eu), mail(us)], providers);
+    expect(await resultOf(app, await mailOf(app).add('ann', {}))).toBe('sent to ann');
+    expect(() => new Queue('mail', eu)).toThrow(rejection);
+  });
+});
+
+it('rejects an option that it would ignore', async () => {
+  const misspelt = QuorateBullModule.forRoot({ keyprefix: 'shop/' } as object);
+  await expect(startOrCleanUp([misspelt])).rejects.toThrow('no option keyprefix');
+  const misplaced = { useFactory: () => ({}), keyPrefix: 'shop/' };
+  expect(() => QuorateBullModule.forRootAsync(misplaced)).toThrow('no option keyPrefix');
 });
 
 it('passes removeJobsWhenFull to the workers', async () => {

@@ -11,6 +11,8 @@ let open: readonly Connection[] = [];
 
 const configured = Symbol('configured connection');
 
+type BoundOptions = Record<'connection' | 'sharedConnection' | typeof configured, Binding>;
+
 /**
  * Replaces BullMQ's default backend: from now on, each new queue of this process uses a `Connection` or throws, unless its
  * constructor gets a backend.
@@ -22,22 +24,24 @@ export function replaceRedis(): void {
   // BullMQ calls the factory as a method of the new object. Nothing else reveals the workers that are not providers.
   bullmq.setDefaultBackendFactory(function (this: unknown, ...args: FactoryArguments) {
     const [name, options] = args;
-    const connection = connectionOf(name, options);
-    Object.assign(options, connection.options);
+    const given: unknown = options.connection;
+    const connection = given instanceof Binding ? given.connection : connectionOf(name, options);
+    Object.assign(options, connection.optionsFor(given instanceof Binding ? given.options : given));
     return connection.backendFor(this, args);
   });
 }
 
+/** The connection of a queue that has the application's own option `connection`. */
 function connectionOf(name: string, options: FactoryArguments[1]): Connection {
-  if (options.connection instanceof Connection) return options.connection;
   const [first] = open;
   if (first === undefined) {
     throw new Error(
       `The queue '${name}' was created while no QuorateBullModule was running. Replace each BullModule.forRoot with QuorateBullModule.forRoot, and do not call BullMQ's constructors before onModuleInit.`,
     );
   }
-  const { [configured]: ofQueue, sharedConnection } = options as Partial<Connection['options']>;
-  const own = [ofQueue, sharedConnection].find((one) => one instanceof Connection) ?? first;
+  const { [configured]: ofQueue, sharedConnection } = options as Partial<BoundOptions>;
+  const own =
+    [ofQueue, sharedConnection].find((one) => one instanceof Binding)?.connection ?? first;
   // A queue with these options may have jobs under the first connection's prefix, which no worker would find any more.
   if (own.configKey !== undefined && own.keyPrefix !== first.keyPrefix) {
     throw new Error(
@@ -48,7 +52,7 @@ function connectionOf(name: string, options: FactoryArguments[1]): Connection {
   return own;
 }
 
-/** BullMQ's option `connection`. It binds a queue to its application, because a process has only one default backend. */
+/** The backend of one configuration in one application, with its workers and listeners. */
 export class Connection implements ClientUser {
   readonly configKey: string | undefined;
   readonly keyPrefix: string;
@@ -69,8 +73,6 @@ export class Connection implements ClientUser {
     this.keyPrefix = keyPrefix;
     this.#createBackend = createBackend(keyPrefix ? db.withPrefix(keyPrefix) : db, settings);
     this.#workers = new Workers(host);
-    // A Redis client that gets this object reads `host`. The getter throws, so that the client does not connect to localhost.
-    Object.defineProperty(this, 'host', { enumerable: true, get: refuseRedis });
     clientUsers.add(this);
     open = configKey === undefined ? [this, ...open] : [...open, this];
   }
@@ -78,9 +80,11 @@ export class Connection implements ClientUser {
   /**
    * The options that bind a queue to this connection. The application's own `connection` replaces the first of them. The symbol then
    * remains in a queue's options, and Nest passes `sharedConnection`, which BullMQ ignores, on to the queue's workers and listeners.
+   * @param redis the application's own `connection`
    */
-  get options(): Record<'connection' | 'sharedConnection' | typeof configured, Connection> {
-    return { connection: this, sharedConnection: this, [configured]: this };
+  optionsFor(redis: unknown): BoundOptions {
+    const binding = new Binding(this, redis);
+    return { connection: binding, sharedConnection: binding, [configured]: binding };
   }
 
   backendFor(owner: unknown, args: FactoryArguments): bullmq.IQueueBackend {
@@ -102,6 +106,34 @@ export class Connection implements ClientUser {
     open = open.filter((connection) => connection !== this);
     const listeners = [...this.#listeners].map((listener) => listener.close());
     await Promise.allSettled([this.#workers.close(), ...listeners]);
+  }
+}
+
+/**
+ * BullMQ's option `connection`. It binds a queue to its application, because a process has only one
+ * default backend.
+ */
+class Binding {
+  readonly #connection: Connection;
+  readonly #redis: unknown;
+
+  constructor(connection: Connection, redis: unknown) {
+    this.#connection = connection;
+    this.#redis = redis;
+    // A Redis client that gets this object reads `host`. The getter throws, so that the client does not connect to localhost.
+    Object.defineProperty(this, 'host', { enumerable: true, get: refuseRedis });
+  }
+
+  get connection(): Connection {
+    return this.#connection;
+  }
+
+  /**
+   * The application's own `connection`, which this object has replaced. The backend reads it, as it
+   * reads the `options` of a Redis client, to reject a queue that two Redis databases kept apart.
+   */
+  get options(): object {
+    return Object(this.#redis) as object;
   }
 
   /** Lets a logger print the options of a queue. */

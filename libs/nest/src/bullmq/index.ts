@@ -9,10 +9,14 @@ import {
 import { type DynamicModule, type FactoryProvider, Module } from '@nestjs/common';
 import { DiscoveryModule, DiscoveryService } from '@nestjs/core';
 import type { BackendOptions } from '@quorate/bullmq';
+import { checkNames } from '@quorate/client/internals';
 import { Host } from '../hosts/host.js';
 import { Connection, replaceRedis } from './connection.js';
 
-/** The options of `BullModule.forRoot`. `connection` is ignored. */
+/**
+ * The options of `BullModule.forRoot`. An unknown option fails the startup. `connection` is ignored,
+ * but one queue cannot have two connections with different Redis servers or databases.
+ */
 export interface QuorateBullOptions extends Partial<BullRootModuleOptions>, BackendOptions {
   /** The prefix of all queue keys, for a token that is scoped to this prefix. */
   readonly keyPrefix?: string | undefined;
@@ -22,6 +26,41 @@ export interface QuorateBullOptions extends Partial<BullRootModuleOptions>, Back
 export interface QuorateBullAsyncOptions extends Omit<SharedBullAsyncConfiguration, 'useFactory'> {
   readonly useFactory?: FactoryProvider<Omit<QuorateBullOptions, 'extraOptions'>>['useFactory'];
 }
+
+/** Nest passes these on to each registered queue, although its type for `forRoot` lacks them. */
+type QueueOnlyOption = 'sharedConnection' | 'forceDisconnectOnShutdown';
+
+// The types of these lists make the compiler report an option that BullMQ or Nest adds.
+
+const optionNames = Object.keys({
+  keyPrefix: true,
+  removeJobsWhenFull: true,
+  backendFactory: true,
+  blockingConnection: true,
+  connection: true,
+  defaultJobOptions: true,
+  extraOptions: true,
+  forceDisconnectOnShutdown: true,
+  jobsAddedMetricAttributes: true,
+  prefix: true,
+  settings: true,
+  sharedConnection: true,
+  skipMetasUpdate: true,
+  skipVersionCheck: true,
+  skipWaitingForReady: true,
+  streams: true,
+  telemetry: true,
+} satisfies Record<keyof QuorateBullOptions | QueueOnlyOption, true>);
+
+const asyncOptionNames = Object.keys({
+  extraOptions: true,
+  extraProviders: true,
+  imports: true,
+  inject: true,
+  useClass: true,
+  useExisting: true,
+  useFactory: true,
+} satisfies Record<keyof QuorateBullAsyncOptions, true>);
 
 /** Replaces `BullModule.forRoot`, and stores all BullMQ queues through the `Client` of `RaftModule`. */
 @Module({})
@@ -45,6 +84,7 @@ export class QuorateBullModule {
 
 /** Each registered queue injects the shared configuration, so Nest creates the queue only when the node is open. */
 function moduleOf(configKey: string | undefined, options: QuorateBullAsyncOptions): DynamicModule {
+  checkNames('QuorateBullModule.forRootAsync', options, asyncOptionNames);
   replaceRedis();
   const token = getSharedConfigToken(configKey);
   const givenKey = `given to Quorate for ${token}`;
@@ -58,9 +98,10 @@ function moduleOf(configKey: string | undefined, options: QuorateBullAsyncOption
           'QuorateBullModule replaces BullModule.forRoot and forRootAsync. Move their options to it, and remove them.',
         );
       }
+      checkNames('QuorateBullModule', given, optionNames);
       const { keyPrefix, removeJobsWhenFull, ...shared } = given;
       const connection = new Connection(host, { keyPrefix, configKey, removeJobsWhenFull });
-      return { ...shared, ...connection.options };
+      return { ...shared, ...connection.optionsFor(shared.connection) };
     },
   };
   return {

@@ -1,18 +1,28 @@
 import { writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { BullModule } from '@nestjs/bullmq';
-import { temporaryFolder } from '@quorate/test-kit';
-import { warnings } from '@quorate/test-kit/warnings';
+import { BullModule, getQueueToken } from '@nestjs/bullmq';
+import { temporaryFolder, until } from '@quorate/test-kit';
+import type { Queue } from 'bullmq';
 import { expect, it, onTestFinished } from 'vitest';
 import { RaftModule } from '../index.js';
 import { start } from '../test/application.js';
 import { QuorateBullModule } from './index.js';
 
-it('warns that a processor in a file needs the backend too', async () => {
-  const warned = warnings();
-  const file = join(temporaryFolder(onTestFinished), 'resize.cjs');
-  await writeFile(file, 'module.exports = async () => {};');
+it('a processor in a file fails with the remedy if it creates a queue without the backend', async () => {
+  const folder = temporaryFolder(onTestFinished);
+  const file = join(folder, 'resize.cjs');
+  const bullmq = JSON.stringify(createRequire(import.meta.url).resolve('bullmq'));
+  const options = JSON.stringify({ connection: { path: join(folder, 'no-redis') } });
+  await writeFile(
+    file,
+    `module.exports = () => void new (require(${bullmq}).Queue)('q', ${options});`,
+  );
   const queue = BullModule.registerQueue({ name: 'images', processors: [file] });
-  await start({ imports: [RaftModule.forTest(), QuorateBullModule.forRoot(), queue] });
-  expect(warned).toContainEqual(expect.stringMatching(/'images'.*setDefaultBackendFactory/));
+  const imports = [RaftModule.forTest(), QuorateBullModule.forRoot(), queue];
+  const { app } = await start({ imports });
+  const images = app.get<Queue>(getQueueToken('images'));
+  await images.add('resize', {});
+  await until('the job to end', () => images.getJobCountByTypes('completed', 'failed'));
+  expect((await images.getFailed())[0]?.failedReason).toContain('setDefaultBackendFactory');
 });

@@ -105,6 +105,10 @@ export class RaftError extends Error {
 /**
  * Throw this from `apply` to reject one command, before you change anything. The reason may depend only on the state and
  * the command. The node continues, and the caller gets `command-failed` with the outcome `not-applied`.
+ *
+ * The `cause` of the caller's error is a copy of this error. Its own `cause` has the fields of the
+ * cause that you passed, if their JSON has at most 2,000 characters. Snapshots do not store those
+ * fields, so a retry with an idempotency key may get only the name and the message.
  */
 export class RefusedCommandError extends Error {
   override name = 'RefusedCommandError';

@@ -88,7 +88,7 @@ export {
   type TracedMessage,
 } from './transport/frame.js';
 export type { Faults } from './transport/faults/faults.js';
-export { type FaultyTransport, faultyTransport } from './transport/faults/faulty-transport.js';
+export { FaultyTransport, faultyTransport } from './transport/faults/faulty-transport.js';
 export { unreachable } from './transport/failures.js';
 export type { Verdict } from './transport/handshake.js';
 export { laneOf, type Lane as TransportLane } from './transport/lane.js';

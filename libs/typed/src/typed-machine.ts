@@ -35,6 +35,7 @@ import { applyEdit, ownContents } from './drafts/content.js';
 import { synchronous, transact } from './drafts/transaction.js';
 import { Listeners } from './listeners.js';
 import type { Costs } from './named/costs.js';
+import { describeTypedCommand } from './named/named-commands.js';
 import { type Quota, refusalBeforeSending } from './named/quota.js';
 import type { Growth } from './named/state-size.js';
 import { noHistory, StoredState } from './stored-state.js';
@@ -65,6 +66,7 @@ export class TypedMachine implements StateMachine<TypedResult> {
   readonly hasStableSnapshots = true;
   readonly features: readonly string[] = [onceFeature, oncePerPeriodFeature, changesFeature];
   readonly checkProposal = mustBeOwn;
+  readonly describeCommand = describeTypedCommand;
   readonly resultBytes = typedResultBytes;
   readonly stored: StoredState;
   readonly callLog: CallLog;

@@ -65,6 +65,8 @@ export interface MembershipPeers extends Pick<Transport, 'probe'> {
   refusalOf(server: LocalIdentity): Promise<HelloRefusal | null>;
   /** Why the server's program cannot be a member; null if it can. */
   whyTooOld(server: LocalIdentity): string | null;
+  /** Why the server's state machine does not fit those of the members; null if it may fit. */
+  whyOtherKind(server: LocalIdentity): string | null;
   /** The index of the configuration that `whyTooOld` compares with. */
   committedIndex(): LogIndex;
   /** Whether the server lacks a feature of this node's program, which the leader could enable at any time. */
@@ -200,6 +202,8 @@ export class Membership {
     const { id, address, learner = false } = member;
     const peer = await this.ask(address, terms);
     this.checkPeer(member, peer);
+    const otherKind = this.peers.whyOtherKind(peer);
+    if (otherKind !== null) throw refusal('peer-mismatch', `${otherKind}.`);
     const tooOld = this.peers.whyTooOld(peer);
     if (tooOld !== null) throw refusal('older-member', `${tooOld}.`);
     const copy = await this.caller.prepare(this.peers.refusalOf(peer), terms);

@@ -8,6 +8,7 @@ export type FoundingObstacle =
   | 'listening'
   | 'unanswered'
   | 'other-node'
+  | 'other-kind'
   | 'no-list'
   | 'different-list'
   | 'not-listed'

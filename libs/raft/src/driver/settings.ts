@@ -73,8 +73,9 @@ export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
   checkOptions('elections', options.elections, namesOf(defaultElections));
   checkOptions('autopilot', options.autopilot, autopilotOptions);
   checkLiteral('results', options.results, { encode: true, decode: true });
-  checkId('id', options.id);
   checkMachine(options.stateMachine);
+  checkRequired(options);
+  checkId('id', options.id);
   const timing = timingOf(options.timing);
   const elections = { ...defaultElections, ...options.elections };
   const limits = limitsOf(options.limits);
@@ -136,7 +137,16 @@ function checkInitialMembers(members: readonly InitialMember[]): void {
   checkUnique('initialMembers', [...members.map(({ address }) => address)]);
 }
 
-/** A node needs either a snapshot store and both methods of the state machine, or none of the three. */
+function checkRequired(options: Partial<RaftNodeOptions<unknown>>): void {
+  const missing = (['id', 'log', 'transport'] as const).filter(
+    (name) => options[name] === undefined,
+  );
+  const rule =
+    'given. To get all of id, log and transport, add ...fromEnvironment() to the options, or ...inMemory() in a test';
+  must(missing.length === 0, missing.join(', '), rule);
+}
+
+/** A state machine without `snapshot` and `restore` leaves a snapshot store unused. */
 function snapshotMachine({
   stateMachine,
   snapshots,
@@ -149,9 +159,9 @@ function snapshotMachine({
     'an object with both snapshot and restore, or neither',
   );
   must(
-    (snapshots !== undefined) === canSnapshot,
+    snapshots !== undefined || !canSnapshot,
     'snapshots',
-    'given if the state machine has snapshot and restore, and only then',
+    'given if the state machine has snapshot and restore',
   );
   // Safe, because the checks above make sure that it has both methods.
   return canSnapshot ? (stateMachine as SnapshotMachine) : null;

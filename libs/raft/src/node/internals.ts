@@ -36,6 +36,6 @@ export interface NodeInternals {
   replicaUnreadiness(): string | null;
   /** Sends the messages that the node has delayed for this peer. */
   sendWaiting(peer: NodeId): void;
-  /** Changes attributes of the node while it runs. The cluster records them as soon as it can. */
-  announce(attributes: Readonly<Record<string, string>>): void;
+  /** Changes attributes of the node while it runs. null removes one. The cluster records them as soon as it can. */
+  announce(attributes: Readonly<Record<string, string | null>>): void;
 }

@@ -391,11 +391,28 @@ describe('a node without a snapshot store', () => {
     await expect(node.exportSnapshot().next()).rejects.toMatchObject({ code: 'invalid-argument' });
   });
 
-  it('a snapshot store and a state machine with `snapshot` can only be used together', async () => {
+  it('a state machine with `snapshot` needs a snapshot store', async () => {
     const stateMachine = new KeptWords();
     await expect(cluster.open('n1', { stateMachine })).rejects.toThrow('snapshots must be');
-    await expect(cluster.open('n1', { snapshots: new TestSnapshots() })).rejects.toThrow(
-      'snapshots must be',
+  });
+});
+
+describe('a state machine without snapshots', () => {
+  it('leaves a snapshot store empty, and keeps its whole log', async () => {
+    const { node } = await cluster.open('n1', { snapshots: new TestSnapshots(), limits });
+    await node.bootstrap();
+    for (let i = 0; i < 3 * limits.snapshotEntries; i++) await node.propose(word('a'));
+    await expect(node.snapshot()).rejects.toThrow('a state machine with snapshot and restore');
+    expect(node.status).toMatchObject({ firstIndex: 1, snapshotIndex: 0 });
+  });
+
+  it('does not open a volume that has a snapshot, because it would lose that state', async () => {
+    const { node, log, snapshots } = await bootstrapped();
+    await node.propose(word('a'));
+    await node.snapshot();
+    await node.close();
+    await expect(cluster.open('n1', { log, snapshots })).rejects.toThrow(
+      'stateMachine must be an object with snapshot and restore, because the volume has a snapshot',
     );
   });
 });

@@ -9,6 +9,7 @@ export const extensionNames: OptionNames<RaftExtensions> = {
   postpones: 'internal',
   checkProposal: true,
   delayProposal: 'internal',
+  describeCommand: true,
   deadlines: true,
   expired: true,
   sessionEnded: true,
@@ -38,6 +39,7 @@ const distinctiveHooks = [
 
 /** Rejects a state machine with a part that the node would not call, or not wait for. @throws RaftError `invalid-argument` */
 export function checkMachine(machine: StateMachine<unknown>): void {
+  mustBeInstance(machine);
   const extensions: object = machine.raftExtensions ?? {};
   if (extensions !== machine) checkLiteral('raftExtensions', extensions, extensionNames);
   mustRunWhenCalled('stateMachine', machine, 'apply');
@@ -51,6 +53,15 @@ export function checkMachine(machine: StateMachine<unknown>): void {
     'invalid-argument',
     `The state machine has ${misplaced.join(' and ')}, but its raftExtensions does not, and the node looks only there. In a class, add: raftExtensions = this; If the node is not meant to use them, put { ${unused} } into raftExtensions.`,
   );
+}
+
+function mustBeInstance(machine: unknown): void {
+  const rule = 'stateMachine must be an object with the method apply.';
+  if (typeof machine === 'function') {
+    throw refusal('invalid-argument', `${rule} Pass an instance, not the class ${machine.name}.`);
+  }
+  const { apply } = (machine ?? {}) as { apply?: unknown };
+  if (typeof apply !== 'function') throw refusal('invalid-argument', rule);
 }
 
 function mustRunWhenCalled(owner: string, object: object, name: string): void {

@@ -36,8 +36,14 @@ const maxReportBytes = 32 * 1024;
 /** One line about a command of a named state, such as `stock: add (3 times), remove`. null for other bytes. */
 export function describeStateCommand(data: Uint8Array): string | null {
   const addressee = addresseeOf(data);
-  const command = addressee && decodeCommand(addressee.data);
-  return command && `${addressee.name}: ${describe(command)}`;
+  const text = addressee && describeTypedCommand(addressee.data);
+  return text && `${addressee.name}: ${text}`;
+}
+
+/** The same line without a name, for a node that has only one state. */
+export function describeTypedCommand(data: Uint8Array): string | null {
+  const command = decodeCommand(data);
+  return command && describe(command);
 }
 
 /** `stock.add`: the first action in a command of a named state, read without parsing the change. null if it has none. */

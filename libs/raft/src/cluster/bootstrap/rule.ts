@@ -2,6 +2,7 @@ import type { Member } from '../../core/configuration.js';
 import type { NodeId } from '../../core/entry.js';
 import type { LocalIdentity, FoundingClaim, InitialMember } from '../../transport/hello-parts.js';
 import { commonFeatures } from '../../replica/features.js';
+import { whyOtherKind } from '../member-kind.js';
 import { type MemberCluster, isSameList, type NotAMember, type Obstacle } from './obstacle.js';
 
 /** The response of a listed member to a probe, or why there was none. */
@@ -55,6 +56,8 @@ export function decideBootstrap(view: BootstrapView): BootstrapDecision {
   if (founder === undefined || !list.some(({ id }) => id === self.nodeId)) {
     return wait({ type: 'not-listed' });
   }
+  const [reason] = listed.flatMap((node) => whyOtherKind(node, listed) ?? []);
+  if (reason !== undefined) return wait({ type: 'other-kind', reason });
   const backup = founder.founding.restored?.backup;
   const other = listed.find(({ founding }) => (founding.restored?.backup ?? backup) !== backup);
   if (other !== undefined) {

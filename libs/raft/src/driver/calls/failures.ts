@@ -9,6 +9,7 @@ import {
   type Outcome,
   RaftError,
   type RaftErrorCode,
+  RefusedCommandError,
 } from '../../errors.js';
 import type { SessionRefusal } from '../../replica/sessions/applied.js';
 import {
@@ -134,12 +135,15 @@ export class Failures {
   }
 
   /** The command is committed, and failed on every member. */
-  commandFailed({ index, term }: FailedEntry, { name, message }: CommandFailure): RaftError {
-    const cause = Object.assign(new Error(message), { name: name.replace(refusalPrefix, '') });
+  commandFailed({ index, term }: FailedEntry, failure: CommandFailure): RaftError {
+    const { name, message } = failure;
     if (name.startsWith(refusalPrefix)) {
+      const cause = new RefusedCommandError(message, { cause: failure.cause });
+      cause.name = name.replace(refusalPrefix, '');
       const refused = `the command was rejected, and nothing was changed: ${message}`;
       return this.error('command-failed', 'not-applied', false, refused, cause, { index, term });
     }
+    const cause = Object.assign(new Error(message), { name });
     const explained =
       name === droppedResult.name
         ? `${message} (entry ${index} of term ${term}). Do not send it again.`

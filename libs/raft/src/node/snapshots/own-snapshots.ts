@@ -55,6 +55,6 @@ export class OwnSnapshots {
 
 function noSnapshots(): RaftError {
   const message =
-    'this node takes no snapshots. Open it with a snapshot store, and with a state machine that has the methods snapshot and restore.';
+    'this node takes no snapshots. It needs a state machine with snapshot and restore, and a snapshot store.';
   return new RaftError('invalid-argument', message, { outcome: 'not-applied', retryable: false });
 }

@@ -1,6 +1,7 @@
 /** Sessions store failures, also in snapshots, so their size is limited. */
 const maxNameBytes = 100;
 const maxMessageBytes = 1000;
+const maxCauseLength = 2000;
 
 /** Begins the name of a failure that has changed nothing. */
 export const refusalPrefix = 'QuorateRefusal:';
@@ -9,10 +10,28 @@ export const refusalPrefix = 'QuorateRefusal:';
 export class CommandFailure {
   readonly name: string;
   readonly message: string;
+  /** The fields of the error's cause, as JSON. Snapshots do not store them. */
+  readonly #cause: string | undefined;
 
-  constructor(name: string, message: string) {
+  constructor(name: string, message: string, cause?: unknown) {
+    this.#cause = shortJsonOf(cause);
     this.name = firstBytes(name, maxNameBytes);
     this.message = firstBytes(message, maxMessageBytes);
+  }
+
+  /** A plain copy of the cause; undefined if there was none, or it was not kept. */
+  get cause(): unknown {
+    return this.#cause && (JSON.parse(this.#cause) as unknown);
+  }
+}
+
+/** A cause that cannot be copied must not stop the node. */
+function shortJsonOf(cause: unknown): string | undefined {
+  try {
+    const json = JSON.stringify(cause) as string | undefined;
+    return json !== undefined && json.length <= maxCauseLength ? json : undefined;
+  } catch {
+    return undefined;
   }
 }
 

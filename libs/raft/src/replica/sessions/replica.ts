@@ -183,7 +183,7 @@ export function applyWith<Result>(
       return synchronous('stateMachine.apply', machine.apply(command));
     } catch (error) {
       if (!(error instanceof RefusedCommandError) || isFromThisMachine(error)) throw error;
-      return new CommandFailure(refusalPrefix + error.name, error.message);
+      return new CommandFailure(refusalPrefix + error.name, error.message, error.cause);
     }
   };
 }

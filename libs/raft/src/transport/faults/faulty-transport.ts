@@ -42,7 +42,7 @@ export class FaultyTransport implements Transport {
   private handler: TransportHandler | null = null;
 
   constructor(
-    private readonly transport: Transport,
+    readonly transport: Transport,
     { random = Math.random }: FaultyTransportOptions,
   ) {
     this.faults = new Faults((event) => this.faultChanged(event), random);

@@ -1,6 +1,6 @@
 import { type DynamicModule, Module, StandardSchemaValidationPipe } from '@nestjs/common';
 import { APP_FILTER, APP_GUARD, APP_PIPE } from '@nestjs/core';
-import type { OpenNode } from '@quorate/embed/internals';
+import { hasStore, type ServedNode } from '@quorate/embed/internals';
 import { invalidRequest } from '@quorate/http';
 import { ClusterModule, type ServerParts } from './cluster.module.js';
 import { ClusterGuard } from './cluster/cluster.guard.js';
@@ -23,8 +23,8 @@ import { StoreModule } from './store.module.js';
   ],
 })
 export class AppModule {
-  static forRoot(parts: ServerParts, open: OpenNode): DynamicModule {
-    const imports = [StoreModule.forRoot(open), ClusterModule.forRoot(parts, open)];
-    return { module: AppModule, imports };
+  static forRoot(parts: ServerParts, served: ServedNode): DynamicModule {
+    const store = hasStore(served) ? [StoreModule.forRoot(served)] : [];
+    return { module: AppModule, imports: [...store, ClusterModule.forRoot(parts, served)] };
   }
 }

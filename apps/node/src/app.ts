@@ -1,6 +1,11 @@
 import { NestFactory } from '@nestjs/core';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import type { OpenNode, ServerConfig, ServerContext } from '@quorate/embed/internals';
+import {
+  hasStore,
+  type ServedNode,
+  type ServerConfig,
+  type ServerContext,
+} from '@quorate/embed/internals';
 import { OriginGuard } from '@quorate/http';
 import { Audit } from './access/audit.js';
 import type { Tokens } from './access/tokens.js';
@@ -15,7 +20,7 @@ import type { OwnProcess } from './process/process.service.js';
 /** Creates the Nest application of an open node, with its HTTP and WebSocket adapters. */
 export async function createApp(
   context: ServerContext,
-  open: OpenNode,
+  open: ServedNode,
   tokens: Tokens | null,
   own: OwnProcess | null,
 ): Promise<NestFastifyApplication> {
@@ -38,7 +43,7 @@ export async function createApp(
   http.tokens = tokens;
   http.connections.warnings = open.warnings;
   app.useWebSocketAdapter(
-    new GuardedIoAdapter(app, origins, access, tokens, http, open.allowsChannels),
+    new GuardedIoAdapter(app, origins, access, tokens, http, hasStore(open) && open.allowsChannels),
   );
   app.get(ApiDocument).describe(app);
   return app;

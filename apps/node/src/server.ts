@@ -1,10 +1,16 @@
-import type { Server } from '@quorate/embed';
+// The entry `quorate/server`. ../server.d.ts documents it.
+import type { RunningServer, ServeOptions, Server } from '@quorate/embed';
+import { attachServer } from '@quorate/embed/internals';
+import type { RaftNode } from '@quorate/raft';
 import { startServer } from './start-server.js';
 
-/**
- * Creates the REST and WebSocket server of a node, on `HTTP_HOST` and `HTTP_SERVER_PORT`. It is a separate Nest application,
- * so the guards and the HTTP framework of an application that embeds the node do not apply.
- */
 export function serve(): Server {
   return { start: startServer };
+}
+
+export function serveNode(
+  node: RaftNode<unknown>,
+  options: ServeOptions = {},
+): Promise<RunningServer> {
+  return attachServer(node, serve(), options);
 }

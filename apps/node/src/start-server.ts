@@ -1,4 +1,4 @@
-import type { OpenNode, StartingNode } from '@quorate/embed/internals';
+import type { StartingNode } from '@quorate/embed/internals';
 import { Tokens } from './access/tokens.js';
 import { createApp, originGuardOf } from './app.js';
 import { ChannelReports } from './gateway/channel-reports.js';
@@ -8,7 +8,7 @@ import { answerWhileLoading } from './loading/answer-while-loading.js';
 import type { OwnProcess } from './process/process.service.js';
 
 /** Opens the node, and resolves when its Nest application listens. */
-export async function startServer(starting: StartingNode<OpenNode>, own: OwnProcess | null = null) {
+export async function startServer(starting: StartingNode, own: OwnProcess | null = null) {
   const { config, log, certificates, ended } = starting;
   const tokens = config.tokensFile === null ? null : new Tokens(config.tokensFile, log, ended);
   const creating = starting.open().then((open) => createApp(starting, open, tokens, own));

@@ -1,12 +1,6 @@
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { OpenAPIObject } from '@nestjs/swagger';
-import {
-  Log,
-  type OpenNode,
-  readConfig,
-  type StartingNode,
-  startNode,
-} from '@quorate/embed/internals';
+import { Log, readConfig, type StartingNode, startNode } from '@quorate/embed/internals';
 import { routes } from '@quorate/services/routes';
 import { Program, samplesOf } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
@@ -42,7 +36,7 @@ async function changedNode(change: (app: NestFastifyApplication) => void): Promi
   const changed = place.nodes[0]!;
   const config = readConfig(changed.environment(), false);
   const log = new Log(() => undefined);
-  const start = async (starting: StartingNode<OpenNode>) => {
+  const start = async (starting: StartingNode) => {
     const app = await createApp(starting, await starting.open(), null, null);
     change(app);
     await app.listen(config.http.port, config.http.host);

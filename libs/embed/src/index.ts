@@ -16,7 +16,8 @@ export type {
   Logger,
   ReadyOptions,
   RunningServer,
+  ServeOptions,
   Server,
   State,
 } from './options.js';
-export { StartError } from './embed.js';
+export { StartError } from './start-error.js';

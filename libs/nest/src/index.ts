@@ -8,6 +8,7 @@ export {
   type ApplicationOptions,
   type MachineOptions,
   RAFT_OPTIONS,
+  type ServerOptions,
   type StateClass,
   type StateOptions,
   type StoreOptions,

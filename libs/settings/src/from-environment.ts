@@ -7,6 +7,7 @@ import {
   type RaftNodeOptions,
   type TcpTls,
   tcpTransport,
+  type Transport,
 } from '@quorate/raft';
 import {
   checkId,
@@ -35,6 +36,20 @@ import { volumeDirOf } from './volume-dir.js';
 
 const names = Object.keys(variableParsers) as (keyof Variables)[];
 const isOwn = (name: string) => /^(RAFT|QUORATE)_/i.test(name);
+
+/** The files from which a transport has its certificates, and the way to give it renewed ones. */
+interface TlsSource {
+  readonly tls: NonNullable<ReturnType<typeof peerTlsPaths>>;
+  readonly allowedPeers: readonly string[] | undefined;
+  readonly renew: (tls: TcpTls) => void;
+}
+
+const tlsSources = new WeakMap<Transport, TlsSource>();
+
+/** undefined unless `fromEnvironment` has created the transport with TLS. */
+export function tlsSourceOf(transport: Transport): TlsSource | undefined {
+  return tlsSources.get(transport);
+}
 
 /** @inline */
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -121,6 +136,14 @@ function memberOf(variables: Variables, given: string[]): Omit<Placement, 'log' 
   const { RAFT_TLS_ALLOWED_PEERS: allowedPeers, QUORATE_INSECURE: isInsecure = false } = variables;
   reject(openPeerPortFault(listen, { hasTls: tls !== null, isInsecure }));
   const transport = tcpTransport({ listen, advertise: address, ...(tls && { tls }), allowedPeers });
+  const paths = peerTlsPaths(variables);
+  if (paths !== null) {
+    tlsSources.set(transport, {
+      tls: paths,
+      allowedPeers,
+      renew: (pems) => transport.setTls(pems),
+    });
+  }
   return { id, transport, initialMembers: members, foundingWaitMs: quietMs };
 }
 

@@ -1,10 +1,10 @@
 // The rules by which `quorate node`, `embed` and `fromEnvironment` read their variables.
 
 export { applicationVolumeDir, misspellings, withoutBlanks } from './application-variables.js';
-export { contradictions } from './contradictions.js';
+export { contradictions, serverContradictions } from './contradictions.js';
 export { type Endpoint, httpEndpoint, type PeerEndpoint, portWarnings } from './endpoints.js';
 export { Environment, type LogFormat, type LogLevel, ServerEnvironment } from './environment.js';
-export { fromEnvironment } from './from-environment.js';
+export { fromEnvironment, tlsSourceOf } from './from-environment.js';
 export { loneClusterFault, type Purpose, purposeOf, recordingPurpose } from './lone-volume.js';
 export { isHost, parseMemberList } from './member-list.js';
 export { openPeerPortFault } from './open-peer-port.js';

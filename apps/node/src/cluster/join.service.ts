@@ -19,7 +19,7 @@ export class JoinService {
     const own = this.raft.node.status;
     const {
       nodeId: id,
-      host = parseAddress(own.address ?? '')?.host ?? '127.0.0.1',
+      host = parseAddress(own.address)?.host ?? '127.0.0.1',
       raftPort,
       learner,
     } = query;

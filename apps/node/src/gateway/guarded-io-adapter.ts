@@ -14,11 +14,17 @@ import { httpErrorOf } from '../http-error-of.js';
 
 const channelsAreOff = new HttpError(
   404,
-  errorBody('not-found', 'This node has QUORATE_CHANNELS=off. Send the requests over HTTP.'),
+  errorBody(
+    'not-found',
+    'This node has QUORATE_CHANNELS=off, or no key-value store. Send the requests over HTTP.',
+  ),
 );
 
 /** Accepts connections only from clients that may use the REST API. */
 export class GuardedIoAdapter extends IoAdapter {
+  /** It exists even without the gateway for channels, so that their upgrades get a response. */
+  readonly #channels: WebSocketServer;
+
   constructor(
     app: INestApplicationContext,
     private readonly guard: OriginGuard,
@@ -28,13 +34,14 @@ export class GuardedIoAdapter extends IoAdapter {
     private readonly allowsChannels: boolean,
   ) {
     super(app);
+    this.#channels = this.#createChannelServer();
   }
 
   /** Channels are plain WebSockets, because the client does not include socket.io. */
   override create(port: number, options?: ServerOptions): Server | Namespace {
     if (options?.path !== channelPath) return super.create(port, options);
     // NestJS uses only `on('connection')` and `close`, which both kinds of server have.
-    return this.#createChannelServer() as unknown as Server;
+    return this.#channels as unknown as Server;
   }
 
   override createIOServer(): Server {

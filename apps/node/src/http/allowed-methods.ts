@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import { channelPath } from '@quorate/contract';
 import { badRequest, errorBody, HttpError } from '@quorate/http';
+import { routes as allRoutes } from '@quorate/services/routes';
 import type { FastifyInstance, FastifyRequest, RouteOptions } from 'fastify';
 import { settingsOf } from './route-settings.js';
 
@@ -36,10 +37,14 @@ export class AllowedMethods {
       .filter((each) => routes.some((route) => allows(route, each)))
       .join(', ');
     if (allow === '') {
-      return new HttpError(
-        404,
-        errorBody('not-found', `There is no route ${sent}. GET /docs shows all routes.`),
+      // Only the routes of the store can be missing from a node.
+      const isOfStore = Object.values(allRoutes).some(({ at }) =>
+        matches(path, at.replace(/^\w+ /, '')),
       );
+      const cause = isOfStore
+        ? `This node runs a custom state machine, and has no key-value store, which ${sent} needs.`
+        : `There is no route ${sent}.`;
+      return new HttpError(404, errorBody('not-found', `${cause} GET /docs shows all routes.`));
     }
     const message = `${sent} does not support the method ${method}. Use ${allow}.`;
     return new HttpError(405, errorBody('method-not-allowed', message), { headers: { allow } });

@@ -2,7 +2,6 @@ import {
   type Config,
   describeStartFailure,
   type Log,
-  type OpenNode,
   type StartingNode,
   startNode,
 } from '@quorate/embed/internals';
@@ -28,7 +27,7 @@ export async function runNode(config: Config, log: Log): Promise<void> {
       // Waiting here would keep the old store alive while the new one loads.
       if (!isEnding) void run();
     };
-    const start = (node: StartingNode<OpenNode>) =>
+    const start = (node: StartingNode) =>
       startServer(node, { kill, restart: () => void restart(), isSupervised: config.isSupervised });
     const starting = startNode(config, log, { server: { start } }).catch(exitUnstarted);
     stop = () => (stopping ??= stopOrExit(async () => (await starting).close(), log));

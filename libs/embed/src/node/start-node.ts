@@ -58,7 +58,7 @@ async function startOnce(config: Config, log: Log, options: StartOptions): Promi
     const environment = { config, log, ended, certificates: new Certificates(config, log, ended) };
     const open = () => (opening ??= openNode(environment, machine, options));
     // The public type of a server hides what it gets.
-    listening = await (server as Server<StartingNode<OpenNode>> | undefined)?.start({
+    listening = await (server as Server<StartingNode> | undefined)?.start({
       ...environment,
       open,
       beforeStop: (step) => (leave = step),

@@ -27,9 +27,9 @@ export interface ServedNode extends ClusterServices {
 }
 
 /** What a server gets. It checks its own files before it opens the node, and answers probes meanwhile. */
-export interface StartingNode<Node extends ServedNode = ServedNode> extends ServerContext {
+export interface StartingNode extends ServerContext {
   /** Every call returns the same node. */
-  readonly open: () => Promise<Node>;
-  /** Sets the first step of a stop, during which the node still serves. That step must not reject. */
+  readonly open: () => Promise<ServedNode>;
+  /** Only with the store. Sets the first step of a stop, during which the node still serves. That step must not reject. */
   readonly beforeStop?: (step: () => Promise<void>) => void;
 }

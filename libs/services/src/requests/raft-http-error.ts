@@ -1,4 +1,4 @@
-import { errorKinds, type Leader } from '@quorate/contract';
+import { errorKinds, isWithoutStore, type Leader } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import { RaftError, StorageError, type LeaderHint } from '@quorate/raft';
 
@@ -28,7 +28,10 @@ export function knownHttpError(error: unknown): HttpError | null {
   return error instanceof HttpError ? error : null;
 }
 
-/** The HTTP address that a member publishes to the cluster as its attribute `http`. */
+/**
+ * The URL of a member's server. A node with the store publishes it as the attribute `http`. On any
+ * other node, that name belongs to the application, so the server uses `quorateUrl`.
+ */
 export function urlOf(attributes: Readonly<Record<string, string>>): string | null {
-  return attributes.http ?? null;
+  return (isWithoutStore(attributes) ? attributes.quorateUrl : attributes.http) ?? null;
 }

@@ -18,7 +18,7 @@ async function open(audit = vi.fn()) {
   const node = await RaftNode.open({ ...inMemory(), clock: realClock, stateMachine: store });
   onTestFinished(() => node.close());
   const services = createServices(node, store, {
-    trace: new TraceService(node, 'run', store),
+    trace: new TraceService(node, 'run', { store }),
     faults: new FaultsService('n1', null),
     timing: node.status.timing,
     status: () => nodeStatus(node.status, store.size, null),

@@ -11,7 +11,7 @@ const machines = new WeakMap<object, OpenNode['machine']>();
 /** Only a server gets the state machine of an embedded node. */
 const server = {
   async start({ open }: StartingNode) {
-    const { node, machine } = await open();
+    const { node, machine } = (await open()) as OpenNode;
     machines.set(node, machine);
     return { close: () => Promise.resolve() };
   },

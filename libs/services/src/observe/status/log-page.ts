@@ -14,19 +14,41 @@ const NAMED_REFUSALS = 10;
 /** Describes a command of a named state as `name: actions`. The playground has none, and does not load their code. */
 type DescribeState = (command: Uint8Array) => string | null;
 
-/** The entries of a node's log, committed or not. Without `from`, the latest ones. */
-export function logPage(
+/** The requested entries. Without `from`, the latest ones. */
+export interface LogRange {
+  readonly from?: number;
+  readonly limit?: number;
+}
+
+/** The entries of a node's log, committed or not, with any state machine. */
+export function pageOf(
   { log, status }: Pick<RaftNode<unknown>, 'log' | 'status'>,
-  { recentEffects }: Pick<KvStateMachine, 'recentEffects'>,
-  { from, limit = DEFAULT_LIMIT }: { readonly from?: number; readonly limit?: number },
-  describeState?: DescribeState,
+  { from, limit = DEFAULT_LIMIT }: LogRange,
+  describe: (entries: readonly LoggedEntry[]) => LogEntry[],
 ): LogPage {
   const { firstIndex, lastIndex, commitIndex } = status;
   const latest = Math.max(0, lastIndex - limit + 1);
-  const logged = log.entries(from ?? latest, limit);
-  const effects = recentEffects.between(logged[0]?.index ?? 0, logged.at(-1)?.index ?? 0);
-  const entries = logged.map((entry) => logEntry(entry, describeState, effects.get(entry.index)));
+  const entries = describe(log.entries(from ?? latest, limit));
   return { firstIndex, lastIndex, commitIndex, entries };
+}
+
+/** Converts a log entry for REST, without its command. */
+export function plainEntry({ index, term, type, bytes, configuration }: LoggedEntry): LogEntry {
+  const text = configuration && describeMembers(configuration);
+  return { index, term, type: type === 'noop' ? 'no-op' : type, bytes, command: null, text };
+}
+
+/** The entries of a node with the store, with their decoded commands and their effects. */
+export function logPage(
+  node: Pick<RaftNode<unknown>, 'log' | 'status'>,
+  { recentEffects }: Pick<KvStateMachine, 'recentEffects'>,
+  range: LogRange,
+  describeState?: DescribeState,
+): LogPage {
+  return pageOf(node, range, (logged) => {
+    const effects = recentEffects.between(logged[0]?.index ?? 0, logged.at(-1)?.index ?? 0);
+    return logged.map((entry) => logEntry(entry, describeState, effects.get(entry.index)));
+  });
 }
 
 /** Converts a log entry for REST, and decodes its command. */
@@ -35,15 +57,10 @@ export function logEntry(
   describeState?: DescribeState,
   effects: readonly CommandEffect[] = [],
 ): LogEntry {
-  const { index, term, type, bytes, commands } = entry;
+  const { commands } = entry;
   const isKnown = effects.length === (commands?.length ?? 1);
   return {
-    index,
-    term,
-    type: type === 'noop' ? 'no-op' : type,
-    bytes,
-    command: null,
-    text: null,
+    ...plainEntry(entry),
     ...contentOf(entry, describeState, effects[0]?.branch),
     ...(isKnown && { effects: withKeys(effects, commands) }),
   };
@@ -62,11 +79,10 @@ function withKeys(
 }
 
 function contentOf(
-  { configuration, commands, command: data }: LoggedEntry,
+  { commands, command: data }: LoggedEntry,
   describeState: DescribeState | undefined,
   branch: CommandEffect['branch'],
 ): Partial<LogEntry> {
-  if (configuration) return { text: describeMembers(configuration) };
   if (commands) {
     const first = commands.slice(0, NAMED_WRITES).map(decoded);
     const subject = subjectOf('batch', first, commands.length);

@@ -15,7 +15,7 @@ it('the entries that a node replays after its start have no effects, and the nex
   };
   let actionRan: ((action: string) => void) | null = null;
   const states = { watchActions: (watcher: typeof actionRan) => void (actionRan = watcher) };
-  const reader = new TraceService(node as never, 'run', store, states).open();
+  const reader = new TraceService(node as never, 'run', { store, states }).open();
   const apply = (key: string) => {
     const data = encodeCommand({ type: 'set', key, value: Buffer.from('v') });
     store.apply({ index: marks.applied + 1, term: 1, data });

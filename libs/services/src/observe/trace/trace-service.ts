@@ -1,4 +1,4 @@
-import type { TraceRecord } from '@quorate/contract';
+import type { NameSample, TraceRecord } from '@quorate/contract';
 import type { KvStateMachine } from '@quorate/kv';
 import type { LostMessage, Message, RaftNode, Received, Tap } from '@quorate/raft';
 import { Ring } from '@quorate/raft/internals';
@@ -14,6 +14,16 @@ export interface ActionSource {
   watchActions(watcher: ((action: string) => void) | null): void;
 }
 
+/** What the trace can say about applied entries. It depends on the node's state machine. */
+export interface TraceSources {
+  readonly store?: Pick<KvStateMachine, 'watch'>;
+  readonly states?: ActionSource | undefined;
+  /** Whether to leave out the changes of a key or lock. */
+  readonly isHidden?: (name: string) => boolean;
+  /** See `CustomLog.labels`. */
+  readonly labels?: (first: number, last: number) => NameSample | undefined;
+}
+
 /** Records the messages, the log and the store of this node for dashboards. Does no work while there are no readers. */
 export class TraceService implements Tap {
   readonly #ring = new Ring<TraceRecord>(maxRecords);
@@ -23,20 +33,18 @@ export class TraceService implements Tap {
   readonly #readers = new Set<TraceReader>();
   /** The end of the log when the node started. Entries up to here are replayed, so their effects are no news. */
   readonly #replayedUpTo: number;
+  /** The last entry whose label was recorded, or is no news to the readers. */
+  #labelledUpTo = 0;
   #endTap: (() => void) | null = null;
   #endWatch: (() => void) | undefined;
 
-  /**
-   * @param run id of this run of the node
-   * @param isHidden whether to leave out the changes of a key or lock
-   */
+  /** @param run id of this run of the node */
   constructor(
     private readonly node: Pick<RaftNode<unknown>, 'marks' | 'log' | 'traffic' | 'tap'>,
     private readonly run: string,
-    private readonly machine?: Pick<KvStateMachine, 'watch'>,
-    private readonly states?: ActionSource,
-    isHidden: (name: string) => boolean = () => false,
+    private readonly sources: TraceSources = {},
   ) {
+    const { isHidden = () => false } = sources;
     this.#replayedUpTo = node.marks.last;
     this.#store = new StoreTrace((name) => this.#isReplaying || isHidden(name));
     this.#log = new LogTrace(node, (record) => this.#ring.push(this.#withEffects(record)));
@@ -55,9 +63,10 @@ export class TraceService implements Tap {
   open(): TraceReader {
     if (this.#endTap === null) this.#messages.begin();
     else this.#log.recordChanges(performance.now());
+    this.#labelledUpTo = Math.max(this.node.marks.applied, this.#replayedUpTo);
     this.#endTap ??= this.node.tap(this);
-    this.#endWatch ??= this.machine?.watch(this.#store);
-    this.states?.watchActions((action) => {
+    this.#endWatch ??= this.sources.store?.watch(this.#store);
+    this.sources.states?.watchActions((action) => {
       if (!this.#isReplaying) this.#store.actionRan(action);
     });
     const reader = new TraceReader({
@@ -119,7 +128,14 @@ export class TraceService implements Tap {
     if (record.kind !== 'mark') return record;
     const effects = this.#store.take();
     const actions = this.#store.takeActions();
-    return { ...record, ...(effects.length > 0 && { effects }), ...(actions && { actions }) };
+    const labels = this.sources.labels?.(this.#labelledUpTo + 1, record.applied);
+    this.#labelledUpTo = Math.max(this.#labelledUpTo, record.applied);
+    return {
+      ...record,
+      ...(effects.length > 0 && { effects }),
+      ...(actions && { actions }),
+      ...(labels && { labels }),
+    };
   }
 
   #closed(reader: TraceReader): void {
@@ -129,7 +145,7 @@ export class TraceService implements Tap {
     this.#endTap = null;
     this.#endWatch?.();
     this.#endWatch = undefined;
-    this.states?.watchActions(null);
+    this.sources.states?.watchActions(null);
     this.#store.take();
     this.#store.takeActions();
     this.#ring.clear();

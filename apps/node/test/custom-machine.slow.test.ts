@@ -19,8 +19,14 @@ import { fromEnvironment } from '@quorate/settings';
 import { eventually, freePorts, listenOnFreePort, temporaryFolder, until } from '@quorate/test-kit';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { expiringCertificate } from '@quorate/test-kit/expiring-certificate';
+import { releasedEntries } from '@quorate/test-kit/released-entries';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { serve, serveNode } from '../src/server.js';
+
+const released = await releasedEntries<{
+  RaftNode: typeof RaftNode;
+  fromEnvironment: typeof fromEnvironment;
+}>(['quorate/raft']);
 
 const logger = { info: vi.fn(), warn: vi.fn(), error: vi.fn() };
 const post = { method: 'POST' };
@@ -195,11 +201,6 @@ describe('the server of a custom state machine', () => {
     await expect(serveNode(node, { variables: taken })).rejects.toThrow(
       /HTTP_SERVER_PORT=\d+: .* in use/,
     );
-    await until('the kind', () => attributesOf(node)?.quorateKind);
-    const recorded = node.log
-      .entries(1)
-      .flatMap(({ configuration }) => configuration?.members ?? []);
-    expect(recorded.filter(({ attributes }) => 'quorateUrl' in attributes)).toEqual([]);
 
     const server = await serveNode(node, { variables: place.ofServer });
     await expect(serveNode(node)).rejects.toThrow('already has a server');
@@ -210,18 +211,12 @@ describe('the server of a custom state machine', () => {
     expect((await node.propose(Buffer.from('1'))).result).toBe(1);
   });
 
-  it('closes with its node, and a restart changes no configuration', async () => {
+  it('closes with its node', async () => {
     const [place] = (await places(1)) as [Place];
     const node = await startBare(place);
-    await until('the URL', () => attributesOf(node)?.quorateUrl);
-    await node.barrier();
-    const { index } = node.status.configuration;
+    await untilReady(place);
     await node.close();
     await eventually(() => expect(fetch(`${place.url}/status`)).rejects.toThrow('fetch failed'));
-
-    await startBare(place);
-    await untilReady(place);
-    expect((await statusAt(place)).configurationIndex).toBe(index);
   });
 
   it('follows the certificate files of fromEnvironment, and warns before they expire', async () => {
@@ -239,6 +234,35 @@ describe('the server of a custom state machine', () => {
     copyFileSync(renewed.cert, cert);
     await until('the renewal', () => setTls.mock.calls.length > 0);
     expect((await statusAt(place)).certificateWarnings).toEqual([]);
+  });
+
+  it('can be added to replicas of the previous release one at a time, and removed again', async () => {
+    const all = await places(3);
+    const startOld = async ({ ofNode }: Place) => {
+      const options = { ...released.fromEnvironment(ofNode), foundingWaitMs: 0 };
+      const node = await released.RaftNode.open({
+        ...options,
+        stateMachine: Object.assign(new Seats(), { raftExtensions: {} }),
+      });
+      onTestFinished(() => node.close());
+      return node;
+    };
+    const nodes = await Promise.all(all.map(startOld));
+    let booked = 0;
+    const replaceAll = async (start: typeof startOld) => {
+      for (const [n, place] of all.entries()) {
+        await until('all replicas', () => nodes.every(({ unreadiness }) => unreadiness === null));
+        await nodes[n]!.close();
+        const node = (nodes[n] = await start(place));
+        const key = String(++booked);
+        const { result } = await eventually(() => node.propose(Buffer.from(key), { key }));
+        expect(result).toBe(booked);
+      }
+    };
+    await replaceAll(startBare);
+    const urls = async () => (await statusAt(all[0]!)).members.map(({ url }) => url);
+    await eventually(async () => expect(await urls()).toEqual(all.map(({ url }) => url)));
+    await replaceAll(startOld);
   });
 
   it('rejects QUORATE_CHAOS=on on a bare node, which cannot inject faults', async () => {

@@ -152,7 +152,9 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     return [...(await local), ...values];
   }
 
-  /** It is not `async`, because socket.io ignores the promise, so only a throw reaches the caller. */
+  /**
+   * It is not `async`, because socket.io ignores the promise, so only a throw reaches the caller.
+   */
   override serverSideEmit(args: unknown[]): Promise<void> {
     const type = MessageType.SERVER_SIDE_EMIT;
     const acknowledge = args.at(-1);
@@ -203,7 +205,10 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     return Promise.resolve();
   }
 
-  /** Resolves with the number of the other servers' sockets when all have acknowledged, or with null at the timeout. */
+  /**
+   * Resolves with the number of the other servers' sockets when all have acknowledged, or with null
+   * at the timeout.
+   */
   #askSockets(
     packet: Packet,
     opts: BroadcastOptions,
@@ -211,10 +216,11 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
   ): Promise<number | null> {
     const { requests, id: uid } = this.#relay;
     const data = { requestId: randomId(), opts: listsOf(opts) };
-    // The event keeps its place among this server's events, so it cannot wait for the list of servers.
+    // The event keeps its place among this server's events, so it cannot wait for the list of
+    // servers.
     this.publish({ type: MessageType.BROADCAST, data: { ...data, packet } });
     // A later list may name a server that started after the event. No server has the namespace of
-    // this second request, so each answers `absent`, which counts only if it is the first answer.
+    // this second request, so each answers `absent`, after its count if it has got the event.
     const askAgain = () =>
       this.#relay.send({ type: MessageType.FETCH_SOCKETS, uid, nsp: '', data });
     const send = requests.knowsServers ? () => undefined : askAgain;

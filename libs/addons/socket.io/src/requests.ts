@@ -19,7 +19,6 @@ interface AskOptions {
 }
 
 interface OpenRequest extends Pick<AskOptions, 'onAck'> {
-  /** The first answer of each server. */
   readonly answers: Map<string, readonly unknown[]>;
   /** For each server, how many of the acknowledgements that it has announced are still to come. */
   readonly dueAcks: Map<string, number>;
@@ -98,12 +97,14 @@ export class Requests {
   /** It also takes the answer of a server that is too new to be listed. */
   onAnswer(from: string, requestId: string, values: readonly unknown[]): void {
     const open = this.#open.get(requestId);
-    if (open === undefined || open.answers.has(from)) return;
-    open.answers.set(from, values);
-    open.waiters.check();
+    open?.answers.set(from, values);
+    open?.waiters.check();
   }
 
-  /** A server answers a broadcast with the number of its sockets, before it sends their acknowledgements. */
+  /**
+   * A server answers a broadcast with the number of its sockets, before it sends their
+   * acknowledgements.
+   */
   onCount(from: string, requestId: string, count: number): void {
     this.#open.get(requestId)?.dueAcks.set(from, count);
     this.onAnswer(from, requestId, []);

@@ -14,7 +14,10 @@ export type SizeLimit = number | 'give-way';
 
 /** The next check is due after a client has stored this many bytes, or after this time. */
 const usualInterval = { bytes: 32 * 1024, ms: 1000 };
-/** Far from a shortage, a client stores this share of the free space between two checks. Other clients publish too. */
+/**
+ * Far from a shortage, a client stores this share of the free space between two checks. Other
+ * clients publish too.
+ */
 const uncheckedShare = 1 / 256;
 /** A client keeps at most this many trimmers. Dropping one is harmless: its topic only gets its next check early. */
 const maxTrimmers = 1000;

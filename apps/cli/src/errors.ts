@@ -30,8 +30,8 @@ export function exitCodeOf(error: unknown): number {
   if (error instanceof CommandError) return error.exitCode;
   if (!(error instanceof QuorateError)) return exitCodes.failed;
   if (error.outcome === 'unknown') return exitCodes.unknownOutcome;
-  // The status of another server says nothing about a key.
-  if (error.code === 'not-a-node') return exitCodes.failed;
+  // Another server, or a missing route as on a node without the store, says nothing about a key.
+  if (error.code === 'not-a-node' || error.code === 'not-found') return exitCodes.failed;
   if (error.status === 404) return exitCodes.notFound;
   if (error.status === 412 || ['lock-held', 'lock-lost'].includes(error.code)) {
     return exitCodes.conditionFailed;

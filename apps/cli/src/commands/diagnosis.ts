@@ -15,6 +15,11 @@ export function contactedStatus(client: Client, maxMs?: number): Promise<NodeSta
   return client.status(diagnosisOptions(client, maxMs)).catch(() => null);
 }
 
+/** Whether the cluster is known to run its application's state machine instead of the store. */
+export async function lacksStore(client: Client): Promise<boolean> {
+  return (await contactedStatus(client))?.hasStore === false;
+}
+
 export function diagnosisOptions({ timeoutMs }: Client, maxMs = diagnosisTimeoutMs) {
   return { timeoutMs: Math.min(timeoutMs, maxMs) };
 }

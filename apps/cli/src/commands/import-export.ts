@@ -16,7 +16,7 @@ import {
   refuseSnapshot,
   writeImport,
 } from '@quorate/transfer';
-import { keysOfBackup } from '../backup-files.js';
+import { keysOfBackup } from '../backup-content.js';
 import { type Context, type LocalContext, type Printer, show, showChange } from '../context.js';
 import { CommandError, exitCodeOf, exitCodes, hasCode, messageOf } from '../errors.js';
 import { bytesOf, readAll } from '../input.js';

@@ -22,7 +22,7 @@ export default defineConfig({
   env: { builtin: true, node: true },
   // Of a Svelte component, this checks the script. svelte-check and markup.test.ts check the markup.
   // These examples need the installed package, so the tests of the package compile them.
-  ignorePatterns: ['examples/nest', 'examples/bullmq'],
+  ignorePatterns: ['examples/nest', 'examples/key-value-nest', 'examples/bullmq'],
   rules: {
     // Imports such as `worker.ts?entry-url` are made by a plugin of the bundler.
     'import/default': 'off',

@@ -19,14 +19,12 @@ test('a seat is reserved until its deadline passes', async () => {
   await expect.poll(() => take('second'), { timeout: 30_000 }).toBe(true);
 });
 
-/* oxlint-disable no-unused-vars -- The sample names `snapshots` only to leave it out. */
 test('fake timers let a deadline pass', async () => {
   onTestFinished(() => void vi.useRealTimers());
 
   vi.useFakeTimers();
   const seats = new Reservations();
-  const { snapshots, ...options } = inMemory(); // Reservations takes no snapshots.
-  const node = await RaftNode.open({ ...options, stateMachine: seats });
+  const node = await RaftNode.open({ ...inMemory(), stateMachine: seats });
   await reserve(node, { seat: '7a', who: 'ann', ttlMs: 60_000 });
   await vi.advanceTimersByTimeAsync(61_000);
   expect(seats.owners.has('7a')).toBe(false);

@@ -6,7 +6,7 @@ import {
   type Member,
   type MemberChange,
 } from '@quorate/contract';
-import { checkOptions, checkFields } from './arguments/check-options.js';
+import { checkNames, checkOptions } from './arguments/check-options.js';
 import { closedError, must, needsServer, QuorateError } from './error.js';
 import { wholeBody, type Download } from './http/download.js';
 import type { Endpoint, HttpRequest, Schema } from './http/endpoint.js';
@@ -209,7 +209,7 @@ function checkRequest(request: HttpRequest): void {
     'The body of a request must be text or bytes. Pass an object as json.',
   );
   must(body === null || json === undefined, 'A request takes json or body, not both.');
-  checkFields('A request', request, requestFields);
+  checkNames('a request', request, requestFields);
 }
 
 /** A member with the status that it reports itself, or with the reason why there is none. */

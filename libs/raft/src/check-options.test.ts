@@ -1,5 +1,7 @@
 import { Readable } from 'node:stream';
+import { optionCases } from '@quorate/test-kit/option-cases';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { checkOptions } from './check-options.js';
 import {
   Deadlines,
   fileLog,
@@ -114,6 +116,10 @@ test('the error lists the public options, and the command is not applied', async
     'propose has no option idempotencyKey. Pass only key, session, placed, signal, timeoutMs, forward. Nothing was changed.',
   );
   expect(await node.read(() => stateMachine.list)).toEqual([]);
+});
+
+test.each(optionCases)('like the client, the library %s', (_, verify) => {
+  verify((options) => checkOptions('call', options, { signal: true }));
 });
 
 test('an option that is undefined counts as left out', async () => {

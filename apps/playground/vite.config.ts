@@ -44,5 +44,6 @@ export default defineConfig({
   },
   // The lab's sandbox can load nothing, so its worker is one script.
   worker: { format: 'iife', rolldownOptions: { transform } },
-  test: sharedTestOptions,
+  // The lab's checker creates many short-lived objects. A larger young generation copies fewer.
+  test: { ...sharedTestOptions, execArgv: ['--max-semi-space-size=64'] },
 });

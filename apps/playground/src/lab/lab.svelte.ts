@@ -1,4 +1,4 @@
-import type { Run } from '@quorate/raft-sim/lab';
+import type { Run } from './checker/run.js';
 import { unpackWork, type Work } from '../links/lab-link.js';
 import { keepAddress, replaceAddress } from '../page/address.js';
 import type { Playground } from '../page/playground.svelte.js';

@@ -1,5 +1,5 @@
 // A student's work in this browser. Where storage is forbidden or full, it lasts until the page is closed.
-import { Run } from '@quorate/raft-sim/lab';
+import { Run } from './checker/run.js';
 import * as z from 'zod/mini';
 import { isFinished } from '../lessons/finished.js';
 import type { Exercise, Rule } from './exercises/exercise.js';

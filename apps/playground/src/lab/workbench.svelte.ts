@@ -1,5 +1,6 @@
 import type { EditorView } from '@codemirror/view';
-import type { Decision, Run } from '@quorate/raft-sim/lab';
+import type { Decision } from './checker/decisions.js';
+import type { Run } from './checker/run.js';
 import { maxCodeLength, packWork, type Work } from '../links/lab-link.js';
 import { createEditor, replaceCode } from './editor/editor.js';
 import { countTurns, hasOuterVariable } from './editor/syntax.js';

@@ -1,4 +1,4 @@
-import { replay } from '@quorate/raft-sim/lab';
+import { replay } from '../lab/checker/replay.js';
 import { expect, test } from 'vitest';
 import { maxCodeLength, packWork, unpackWork, type Work } from './lab-link.js';
 import { pack } from './packing.js';

@@ -1,4 +1,4 @@
-import type { Damage, EntryName } from '@quorate/raft-sim/lab';
+import type { Damage, EntryName } from '../checker/damage.js';
 import { atEntry, atNode, type Pointer } from '../../lessons/lesson.js';
 import { values } from '../../puzzles/board.js';
 import type { DeletedEntry } from './playback.js';

@@ -1,4 +1,5 @@
-import { type Call, reasonOf } from '@quorate/raft-sim/lab';
+import type { Call } from '../checker/calls.js';
+import { reasonOf } from '../checker/reasons.js';
 import type { ShownCall } from '../sandbox/outcome.js';
 
 const fieldsOf = (value: unknown): Record<string, unknown> =>

@@ -1,4 +1,4 @@
-import type { Run } from '@quorate/raft-sim/lab';
+import type { Run } from '../checker/run.js';
 import { expect, test } from 'vitest';
 import { onBoard } from '../../../test/lab-runs.js';
 

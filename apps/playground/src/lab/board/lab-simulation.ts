@@ -1,4 +1,5 @@
-import { recordedCores, replay, type Replay, Run } from '@quorate/raft-sim/lab';
+import { recordedCores, type Replay, replay } from '../checker/replay.js';
+import { Run } from '../checker/run.js';
 import { startTime } from '../../protocol.js';
 import type { Board } from '../../puzzles/board.js';
 import { everything, type Game } from '../../puzzles/puzzle.js';

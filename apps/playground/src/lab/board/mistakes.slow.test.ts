@@ -1,5 +1,6 @@
-import { check, replay } from '@quorate/raft-sim/lab';
-import { maxMovesOf, mistakes } from '@quorate/raft-sim/lab-answers';
+import { check } from '../checker/check.js';
+import { replay } from '../checker/replay.js';
+import { maxMovesOf, mistakes } from '../checker/test/answers.js';
 import { describe, expect, test } from 'vitest';
 import { onBoard } from '../../../test/lab-runs.js';
 import { endingOf } from './damage.js';

@@ -1,7 +1,8 @@
 // What the worker tells the page about a run of the lab.
 
 import type { MessageInFlight } from '@quorate/dashboard/embedding';
-import type { Call, Damage } from '@quorate/raft-sim/lab';
+import type { Call } from '../checker/calls.js';
+import type { Damage } from '../checker/damage.js';
 
 export interface DeletedEntry {
   readonly node: string;

@@ -1,5 +1,7 @@
-import { check, decisions, reasonOf } from '@quorate/raft-sim/lab';
-import { edgeCaseMistakes } from '@quorate/raft-sim/lab-answers';
+import { check } from '../checker/check.js';
+import { decisions } from '../checker/decisions.js';
+import { reasonOf } from '../checker/reasons.js';
+import { edgeCaseMistakes } from '../checker/test/answers.js';
 import { describe, expect, test } from 'vitest';
 import { onBoard } from '../../../test/lab-runs.js';
 import { endingOf } from '../board/damage.js';

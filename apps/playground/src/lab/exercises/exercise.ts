@@ -1,4 +1,4 @@
-import type { Decision } from '@quorate/raft-sim/lab';
+import type { Decision } from '../checker/decisions.js';
 
 /** What each field holds, by its name. */
 type Fields = Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-import type { Decision } from '@quorate/raft-sim/lab';
+import type { Decision } from '../checker/decisions.js';
 
 /** The ids of the lessons and puzzles about each rule. Kept apart, so that those pages do not load the exercises. */
 const related: Record<Decision, readonly string[]> = {

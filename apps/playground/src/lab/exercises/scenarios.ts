@@ -1,4 +1,5 @@
-import type { Decision, Scenario } from '@quorate/raft-sim/lab';
+import type { Decision } from '../checker/decisions.js';
+import type { Scenario } from '../checker/run.js';
 import { rulesOf } from './catalogue.js';
 import type { Exercise } from './exercise.js';
 

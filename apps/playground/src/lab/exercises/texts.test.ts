@@ -1,4 +1,4 @@
-import { check } from '@quorate/raft-sim/lab';
+import { check } from '../checker/check.js';
 import { describe, expect, test } from 'vitest';
 import { sourceAsPage } from '../../../raft-source.config.js';
 import { findLesson } from '../../lessons/catalogue.js';

@@ -1,5 +1,5 @@
 // Turns a student's text into a function. It runs the text, so the page must never import this file.
-import type { Decision } from '@quorate/raft-sim/lab';
+import type { Decision } from '../checker/decisions.js';
 
 /** No rule needs a hundredth of this in one call with a short log. */
 const maxTurns = 100_000;

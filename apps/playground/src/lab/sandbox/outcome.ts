@@ -1,5 +1,6 @@
 // What the page and the worker of the sandbox tell each other.
-import { type Decision, decisions, Run, type Scenario } from '@quorate/raft-sim/lab';
+import { type Decision, decisions } from '../checker/decisions.js';
+import { Run, type Scenario } from '../checker/run.js';
 import * as z from 'zod/mini';
 
 export type Codes = Partial<Record<Decision, string>>;

@@ -1,4 +1,4 @@
-import type { Decision } from '@quorate/raft-sim/lab';
+import type { Decision } from '../checker/decisions.js';
 import { expect, test } from 'vitest';
 import { compile } from './compile.js';
 import { watchFields } from './unknown-fields.js';

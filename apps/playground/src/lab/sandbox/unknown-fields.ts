@@ -1,4 +1,4 @@
-import type { Decision } from '@quorate/raft-sim/lab';
+import type { Decision } from '../checker/decisions.js';
 
 type Decide = (...args: unknown[]) => unknown;
 

@@ -1,5 +1,8 @@
 // Runs inside the sandbox, for one check.
-import { check, type Decision, decisions, reasonOf, replay } from '@quorate/raft-sim/lab';
+import { check } from '../checker/check.js';
+import { type Decision, decisions } from '../checker/decisions.js';
+import { reasonOf } from '../checker/reasons.js';
+import { replay } from '../checker/replay.js';
 import { compile, lineIn } from './compile.js';
 import { muteConsole, outputOf } from './console.js';
 import {

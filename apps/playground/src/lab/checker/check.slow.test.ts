@@ -1,15 +1,10 @@
 import { runs, seededRandom } from '@quorate/test-kit/properties';
 import { describe, expect, test } from 'vitest';
-import {
-  type Answers,
-  check,
-  type Decisions,
-  decisions,
-  figure2,
-  replay,
-  Run,
-  type Verdict,
-} from './index.js';
+import type { Answers } from './calls.js';
+import { check, type Verdict } from './check.js';
+import { type Decisions, decisions, figure2 } from './decisions.js';
+import { replay } from './replay.js';
+import { Run } from './run.js';
 import { edgeCaseMistakes, mistakes } from './test/answers.js';
 
 const mistake = (name: string) =>

@@ -1,4 +1,4 @@
-import { Random } from '../time/random.js';
+import { Random } from '@quorate/raft-sim/parts';
 import type { Cluster, Node } from './cluster.js';
 import type { Damage } from './damage.js';
 

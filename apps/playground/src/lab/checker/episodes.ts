@@ -1,4 +1,4 @@
-import type { Random } from '../time/random.js';
+import type { Random } from '@quorate/raft-sim/parts';
 import type { Cluster, Mail, Node } from './cluster.js';
 import { limits } from './run.js';
 

@@ -1,4 +1,4 @@
-import { Random } from '../time/random.js';
+import { Random } from '@quorate/raft-sim/parts';
 import type { Answers, Call, CodeError, Comparison } from './calls.js';
 import { Cluster, type Step } from './cluster.js';
 import { smallestDifference } from './comparison.js';

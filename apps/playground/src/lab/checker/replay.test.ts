@@ -1,6 +1,8 @@
 import { fc, runs, test } from '@quorate/test-kit/properties';
 import { expect } from 'vitest';
-import { decisions, replay, Run } from './index.js';
+import { decisions } from './decisions.js';
+import { replay } from './replay.js';
+import { Run } from './run.js';
 
 function runOf(moves: string, rest: Partial<Run> = {}): Run {
   const opening = { logs: [[1], [1], [1]], batchSize: 64, reliableFrom: null };

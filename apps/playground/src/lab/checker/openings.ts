@@ -1,4 +1,4 @@
-import type { Random } from '../time/random.js';
+import type { Random } from '@quorate/raft-sim/parts';
 import { isLog, type Opening } from './run.js';
 
 type Logs = Opening['logs'];

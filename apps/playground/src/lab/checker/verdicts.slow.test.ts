@@ -1,6 +1,8 @@
 import { isDeep, runs } from '@quorate/test-kit/properties';
 import { describe, expect, test } from 'vitest';
-import { check, replay, Run } from './index.js';
+import { check } from './check.js';
+import { replay } from './replay.js';
+import { Run } from './run.js';
 import { correctAnswers, edgeCaseMistakes, maxMovesOf, mistakes } from './test/answers.js';
 
 const seeds = Array.from({ length: isDeep ? runs(0.3) : 1 }, (_, at) => at + 1);

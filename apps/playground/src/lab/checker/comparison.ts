@@ -1,4 +1,4 @@
-import type { Random } from '../time/random.js';
+import type { Random } from '@quorate/raft-sim/parts';
 import { type Answers, CallFailed, callOf, type CodeError, type Comparison } from './calls.js';
 import { decisions } from './decisions.js';
 import { type Scale, self, Situations } from './situations.js';

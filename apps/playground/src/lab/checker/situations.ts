@@ -1,4 +1,4 @@
-import type { Random } from '../time/random.js';
+import type { Random } from '@quorate/raft-sim/parts';
 import {
   type Arguments,
   type Decision,

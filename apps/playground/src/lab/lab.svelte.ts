@@ -1,7 +1,7 @@
-import type { Run } from './checker/run.js';
 import { unpackWork, type Work } from '../links/lab-link.js';
 import { keepAddress, replaceAddress } from '../page/address.js';
 import type { Playground } from '../page/playground.svelte.js';
+import type { Run } from './checker/run.js';
 import { exercises, rulesOf } from './exercises/catalogue.js';
 import { grantVote } from './exercises/elections.js';
 import type { Exercise } from './exercises/exercise.js';

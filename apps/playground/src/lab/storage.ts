@@ -1,7 +1,7 @@
 // A student's work in this browser. Where storage is forbidden or full, it lasts until the page is closed.
-import { Run } from './checker/run.js';
 import * as z from 'zod/mini';
 import { isFinished } from '../lessons/finished.js';
+import { Run } from './checker/run.js';
 import type { Exercise, Rule } from './exercises/exercise.js';
 import type { Verdict } from './sandbox/outcome.js';
 

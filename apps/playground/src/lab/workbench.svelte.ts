@@ -1,7 +1,7 @@
 import type { EditorView } from '@codemirror/view';
+import { maxCodeLength, packWork, type Work } from '../links/lab-link.js';
 import type { Decision } from './checker/decisions.js';
 import type { Run } from './checker/run.js';
-import { maxCodeLength, packWork, type Work } from '../links/lab-link.js';
 import { createEditor, replaceCode } from './editor/editor.js';
 import { countTurns, hasOuterVariable } from './editor/syntax.js';
 import { rulesOf } from './exercises/catalogue.js';

@@ -1,5 +1,5 @@
-import { replay } from '../lab/checker/replay.js';
 import { expect, test } from 'vitest';
+import { replay } from '../lab/checker/replay.js';
 import { maxCodeLength, packWork, unpackWork, type Work } from './lab-link.js';
 import { pack } from './packing.js';
 

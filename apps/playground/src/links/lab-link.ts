@@ -1,6 +1,6 @@
+import * as z from 'zod/mini';
 import { decisions } from '../lab/checker/decisions.js';
 import { Run } from '../lab/checker/run.js';
-import * as z from 'zod/mini';
 import { Verdict } from '../lab/sandbox/outcome.js';
 import { pack, unpack } from './packing.js';
 

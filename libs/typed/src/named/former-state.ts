@@ -10,13 +10,13 @@ import {
 import { changesFeature, isActionFeature } from '@quorate/raft/typed-support';
 import { noEdits } from '../changes/patch.js';
 import { decodeCommand, encodeCommand, own, type TypedResult } from '../commands.js';
-import { addressed, addresseeOf, isUnnamedCommand, namedStatesFeature } from './named-commands.js';
-import type { Costs } from './costs.js';
-import { StateSize } from './state-size.js';
 import { type Proposer, tryAgain } from '../sending/proposer.js';
 import type { StoredState } from '../stored-state.js';
 import type { CallLog } from '../call-log/call-log.js';
 import { stateDiffers } from '../call-log/switch.js';
+import { addressed, addresseeOf, isUnnamedCommand, namedStatesFeature } from './named-commands.js';
+import type { Costs } from './costs.js';
+import { StateSize } from './state-size.js';
 
 const retryMs = 50;
 

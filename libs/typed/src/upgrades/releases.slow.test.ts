@@ -1,7 +1,7 @@
 import { eventually } from '@quorate/test-kit';
 import { describe, expect, expectTypeOf, test, vi } from 'vitest';
-import { FakeClock } from '../../../raft/src/node/test/fake-clock.js';
 import { inMemory } from '@quorate/raft';
+import { FakeClock } from '../../../raft/src/node/test/fake-clock.js';
 import type { Migration, MigrationFunction } from '../definition.js';
 import { Replicated } from '../replicated.js';
 import { Cluster, open, statesOf, type TestReplica, untilReady } from '../test/cluster.js';

@@ -1,5 +1,5 @@
-import type { Run } from '../checker/run.js';
 import { expect, test } from 'vitest';
+import type { Run } from '../checker/run.js';
 import { onBoard } from '../../../test/lab-runs.js';
 
 const election: Run = {

@@ -1,7 +1,7 @@
+import { describe, expect, test } from 'vitest';
 import { check } from '../checker/check.js';
 import { replay } from '../checker/replay.js';
 import { maxMovesOf, mistakes } from '../checker/test/answers.js';
-import { describe, expect, test } from 'vitest';
 import { onBoard } from '../../../test/lab-runs.js';
 import { endingOf } from './damage.js';
 import type { LabSimulation } from './lab-simulation.js';

@@ -1,8 +1,8 @@
+import { describe, expect, test } from 'vitest';
 import { check } from '../checker/check.js';
 import { decisions } from '../checker/decisions.js';
 import { reasonOf } from '../checker/reasons.js';
 import { edgeCaseMistakes } from '../checker/test/answers.js';
-import { describe, expect, test } from 'vitest';
 import { onBoard } from '../../../test/lab-runs.js';
 import { endingOf } from '../board/damage.js';
 import { countTurns } from '../editor/syntax.js';

@@ -1,5 +1,5 @@
-import { check } from '../checker/check.js';
 import { describe, expect, test } from 'vitest';
+import { check } from '../checker/check.js';
 import { sourceAsPage } from '../../../raft-source.config.js';
 import { findLesson } from '../../lessons/catalogue.js';
 import { rulesId } from '../../lessons/figure-2.js';

@@ -1,7 +1,7 @@
 // What the page and the worker of the sandbox tell each other.
+import * as z from 'zod/mini';
 import { type Decision, decisions } from '../checker/decisions.js';
 import { Run, type Scenario } from '../checker/run.js';
-import * as z from 'zod/mini';
 
 export type Codes = Partial<Record<Decision, string>>;
 

@@ -1,5 +1,5 @@
-import type { Decision } from '../checker/decisions.js';
 import { expect, test } from 'vitest';
+import type { Decision } from '../checker/decisions.js';
 import { compile } from './compile.js';
 import { watchFields } from './unknown-fields.js';
 

@@ -42,14 +42,20 @@ export class SnapshotReader {
 
   async *all(): AsyncGenerator<Uint8Array> {
     await this.meta();
-    for (let chunk = await this.chunk(); chunk !== null; chunk = await this.chunk()) yield chunk;
+    for (;;) {
+      const chunk = this.chunkInWindow() ?? (await this.chunk());
+      if (chunk === null) return;
+      yield chunk;
+    }
   }
 
   /** Reads the whole file. Resolves with its metadata when all checksums are correct. */
   async check(onChunk?: (chunk: Uint8Array) => void | Promise<void>): Promise<SnapshotInfo> {
     const meta = await this.meta();
-    for (let chunk = await this.chunk(); chunk !== null; chunk = await this.chunk()) {
-      await onChunk?.(chunk);
+    for (;;) {
+      const chunk = this.chunkInWindow() ?? (await this.chunk());
+      if (chunk === null) break;
+      if (onChunk !== undefined) await onChunk(chunk);
     }
     return { ...meta, id: snapshotId(meta, this.checksum), bytes: this.position };
   }
@@ -83,6 +89,27 @@ export class SnapshotReader {
     await this.checkChecksum();
     this.chunks += 1;
     this.dataBytes += length;
+    return data;
+  }
+
+  /**
+   * The next chunk, if it has been read already and is intact; otherwise null, and `chunk` must
+   * continue. Promises would cost a small chunk several times as much as its bytes.
+   */
+  private chunkInWindow(): Uint8Array | null {
+    const { window } = this;
+    const start = this.position - this.windowStart;
+    if (start + 4 > window.length) return null;
+    const end = start + 4 + window.readUInt32LE(start);
+    if (end + checksumBytes > window.length) return null;
+    const checksum = crc32(window.subarray(start, end), this.checksum);
+    if (checksum !== window.readUInt32LE(end)) return null;
+    const data = window.subarray(start + 4, end);
+    this.checksum = checksum;
+    this.position += end + checksumBytes - start;
+    this.validBytes = this.position;
+    this.chunks += 1;
+    this.dataBytes += data.length;
     return data;
   }
 

@@ -89,6 +89,7 @@ const slips: [Variables, RegExp][] = [
   [{ RAFT_VOLUMEDIR: 'data' }, /"RAFT_VOLUMEDIR" is not a setting.* to RAFT_VOLUME_DIR.*no data/],
   [{ QUORATE_DATA_DIR: 'data' }, /Rename it to RAFT_VOLUME_DIR/],
   [{ raft_volume_dir: 'data' }, /Rename it to RAFT_VOLUME_DIR/],
+  [{ RAFT_TLS_CERT: 'n1.pem' }, /Rename it to RAFT_TLS_CERT_FILE/],
   [{ RAFT_ALLOWED_PEERS: 'n1' }, /Rename it to RAFT_TLS_ALLOWED_PEERS/],
   [{ RAFT_NODE_ID: '' }, /RAFT_NODE_ID.* must be 1 to 63/],
   [{ RAFT_NODE_ID: 'N1' }, /names n1, but RAFT_NODE_ID is N1/],

@@ -22,7 +22,7 @@ test('without a list of members, a single node starts and keeps its state', asyn
 });
 
 test('in production, a single node creates its cluster only with RAFT_BOOTSTRAP=on, and later opens it without', async () => {
-  vi.stubEnv('NODE_ENV', 'production');
+  vi.stubEnv('NODE_ENV', '"production"');
   onTestFinished(() => void vi.unstubAllEnvs());
   const RAFT_VOLUME_DIR = temporaryFolder(onTestFinished);
   await expect(count({ RAFT_VOLUME_DIR })).rejects.toThrow(/production.*RAFT_BOOTSTRAP=on/);
@@ -39,6 +39,18 @@ test('in production, a replica that has only waited for its cluster does not sta
   const options = fromEnvironment({ ...lone, RAFT_NODE_ID: 'n1', RAFT_INITIAL_MEMBERS });
   await (await replicate(new Counter(), options)).close();
   expect(() => fromEnvironment(lone)).toThrow('no cluster variables');
+});
+
+test('the volume of a replica with other initial members needs no confirmation for production', async () => {
+  const port = await freePorts(2);
+  const RAFT_VOLUME_DIR = temporaryFolder(onTestFinished);
+  const RAFT_INITIAL_MEMBERS = `n1=127.0.0.1:${port},n2=127.0.0.1:${port + 1}`;
+  const { log } = fromEnvironment({ RAFT_VOLUME_DIR, RAFT_NODE_ID: 'n1', RAFT_INITIAL_MEMBERS });
+  await log.open('n1');
+  await log.adopt('cluster');
+  await log.close();
+  const variables = { RAFT_VOLUME_DIR, RAFT_NODE_ID: 'n1', RAFT_INITIAL_MEMBERS };
+  expect(fromEnvironment({ ...variables, NODE_ENV: 'production' }).id).toBe('n1');
 });
 
 test('a peer port on a network address needs TLS or QUORATE_INSECURE=on', () => {

@@ -151,6 +151,7 @@ describe.each(['a new cluster', 'an existing cluster'])('in %s', (origin) => {
 test.each<[string, (state: Account) => unknown]>([
   ['on purpose', (state) => (toCents(state), expect.fail('on purpose'))],
   ['Change the state in place', (state) => ({ cents: state.euros })],
+  ['it stores NaN', (state) => (state.cents = (state as { missing: number }).missing * 100)],
   ['cannot be async', (state) => Promise.resolve(payCents(state, 1))],
 ])('a migration changes nothing and names itself when it fails with: %s', async (reason, bad) => {
   const warned = expectWarnings();

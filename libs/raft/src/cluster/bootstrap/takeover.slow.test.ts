@@ -20,8 +20,10 @@ import {
 import { FakeClock } from '../../node/test/fake-clock.js';
 import { KeptWords } from '../../node/test/snapshots.js';
 import { fileLog, fileSnapshots } from '../../storage/disk-stores.js';
+import { memoryLog } from '../../storage/memory-log.js';
 import { forgetCluster } from '../../storage/recovery/forget-cluster.js';
 import { recoverVolume } from '../../storage/recovery/recover.js';
+import { memorySnapshots } from '../../storage/snapshots/memory-snapshots.js';
 
 /** The wait does not end while a test runs. */
 const endlessWait = { foundingWaitMs: 600_000 };
@@ -191,6 +193,33 @@ it('the time in which the event loop is blocked does not use up the wait', async
   await clock.pass(500);
   expect(recovered.node.status.term).toBe(term + 1);
   await clock.meanwhile(recovered.node.close());
+});
+
+it('a restored node waits three seconds before it serves', async () => {
+  const source = Readable.from([await backUp()]);
+  await stop(...old);
+  const stores = { log: memoryLog(), snapshots: memorySnapshots() };
+  await RaftNode.restore({ id: 'n1', ...stores, source });
+  const clock = new FakeClock();
+  const restored = await start('n1', { ...stores, clock, foundingWaitMs: 2000 });
+  await clock.pass(2900);
+  const { role } = restored.node.status;
+  await clock.pass(500);
+  const roles = [role, restored.node.status.role];
+  await clock.meanwhile(restored.node.close());
+  expect(roles).toEqual(['follower', 'leader']);
+});
+
+it('a recovered node that has yielded begins its wait again when the old cluster is gone', async () => {
+  await stop(old[0]);
+  await recover('n1');
+  await cluster.leaderOf(old[1], old[2]);
+  const recovered = await start('n1', endlessWait);
+  await expectStops(recovered, `second cluster, ${oldId}`);
+  await stop(old[1], old[2]);
+  for (const id of ['n2', 'n3']) await start(id, { volume: `empty-${id}` });
+  await untilEvent(recovered, 'second-cluster-gone');
+  expect(eventsOf(recovered, 'founding-waits')).toHaveLength(2);
 });
 
 it('a cluster that has taken over does not wait again after a restart', async () => {

@@ -63,10 +63,10 @@ const table = [
   ),
   [
     'libs/typed',
-    only('raft'),
+    // Not with `only`: in Oxlint, an exception of one rule also overrides the folder's other rules.
     never(
-      ['@quorate/raft/**', '!@quorate/raft/typed-support', '../**/raft/**'],
-      'Of the Raft library, typed state imports only the public API and typed-support.',
+      ['@quorate/**', '../**/raft/**', '!@quorate/raft', '!@quorate/raft/typed-support'],
+      "Typed state imports only the Raft library's public API and typed-support.",
     ),
     inBrowsers,
   ],

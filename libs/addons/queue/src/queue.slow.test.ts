@@ -210,6 +210,7 @@ describe('a worker', () => {
     ['a function as writes', { writes: () => [removal] }, 'is not a list'],
     ['file names as writes', { writes: ['a.txt'] }, ''],
     ['an unknown operation', { writes: [removal, { type: 'delete', key: 'a' }] }, ''],
+    ['invalid base64', { writes: [{ type: 'set', key: 'a', value: '@', encoding: 'base64' }] }, ''],
     ['too many writes', { writes: Array(127).fill(removal) }, 'at most 126'],
     ['text as writes', { writes: JSON.stringify([removal]) }, 'is not a list'],
     ['a set as writes', { writes: new Set([removal]) }, 'is not a list'],

@@ -61,6 +61,16 @@ test('the feed names the actions of typed states', () => {
   ]);
 });
 
+test('the feed names the labels of commands, and shortens a long one', () => {
+  const mark = { kind: 'mark', last: 9, durable: 9, commit: 9, applied: 9 } as const;
+  const { history } = new Recorded()
+    .trace('n1', 0, { ...mark, labels: names('seat 1') })
+    .trace('n1', 10, { ...mark, labels: names('x'.repeat(240)) });
+  expect(storeLines(history, Infinity)).toMatchObject([
+    { text: `Commands “seat 1” and “${'x'.repeat(48)}…” were applied` },
+  ]);
+});
+
 test('a recording holds none of the keys that the feed names', async () => {
   const options = { span, redacted: false, product: '0.1.0', madeAt: 0 };
   const file = await new Response(writeRecording(recorded([set('secret')], 1), options)).blob();

@@ -24,9 +24,12 @@ export function storeLines(history: History, until: number): FeedLine[] {
   });
 }
 
+/** A label can be a whole command, which would move the other events out of sight. */
+const shortLabel = (label: string) => oneLine(label).replace(/(?<=^.{48}).{2,}/su, '…');
+
 /** `key “a”`, `keys “a”, “b”, “c” and others`. `more` counts repeats too, so it is not shown. */
 function named(noun: string, { first, more }: NameSample): string {
-  const shown = noun === 'Command' ? oneLine : visible;
+  const shown = noun === 'Command' ? shortLabel : visible;
   const names = first.map((name) => (noun === 'Lease' ? name : `“${shown(name)}”`));
   const all = more === 0 ? names : [...names, 'others'];
   return `${verb(first, noun, `${noun}s`)} ${list(all)}`;

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { createReadStream, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
@@ -148,6 +148,13 @@ it('`restore` gives a new node the state of a backup of 0.18', async () => {
   expect(await node.read(() => stateMachine.taken, { timeoutMs: 100_000 })).toEqual(['12A']);
 });
 
+async function chunksOf(backup: AsyncIterable<Uint8Array>): Promise<Uint8Array[]> {
+  const chunks: Uint8Array[] = [];
+  const write = (chunk: Uint8Array) => void chunks.push(Buffer.from(chunk));
+  await readBackup(backup, { write, finish: ignore });
+  return chunks;
+}
+
 /** Verifies a backup with these chunks, whose only member has announced this kind. */
 async function verifyAs(quorateKind: string, chunks: readonly Uint8Array[]) {
   const stateMachine = Object.assign(new Seats(), { snapshot: () => chunks });
@@ -168,8 +175,12 @@ it('`verify` rejects a backup of the store that it cannot decode', async () => {
 it('`verify` counts the keys of a store, although a member still has its former kind', async () => {
   await using app = await embed({ inMemory: true, logger });
   await app.db.set('a', 'b');
-  const chunks: Uint8Array[] = [];
-  const write = (chunk: Uint8Array) => void chunks.push(Buffer.from(chunk));
-  await readBackup(app.node.exportSnapshot(), { write, finish: ignore });
+  const chunks = await chunksOf(app.node.exportSnapshot());
   expect((await verifyAs(nodeKinds.custom, chunks)).output).toContain('1 key,');
+});
+
+it('`verify` decodes the typed state of a cluster without the store, and counts no keys', async () => {
+  const backup = createReadStream(new URL('exports/replicate.snapshot', import.meta.url));
+  const { output } = await verifyAs(nodeKinds.custom, await chunksOf(backup));
+  expect(output).toContain('complete backup: a state without a name,');
 });

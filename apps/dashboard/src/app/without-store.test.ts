@@ -62,6 +62,7 @@ test('without the store, no action, form or dialog mentions keys', () => {
   renderWith(services, Cluster, {});
   renderWith(services, Legend, {});
   renderWith(services, SaveRecording, { onclose: () => undefined });
+  expect(screen.queryByRole('textbox')).toBeNull();
   const texts = [document.body.textContent, ...services.actions.all.map(({ name }) => name)];
   expect(texts.join(' ')).not.toMatch(/(?<!-)\b(keys?|leases?)\b/i);
 });

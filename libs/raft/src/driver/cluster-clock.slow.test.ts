@@ -73,6 +73,13 @@ it('does not end a deadline early that was set just before a long step of the cl
   expectEnd('a', sentAt + 30_000);
 });
 
+it('starts a long deadline at most 100 ms late, and never early', async () => {
+  const { clock, n1, send, expectEnd } = await start();
+  const sentAt = await send('a 90000');
+  await clock.pass(91_000);
+  expectEnd('a', sentAt + 90_000, 130, n1);
+});
+
 it('ends a short deadline in time that was set after a long one', async () => {
   const { clock, send, expectEnd } = await start();
   await send('long 86400000');

@@ -3,7 +3,7 @@ import type { Entry, LogIndex, Term } from '../core/entry.js';
 import type { NodeContext } from './context.js';
 import { encodeSessionEntry, isTimeEntry } from '../replica/sessions/session-entry.js';
 
-/** Deadlines that are this close together share one time entry. A deadline can wait this long to start, and again to end. */
+/** Deadlines that are this close together share one time entry. */
 const minIntervalMs = 5;
 /** A restart loses the time since the last time entry. While there are deadlines, this limits the loss. */
 const deadlineIntervalMs = 500;

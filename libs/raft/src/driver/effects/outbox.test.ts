@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Entry } from '../../core/entry.js';
 import type { Message, Outbound } from '../../core/message.js';
 import { Outbox } from './outbox.js';
 
@@ -18,24 +19,35 @@ function setup() {
       if (event.type === 'outbox-full') full.push(event.held);
     },
   };
+  const time = { now: 0 };
   const clock = {
-    now: () => 0,
+    now: () => time.now,
     setTimer: (_delayMs: number, fire: () => void) => {
       timers.push(fire);
       return () => timers.splice(timers.indexOf(fire), 1);
     },
   };
   const outbox = new Outbox(driver, clock);
-  return { outbox, sent, full, timers };
+  return { outbox, sent, full, timers, time };
+}
+
+/** The outbox of a leader whose entries have followed its notices immediately. */
+function setupBusy() {
+  const busy = setup();
+  busy.outbox.post([notice(0), request(0), notice(0), request(0)]);
+  busy.sent.length = 0;
+  return busy;
 }
 
 /** An append request that only reports a new commit index, so it may wait. */
 function notice(term: number): Outbound {
-  return { ...request(term), mayWait: true };
+  return { ...request(term, []), mayWait: true };
 }
 
-function request(term: number): Outbound {
-  const place = { session: 1, prevIndex: 0, prevTerm: 0, entries: [], commit: 0 };
+const entry: Entry = { type: 'command', index: 1, term: 1, data: new Uint8Array() };
+
+function request(term: number, entries = [entry]): Outbound {
+  const place = { session: 1, prevIndex: 0, prevTerm: 0, entries, commit: 0 };
   return { to: 'n2', message: { type: 'append-request', term, ...place }, after: 0 };
 }
 
@@ -57,8 +69,22 @@ describe('Outbox', () => {
     expect(sent).toEqual([3, 1, 4, 2]);
   });
 
-  it('sends a commit notice together with the next message, or alone after a short time', () => {
-    const { outbox, sent, timers } = setup();
+  it('sends a commit notice immediately once a busy leader has paused', () => {
+    const { outbox, sent, time } = setupBusy();
+    outbox.post([notice(1)]);
+    time.now += 5;
+    outbox.post([request(2), notice(3)]);
+    expect(sent).toEqual([2, 3]);
+  });
+
+  it('does not take requests without entries for a sign of a busy leader', () => {
+    const { outbox, sent } = setup();
+    outbox.post([notice(1), request(2, []), notice(3), request(4, []), notice(5)]);
+    expect(sent).toEqual([1, 2, 3, 4, 5]);
+  });
+
+  it("sends a busy leader's commit notice with the next message, or alone after a short time", () => {
+    const { outbox, sent, timers } = setupBusy();
     outbox.post([notice(1), notice(2)]);
     expect(sent).toEqual([]);
     outbox.post([outbound(3, 0)]);
@@ -70,7 +96,7 @@ describe('Outbox', () => {
   });
 
   it('drops a commit notice if an append request follows, which has the commit index too', () => {
-    const { outbox, sent, timers } = setup();
+    const { outbox, sent, timers } = setupBusy();
     outbox.post([notice(1)]);
     outbox.post([request(2)]);
     timers[0]?.();
@@ -78,7 +104,7 @@ describe('Outbox', () => {
   });
 
   it('sends a commit notice at once and only once when it is asked to', () => {
-    const { outbox, sent, timers } = setup();
+    const { outbox, sent, timers } = setupBusy();
     outbox.post([notice(1)]);
     outbox.sendWaiting(notice(1).to);
     expect(sent).toEqual([1]);
@@ -87,7 +113,7 @@ describe('Outbox', () => {
   });
 
   it('has no timer after it was stopped', () => {
-    const { outbox, timers } = setup();
+    const { outbox, timers } = setupBusy();
     outbox.post([notice(1)]);
     outbox.stop();
     expect(timers).toEqual([]);

@@ -6,16 +6,22 @@ import type { SteadyClock } from '../options.js';
 /** The maximum number of messages that wait for the disk, so that a stalled disk does not fill the memory. */
 const maxHeld = 4096;
 
-/**
- * How long a notice of a new commit index waits for another message to the same peer. A busy leader usually sends
- * entries within this time.
- */
+/** How long a busy leader's notice of a new commit index waits for another message to the peer. */
 const noticeDelayMs = 5;
 
 /**
+ * The leader is busy once entries have followed this many notices in a row within `noticeDelayMs`.
+ * One proves nothing, because a time entry can fall close to a sparse write.
+ */
+const busyStreak = 2;
+
+/**
  * Sends the core's messages. A message that depends on a disk write is held back until that write is durable (paper
- * figure 2: "updated on stable storage before responding"). A message that may wait is sent together with the next
- * one to the same peer. Dropping a message is safe in Raft, because requests are retried.
+ * figure 2: "updated on stable storage before responding"). Dropping a message is safe in Raft,
+ * because requests are retried.
+ *
+ * A busy leader sends a notice of the commit index together with the next message to the same peer,
+ * which saves a message for each write. Otherwise it leaves immediately, for the peer's watchers.
  */
 export class Outbox {
   private held: Outbound[] = [];
@@ -24,6 +30,10 @@ export class Outbox {
   /** The latest message that may wait, for each peer. */
   private readonly waiting = new Map<NodeId, Message>();
   private cancelTimer: (() => void) | null = null;
+  /** When the latest notice was posted, or null if entries have been sent since. */
+  private noticedAt: number | null = null;
+  /** How many notices in a row were soon followed by entries. */
+  private streak = 0;
 
   constructor(
     private readonly driver: Pick<NodeContext, 'send' | 'tell'>,
@@ -37,7 +47,7 @@ export class Outbox {
 
   post(messages: readonly Outbound[]): void {
     for (const outbound of messages) {
-      if (outbound.mayWait === true) this.wait(outbound);
+      if (outbound.mayWait === true) this.postNotice(outbound);
       else if (outbound.after <= this.durable) this.send(outbound);
       else this.hold(outbound);
     }
@@ -66,9 +76,23 @@ export class Outbox {
 
   private send({ to, message }: Outbound): void {
     // An append request contains everything that a notice of the commit index does.
-    if (message.type === 'append-request') this.waiting.delete(to);
-    else this.sendWaiting(to);
+    if (message.type === 'append-request') {
+      this.waiting.delete(to);
+      if (message.entries.length > 0) this.updateStreak();
+    } else this.sendWaiting(to);
     this.driver.send(to, message);
+  }
+
+  private updateStreak(): void {
+    if (this.noticedAt === null) return;
+    this.streak = this.clock.now() - this.noticedAt < noticeDelayMs ? this.streak + 1 : 0;
+    this.noticedAt = null;
+  }
+
+  private postNotice(notice: Outbound): void {
+    this.noticedAt = this.clock.now();
+    if (this.streak < busyStreak) this.send(notice);
+    else this.wait(notice);
   }
 
   private wait({ to, message }: Outbound): void {

@@ -22,6 +22,8 @@ export class DeadlineTable {
   size = 0;
   /** The length of all names together. */
   nameLength = 0;
+  /** No unstarted deadline is shorter. Deleting a deadline does not raise this bound. */
+  shortestUnstartedMs = Infinity;
   private readonly records = new DeadlineRecords();
   private readonly index = new NameIndex(this.records);
   /** The deadlines that were set since the last time entry. */
@@ -63,6 +65,7 @@ export class DeadlineTable {
     records.set(address, field.isUrgent, Number(this.isUrgent(name)));
     this.index.add(bytes, address);
     this.heapOf(address).add(address);
+    if (at === Infinity) this.shortestUnstartedMs = Math.min(this.shortestUnstartedMs, afterMs);
     this.size++;
     this.nameLength += name.length;
   }
@@ -83,6 +86,7 @@ export class DeadlineTable {
   /** Lets the unstarted deadlines count from this cluster time. */
   start(now: number): void {
     const { records } = this;
+    this.shortestUnstartedMs = Infinity;
     for (const address of this.unstarted.addresses.splice(0)) {
       // One more, because cluster time is rounded down.
       records.set(address, field.at, now + records.get(address, field.afterMs) + 1);

@@ -2,9 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { hasEtcdLoad, versions } from './clusters/peers.js';
+import { hasEtcdLoad, hasWaitAof, versions } from './clusters/peers.js';
 import { hasWrk } from './load/wrk.js';
 import { describeMachine, processorTime, withheldSince } from './machine.js';
+import { installOtherVersion } from './other-version.js';
 import type { Part, Run } from './part.js';
 import { bullmq, bullmqStores } from './parts/bullmq.js';
 import { bullmqBursts } from './parts/bullmq-bursts.js';
@@ -69,7 +70,8 @@ const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV a
   npm run bench -- --only delay the same for one caller, with 1 ms of delay on each link
   npm run bench -- --rounds 10  ten rounds instead of three, and ten failovers instead of five
   npm run bench -- --dir /mnt/disk     volumes on another disk (default: ${tmpdir()})
-  npm run bench -- --only typed,queue --beside ../old     these two parts beside another built checkout
+  npm run bench -- --beside previous   typed and the add-ons' parts also measure the previous release
+  npm run bench -- --beside ../old     the same for another checkout, after its npm run prepare
   npm run bench -- --json figures.json
 
 Parts: ${partNames.join(', ')}.
@@ -86,7 +88,8 @@ bench/README.md describes those with published figures. The others measure:
   bullmq-stores  BullMQ, compared with a default Redis and PostgreSQL
   bullmq-size    a BullMQ queue with 500,000 jobs
 
-Single HTTP requests are sent by wrk (apt-get install wrk). The parts queue, bullmq and sockets compare with Redis (apt-get install redis-server).
+Single HTTP requests are sent by wrk (apt-get install wrk). The add-ons' parts compare with the redis-server in the PATH.
+For WAITAOF, it must be 7.2 or later (micromamba create -p DIR -c conda-forge redis-server).
 The part bullmq-stores also compares with PostgreSQL (apt-get install postgresql).
 To build etcd, its Go client, NATS and the service, once: npm run bench:peers, which needs Go. Without Go: apt-get install etcd-server.
 Run no other programs on the machine meanwhile.
@@ -115,9 +118,9 @@ for (const name of selected) {
 if (options.rounds !== undefined && !/^[1-9]\d?$/.test(options.rounds)) {
   throw new Error(`--rounds ${options.rounds}: use a whole number from 1 to 99.`);
 }
-process.stdout.write(options.help ? help : `\n${await measure(prepareRun())}\n`);
+process.stdout.write(options.help ? help : `\n${await measure(await prepareRun())}\n`);
 
-function prepareRun(): Run {
+async function prepareRun(): Promise<Run> {
   const startedAt = Date.now();
   const dir = mkdtempSync(join(options.dir, 'quorate-bench-'));
   process.once('exit', () => rmSync(dir, { recursive: true, force: true, maxRetries: 3 }));
@@ -125,7 +128,7 @@ function prepareRun(): Run {
   return {
     dir,
     quick,
-    beside,
+    beside: beside === undefined ? undefined : await installOtherVersion(beside, dir),
     rounds: Number(rounds ?? (quick ? 1 : 3)),
     failovers: Number(rounds ?? (quick ? 1 : 5)),
     seconds: quick ? 1 : 2,
@@ -145,6 +148,7 @@ async function measure(run: Run): Promise<string> {
     if (version === null) run.progress(`without ${name}; --help says how to get it`);
   }
   if (!hasEtcdLoad) run.progress(`without etcd's Go client; --help says how to get it`);
+  if (!hasWaitAof) run.progress('without WAITAOF; --help says how to get it');
   if (!hasWrk) run.progress('without wrk; --help says how to get it');
 
   const results: PartResult[] = [];

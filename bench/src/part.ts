@@ -23,7 +23,7 @@ export interface Run {
   readonly keys: number;
   /** Failures of a leader for each system and signal. */
   readonly failovers: number;
-  /** A built checkout of another version, with which the parts `typed` and `queue` compare. */
+  /** The built package of another version, with which `typed` and the add-ons' parts compare. */
   readonly beside: string | undefined;
   readonly progress: (text: string) => void;
 }

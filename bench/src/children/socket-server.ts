@@ -3,17 +3,21 @@ import { connect } from '@quorate/client';
 import { createAdapter } from '@quorate/socket.io';
 import { listenOnFreePort } from '@quorate/test-kit';
 import { createAdapter as createRedisAdapter } from '@socket.io/redis-streams-adapter';
-import { Redis } from 'ioredis';
 import { Server } from 'socket.io';
+import type { Store } from '../clusters/stores.js';
 import { value } from '../load/load.js';
+import { openRedis } from '../load/redis-client.js';
+import { entriesOf } from '../other-version.js';
 import { answerCalls } from './answer-calls.js';
 
 // One server of socket.io with recovery. Both adapters have their defaults, except that the stream of Redis keeps the whole history too.
 
-const { STORE_URL: url = '' } = process.env;
-const adapter = url.startsWith('redis:')
-  ? createRedisAdapter(new Redis(url), { maxLen: 1_000_000 })
-  : createAdapter(connect(url));
+const store = JSON.parse(process.env.STORE ?? '') as Store;
+const own = { connect, createAdapter };
+const quorate = await entriesOf(store.checkout, ['client', 'socket.io'], own);
+const adapter = store.url.startsWith('redis:')
+  ? createRedisAdapter(openRedis(store), { maxLen: 1_000_000 })
+  : quorate.createAdapter(quorate.connect(store.url));
 const http = createServer();
 const io = new Server(http, { adapter, connectionStateRecovery: {} });
 io.on('connection', (socket) => {

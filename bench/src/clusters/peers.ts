@@ -31,6 +31,9 @@ export const versions = {
   PostgreSQL: versionOf(postgresProgram('postgres'), '--version', /\) (\S+)/),
 };
 
+/** WAITAOF came with Redis 7.2. */
+export const hasWaitAof = (versions.Redis ?? '').localeCompare('7.2', 'en', { numeric: true }) >= 0;
+
 function versionOf(program: string, flag: string, pattern: RegExp): string | null {
   const { status, stdout } = spawnSync(program, [flag], { encoding: 'utf8' });
   return status === 0 ? (pattern.exec(stdout)?.[1] ?? null) : null;

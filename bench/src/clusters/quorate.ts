@@ -13,13 +13,20 @@ import { directNetwork, type Network } from './network.js';
 const { resolve } = createRequire(import.meta.url);
 /** Options of Node.js that `longestPause` needs. */
 export const pauseMeter = ['--import', new URL('../children/pause-meter.js', import.meta.url).href];
-const main = join(dirname(resolve('@quorate/node/package.json')), 'dist/split/main.js');
+const ownMain = join(dirname(resolve('@quorate/node/package.json')), 'dist/split/main.js');
 
 const get = { method: 'GET', body: () => null, contentType: null } as const;
 export const setAndGet = {
   write: { ...get, path: (key: string) => `/set?key=${key}&value=${value}` },
   read: { ...get, path: (key: string) => `/get?key=${key}` },
 };
+
+interface Programs {
+  /** Options of Node.js for each process. */
+  readonly nodeOptions?: readonly string[];
+  /** The built package of another version, whose nodes are started. */
+  readonly checkout?: string | undefined;
+}
 
 /** A Quorate cluster with default options, started as a user would start it. */
 export class QuorateCluster extends HttpCluster {
@@ -28,22 +35,20 @@ export class QuorateCluster extends HttpCluster {
   private constructor(
     dir: string,
     private readonly network: Network,
-    private readonly nodeOptions: readonly string[],
+    private readonly nodeArguments: readonly string[],
   ) {
     super(dir, []);
   }
 
-  /**
-   * @param parent a directory on the measured disk
-   * @param nodeOptions options of Node.js for each process
-   */
+  /** @param parent a directory on the measured disk */
   static async start(
     parent: string,
     network = directNetwork,
-    nodeOptions: readonly string[] = [],
+    { nodeOptions = [], checkout }: Programs = {},
   ): Promise<QuorateCluster> {
     const dir = await mkdtemp(join(parent, 'quorate-'));
-    const cluster = new QuorateCluster(dir, network, nodeOptions);
+    const main = checkout === undefined ? ownMain : join(checkout, 'built/node/dist/split/main.js');
+    const cluster = new QuorateCluster(dir, network, [...nodeOptions, main]);
     for (let at = 1; at <= nodes; at++) await cluster.add(`n${at}`, at === 1);
     return cluster;
   }
@@ -67,7 +72,7 @@ export class QuorateCluster extends HttpCluster {
         LOG_LEVEL: 'warn',
         ...(electionMs && { RAFT_ELECTION_MS: `${electionMs}-${2 * electionMs}` }),
       };
-      return startChild(id, process.execPath, [...this.nodeOptions, main], env, true);
+      return startChild(id, process.execPath, this.nodeArguments, env, true);
     };
     this.members.push({ url, program: launch(first), relaunch: launch });
     await eventually(() => statusOf(url));

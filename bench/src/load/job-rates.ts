@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { startChild } from '../clusters/cluster.js';
+import { storeNames } from '../clusters/stores.js';
 import { type Row, withRange } from '../part.js';
 import { ratio } from '../stats.js';
 import { type JobQueue, openQueue, type QueueSetup } from './queues.js';
@@ -60,17 +61,36 @@ export async function finish(load: Load): Promise<number> {
   return ((end.jobs - start.jobs) * 1000) / (end.ms - start.ms);
 }
 
-/** The ratio of two rates, with its target. There is no row if one of them was not measured. */
+/** The ratio of two rates, with its target if it has one. There is no row if one of them was not measured. */
 export function compareRates(
   rates: Record<string, number[]>,
   name: string,
   other: string,
-  min: number,
+  min?: number,
 ): Row[] {
   const [ours, theirs] = [rates[name], rates[other]];
   if (ours === undefined || theirs === undefined) return [];
-  const times = ratio(ours, theirs);
-  const target = { text: `${min} times`, passed: times >= min };
   const rounds = ours.map((rate, round) => rate / (theirs[round] ?? NaN));
-  return [{ name: `${name} against ${other}`, value: withRange(rounds, ' times'), target }];
+  const row = { name: `${name} against ${other}`, value: withRange(rounds, ' times') };
+  if (min === undefined) return [row];
+  return [{ ...row, target: { text: `${min} times`, passed: ratio(ours, theirs) >= min } }];
+}
+
+/**
+ * Quorate's rate of a load against that of each other store. The rates are named `LOAD: STORE`.
+ * @param ofSyncedRedis the least share of the synced Redis's rate
+ */
+export function compareStores(
+  rates: Record<string, number[]>,
+  load: string,
+  ofSyncedRedis?: number,
+): Row[] {
+  const against = (store: string, min?: number) =>
+    compareRates(rates, `${load}: ${storeNames.own}`, `${load}: ${store}`, min);
+  return [
+    ...against(storeNames.synced, ofSyncedRedis),
+    ...against(storeNames.durable),
+    // Equal versions differ by up to a tenth.
+    ...against(storeNames.other, 0.9),
+  ];
 }

@@ -1,16 +1,13 @@
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { createBackend } from '@quorate/bullmq';
 import { connect } from '@quorate/client';
 import { queue } from '@quorate/queue';
 import { createPostgresBackend, Queue, setDefaultBackendFactory, Worker } from 'bullmq';
+import type { Store } from '../clusters/stores.js';
+import { entriesOf } from '../other-version.js';
+import { openRedis } from './redis-client.js';
 
-export interface QueueSetup {
-  readonly system: 'Quorate' | 'the other version' | 'BullMQ';
-  /** Its scheme selects the store of BullMQ: `redis`, `postgres`, or `http` for Quorate. */
-  readonly url: string;
-  /** The built checkout of the other version. */
-  readonly checkout?: string;
+export interface QueueSetup extends Store {
+  readonly library: 'quorate/queue' | 'BullMQ';
   readonly name: string;
   /** The number of jobs that a producer adds, or a worker runs, at the same time. */
   readonly concurrency: number;
@@ -25,20 +22,12 @@ export interface JobQueue {
   close(): Promise<unknown>;
 }
 
-const own = { connect, queue };
-
-async function packageIn(checkout: string): Promise<typeof own> {
-  const load = (file: string) =>
-    import(pathToFileURL(join(checkout, 'built', file)).href) as Promise<typeof own>;
-  return { ...(await load('client.js')), ...(await load('queue.js')) };
-}
-
-/** Both systems have their default options, except that BullMQ also removes finished jobs. */
+/** Both libraries have their default options, except that BullMQ also removes finished jobs. */
 export async function openQueue(setup: QueueSetup): Promise<JobQueue> {
-  const { system, url, checkout, name, concurrency, bytes } = setup;
-  if (system === 'BullMQ') return openBullmq(setup);
+  const { library, url, checkout, name, concurrency, bytes } = setup;
+  if (library === 'BullMQ') return openBullmq(setup);
   const data = { text: 'x'.repeat(bytes) };
-  const quorate = checkout === undefined ? own : await packageIn(checkout);
+  const quorate = await entriesOf(checkout, ['client', 'queue'], { connect, queue });
   const db = quorate.connect(url);
   const jobs = quorate.queue(db, name);
   return {
@@ -48,12 +37,28 @@ export async function openQueue(setup: QueueSetup): Promise<JobQueue> {
   };
 }
 
-export async function openBullmq({ url, name, concurrency, bytes, keptJobs }: QueueSetup) {
-  const db = url.startsWith('http') ? connect(url) : null;
-  const isPostgres = url.startsWith('postgres');
-  if (db === null) setDefaultBackendFactory(isPostgres ? createPostgresBackend : undefined);
-  else setDefaultBackendFactory(createBackend(db));
-  const connection: object = isPostgres ? { connectionString: url, migrate: true } : { url };
+/** Makes the store BullMQ's default. Returns the connection option, and what the caller must close. */
+async function connectBullmq(store: Store): Promise<{ connection: object; close?(): unknown }> {
+  const { url, checkout } = store;
+  if (url.startsWith('postgres')) {
+    setDefaultBackendFactory(createPostgresBackend);
+    return { connection: { connectionString: url, migrate: true } };
+  }
+  if (url.startsWith('redis')) {
+    setDefaultBackendFactory(undefined);
+    const redis = openRedis(store);
+    return { connection: redis, close: () => redis.quit() };
+  }
+  const quorate = await entriesOf(checkout, ['client', 'bullmq'], { connect, createBackend });
+  const db = quorate.connect(url);
+  setDefaultBackendFactory(quorate.createBackend(db));
+  return { connection: {}, close: () => db.close() };
+}
+
+export async function openBullmq(setup: QueueSetup) {
+  const { name, concurrency, bytes, keptJobs } = setup;
+  const store = await connectBullmq(setup);
+  const { connection } = store;
   const data = { text: 'x'.repeat(bytes) };
   const opts = { removeOnComplete: keptJobs === undefined || { count: keptJobs } };
   const jobs = new Queue(name, { connection });
@@ -76,7 +81,7 @@ export async function openBullmq({ url, name, concurrency, bytes, keptJobs }: Qu
     },
     async close() {
       await Promise.all([jobs.close(), worker?.close()]);
-      await db?.close();
+      await store.close?.();
     },
   };
 }

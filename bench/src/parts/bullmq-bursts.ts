@@ -2,6 +2,8 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { startChild } from '../clusters/cluster.js';
 import { QuorateCluster } from '../clusters/quorate.js';
+import { startStores } from '../clusters/stores.js';
+import { Figures } from '../figures.js';
 import { longestAddMs } from '../load/job-rates.js';
 import { openBullmq, type QueueSetup } from '../load/queues.js';
 import { type Row, type Run, withRange } from '../part.js';
@@ -11,16 +13,16 @@ const producerProgram = fileURLToPath(new URL('../children/queue-producer.js', i
 const schedulerCounts = [50, 100, 150, 250, 500, 750, 1000, 1500, 2000, 3000, 4000];
 const intervalMs = 1000;
 const ticks = 3;
+const usual = { library: 'BullMQ', name: 'q', concurrency: 64, bytes: 256 } as const;
 
-/** Measures two bursts on Quorate: a read of very many jobs, and many job schedulers that are due at the same moment. */
+/** Measures two bursts: a read of very many jobs on Quorate, and many job schedulers that are due at the same moment on each store. */
 export async function bullmqBursts(run: Run): Promise<Row[]> {
-  await using cluster = await QuorateCluster.start(run.dir);
-  const url = await cluster.leaderUrl();
-  const setup = { system: 'BullMQ', url, name: 'q', concurrency: 64, bytes: 256 } as const;
-  return [...(await largeRead(run, setup)), ...(await schedulers(run, setup))];
+  return [...(await largeRead(run)), ...(await schedulers(run))];
 }
 
-async function largeRead(run: Run, setup: QueueSetup): Promise<Row[]> {
+async function largeRead(run: Run): Promise<Row[]> {
+  await using cluster = await QuorateCluster.start(run.dir);
+  const setup = { ...usual, url: await cluster.leaderUrl() };
   const count = run.quick ? 20_000 : 100_000;
   run.progress(`adding ${count} jobs`);
   const queue = await openBullmq(setup);
@@ -46,27 +48,34 @@ async function largeRead(run: Run, setup: QueueSetup): Promise<Row[]> {
   ];
 }
 
-/** Raises the number of schedulers until most rounds miss a run. */
-async function schedulers(run: Run, setup: QueueSetup): Promise<Row[]> {
+/** Raises the number of schedulers on each store until most rounds miss a run there. */
+async function schedulers(run: Run): Promise<Row[]> {
+  await using stack = new AsyncDisposableStack();
+  const stores = await startStores(stack, run);
   const rows: Row[] = [];
   // Otherwise the first count would meet code that is not yet optimized.
-  await tick({ ...setup, name: 'warm-up' }, 500);
-  for (const count of schedulerCounts) {
-    const [missed, latestMs]: [number[], number[]] = [[], []];
+  for (const store of stores.values()) await tick({ ...usual, ...store, name: 'warm-up' }, 500);
+  for (const count of run.quick ? schedulerCounts.slice(0, 2) : schedulerCounts) {
+    const figures = new Figures();
     for (let round = 1; round <= run.rounds; round++) {
-      const name = `round ${round}, ${count} schedulers`;
-      run.progress(name);
-      const result = await tick({ ...setup, name }, count);
-      missed.push(result.missed);
-      latestMs.push(result.latestMs);
+      for (const [storeName, store] of stores) {
+        const name = `round ${round}, ${count} schedulers`;
+        run.progress(`${name}, ${storeName}`);
+        const { missed, latestMs } = await tick({ ...usual, ...store, name }, count);
+        figures.note(missedName(count, storeName), '', missed);
+        figures.note(`${count} schedulers, latest start: ${storeName}`, ' ms late', latestMs);
+      }
     }
-    rows.push({
-      name: `${count} schedulers, all due each ${intervalMs} ms, for ${ticks} runs`,
-      value: `${withRange(missed, ' runs missed')}; the latest start was ${withRange(latestMs, ' ms late')}`,
-    });
-    if (median(missed) > 0) break;
+    rows.push(...figures.rows());
+    for (const storeName of stores.keys()) {
+      if (median(figures.roundsOf(missedName(count, storeName))) > 0) stores.delete(storeName);
+    }
   }
   return rows;
+}
+
+function missedName(count: number, storeName: string): string {
+  return `${count} schedulers, due each ${intervalMs} ms for ${ticks} runs, missed runs: ${storeName}`;
 }
 
 /** Runs each scheduler `ticks` times on one worker. A scheduler misses a run if its job starts after the time of that run. */

@@ -43,7 +43,7 @@ export async function bullmqSize(run: Run): Promise<Row[]> {
 }
 
 async function measure(cluster: QuorateCluster, waiting: number): Promise<Times> {
-  const load = { ...sizes, system: 'BullMQ', url: await cluster.leaderUrl(), name: 'q' } as const;
+  const load = { ...sizes, library: 'BullMQ', url: await cluster.leaderUrl(), name: 'q' } as const;
   const queue = await openBullmq(load);
   await queue.fill(waiting);
   const counts = await medianMs(() => queue.jobs.getJobCounts());

@@ -2,21 +2,20 @@ import { FlowProducer } from 'bullmq';
 import { delayedNetwork, directNetwork, type Network } from '../clusters/network.js';
 import { versions } from '../clusters/peers.js';
 import { startPostgres } from '../clusters/postgres.js';
-import { QuorateCluster } from '../clusters/quorate.js';
-import { startDefaultRedis, startRedis } from '../clusters/redis.js';
-import { add, compareRates, finish } from '../load/job-rates.js';
+import { startDefaultRedis } from '../clusters/redis.js';
+import { startStores, type Store } from '../clusters/stores.js';
+import { add, compareRates, compareStores, finish } from '../load/job-rates.js';
 import { openBullmq } from '../load/queues.js';
 import { type Row, type Run, withRange } from '../part.js';
 
 const usual = { concurrency: 64, workers: 1, bytes: 256, jobs: 10_000, measuresAdding: true };
 
 type Sizes = typeof usual;
-/** The URL of each store, or undefined if it is not installed. */
-type Stores = Record<string, string | undefined>;
+type Stores = ReadonlyMap<string, Store>;
 /** The figure of each round, by the names of the load and the store. */
 type Figures = Record<string, number[]>;
 
-/** Measures BullMQ's targets on three nodes of Quorate, beside a Redis that syncs each write. */
+/** Measures BullMQ's targets on three nodes of Quorate, beside the other stores. */
 export async function bullmq(run: Run): Promise<Row[]> {
   const loads = {
     '64 at a time': usual,
@@ -24,12 +23,12 @@ export async function bullmq(run: Run): Promise<Row[]> {
   };
   const flowChildren = run.quick ? 1250 : 5000;
   const flows: Figures = {};
-  const rates = await besideRedis(run, directNetwork, async (stores) => {
+  const rates = await withStores(run, directNetwork, async (stores) => {
     const measured = await measureLoads(run, stores, loads);
-    await inTurns(run, stores, 'a large flow', async (store, url, name) => {
-      const { adding, all } = await measureFlow(url, name, flowChildren);
-      note(flows, `a flow of ${flowChildren} children, until it is added: ${store}`, adding);
-      note(flows, `a flow of ${flowChildren} children, until it has completed: ${store}`, all);
+    await inTurns(run, stores, 'a large flow', async (title, store, name) => {
+      const { adding, all } = await measureFlow(store, name, flowChildren);
+      note(flows, `a flow of ${flowChildren} children, until it is added: ${title}`, adding);
+      note(flows, `a flow of ${flowChildren} children, until it has completed: ${title}`, all);
     });
     return measured;
   });
@@ -37,13 +36,13 @@ export async function bullmq(run: Run): Promise<Row[]> {
   // The relay needs Linux.
   const delayedRates =
     process.platform === 'linux'
-      ? await besideRedis(run, delayedNetwork(1), (all) => measureLoads(run, all, delayedLoads))
+      ? await withStores(run, delayedNetwork(1), (all) => measureLoads(run, all, delayedLoads))
       : {};
   return [
     ...rowsOf({ ...rates, ...delayedRates }, ' jobs/s'),
     ...rowsOf(flows, ' s'),
-    ...againstRedis(rates, 'adding, 64 at a time', 0.5),
-    ...againstRedis(rates, 'finishing, 64 at a time', 0.4),
+    ...compareStores(rates, 'adding, 64 at a time', 0.5),
+    ...compareStores(rates, 'finishing, 64 at a time', 0.4),
     ...compareRates(rates, 'finishing, 4 workers: Quorate', 'finishing, 64 at a time: Quorate', 1),
   ];
 }
@@ -52,40 +51,42 @@ export async function bullmq(run: Run): Promise<Row[]> {
 export async function bullmqStores(run: Run): Promise<Row[]> {
   await using plain = versions.Redis === null ? null : await startDefaultRedis(run.dir);
   await using postgres = versions.PostgreSQL === null ? null : await startPostgres(run.dir);
-  const others = { 'default Redis': plain?.url, PostgreSQL: postgres?.url };
+  const others = new Map<string, Store>();
+  if (plain !== null) others.set('default Redis', { url: plain.url });
+  if (postgres !== null) others.set('PostgreSQL', { url: postgres.url });
   const loads = {
     '1 at a time': { ...usual, concurrency: 1, jobs: 1200 },
     '64 at a time': usual,
     'keeping 1000': { ...usual, keptJobs: 1000, measuresAdding: false },
   };
-  const rates = await besideRedis(run, directNetwork, (stores) =>
-    measureLoads(run, { ...stores, ...others }, loads),
+  const rates = await withStores(run, directNetwork, (stores) =>
+    measureLoads(run, new Map([...stores, ...others]), loads),
   );
   return [
     ...rowsOf(rates, ' jobs/s'),
-    ...againstRedis(rates, 'adding, 1 at a time', 0.2),
-    ...againstRedis(rates, 'finishing, 1 at a time', 0.2),
+    ...compareStores(rates, 'adding, 1 at a time', 0.2),
+    ...compareStores(rates, 'finishing, 1 at a time', 0.2),
   ];
 }
 
-/** Both stores keep running, because an idle store uses next to no time. */
-async function besideRedis<T>(run: Run, network: Network, use: (stores: Stores) => Promise<T>) {
-  await using cluster = await QuorateCluster.start(run.dir, network);
-  await using synced = versions.Redis === null ? null : await startRedis(run.dir, network);
-  const url = await cluster.leaderUrl();
+async function withStores<T>(run: Run, network: Network, use: (stores: Stores) => Promise<T>) {
+  await using stack = new AsyncDisposableStack();
+  const stores = await startStores(stack, run, network);
   // Otherwise the first load would meet nodes whose code is not yet optimized.
-  await measure(url, 'warm-up', { ...usual, concurrency: 8, jobs: 2000 });
-  return await use({ Quorate: url, 'synced Redis': synced?.url });
+  for (const store of stores.values()) {
+    await measure(store, 'warm-up', { ...usual, concurrency: 8, jobs: run.quick ? 500 : 2000 });
+  }
+  return await use(stores);
 }
 
 async function measureLoads(run: Run, stores: Stores, loads: Record<string, Sizes>) {
   const rates: Figures = {};
-  await inTurns(run, stores, Object.keys(loads).join(' and '), async (store, url, name) => {
+  await inTurns(run, stores, Object.keys(loads).join(' and '), async (storeName, store, name) => {
     for (const [title, sizes] of Object.entries(loads)) {
       const load = { ...sizes, jobs: run.quick ? sizes.jobs / 4 : sizes.jobs };
-      const { adding, finishing } = await measure(url, `${name} ${title}`, load);
-      if (adding !== null) note(rates, `adding, ${title}: ${store}`, adding);
-      note(rates, `finishing, ${title}: ${store}`, finishing);
+      const { adding, finishing } = await measure(store, `${name} ${title}`, load);
+      if (adding !== null) note(rates, `adding, ${title}: ${storeName}`, adding);
+      note(rates, `finishing, ${title}: ${storeName}`, finishing);
     }
   });
   return rates;
@@ -96,20 +97,19 @@ async function inTurns(
   run: Run,
   stores: Stores,
   title: string,
-  use: (store: string, url: string, name: string) => Promise<void>,
+  use: (storeName: string, store: Store, name: string) => Promise<void>,
 ): Promise<void> {
   for (let round = 1; round <= run.rounds; round++) {
-    for (const [store, url] of Object.entries(stores)) {
-      if (url === undefined) continue;
-      run.progress(`round ${round}, ${title}, ${store}`);
-      await use(store, url, `round ${round}`);
+    for (const [storeName, store] of stores) {
+      run.progress(`round ${round}, ${title}, ${storeName}`);
+      await use(storeName, store, `round ${round}`);
     }
   }
 }
 
 /** Returns jobs per second, and removes the queue. */
-async function measure(url: string, name: string, sizes: Sizes) {
-  const load = { ...sizes, system: 'BullMQ', url, name } as const;
+async function measure(store: Store, name: string, sizes: Sizes) {
+  const load = { ...sizes, ...store, library: 'BullMQ', name } as const;
   // `finish` takes one and a half times the measured jobs. The rest keeps the queue from running empty.
   const count = 1.75 * load.jobs;
   const adding = sizes.measuresAdding ? await add(load, count) : null;
@@ -122,9 +122,9 @@ async function measure(url: string, name: string, sizes: Sizes) {
 }
 
 /** Returns the seconds until the flow is added, and until its parent has completed. A worker in this process runs meanwhile. */
-async function measureFlow(url: string, name: string, flowChildren: number) {
+async function measureFlow(store: Store, name: string, flowChildren: number) {
   const queueName = `${name} flow`;
-  const queue = await openBullmq({ ...usual, system: 'BullMQ', url, name: queueName });
+  const queue = await openBullmq({ ...usual, ...store, library: 'BullMQ', name: queueName });
   const flows = new FlowProducer({ connection: queue.connection });
   const opts = { removeOnComplete: true };
   const child = { name: 'child', queueName, data: { text: 'x'.repeat(usual.bytes) }, opts };
@@ -140,7 +140,8 @@ async function measureFlow(url: string, name: string, flowChildren: number) {
   const adding = (performance.now() - startedAt) / 1000;
   await completed;
   const all = (performance.now() - startedAt) / 1000;
-  await Promise.all([flows.close(), queue.close()]);
+  await flows.close();
+  await queue.close();
   return { adding, all };
 }
 
@@ -152,9 +153,4 @@ function rowsOf(figures: Figures, unit: string): Row[] {
   return Object.entries(figures)
     .map(([name, rounds]) => ({ name, value: withRange(rounds, unit) }))
     .toSorted((a, b) => a.name.localeCompare(b.name));
-}
-
-/** @param min the least share of the synced Redis's rate */
-function againstRedis(rates: Figures, load: string, min: number): Row[] {
-  return compareRates(rates, `${load}: Quorate`, `${load}: synced Redis`, min);
 }

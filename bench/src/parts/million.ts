@@ -16,7 +16,9 @@ export async function million({ dir, quick, progress }: Run): Promise<Row[]> {
   const rows: Row[] = [];
   for (const keys of quick ? [1000, 10_000] : [100_000, 1_000_000]) {
     progress(`${keys} keys: quorate`);
-    await using quorate = await QuorateCluster.start(dir, directNetwork, pauseMeter);
+    await using quorate = await QuorateCluster.start(dir, directNetwork, {
+      nodeOptions: pauseMeter,
+    });
     rows.push(...(await costs(quorate, keys)), await snapshot(quorate, keys));
     rows.push(await join(quorate, keys));
     await quorate[Symbol.asyncDispose]();

@@ -3,9 +3,7 @@ import { until } from '@quorate/test-kit';
 import { io, type Socket } from 'socket.io-client';
 import type { SocketServerCalls } from '../children/socket-server.js';
 import { CallingMember } from '../clusters/in-process.js';
-import { versions } from '../clusters/peers.js';
-import { QuorateCluster } from '../clusters/quorate.js';
-import { startRedis } from '../clusters/redis.js';
+import { comparedStores, type Store } from '../clusters/stores.js';
 import { Figures } from '../figures.js';
 import type { Row, Run } from '../part.js';
 import { median, quantile, ratio } from '../stats.js';
@@ -21,7 +19,7 @@ const longHistory = 10 * shortHistory;
 const burst = 1000;
 const maxCostRatio = 1.5;
 
-/** Measures two servers of socket.io on three nodes, beside `@socket.io/redis-streams-adapter` on a Redis with two replicas that syncs each write. */
+/** Measures two servers of socket.io on three nodes, beside `@socket.io/redis-streams-adapter` on Redis. */
 export async function sockets(run: Run): Promise<Row[]> {
   const figures = new Figures();
   const noteFor =
@@ -29,11 +27,12 @@ export async function sockets(run: Run): Promise<Row[]> {
     (name, unit, figure) =>
       figures.note(`${system}, ${name}`, ` ${unit}`, figure);
   for (let round = 0; round < run.rounds; round++) {
-    run.progress(`round ${round + 1}`);
-    await using cluster = await QuorateCluster.start(run.dir);
-    await measure(await cluster.leaderUrl(), run, noteFor('Quorate'));
-    await using redis = versions.Redis === null ? null : await startRedis(run.dir);
-    if (redis !== null) await measure(redis.url, run, noteFor('Redis Streams'));
+    // One store runs at a time, because Quorate's messages expire while the next is measured.
+    for (const [name, start] of comparedStores(run)) {
+      run.progress(`round ${round + 1}, ${name}`);
+      await using stack = new AsyncDisposableStack();
+      await measure(await start(stack), run, noteFor(name));
+    }
   }
 
   const costs = (history: number) => figures.roundsOf(`Quorate, ${costName(history)}`);
@@ -52,9 +51,11 @@ function costName(history: number): string {
   return `server's processor time for a return, history of ${history}`;
 }
 
-async function measure(url: string, run: Run, note: Note): Promise<void> {
+async function measure(store: Store, run: Run, note: Note): Promise<void> {
   const start = (id: string) =>
-    CallingMember.start<SocketServerCalls>('socket-server.js', id, { STORE_URL: url });
+    CallingMember.start<SocketServerCalls>('socket-server.js', id, {
+      STORE: JSON.stringify(store),
+    });
   const [sender, receiver] = await Promise.all([start('sender'), start('receiver')]);
   const listener = await visit(receiver, 'listener');
   const crowd: Socket[] = [];

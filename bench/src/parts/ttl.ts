@@ -22,7 +22,9 @@ export async function ttl({ dir, quick, progress }: Run): Promise<Row[]> {
   const rows: Row[] = [];
   for (const times of [1, 10]) {
     progress(`keys with a TTL, at ${times} times the usual size`);
-    await using cluster = await QuorateCluster.start(dir, directNetwork, pauseMeter);
+    await using cluster = await QuorateCluster.start(dir, directNetwork, {
+      nodeOptions: pauseMeter,
+    });
     const url = await cluster.leaderUrl();
     await using db = connect(url, { discover: false, timeoutMs: 60_000 });
     rows.push(

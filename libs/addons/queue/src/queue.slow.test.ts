@@ -123,7 +123,7 @@ describe('adding jobs', () => {
 
   it.each([
     ['no option delay', (jobs: Queue<unknown>) => jobs.add(1, { delay: 5 } as never)],
-    ['an object with the options', (jobs: Queue<unknown>) => jobs.add('name', 'data' as never)],
+    ['must be an object with', (jobs: Queue<unknown>) => jobs.add('name', 'data' as never)],
     ['delayMs must be', (jobs: Queue<unknown>) => jobs.add(1, { delayMs: NaN })],
     ['id of a job', (jobs: Queue<unknown>) => jobs.add(1, { id: null as never })],
     ['cannot be serialized as JSON', (jobs: Queue<unknown>) => jobs.add(undefined)],

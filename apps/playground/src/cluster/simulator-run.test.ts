@@ -29,8 +29,8 @@ test('the page sees the run of the simulator until its violation, which comes at
   expect([...heard]).toEqual(expect.arrayContaining(['events', 'status', 'trace']));
   await run.runUntil(violation.at + 1_000);
   expect(run.isOver).toBe(true);
-  const { rule, detail, at } = violation;
-  expect(run.violations).toEqual([{ rule: rule.name, detail, at }]);
+  const { detail, at } = violation;
+  expect(run.violations).toEqual([{ rule: 'Leader Completeness', detail, at }]);
   expect(run.timeline.now).toBe(at);
 });
 

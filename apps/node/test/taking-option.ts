@@ -3,7 +3,7 @@ import { knownOptions } from '../../../libs/client/src/arguments/known-options.j
 
 /** The client's methods that take this option. A table of tests compares itself with them, so that it misses no new one. */
 export function methodsTaking(option: string): Set<string> {
-  const taking = Object.entries(knownOptions).filter(([, types]) => types.has(option));
+  const taking = Object.entries(knownOptions).filter(([, { types }]) => types.has(option));
   return new Set(taking.map(([name]) => name));
 }
 

@@ -59,6 +59,16 @@ describe('dictionaries', () => {
     },
   );
 
+  test.each(Object.entries(places))("an object's key is not found in %s", (_name, place) => {
+    const { act } = actionsOn<Tree>({ old: {}, seen: { constructor: [1], toString: [1] } });
+    const found = act((s) => {
+      const banned = place(s);
+      const used = Object.keys(s.seen).filter((one) => s.seen[one].length > 0);
+      return used.filter((one) => Boolean(banned[one]) || one in banned);
+    });
+    expect(found).toEqual([]);
+  });
+
   test('a decoded word is counted in a new object with fields', () => {
     const { act, state } = actionsOn<Tree>({});
     act((s, text) => {

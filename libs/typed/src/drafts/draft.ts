@@ -23,8 +23,8 @@ export interface Run {
   wrote(value: unknown): void;
   /** The action has asked this view for a name of `Object.prototype`, which it lacks. */
   missed(view: object, name: string): void;
-  /** The action has got the field names of this view. */
-  listed(view: object, names: readonly string[]): void;
+  /** The action lists the fields of this view. Returns their names as this run shows them. */
+  listed(view: object, names: string[]): string[];
 }
 
 /** Translates between the values of the state and those that an action sees. */

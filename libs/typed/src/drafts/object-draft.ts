@@ -10,6 +10,8 @@ const target: Fields = shownAs({}, (view) => ({ ...view }));
 export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<Fields> {
   readonly view: object;
   private readonly changes: KeyedChanges;
+  /** In a run with marked texts, the field of each name that was listed. */
+  #listedFields: Map<string | symbol, string | undefined> | undefined;
 
   constructor(
     readonly base: Fields,
@@ -26,22 +28,22 @@ export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<F
   }
 
   get(_target: object, name: string | symbol): unknown {
-    const value = this.changes.get(name);
+    const value = this.changes.get(this.#fieldFor(name));
     if (value === undefined && isInherited(name)) this.views.run?.missed(this.view, name);
     return value;
   }
 
   has(_target: object, name: string | symbol): boolean {
-    return this.changes.has(name);
+    return this.changes.has(this.#fieldFor(name));
   }
 
   set(_target: object, name: string | symbol, value: unknown): boolean {
-    this.changes.set(name, value);
+    this.changes.set(this.#fieldFor(name), value);
     return true;
   }
 
   deleteProperty(_target: object, name: string | symbol): boolean {
-    this.changes.delete(name);
+    this.changes.delete(this.#fieldFor(name));
     return true;
   }
 
@@ -53,11 +55,17 @@ export class ObjectDraft extends GuardedHandler implements Draft, ProxyHandler<F
       for (const name of this.changes.keys()) setField(ordered, String(name), null);
     }
     const names = Object.keys(ordered);
-    this.views.run?.listed(this.view, names);
-    return names;
+    const shown = this.views.run?.listed(this.view, names) ?? names;
+    if (shown !== names) this.#listedFields = new Map(shown.map((name, at) => [name, names[at]]));
+    return shown;
   }
 
   getOwnPropertyDescriptor(_target: object, name: string | symbol): PropertyDescriptor | undefined {
-    return this.changes.has(name) ? fieldOf(this.changes.get(name)) : undefined;
+    const field = this.#fieldFor(name);
+    return this.changes.has(field) ? fieldOf(this.changes.get(field)) : undefined;
+  }
+
+  #fieldFor(name: string | symbol): string | symbol {
+    return this.#listedFields?.get(name) ?? name;
   }
 }

@@ -90,9 +90,10 @@ export class ActiveRun implements Run {
     if (action !== undefined) (this.missedNames ??= new MissedNames(texts)).add(view, name);
   }
 
-  listed(view: object, names: readonly string[]): void {
+  listed(view: object, names: string[]): string[] {
     this.missedNames?.listed(view);
     for (const name of names) this.#readText(name);
+    return this.#marksTexts ? names.map(marked) : names;
   }
 
   /** Call this for each value that is copied for the state. */

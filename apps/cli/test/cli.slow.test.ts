@@ -84,6 +84,7 @@ it.each(['get a --token=s3cret', 'lock a mysql -ps3cret', 'set a my s3cret'])(
 
 it.each([
   'list fir*',
+  'list f*st',
   'remove --prefix fir*',
   'export fir*',
   'usage fir*',
@@ -111,6 +112,27 @@ it('a prefix with * works for keys that contain *', async () => {
   ]) {
     expect(await quorate(line.split(' ')), line).toMatchObject({ code: 0 });
   }
+});
+
+it('`locks` accepts a prefix with * if the name of a lock begins with it', async () => {
+  await using db = connect(url);
+  const listed = await db.lock('*.job', () => quorate(['locks', '*.']));
+  expect(listed).toMatchObject({ code: 0, output: containing('*.job') });
+});
+
+it('`transfer` to an id that is no member exits with code 3', async () => {
+  expect(await quorate(['transfer', 'n9'])).toMatchObject({ code: 3, output: '' });
+});
+
+it('`status` names a URL that leads to a working node of another cluster', async () => {
+  const status = (await (await fetch(`${url}/status`)).json()) as object;
+  const other = await serving((_request, response) => {
+    response.end(JSON.stringify({ ...status, id: 'n7', clusterId: 'c2' }));
+  });
+  const { errors } = await quorate(['status'], { urls: `${url},${other}` });
+  expect(errors.match(/One of your URLs .*/g)).toEqual([
+    expect.stringMatching(/another cluster.* accepts writes too/),
+  ]);
 });
 
 it.each(['export Köln', 'list Köln --json', 'get Köln --json'])(

@@ -222,8 +222,11 @@ describe.each(kinds)('for the client of %s, a key that cannot exist', (_kind, op
     await expect(db.get(key)).rejects.toMatchObject({ code: 'closed' });
   });
 
-  it('because it is empty is missing', async () => {
-    expect(await open().get('')).toBeNull();
+  it('because it is empty is missing for reads and removals, and fails writes', async () => {
+    const db = open();
+    expect(await db.get('')).toBeNull();
+    expect(await db.remove('')).toMatchObject({ existed: false });
+    await expect(db.set('', '')).rejects.toMatchObject({ outcome: 'not-applied' });
   });
 });
 

@@ -245,6 +245,18 @@ describe.for(installedNginx)('$version', ({ program, version }) => {
     },
   );
 
+  // Each location has its own pool of connections.
+  it("with the manual's settings, nginx reuses no connection for a request that it passes on", async () => {
+    const port = await freePorts(2);
+    const node = await standIn(port + 1);
+    const toStopped = settingsOfManual.replace('http://quorate;', `http://127.0.0.1:${port};`);
+    const address = await nginxBefore(`http://127.0.0.1:${port + 1}`, toStopped);
+    for (const count of [1, 2]) {
+      expect((await fetch(`http://${address}/kv/a`)).status).toBe(200);
+      expect(node.connections).toBe(count);
+    }
+  });
+
   it("with the manual's settings, nginx uses a restarted node again after two seconds", async () => {
     const port = await freePorts(2);
     const [first = '', second = ''] = [port, port + 1].map((one) => `http://127.0.0.1:${one}`);

@@ -175,6 +175,17 @@ describe('a navigation', () => {
     },
   );
 
+  it('by the button gets its result as a page, and a script of that origin gets JSON', async () => {
+    const post = (mode: string) =>
+      send(
+        '/set?key=a&value=1',
+        { 'sec-fetch-site': 'same-origin', 'sec-fetch-mode': mode },
+        'POST',
+      );
+    expect(await (await post('navigate')).text()).toContain('<h1>The key was set</h1>');
+    expect(await success(post('cors'))).toHaveProperty('index');
+  });
+
   it('from the address bar gets the error of a wrong parameter, and no page', async () => {
     await failure(send('/set?key=typed&value=1&ttl=5', typed), 400, 'bad-request');
   });

@@ -108,6 +108,11 @@ test.each(Object.entries(returnDirectly))('%s throws for an unknown option', asy
   expect(() => call(node)).toThrow(expect.objectContaining(unknown));
 });
 
+test('the protocol versions of tcpTransport cannot be chosen', () => {
+  const options: object = { protocol: { oldest: 3 } };
+  expect(() => tcpTransport({ listen, ...options })).toThrow('has no option protocol.');
+});
+
 test('the error lists the public options, and the command is not applied', async () => {
   const stateMachine = new KeptWords();
   const node = await open({ stateMachine });

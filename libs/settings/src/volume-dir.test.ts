@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { volumeDirOf } from './volume-dir.js';
+import { strayTextIn, volumeDirOf } from './volume-dir.js';
 
 const home = '/home/ann';
 
@@ -49,4 +49,15 @@ it('of two volumes, the one with exactly the given name is used, and the warning
 
 it.each(['${STATE}/data', 'data # why', '"data'])('a volume named %s gets a warning', (given) => {
   expect(volumeDirOf(given).warning).toContain("part of the directory's name");
+});
+
+it.each([
+  ['data/undefined', 'undefined'],
+  ['data/undefined-yet', null],
+  ['$(POD_NAME)/data', '$(POD_NAME)'],
+  ["'data", "'"],
+  ["data'", "'"],
+])('the stray text in the new path %j is %j', (path, stray) => {
+  enterEmptyDirectory();
+  expect(strayTextIn(path)).toBe(stray);
 });

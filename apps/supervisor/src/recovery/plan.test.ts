@@ -90,6 +90,13 @@ it.each([
   expect(planRecovery(logs, nodesWith(logs), reported).learners).toEqual(ids);
 });
 
+it('keeps a learner that an interrupted recovery has left a voter', () => {
+  const logs = [log('n1', 1, 10)];
+  const nodes = nodesWith(logs);
+  Object.assign(nodes[0]!.place, { toBeLearner: true });
+  expect(planRecovery(logs, nodes, null).learners).toEqual(['n1']);
+});
+
 it('recovers from a learner only if its log is newer than that of every voter', () => {
   const survivorAt = (index: number) => {
     const logs = [log('n1', 1, index, withLearners('n1')), log('n2', 1, 10, withLearners('n1'))];

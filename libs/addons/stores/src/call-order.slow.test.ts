@@ -63,7 +63,9 @@ describe.each([
   it('in the store of a rate limiter', async () => {
     const store = rateLimitStore(newClient());
     const calls = keys.flatMap((key) => [store.increment(key), store.resetKey(key)]);
-    expect(await Promise.all(keys.map((key) => store.get(key)))).toEqual(nothing);
+    const getAll = () => Promise.all(keys.map((key) => store.get(key)));
+    expect(await getAll()).toEqual(nothing);
     await Promise.all(calls);
+    expect(await getAll()).toEqual(nothing);
   });
 });

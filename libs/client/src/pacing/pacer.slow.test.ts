@@ -110,17 +110,22 @@ it('renews, locks and releases while scans and waiters are stuck', async () => {
   expect(cluster.to('GET /usage')).toHaveLength(64);
 });
 
-it('serves bounded reads while the reads that need a leader are stuck', async () => {
-  const cluster = new FakeCluster();
-  const db = cluster.connect('http://n2');
-  await after(10, db.get('a'));
-  cluster.intercept = ({ route, query }) => {
-    if (route !== 'GET /kv') return undefined;
-    return query.includes('bounded') ? Response.json({ keys: 7, bytes: 0, index: 1 }) : 'silence';
-  };
-  void burst(100, (name) => db.count(name));
-  expect(await after(10, db.count('', { consistency: 'bounded' }))).toBe(7);
-});
+it.each(['bounded', 'local'] as const)(
+  'serves %s reads while the reads that need a leader are stuck',
+  async (consistency) => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect('http://n2');
+    await after(10, db.get('a'));
+    cluster.intercept = ({ route, query }) => {
+      if (route !== 'GET /kv') return undefined;
+      return query.includes(consistency)
+        ? Response.json({ keys: 7, bytes: 0, index: 1 })
+        : 'silence';
+    };
+    void burst(100, (name) => db.count(name));
+    expect(await after(10, db.count('', { consistency }))).toBe(7);
+  },
+);
 
 describe.each<[string, (db: Client, options: ReadOptions) => Promise<unknown>]>([
   ['get', (db, options) => db.get('a', options)],

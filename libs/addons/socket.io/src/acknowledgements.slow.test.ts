@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'node:events';
 import type { Client } from '@quorate/client';
 import { eventually } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
@@ -53,6 +54,24 @@ it('while a server starts, a broadcast waits for the browsers of a slow server',
     ['ann', 'bob'],
     [null, 'bob'],
   ]);
+});
+
+it('a server that starts admits a browser only when it is listed, so that requests find the browser', async () => {
+  const db = newClient().withPrefix('app/');
+  const join = hold(db, 'lease');
+  const startedAt = performance.now();
+  const replica = await startReplica(db);
+  const asked = gate();
+  replica.io.engine.once('connection', (conn: EventEmitter) =>
+    conn.once('message', () => setImmediate(asked.open)),
+  );
+  const connecting = Browser.at(replica);
+  await asked.opened;
+  // On a very busy machine, the server's wait may already be over.
+  const isWaiting = performance.now() - startedAt < 5000;
+  expect(isWaiting && replica.io.sockets.sockets.size > 0).toBe(false);
+  join();
+  await connecting;
 });
 
 it('a broadcast does not wait for a server that leaves without a response', async () => {

@@ -46,6 +46,7 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
     super(nsp);
     this.#relay = relay;
     relay.add(nsp.name, this);
+    nsp.use((_, next) => void relay.requests.untilListed().then(() => next()));
   }
 
   override close(): Promise<void> {
@@ -183,6 +184,8 @@ export class TopicAdapter extends ClusterAdapter implements Receiver {
 
   /** Rejects if the session cannot be recovered in full. socket.io then starts a new session. */
   override async restoreSession(pid: string, offset: string): Promise<Session> {
+    // A recovered socket may skip the middleware.
+    await this.#relay.requests.untilListed();
     const { history } = this.#relay;
     const isShort = pid.length + offset.length <= maxSessionAndOffsetLength;
     const session = isShort && (await this.#relay.resume(this.nsp.name, pid));

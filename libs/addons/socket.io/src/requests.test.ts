@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { Requests } from './requests.js';
 
 /** Starts a broadcast with acknowledgements, while these servers are listed. */
@@ -45,4 +45,18 @@ it('a socket that was asked must acknowledge, also if its server leaves', async 
   expect(await isComplete()).toBe(false);
   requests.onAck('leaving', 'id', 'ann');
   expect(await isComplete()).toBe(true);
+});
+
+it('a server that cannot join the list waits for that until five seconds after its start', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const requests = new Requests(() => null);
+  await vi.advanceTimersByTimeAsync(2000);
+  const admitted = vi.fn();
+  void requests.untilListed().then(admitted);
+  await vi.advanceTimersByTimeAsync(2999);
+  expect(admitted).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(1);
+  expect(admitted).toHaveBeenCalled();
+  await requests.untilListed();
 });

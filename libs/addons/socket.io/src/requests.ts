@@ -4,6 +4,7 @@ import { randomId } from './messages.js';
 
 /** The same time limit for a request as in socket.io's own adapters. */
 const defaultTimeoutMs = 5000;
+const maxStartMs = 5000;
 
 interface Answers {
   readonly error: Error | null;
@@ -30,12 +31,22 @@ interface OpenRequest extends Pick<AskOptions, 'onAck'> {
 export class Requests {
   readonly #open = new Map<string, OpenRequest>();
   readonly #serverListWaiters = new Waiters();
+  readonly #startEndsAt = performance.now() + maxStartMs;
 
   /** @param others returns the ids of the other servers; null while they are not known */
   constructor(private readonly others: () => readonly string[] | null) {}
 
   get knowsServers(): boolean {
     return this.others() !== null;
+  }
+
+  /**
+   * Resolves when this server is listed, so that the others ask its sockets too. In an outage, a
+   * server that has started `maxStartMs` ago serves its sockets without that.
+   */
+  async untilListed(): Promise<void> {
+    const leftMs = this.#startEndsAt - performance.now();
+    if (leftMs > 0) await this.#serverListWaiters.until(() => this.knowsServers, leftMs);
   }
 
   /** Never rejects, because socket.io would not catch it. */

@@ -236,6 +236,7 @@ it('a logout between the read and the write of a save is not undone', async () =
 
 it.each<[string, Handler, number]>([
   ['only reads', visits, 2],
+  ['saves without a change', (request) => request.session.save(), 2],
   ['changes only the cookie', (request) => request.session.options({ maxAge: 5 * hourMs }), 5],
 ])('a request that %s keeps the data of a concurrent request', async (_, handler, hours) => {
   const db = newClient();
@@ -243,7 +244,7 @@ it.each<[string, Handler, number]>([
   const { cookie } = await one(visit);
   await one(async (request) => {
     await other(visit, cookie);
-    handler(request);
+    await handler(request);
   }, cookie);
   const stored = await onlySession(db);
   expect([stored.json(), hoursOf(stored.ttlMs!)]).toMatchObject([{ visits: 2 }, hours]);

@@ -20,3 +20,7 @@ describe.each<[string, (options: object) => unknown]>([
     expect(() => create({ prefix: 'a/', timeoutMs: 1000, prefx: 'a/' })).toThrow('option prefx');
   });
 });
+
+it('keyvStore rejects text as its option cache', () => {
+  expect(() => keyvStore(db, { cache: 'false' as never })).toThrow('must be true or false');
+});

@@ -141,3 +141,7 @@ describe('a direct call of a named cron job', () => {
     await expect(app.get(Rates).refresh()).rejects.toThrow("'rates' in SchedulerRegistry");
   });
 });
+
+test('the decorator without parentheses says how to call it', () => {
+  expect(() => OncePerCluster(Importer.prototype as never)).toThrow("with the job's name");
+});

@@ -75,7 +75,7 @@ test('the dashboard shows the labels and the elections of the tutorial’s Nest 
   await expect(
     cluster.logs.locator('[data-entry^="n3:"]').getByText('set greeting').first(),
   ).toBeVisible();
-  await expect(dashboard.main).toContainText('Command “set greeting” was applied');
+  await expect(dashboard.main).toContainText('Command “set greeting” was committed');
 
   const cutOff = await dashboard.leader();
   await cluster.split();

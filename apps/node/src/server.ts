@@ -4,7 +4,13 @@ import { attachServer } from '@quorate/embed/internals';
 import type { RaftNode } from '@quorate/raft';
 import { startServer } from './start-server.js';
 
-export function serve(): Server {
+export function serve(...ignored: never[]): Server {
+  // An ignored tokens file would leave the server open.
+  if (ignored.length > 0) {
+    throw new TypeError(
+      'serve takes no options. Pass variables beside it: { server: serve(), variables }.',
+    );
+  }
   return { start: startServer };
 }
 

@@ -284,6 +284,11 @@ describe('in a Nest application, the server', () => {
     await expect(fetch(`${place.url}/health/live`)).rejects.toThrow('fetch failed');
   });
 
+  it('takes no options in serve, which would be ignored', () => {
+    const options = { variables: { QUORATE_TOKENS_FILE: 'tokens' } };
+    expect(() => serve(options as never)).toThrow('{ server: serve(), variables }');
+  });
+
   it('frees the volume if it cannot listen', async () => {
     const [place] = (await places(1)) as [Place];
     await using other = createServer();

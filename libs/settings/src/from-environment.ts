@@ -107,7 +107,9 @@ function variablesOf(texts: Readonly<Record<string, string>>): Variables {
     const name = names.find((known) => known === given);
     if (name === undefined) {
       if (given.startsWith('RAFT_')) {
-        warn(`${given} is ignored. The library reads ${names.join(', ')}.`);
+        warn(
+          `${given} is ignored. The library reads ${names.join(', ')}. Pass other settings as options of the node, such as timing and skipCommands.`,
+        );
       }
       continue;
     }

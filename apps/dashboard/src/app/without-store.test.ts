@@ -70,7 +70,7 @@ test('without the store, no action, form or dialog mentions keys', () => {
 test('the log and the events show the whole label of a command, as text on one line', async () => {
   serveLog();
   renderWith(live(), Cluster, {});
-  expect(screen.getByText(`Command “${shownLabel}” was applied`)).toBeTruthy();
+  expect(screen.getByText(`Command “${shownLabel}” was committed`)).toBeTruthy();
   const [square] = await screen.findAllByText(shownLabel);
   expect(square?.closest('[data-entry]')?.getAttribute('title')).toContain(shownLabel);
 });

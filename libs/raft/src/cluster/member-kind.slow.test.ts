@@ -45,3 +45,15 @@ it('a member that returns with an empty volume and another kind is not readmitte
   await cluster.open('n2', { ...options, ...runs('pears') });
   expect(await refusal).toMatchObject({ reason: expect.stringContaining(reason) as string });
 });
+
+it('a volume does not open under another kind, but opens under its own kind and under none', async () => {
+  const { node, log } = await cluster.open('n1', runs('apples'));
+  await node.bootstrap();
+  await node.close();
+  await expect(cluster.open('n1', { ...runs('pears'), log })).rejects.toThrow(
+    'this node runs pears, but its volume belongs to a program with apples',
+  );
+  for (const options of [runs('apples'), {}]) {
+    await (await cluster.open('n1', { ...options, log })).node.close();
+  }
+});

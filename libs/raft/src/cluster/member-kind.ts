@@ -1,4 +1,5 @@
 import type { Member } from '../core/configuration.js';
+import { CannotApplyError } from '../errors.js';
 import type { LocalIdentity } from '../transport/hello-parts.js';
 
 type Announced = Pick<Member, 'attributes'>;
@@ -20,4 +21,18 @@ export function whyOtherKind(
     .find((each) => each !== undefined && each !== kind);
   if (kind === undefined || other === undefined) return null;
   return `${nodeId} runs ${kind}, but another member runs ${other}, so they cannot apply each other's commands. Start the same program on all nodes`;
+}
+
+/**
+ * Stops another kind of program before it replays a member's volume. Its error at the first
+ * command would advise skipping that command.
+ * @param recorded this node in the configuration of its volume
+ * @throws CannotApplyError
+ */
+export function mustKeepKind({ attributes }: Announced, recorded: Member | undefined): void {
+  const [kind, former] = [attributes.quorateKind, recorded?.attributes.quorateKind];
+  if (kind === undefined || former === undefined || kind === former) return;
+  throw new CannotApplyError(
+    `this node runs ${kind}, but its volume belongs to a program with ${former}. Nothing was changed. Start that program, or give this node another volume.`,
+  );
 }

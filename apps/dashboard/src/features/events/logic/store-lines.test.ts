@@ -67,7 +67,7 @@ test('the feed names the labels of commands, and shortens a long one', () => {
     .trace('n1', 0, { ...mark, labels: names('seat 1') })
     .trace('n1', 10, { ...mark, labels: names('x'.repeat(240)) });
   expect(storeLines(history, Infinity)).toMatchObject([
-    { text: `Commands “seat 1” and “${'x'.repeat(48)}…” were applied` },
+    { text: `Commands “seat 1” and “${'x'.repeat(48)}…” were committed` },
   ]);
 });
 

@@ -41,8 +41,9 @@ function inWords(effect: Effect): string {
   switch (effect.type) {
     case 'action':
       return `${named('Action', names)} ran`;
+    // The state machine may still have rejected the command.
     case 'command':
-      return `${named('Command', names)} ${was} applied`;
+      return `${named('Command', names)} ${was} committed`;
     case 'set':
       return `${named('Key', names)} ${was} written`;
     case 'remove':

@@ -37,6 +37,7 @@ export const borrowedTypes = {
   'raft/simulation': ['raft'],
   'raft/testing': ['raft'],
   embed: ['client', 'raft'],
+  server: ['embed', 'client', 'raft'],
   nest: ['embed', 'client', 'raft', 'queue'],
   'nest/socket.io': ['socket.io'],
 };

@@ -4,10 +4,10 @@ import type { RaftNode } from '@quorate/raft';
 export type { RunningServer, ServeOptions, Server } from '@quorate/embed';
 
 /**
- * Creates the REST and WebSocket server of a node. Pass the result as the `server` option of `embed`
- * or `RaftModule`. The server listens on `HTTP_HOST` (default 127.0.0.1) and `HTTP_SERVER_PORT`
- * (default 8000). It is separate from your application's HTTP server, so your guards and your HTTP
- * framework do not apply to it.
+ * Creates the REST and WebSocket server of a node. Pass the result as the `server` option of
+ * `embed` or `RaftModule`. The server listens on `HTTP_HOST` (default 127.0.0.1) and
+ * `HTTP_SERVER_PORT` (default 8000). It is separate from your application's HTTP server, so your
+ * guards and your HTTP framework do not apply to it.
  *
  * With a custom state machine, it serves what `serveNode` describes.
  */

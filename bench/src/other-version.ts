@@ -4,8 +4,8 @@ import { pathToFileURL } from 'node:url';
 import { releasedCheckout, root } from '@quorate/test-kit';
 
 /**
- * Copies the built package of another version into `dir`, and returns its folder. There, its add-ons
- * load the same BullMQ and socket.io as the benchmark does.
+ * Copies the built package of another version into `dir`, and returns its folder. There, its
+ * add-ons load the same BullMQ and socket.io as the benchmark does.
  * @param source a checkout after `npm run prepare`, or `previous` for the previous release
  */
 export async function installOtherVersion(source: string, dir: string): Promise<string> {

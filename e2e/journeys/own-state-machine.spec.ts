@@ -16,7 +16,10 @@ const ids = ['n1', 'n2', 'n3'];
 const shell = (script: string, cwd: string) =>
   execFileSync('bash', ['-ec', script], { cwd, env: userEnvironment, encoding: 'utf8' });
 
-/** A project with the packed package. It finds all other packages in the checkout, and needs no registry. */
+/**
+ * A project with the packed package. It finds all other packages in the checkout, and needs no
+ * registry.
+ */
 function newProject(): string {
   const dir = newFolder();
   const installed = join(dir, 'project/node_modules/quorate');
@@ -26,7 +29,9 @@ function newProject(): string {
   return join(dir, 'project');
 }
 
-/** The shell blocks of the tutorial's part on NestJS. Its nine ports become those from `port` on. */
+/**
+ * The shell blocks of the tutorial's part on NestJS. Its nine ports become those from `port` on.
+ */
 function tutorialBlocks(port: number): string[] {
   const free = (_: string, kind: string, n: string) =>
     String(port + 3 * '389'.indexOf(kind) + Number(n) - 1);

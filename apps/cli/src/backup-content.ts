@@ -4,7 +4,8 @@ import { type Deadlines, readBackup, type Restoration } from '@quorate/raft';
 import { checkStates } from '@quorate/typed/internals';
 
 /**
- * Checks all checksums of a backup and decodes all of its keys and states. The keys are not kept in memory.
+ * Checks all checksums of a backup and decodes all of its keys and states. The keys are not kept in
+ * memory.
  * Only its application can decode the state of a custom state machine.
  * @param name what errors call the source
  */
@@ -20,7 +21,10 @@ export async function checkBackup(source: AsyncIterable<Uint8Array>, name: strin
   return { content, configuration };
 }
 
-/** Checks a backup as `checkBackup` does, and returns its keys with the prefix. Only those are kept in memory. */
+/**
+ * Checks a backup as `checkBackup` does, and returns its keys with the prefix. Only those are kept
+ * in memory.
+ */
 export async function keysOfBackup(
   source: AsyncIterable<Uint8Array>,
   name: string,

@@ -25,7 +25,9 @@ import { KeysGateway } from './gateway/keys.gateway.js';
 import { RouterService } from './gateway/router.service.js';
 import { StoreMetrics } from './metrics/store-metrics.js';
 
-/** The half of the server that needs the key-value store: keys, leases, locks, watches and states. */
+/**
+ * The half of the server that needs the key-value store: keys, leases, locks, watches and states.
+ */
 @Module({
   // This is also their order in the OpenAPI document.
   controllers: [

@@ -53,7 +53,10 @@ class Seats {
 
 class Stock extends Replicated({ count: 0 }, { add: (state) => ++state.count }) {}
 
-/** The variables and the URL of each of `count` nodes, of which the first `listed` are the initial members. */
+/**
+ * The variables and the URL of each of `count` nodes, of which the first `listed` are the initial
+ * members.
+ */
 async function places(count: number, listed = count) {
   const [dir, port] = [temporaryFolder(onTestFinished), await freePorts(2 * count)];
   const list = Array.from({ length: listed }, (_, n) => `n${n}=127.0.0.1:${port + n}`);

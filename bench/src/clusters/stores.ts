@@ -42,7 +42,10 @@ export function comparedStores({ dir, beside }: Run, network: Network = directNe
   return starts;
 }
 
-/** All compared stores keep running until the stack ends, because an idle store uses next to no time. */
+/**
+ * All compared stores keep running until the stack ends, because an idle store uses next to no
+ * time.
+ */
 export async function startStores(stack: AsyncDisposableStack, run: Run, network?: Network) {
   const stores = new Map<string, Store>();
   for (const [name, start] of comparedStores(run, network)) stores.set(name, await start(stack));

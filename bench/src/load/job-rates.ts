@@ -61,7 +61,10 @@ export async function finish(load: Load): Promise<number> {
   return ((end.jobs - start.jobs) * 1000) / (end.ms - start.ms);
 }
 
-/** The ratio of two rates, with its target if it has one. There is no row if one of them was not measured. */
+/**
+ * The ratio of two rates, with its target if it has one. There is no row if one of them was not
+ * measured.
+ */
 export function compareRates(
   rates: Record<string, number[]>,
   name: string,

@@ -37,7 +37,9 @@ export async function openQueue(setup: QueueSetup): Promise<JobQueue> {
   };
 }
 
-/** Makes the store BullMQ's default. Returns the connection option, and what the caller must close. */
+/**
+ * Makes the store BullMQ's default. Returns the connection option, and what the caller must close.
+ */
 async function connectBullmq(store: Store): Promise<{ connection: object; close?(): unknown }> {
   const { url, checkout } = store;
   if (url.startsWith('postgres')) {

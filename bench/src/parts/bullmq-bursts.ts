@@ -15,7 +15,10 @@ const intervalMs = 1000;
 const ticks = 3;
 const usual = { library: 'BullMQ', name: 'q', concurrency: 64, bytes: 256 } as const;
 
-/** Measures two bursts: a read of very many jobs on Quorate, and many job schedulers that are due at the same moment on each store. */
+/**
+ * Measures two bursts: a read of very many jobs on Quorate, and many job schedulers that are due at
+ * the same moment on each store.
+ */
 export async function bullmqBursts(run: Run): Promise<Row[]> {
   return [...(await largeRead(run)), ...(await schedulers(run))];
 }

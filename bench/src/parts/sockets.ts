@@ -19,7 +19,10 @@ const longHistory = 10 * shortHistory;
 const burst = 1000;
 const maxCostRatio = 1.5;
 
-/** Measures two servers of socket.io on three nodes, beside `@socket.io/redis-streams-adapter` on Redis. */
+/**
+ * Measures two servers of socket.io on three nodes, beside `@socket.io/redis-streams-adapter` on
+ * Redis.
+ */
 export async function sockets(run: Run): Promise<Row[]> {
   const figures = new Figures();
   const noteFor =

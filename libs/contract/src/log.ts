@@ -48,7 +48,9 @@ export const LogEntry = z.object({
        * node without the store. Later versions can add some.
        */
       kind: z.string(),
-      /** The first keys, the lock, the actions of a named state, or the label of a custom command. */
+      /**
+       * The first keys, the lock, the actions of a named state, or the label of a custom command.
+       */
       names: z.array(z.string()),
       /** Whether the command has more keys than `names` lists. */
       more: z.boolean(),

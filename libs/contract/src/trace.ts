@@ -84,7 +84,10 @@ export const TraceRecord = z.discriminatedUnion('kind', [
     effects: z.array(StoreEffect).optional(),
     /** The first action of each of these entries that has changed a named state, as `state.action`. */
     actions: NameSample.optional(),
-    /** On a node without the store: the labels of these entries' first commands. They may hold any data. */
+    /**
+     * On a node without the store: the labels of these entries' first commands. They may hold any
+     * data.
+     */
     labels: NameSample.optional(),
   }),
   /** Index and term of a write that had the header `Quorate-Trace`. */

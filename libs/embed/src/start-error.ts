@@ -1,6 +1,9 @@
 import { ConfigError } from './config/variables.js';
 
-/** An embedded node or a server has not started, and has left nothing open. The message says what to change. */
+/**
+ * An embedded node or a server has not started, and has left nothing open. The message says what to
+ * change.
+ */
 export class StartError extends Error {
   override readonly name = 'StartError';
 }

@@ -51,8 +51,8 @@ const callers = {
 };
 
 /**
- * The module checks the names itself, because `connect`, `embed` and `RaftNode.open` would list only
- * their own options in the error.
+ * The module checks the names itself, because `connect`, `embed` and `RaftNode.open` would list
+ * only their own options in the error.
  * @throws QuorateError `invalid-argument`, TypeError
  */
 export function checkModuleOptions(kind: keyof typeof knownOptions, options: object): void {

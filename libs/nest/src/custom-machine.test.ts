@@ -6,7 +6,10 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { RaftModule, RaftService } from './index.js';
 import { Counter, start } from './test/application.js';
 
-/** A state machine without snapshots. The command 0 is a conflict, and 1 has a cause that is too large to keep. */
+/**
+ * A state machine without snapshots. The command 0 is a conflict, and 1 has a cause that is too
+ * large to keep.
+ */
 class Sum {
   total = 0;
 

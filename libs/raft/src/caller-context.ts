@@ -1,6 +1,8 @@
 import { asyncContext, captureContext, type CapturedContext } from './platform.js';
 
-/** The running override of an action, with its key and its fence: see overrides.ts in libs/typed. */
+/**
+ * The running override of an action, with its key and its fence: see overrides.ts in libs/typed.
+ */
 export const overrideContext = asyncContext<object | undefined>();
 
 /** For code that the node calls. It can inherit the context of any call that has made the node work. */

@@ -31,7 +31,10 @@ export function contradictions(values: Environment): string[] {
   ];
 }
 
-/** Errors that concern more than one of the server's variables. @param listedHost see `httpEndpoint` */
+/**
+ * Errors that concern more than one of the server's variables.
+ * @param listedHost see `httpEndpoint`
+ */
 export function serverContradictions(
   values: ServerEnvironment,
   listedHost: string | undefined,

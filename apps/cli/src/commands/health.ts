@@ -29,7 +29,10 @@ export async function health(context: Context, { writes }: { writes?: true }): P
   for (const warning of warningsOf(statuses)) context.printError(`${warning}\n`);
 }
 
-/** A linearizable read succeeds only when a quorum confirms its leader. Nodes of 0.17 lack `/quorum`. */
+/**
+ * A linearizable read succeeds only when a quorum confirms its leader. Nodes of 0.17 lack
+ * `/quorum`.
+ */
 async function confirmQuorum(client: Client): Promise<void> {
   try {
     await client.getEntry('health', { consistency: 'linearizable' });

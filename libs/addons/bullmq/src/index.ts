@@ -41,8 +41,9 @@ export interface BackendOptions {
  * BullMQ that is newer than the tested version, this function checks the parts of BullMQ that it
  * relies on, and warns if they differ.
  *
- * One client cannot open a queue with two connections that differ in their Redis server or database,
- * because they would share their jobs. Give each its own `prefix`. `connection: {}` matches any other.
+ * One client cannot open a queue with two connections that differ in their Redis server or
+ * database, because they would share their jobs. Give each its own `prefix`. `connection: {}`
+ * matches any other.
  *
  * Besides those in the manual, there are these differences from Redis:
  * - Calls from different processes can conflict, for example on a job's progress, a rate limiter or

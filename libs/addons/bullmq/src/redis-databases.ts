@@ -1,5 +1,5 @@
-// Quorate ignores BullMQ's option `connection`. But two Redis servers or databases kept queues of one
-// name apart, and here they would be one queue, in which a tenant's worker gets another's jobs.
+// Quorate ignores BullMQ's option `connection`. But two Redis servers or databases kept queues of
+// one name apart, and here they would be one queue, in which a tenant's worker gets another's jobs.
 
 import type { Client } from '@quorate/client';
 import { isObject, must, nodesOf } from '@quorate/client/internals';
@@ -30,7 +30,9 @@ export function checkSameDatabase(db: Client, queue: string, connection: unknown
   if (databases.size > maxQueues) databases.delete(earliest);
 }
 
-/** The server and the database number, without credentials; null if the connection names neither. */
+/**
+ * The server and the database number, without credentials; null if the connection names neither.
+ */
 function databaseOf(connection: unknown): string | null {
   if (!isObject(connection)) return null;
   // These are the nodes of a Redis Cluster, or the sentinels that know a master by its name.

@@ -16,8 +16,9 @@ bullmq?.setDefaultBackendFactory?.(() => { throw new Error(${JSON.stringify(mess
 const preload = `--import=data:text/javascript,${encodeURIComponent(guard)}`;
 
 /**
- * Gives the sandboxes of a worker a default backend that throws, because BullMQ's own is Redis, where
- * no worker would look for their jobs. The worker reads these options after it has created its backend.
+ * Gives the sandboxes of a worker a default backend that throws, because BullMQ's own is Redis,
+ * where no worker would look for their jobs. The worker reads these options after it has created
+ * its backend.
  */
 export function guardSandboxes(options: Partial<WorkerOptions>): void {
   const field = options.useWorkerThreads ? 'workerThreadsOptions' : 'workerForkOptions';

@@ -8,7 +8,9 @@ export type Reading = Pick<ReadOptions, 'consistency'>;
 /** Every key of a queue of either kind contains this text. */
 const partOfAllRoots = 'queues/';
 const maxQueues = 200;
-/** The most requests for one prefix. A request ends after a large queue, or after 10,000 other keys. */
+/**
+ * The most requests for one prefix. A request ends after a large queue, or after 10,000 other keys.
+ */
 const maxRequests = 300;
 const matchesInRequest = 200;
 const restMsPerRequest = 2_000;

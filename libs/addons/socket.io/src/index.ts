@@ -51,8 +51,9 @@ const optionNames = ['topic', 'keepMs', 'onError', 'heartbeatInterval', 'heartbe
  * - The cluster is out of space, or has not responded within ten seconds.
  * - Its `socket.data` holds a value that cannot be sent. `onError` names that value.
  *
- * A server that starts lets its first sockets wait until the other servers know it, so that requests
- * miss none of them. If the cluster does not respond, that wait ends five seconds after the start.
+ * A server that starts lets its first sockets wait until the other servers know it, so that
+ * requests miss none of them. If the cluster does not respond, that wait ends five seconds after
+ * the start.
  *
  * A browser gets an event as it would from its own server, with your `parser`. Acknowledgements,
  * `socket.data` and the arguments of `serverSideEmit` keep JSON, `undefined`, every number, binary

@@ -11,7 +11,9 @@ import { volumeDirOf } from './volume-files.js';
 /** The interval at which `ClusterWatch.look` and `LastingWarnings.tick` expect to be called. */
 export const lookIntervalMs = 1000;
 
-/** Watches what can fail on any member, whatever its state machine: peers, disk and certificates. */
+/**
+ * Watches what can fail on any member, whatever its state machine: peers, disk and certificates.
+ */
 export class ClusterWatch {
   readonly warnings: LastingWarnings;
   readonly #health: HealthWatch;

@@ -6,9 +6,9 @@ import type { Log } from '../log/log.js';
 const failureAfterMs = 2500;
 
 /**
- * Returns the identity of the node that answers its peers at this address. If there is none, the error and its time do not
- * depend on what is there instead: otherwise, every client could use this node to search its network for open ports. Only
- * the log has the reason.
+ * Returns the identity of the node that answers its peers at this address. If there is none, the
+ * error and its time do not depend on what is there instead: otherwise, every client could use this
+ * node to search its network for open ports. Only the log has the reason.
  * @throws RaftError `peer-unreachable`, `invalid-argument`
  */
 export async function findPeer(

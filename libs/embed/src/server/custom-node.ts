@@ -15,7 +15,9 @@ import { findPeer } from '../node/find-peer.js';
 import { clearInterval, setInterval } from '../real-timers.js';
 import type { ServedNode, ServerContext } from './served-node.js';
 
-/** Builds the services of a node that runs its application's state machine. They stop with `ended`. */
+/**
+ * Builds the services of a node that runs its application's state machine. They stop with `ended`.
+ */
 export function customNode(
   node: RaftNode<unknown>,
   context: ServerContext,

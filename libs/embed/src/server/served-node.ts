@@ -16,7 +16,9 @@ export interface ServerContext {
 
 /** An open node with any state machine. This is all that the cluster half of the server needs. */
 export interface ServedNode extends ClusterServices {
-  /** Id of this run of the node. Sequence numbers of events and of the trace restart with each run. */
+  /**
+   * Id of this run of the node. Sequence numbers of events and of the trace restart with each run.
+   */
   readonly run: string;
   readonly budget: NodeBudget;
   readonly warnings: LastingWarnings;
@@ -26,10 +28,16 @@ export interface ServedNode extends ClusterServices {
   readonly readLog: (query: LogQuery) => LogPage;
 }
 
-/** What a server gets. It checks its own files before it opens the node, and answers probes meanwhile. */
+/**
+ * What a server gets. It checks its own files before it opens the node, and answers probes
+ * meanwhile.
+ */
 export interface StartingNode extends ServerContext {
   /** Every call returns the same node. */
   readonly open: () => Promise<ServedNode>;
-  /** Only with the store. Sets the first step of a stop, during which the node still serves. That step must not reject. */
+  /**
+   * Only with the store. Sets the first step of a stop, during which the node still serves. That
+   * step must not reject.
+   */
   readonly beforeStop?: (step: () => Promise<void>) => void;
 }

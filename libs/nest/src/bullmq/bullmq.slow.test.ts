@@ -48,7 +48,10 @@ const mailOf = (app: INestApplicationContext) => app.get<Queue>(getQueueToken('m
 const resultOf = (app: INestApplicationContext, job: Job): Promise<unknown> =>
   job.waitUntilFinished(app.get(Listener).queueEvents);
 
-/** An application that fails to be created cannot be closed, and its connections would serve the queues of later tests. */
+/**
+ * An application that fails to be created cannot be closed, and its connections would serve the
+ * queues of later tests.
+ */
 function startOrCleanUp(imports: DynamicModule[], providers: Provider[] = []) {
   const raft = RaftModule.forTest();
   const useFactory = (host: Host) =>

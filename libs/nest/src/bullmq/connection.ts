@@ -120,7 +120,8 @@ class Binding {
   constructor(connection: Connection, redis: unknown) {
     this.#connection = connection;
     this.#redis = redis;
-    // A Redis client that gets this object reads `host`. The getter throws, so that the client does not connect to localhost.
+    // A Redis client that gets this object reads `host`. The getter throws, so that the client does
+    // not connect to localhost.
     Object.defineProperty(this, 'host', { enumerable: true, get: refuseRedis });
   }
 

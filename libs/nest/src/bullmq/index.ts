@@ -14,8 +14,8 @@ import { Host } from '../hosts/host.js';
 import { Connection, replaceRedis } from './connection.js';
 
 /**
- * The options of `BullModule.forRoot`. An unknown option fails the startup. `connection` is ignored,
- * but one queue cannot have two connections with different Redis servers or databases.
+ * The options of `BullModule.forRoot`. An unknown option fails the startup. `connection` is
+ * ignored, but one queue cannot have two connections with different Redis servers or databases.
  */
 export interface QuorateBullOptions extends Partial<BullRootModuleOptions>, BackendOptions {
   /** The prefix of all queue keys, for a token that is scoped to this prefix. */

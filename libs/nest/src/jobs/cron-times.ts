@@ -73,7 +73,10 @@ function runAt(time: number, { nextAfter, offsetMsAt, matches }: Calendar): numb
   return nextAfter(beforeShift) > time ? earlier : time;
 }
 
-/** The last time for which `holds` is true, within a second. It is true at `early`, and not at `late`. */
+/**
+ * The last time for which `holds` is true, within a second. It is true at `early`, and not at
+ * `late`.
+ */
 function lastSecond(early: number, late: number, holds: (time: number) => boolean): number {
   while (late - early > secondMs) {
     const middle = Math.floor((early + late) / 2);

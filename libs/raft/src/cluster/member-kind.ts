@@ -7,9 +7,9 @@ type Announced = Pick<Member, 'attributes'>;
 /**
  * Why a node cannot share a cluster with the others; null if it can.
  *
- * A node may announce what it runs, in words, as the attribute `quorateKind`. A node of another kind
- * would become a voter, and then stop at the first command that it cannot apply. A node without
- * the attribute fits any cluster.
+ * A node may announce what it runs, in words, as the attribute `quorateKind`. A node of another
+ * kind would become a voter, and then stop at the first command that it cannot apply. A node
+ * without the attribute fits any cluster.
  */
 export function whyOtherKind(
   { nodeId, attributes }: Pick<LocalIdentity, 'nodeId' | 'attributes'>,

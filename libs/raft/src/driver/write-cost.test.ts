@@ -21,7 +21,9 @@ class TimedCommands extends Timers {
   }
 }
 
-/** Three nodes whose disks and links take no virtual time. One caller writes at a fixed interval. */
+/**
+ * Three nodes whose disks and links take no virtual time. One caller writes at a fixed interval.
+ */
 async function writeEvery(intervalMs: number, command: string) {
   const clock = new FakeClock();
   const cluster = new TestCluster({ heartbeatMs: 200, electionMs: [600, 900] });

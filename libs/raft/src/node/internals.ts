@@ -36,6 +36,9 @@ export interface NodeInternals {
   replicaUnreadiness(): string | null;
   /** Sends the messages that the node has delayed for this peer. */
   sendWaiting(peer: NodeId): void;
-  /** Changes attributes of the node while it runs. null removes one. The cluster records them as soon as it can. */
+  /**
+   * Changes attributes of the node while it runs. null removes one. The cluster records them as
+   * soon as it can.
+   */
   announce(attributes: Readonly<Record<string, string | null>>): void;
 }

@@ -26,9 +26,9 @@ export interface SnapshotStore {
 
   /**
    * Saves a snapshot that this node took, and removes the oldest ones beyond the retention limit. Durable
-   * when it resolves. Requests chunks only as fast as it writes them, so that they do not accumulate
-   * in memory. Small chunks should share a write, because a state machine may yield one for each
-   * record, and commands may wait for the last one. One call at a time.
+   * when it resolves. Requests chunks only as fast as it writes them, so that they do not
+   * accumulate in memory. Small chunks should share a write, because a state machine may yield one
+   * for each record, and commands may wait for the last one. One call at a time.
    * @throws StorageError `full`, `failed`. Also throws what the iterable throws. Nothing is kept.
    */
   save(meta: SnapshotMeta, chunks: Iterable<Uint8Array>): Promise<SnapshotInfo>;

@@ -30,7 +30,9 @@ export function writesOf(result: unknown, queue: string): Operation[] {
   return [];
 }
 
-/** A count, as in `{ reads: 3, writes: 5 }`, holds none. Text holds none unless it looks like JSON. */
+/**
+ * A count, as in `{ reads: 3, writes: 5 }`, holds none. Text holds none unless it looks like JSON.
+ */
 function mayHoldOperations(writes: unknown): boolean {
   if (typeof writes === 'string') return /^\s*[[{]/.test(writes);
   return isObject(writes) || typeof writes === 'function';

@@ -102,7 +102,10 @@ export class StateReader implements Iterable<Uint8Array> {
     }
   }
 
-  /** Reads at least one chunk. Beyond a full queue, it reads only a little, because the store may resume. */
+  /**
+   * Reads at least one chunk. Beyond a full queue, it reads only a little, because the store may
+   * resume.
+   */
   private async readSlice(): Promise<void> {
     const { clock } = this.driver;
     await new Promise<void>((resolve) => clock.soon(resolve));

@@ -8,7 +8,9 @@ import { SnapshotWriter } from './snapshot-writer.js';
 
 const meta = { index: 1, term: 1, configuration: noConfiguration };
 
-/** Writes the chunks, each of which takes `chunkMs` to make. Resolves with the size of each write. */
+/**
+ * Writes the chunks, each of which takes `chunkMs` to make. Resolves with the size of each write.
+ */
 async function writesOf(count: number, chunkBytes: number, chunkMs = 0): Promise<number[]> {
   const files = new MemoryFiles();
   await files.makeDirectory('/s');

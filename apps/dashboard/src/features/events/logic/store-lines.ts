@@ -9,7 +9,10 @@ import { type Effect, effectsOf, merged } from '../../../history/store-effects.j
 /** Effects of one type that follow each other within this time have one line, ms. */
 const burstMs = 1_500;
 
-/** What the entries have done to keys, locks, leases and states, or their labels, as the leader of that time has reported it. */
+/**
+ * What the entries have done to keys, locks, leases and states, or their labels, as the leader of
+ * that time has reported it.
+ */
 export function storeLines(history: History, until: number): FeedLine[] {
   const effects = timelineOf(history).tenures.flatMap(({ node, from, to }) =>
     effectsOf(history.of(node), from, Math.min(until, to ?? until)),

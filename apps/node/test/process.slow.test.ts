@@ -244,7 +244,7 @@ describe('both are rejected, with the reason,', () => {
 
   it('in an application', async () => {
     await using cluster = await Cluster.start(HostedNode, 1, chaos);
-    await expectRejected(cluster.nodes[0]!, 'embedded', 'its application');
+    await expectRejected(cluster.nodes[0]!, 'embedded', 'that application');
   });
 
   it('after the loss of the volume', async () => {

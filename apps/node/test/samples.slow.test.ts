@@ -8,6 +8,8 @@ import { expectPrintedComments, pageProgramsIn } from '@quorate/test-kit/page-pr
 import { it, onTestFinished } from 'vitest';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
+/** This entry of the package joins several projects. */
+const raftEntry = new URL('../../../packaging/raft.js', import.meta.url).href;
 
 it('each sample of the docs is part of a file in examples, or runs as JavaScript and prints what its comments say', async () => {
   await using cluster = await Cluster.start(HostedNode, 3);
@@ -15,7 +17,7 @@ it('each sample of the docs is part of a file in examples, or runs as JavaScript
   symlinkSync(join(root, 'node_modules'), join(dir, 'node_modules'));
   const programs = pageProgramsIn(root).map(({ page, code }) => ({
     page,
-    code: code.replaceAll("'quorate/", "'@quorate/"),
+    code: code.replaceAll("'quorate/raft'", `'${raftEntry}'`).replaceAll("'quorate/", "'@quorate/"),
   }));
   await expectPrintedComments(
     programs,

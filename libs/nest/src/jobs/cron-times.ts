@@ -59,7 +59,7 @@ export function timesAround(cron: CronJob, now: number): Pick<Period, 'start' | 
 }
 
 /**
- * The run that a time of the scheduler stands for. That is the time itself, except in the hour that
+ * Maps a time of the scheduler to the start of its run. The two are equal, except in the hour that
  * is repeated when the clocks go back.
  */
 function runAt(time: number, { nextAfter, offsetMsAt, matches }: Calendar): number | null {

@@ -8,7 +8,7 @@ export interface FaultSpan extends Pick<FaultRequest, 'peer' | 'direction' | 'ef
   readonly key: string;
   /** The node at which the fault was injected. */
   readonly node: string;
-  /** The name of whoever injected the fault; null if there is none. */
+  /** The name of the fault's owner, who injected it; null if there is none. */
   readonly owner: string | null;
   readonly from: number;
   /** When the fault ended; null while it is active. */

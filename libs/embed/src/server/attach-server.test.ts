@@ -48,3 +48,13 @@ it('a restart with the same URL changes no configuration, however long the serve
   await listen();
   expect(node.log.entries(index + 1).filter(({ configuration }) => configuration)).toHaveLength(1);
 });
+
+it.each([
+  [{ logger: { log: vi.fn() } }, 'logger must be an object with the methods info, warn and error'],
+  [{ variables: 'HTTP_HOST=::' }, 'variables must be an object'],
+])('the invalid options %j start no server', async (options, message) => {
+  await using node = await RaftNode.open({ ...inMemory(), stateMachine: { apply: () => null } });
+  const server = { start: vi.fn() };
+  await expect(attachServer(node, server, options as never)).rejects.toThrow(message);
+  expect(server.start).not.toHaveBeenCalled();
+});

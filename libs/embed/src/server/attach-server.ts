@@ -1,8 +1,8 @@
-import { checkNames } from '@quorate/client/internals';
 import { nodeKinds } from '@quorate/contract';
 import { RaftNode, type Transport } from '@quorate/raft';
 import { FaultyTransport, faultyTransport, messageOf, parseAddress } from '@quorate/raft/internals';
 import { tlsSourceOf } from '@quorate/settings';
+import { checkServeOptions } from '../checked-options.js';
 import { ownUrl, type ServerConfig } from '../config/server-config.js';
 import { Log, toLogger } from '../log/log.js';
 import { cannotListen, findListenError } from '../node/failures.js';
@@ -37,7 +37,7 @@ export async function attachServer(
   options: ServeOptions,
   unreadiness = () => node.unreadiness,
 ): Promise<RunningServer> {
-  checkNames('serveNode', options, ['variables', 'logger']);
+  checkServeOptions(options);
   checkNode(node);
   const { id, address } = node.status;
   const config = starting(() => readServerConfig(id, parseAddress(address)?.host, options));

@@ -52,6 +52,14 @@ export async function startStores(stack: AsyncDisposableStack, run: Run, network
   return stores;
 }
 
+/**
+ * Every second round has the reverse order, so that no store always follows the same one, and
+ * meets the work that it has left to the disk.
+ */
+export function orderInRound<T>(round: number, stores: Iterable<T>): T[] {
+  return round % 2 === 0 ? [...stores] : [...stores].toReversed();
+}
+
 export function ownStore(stores: ReadonlyMap<string, Store>): Store {
   const store = stores.get(storeNames.own);
   if (store === undefined) throw new Error('Quorate was not started');

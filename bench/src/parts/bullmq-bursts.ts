@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { startChild } from '../clusters/cluster.js';
 import { QuorateCluster } from '../clusters/quorate.js';
-import { startStores } from '../clusters/stores.js';
+import { orderInRound, startStores } from '../clusters/stores.js';
 import { Figures } from '../figures.js';
 import { longestAddMs } from '../load/job-rates.js';
 import { openBullmq, type QueueSetup } from '../load/queues.js';
@@ -61,7 +61,7 @@ async function schedulers(run: Run): Promise<Row[]> {
   for (const count of run.quick ? schedulerCounts.slice(0, 2) : schedulerCounts) {
     const figures = new Figures();
     for (let round = 1; round <= run.rounds; round++) {
-      for (const [storeName, store] of stores) {
+      for (const [storeName, store] of orderInRound(round, stores)) {
         const name = `round ${round}, ${count} schedulers`;
         run.progress(`${name}, ${storeName}`);
         const { missed, latestMs } = await tick({ ...usual, ...store, name }, count);

@@ -3,7 +3,7 @@ import { delayedNetwork, directNetwork, type Network } from '../clusters/network
 import { versions } from '../clusters/peers.js';
 import { startPostgres } from '../clusters/postgres.js';
 import { startDefaultRedis } from '../clusters/redis.js';
-import { startStores, type Store } from '../clusters/stores.js';
+import { orderInRound, startStores, type Store } from '../clusters/stores.js';
 import { add, compareRates, compareStores, finish } from '../load/job-rates.js';
 import { openBullmq } from '../load/queues.js';
 import { type Row, type Run, withRange } from '../part.js';
@@ -100,7 +100,7 @@ async function inTurns(
   use: (storeName: string, store: Store, name: string) => Promise<void>,
 ): Promise<void> {
   for (let round = 1; round <= run.rounds; round++) {
-    for (const [storeName, store] of stores) {
+    for (const [storeName, store] of orderInRound(round, stores)) {
       run.progress(`round ${round}, ${title}, ${storeName}`);
       await use(storeName, store, `round ${round}`);
     }

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/client';
-import { ownStore, startStores, type Store } from '../clusters/stores.js';
+import { orderInRound, ownStore, startStores, type Store } from '../clusters/stores.js';
 import { add, compareRates, compareStores, finish } from '../load/job-rates.js';
 import { openQueue, type QueueSetup } from '../load/queues.js';
 import { type Row, type Run, withRange } from '../part.js';
@@ -40,7 +40,7 @@ export async function queue(run: Run): Promise<Row[]> {
   for (let round = 0; round < run.rounds; round++) {
     for (const [title, sizes] of Object.entries(loads)) {
       run.progress(`round ${round + 1}, ${title}`);
-      for (const [storeName, store] of stores) {
+      for (const [storeName, store] of orderInRound(round, stores)) {
         const jobs = run.quick ? sizes.jobs / 4 : sizes.jobs;
         const load = { ...queueOn(store), ...sizes, jobs, name: `${round} ${title}` };
         const adding = await add({ ...load, concurrency: usual.concurrency }, 2 * load.jobs);

@@ -3,7 +3,7 @@ import { until } from '@quorate/test-kit';
 import { io, type Socket } from 'socket.io-client';
 import type { SocketServerCalls } from '../children/socket-server.js';
 import { CallingMember } from '../clusters/in-process.js';
-import { comparedStores, type Store } from '../clusters/stores.js';
+import { comparedStores, orderInRound, type Store } from '../clusters/stores.js';
 import { Figures } from '../figures.js';
 import type { Row, Run } from '../part.js';
 import { median, quantile, ratio } from '../stats.js';
@@ -31,7 +31,7 @@ export async function sockets(run: Run): Promise<Row[]> {
       figures.note(`${system}, ${name}`, ` ${unit}`, figure);
   for (let round = 0; round < run.rounds; round++) {
     // One store runs at a time, because Quorate's messages expire while the next is measured.
-    for (const [name, start] of comparedStores(run)) {
+    for (const [name, start] of orderInRound(round, comparedStores(run))) {
       run.progress(`round ${round + 1}, ${name}`);
       await using stack = new AsyncDisposableStack();
       await measure(await start(stack), run, noteFor(name));

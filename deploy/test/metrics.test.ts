@@ -30,6 +30,13 @@ describe('the metrics that a node exports', () => {
     expect(used.filter((name) => !exported.includes(name))).toEqual([]);
   });
 
+  it('each have an alert if they are a flag for a fault', () => {
+    const rows = textOf('../docs/reference/metrics.md').matchAll(/`(\w+).*\| 1 (?:while|if) /g);
+    const flags = [...rows].map(([, name]) => name);
+    expect(flags.length).toBeGreaterThan(5);
+    expect(namesIn('prometheus-rules.yaml')).toEqual(expect.arrayContaining(flags));
+  });
+
   it('are those in docs/reference/metrics.md', () => {
     expect(namesIn('../docs/reference/metrics.md').toSorted()).toEqual(exported.toSorted());
   });

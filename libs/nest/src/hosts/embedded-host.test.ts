@@ -112,6 +112,8 @@ test.each([
   ['url of RaftModule is empty', { url: undefined }, []],
   ['inMemory needs store: true', { inMemory: true }, []],
   ['has no option id', { ...inMemory, id: 'n2' }, []],
+  ['store: true has no option strict', { ...inMemory, strict: true }, []],
+  ['with url has no option strict', { url: 'http://localhost:1', strict: true }, []],
 ])('an application with wrong options does not start: %s', async (text, options, states) => {
   const imports = [RaftModule.forRoot(options as never), RaftModule.forFeature(states)];
   await expect(start({ imports })).rejects.toThrow(text);

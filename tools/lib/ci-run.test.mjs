@@ -14,6 +14,8 @@ function runCi(exitCode, programs = {}) {
     'redis-server': '',
     nginx: '',
     jq: '',
+    chromium: '',
+    'chromium-headless-shell': '',
     ...programs,
   };
   for (const [name, script] of Object.entries(all)) {

@@ -10,7 +10,7 @@ const main = join(root, 'apps/node/dist', process.env.NODE_PROGRAM ?? 'main.js')
 function startNode(command: readonly string[], env: NodeJS.ProcessEnv, options?: ProgramOptions) {
   return new Program(command[0]!, command.slice(1), {
     ...options,
-    env: { PATH: process.env.PATH, ...env },
+    env: { PATH: process.env.PATH, NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE, ...env },
   });
 }
 

@@ -6,6 +6,7 @@ import { hourMs, hoursOf } from '@quorate/test-kit/hours';
 import { all } from '@quorate/test-kit/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { topic } from './index.js';
+import { adapterTopic } from './internals.js';
 import { codeOf, contentOf, loseHistory, numbers, read, take } from './test/reading.js';
 
 const newClient = oneNode();
@@ -49,6 +50,19 @@ describe.each([
     for (const [i, { cursor }] of events.slice(0, -1).entries()) {
       expect(await take(news, cursor, 11 - i)).toEqual(events.slice(i + 1));
     }
+  });
+
+  it('gets each message of a group, and no false `missed`', async () => {
+    const db = newClient();
+    const news = adapterTopic(db, 'news', undefined);
+    const start = await news.cursor();
+    await news.publishGroup(['a', 'b', 'c']);
+    const afterGroup = await news.cursor();
+    await news.publish('d');
+    await prepare(db);
+    const events = await take(topic(db, 'news'), start, 4);
+    expect(events.map(contentOf)).toEqual(['a', 'b', 'c', 'd']);
+    expect((await take(topic(db, 'news'), afterGroup, 1)).map(contentOf)).toEqual(['d']);
   });
 
   it('gets `missed` when the keys of the topic were removed, even if the counter has its old value again', async () => {

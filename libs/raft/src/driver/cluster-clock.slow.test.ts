@@ -73,11 +73,16 @@ it('does not end a deadline early that was set just before a long step of the cl
   expectEnd('a', sentAt + 30_000);
 });
 
-it('starts a long deadline at most 100 ms late, and never early', async () => {
+it('starts each long deadline at most 100 ms late, and none early', async () => {
   const { clock, n1, send, expectEnd } = await start();
-  const sentAt = await send('a 90000');
+  // They share time entries, so the first waits longest to start, and others hardly at all.
+  const sentAt: number[] = [];
+  for (let i = 0; i < 12; i++) {
+    sentAt.push(await send(`a${i} 90000`));
+    await clock.pass(13);
+  }
   await clock.pass(91_000);
-  expectEnd('a', sentAt + 90_000, 130, n1);
+  for (const [i, at] of sentAt.entries()) expectEnd(`a${i}`, at + 90_000, 130, n1);
 });
 
 it('ends a short deadline in time that was set after a long one', async () => {

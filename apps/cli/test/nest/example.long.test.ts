@@ -39,6 +39,7 @@ describe.each([
     );
     const alias = {
       '@quorate/raft': 'quorate/raft',
+      '@quorate/settings': 'quorate/raft',
       '@quorate/queue': 'quorate/queue',
       ...Object.fromEntries(helpers),
       '@quorate/test-kit': join(root, 'tools/test-kit/index.mjs'),

@@ -107,17 +107,9 @@ describe('a named interval', () => {
   });
 });
 
-test.each([
-  ['30 2 * * *', 'Europe/Berlin', '2030-10-27T01:00Z', 1],
-  ['30 1 * * *', 'America/New_York', '2030-11-03T06:00Z', 1],
-  ['45 1 * * *', 'Australia/Lord_Howe', '2030-04-06T15:00Z', 1],
-  ['15,45 2 * * *', 'Europe/Berlin', '2030-10-27T01:00Z', 2],
-  ['30 * * * *', 'Europe/Berlin', '2030-10-27T01:00Z', 3],
-  ['30 3 * * *', 'Europe/Berlin', '2030-10-27T01:00Z', 1],
-  ['0 2 * * *', 'America/New_York', '2030-11-03T06:00Z', 1],
-])(
-  'when the clocks go back, %s in %s repeats no run, also if a replica starts in the repeated hour',
-  async (expression, timeZone, shift, runs) => {
+describe('when the clocks go back, also if a replica starts in the repeated hour', () => {
+  /** The claim of each firing around the shift, and the runs that a new replica adds. */
+  async function around(shift: string, expression: string, timeZone: string) {
     const Job = jobWith(Cron(expression, { disabled: true, timeZone, name: 'job' }));
     const { claimAt, registry } = await startWith(Job);
     /** The claims of a replica that starts this many minutes after the shift. */
@@ -126,15 +118,35 @@ test.each([
       vi.setSystemTime(Date.parse(shift) + minutes * minuteMs);
       for (;;) {
         const due = registry.getCronJob('job').nextDate().toMillis();
-        if (due > Date.parse(shift) + 100 * minuteMs) return new Set(claims.filter(Boolean));
+        if (due > Date.parse(shift) + 100 * minuteMs) return claims;
         claims.push(await claimAt(due + 3));
       }
     };
-    const running = await claimsFrom(-55);
-    expect(running.size).toBe(runs);
-    expect(running.union(await claimsFrom(5))).toEqual(running);
-  },
-);
+    const firings = await claimsFrom(-55);
+    const runs = new Set(firings.filter(Boolean));
+    const added = new Set((await claimsFrom(5)).filter(Boolean)).difference(runs);
+    return { firings, runs, added };
+  }
+
+  test.each([
+    ['30 2 * * *', 'Europe/Berlin', '2030-10-27T01:00Z', 1],
+    ['30 1 * * *', 'America/New_York', '2030-11-03T06:00Z', 1],
+    ['45 1 * * *', 'Australia/Lord_Howe', '2030-04-06T15:00Z', 1],
+    ['15,45 2 * * *', 'Europe/Berlin', '2030-10-27T01:00Z', 2],
+    ['30 3 * * *', 'Europe/Berlin', '2030-10-27T01:00Z', 1],
+    ['0 2 * * *', 'America/New_York', '2030-11-03T06:00Z', 1],
+  ])('%s in %s repeats no run', async (expression, timeZone, shift, count) => {
+    const { runs, added } = await around(shift, expression, timeZone);
+    expect([runs.size, added.size]).toEqual([count, 0]);
+  });
+
+  // Version 4 of `cron` fires in the repeated hour, and version 3 skips it.
+  test('an hourly job runs whenever a running scheduler fires', async () => {
+    const hourly = await around('2030-10-27T01:00Z', '30 * * * *', 'Europe/Berlin');
+    expect(hourly.firings.length).toBeOneOf([2, 3]);
+    expect([hourly.runs.size, hourly.added.size]).toEqual([hourly.firings.length, 0]);
+  });
+});
 
 test('when the clocks go forward, a daily job in the skipped hour still runs', async () => {
   const options = { disabled: true, timeZone: 'Europe/Berlin', name: 'job' };

@@ -19,7 +19,8 @@ await runTool(() =>
     // The slow tests and the journeys both wait much of the time, so they run together.
     [
       `${slow} -t test unused --exclude=tag:addon --parallel=2`,
-      // Not Nx targets: Nx gives each task its own session, and Linux's autogroups apply `nice` only within a session.
+      // Not Nx targets: Nx gives each task its own session, and Linux's autogroups apply `nice`
+      // only within a session.
       `${cached} playwright test --config e2e --project=journeys`,
       `${sim} --seeds 170 --nodes 1..7`,
       `${sim} --store --seeds 30 --nodes 1..5 --workers 1`,

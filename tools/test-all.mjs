@@ -16,7 +16,7 @@ await runTool(() =>
     'npm run --silent prepare',
     // The test of jobs under faults has eleven processes and a steady load. With too little of the processors, no worker keeps its lease.
     `${slow} -t test --projects=tag:addon --parallel=2`,
-    // The slow tests and the journeys both wait much of the time, so they run together.
+    // The slow tests and the journeys each leave the cores partly idle, so they run together.
     [
       `${slow} -t test unused --exclude=tag:addon --parallel=2`,
       // Not Nx targets: Nx gives each task its own session, and Linux's autogroups apply `nice`

@@ -4,6 +4,7 @@ import { eventually } from '@quorate/test-kit';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { hourMs, hoursOf } from '@quorate/test-kit/hours';
 import { createCache } from 'cache-manager';
+import { createCache as createCache8 } from 'cache-manager8';
 import session from 'express-session';
 import { Keyv } from 'keyv';
 import { Keyv as Keyv6 } from 'keyv6';
@@ -30,9 +31,9 @@ function ownClient(): Client {
 }
 
 describe.each([
-  ['Keyv 5', (store: KeyvStore) => new Keyv(store)],
-  ['Keyv 6', (store: KeyvStore) => new Keyv6(store) as unknown as Keyv],
-])('a cache on %s that has filled its prefix', (_, newKeyv) => {
+  ['Keyv 5', (store: KeyvStore) => new Keyv(store), createCache],
+  ['Keyv 6', (store: KeyvStore) => new Keyv6(store) as unknown as Keyv, createCache8],
+])('a cache on %s that has filled its prefix', (_, newKeyv, newCache) => {
   /** Writes more than the quota in pages, and then ever smaller values, so that no room is left. */
   async function fullCache() {
     const db = ownClient();
@@ -40,7 +41,7 @@ describe.each([
     const keyv = newKeyv(keyvStore(db, { prefix: 'cache/', cache: true }));
     const fullPrefixes = new Set<string | undefined>();
     keyv.on('error', (error: QuorateError) => fullPrefixes.add(error.prefix));
-    const cache = createCache({ ttl: hourMs, stores: [keyv] });
+    const cache = (newCache as typeof createCache)({ ttl: hourMs, stores: [keyv] });
     for (let n = 0; n < 60; n++) await cache.set(`page ${n}`, page);
     for (let size = page.length; size > 0; size >>= 1) {
       await cache.set(`rest ${size}`, page.slice(-size));
@@ -61,7 +62,7 @@ describe.each([
 
   it('still reads its entries, and computes those that it cannot store', async () => {
     const { cache } = await fullCache();
-    expect(await cache.get('page 0')).toBe(page);
+    expect(await cache.wrap('page 0', () => 'computed again')).toBe(page);
     expect(await cache.wrap('new', () => page + page)).toBe(page + page);
     expect(await cache.get('new')).toBeUndefined();
   });

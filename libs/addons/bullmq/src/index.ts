@@ -1,5 +1,5 @@
 import type { Client } from '@quorate/client';
-import { checkNames, checkPeers, isObject, must } from '@quorate/client/internals';
+import { checkClient, checkNames, checkPeers, must } from '@quorate/client/internals';
 import * as bullmq from 'bullmq';
 import { checkAssumptions } from './assumptions.js';
 import { Backend } from './backend/backend.js';
@@ -78,10 +78,7 @@ export function createBackend(db: Client, settings: BackendOptions = {}): bullmq
     'setDefaultBackendFactory' in bullmq,
     'Quorate needs BullMQ 6.2 or later, but an older version is installed, which works only with Redis. Install bullmq@6.',
   );
-  must(
-    isObject(db) && 'txn' in db,
-    'Pass a client to createBackend: the result of connect, or the db of an embedded node.',
-  );
+  checkClient('createBackend', db);
   checkNames('createBackend', settings, ['removeJobsWhenFull']);
   const { removeJobsWhenFull = false } = settings;
   must(

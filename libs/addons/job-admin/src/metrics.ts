@@ -1,5 +1,5 @@
 import type { Client } from '@quorate/client';
-import { isObject, must } from '@quorate/client/internals';
+import { checkClient } from '@quorate/client/internals';
 import { jobStates } from '@quorate/queue/internals';
 import { dueForMs, type QueueRow, readRows } from './rows.js';
 import { findQueues, type FoundQueues, readablePrefixes } from './search.js';
@@ -21,7 +21,7 @@ const searches = new WeakMap<
  * narrows it. Its result is cached for about 2 s per large queue and per 10,000 other keys.
  */
 export async function queueMetrics(db: Client): Promise<string> {
-  must(isObject(db) && 'txn' in db, 'Call queueMetrics(client).');
+  checkClient('queueMetrics', db);
   const { queues, isComplete } = await recentSearch(db);
   const rows = await readRows(db, queues);
   const labels = ({ kind, prefix, name }: QueueRow) =>

@@ -1,5 +1,5 @@
 import { type Client, QuorateError } from '@quorate/client';
-import { checkNames, must } from '@quorate/client/internals';
+import { checkClient, checkNames, must } from '@quorate/client/internals';
 import { type AdapterTopic, adapterTopic, maxListedBytes } from '@quorate/topic/internals';
 import { type ClusterMessage, MessageType } from 'socket.io-adapter';
 import { encode } from './encoding/envelope.js';
@@ -40,6 +40,7 @@ const reservedEvents = new Set([
  * @throws QuorateError `invalid-argument`
  */
 export function createEmitter(db: Client, options: EmitterOptions = {}): Emitter {
+  checkClient('createEmitter', db);
   checkNames('createEmitter', options, ['topic', 'keepMs']);
   const { topic: name = 'socket.io', keepMs = 180_000 } = options;
   return emitterFor(adapterTopic(db, name, keepMs), '/', allSockets);

@@ -2,6 +2,7 @@
 
 import type { Client } from '@quorate/client';
 import {
+  checkClient,
   checkNames,
   checkPeers,
   closestTtl,
@@ -76,6 +77,7 @@ export function createAdapter(
   options: AdapterOptions = {},
 ): (nsp: Namespace) => Adapter {
   checkPeers('socket.io', 'socket.io-adapter');
+  checkClient('createAdapter', db);
   checkNames('createAdapter', options, optionNames);
   const {
     onError = (error) => console.warn('The adapter for socket.io reports:', error),

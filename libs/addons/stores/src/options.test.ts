@@ -21,6 +21,16 @@ describe.each<[string, (options: object) => unknown]>([
   });
 });
 
+it.each([
+  ['keyvStore', keyvStore],
+  ['rateLimitStore', rateLimitStore],
+  ['sessionStore', (client: never) => sessionStore(client, session)],
+  ['throttlerStorage', throttlerStorage],
+])('%s says what to pass if it gets no client', (name, create) => {
+  expect(() => create({ db } as never)).toThrow(`first argument of ${name} must be a client`);
+  expect(() => create(Promise.resolve(db) as never)).toThrow('await it first');
+});
+
 it('keyvStore rejects text as its option cache', () => {
   expect(() => keyvStore(db, { cache: 'false' as never })).toThrow('must be true or false');
 });

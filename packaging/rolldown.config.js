@@ -40,6 +40,16 @@ const commonJsTypes = {
   },
 };
 
+/** The library uses the global `Buffer` of Node.js, which a browser lacks. */
+const bufferImport = {
+  name: 'buffer-import',
+  transform: {
+    filter: { id: /libs[\\/](raft|raft-sim|typed)[\\/]dist[\\/].*\.js$/, code: /\bBuffer\b/ },
+    handler: (source) =>
+      `import { Buffer } from ${JSON.stringify(pathOf('packaging/buffer.js'))};\n${source}`,
+  },
+};
+
 const inputOf = (modules, part) =>
   Object.fromEntries(Object.entries(modules).map(([name, files]) => [name, files[part]]));
 
@@ -60,12 +70,15 @@ export default [
     ...shared,
     input: {
       ...inputOf(entriesWithBrowser, 'code'),
-      // A browser replaces the first with the second: see `browser` in the root's package.json.
+      // A browser replaces the first of each pair: see `browser` in the root's package.json.
+      'raft/buffer': pathOf('packaging/buffer.js'),
+      'raft/buffer.browser': pathOf('packaging/buffer.browser.js'),
       'raft/platform': pathOf('libs/raft/dist/platform.js'),
       'raft/platform.browser': pathOf('libs/raft/dist/platform.browser.js'),
     },
     plugins: [
       notices,
+      bufferImport,
       bundledTypes(inputOf(entriesWithBrowser, 'types'), peers, borrowedTypes),
       programs,
     ],

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { runInNewContext } from 'node:vm';
 import { build } from 'rolldown';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
@@ -118,4 +119,30 @@ it('a bundle of the library and the client for a browser imports no module of No
   writeFileSync(input, "export * from 'quorate/raft'; export * from 'quorate/client';");
   const { output } = await build({ input, platform: 'browser', write: false });
   expect(output[0].imports).toEqual([]);
+});
+
+it('typed state runs from a bundle for a browser, which has no Buffer or process', async () => {
+  const input = join(project, 'typed-page.js');
+  writeFileSync(
+    input,
+    `import { inMemory, replicate, Replicated } from 'quorate/raft';
+    const add = (state, name, bytes) => state.files.set(name, bytes).size;
+    const folder = new (Replicated({ files: new Map() }, { add }))();
+    globalThis.result = replicate(folder, inMemory()).then(async (node) => {
+      await folder.add('café', Uint8Array.of(0, 255));
+      await node.snapshot();
+      return folder.read(({ files }) => [...files].join()).finally(() => node.close());
+    });`,
+  );
+  const bundle = await build({
+    input,
+    platform: 'browser',
+    write: false,
+    output: { format: 'iife' },
+  });
+  const ofWeb = `AbortController AbortSignal clearTimeout console crypto MessageChannel performance
+    queueMicrotask setTimeout structuredClone TextDecoder TextEncoder`.split(/\s+/);
+  const page = Object.fromEntries(ofWeb.map((name) => [name, Reflect.get(globalThis, name)]));
+  runInNewContext(bundle.output[0].code, page);
+  expect(await page.result).toBe('café,0,255');
 });

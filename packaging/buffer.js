@@ -1,0 +1,2 @@
+// A browser gets `buffer.browser.js` in place of this file.
+export const { Buffer } = globalThis;

@@ -45,10 +45,11 @@ export interface VolumeNotes {
 /** What a node finds when it starts. */
 export interface StoredState {
   readonly identity: VolumeIdentity;
+  /** A new volume has `{ term: 0, votedFor: null }`. */
   readonly hardState: HardState;
   /**
-   * The entry before the first one in `entries`. A snapshot covers it. Its index is 0 if the log
-   * starts with entry 1.
+   * The entry before the first one in `entries`. A snapshot covers it. Its index and term are 0 if
+   * the log starts with entry 1.
    */
   readonly base: LogBase;
   /** The commit index at the last write. More entries may be committed. */
@@ -128,7 +129,8 @@ export interface LogStore {
    *   serialize `[...entries]`.
    * - `commit` is the `commitIndex` that the next `open` returns.
    *
-   * If entries would leave a gap in the log, reject the whole batch.
+   * If entries would leave a gap in the log, before the first of them or between two, reject the
+   * whole batch.
    *
    * If the call rejects, no write of the batch counts. The node retries, and may pass the same
    * writes again.
@@ -154,7 +156,7 @@ export interface LogStore {
    *
    * The simplest correct store discards the entries up to `keepAfter`. A store may discard fewer,
    * such as only whole files, and the result need not be durable. So a later `open` may still
-   * return some of these entries.
+   * return some of these entries. Its `base` is the index and term of the last discarded entry.
    *
    * @param upTo the last entry that a later `open` does not need
    * @param keepAfter is at most `upTo`, which is its default. A follower still needs the entries

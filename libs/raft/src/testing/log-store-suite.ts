@@ -150,7 +150,10 @@ export const logStoreSuite: readonly SuiteCase<BlankLog>[] = [
       const volume = await blank();
       await withLog(volume(), async (log) => {
         const gap = [entryOf(1, 1, ''), entryOf(3, 1, '')];
-        await assert.rejects(log.write([writeOf({ hardState: first, entries: gap })]));
+        await assert.rejects(
+          log.write([writeOf({ hardState: first, entries: gap })]),
+          'expected a write of the entries 1 and 3 to be rejected',
+        );
         await log.write([writeOf({ entries: [entryOf(1, 1, 'good')] })]);
       });
       const state = await stateOf(volume());

@@ -14,7 +14,10 @@ import { PROTOCOLS } from './protocol.js';
 import { samePeer } from './transport.js';
 import type { PeerAddress, Transport, TransportHandler } from './transport.js';
 
-/** Connects the nodes of one process, for tests and examples. An address may be any name. */
+/**
+ * Connects the nodes of one process, for tests and examples. A member's address has the form
+ * `host:port`, such as `n1:1`, but need not exist.
+ */
 export interface MemoryNetwork {
   /** The transport of the node at `address`. */
   transport(address: string): Transport;

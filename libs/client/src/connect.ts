@@ -1,4 +1,4 @@
-import { checkOptions } from './arguments/check-options.js';
+import { checkOptions, plainOptions } from './arguments/check-options.js';
 import { Batcher } from './batching/batcher.js';
 import { SessionPool } from './batching/session-pool.js';
 import { Client } from './client.js';
@@ -43,5 +43,6 @@ function nodesAt(given: string | readonly string[], options: ConnectOptions): No
   const tokens = new Tokens(options.token);
   // The token is never sent over http once a URL has https.
   const isProtected = tokens.current !== '' && urls.some(isEncrypted);
-  return new Nodes(isProtected ? urls.filter(isEncrypted) : urls, { ...options, tokens });
+  const settings = { ...plainOptions('connect', options), tokens };
+  return new Nodes(isProtected ? urls.filter(isEncrypted) : urls, settings);
 }

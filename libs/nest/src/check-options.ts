@@ -1,5 +1,5 @@
 import { checkNames } from '@quorate/client/internals';
-import { nodeOptions } from '@quorate/raft/internals';
+import { nodeOptions, plainOptions } from '@quorate/raft/internals';
 import type { ApplicationOptions, ServerOptions, StoreOptions, UrlOptions } from './options.js';
 
 /** The compiler checks that a list is complete. */
@@ -44,6 +44,13 @@ const knownOptions = {
   ],
 };
 
+type ModuleKind = keyof typeof knownOptions;
+
+/** A copy that can be spread, with the getters of a class. */
+export function plainModuleOptions<Given extends object>(kind: ModuleKind, options: Given): Given {
+  return plainOptions(options, Object.fromEntries(knownOptions[kind].map((name) => [name, true])));
+}
+
 const callers = {
   url: 'RaftModule with url',
   store: 'RaftModule with store: true',
@@ -55,12 +62,27 @@ const callers = {
  * only their own options in the error.
  * @throws QuorateError `invalid-argument`, TypeError
  */
-export function checkModuleOptions(kind: keyof typeof knownOptions, options: object): void {
-  const given: Partial<Record<string, unknown>> = { ...options };
+export function checkModuleOptions(kind: ModuleKind, options: object): void {
+  const { store, isGlobal = true } = options as Partial<Record<string, unknown>>;
   // `store: false` is the same as no store.
-  if (given.store === false) delete given.store;
-  checkNames(callers[kind], given, knownOptions[kind]);
-  if (given.isGlobal !== undefined && given.isGlobal !== true) {
+  checkNames(callers[kind], options, [
+    ...knownOptions[kind],
+    ...(store === false ? ['store'] : []),
+  ]);
+  if (isGlobal !== true) {
     throw new TypeError('RaftModule is always global. Remove isGlobal, or set it to true.');
   }
+}
+
+const ownOptions = ['state', 'store', 'url', 'drainMs', 'logEvents', 'isGlobal'] as const;
+type Forwarded<Given> = Given extends object ? Omit<Given, (typeof ownOptions)[number]> : never;
+
+/** The options that `RaftModule` passes on, without those that it uses itself. */
+export function forwarded<Given extends object>(
+  kind: ModuleKind,
+  options: Given,
+): Forwarded<Given> {
+  const others: object = plainModuleOptions(kind, options);
+  for (const name of ownOptions) Reflect.deleteProperty(others, name);
+  return others as Forwarded<Given>;
 }

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { optionCases } from '@quorate/test-kit/option-cases';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { checkOptions } from './check-options.js';
 import {
   Deadlines,
@@ -130,6 +130,78 @@ test.each(optionCases)('like the client, the library %s', (_, verify) => {
 test('an option that is undefined counts as left out', async () => {
   const options: object = { wrong: undefined };
   expect((await (await open()).propose(command, options)).result).toBe(1);
+});
+
+/** An instance of a class that has these options as getters. */
+function withGetters(options: object): object {
+  const getters = Object.entries(options).map(([name, value]) => [
+    name,
+    { get: (): unknown => value },
+  ]);
+  return Object.create(
+    Object.create(null, Object.fromEntries(getters) as PropertyDescriptorMap) as object,
+  ) as object;
+}
+const inheriting = (options: object) => Object.create(options) as object;
+
+describe.each([
+  ['an inherited option', inheriting],
+  ['a getter of a class', withGetters],
+])('%s counts like an own option', (_, disguised) => {
+  test.each([
+    ['timing', { heartbeatMs: -5 }],
+    ['limits', { snapshotEntries: -5 }],
+    ['elections', { priority: -5 }],
+    ['autopilot', { removeDeadAfterMs: 60_000, minVoters: -5 }],
+  ])('in %s', async (group, options) => {
+    const name = `${group}.${Object.keys(options).at(-1)} must`;
+    await expect(open({ [group]: disguised(options) })).rejects.toThrow(name);
+  });
+
+  test('in reconfigure, which keeps the earlier options', async () => {
+    const node = await open({ timing: disguised({ heartbeatMs: 7 }) });
+    const { timing } = node.reconfigure({ timing: disguised({ stallMs: 9000 }) });
+    expect(timing).toMatchObject({ heartbeatMs: 7, stallMs: 9000 });
+  });
+
+  test.each(['waitForApplied', 'transferLeadership', 'campaign', 'snapshot'] as const)(
+    'in %s',
+    async (name) => {
+      const [node, options] = [await open(), disguised({ timeoutMs: -5 })];
+      const calls = {
+        waitForApplied: () => node.waitForApplied(1, options),
+        transferLeadership: () => node.transferLeadership('n2', options),
+        campaign: () => node.campaign(options),
+        snapshot: () => node.snapshot(options),
+      };
+      await expect(calls[name]()).rejects.toThrow('timeoutMs must');
+    },
+  );
+});
+
+test('open rejects an inherited unknown option', async () => {
+  const options = Object.assign(inheriting(wrong), inMemory(), { stateMachine: new KeptWords() });
+  await expect(RaftNode.open(options)).rejects.toMatchObject(unknown);
+});
+
+test('a setting that is undefined keeps its default', async () => {
+  const [timing, limits] = [{ electionMs: undefined }, { maxInflight: undefined }];
+  const node = await open({ timing, limits, elections: { preVote: undefined } });
+  expect(node.reconfigure({})).toEqual((await open()).reconfigure({}));
+});
+
+test.each([
+  ['dir', () => fileLog({} as never)],
+  ['dir', () => fileSnapshots(undefined as never)],
+  ['listen', () => tcpTransport({} as never)],
+  ['initialMembers', () => open({ initialMembers: member })],
+  ['takesBeside', () => open({ log: Object.assign(memoryLog(), { takesBeside: undefined }) })],
+])('the error for a missing or malformed %s names it (%#)', async (name, call) => {
+  const message = expect.stringContaining(name) as string;
+  await expect(Promise.try<unknown, []>(call)).rejects.toMatchObject({
+    code: 'invalid-argument',
+    message,
+  });
 });
 
 test.each(['key', 5000, null, AbortSignal.abort()])(

@@ -98,6 +98,6 @@ export { type ProtocolRange, PROTOCOLS } from './transport/protocol.js';
 export { allowedPeersFault, isAllowed, parseAllowedPeers } from './transport/tls/allowed-peers.js';
 export { alsoRaftError, refusal } from './errors.js';
 export { keyOwnersFeature } from './replica/sessions/keyed-results.js';
-export { checkLiteral, checkOptions, type OptionNames } from './check-options.js';
-export { nodeOptions, plainOptions } from './driver/validate-options.js';
+export { checkLiteral, checkOptions, type OptionNames, plainOptions } from './check-options.js';
+export { nodeOptions } from './driver/validate-options.js';
 export { ProposalChain } from './driver/calls/proposal-chain.js';

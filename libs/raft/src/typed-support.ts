@@ -12,9 +12,9 @@ export type { NodeInternals } from './node/internals.js';
 
 // Typed state checks its arguments and reports mistakes as a node does.
 export { isError, messageOf } from './any-error.js';
-export { checkOptions, type OptionNames } from './check-options.js';
+export { checkOptions, type OptionNames, plainOptions } from './check-options.js';
 export { checkKey, checkTimeout, must } from './driver/settings.js';
-export { checkedHostOptions } from './driver/validate-options.js';
+export { checkedHostOptions, readOptions } from './driver/validate-options.js';
 export { warnOnce } from './warn-once.js';
 
 // A query or an action runs in its caller's asynchronous context, and outside of any override.

@@ -1,11 +1,22 @@
 // A node inside an application shares the environment with that application.
 import { join } from 'node:path';
+import { plainOptions } from '@quorate/raft/internals';
 import { plainValue } from '@quorate/system';
 import { settingNames } from './names.js';
 import { nearMisses, nearMissFault } from './unknown-variables.js';
 import { isPathVariable } from './variables.js';
 
 type Texts = Readonly<Record<string, string>>;
+
+const settings = Object.fromEntries([...settingNames, 'NODE_ENV'].map((name) => [name, true]));
+
+/**
+ * A copy with the inherited variables too, as of `Object.create(process.env)`. A variable that is
+ * `undefined` stays, so that it can hide one of the process.
+ */
+export function plainVariables<Variables extends object>(given: Variables | undefined): Variables {
+  return { ...given, ...plainOptions(given, settings) };
+}
 
 /** With any of these, a node has a peer port. */
 export function isClusterVariable(name: string): boolean {

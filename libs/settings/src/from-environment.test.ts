@@ -21,6 +21,10 @@ test('without a list of members, a single node starts and keeps its state', asyn
   for (const expected of [1, 2]) expect(await count(variables)).toBe(expected);
 });
 
+test('inherited variables count like own ones', () => {
+  expect(fromEnvironment(Object.create(member) as typeof member).id).toBe('a');
+});
+
 test('in production, a single node creates its cluster only with RAFT_BOOTSTRAP=on, and later opens it without', async () => {
   vi.stubEnv('NODE_ENV', '"production"');
   onTestFinished(() => void vi.unstubAllEnvs());

@@ -24,6 +24,7 @@ import {
   isAlone,
   isClusterVariable,
   misspellings,
+  plainVariables,
   withoutBlanks,
 } from './application-variables.js';
 import { peerContradictions } from './contradictions.js';
@@ -62,8 +63,9 @@ type Environment = Readonly<Record<string, string | undefined>>;
  * @throws RaftError `invalid-argument`, which names the variable
  */
 export function fromEnvironment(
-  environment: Environment = process.env,
+  source: Environment = process.env,
 ): Placement & Pick<RaftNodeOptions<unknown>, 'holdFeatures'> {
+  const environment = plainVariables(source);
   rejectOptions(environment);
   // A file's byte order mark may have become part of its first name.
   const given = Object.entries(environment).map(([name, text]) => [name.trim(), text] as const);

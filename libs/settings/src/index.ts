@@ -1,6 +1,11 @@
 // The rules by which `quorate node`, `embed` and `fromEnvironment` read their variables.
 
-export { applicationVolumeDir, misspellings, withoutBlanks } from './application-variables.js';
+export {
+  applicationVolumeDir,
+  misspellings,
+  plainVariables,
+  withoutBlanks,
+} from './application-variables.js';
 export { contradictions, serverContradictions } from './contradictions.js';
 export { type Endpoint, httpEndpoint, type PeerEndpoint, portWarnings } from './endpoints.js';
 export { Environment, type LogFormat, type LogLevel, ServerEnvironment } from './environment.js';

@@ -1,4 +1,11 @@
-import { checkOptions, copy, isScalar, must, type OptionNames } from '@quorate/raft/typed-support';
+import {
+  checkOptions,
+  copy,
+  isScalar,
+  must,
+  type OptionNames,
+  plainOptions,
+} from '@quorate/raft/typed-support';
 import { encode } from './values/value-codec.js';
 import { checkedJson, isObject } from './calls.js';
 
@@ -80,7 +87,7 @@ export function definitionOf(
   const { name, migrations: given = {} } = options;
   must(isObject(given), 'migrations', `an object: ${migrationsExample}`);
   if (name !== undefined) checkStateName(name);
-  const migrations = migrationsOf(given);
+  const migrations = migrationsOf(plainOptions(given));
   return {
     name: name ?? null,
     initial: copy(initial, 'state'),
@@ -114,7 +121,7 @@ function migrationsOf(migrations: Readonly<Record<number, unknown>>): Definition
       'migrations',
       `numbered without gaps: ${migrationsExample}`,
     );
-    const details = { ...(given as object) } as CheckedMigration;
+    const details = plainOptions(Object(given) as CheckedMigration, migrationOptions);
     checkOptions(`Migration ${number}`, details, migrationOptions);
     must(
       typeof details.stopsOlderPrograms === 'boolean',

@@ -1,5 +1,5 @@
 import type { ReadOptions } from '@quorate/raft';
-import { outsideOfOverrides } from '@quorate/raft/typed-support';
+import { outsideOfOverrides, plainOptions, readOptions } from '@quorate/raft/typed-support';
 import type { Header } from './commands.js';
 import { ActionSender } from './sending/action-sender.js';
 import { ChangeSender } from './sending/change-sender.js';
@@ -45,7 +45,8 @@ export class TypedReplica implements MachineOwner {
   async read<T>(query: (state: unknown) => T, given?: ReadOptions): Promise<T> {
     const { machine, upgrader, proposer } = this;
     const { node, clock } = proposer;
-    const { timeoutMs = proposer.timeoutMs } = given ?? {};
+    const options = plainOptions(given, readOptions);
+    const { timeoutMs = proposer.timeoutMs } = options;
     const deadline = clock.now() + timeoutMs;
     let needsLog = true;
     const serve = () => {
@@ -53,9 +54,9 @@ export class TypedReplica implements MachineOwner {
       const waits = machine.needsMigration || (needsLog && machine.needsInitial);
       return waits ? notMigrated : machine.query(query);
     };
-    let result: T | typeof notMigrated = await node.read(serve, { ...given, timeoutMs });
+    let result: T | typeof notMigrated = await node.read(serve, { ...options, timeoutMs });
     while (result === notMigrated) {
-      needsLog = await upgrader.prepareForRead(deadline, given);
+      needsLog = await upgrader.prepareForRead(deadline, options);
       // The state is now at least as recent as the one that the read has asked for.
       result = outsideOfOverrides(serve);
     }

@@ -1,3 +1,4 @@
+import { plainOptions } from '../arguments/check-options.js';
 import { closedError } from '../error.js';
 import { Entry } from '../keys/entry.js';
 import type { WatchOptions } from '../options.js';
@@ -15,10 +16,11 @@ export async function* followWithin(
   ended: AbortSignal,
 ): AsyncGenerator<WatchEvent[], void> {
   const { signal, release } = scope.signalWith(options.signal, ended);
+  const ofWatch = { ...plainOptions('watch', options), signal };
   try {
-    if (scope.isRoot) return yield* watches.follow(watched, { ...options, signal });
+    if (scope.isRoot) return yield* watches.follow(watched, ofWatch);
     if (scope.isClosed) throw closedError();
-    for await (const events of watches.follow(fullNames(scope, watched), { ...options, signal })) {
+    for await (const events of watches.follow(fullNames(scope, watched), ofWatch)) {
       yield events.map((event) => relativeEvent(scope, event));
     }
   } finally {

@@ -101,6 +101,12 @@ it.each([{}, { after: 1 }])(
   },
 );
 
+it('a watch honours inherited options', async () => {
+  const { db, last } = setUp();
+  await collect(db.watch('', Object.create({ after: 'ours:7' }) as object));
+  expect(last().query.get('after')).toBe('ours:7');
+});
+
 it('onReconnect waits for a slow loop, and is skipped if the stream is lost again meanwhile', async () => {
   const { db, last } = setUp();
   const { log, loop } = await recordedMirror(db);

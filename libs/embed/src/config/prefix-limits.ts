@@ -1,5 +1,6 @@
 import { type LimitSize, limitSizeAdvice, maxKeyBytes, parseLimitSize } from '@quorate/contract';
 import { limitAttributes } from '@quorate/kv';
+import { plainOptions } from '@quorate/raft/internals';
 import type { EmbedOptions } from '../options.js';
 import { ConfigError } from './variables.js';
 
@@ -13,8 +14,7 @@ const maxPublishedBytes = 3000;
  */
 export function readPrefixLimits(given: EmbedOptions['limits'] = {}): Map<string, LimitSize> {
   const limits = new Map<string, LimitSize>();
-  for (const [prefix, text] of Object.entries<unknown>(given)) {
-    if (text === undefined) continue;
+  for (const [prefix, text] of Object.entries<unknown>(plainOptions(given))) {
     if (prefix === '' || Buffer.byteLength(prefix) > maxKeyBytes || /\p{Cs}/u.test(prefix)) {
       throw new ConfigError([`A prefix in limits must have 1 to ${maxKeyBytes} bytes of UTF-8.`]);
     }

@@ -1,5 +1,6 @@
 import {
   misspellings,
+  plainVariables,
   ServerEnvironment,
   serverContradictions,
   unknownVariables,
@@ -18,7 +19,8 @@ const isOfServer = (name: string) => names.includes(name);
  * which begin with `RAFT_`, are left to `fromEnvironment`.
  * @throws ConfigError
  */
-export function readServerVariables({ variables = {} }: ServeOptions) {
+export function readServerVariables(options: ServeOptions) {
+  const variables = plainVariables(options.variables);
   const foreign = Object.keys(variables).filter(
     (name) => variables[name] !== undefined && !isOfServer(name),
   );

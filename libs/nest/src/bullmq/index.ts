@@ -10,6 +10,7 @@ import { type DynamicModule, type FactoryProvider, Module } from '@nestjs/common
 import { DiscoveryModule, DiscoveryService } from '@nestjs/core';
 import type { BackendOptions } from '@quorate/bullmq';
 import { checkNames } from '@quorate/client/internals';
+import { plainOptions } from '@quorate/raft/internals';
 import { Host } from '../hosts/host.js';
 import { Connection, replaceRedis } from './connection.js';
 
@@ -32,7 +33,7 @@ type QueueOnlyOption = 'sharedConnection' | 'forceDisconnectOnShutdown';
 
 // The types of these lists make the compiler report an option that BullMQ or Nest adds.
 
-const optionNames = Object.keys({
+const knownOptions = {
   keyPrefix: true,
   removeJobsWhenFull: true,
   backendFactory: true,
@@ -50,7 +51,7 @@ const optionNames = Object.keys({
   skipWaitingForReady: true,
   streams: true,
   telemetry: true,
-} satisfies Record<keyof QuorateBullOptions | QueueOnlyOption, true>);
+} satisfies Record<keyof QuorateBullOptions | QueueOnlyOption, true>;
 
 const asyncOptionNames = Object.keys({
   extraOptions: true,
@@ -69,7 +70,7 @@ export class QuorateBullModule {
     ...args: [options?: QuorateBullOptions] | [configKey: string, options: QuorateBullOptions]
   ): DynamicModule {
     const [configKey, options] = args.length === 2 ? args : [undefined, ...args];
-    const { extraOptions = {}, ...shared } = options ?? {};
+    const { extraOptions = {}, ...shared } = plainOptions(options, knownOptions);
     return moduleOf(configKey, { extraOptions, useFactory: () => shared });
   }
 
@@ -98,8 +99,8 @@ function moduleOf(configKey: string | undefined, options: QuorateBullAsyncOption
           'QuorateBullModule replaces BullModule.forRoot and forRootAsync. Move their options to it, and remove them.',
         );
       }
-      checkNames('QuorateBullModule', given, optionNames);
-      const { keyPrefix, removeJobsWhenFull, ...shared } = given;
+      checkNames('QuorateBullModule', given, Object.keys(knownOptions));
+      const { keyPrefix, removeJobsWhenFull, ...shared } = plainOptions(given, knownOptions);
       const connection = new Connection(host, { keyPrefix, configKey, removeJobsWhenFull });
       return { ...shared, ...connection.optionsFor(shared.connection) };
     },

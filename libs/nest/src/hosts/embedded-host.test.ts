@@ -54,6 +54,28 @@ test('the option limits keeps a prefix from filling the store', async () => {
   await expect(write).rejects.toMatchObject({ code: 'quota-exceeded', prefix: 'cache/' });
 });
 
+test('the options may be getters of a class', async () => {
+  class Settings {
+    get store() {
+      return inMemory.store;
+    }
+    get inMemory() {
+      return inMemory.inMemory;
+    }
+    get limits() {
+      return { 'cache/': '1KiB' };
+    }
+  }
+  const { app } = await start({ imports: [RaftModule.forRoot(new Settings())] });
+  const write = app.get(Client).set('cache/a', 'x'.repeat(1024));
+  await expect(write).rejects.toMatchObject({ code: 'quota-exceeded' });
+});
+
+test('a state machine that is undefined is rejected, and not replaced with typed state', async () => {
+  const root = RaftModule.forRoot({ stateMachine: undefined } as never);
+  await expect(start({ imports: [root] })).rejects.toThrow('stateMachine must be');
+});
+
 test('Client works from the factories of providers to the last hook before shutdown', async () => {
   const counts: number[] = [];
   @Injectable()

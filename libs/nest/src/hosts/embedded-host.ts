@@ -3,7 +3,8 @@ import { embed, type Embedded } from '@quorate/embed';
 import type { Period, RaftNode } from '@quorate/raft';
 import { mapFailures, nameOf, refusalOf } from '@quorate/typed/internals';
 import { rethrowWithStatus } from '../http-exceptions.js';
-import { forwarded, type StateClass, type StoreOptions } from '../options.js';
+import { forwarded } from '../check-options.js';
+import type { StateClass, StoreOptions } from '../options.js';
 import { Host } from './host.js';
 
 type State = InstanceType<StateClass>;
@@ -42,7 +43,7 @@ export class EmbeddedHost extends Host {
     this.#embedded ??= await embed({
       logger: this.logger,
       volumeWaitMs: this.volumeWaitMs,
-      ...forwarded(this.options),
+      ...forwarded('store', this.options),
       states: byName(this.#states),
     });
   }

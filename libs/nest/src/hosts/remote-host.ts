@@ -2,7 +2,8 @@ import { type Client, connect, QuorateError } from '@quorate/client';
 import { hasCode, isTemporary, maxTtlMs, retry, tokenSetting } from '@quorate/client/internals';
 import { waitAtMost } from '@quorate/embed/internals';
 import type { Period, RaftNode } from '@quorate/raft';
-import { forwarded, type UrlOptions } from '../options.js';
+import { forwarded } from '../check-options.js';
+import type { UrlOptions } from '../options.js';
 import { claimTimeoutMs, Host, type ScheduledJob } from './host.js';
 
 /** A claim outlasts its period by this time, so that a replica whose clock is behind does not run the job again. */
@@ -29,7 +30,10 @@ export class RemoteHost extends Host {
         'The url of RaftModule is empty. Pass a node URL, or store: true for a node in this process.',
       );
     }
-    const named = { ...forwarded(options), [tokenSetting]: 'the option token of RaftModule' };
+    const named = {
+      ...forwarded('url', options),
+      [tokenSetting]: 'the option token of RaftModule',
+    };
     delete named.prefix;
     this.#root = connect(url, named);
     this.db = prefix === '' ? this.#root : this.#root.withPrefix(prefix);

@@ -4,6 +4,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import { type JobHandler, queue, type WorkOptions } from '@quorate/queue';
 import { failureHeading, workSettings } from '@quorate/queue/internals';
+import { plainOptions } from '@quorate/raft/internals';
 import { Host } from '../hosts/host.js';
 import { MarkedMethods } from './marked-methods.js';
 
@@ -32,7 +33,7 @@ const workerMethods = new MarkedMethods<MarkedMethod>();
 export function QueueWorker(name: string, options: QueueWorkerOptions = {}): MethodDecorator {
   return (prototype, key) => {
     const isSame = (earlier: MarkedMethod) => earlier.key === key && earlier.name === name;
-    workerMethods.add(prototype, { ...options, key, name }, isSame);
+    workerMethods.add(prototype, { ...plainOptions(options), key, name }, isSame);
   };
 }
 

@@ -1,4 +1,10 @@
-import { checkLiteral, checkOptions, namesOf, type OptionNames } from '../check-options.js';
+import {
+  checkLiteral,
+  checkOptions,
+  namesOf,
+  type OptionNames,
+  plainOptions,
+} from '../check-options.js';
 import type { NodeId } from '../core/entry.js';
 import {
   defaultElections,
@@ -28,6 +34,7 @@ import type { FailureOptions } from '../replica/failure-options.js';
 import { isKey } from '../replica/sessions/session-entry.js';
 import { maxKeyBytes, maxTtlMs, minTtlMs } from '../replica/sessions/session-rules.js';
 import type { SnapshotMachine } from '../replica/state-machine.js';
+import type { LogStore } from '../storage/log-store.js';
 
 export const idPattern = /^[A-Za-z0-9._-]{1,63}$/;
 const addressPattern = /^(?:\[[0-9A-Fa-f:.]+\]|[^\s:[\]]+):(\d{1,5})$/;
@@ -69,17 +76,18 @@ export interface Reconfiguration {
 /** Checks the options and fills in the defaults. @throws RaftError `invalid-argument`, which names the option */
 export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
   checkOptions('RaftNode.open', options, nodeOptions, nodeAdvice);
-  checkTuning(options);
+  const tuning = tuningIn(options);
   checkOptions('elections', options.elections, namesOf(defaultElections));
   checkOptions('autopilot', options.autopilot, autopilotOptions);
   checkLiteral('results', options.results, { encode: true, decode: true });
   checkMachine(options.stateMachine);
   checkRequired(options);
+  checkLogStore(options.log);
   checkId('id', options.id);
-  const timing = timingOf(options.timing);
-  const elections = { ...defaultElections, ...options.elections };
-  const limits = limitsOf(options.limits);
-  const attributes = { ...options.attributes };
+  const timing = timingOf(tuning.timing);
+  const elections = { ...defaultElections, ...plainOptions(options.elections, defaultElections) };
+  const limits = limitsOf(tuning.limits);
+  const attributes = plainOptions(options.attributes);
   checkTiming(timing);
   checkElections(elections);
   checkFailures(options);
@@ -128,6 +136,7 @@ function checkedFeatures(features: readonly string[] = []): readonly string[] {
 }
 
 function checkInitialMembers(members: readonly InitialMember[]): void {
+  must(Symbol.iterator in Object(members), 'initialMembers', 'a list of { id, address }');
   for (const member of members) {
     checkOptions('a member in initialMembers', member, { id: true, address: true });
     checkId('initialMembers.id', member.id);
@@ -144,6 +153,12 @@ function checkRequired(options: Partial<RaftNodeOptions<unknown>>): void {
   const rule =
     'given. To get all of id, log and transport, add ...fromEnvironment() to the options, or ...inMemory() in a test';
   must(missing.length === 0, missing.join(', '), rule);
+}
+
+function checkLogStore(log: LogStore): void {
+  for (const name of ['open', 'adopt', 'write', 'takesBeside', 'compact', 'close'] as const) {
+    must(typeof log[name] === 'function', 'log', `a LogStore, which has the method ${name}`);
+  }
 }
 
 /** A state machine without `snapshot` and `restore` leaves a snapshot store unused. */
@@ -176,18 +191,21 @@ export function reconfigured<Result>(
   changes: Reconfiguration,
 ): RaftNodeOptions<Result> {
   checkOptions('reconfigure', changes, { timing: true, limits: true });
-  checkTuning(changes);
-  const { timing, limits } = changes;
+  const [before, after] = [tuningIn(options), tuningIn(changes)];
   return {
     ...options,
-    timing: { ...options.timing, ...timing },
-    limits: { ...options.limits, ...limits },
+    timing: { ...before.timing, ...after.timing },
+    limits: { ...before.limits, ...after.limits },
   };
 }
 
-function checkTuning({ timing, limits }: Reconfiguration): void {
+function tuningIn({ timing, limits }: Reconfiguration): Required<Reconfiguration> {
   checkOptions('timing', timing, namesOf(defaultTiming));
   checkOptions('limits', limits, namesOf(defaultLimits));
+  return {
+    timing: plainOptions(timing, defaultTiming),
+    limits: plainOptions(limits, defaultLimits),
+  };
 }
 
 /** The settings of `after` whose values differ from those in `before`. */
@@ -198,13 +216,13 @@ export function differences<S extends object>(before: S, after: S): Partial<S> {
   return Object.fromEntries(changed) as Partial<S>;
 }
 
-function timingOf(given: Partial<Timing> = {}): Timing {
+function timingOf(given: Partial<Timing>): Timing {
   const electionMs = given.electionMs ?? defaultTiming.electionMs;
   return { ...defaultTiming, stallMs: 2 * electionMs[1], ...given };
 }
 
-function limitsOf(given: Partial<Limits> | undefined): Limits {
-  const isFixed = given?.snapshotEntries !== undefined || given?.snapshotBytes !== undefined;
+function limitsOf(given: Partial<Limits>): Limits {
+  const isFixed = given.snapshotEntries !== undefined || given.snapshotBytes !== undefined;
   return { ...defaultLimits, ...(isFixed && { snapshotPercent: 0 }), ...given };
 }
 
@@ -218,7 +236,7 @@ function checkTiming({ heartbeatMs, electionMs: [min, max], stallMs }: Timing): 
 
 function rulesOf(given: AutopilotOptions | undefined, timing: Timing): AutopilotRules | null {
   if (given === undefined) return null;
-  const rules = { ...defaultAutopilot, minVoters: null, ...given };
+  const rules = { ...defaultAutopilot, minVoters: null, ...plainOptions(given, autopilotOptions) };
   const { removeDeadAfterMs, minVoters, stabilizationMs, intervalMs } = rules;
   const [, longest] = timing.electionMs;
   const isLong = Number.isFinite(removeDeadAfterMs) && removeDeadAfterMs >= longest;

@@ -1,4 +1,4 @@
-import { checkOptions, type OptionNames } from '../check-options.js';
+import { checkOptions, type OptionNames, plainOptions } from '../check-options.js';
 import type { Features } from '../cluster/features.js';
 import { callOptions } from '../driver/validate-options.js';
 import type { NodeParts } from './node-parts.js';
@@ -74,7 +74,8 @@ export async function oncePerPeriod<Result, T>(
     if (!isOn()) return work();
   }
 
-  const session = waitForCompletion ? await sessions.open({ ...options, ttlMs: runTtlMs }) : null;
+  const ofSession = { ...plainOptions(options, callOptions), ttlMs: runTtlMs };
+  const session = waitForCompletion ? await sessions.open(ofSession) : null;
   try {
     const run = { type: 'run', job, start, olderKey, claimant, session: session?.id ?? 0 } as const;
     return (await sessions.wins(run, caller.begin(options))) ? await work() : undefined;

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { resolve } from 'node:path';
 import { checkOptions, type OptionNames } from '../check-options.js';
+import { refusal } from '../errors.js';
 import { realTime } from '../platform.js';
 import { FileLog } from './file-log.js';
 import { diskFiles } from './files/disk-files.js';
@@ -24,10 +25,10 @@ export interface FileLogOptions {
   readonly dir: string;
 }
 
-/** A log store on disk: the write-ahead log. `volume/volume.ts` describes its files. */
+/** A log store on disk: the write-ahead log. */
 export function fileLog(options: FileLogOptions): LogStore {
   checkOptions('fileLog', options, { dir: true } satisfies OptionNames<FileLogOptions>);
-  const dir = resolve(options.dir);
+  const dir = directoryOf('fileLog', options);
   const watch = new LogWatch(logPath(dir));
   return new FileLog({
     ...logParts(dir, watch.files),
@@ -35,6 +36,11 @@ export function fileLog(options: FileLogOptions): LogStore {
     watchForLoss: (lost) => watch.start(lost),
     isInPlace: async () => (await watch.findLoss()) === null,
   });
+}
+
+function directoryOf(owner: string, { dir }: { readonly dir?: unknown } = {}): string {
+  if (typeof dir === 'string') return resolve(dir);
+  throw refusal('invalid-argument', `${owner} needs the option dir, the path of a directory.`);
 }
 
 /** The settings and dependencies that `fileLog` uses. */
@@ -54,8 +60,8 @@ export interface FileSnapshotsOptions {
 export function fileSnapshots(options: FileSnapshotsOptions): SnapshotStore {
   const known: OptionNames<FileSnapshotsOptions> = { dir: true, retain: true };
   checkOptions('fileSnapshots', options, known);
-  const { dir, retain = 2 } = options;
-  const path = resolve(dir);
+  const path = directoryOf('fileSnapshots', options);
+  const { retain = 2 } = options;
   // The store recreates a missing directory with its parents. So it must not notice a missing volume before the log does.
   const pollPatiently: typeof poll = (check, report) =>
     poll(() => recheckWhileMissing(check, (lost) => lost === path), report);

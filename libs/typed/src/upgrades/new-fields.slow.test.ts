@@ -158,6 +158,14 @@ it('an object that a migration creates gets the new fields of the initial state'
   expect(stored.root).toMatchObject({ rules: { open: false, max: 100 } });
 });
 
+it('an inherited migration runs', () => {
+  const shared = { 1: compatible((s: { n: number }) => (s.n = 100)) };
+  const migrations = Object.create(shared) as typeof shared;
+  expect(release(release(null, { n: 1 }), { n: 1 }, { migrations }).stored.root).toEqual({
+    n: 100,
+  });
+});
+
 it('an object that a migration moves gets its new fields, but no entry that an action has deleted', () => {
   const warned = expectWarnings();
   function move(s: { prices?: object; menu?: object | undefined }) {

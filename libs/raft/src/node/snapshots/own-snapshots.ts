@@ -1,4 +1,4 @@
-import { checkOptions, type OptionNames } from '../../check-options.js';
+import { checkOptions, type OptionNames, plainOptions } from '../../check-options.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { RaftError } from '../../errors.js';
 import type { SnapshotStore } from '../../storage/snapshot-store.js';
@@ -29,7 +29,7 @@ export class OwnSnapshots {
   async take(options: CallOptions): Promise<SnapshotInfo> {
     checkOptions('snapshot', options, callOptions);
     const { driver, caller } = this;
-    const terms = caller.begin({ timeoutMs: snapshotMs, ...options });
+    const terms = caller.begin({ timeoutMs: snapshotMs, ...plainOptions(options, callOptions) });
     const { snapshots } = driver;
     if (snapshots === null) throw noSnapshots();
     if (driver.appliedIndex === 0) throw driver.failures.refused('not-bootstrapped');
@@ -38,7 +38,7 @@ export class OwnSnapshots {
 
   async *export(given: ExportOptions): AsyncGenerator<Uint8Array> {
     checkOptions('exportSnapshot', given, exportOptions);
-    const { chosen, ...options } = given;
+    const { chosen, ...options } = plainOptions(given, exportOptions);
     const { core, snapshots, isVolumeLost } = this.driver;
     const store = snapshots?.rescue?.store ?? this.store;
     const snapshot = (isVolumeLost ? null : core.snapshot) ?? (await this.take(options));

@@ -8,7 +8,7 @@ import { isPathVariable } from './variables.js';
 
 type Texts = Readonly<Record<string, string>>;
 
-const settings = Object.fromEntries([...settingNames, 'NODE_ENV'].map((name) => [name, true]));
+const settings = Object.fromEntries(settingNames.map((name) => [name, true]));
 
 /**
  * A copy with the inherited variables too, as of `Object.create(process.env)`. A variable that is

@@ -63,12 +63,13 @@ type Environment = Readonly<Record<string, string | undefined>>;
  * @throws RaftError `invalid-argument`, which names the variable
  */
 export function fromEnvironment(
-  source: Environment = process.env,
+  environment: Environment = process.env,
 ): Placement & Pick<RaftNodeOptions<unknown>, 'holdFeatures'> {
-  const environment = plainVariables(source);
   rejectOptions(environment);
   // A file's byte order mark may have become part of its first name.
-  const given = Object.entries(environment).map(([name, text]) => [name.trim(), text] as const);
+  const given = Object.entries(plainVariables(environment)).map(
+    ([name, text]) => [name.trim(), text] as const,
+  );
   const texts = withoutBlanks(Object.fromEntries(given.filter(([name]) => isOwn(name))));
   reject(...misspellings(texts, (setting) => setting in variableParsers));
   const variables = variablesOf(texts);

@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, type Page } from '@playwright/test';
+import { expect, type Page, type Request } from '@playwright/test';
 import { freePorts } from '@quorate/test-kit';
 import { expiringCertificate } from '@quorate/test-kit/expiring-certificate';
 import { Dashboard } from '../support/dashboard.js';
@@ -105,13 +105,14 @@ test('the login works behind TLS in a folder, and no address of a request has it
 test('a server on another port of the host gets nothing of the login', async ({ page }) => {
   await page.goto(links.local);
   await expect(roleIn(page)).toBeVisible();
-  const sent: Promise<unknown>[] = [];
+  const sent: Request[] = [];
   const { origin } = new URL(links.connected);
-  page.on('request', (one) => one.url().startsWith(origin) && sent.push(one.allHeaders()));
+  page.on('request', (one) => one.url().startsWith(origin) && sent.push(one));
   await page.goto(origin);
   await expect(page.getByRole('dialog')).toContainText('need a token');
   const secret = new URL(links.local).hash.replace('#secret=', '');
-  expect(JSON.stringify(await Promise.all(sent))).not.toContain(secret);
+  const headers = await Promise.all(sent.map((one) => one.allHeaders()));
+  expect(JSON.stringify(headers)).not.toContain(secret);
 });
 
 test('one login closes the token dialog of an open tab, and counts for a new tab', async ({

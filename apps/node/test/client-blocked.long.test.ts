@@ -13,7 +13,8 @@ beforeAll(async () => {
   return () => cluster[Symbol.asyncDispose]();
 });
 
-const kinds = clientKinds(() => urls);
+/** The clients' time limit must pass while the process computes. */
+const kinds = clientKinds(() => urls, 15_000);
 
 function block(ms: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);

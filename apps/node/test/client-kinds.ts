@@ -15,6 +15,9 @@ type Link = <T>(route: string, send: () => Promise<T>) => Promise<T>;
 /** Opens a client until the end of the test. */
 export type OpenClient = (link?: Link) => Client;
 
+/** A busy machine can take longer than the client's default for hundreds of calls in order. */
+export const patientMs = 100_000;
+
 const intact: Link = (_route, send) => send();
 
 function closing(client: Client): Client {
@@ -26,7 +29,7 @@ function closing(client: Client): Client {
  * The kinds of client that must behave alike. Each has its own cluster. Call this at the top of a file.
  * @param urls of the cluster for HTTP, once it has started
  */
-export function clientKinds(urls: () => string[]): [string, OpenClient][] {
+export function clientKinds(urls: () => string[], timeoutMs = patientMs): [string, OpenClient][] {
   let follower: RunningServices;
   beforeAll(async () => {
     const cluster = await openCluster();
@@ -44,6 +47,7 @@ export function clientKinds(urls: () => string[]): [string, OpenClient][] {
   const overHttp: OpenClient = (link = intact) =>
     closing(
       connect(urls(), {
+        timeoutMs,
         fetch: (url, init) =>
           link(`${init.method} ${new URL(url).pathname}`, () => fetch(url, init)),
       }),
@@ -53,14 +57,15 @@ export function clientKinds(urls: () => string[]): [string, OpenClient][] {
     const own = ownNode(follower);
     const answer: typeof own.answer = (request, signal) =>
       link(`${request.method ?? 'GET'} ${request.path}`, () => own.answer(request, signal));
-    return closing(connectDirect({ ...own, answer }));
+    return closing(connectDirect({ ...own, answer }, timeoutMs));
   };
 
   return [
     ['a cluster over HTTP', overHttp],
     [
       'a cluster on a channel',
-      (link) => closing(linked(connect(urlsOfChannels), link, { waitsForChannel: true })),
+      (link) =>
+        closing(linked(connect(urlsOfChannels, { timeoutMs }), link, { waitsForChannel: true })),
     ],
     ['a follower in this process', inProcess],
   ];

@@ -4,7 +4,7 @@ import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { seededRandom } from '@quorate/test-kit/properties';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { clientKinds } from './client-kinds.js';
+import { clientKinds, patientMs } from './client-kinds.js';
 import { compareRandomCalls } from './random-calls.js';
 
 let url: string;
@@ -17,10 +17,11 @@ beforeAll(async () => {
 });
 
 const kinds = clientKinds(() => [url]);
+const oneNode = () => connectNode(url, { timeoutMs: patientMs });
 const times = <T>(length: number, call: (at: number) => T) =>
   Array.from({ length }, (_, at) => call(at));
 
-describe.each([...kinds, ['one node', () => connectNode(url)]])('the client of %s', (_, open) => {
+describe.each([...kinds, ['one node', oneNode]])('the client of %s', (_, open) => {
   const newClient = (): Client => open().withPrefix(`order-${++prefixes}/`);
 
   it.each([

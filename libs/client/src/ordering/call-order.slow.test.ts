@@ -95,6 +95,15 @@ describe('while a write is pending', () => {
   });
 });
 
+it('a call waits for a write of its key also after a write without order has ended', async () => {
+  const cluster = new FakeCluster();
+  const db = cluster.connect('http://n2');
+  await after(10, db.txn({ then: [{ type: 'remove', key: 'b' }] }, withoutOrder({})));
+  cluster.answer('POST /batch', 'silence');
+  await after(0, db.set('a', '1'));
+  expect(await after(10, db.get('a'))).toBe('open');
+});
+
 it('a pending read holds up a write of its key, but no call that only reads or tests it', async () => {
   const cluster = new FakeCluster();
   const db = cluster.connect('http://n2');

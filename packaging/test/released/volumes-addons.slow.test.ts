@@ -8,7 +8,7 @@ import { Queue, QueueEvents, Worker } from 'bullmq';
 import session from 'express-session';
 import { Keyv } from 'keyv';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { bullOptions, messagesOf, storeKeys } from './volumes/addons.mjs';
+import { bullJobId, bullOptions, messagesOf, storeKeys } from './volumes/addons.mjs';
 import { places, startApplication, ttlMs } from './volumes/application.mjs';
 import { isSince, releasesSince, unpack } from './volumes/archives.mjs';
 
@@ -94,20 +94,27 @@ describe.each(['0.3', '0.4', '0.5', '0.6', ...releasesSince('0.16')])(
         );
         const queue = new Queue('reports', bullOptions, backend);
         onTestFinished(() => queue.close());
+        const idOf = (name: string) => bullJobId(name, version);
         const states = ['completed', 'failed', 'active', 'waiting', 'prioritized', 'delayed'];
-        expect(await Promise.all(states.map((id) => queue.getJobState(id)))).toEqual(states);
-        expect(await queue.getJobState('parent')).toBe('waiting-children');
-        expect(await queue.getJob('completed')).toMatchObject({ returnvalue: { pages: 3 } });
-        expect(await queue.getJobLogs('completed')).toMatchObject({ logs: ['a line'] });
-        const failed = (await queue.getJob('failed'))!;
+        expect(await Promise.all(states.map((name) => queue.getJobState(idOf(name))))).toEqual(
+          states,
+        );
+        expect(await queue.getJobState(idOf('parent'))).toBe('waiting-children');
+        expect(await queue.getJob(idOf('completed'))).toMatchObject({ returnvalue: { pages: 3 } });
+        expect(await queue.getJobLogs(idOf('completed'))).toMatchObject({ logs: ['a line'] });
+        const failed = (await queue.getJob(idOf('failed')))!;
         expect(failed).toMatchObject({ data: { name: 'failed' }, failedReason: 'no route' });
         expect(await queue.getJobSchedulers()).toMatchObject([
           { key: 'yearly', pattern: '0 0 1 1 *' },
         ]);
 
-        await (await queue.getJob('active'))!.moveToCompleted({ name: 'active' }, 'token', false);
+        await (await queue.getJob(idOf('active')))!.moveToCompleted(
+          { name: 'active' },
+          'token',
+          false,
+        );
         await failed.retry();
-        await (await queue.getJob('delayed'))!.promote();
+        await (await queue.getJob(idOf('delayed')))!.promote();
         const worker = new Worker(
           'reports',
           ({ data }) => Promise.resolve(data),
@@ -120,9 +127,11 @@ describe.each(['0.3', '0.4', '0.5', '0.6', ...releasesSince('0.16')])(
         const results: Record<string, unknown> = {};
         events.on('completed', ({ jobId, returnvalue }) => void (results[jobId] = returnvalue));
         const named = Object.fromEntries(
-          [...states, 'parent', 'child'].map((name) => [name, { name }]),
+          [...states, 'parent', 'child'].map((name) => [idOf(name), { name }]),
         );
-        await eventually(() => expect(results).toEqual({ ...named, completed: { pages: 3 } }));
+        await eventually(() =>
+          expect(results).toEqual({ ...named, [idOf('completed')]: { pages: 3 } }),
+        );
       },
     );
 

@@ -28,7 +28,7 @@ export async function fillAddons(folder, volumeDir, version) {
   const { db } = app;
   await fillTopic(db, load, version);
   await fillStores(db, load);
-  if (isSince('0.4', version)) await fillBullMq(db, load);
+  if (isSince('0.4', version)) await fillBullMq(db, load, version);
   for (const place of places) {
     if (hasLimits) await db.setLimit(`${place}/`, '1kB');
     if (place === 'snapshot') await app.node.snapshot();
@@ -67,14 +67,18 @@ async function fillStores(db, load) {
   }
 }
 
-/** Leaves a job in each state, with the state as its id, a parent that waits for its child, and a job scheduler. */
-async function fillBullMq(db, load) {
+/** BullMQ now reserves the names of its states, which the older volumes have as job ids. */
+export const bullJobId = (name, version) => (isSince('0.18', version) ? `job-${name}` : name);
+
+/** Leaves a job in each state, a parent that waits for its child, and a job scheduler. */
+async function fillBullMq(db, load, version) {
   const { FlowProducer, Queue, Worker } = load('bullmq');
   const backend = load('quorate/bullmq').createBackend(db);
   const queue = new Queue('reports', bullOptions, backend);
   const flows = new FlowProducer(bullOptions, backend);
   const worker = new Worker('reports', null, { ...bullOptions, lockDuration: ttlMs }, backend);
-  const add = (name, options) => queue.add(name, { name }, { jobId: name, ...options });
+  const withId = (name) => ({ jobId: bullJobId(name, version) });
+  const add = (name, options) => queue.add(name, { name }, { ...withId(name), ...options });
 
   await add('completed');
   const completed = await worker.getNextJob('token');
@@ -93,7 +97,7 @@ async function fillBullMq(db, load) {
     pattern: '0 0 1 1 *',
     startDate: Date.now() + centuryMs,
   });
-  const job = (name) => ({ name, queueName: 'reports', data: { name }, opts: { jobId: name } });
+  const job = (name) => ({ name, queueName: 'reports', data: { name }, opts: withId(name) });
   await flows.add({ ...job('parent'), children: [job('child')] });
   await Promise.all([queue, flows, worker].map((one) => one.close(true)));
 }
@@ -103,7 +107,7 @@ async function fillQueue(url, load) {
   const db = load('quorate/client').connect(url);
   const jobs = load('quorate/queue').queue(db, 'mail');
   for (const [id, attempts] of Object.entries({ failed: 1, retried: 2 })) {
-    await jobs.add(id, { id });
+    await jobs.add(id, { id, delayMs: 0 });
     const stop = new AbortController();
     const errors = [];
     const options = { attempts, retryMs: ttlMs, onError: (error) => errors.push(error) };

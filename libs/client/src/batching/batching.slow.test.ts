@@ -1,8 +1,9 @@
 import { getEventListeners } from 'node:events';
 import { maxSessionTtlMs } from '@quorate/contract';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Client } from '../client.js';
 import { after, errorBody, FakeCluster, refusal, systemError } from '../test/fake-cluster.js';
+import { Batcher } from './batcher.js';
 
 const written = { index: 1, term: 1 };
 const lost = systemError('ECONNRESET');
@@ -351,4 +352,20 @@ describe('a write whose batch is too large for a proxy', () => {
     });
     expect(cluster.to('PUT /kv')).toEqual([]);
   });
+});
+
+it('a write that reaches the batcher several times is numbered and sent once', async () => {
+  const cluster = new FakeCluster();
+  const db = cluster.connect();
+  const send = Batcher.prototype.send;
+  const spy = vi.spyOn(Batcher.prototype, 'send').mockImplementation(function (
+    this: Batcher,
+    call,
+  ) {
+    // Each copy is in a batch of its own, while the first waits for its session.
+    for (let copy = 0; copy < 3; copy++) send.call(this, call);
+  });
+  onTestFinished(() => spy.mockRestore());
+  expect(await after(100, db.set('a', 'x'.repeat(200_000)))).toEqual(written);
+  expect(numbers(cluster)).toEqual([{ id: 1, sequence: 1 }]);
 });

@@ -21,7 +21,7 @@ export { Client } from './client.js';
 export type { Backup } from './cluster-calls.js';
 export { connect, connectNode } from './connect.js';
 export type { Lease } from './coordination/lease.js';
-export type { HeldLock, LockWork } from './coordination/lock-request.js';
+export type { AcquiredLock, HeldLock, LockWork } from './coordination/lock-handle.js';
 export { QuorateError } from './error.js';
 export type { Download } from './http/download.js';
 export type { HttpRequest, Schema } from './http/endpoint.js';

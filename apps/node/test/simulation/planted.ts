@@ -14,7 +14,7 @@ export const plantedBugs: Record<string, PlantedBug> = {
   },
   'a call does not wait for the earlier calls on its key': {
     rule: 'calls lose their order',
-    edit: ['if (call.isOrdered)', 'if (false)'],
+    edit: ['if (!call.isOrdered)', 'if (true)'],
   },
   'a holder trusts its lease for longer than the TTL': {
     rule: 'locks overlap',

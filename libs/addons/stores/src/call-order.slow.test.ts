@@ -69,3 +69,14 @@ describe.each([
     expect(await getAll()).toEqual(nothing);
   });
 });
+
+it.each([
+  [5, () => new Keyv({ store: keyvStore(newClient()) })],
+  [6, () => new Keyv6({ store: keyvStore(newClient()) as never })],
+])('a set after an unawaited clear of Keyv %i stays', async (_version, open) => {
+  const keyv = open() as Keyv;
+  for (let round = 0; round < 10; round++) {
+    await Promise.all([keyv.clear(), keyv.set(`key ${round}`, 'new')]);
+    expect(await keyv.get([`key ${round - 1}`, `key ${round}`])).toEqual([undefined, 'new']);
+  }
+});

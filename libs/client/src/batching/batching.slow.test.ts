@@ -357,7 +357,7 @@ describe('a write whose batch is too large for a proxy', () => {
 it('a write that reaches the batcher several times is numbered and sent once', async () => {
   const cluster = new FakeCluster();
   const db = cluster.connect();
-  const send = Batcher.prototype.send;
+  const send = Reflect.get(Batcher.prototype, 'send');
   const spy = vi.spyOn(Batcher.prototype, 'send').mockImplementation(function (
     this: Batcher,
     call,

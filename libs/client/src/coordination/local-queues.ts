@@ -15,12 +15,11 @@ export class LocalQueues {
 
   constructor(private readonly router: KnowsOutage) {}
 
-  /** @param request gets the part of `waitMs` that is left */
-  async run<T>(
+  /** Returns the part of `waitMs` that is left. Call `leave` once, when the request has ended. */
+  async enter(
     name: string,
     { waitMs, signal }: { readonly waitMs: number; readonly signal: AbortSignal | undefined },
-    request: (waitMs: number) => Promise<T>,
-  ): Promise<T> {
+  ): Promise<{ waitMs: number; leave: () => void }> {
     const queue = this.#byName.get(name) ?? { requests: 0, waiting: new Set() };
     this.#byName.set(name, queue);
     let leftMs = waitMs;
@@ -35,11 +34,7 @@ export class LocalQueues {
       });
       leftMs = Math.ceil(call.leftMs);
     }
-    try {
-      return await request(leftMs);
-    } finally {
-      this.#passOn(name, queue);
-    }
+    return { waitMs: leftMs, leave: () => this.#passOn(name, queue) };
   }
 
   #passOn(name: string, queue: Queue): void {

@@ -1,11 +1,14 @@
-import { type Fence, isKeptResult, LockHolder, LockList, LockReleased } from '@quorate/contract';
+import { isKeptResult, LockHolder, LockList, LockReleased } from '@quorate/contract';
 import { hasCode, QuorateError } from '../error.js';
 import { isTemporary } from '../failures/failure-kind.js';
 import { retry } from '../failures/retry.js';
+import type { CallOrder } from '../ordering/call-order.js';
+import type { Place } from '../ordering/place.js';
 import type { CallTerms } from '../routing/call.js';
 import { Deadline } from '../time/deadline.js';
 import { onAbort } from '../time/on-abort.js';
 import { lockHeld } from './local-queues.js';
+import type { HeldLock, WorkFailure } from './lock-handle.js';
 import { holderRequest, lockIn } from './lock-names.js';
 import { lostInCluster, type RenewedLease, type LeasedRequest } from './renewed-lease.js';
 import type { Requests } from './requests.js';
@@ -13,41 +16,31 @@ import type { Requests } from './requests.js';
 /** A waiter asks again after this time and keeps its place. So no proxy times out, and a lost connection is noticed. */
 const pollMs = 10_000;
 
-/** You can pass this whole object as the options of a read or a write. */
-export interface HeldLock {
-  /**
-   * Aborts in three cases: before the lease can expire, when the call's own `signal` aborts, and when the lock is released. The work
-   * must then stop.
-   * At the release, the reason has the code `aborted`.
-   */
-  readonly signal: AbortSignal;
-  /** The fencing token. Each later holder has a higher one. */
-  readonly token: number;
-  /** As an option of a write, or a condition of a transaction: this grant must still hold the lock. */
-  readonly fence: Fence;
-}
-
-export type LockWork<T> = (lock: HeldLock) => T | Promise<T>;
-
 /** One turn at a lock: the wait, the work and the release. */
 export class LockRequest implements LeasedRequest {
   number = 0;
   hasWorked = false;
   isWorking = false;
-  running: Promise<unknown> | null = null;
   /** Why the lock or the place in its queue was lost, or may have been; null if it was not. */
   loss: QuorateError | null = null;
-  releasing: Promise<unknown> | null = null;
+  releasing: Promise<QuorateError | null> | null = null;
   readonly #control = new AbortController();
+  readonly #work: PromiseWithResolvers<void> = Promise.withResolvers();
+  readonly running = this.#work.promise;
   readonly #stopListening: (() => void)[] = [];
   #needsNumber = true;
   #token = 0;
   /** The grant still held after the entry with this index. */
   #heldAt = 0;
+  /** Separates the client's calls before the grant from those after it. */
+  #grantMark = 0;
+  /** The release waits here for the writes since the grant. */
+  #afterWrites: Place | null = null;
   #attempts = { acquire: 0, release: 0 };
 
   constructor(
     private readonly requests: Requests,
+    private readonly order: CallOrder,
     readonly name: string,
     readonly lease: RenewedLease,
     private readonly terms: CallTerms,
@@ -64,18 +57,39 @@ export class LockRequest implements LeasedRequest {
     return !this.lease.lockRequests.has(this);
   }
 
-  /** Resolves only if the grant held until its release. If it was lost, rejects with `lock-lost` after the work. */
-  async run<T>(work: LockWork<T>, value: string, waitMs: number): Promise<T> {
-    const running = Promise.allSettled([this.#waitAndWork(work, value, waitMs)]);
-    this.running = running;
-    const [ending] = await running;
-    const doubt = await (this.releasing = this.#release());
+  /** Waits for the lock. If it resolves, the caller must call `release`. */
+  async acquire(value: string, waitMs: number): Promise<HeldLock> {
+    try {
+      this.#token = this.#heldAt = await this.#waitForGrant(value, waitMs);
+      // The grant may have waited in a buffer while this process was paused.
+      this.lease.checkClock();
+      if (this.loss) throw this.loss;
+    } catch (error) {
+      await this.#release();
+      throw error;
+    }
+    this.hasWorked = this.isWorking = true;
+    this.#grantMark = this.order.mark;
+    const token = this.#token;
+    return { signal: this.#control.signal, token, fence: { lock: this.name, token } };
+  }
+
+  /** Rejects with `lock-lost` if the grant was lost or, unless the work has failed, may have been. */
+  async release(failure?: WorkFailure): Promise<void> {
+    if (this.loss === null) {
+      // The signal ends the work, but the next holder must still see the writes that it has begun.
+      const terms = { timeoutMs: this.terms.timeoutMs, signal: undefined };
+      this.#afterWrites = this.order.afterWritesSince(this.#grantMark, terms);
+      if (this.#afterWrites !== null) await this.#afterWrites.result.catch(() => undefined);
+    }
+    this.isWorking = false;
+    this.lease.checkClock();
+    this.releasing = this.#release();
+    this.#work.resolve();
+    const doubt = await this.releasing;
     this.releasing = null;
-    if (ending.status === 'fulfilled') this.loss ??= doubt;
-    const error: unknown = ending.status === 'rejected' ? ending.reason : undefined;
-    if (this.hasWorked && this.loss !== null) throw this.#lostError(this.loss, error);
-    if (ending.status === 'rejected') throw error;
-    return ending.value;
+    if (failure === undefined) this.loss ??= doubt;
+    if (this.loss !== null) throw this.#lostError(this.loss, failure?.error);
   }
 
   checked(isHeld: boolean, index: number): void {
@@ -90,23 +104,8 @@ export class LockRequest implements LeasedRequest {
     return lockIn(answer, this.name)?.token === this.#token;
   }
 
-  async #waitAndWork<T>(work: LockWork<T>, value: string, waitMs: number): Promise<T> {
-    const token = await this.#acquire(value, waitMs);
-    this.#token = this.#heldAt = token;
-    // The grant may have waited in a buffer while this process was paused.
-    this.lease.checkClock();
-    if (this.loss) throw this.loss;
-    this.hasWorked = this.isWorking = true;
-    try {
-      return await work({ signal: this.#control.signal, token, fence: { lock: this.name, token } });
-    } finally {
-      this.isWorking = false;
-      this.lease.checkClock();
-    }
-  }
-
   /** Waits for the lock, and returns the fencing token. */
-  async #acquire(value: string, waitMs: number): Promise<number> {
+  async #waitForGrant(value: string, waitMs: number): Promise<number> {
     const wait = new Deadline(waitMs);
     let refusedAt: number | null = null;
     // A wait of 0 takes no place in the queue.
@@ -221,6 +220,7 @@ export class LockRequest implements LeasedRequest {
 
   #lose(reason: QuorateError): void {
     this.loss ??= reason;
+    this.#afterWrites?.leave();
     this.#control.abort(reason);
   }
 

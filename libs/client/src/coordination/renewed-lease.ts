@@ -12,8 +12,8 @@ export interface LeasedRequest {
   readonly number: number;
   readonly hasWorked: boolean;
   readonly isWorking: boolean;
-  /** The wait for the lock, and then the work. Never rejects. */
-  readonly running: Promise<unknown> | null;
+  /** Resolves when the work has ended, and its release has begun. */
+  readonly running: Promise<void>;
   /** The release while the call waits for it. Never rejects. */
   readonly releasing: Promise<unknown> | null;
   /** Takes the result of a check that began during the work, and has seen the entry at `index`. */

@@ -41,7 +41,7 @@ export async function* listPages(
   scope: Scope,
   prefix: string,
   options: ListOptions,
-  readPage: <Page>(query: Query, schema: Schema<Page>) => Promise<Page>,
+  readPage: <Page>(query: Query, schema: Schema<Page>, isFirst: boolean) => Promise<Page>,
 ): AsyncGenerator<Entry | ListedKey, void> {
   const keysOnly = options.keysOnly === true || undefined;
   const range = { ...rangeQuery(scope, prefix, options), keysOnly };
@@ -51,11 +51,12 @@ export async function* listPages(
     left === Infinity || isWholeNumber(left, 0, Infinity),
     'limit must be a whole number from 0.',
   );
-  while (left > 0) {
+  for (let isFirst = true; left > 0; isFirst = false) {
     const query = { ...range, after, limit: Math.min(left, maxPage) };
     const { items, next } = await readPage<KeyList | KeySearch>(
       query,
       keysOnly ? KeySearch : KeyList,
+      isFirst,
     );
     for (const item of items) {
       const key = scope.relative(item.key);
@@ -68,12 +69,12 @@ export async function* listPages(
 }
 
 export async function removePages(
-  removePage: () => Promise<PrefixRemoved>,
+  removePage: (isFirst: boolean) => Promise<PrefixRemoved>,
 ): Promise<{ removed: number }> {
   let removed = 0;
   try {
-    for (;;) {
-      const page = await removePage();
+    for (let isFirst = true; ; isFirst = false) {
+      const page = await removePage(isFirst);
       removed += page.removed;
       if (!page.more) return { removed };
     }

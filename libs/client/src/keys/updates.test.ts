@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Client } from '../client.js';
 import { later, pass } from '../test/coordination-helpers.js';
-import { after, FakeCluster } from '../test/fake-cluster.js';
+import { after, errorBody, FakeCluster } from '../test/fake-cluster.js';
+import { requests, withPendingWrite } from '../test/pending-write.js';
 
 it('an update whose change outlasts the time limit sends no write', async () => {
   const cluster = new FakeCluster();
@@ -75,4 +77,57 @@ it('a slow change keeps its turn, and an error of an async change ends the updat
   const next = db.update('1', () => Promise.reject(error));
   expect(await after(13_999, next)).toBe('open');
   expect([await after(100, slow), await after(0, next)]).toEqual([2, error]);
+});
+
+describe('an update that is not awaited', () => {
+  const hang = () => new Promise<number>(() => undefined);
+
+  it('keeps its place among the calls on its key and its prefix, also through a conflict', async () => {
+    const { cluster, db, respond } = await withPendingWrite('1');
+    const calls = Promise.all([db.update('1', () => 2), db.remove('1'), db.count('1')]);
+    const conflict = { status: 412, error: errorBody('condition-failed') };
+    cluster.answer('POST /batch', Response.json({ results: [conflict] }));
+    respond();
+    await after(100, calls);
+    const attempt = ['get 1', 'set 1'];
+    expect(requests(cluster)).toEqual(['set 1', ...attempt, ...attempt, 'remove 1', 'list 1']);
+  });
+
+  it('holds up no call while its change runs, and neither do the updates that wait for it', async () => {
+    const db = new FakeCluster().connect();
+    const updates = Promise.race([db.update('1', hang), db.update('1', () => 2)]);
+    const others = Promise.all([db.get('1'), db.set('1', '3'), db.count(), db.removePrefix('1')]);
+    expect(await after(100, others)).toHaveLength(4);
+    expect(await after(0, updates)).toBe('open');
+  });
+
+  it.each<[string, (db: Client) => Promise<unknown>]>([
+    ['reads its key', (db) => db.get('1')],
+    ['writes its key', (db) => db.set('1', '5')],
+    ['lists and removes its prefix', (db) => Promise.all([db.list().next(), db.removePrefix('1')])],
+    ['writes its key under a lock', (db) => db.lock('a', () => void db.set('1', '5'))],
+  ])('ends if its change %s, while other calls on that key wait', async (_, call) => {
+    const db = new FakeCluster().connect();
+    const slow = db.update('1', () => call(db).then(() => 2));
+    const calls = Promise.all([slow, db.update('1', () => 3), db.get('1')]);
+    expect(await after(100, calls)).toEqual([2, 3, '1']);
+  });
+
+  it('keeps its place again once a slow update has ended', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    const slow = db.update('1', () => later(10, 2));
+    await after(
+      100,
+      slow.then(() => Promise.all([db.update('1', () => 3), db.remove('1')])),
+    );
+    expect(requests(cluster).slice(2)).toEqual(['get 1', 'set 1', 'remove 1']);
+  });
+
+  it('is completed by close, which does not wait for a slow change', async () => {
+    const db = new FakeCluster().connect();
+    void db.update('2', hang).catch(() => undefined);
+    const calls = Promise.all([db.update('1', () => 2), db.close()]);
+    expect(await after(100, calls)).toEqual([2, undefined]);
+  });
 });

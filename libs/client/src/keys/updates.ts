@@ -1,40 +1,15 @@
 import { hasCode, must, QuorateError } from '../error.js';
 import { retry } from '../failures/retry.js';
 import type { UpdateOptions, ReadOptions, SetOptions } from '../options.js';
-import { Call, type CallTerms, type KnowsOutage } from '../routing/call.js';
-import { type Deadline, withDeadline } from '../time/deadline.js';
+import type { Place } from '../ordering/place.js';
+import { withoutOrder } from '../ordering/without-order.js';
+import { Call, type CallTerms } from '../routing/call.js';
+import type { Deadline } from '../time/deadline.js';
 import type { Entry } from './entry.js';
 import { hasRoundedNumber } from './rounding.js';
 
 /** Returns the new value for the current one, which is undefined if there is no such key. It may run several times. */
 export type Update<T> = (value: T | undefined) => T | Promise<T>;
-
-/**
- * Runs a client's updates of one key one after the other, because all but one of those that run together would fail. A slow
- * update keeps its turn until its time limit: if another passed it, it would have to start again, and could run out of time.
- */
-export class UpdateQueues {
-  /** The promise of a key resolves when its latest update and all before it have ended. */
-  readonly #ends = new Map<string, Promise<void>>();
-
-  constructor(private readonly router: KnowsOutage) {}
-
-  run<T>(key: string, terms: CallTerms, update: (deadline: Deadline) => Promise<T>): Promise<T> {
-    const turn = new Call<null>(terms);
-    const earlier = this.#ends.get(key) ?? Promise.resolve();
-    turn.queuedFor = this.router;
-    turn.attemptFailed(contended(key));
-    void earlier.then(() => turn.resolve(null));
-    const result = withDeadline(terms.timeoutMs, (deadline) =>
-      turn.result.then(() => update(deadline)),
-    );
-    const end = Promise.allSettled([earlier, result]).then(() => {
-      if (this.#ends.get(key) === end) this.#ends.delete(key);
-    });
-    this.#ends.set(key, end);
-    return result;
-  }
-}
 
 /** Reads the key, and writes it on condition that it has not changed since. Repeats both if it has. */
 export function readAndWrite<T>(
@@ -51,15 +26,18 @@ export function readAndWrite<T>(
     fence,
     keepTtl = ttlMs === undefined && lease === undefined,
   }: UpdateOptions,
-  deadline: Deadline,
+  { deadline, place, stepAside }: { deadline: Deadline; place: Place; stepAside: () => void },
 ): Promise<T> {
-  must(typeof change === 'function', 'Pass the change as a function that returns the new value.');
+  // While the update has its place, its requests would otherwise wait behind that place.
+  const terms = () =>
+    place.isLeft ? deadline.terms(signal) : withoutOrder(deadline.terms(signal));
   // Not a variable: the minifier of webpack 5.114 takes that for a constant, and writes invalid code.
   const last: { conflict?: QuorateError } = {};
   const attempt = async () => {
-    const entry = await db.getEntry(key, deadline.terms(signal));
+    const entry = await db.getEntry(key, terms());
     const whyLate = () => last.conflict ?? tooSlow(key);
     const changing = change(entry === null ? undefined : (exactValueOf(entry) as T));
+    if (isThenable(changing)) stepAside();
     const value = await inTime(changing, deadline.terms(signal), whyLate);
     // A write without time for its answer would leave the outcome unknown.
     if (deadline.leftMs === 0) throw whyLate();
@@ -69,7 +47,7 @@ export function readAndWrite<T>(
     );
     const write = { ttlMs, lease, keepTtl, fence, ifIndex: entry?.index ?? null };
     try {
-      await db.setJson(key, value, { ...write, ...deadline.terms(signal) });
+      await db.setJson(key, value, { ...write, ...terms() });
       return value;
     } catch (error) {
       if (!hasCode(error, 'condition-failed')) throw error;
@@ -80,6 +58,10 @@ export function readAndWrite<T>(
   // An error of `change` ends the update, whatever its code.
   const mayRepeat = (error: unknown) => error !== undefined && error === last.conflict;
   return retry(attempt, { ...deadline.terms(signal), mayRepeat });
+}
+
+function isThenable(value: unknown): boolean {
+  return typeof (value as Partial<PromiseLike<unknown>> | null | undefined)?.then === 'function';
 }
 
 /** An update writes the whole value back, so it would also round a number that it does not change. */
@@ -113,7 +95,7 @@ function tooSlow(key: string): QuorateError {
   return new QuorateError('timeout', message, { retryable: true });
 }
 
-function contended(key: string): QuorateError {
+export function contended(key: string): QuorateError {
   const message = `Other updates have kept the key '${key}' busy until the timeout. Try again, or use increment or a lock.`;
   return new QuorateError('contended', message, { retryable: true });
 }

@@ -1,36 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Client } from '../client.js';
-import { after, errorBody, FakeCluster, type Received, refusal } from '../test/fake-cluster.js';
+import { after, errorBody, FakeCluster, refusal } from '../test/fake-cluster.js';
+import { requests, withPendingWrite, written } from '../test/pending-write.js';
 import { withoutOrder } from './without-order.js';
 
-const written = { index: 1, term: 1 };
 const getOfA = { type: 'get', key: 'a' } as const;
-
-/** Such as `set a`. A transaction shows the operations of its first branch. */
-function namesOf({ route, query, operations }: Received): string[] {
-  if (route === 'GET /kv') return [`get ${new URLSearchParams(query).get('key')}`];
-  return operations.map((one) =>
-    one.type === 'txn'
-      ? `(${one.then?.map(({ type, key }) => `${type} ${key}`).join() ?? ''})`
-      : `${one.type} ${one.key}`,
-  );
-}
-
-const requests = ({ received }: FakeCluster) =>
-  received.map((request) => namesOf(request).join(', ')).filter(Boolean);
-
-/** A client whose write of `a` gets no response until `respond` is called. */
-async function withPendingWrite() {
-  const cluster = new FakeCluster();
-  const db = cluster.connect('http://n2');
-  let respond = (): void => undefined;
-  const response = new Promise<Response>((resolve) => {
-    respond = () => resolve(Response.json({ results: [written] }));
-  });
-  cluster.answer('POST /batch', response);
-  await after(0, db.set('a', '1'));
-  return { cluster, db, respond };
-}
 
 describe('while a write is pending', () => {
   it('later calls on its key wait, also those of a client with a prefix', async () => {

@@ -4,9 +4,9 @@ const mark = Symbol('without order');
 
 /**
  * Options for a call that waits for no other call, and for which none waits. An add-on needs them
- * if its concurrent transactions share a key, and order themselves or need no order.
+ * for its own lists, and if its concurrent transactions share a key but order themselves.
  */
-export function withoutOrder<Options extends CallOptions>(options: Options): Options {
+export function withoutOrder<const Options extends object>(options: Options): Options {
   return { ...options, [mark]: true };
 }
 

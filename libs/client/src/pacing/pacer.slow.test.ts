@@ -189,7 +189,7 @@ it('ends a queued call at its timeout or signal, and never sends it', async () =
   const cluster = new FakeCluster();
   const db = cluster.connect('http://n2');
   cluster.intercept = ({ route }) => (route === 'DELETE /kv' ? 'silence' : undefined);
-  void burst(64, (name) => db.removePrefix(name, { timeoutMs: 1000 }));
+  void burst(64, (name) => db.removePrefix(`${name}/`, { timeoutMs: 1000 }));
   const control = new AbortController();
   setTimeout(() => control.abort(), 50);
   const queued = Promise.allSettled([

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { vi } from 'vitest';
-import type { HeldLock } from '../coordination/lock-request.js';
+import type { HeldLock } from '../coordination/lock-handle.js';
 
 export const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 

@@ -125,6 +125,12 @@ export class FakeCluster {
         ? refusal(...(outcome as [number, string]))
         : Response.json(outcome);
     }
+    if (route === 'DELETE /kv' && !query.includes('key=')) {
+      return Response.json({ ...written, removed: 0, more: false });
+    }
+    if (route === 'GET /kv' && !query.includes('key=')) {
+      return Response.json({ index: 1, keys: 0, items: [], next: null });
+    }
     if (route === 'GET /kv') {
       const headers = {
         'quorate-index': '1',
@@ -135,11 +141,13 @@ export class FakeCluster {
     }
     if (route !== 'POST /batch') return Response.json(written);
     const found = { encoding: 'utf8', index: 1, createdIndex: 1, version: 1 };
-    const results = operations.map((one) =>
-      one.type === 'get'
-        ? { ...found, value: one.key }
-        : { ...written, succeeded: true, results: [] },
-    );
+    const results = operations.map((one) => {
+      if (one.type === 'get') return { ...found, value: one.key };
+      const parts = one.type === 'txn' ? (one.then ?? []) : [];
+      const reads = parts.every(({ type }) => type === 'get') ? parts : [];
+      const read = reads.map(({ type, key }) => ({ type, found: { ...found, value: key } }));
+      return { ...written, succeeded: true, results: read };
+    });
     return Response.json({ results });
   }
 }

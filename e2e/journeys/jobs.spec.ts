@@ -8,7 +8,7 @@ test('a user finds why a mail was not sent, and sends it', async ({ cluster, das
   await using db = connect(await cluster.urlOf('n1'));
   const mail = queue<string>(db.withPrefix('shop/'), 'mail');
   const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
-  for (const id of ['a', 'b', 'c', 'd', 'e']) await mail.add(`<i>${id}</i>`, { id });
+  for (const id of ['a', 'b', 'c', 'd', 'e']) await mail.add(`<i>${id}</i>`, { id, delayMs: 0 });
   await page.reload();
   await expect(dashboard.main).toContainText('1 queue without a worker');
   await page.getByRole('link', { name: 'Jobs in 1 queue' }).click();
@@ -51,7 +51,7 @@ test('Jobs warns of paused and late queues, finds a job, and marks old figures',
   page,
 }) => {
   await using db = connect(await cluster.urlOf('n1'));
-  await queue(db, 'mail').add('to Ann', { id: 'welcome' });
+  await queue(db, 'mail').add('to Ann', { id: 'welcome', delayMs: 0 });
   await db.setJson('bullmq/v1/queues/bull:invoices/meta', { paused: '1' });
   await db.set(`bullmq/v1/queues/bull:thumbs/delayed/${Date.now() - 120_000}-b/1`, '');
   await db.set('bullmq/v1/clients/bull:thumbs/worker/1', '');

@@ -1,4 +1,5 @@
 import type { CallOptions, Client, Entry, ListedKey, ListOptions } from '@quorate/client';
+import { withoutOrder } from '@quorate/client/internals';
 import type { JobRecord } from './job-record.js';
 import type { Layout } from './layout.js';
 import { ReadLimit } from './queries/read-limit.js';
@@ -60,11 +61,13 @@ export class QueueAccess {
   }
 
   count(prefix: string, range?: Omit<Range, 'limit'>): Promise<number> {
-    return this.call((db, options) => db.count(prefix, { ...range, ...options }));
+    return this.call((db, options) => db.count(prefix, withoutOrder({ ...range, ...options })));
   }
 
   entries(prefix: string, range?: Range): Promise<Entry[]> {
-    return this.call((db, options) => arrayOf(db.list(prefix, { ...range, ...options })));
+    return this.call((db, options) =>
+      arrayOf(db.list(prefix, withoutOrder({ ...range, ...options }))),
+    );
   }
 
   list(prefix: string, range?: Range): Promise<string[]> {
@@ -73,7 +76,7 @@ export class QueueAccess {
 
   listWithIndexes(prefix: string, range?: Range): Promise<ListedKey[]> {
     return this.call((db, options) =>
-      arrayOf(db.list(prefix, { ...range, ...options, keysOnly: true })),
+      arrayOf(db.list(prefix, withoutOrder({ ...range, ...options, keysOnly: true }))),
     );
   }
 
@@ -94,7 +97,9 @@ export class QueueAccess {
 }
 
 export async function listKeys(db: Client, prefix: string, options: ListOptions) {
-  return (await arrayOf(db.list(prefix, { ...options, keysOnly: true }))).map(({ key }) => key);
+  return (await arrayOf(db.list(prefix, withoutOrder({ ...options, keysOnly: true })))).map(
+    ({ key }) => key,
+  );
 }
 
 async function arrayOf<T>(items: AsyncIterable<T>): Promise<T[]> {

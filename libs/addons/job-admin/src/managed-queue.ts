@@ -1,4 +1,5 @@
 import { type Client, type Entry, QuorateError } from '@quorate/client';
+import { withoutOrder } from '@quorate/client/internals';
 import { type JobState, queue, type Queue, type StoredJob } from '@quorate/queue';
 import {
   changeJob,
@@ -52,7 +53,7 @@ export class ManagedQueue {
 
   /** A queue exists from its first job on. */
   async exists(): Promise<boolean> {
-    return (await this.#db.count(this.#layout.root)) > 0;
+    return (await this.#db.count(this.#layout.root, withoutOrder({}))) > 0;
   }
 
   /** @param after `next` of the previous page; empty for the first page */
@@ -83,7 +84,7 @@ export class ManagedQueue {
   }
 
   countFailed(): Promise<number> {
-    return this.#db.count(this.#layout.key('failed'));
+    return this.#db.count(this.#layout.key('failed'), withoutOrder({}));
   }
 
   /** Returns false if no job with this id is in a state for the change. */
@@ -98,7 +99,7 @@ export class ManagedQueue {
       change === 'run'
         ? { folders: ['delayed', 'stalled'], replacement: dueNow }
         : { folders: pendingFolders, replacement: () => [] };
-    return changeJob(this.#db, layout, { id, lastKey: cursor, ...how });
+    return this.#db.keepOpen((db) => changeJob(db, layout, { id, lastKey: cursor, ...how }));
   }
 
   /** Changes the jobs that had failed before the call. Yields the total so far after each portion, also before it throws an error. */
@@ -119,7 +120,10 @@ export class ManagedQueue {
     const [db, layout] = [this.#db, this.#layout];
     const start = await db.txn({ then: [{ type: 'get', key: layout.notificationKey }] });
     const ids: string[] = [];
-    for await (const { key, index } of db.list(layout.key('failed'), { keysOnly: true })) {
+    for await (const { key, index } of db.list(
+      layout.key('failed'),
+      withoutOrder({ keysOnly: true }),
+    )) {
       if (index <= start.index && ids.push(layout.idIn(key)) === changesAtOnce) yield ids.splice(0);
     }
     yield ids;

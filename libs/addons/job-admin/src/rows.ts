@@ -1,6 +1,6 @@
 import { Layout as BullmqLayout } from '@quorate/bullmq/internals';
 import { type Client, type ListOptions, QuorateError } from '@quorate/client';
-import { LockList } from '@quorate/client/internals';
+import { LockList, withoutOrder } from '@quorate/client/internals';
 import { type JobState } from '@quorate/queue';
 import { Layout, pendingFolders, StoredJobs } from '@quorate/queue/internals';
 import type { QueueAddress } from './keys.js';
@@ -61,7 +61,7 @@ async function readFigures(db: Client, name: string, reading: Reading): Promise<
 
 async function readBullmqFigures(db: Client, name: string, reading: Reading): Promise<Figures> {
   const layout = new BullmqLayout(name);
-  const count = (prefix: string) => db.count(prefix, reading);
+  const count = (prefix: string) => db.count(prefix, withoutOrder(reading));
   const [waiting, delayed, parents, running, failed, workers, meta] = await Promise.all([
     count(layout.key('ready')),
     count(layout.tickets('delayed')),
@@ -102,7 +102,9 @@ async function oldestReadyTickets(db: Client, layout: BullmqLayout, reading: Rea
 
 /** Returns a list with the first key under the prefix, or an empty list. */
 async function first(db: Client, prefix: string, options: ListOptions): Promise<string[]> {
-  const { value } = await db.list(prefix, { ...options, limit: 1, keysOnly: true }).next();
+  const { value } = await db
+    .list(prefix, withoutOrder({ ...options, limit: 1, keysOnly: true }))
+    .next();
   return value ? [value.key] : [];
 }
 

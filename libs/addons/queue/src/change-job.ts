@@ -15,21 +15,19 @@ interface Change {
 }
 
 /** If the job is in one of the folders, one transaction removes its keys and writes the replacement. */
-export function changeJob(client: Client, layout: Layout, change: Change): Promise<boolean> {
+export function changeJob(db: Client, layout: Layout, change: Change): Promise<boolean> {
   const { id, lastKey, folders, replacement } = change;
-  return client.keepOpen((db) =>
-    withinTimeLimit(db, async (deadline) => {
-      for (;;) {
-        const keys = await new StoredJobs(db, layout).find(id, deadline, lastKey);
-        if (keys === null) return false;
-        const { data, status } = keys;
-        if (!folders.includes(status ? layout.folderOf(status.key) : 'failed')) return false;
-        const entries = status ? [data, status] : [data];
-        const unchanged = entries.map(({ key, index }) => ({ key, index }));
-        const removals = entries.map(({ key }) => ({ type: 'remove', key }) as const);
-        const then = [...removals, ...replacement(keys)];
-        if ((await db.txn({ if: unchanged, then }, deadline.terms())).succeeded) return true;
-      }
-    }),
-  );
+  return withinTimeLimit(db, async (deadline) => {
+    for (;;) {
+      const keys = await new StoredJobs(db, layout).find(id, deadline, lastKey);
+      if (keys === null) return false;
+      const { data, status } = keys;
+      if (!folders.includes(status ? layout.folderOf(status.key) : 'failed')) return false;
+      const entries = status ? [data, status] : [data];
+      const unchanged = entries.map(({ key, index }) => ({ key, index }));
+      const removals = entries.map(({ key }) => ({ type: 'remove', key }) as const);
+      const then = [...removals, ...replacement(keys)];
+      if ((await db.txn({ if: unchanged, then }, deadline.terms())).succeeded) return true;
+    }
+  });
 }

@@ -23,7 +23,9 @@ describe('adding jobs', () => {
 
   it('adds one job for each id while that job exists, and says when a failed job has the id', async () => {
     const [jobs, warned] = [queue(newClient(), 'q'), warnings()];
-    const results = await Promise.all(['a/1', 7, 'a/1', '7'].map((id) => jobs.add(id, { id })));
+    const results = await Promise.all(
+      ['a/1', 7, 'a/1', '7'].map((id) => jobs.add(id, { id, delayMs: 0 })),
+    );
     expect(
       results
         .filter(({ added }) => added)
@@ -36,9 +38,13 @@ describe('adding jobs', () => {
       attempts: 1,
     });
     await hasCounts(jobs, { failed: 1 });
-    expect(await jobs.add('', { id: 7 })).toEqual({ id: '7', added: false, hasFailed: true });
+    expect(await jobs.add('', { id: 7, delayMs: 0 })).toEqual({
+      id: '7',
+      added: false,
+      hasFailed: true,
+    });
     expect(warned).toEqual([expect.stringContaining('a failed job has its id')]);
-    expect(await jobs.add('', { id: 'a/1' })).toEqual({ id: 'a/1', added: true });
+    expect(await jobs.add('', { id: 'a/1', delayMs: 0 })).toEqual({ id: 'a/1', added: true });
   });
 
   it('adds the job of a transaction only if its branch runs', async () => {
@@ -103,15 +109,16 @@ describe('adding jobs', () => {
     await expect(queue(db, 'q').add(1)).rejects.toMatchObject({ code: 'closed' });
   });
 
-  it('rejects a name and data, as BullMQ takes them, but accepts a word that is clearly the data', async () => {
+  it('rejects any string whose only option is an id, because BullMQ takes a name and data', async () => {
     const jobs = queue(newClient(), 'habit');
-    await expect(jobs.add('welcome', { id: 7 })).rejects.toThrow(/no name.*delayMs: 0/);
+    for (const text of ['welcome', 'send mail', '2fa-code', 'order', '']) {
+      await expect(jobs.add(text, { id: 'order-7' })).rejects.toThrow(/no name.*delayMs: 0/);
+    }
     await hasCounts(jobs, {});
     await jobs.add('welcome', { id: 7, delayMs: 0 });
     await jobs.add('welcome');
-    await jobs.add('ann', { id: 'welcome-ann' });
-    await jobs.add('ann@example.org', { id: 8 });
-    await hasCounts(jobs, { waiting: 4 });
+    await jobs.add({ text: 'welcome' }, { id: 8 });
+    await hasCounts(jobs, { waiting: 3 });
   });
 
   it('fails only the job that is too large', async () => {

@@ -56,7 +56,7 @@ it('either cancels or runs each job, and keeps one job after simultaneous replac
   const db = newClient();
   const jobs = queue(db, 'q');
   const ids = Array.from({ length: 60 }, (_, i) => i);
-  await Promise.all(ids.map((id) => jobs.add(id, { id })));
+  await Promise.all(ids.map((id) => jobs.add(id, { id, delayMs: 0 })));
   expect(await all(jobs.list('waiting', { limit: 40 }))).toHaveLength(40);
   await Promise.all([1, 2, 3, 4].map((data) => jobs.replace(0, data, { delayMs: data * day })));
   await hasCounts(jobs, { waiting: 59, delayed: 1 });

@@ -1,5 +1,5 @@
 import { type Client, type Entry, QuorateError, type ReadOptions } from '@quorate/client';
-import type { Deadline } from '@quorate/client/internals';
+import { type Deadline, withoutOrder } from '@quorate/client/internals';
 import { dueTimeOf, type Failure, firstTicketsOf, type Layout } from './layout.js';
 import { searchTicket, ticketFolders } from './ticket-search.js';
 
@@ -62,8 +62,9 @@ export class StoredJobs<T> {
     throw new QuorateError('timeout', message, { retryable: true });
   }
 
-  async counts(options?: ReadOptions): Promise<Record<JobState, number>> {
-    const count = (state: JobState | 'stalled') => this.db.count(this.layout.key(state), options);
+  async counts(options: ReadOptions = {}): Promise<Record<JobState, number>> {
+    const count = (state: JobState | 'stalled') =>
+      this.db.count(this.layout.key(state), withoutOrder(options));
     const [waiting, delayed, stalled, running, failed] = await Promise.all([
       count('waiting'),
       count('delayed'),
@@ -91,7 +92,10 @@ export class StoredJobs<T> {
     let { after, limit } = options;
     for (const folder of state === 'delayed' ? (['stalled', state] as const) : [state]) {
       if (after !== undefined && layout.folderOf(after) !== folder) continue;
-      for await (const status of db.list(layout.key(folder), { ...options, after, limit })) {
+      for await (const status of db.list(
+        layout.key(folder),
+        withoutOrder({ ...options, after, limit }),
+      )) {
         limit--;
         yield status;
       }

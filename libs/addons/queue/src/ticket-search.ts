@@ -1,5 +1,5 @@
 import type { Client } from '@quorate/client';
-import type { Deadline } from '@quorate/client/internals';
+import { type Deadline, withoutOrder } from '@quorate/client/internals';
 import type { Layout } from './layout.js';
 
 /** The folders that are usually short come first. */
@@ -53,10 +53,8 @@ async function findTickets(
 ) {
   const found = new Map<string, string>();
   for (const folder of ticketFolders) {
-    for await (const { key } of db.list(layout.key(folder), {
-      ...deadline.terms(),
-      keysOnly: true,
-    })) {
+    const options = withoutOrder({ ...deadline.terms(), keysOnly: true });
+    for await (const { key } of db.list(layout.key(folder), options)) {
       const { id } = layout.ticketIn(key);
       if (ids.has(id)) found.set(id, key);
       if (found.size === ids.size || deadline.leftMs <= 1) return found;

@@ -1,5 +1,5 @@
 import type { Client, Entry, WatchEvent } from '@quorate/client';
-import { hasCode, retry } from '@quorate/client/internals';
+import { hasCode, retry, withoutOrder } from '@quorate/client/internals';
 import { keysOf, writtenIn } from '@quorate/topic/internals';
 import { answersPrefix } from './answers/format.js';
 import type { Report } from './reporter.js';
@@ -65,7 +65,7 @@ export class Presence {
   async announceLoss(): Promise<void> {
     if (await this.#markLost(this.#serversPrefix + this.own.id)) return;
     // A full store may have rejected this server's key. Any other key will do, because each server watches them all.
-    for await (const { key } of this.db.list(this.#serversPrefix, announceOptions)) {
+    for await (const { key } of this.db.list(this.#serversPrefix, withoutOrder(announceOptions))) {
       if (await this.#markLost(key)) return;
     }
   }

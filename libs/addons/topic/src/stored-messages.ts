@@ -1,4 +1,5 @@
 import type { Client, ListedKey } from '@quorate/client';
+import { withoutOrder } from '@quorate/client/internals';
 import { messagesIn } from './batches.js';
 import { type End, gapBefore, messageSteps, countAlreadyRead, type Step } from './events.js';
 import { messageCountIn, type TopicKeys } from './keys.js';
@@ -52,7 +53,7 @@ export class StoredMessages {
   async #list(fromIndex: number, endIndex: number): Promise<Batch[]> {
     const { db, keys, signal } = this;
     const batches: Batch[] = [];
-    for await (const listed of db.list(keys.batches, { keysOnly: true, signal })) {
+    for await (const listed of db.list(keys.batches, withoutOrder({ keysOnly: true, signal }))) {
       if (listed.index < fromIndex || listed.index >= endIndex) continue;
       batches.push({ ...listed, count: messageCountIn(listed.key) ?? 0 });
     }

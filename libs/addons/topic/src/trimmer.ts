@@ -6,6 +6,7 @@ import {
   readSpace,
   type RoomShortage,
   warnOnce,
+  withoutOrder,
 } from '@quorate/client/internals';
 import { costOf, partsPrefixOf, type TopicKeys } from './keys.js';
 
@@ -146,11 +147,17 @@ export class Trimmer {
   async #list(signal: Signal): Promise<StoredBatch[]> {
     const { db, keys } = this;
     const byPartsPrefix = new Map<string, StoredBatch>();
-    for await (const { key, index, bytes } of db.list(keys.batches, { keysOnly: true, signal })) {
+    for await (const { key, index, bytes } of db.list(
+      keys.batches,
+      withoutOrder({ keysOnly: true, signal }),
+    )) {
       const stored = { index, keys: [key], bytes: costOf(db.prefix + key, bytes) };
       byPartsPrefix.set(partsPrefixOf(keys, key), stored);
     }
-    for await (const { key, bytes } of db.list(keys.parts, { keysOnly: true, signal })) {
+    for await (const { key, bytes } of db.list(
+      keys.parts,
+      withoutOrder({ keysOnly: true, signal }),
+    )) {
       const stored = byPartsPrefix.get(key.slice(0, key.lastIndexOf('/') + 1));
       if (stored === undefined) continue;
       stored.keys.push(key);

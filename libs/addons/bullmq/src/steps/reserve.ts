@@ -5,7 +5,7 @@ import {
   type Lifetime,
   QuorateError,
 } from '@quorate/client';
-import { isRefusal, keyCosts } from '@quorate/client/internals';
+import { isRefusal, keyCosts, withoutOrder } from '@quorate/client/internals';
 import { readLimits, unreadableLimits } from '../prefix-limits.js';
 import type { Write } from './draft.js';
 import { isStoreFull } from './retry-policy.js';
@@ -90,7 +90,9 @@ export class Reserve {
     const { db, key } = this;
     try {
       if (this.prefix !== '') this.#fullBytes = await this.#sizeForLimit(options);
-      const { value } = await db.list(key, { ...options, keysOnly: true, limit: 1 }).next();
+      const { value } = await db
+        .list(key, withoutOrder({ ...options, keysOnly: true, limit: 1 }))
+        .next();
       this.#bytes = value?.key === key ? value.bytes : 0;
       if (this.#fullBytes === 0) await db.remove(key, options);
       else if (this.#bytes !== this.#fullBytes) {

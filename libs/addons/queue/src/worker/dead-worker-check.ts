@@ -1,3 +1,4 @@
+import { withoutOrder } from '@quorate/client/internals';
 import type { WorkerContext } from './context.js';
 import type { JobTransitions } from './job-transitions.js';
 import type { RunningTicket } from '../layout.js';
@@ -100,10 +101,8 @@ export class DeadWorkerCheck {
   async #runningTickets(): Promise<RunningTicket[]> {
     const { db, layout, callOptions } = this.context;
     const tickets: RunningTicket[] = [];
-    for await (const { key, index } of db.list(layout.key('running'), {
-      ...callOptions,
-      keysOnly: true,
-    })) {
+    const options = withoutOrder({ ...callOptions, keysOnly: true });
+    for await (const { key, index } of db.list(layout.key('running'), options)) {
       tickets.push({ ...layout.ticketIn(key), index });
     }
     return tickets;

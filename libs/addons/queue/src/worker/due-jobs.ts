@@ -1,4 +1,4 @@
-import { closedError } from '@quorate/client/internals';
+import { closedError, withoutOrder } from '@quorate/client/internals';
 import type { WorkerContext } from './context.js';
 import { dueTimeOf, type Ticket, workerIn } from '../layout.js';
 
@@ -110,7 +110,7 @@ export class DueJobs {
     this.#nextListAt[state] = Infinity;
     const due: Ticket[] = [];
     const options = { ...callOptions, keysOnly: true, limit: limit + claiming.size } as const;
-    for await (const { key } of db.list(layout.key(state), options)) {
+    for await (const { key } of db.list(layout.key(state), withoutOrder(options))) {
       if (claiming.has(key)) continue;
       const ticket = layout.ticketIn(key);
       this.#nextListAt[state] = Math.min(this.#nextListAt[state], dueTimeOf(ticket));

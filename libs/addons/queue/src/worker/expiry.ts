@@ -1,3 +1,4 @@
+import { withoutOrder } from '@quorate/client/internals';
 import type { WorkerContext } from './context.js';
 import { TransactionBatcher, type JobTransaction } from '../transaction-batcher.js';
 import type { Failure } from '../layout.js';
@@ -21,7 +22,7 @@ async function removeFailedBefore({ db, layout, callOptions }: WorkerContext, ti
   const batcher = new TransactionBatcher(db, callOptions);
   const removals: JobTransaction[] = [];
   const send = () => Promise.all(removals.splice(0).map((removal) => batcher.run(removal)));
-  for await (const entry of db.list(layout.key('failed'), callOptions)) {
+  for await (const entry of db.list(layout.key('failed'), withoutOrder(callOptions))) {
     const { key, index } = entry;
     const [failedAt] = entry.json() as Failure;
     if (failedAt > time) continue;

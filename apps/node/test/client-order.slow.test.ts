@@ -5,6 +5,7 @@ import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { seededRandom } from '@quorate/test-kit/properties';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { clientKinds, patientMs } from './client-kinds.js';
+import { mixAllCalls } from './mixed-calls.js';
 import { compareRandomCalls } from './random-calls.js';
 
 let url: string;
@@ -58,4 +59,32 @@ describe.each([...kinds, ['one node', oneNode]])('the client of %s', (_, open) =
       'final',
     ]);
   });
+});
+
+describe.each(kinds)('a busy key of the client of %s', (_, open) => {
+  it('takes one log entry for the gets between two writes', async () => {
+    const db = open().withPrefix(`order-${++prefixes}/`);
+    const { index } = await db.set('key', '0');
+    const calls = times(30, () => [db.increment('key'), ...times(20, () => db.get('key'))]);
+    expect(await Promise.all(calls.flat())).toEqual(
+      times(30, (at) => [at + 1, ...times(20, () => String(at + 1))]).flat(),
+    );
+    expect((await db.set('key', '0')).index - index).toBeLessThanOrEqual(65);
+  });
+
+  it('fills large batches with its writes', async () => {
+    let batches = 0;
+    const db = open((route, send) => ((batches += Number(route === 'POST /batch')), send()));
+    await db.set('busy', '');
+    await Promise.all(times(120, () => db.set('busy', 'x'.repeat(17_000))));
+    // A busy machine can cause a retry.
+    expect(batches).toBeLessThan(20);
+  });
+});
+
+describe.each(kinds)('one client of %s that does everything at once', (_, open) => {
+  it.each([
+    ['without faults', 1],
+    ['with lost and delayed messages', 2],
+  ])('applies each write once and in order, %s', (_faults, seed) => mixAllCalls(open, seed));
 });

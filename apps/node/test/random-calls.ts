@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Client, QuorateError } from '@quorate/client';
+import { all } from '@quorate/test-kit/promises';
 
 type Model = Map<string, number>;
 
@@ -8,7 +9,14 @@ interface RandomCall {
   readonly name: string;
   readonly make: (db: Client) => Promise<unknown>;
   readonly expected: (model: Model) => unknown;
+  /** A read of a prefix holds up no later write, so only an awaited one has a known result. */
+  readonly isAwaited?: boolean;
+  /** The client cannot retry such a write if its response is lost. */
+  readonly hasNoSession?: boolean;
 }
+
+const keys = ['a/1', 'a/2', 'b'];
+const prefixes = ['a/', 'a/1', 'b', ''];
 
 const textOf = (value: number | undefined) => (value === undefined ? null : String(value));
 
@@ -22,6 +30,21 @@ function callsOn(key: string, other: string, value: number): Omit<RandomCall, 'n
   return [
     { make: (db) => db.get(key), expected: read },
     { make: (db) => db.get(key, { consistency: 'lease' }), expected: read },
+    {
+      // Gets that wait may share a request, which must outlive the first of them.
+      make: (db) => {
+        const control = new AbortController();
+        db.get(key, { signal: control.signal }).catch(() => null);
+        const values = Promise.all([db.get(key), db.get(key)]);
+        control.abort();
+        return values;
+      },
+      expected: (model) => [read(model), read(model)],
+    },
+    {
+      make: (db) => db.update<number>(key, (count = 0) => count + 7),
+      expected: (model) => model.set(key, (model.get(key) ?? 0) + 7).get(key),
+    },
     {
       make: (db) => db.set(key, String(value)).then(() => null),
       expected: (model) => written(model, key, value),
@@ -55,11 +78,30 @@ function callsOn(key: string, other: string, value: number): Omit<RandomCall, 'n
   ];
 }
 
+function callsUnder(prefix: string): Omit<RandomCall, 'name'>[] {
+  const keysIn = (model: Model) => keys.filter((key) => key.startsWith(prefix) && model.has(key));
+  const removal: Omit<RandomCall, 'name'> = {
+    make: async (db) => (await db.removePrefix(prefix, { all: prefix === '' })).removed,
+    expected: (model) => keysIn(model).filter((key) => model.delete(key)).length,
+    hasNoSession: true,
+  };
+  return [
+    removal,
+    removal,
+    { make: (db) => db.count(prefix), expected: (model) => keysIn(model).length, isAwaited: true },
+    {
+      make: async (db) => (await all(db.list(prefix))).map(({ key, value }) => `${key}=${value}`),
+      expected: (model) => keysIn(model).map((key) => `${key}=${model.get(key)}`),
+      isAwaited: true,
+    },
+  ];
+}
+
 /**
- * Makes random calls on three new keys without awaiting any, and compares their results with a Map.
+ * Makes random calls on three new keys without awaiting their writes, and compares their results with a Map.
  * @param random returns a number from 0 to below 1
  * @param pause may let time pass between two calls
- * @returns the first difference, and the errors of the calls that have failed
+ * @returns the first difference, and the errors of the failed calls that the client may retry
  */
 export async function compareRandomCalls(
   db: Client,
@@ -70,16 +112,23 @@ export async function compareRandomCalls(
   const pick = (length: number) => Math.floor(random() * length);
   const [calls, results] = [[] as RandomCall[], [] as Promise<PromiseSettledResult<unknown>[]>[]];
   for (let at = 0; at < count; at++) {
-    const [key, other] = ['abc'[pick(3)]!, 'abc'[pick(3)]!];
-    const kinds = callsOn(key, other, at * 1000);
+    const [key, other, prefix] = [keys[pick(3)]!, keys[pick(3)]!, prefixes[pick(4)]!];
+    const isOnPrefix = random() < 0.1;
+    const kinds = isOnPrefix ? callsUnder(prefix) : callsOn(key, other, at * 1000);
     const kind = pick(kinds.length);
-    calls.push({ name: `call ${at}, of kind ${kind} on ${key}`, ...kinds[kind]! });
-    results.push(Promise.allSettled([kinds[kind]!.make(db)]));
+    const name = `call ${at}, of kind ${kind} ${isOnPrefix ? `under '${prefix}'` : `on ${key}`}`;
+    const call = { name, ...kinds[kind]! };
+    calls.push(call);
+    results.push(Promise.allSettled([call.make(db)]));
+    if (call.isAwaited) await results.at(-1);
     const paused = pause();
     if (paused !== undefined) await paused;
   }
   const endings = (await Promise.all(results)).flat();
-  const errors = endings.flatMap((one) => ('reason' in one ? (one.reason as QuorateError) : []));
+  const errors = endings.flatMap((one, at) => {
+    const error = 'reason' in one ? (one.reason as QuorateError) : null;
+    return error === null || (calls[at]!.hasNoSession && error.outcome === 'unknown') ? [] : error;
+  });
   return { difference: firstDifference(calls, endings), errors };
 }
 

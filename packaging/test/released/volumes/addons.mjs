@@ -67,7 +67,11 @@ async function fillStores(db, load) {
   }
 }
 
-/** BullMQ now reserves the names of its states, which the older volumes have as job ids. */
+/**
+ * BullMQ now reserves the names of its states, which the older volumes have as job ids.
+ * @param {string} name
+ * @param {string} version
+ */
 export const bullJobId = (name, version) => (isSince('0.18', version) ? `job-${name}` : name);
 
 /** Leaves a job in each state, a parent that waits for its child, and a job scheduler. */

@@ -25,6 +25,10 @@ export class OpenTurns {
   /** The runs cover this many of `#turns`. */
   #sorted = 0;
 
+  get isEmpty(): boolean {
+    return this.#turns.length === 0;
+  }
+
   add(turn: Turn): void {
     this.#turns.push(turn);
   }
@@ -75,8 +79,9 @@ export class OpenTurns {
   }
 }
 
+/** A read of a prefix holds up nothing, so no search finds it. */
 function itemsOf(turn: Turn): Item[] {
-  if (turn.prefix !== null) return [{ key: turn.prefix, turn }];
+  if (turn.prefix !== null && turn.isWrite) return [{ key: turn.prefix, turn }];
   return turn.groups.map(({ key }) => ({ key, turn }));
 }
 

@@ -18,18 +18,22 @@ export class PrefixOrder {
   /** The latest open read of each prefix. */
   readonly #prefixReads = new Map<string, Turn>();
 
+  get hasWrites(): boolean {
+    return !this.#writes.isEmpty;
+  }
+
   /** Lets a turn wait for the earlier turns that its groups do not cover. */
   add(turn: Turn): void {
     if (turn.prefix !== null) this.#addOnPrefix(turn, turn.prefix);
     else if (this.#removals.size > 0) {
       turn.waitFor(turn.groups.flatMap(({ key }) => this.removalOf(key) ?? []).values());
     }
-    this.#listOf(turn)?.add(turn);
+    this.#listOf(turn).add(turn);
   }
 
   /** Call this for each turn when it is over. */
   remove(turn: Turn): void {
-    this.#listOf(turn)?.countOver();
+    this.#listOf(turn).countOver();
     if (turn.prefix === null) return;
     const latest = turn.isWrite ? this.#removals : this.#prefixReads;
     if (latest.get(turn.prefix) === turn) latest.delete(turn.prefix);
@@ -49,6 +53,10 @@ export class PrefixOrder {
     return this.#writes.after(number);
   }
 
+  readsAfter(number: number): Generator<Turn, void> {
+    return this.#reads.after(number);
+  }
+
   #addOnPrefix(turn: Turn, prefix: string): void {
     const sameRead = turn.isWrite ? undefined : this.#prefixReads.get(prefix);
     const latest = laterOf(this.removalOf(prefix), sameRead);
@@ -59,10 +67,8 @@ export class PrefixOrder {
     if (turn.isWrite) this.#lengths.add(prefix.length);
   }
 
-  /** A read that has no key holds up nothing, so no search needs to find it. */
-  #listOf({ isWrite, groups }: Turn): OpenTurns | null {
-    if (isWrite) return this.#writes;
-    return groups.length > 0 ? this.#reads : null;
+  #listOf({ isWrite }: Turn): OpenTurns {
+    return isWrite ? this.#writes : this.#reads;
   }
 }
 

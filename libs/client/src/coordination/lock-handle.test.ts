@@ -20,7 +20,8 @@ describe("a lock's handle", () => {
     await after(30_000, Promise.all([db.get('b', lock), db.set('b', '1', { ...lock })]));
     expect(cluster.to('POST /batch')[0]?.operations[0]).toMatchObject({ key: 'b' });
     expect(lock.signal.aborted).toBe(false);
-    expect(await after(0, Promise.all([lock.release(), lock.release()]))).toHaveLength(2);
+    const { release } = lock;
+    expect(await after(0, Promise.all([release(), lock.release()]))).toHaveLength(2);
     expect([lock.signal.aborted, cluster.to('DELETE /locks').length]).toEqual([true, 1]);
     await after(100, db.close());
     expect(vi.getTimerCount()).toBe(0);

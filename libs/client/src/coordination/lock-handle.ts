@@ -20,11 +20,14 @@ export type LockWork<T> = (lock: HeldLock) => T | Promise<T>;
 /** A lock that you release yourself. `await using` does that at the end of its block. */
 export interface AcquiredLock extends HeldLock, AsyncDisposable {
   /**
-   * Waits for the client's writes that began under the lock, at most for `timeoutMs`. Then aborts
-   * `signal`, and releases the lock. A repeated call has the result of the first.
+   * Aborts `signal`, and releases the lock. A repeated call has the result of the first.
+   *
+   * It first waits, at most for `timeoutMs`, for the writes that this client has begun since the
+   * grant, on any key. Await the others yourself: an `update` whose function returns a promise, a
+   * `removePrefix` of more than 1000 keys, and the calls of a queue.
    * @throws QuorateError `lock-lost` if the lock was or may have been lost before its release
    */
-  release(): Promise<void>;
+  readonly release: () => Promise<void>;
 }
 
 /** The work under a lock has thrown this error. */
@@ -50,8 +53,9 @@ export class LockHandle implements AcquiredLock {
     this.#release = release;
   }
 
-  release(): Promise<void> {
-    return (this.#released ??= this.#release());
+  /** It is a getter, so that a caller may destructure the handle. */
+  get release(): () => Promise<void> {
+    return () => (this.#released ??= this.#release());
   }
 
   /** Like `release`, but a `lock-lost` gets the work's error as its cause. */

@@ -124,6 +124,15 @@ describe('an update that is not awaited', () => {
     expect(requests(cluster).slice(2)).toEqual(['get 1', 'set 1', 'remove 1']);
   });
 
+  it('uses its options as they were at the call', async () => {
+    const cluster = new FakeCluster();
+    const options = { ttlMs: 5000 };
+    const update = cluster.connect().update('1', () => 2, options);
+    options.ttlMs = 1;
+    await after(100, update);
+    expect(cluster.to('POST /batch')[0]?.operations).toMatchObject([{ ttlMs: 5000 }]);
+  });
+
   it('is completed by close, which does not wait for a slow change', async () => {
     const db = new FakeCluster().connect();
     void db.update('2', hang).catch(() => undefined);

@@ -96,6 +96,6 @@ function tooSlow(key: string): QuorateError {
 }
 
 export function contended(key: string): QuorateError {
-  const message = `Other updates have kept the key '${key}' busy until the timeout. Try again, or use increment or a lock.`;
+  const message = `Other writes have kept the key '${key}' busy until the timeout. Try again, or use increment or a lock.`;
   return new QuorateError('contended', message, { retryable: true });
 }

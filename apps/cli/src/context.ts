@@ -19,6 +19,8 @@ export interface LocalContext extends Printer {
 /** Input, output and the connection of a command. */
 export interface Context extends LocalContext {
   readonly client: Client;
+  /** A client of only this node, with the same token and timeout. It closes with the command. */
+  nodeAt(url: string): Client;
   /** The status at each URL, whatever its cluster; null without a response. Empty for one URL. */
   statusesAtUrls(): Promise<(NodeStatus | null)[]>;
 }

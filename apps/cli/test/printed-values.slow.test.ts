@@ -187,6 +187,7 @@ const checks: Record<string, () => Promise<void>> = {
       `c | learner | 11 | 102 | 101 | 43 | ${urls[2]} | 50% of 60 MiB`,
       '',
       '2 of 2 voters are available: the cluster tolerates 0 more failures.',
+      `Enabled features, which each release must have: ${statuses[0]!.features!.join(', ')}.`,
     ];
     const json = statuses.map((status, at) => {
       return { member: list.members[at], status, failureTolerance: 0 };
@@ -480,6 +481,7 @@ const checks: Record<string, () => Promise<void>> = {
 
 /** The commands whose values another test checks: its file, and a part of its name. */
 const checkedElsewhere: Record<string, readonly [file: string, test: string]> = {
+  compare: ['apps/cli/test/compare.slow.test.ts', '`compare` names the replica that differs'],
   start: ['apps/supervisor/src/cli/ready-text.test.ts', 'names the leader, and the URL of each'],
   export: ['apps/cli/test/recorded-files.slow.test.ts', 'reads an export of 0.1c'],
   verify: ['apps/cli/test/backup.slow.test.ts', '`verify` prints the index and the number of keys'],

@@ -15,6 +15,7 @@ const silentContext = () => ({
   printError: vi.fn(),
   progress: vi.fn(),
   input: vi.fn(),
+  nodeAt: vi.fn(),
   isTerminal: false,
 });
 

@@ -18,6 +18,7 @@ import { TokenChecks } from './cluster/token-checks.js';
 import { AccessController } from './controllers/access.controller.js';
 import { ClusterController } from './controllers/cluster.controller.js';
 import { FaultsController } from './controllers/faults.controller.js';
+import { HashController } from './controllers/hash.controller.js';
 import { HealthController } from './controllers/health.controller.js';
 import { LeadershipController } from './controllers/leadership.controller.js';
 import { LogController } from './controllers/log.controller.js';
@@ -79,6 +80,7 @@ const shared = [
     ProcessController,
     LogController,
     SnapshotsController,
+    HashController,
     MetricsController,
     OpenApiController,
   ],

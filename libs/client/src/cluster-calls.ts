@@ -212,11 +212,13 @@ function checkRequest(request: HttpRequest): void {
   checkNames('a request', request, requestFields);
 }
 
-/** A member with the status that it reports itself, or with the reason why there is none. */
+/** A member with the status that it reports itself and the URL at which it has responded, or with the reason why there is none. */
 export type MemberStatus = { readonly member: Member } & (
-  | { readonly status: NodeStatus }
+  | { readonly status: NodeStatus; readonly url: string }
   | { readonly error: QuorateError }
 );
+
+type StatusAtUrl = { readonly status: NodeStatus; readonly url: string };
 
 function statusOf(
   router: Router,
@@ -238,16 +240,17 @@ async function memberStatuses(
   const { members, clusterId } = await statusOf(router, 'freshest', terms);
   // Each node has its own lane, so that a silent node does not delay the others.
   const ask = (node: KnownNode) =>
-    statusOf(nodeRouter(node, memberTimeoutMs, router.pacer), 'first', terms, node.url).catch(
+    statusOf(nodeRouter(node, memberTimeoutMs, router.pacer), 'first', terms, node.url).then(
+      (status) => ({ status, url: node.url }),
       (error: unknown) => error as QuorateError,
     );
   const answers = await Promise.all(nodes.given.map(ask));
 
   return Promise.all(
     members.map(async (member) => {
-      const hasId = (answer: NodeStatus | QuorateError | null): answer is NodeStatus =>
-        answer !== null && 'id' in answer && answer.id === member.id;
-      const isOwn = (status: NodeStatus) =>
+      const hasId = (answer: StatusAtUrl | QuorateError | null): answer is StatusAtUrl =>
+        answer !== null && !(answer instanceof Error) && answer.status.id === member.id;
+      const isOwn = ({ status }: StatusAtUrl) =>
         status.clusterId === clusterId && isSameNode(status, member);
       const published = nodes.publishedAt(member.url);
       const answer =
@@ -255,10 +258,10 @@ async function memberStatuses(
         (published && (answers[nodes.given.indexOf(published)] ?? (await ask(published))));
       const candidates = [answer, ...answers].filter(hasId);
       // A member with an emptied volume has no cluster yet.
-      const status = candidates.find((one) => isOwn(one) || one.clusterId === null);
-      if (status) return { member, status };
+      const own = candidates.find((one) => isOwn(one) || one.status.clusterId === null);
+      if (own) return { member, ...own };
       if (answer instanceof QuorateError) return { member, error: answer };
-      const foreign = candidates.find((one) => one.clusterId !== clusterId);
+      const foreign = candidates.find((one) => one.status.clusterId !== clusterId)?.status;
       return { member, error: foreign ? inOtherCluster(foreign) : noWayTo(member, nodes) };
     }),
   );

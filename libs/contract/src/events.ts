@@ -50,6 +50,7 @@ export const eventFields = {
 
   // Members
   'configuration-changed': { configuration, committed: flag },
+  'features-enabled': { features: z.array(text).readonly() },
   removed: { index },
   founding: { clusterId: id, members: z.array(id).readonly() },
   'founding-failed': { error },

@@ -22,7 +22,11 @@ export type ClusterServices = ReturnType<typeof createClusterServices<unknown>>;
 /** The services that need no store: status, membership, leadership, faults and the trace. */
 export function createClusterServices<Result>(node: RaftNode<Result>, host: ClusterHost) {
   const unreachable = new UnreachableMembers(() => node.status.connections);
-  const status = (): NodeStatus => ({ ...host.status(), unreachable: unreachable.list() });
+  const status = (): NodeStatus => ({
+    ...host.status(),
+    unreachable: unreachable.list(),
+    features: [...node.features.status.enabled],
+  });
   return {
     node,
     trace: host.trace,

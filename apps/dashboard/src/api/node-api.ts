@@ -4,6 +4,7 @@ import {
   type MemberChange,
   Probed,
   SnapshotTaken,
+  StateHash,
 } from '@quorate/contract';
 import type { Address } from './node-stream.js';
 import { anyAnswer, request, withClient } from './request.js';
@@ -12,6 +13,8 @@ import { anyAnswer, request, withClient } from './request.js';
 
 /** Longer than the node's own timeout. */
 const slowMs = 30_000;
+/** A node sends nothing while it hashes its state. */
+const hashMs = 120_000;
 
 /** Entries of a node's own log. */
 export const readLog = (node: Address, from: number, limit: number) =>
@@ -52,6 +55,12 @@ export const actOnItself = (node: Address, action: 'kill' | 'restart') =>
 /** Answers once the snapshot is durable. */
 export const takeSnapshot = (node: Address) =>
   request(node, { method: 'POST', path: '/snapshot' }, SnapshotTaken, slowMs);
+
+export const readStatus = (node: Address) => withClient(node, (client) => client.status());
+
+/** The hash of a node's state at a log index. */
+export const readHash = (node: Address, index: number) =>
+  request(node, { path: '/hash', query: { index } }, StateHash, hashMs);
 
 /** Ends a lease, with its keys and locks. */
 export const revokeLease = (node: Address, lease: number) =>

@@ -8,6 +8,7 @@ import { memorySnapshots } from '../storage/snapshots/memory-snapshots.js';
 import type { RaftNodeOptions } from '../driver/options.js';
 import { partsOf, RaftNode } from '../node/raft-node.js';
 import {
+  eventsOf,
   holdWrites,
   listOf,
   quickElections,
@@ -307,4 +308,20 @@ it('a state machine may use the names of extensions for members of its own', asy
   await cluster.open('n2');
   await node.membership.add({ id: 'n2', address: 'n2:1' }, patient);
   expect(node.features.status).toEqual({ enabled: [], waiting: [] });
+});
+
+it('each member reports a feature once when it is enabled, and not again after a restart', async () => {
+  const [n1, n2, older] = await bootstrap(['old', 'x'], ['old', 'x'], ['old']);
+  const reported = (one: Opened) => eventsOf(one, 'features-enabled').map((each) => each.features);
+  expect(reported(n1)).toEqual([['old']]);
+  const n3 = await restart(older, ['old', 'x']);
+  await Promise.all([n1, n2, n3].map(untilOn));
+  expect(reported(n2)).toEqual([['old'], ['x']]);
+  expect(reported(n3).at(-1)).toContain('x');
+
+  await write(n2, 'a');
+  await write(n2, 'b');
+  const restarted = await restart(n2, ['old', 'x']);
+  await restarted.node.barrier(patient);
+  expect(reported(restarted)).toEqual([]);
 });

@@ -44,13 +44,17 @@ export class FeatureSwitch implements Features {
   private readonly stopped = new AbortController();
   /** A configuration that has all features of this program, so that `look` has nothing to compare. */
   private complete: PlacedConfiguration | null = null;
+  /** The committed configuration whose features were reported, or enabled before the start. */
+  private reported: PlacedConfiguration;
 
   constructor(
     private readonly program: AnnouncedFeatures,
     private readonly driver: Driver,
     private readonly caller: Caller<unknown>,
     private readonly peers: Peers,
-  ) {}
+  ) {
+    this.reported = driver.core.committedConfiguration;
+  }
 
   get status(): FeaturesStatus {
     const committed = this.driver.core.committedConfiguration;
@@ -92,6 +96,7 @@ export class FeatureSwitch implements Features {
 
   /** Call this when the leader, the members or the connections may have changed. */
   look(delayMs = 0): void {
+    this.reportEnabled();
     if (this.cancelTimer !== null || this.ready().length === 0) return;
     this.cancelTimer = this.driver.clock.setTimer(delayMs, () => void this.switchOn());
   }
@@ -99,6 +104,14 @@ export class FeatureSwitch implements Features {
   stop(): void {
     this.stopped.abort();
     this.cancelTimer?.();
+  }
+
+  private reportEnabled(): void {
+    const { committedConfiguration: committed } = this.driver.core;
+    if (committed === this.reported) return;
+    const features = lacking(committed, this.reported);
+    this.reported = committed;
+    if (features.length > 0) this.driver.tell({ type: 'features-enabled', features });
   }
 
   private catchUp(terms: CallTerms): Promise<void> {

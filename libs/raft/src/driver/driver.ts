@@ -390,6 +390,7 @@ export class Driver<Result = unknown> implements NodeContext {
     this.snapshots?.taker.applied(entry);
     this.calls.applied(entry, applied);
     this.clusterClock.applied(entry);
+    this.snapshots?.scanner.applied(entry.index);
   }
 
   private advanced(): void {

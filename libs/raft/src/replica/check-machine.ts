@@ -10,6 +10,7 @@ export const extensionNames: OptionNames<RaftExtensions> = {
   checkProposal: true,
   delayProposal: 'internal',
   describeCommand: true,
+  canonicalState: true,
   deadlines: true,
   expired: true,
   sessionEnded: true,
@@ -44,7 +45,10 @@ export function checkMachine(machine: StateMachine<unknown>): void {
   if (extensions !== machine) checkLiteral('raftExtensions', extensions, extensionNames);
   mustRunWhenCalled('stateMachine', machine, 'apply');
   for (const [name, kind] of Object.entries(extensionNames)) {
-    if (kind === true) mustRunWhenCalled('raftExtensions', extensions, name);
+    // Like `snapshot`, `canonicalState` may be a generator.
+    if (kind === true && name !== 'canonicalState') {
+      mustRunWhenCalled('raftExtensions', extensions, name);
+    }
   }
   const misplaced = extensionsIn(machine).filter((name) => !(name in extensions));
   if (misplaced.length === 0) return;

@@ -1,13 +1,14 @@
-import type { Restoration } from './state-machine.js';
-
-const chunksRule =
-  'stateMachine.snapshot must return an array or a generator of chunks, each a Uint8Array, such as [Buffer.from(text)]';
+import type { Restoration, StateMachine } from './state-machine.js';
 
 /**
  * The chunks of a state machine. A store would save any other value as an empty or wrong chunk, and the log would then be compacted.
  * @throws TypeError
  */
-export function* checkedChunks(chunks: unknown): Generator<Uint8Array> {
+export function* checkedChunks(
+  chunks: unknown,
+  method = 'stateMachine.snapshot',
+): Generator<Uint8Array> {
+  const chunksRule = `${method} must return an array or a generator of chunks, each a Uint8Array, such as [Buffer.from(text)]`;
   if (!isIterable(chunks) || ArrayBuffer.isView(chunks)) {
     const type = typeOf(chunks);
     const isAsync = type === 'Promise' || type === 'AsyncGenerator';
@@ -24,6 +25,15 @@ export function* checkedChunks(chunks: unknown): Generator<Uint8Array> {
     }
     yield chunk;
   }
+}
+
+/** The bytes that are equal on replicas with equal states. Empty for a machine without any. */
+export function comparedChunks(machine: StateMachine<unknown>): Iterable<Uint8Array> {
+  const { raftExtensions: extensions } = machine;
+  if (extensions?.canonicalState !== undefined) {
+    return checkedChunks(extensions.canonicalState(), 'raftExtensions.canonicalState');
+  }
+  return machine.snapshot === undefined ? [] : checkedChunks(machine.snapshot());
 }
 
 /** @throws TypeError */

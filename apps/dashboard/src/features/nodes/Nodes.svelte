@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { backend } from '../../api/backend.js';
   import { useActions, useCluster, useRouter } from '../../state/context.js';
   import ActionButton from '../../ui/ActionButton.svelte';
   import { joinNodeId } from '../members/member-actions.js';
   import RecoveryOffer from '../members/RecoveryOffer.svelte';
+  import CompareReplicas from './components/CompareReplicas.svelte';
   import NodePage from './components/NodePage.svelte';
   import NodeTable from './components/NodeTable.svelte';
 
@@ -21,6 +23,7 @@
     <header>
       <h1>Nodes</h1>
       <RecoveryOffer />
+      {#if configuration.members.length > 1 && !backend().isSimulated}<CompareReplicas />{/if}
       {#if joinNode}<ActionButton action={joinNode} />{/if}
     </header>
     {#if nodes.length === 0}

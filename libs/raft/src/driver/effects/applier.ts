@@ -114,6 +114,8 @@ export class Applier {
       driver.apply(entry);
       if (this.stopped) return;
       this.applied = entry.index;
+      // A scan may have frozen the state of this entry.
+      if (!this.mayApply) break;
       if (entry.index < unbrokenUpTo && isSmall(entry)) continue;
       // Only a command ends a slice, so a node has applied its no-op, and is ready, when `bootstrap()` resolves.
       if (entry.type === 'configuration' || entry.type === 'noop' || clock.now() < end) continue;

@@ -43,6 +43,8 @@ export class SnapshotTaker {
   /** Requests that wait for the next snapshot. */
   private asking: Settle<SnapshotInfo>[] = [];
   private reader: StateReader | null = null;
+  /** Set by `suspend`. It records whether a snapshot was wanted meanwhile. */
+  private suspension: { isWanted: boolean } | null = null;
   private lastSaveEnded = Promise.resolve();
   private retryMs = firstRetryMs;
   private cancelRetry: (() => void) | null = null;
@@ -113,6 +115,21 @@ export class SnapshotTaker {
     if (this.cancelRetry === null) this.take();
   }
 
+  /**
+   * Starts no snapshot until the returned function is called, so that the caller can read the
+   * state. A state machine supports one snapshot at a time, and the applier one freeze.
+   * @returns null if the state is being read already
+   */
+  suspend(): (() => void) | null {
+    if (this.saving !== null || this.suspension !== null) return null;
+    const suspension = { isWanted: false };
+    this.suspension = suspension;
+    return () => {
+      this.suspension = null;
+      if (suspension.isWanted) this.take();
+    };
+  }
+
   /** Closes the state machine's snapshot immediately, even if the store does not respond. */
   stop(cause: unknown): void {
     this.stopped.abort();
@@ -141,6 +158,10 @@ export class SnapshotTaker {
 
   private take(): void {
     if (this.stopped.signal.aborted || this.saving !== null) return;
+    if (this.suspension !== null) {
+      this.suspension.isWanted = true;
+      return;
+    }
     // The applier is held while the state is being replaced.
     if (this.applier.isHeld) return;
     const meta = this.driver.core.snapshotMeta(this.applier.appliedIndex);

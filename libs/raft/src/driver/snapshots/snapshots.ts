@@ -14,6 +14,7 @@ import { RescueSnapshots } from './rescue-snapshots.js';
 import { pieceBytes } from './snapshot-stream.js';
 import { type SnapshotOptions, SnapshotTaker } from './snapshot-taker.js';
 import type { FreezableApplier } from './state-reader.js';
+import { StateScanner } from './state-scanner.js';
 
 type Task<T extends SnapshotTask['type']> = Extract<SnapshotTask, { readonly type: T }>;
 
@@ -27,6 +28,7 @@ const restoreRetryMs = 1000;
  */
 export class Snapshots {
   readonly taker: SnapshotTaker;
+  readonly scanner: StateScanner;
   /** Replaces the taker after the volume is lost. */
   rescue: RescueSnapshots | null = null;
   private readonly running = new Set<Promise<void>>();
@@ -52,6 +54,7 @@ export class Snapshots {
     private readonly stateRestored: (snapshot: SnapshotInfo) => void,
   ) {
     this.taker = new SnapshotTaker(options, driver, writer, applier);
+    this.scanner = new StateScanner(driver, applier, this.taker);
   }
 
   perform(task: SnapshotTask): void {
@@ -78,12 +81,14 @@ export class Snapshots {
   /** Stops saving snapshots, because the directory may now belong to another volume. `cause` rejects the open requests. */
   volumeLost(cause: unknown): void {
     this.taker.stop(cause);
+    this.scanner.stop(cause);
     this.rescue = new RescueSnapshots(this.options, this.driver, this.applier);
   }
 
   /** @param cause rejects the open requests for a snapshot */
   stop(cause: unknown): void {
     this.taker.stop(cause);
+    this.scanner.stop(cause);
     this.restoring.abort();
     this.stopped.abort();
   }

@@ -14,6 +14,8 @@ const stalledSliceBytes = 256 * 1024;
 
 export type FreezableApplier = Pick<Applier, 'appliedIndex' | 'isHeld' | 'freeze' | 'unfreeze'>;
 
+export type ChunkSource = Omit<SnapshotMachine, 'restore'>;
+
 /** Ends a snapshot whose remaining chunks would show a leader's snapshot, and not the state of its own index. */
 export class StateReplacedError extends Error {
   override message = "a leader's snapshot has replaced the state during this snapshot";
@@ -42,7 +44,7 @@ export class StateReader implements Iterable<Uint8Array> {
 
   /** Reads the first chunk, which fixes the state of a machine with stable snapshots. Unless this throws, call `close` in the end. */
   constructor(
-    machine: SnapshotMachine,
+    machine: ChunkSource,
     private readonly driver: Pick<NodeContext, 'clock' | 'tell'>,
     private readonly applier: FreezableApplier,
   ) {

@@ -53,7 +53,7 @@ export class OwnSnapshots {
   }
 }
 
-function noSnapshots(): RaftError {
+export function noSnapshots(): RaftError {
   const message =
     'this node takes no snapshots. It needs a state machine with snapshot and restore, and a snapshot store.';
   return new RaftError('invalid-argument', message, { outcome: 'not-applied', retryable: false });

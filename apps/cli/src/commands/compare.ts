@@ -1,0 +1,48 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { MemberStatus } from '@quorate/client';
+import {
+  type ComparedMember,
+  compareReplicas,
+  comparisonSummary,
+  differenceAdvice,
+  StateHash,
+} from '@quorate/contract';
+import { type Context, show } from '../context.js';
+import { CommandError, escaped, exitCodes } from '../errors.js';
+import { table } from '../output.js';
+import { statusesIn } from './quorum.js';
+
+const statusTimeoutMs = 5000;
+
+/** Compares the states of all members. Fails if they differ, or if too few could be compared. */
+export async function compare(context: Context): Promise<void> {
+  const reports = await context.client.memberStatuses();
+  const members = reports.map((report) => comparedMember(context, report));
+  const comparison = await compareReplicas(members, sleep);
+  const rows = comparison.members.map((one) => [
+    one.id,
+    'hash' in one ? one.hash.slice(0, 16) : 'not compared',
+  ]);
+  const summary = escaped(comparisonSummary(comparison));
+  await show(context, comparison, `${table(['NODE', 'HASH'], rows)}\n\n${summary}`);
+  for (const one of comparison.members) {
+    if ('error' in one) context.printError(`${one.id} was not compared: ${one.error}\n`);
+  }
+  if (comparison.verdict === 'different') {
+    const hasStore = statusesIn(reports).some((status) => status.hasStore !== false);
+    for (const text of differenceAdvice(hasStore)) context.printError(`${text}\n`);
+  }
+  if (comparison.verdict !== 'equal') throw new CommandError(exitCodes.failed, '');
+}
+
+function comparedMember(context: Context, report: MemberStatus): ComparedMember {
+  const node = 'error' in report ? report.error : context.nodeAt(report.url);
+  const reached = () => (node instanceof Error ? Promise.reject(node) : Promise.resolve(node));
+  return {
+    ...report.member,
+    appliedIndex: async () =>
+      (await (await reached()).status({ timeoutMs: statusTimeoutMs })).appliedIndex,
+    hashAt: async (index) =>
+      (await reached()).request({ path: '/hash', query: { index } }, StateHash),
+  };
+}

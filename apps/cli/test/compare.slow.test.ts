@@ -1,0 +1,149 @@
+import { hash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import { join } from 'node:path';
+import { connect } from '@quorate/client';
+import type { Comparison } from '@quorate/contract';
+import { serveNode } from '@quorate/node/server';
+import {
+  type Command,
+  memoryLog,
+  memoryNetwork,
+  memorySnapshots,
+  RaftNode,
+  readBackup,
+} from '@quorate/raft';
+import { eventually, freePorts, temporaryFolder, until } from '@quorate/test-kit';
+import { Cluster } from '@quorate/test-kit/clusters/cluster';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
+import { olderProgram } from '@quorate/test-kit/clusters/older-program';
+import { expect, it, onTestFinished } from 'vitest';
+import { commandsIn, paste } from './advice.js';
+import { containing } from './fixtures.js';
+import { quorateAt } from './quorate.js';
+
+const older = await olderProgram();
+
+class Names {
+  readonly raftExtensions = { features: ['nicknames'] };
+  names: string[] = [];
+
+  constructor(private readonly stored: (name: string) => string) {}
+
+  apply({ data }: Command): void {
+    this.names.push(this.stored(Buffer.from(data).toString()));
+  }
+
+  snapshot(): Uint8Array[] {
+    return this.names.map((name) => Buffer.from(name));
+  }
+
+  restore() {
+    const names: string[] = [];
+    return {
+      write: (chunk: Uint8Array) => void names.push(Buffer.from(chunk).toString()),
+      finish: () => void (this.names = names),
+    };
+  }
+}
+
+/** Three nodes, of which only n2 keeps the case of a name. */
+async function mixedReleases() {
+  const [network, port] = [memoryNetwork(), await freePorts(3)];
+  const initialMembers = ['n1', 'n2', 'n3'].map((id) => ({ id, address: `${id}:1` }));
+  const urls = initialMembers.map((_, at) => `http://127.0.0.1:${port + at}`);
+  const ignore = () => undefined;
+  const logger = { info: ignore, warn: ignore, error: ignore };
+  const nodes = await Promise.all(
+    initialMembers.map(async ({ id, address }, at) => {
+      const node = await RaftNode.open({
+        id,
+        initialMembers,
+        stateMachine: new Names((name) => (id === 'n2' ? name : name.toLowerCase())),
+        log: memoryLog(),
+        snapshots: memorySnapshots(),
+        transport: network.transport(address),
+        foundingWaitMs: 0,
+      });
+      onTestFinished(() => node.close());
+      await serveNode(node, { variables: { HTTP_SERVER_PORT: `${port + at}` }, logger });
+      return node;
+    }),
+  );
+  const quorate = (command: string) => quorateAt(urls[0]!, [command, '--timeout=100s']);
+  await until('all members have published their URLs', async () => {
+    const { output } = await quorate('members');
+    return urls.every((url) => output.includes(url));
+  });
+  const add = (name: string) => nodes[0]!.propose(Buffer.from(name), { timeoutMs: 100_000 });
+  return { urls, quorate, add };
+}
+
+it('`compare` names the replica that differs, and its advice saves that replica’s state', async () => {
+  const { urls, quorate, add } = await mixedReleases();
+  await add('lower');
+  const equal = { code: 0, output: containing('is equal on n1, n2, n3.'), errors: '' };
+  expect(await quorate('compare')).toMatchObject(equal);
+
+  await add('MiXed');
+  const { code, output, errors } = await quorate('compare');
+  expect({ code, output }).toEqual({
+    code: 1,
+    output: containing('one state on n1, n3; another on n2.'),
+  });
+  const hashOf = (text: string) => hash('sha256', text).slice(0, 16);
+  const [lower, mixed] = [hashOf('lowermixed'), hashOf('lowerMiXed')];
+  expect(output).toContain(`NODE  HASH\nn1    ${lower}\nn2    ${mixed}\nn3    ${lower}\n`);
+  const dir = temporaryFolder(onTestFinished);
+  const backUp = commandsIn(errors).find((command) => command.startsWith('quorate snapshot'))!;
+  await paste(backUp.replace('URL', urls[1]!), dir);
+  const saved = new Names(String);
+  await readBackup(createReadStream(join(dir, 'FILE')), saved.restore());
+  expect(saved.names).toEqual(['lower', 'MiXed']);
+});
+
+it('`status` names the enabled features', async () => {
+  const { quorate } = await mixedReleases();
+  await eventually(async () => expect((await quorate('status')).output).toContain('nicknames'));
+});
+
+it('`compare` finds the store equal under load, and names each member that it leaves out', async () => {
+  await using cluster = await Cluster.prepare(NodeProcess, 3);
+  const [n1, n2, n3] = cluster.nodes as [NodeProcess, NodeProcess, NodeProcess];
+  const current = n3.program;
+  n3.program = older;
+  await Promise.all(cluster.nodes.map((node) => node.start()));
+  await cluster.form();
+  const db = connect([n1.url, n2.url], { timeoutMs: 100_000 });
+  onTestFinished(() => db.close());
+  await db.lock('job', () => db.set('a', 'b', { ttlMs: 600_000 }));
+  expect(await quorateAt(n1.url, ['compare'])).toMatchObject({
+    code: 0,
+    output: containing('is equal on n1, n2.'),
+    errors: containing('n3 was not compared: Its release cannot hash its state.'),
+  });
+
+  await success(n3.fetch('/snapshot', { method: 'POST' }));
+  await n3.stop();
+  n3.program = current;
+  await n3.start();
+  const stop = new AbortController();
+  const writing = (async () => {
+    while (!stop.signal.aborted) await db.increment('count');
+  })();
+  await until('all three members are compared', async () => {
+    const { output } = await quorateAt(n1.url, ['compare', '--json']);
+    const { verdict, members } = JSON.parse(output) as Comparison;
+    expect(verdict).not.toBe('different');
+    return members.every((member) => 'hash' in member);
+  });
+  stop.abort();
+  await writing;
+
+  await Promise.all([n2.stop(), n3.stop()]);
+  expect(await quorateAt(n1.url, ['compare'])).toMatchObject({
+    code: 1,
+    output: containing('Too few members could be compared.'),
+    errors: containing('n2 was not compared: No response'),
+  });
+}, 300_000);

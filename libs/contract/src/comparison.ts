@@ -1,0 +1,126 @@
+import { isSameNode } from './member-identity.js';
+import type { Member } from './node.js';
+import type { StateHash } from './state-hash.js';
+
+/** A member, with the two calls that a comparison makes at that node. */
+export interface ComparedMember extends Pick<Member, 'id' | 'incarnation'> {
+  appliedIndex(): Promise<number>;
+  hashAt(index: number): Promise<StateHash>;
+}
+
+/** The hash of a member's state, or the reason why that member was not compared. */
+export type MemberHash = { readonly id: string } & (
+  | { readonly hash: string }
+  | { readonly error: string }
+);
+
+export interface Comparison {
+  /** `inconclusive` if fewer than two members were compared, unless the cluster has only one. */
+  readonly verdict: 'equal' | 'different' | 'inconclusive';
+  /** The log index after which the states were hashed. */
+  readonly index: number;
+  readonly members: readonly MemberHash[];
+}
+
+/** For each attempt, how long the load is measured. The later pauses also let a snapshot end. */
+const measureMs = [100, 200, 400, 800, 1600, 1600];
+
+const misses: Record<NonNullable<StateHash['miss']>, string> = {
+  passed: 'It had passed the index before the request arrived. Try again.',
+  behind: 'It did not reach the index in time. Try again when it has caught up.',
+  busy: 'It was busy with a snapshot or another comparison. Try again later.',
+};
+
+/**
+ * Compares the states of all members at one log index. No log entry marks that index, so it is
+ * chosen ahead of all members, as far as they have advanced during a short pause. The attempt is
+ * repeated if a member misses the index. The result is the attempt that compared the most members.
+ */
+export async function compareReplicas(
+  members: readonly ComparedMember[],
+  sleep: (ms: number) => Promise<void>,
+): Promise<Comparison> {
+  const errors = new Map<string, string>();
+  /** A member whose call has failed gets no further call, because each one could time out. */
+  const askAll = async <T>(call: (member: ComparedMember) => Promise<T>) => {
+    const responses = new Map<string, T>();
+    const asking = members.filter(({ id }) => !errors.has(id));
+    await Promise.all(
+      asking.map((member) =>
+        call(member).then(
+          (response) => responses.set(member.id, response),
+          (error: unknown) => errors.set(member.id, reasonOf(error)),
+        ),
+      ),
+    );
+    return responses;
+  };
+  const highestIndex = async () =>
+    Math.max(1, ...(await askAll((member) => member.appliedIndex())).values());
+
+  let best = { index: 0, responses: new Map<string, StateHash>(), hashes: [] as string[] };
+  for (const pauseMs of measureMs) {
+    const before = await highestIndex();
+    await sleep(pauseMs);
+    const now = await highestIndex();
+    const index = now + Math.max(0, now - before);
+    const responses = await askAll((member) => ownHashAt(member, index));
+    const hashes = [...responses.values()].flatMap(({ hash }) => hash ?? []);
+    if (hashes.length >= best.hashes.length) best = { index, responses, hashes };
+    if (hashes.length === responses.size) break;
+  }
+
+  const resultOf = ({ id }: ComparedMember): MemberHash => {
+    const { hash, miss } = best.responses.get(id) ?? {};
+    return hash ? { id, hash } : { id, error: errors.get(id) ?? misses[miss ?? 'behind'] };
+  };
+  const verdict = verdictOn(best.hashes, members.length);
+  return { verdict, index: best.index, members: members.map(resultOf) };
+}
+
+/** Behind a load balancer, one node could otherwise be compared with itself. */
+async function ownHashAt(member: ComparedMember, index: number): Promise<StateHash> {
+  const response = await member.hashAt(index);
+  if (isSameNode(response, member)) return response;
+  const other = response.id === member.id ? 'A node with another volume' : response.id;
+  throw new Error(`${other} responded at its URL. Use a URL that leads only to this member.`);
+}
+
+function reasonOf(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  const lacksRoute = 'code' in error && error.code === 'not-found';
+  return lacksRoute ? 'Its release cannot hash its state. Upgrade it to 0.19.' : error.message;
+}
+
+function verdictOn(hashes: readonly string[], members: number): Comparison['verdict'] {
+  if (new Set(hashes).size > 1) return 'different';
+  return hashes.length >= (members === 1 ? 1 : 2) ? 'equal' : 'inconclusive';
+}
+
+/** The verdict in a sentence, which names the members that share each state. */
+export function comparisonSummary({ verdict, index, members }: Comparison): string {
+  if (verdict === 'inconclusive') return 'Too few members could be compared.';
+  const hashed = members.filter((member) => 'hash' in member);
+  const groups = [...Map.groupBy(hashed, ({ hash }) => hash).values()]
+    .toSorted((one, other) => other.length - one.length)
+    .map((group) => group.map(({ id }) => id).join(', '));
+  if (verdict === 'equal') return `The state at index ${index} is equal on ${groups.join()}.`;
+  return `The replicas differ at index ${index}: one state on ${groups.join('; another on ')}.`;
+}
+
+/** What to do about a difference. A majority can be wrong, because a replay can change a state. */
+export function differenceAdvice(hasStore: boolean): string[] {
+  const repair =
+    'To repair a lasting difference, find the member whose data is right, which may be in the minority. Stop all writes, back it up with `quorate snapshot FILE --stale --url URL`, and restore the cluster from that file: see docs/operations/back-up.md.';
+  if (hasStore) {
+    return [
+      'Check that RAFT_SKIP_COMMANDS was the same on all members. Otherwise keep a copy of each volume, and report a bug.',
+      repair,
+    ];
+  }
+  return [
+    'Check that `apply` uses no clock, random number or I/O, and that no release has changed what an existing command does. Fix that, restart one member at a time, and compare again.',
+    repair,
+    'If equal states can have different snapshots, implement `raftExtensions.canonicalState` instead, and compare again.',
+  ];
+}

@@ -41,7 +41,11 @@ export interface SimulationOptions<Machine extends StateMachine<unknown> = State
   readonly seed: number;
   /**
    * A state machine that all nodes run. Without one, the run tests only the library. A list holds releases of one
-   * application with typed state, the oldest first. The nodes move between them in rolling upgrades and downgrades.
+   * application, the oldest first. The nodes move between them in rolling upgrades and downgrades.
+   *
+   * Releases of a custom state machine must give the same results and the same `state` for the same
+   * log. Clients send a release's commands only while exactly its `features` are enabled, and a
+   * release that adds a feature is never rolled back.
    */
   readonly workload?: Workload<Machine> | readonly Workload[] | undefined;
   /** Default 3. */
@@ -85,16 +89,20 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   options: SimulationOptions<Machine>,
 ): Promise<SimulationReport> {
   checkOptions('simulate', options, simulationOptions);
-  for (const each of [options.workload ?? []].flat()) checkWorkload(each);
+  const workloads = [options.workload ?? []].flat();
+  if (options.workload !== undefined && workloads.length === 0) {
+    throw new TypeError('A list of workloads needs at least one.');
+  }
+  for (const each of workloads) checkWorkload(each);
   const { seed, nodes = 3, durationMs = 20_000, steps = Infinity, storyLines = 50 } = options;
   const { spectator = null } = options;
   const random = new Random(seed);
   const config = { ...randomRunConfig(random.fork()), ...options.weather };
   const timeline = spectator?.timeline ?? new Timeline();
   const journal = new Journal(timeline, storyLines);
-  const programs = ProgramRun.of(options.workload, journal);
-  const [machine] = programs ? [] : [options.workload].flat();
-  const workload = machine && new WorkloadRun(machine, journal, random.fork());
+  const programs = ProgramRun.of(workloads, journal);
+  const [oldest] = programs ? [] : workloads;
+  const workload = oldest && new WorkloadRun(workloads, journal, random.fork());
   const oracles = new Oracles(journal, workload, programs === undefined);
   const links = config.distance
     ? new DistantLinks(config.distance, timeline, random.fork())
@@ -115,8 +123,11 @@ export async function simulate<Machine extends StateMachine<unknown>>(
   const administrator = new Administrator(cluster, caller, random.fork());
   const load = programs
     ? new ActionClients(cluster, caller, programs, random.fork(), config.clients)
-    : keyLoad(cluster, caller, random, config, workload?.workload);
-  const releases = programs && new Releases(cluster, programs.releases.length - 1, random.fork());
+    : keyLoad(cluster, caller, random, config, oldest);
+  const releases =
+    programs || workloads.length > 1
+      ? new Releases(cluster, workloads.length - 1, random.fork(), workload)
+      : undefined;
   const context = { cluster, administrator, caller, random: random.fork() };
   const operator = config.isCareless ? new CarelessOperator(context) : new Operator(context);
   const faults = config.isPlanned ? operator : new Faults(context, config.faults);

@@ -38,14 +38,11 @@ export class ProgramRun implements Programs {
    * @returns undefined unless the workload is typed state
    * @throws TypeError
    */
-  static of(given: Workload | readonly Workload[] | undefined, journal: Journal) {
-    const workloads = [given ?? []].flat();
+  static of(workloads: readonly Workload[], journal: Journal) {
     const releases = workloads.filter((each) => instanceOf(each.create()) !== undefined);
-    if (releases.length > 0 && releases.length === workloads.length) {
-      return new ProgramRun(releases, journal);
-    }
-    if (!Array.isArray(given)) return undefined;
-    throw new TypeError('A list of workloads needs at least one, and each from workloadOf().');
+    if (releases.length === 0) return undefined;
+    if (releases.length === workloads.length) return new ProgramRun(releases, journal);
+    throw new TypeError('In a list of workloads, either all or none must come from workloadOf().');
   }
 
   private constructor(

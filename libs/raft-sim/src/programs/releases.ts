@@ -20,10 +20,10 @@ export class Releases {
     private readonly cluster: Cluster,
     private readonly newest: number,
     private readonly random: Random,
+    private readonly workload?: { addsFeature(release: number): boolean },
   ) {}
 
   start(): void {
-    if (this.newest === 0) return;
     const { timeline } = this.cluster.world;
     this.interrupt = timeline.after(this.random.between(betweenNodesMs), () => this.deployNext());
   }
@@ -37,9 +37,13 @@ export class Releases {
   private deployNext(): void {
     const { random, wanted, newest } = this;
     if (this.nodesWithout(wanted).length === 0) {
-      const isForward = wanted === 0 || (wanted < newest && random.chance(forwardChance));
+      const isLasting = wanted === 0 || !this.mayMoveTo(wanted - 1);
+      if (isLasting && wanted === newest) return;
+      const isForward = isLasting || (wanted < newest && random.chance(forwardChance));
       [this.previous, this.wanted] = [wanted, isForward ? wanted + 1 : wanted - 1];
-    } else if (random.chance(abortChance)) [this.previous, this.wanted] = [wanted, this.previous];
+    } else if (random.chance(abortChance) && this.mayMoveTo(this.previous)) {
+      [this.previous, this.wanted] = [wanted, this.previous];
+    }
     const startAgain = this.change(random.pick(this.nodesWithout(this.wanted)), this.wanted);
     const cancel = this.cluster.world.timeline.after(random.early(downMs), () => {
       startAgain();
@@ -49,6 +53,11 @@ export class Releases {
       cancel();
       startAgain();
     };
+  }
+
+  /** The cluster may enable a new feature at any moment, and then rejects the older release. */
+  private mayMoveTo(release: number): boolean {
+    return release > this.wanted || this.workload?.addsFeature(this.wanted) !== true;
   }
 
   /** @returns a function that starts the release */

@@ -163,9 +163,9 @@ describe('several releases in the simulator', () => {
     expect(report.violation?.rule).toEqual(rules.invariant);
   });
 
-  test('a list that is empty, or holds a state machine, is refused', async () => {
+  test('a list that is empty, or mixes typed state with a state machine, is rejected', async () => {
     const machine = { create: () => ({ apply: () => 0 }), command: () => new Uint8Array() };
-    await expect(run([])).rejects.toThrow('each from workloadOf()');
-    await expect(run([stock(takeWhatIsLeft), machine])).rejects.toThrow('each from workloadOf()');
+    await expect(run([])).rejects.toThrow('at least one');
+    await expect(run([stock(takeWhatIsLeft), machine])).rejects.toThrow('all or none');
   });
 });

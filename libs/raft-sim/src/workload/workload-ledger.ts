@@ -4,6 +4,7 @@ import {
   type AsyncRestoration,
   checkedChunks,
   checkMachine,
+  comparedChunks,
   isThenable,
   warnOnce,
 } from '@quorate/raft/internals';
@@ -21,9 +22,8 @@ import type { Workload } from './workload.js';
 
 /** What all ledgers of one run share. */
 export interface SharedByLedgers {
-  /** What each command has led to, as text, by its index and its id. */
-  readonly outcomes: Map<string, string>;
-  readonly workload: Workload;
+  /** What each command has led to, as text, and in which release, by its index and its id. */
+  readonly outcomes: Map<string, { readonly text: string; readonly release: number }>;
   readonly journal: Journal;
   /** During `act`, clocks and random numbers differ at each call, and are the same in each run of this seed. */
   withOwnGlobals<T>(act: () => T): T;
@@ -52,9 +52,14 @@ export class WorkloadLedger extends Ledger {
   private readonly perform: (command: Command) => unknown;
   private isRestored = false;
 
-  constructor(private readonly run: SharedByLedgers) {
+  /** @param release the position of the workload in the list of releases */
+  constructor(
+    private readonly run: SharedByLedgers,
+    readonly workload: Workload,
+    readonly release: number,
+  ) {
     super();
-    const machine = run.withOwnGlobals(() => run.workload.create());
+    const machine = run.withOwnGlobals(() => workload.create());
     checkMachine(machine);
     this.machine = machine;
     this.perform = applyWith(machine, {});
@@ -123,22 +128,26 @@ export class WorkloadLedger extends Ledger {
     const state = index % stateEvery === 0 ? ` and the state ${this.state()}` : '';
     const outcome = `the result ${textOf(result)}${state}`;
     const place = `${index}/${decodeCommand(data).id}`;
-    const expected = outcomes.get(place) ?? outcome;
+    const expected = outcomes.get(place) ?? { text: outcome, release: this.release };
     outcomes.set(place, expected);
-    if (outcome === expected) return;
-    const [rule, advice] = this.isRestored
-      ? [
-          rules.snapshotRestores,
-          'It was restored from a snapshot, which may lack a part of the state',
-        ]
-      : [
-          rules.sameState,
-          'Commands must not use the time, random numbers or anything else outside the state',
-        ];
-    journal.violate(
-      rule,
-      `after entry ${index}, a replica has ${difference(outcome, expected)}. ${advice}`,
-    );
+    if (outcome === expected.text) return;
+    const has = difference(outcome, expected.text);
+    if (this.isRestored) {
+      const advice = 'It was restored from a snapshot, which may lack a part of the state';
+      journal.violate(
+        rules.snapshotRestores,
+        `after entry ${index}, a replica has ${has}. ${advice}`,
+      );
+    } else if (this.release === expected.release) {
+      const advice =
+        'Commands must not use the time, random numbers or anything else outside the state';
+      journal.violate(rules.sameState, `after entry ${index}, a replica has ${has}. ${advice}`);
+    } else {
+      const detail = `after entry ${index}, release ${this.release + 1} has ${has} in release ${expected.release + 1}`;
+      const advice =
+        'A release must not change what an existing command does. If only the snapshot format has changed, implement raftExtensions.canonicalState';
+      journal.violate(rules.sameState, `${detail}. ${advice}`);
+    }
   }
 
   private chunks(): Iterable<Uint8Array> {
@@ -147,8 +156,10 @@ export class WorkloadLedger extends Ledger {
   }
 
   private state(): string {
-    const { machine, run } = this;
-    if (run.workload.state !== undefined) return textOf(run.workload.state(machine));
-    return textOf(Buffer.concat([...this.chunks()]).toString('latin1'));
+    const { machine, workload } = this;
+    if (workload.state !== undefined) return textOf(workload.state(machine));
+    // A machine may fill the same buffer again for its next chunk.
+    const texts = Array.from(comparedChunks(machine), (one) => Buffer.from(one).toString('latin1'));
+    return textOf(texts.join(''));
   }
 }

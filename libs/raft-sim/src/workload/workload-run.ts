@@ -1,5 +1,5 @@
 import type { Configuration, Entry, Limits, LogIndex } from '@quorate/raft';
-import { decodeConfiguration, noConfiguration, Replica } from '@quorate/raft/internals';
+import { decodeConfiguration, lacking, noConfiguration, Replica } from '@quorate/raft/internals';
 import type { Journal } from '../journal.js';
 import type { WorkloadCommands } from '../oracles/history.js';
 import { type Rule, rules } from '../oracles/rules.js';
@@ -31,10 +31,12 @@ class SimReplica extends Replica<Observation> {
 
 /** Runs a workload: draws its commands, and applies the committed log to replicas with which all nodes must agree. */
 export class WorkloadRun implements WorkloadCommands, SharedByLedgers {
-  readonly outcomes = new Map<string, string>();
+  readonly outcomes: SharedByLedgers['outcomes'] = new Map();
   private readonly globals: Globals;
+  /** One replica for each release. It stops when the cluster enables a feature that it lacks. */
+  private readonly references: readonly SimReplica[];
+  /** The ledger of the newest reference, which applies the whole log. */
   private readonly ledger: WorkloadLedger;
-  private readonly reference: SimReplica;
   /** Never restored, so a difference from the reference is not the fault of a snapshot. */
   private readonly twin: SimReplica;
   private restored: SimReplica | null = null;
@@ -49,13 +51,16 @@ export class WorkloadRun implements WorkloadCommands, SharedByLedgers {
   private inspector: Inspector | undefined;
 
   constructor(
-    readonly workload: Workload,
+    /** The oldest first. */
+    private readonly releases: readonly Workload[],
     readonly journal: Journal,
     private readonly random: Random,
   ) {
     this.globals = jumpingGlobals(random.fork());
     this.ledger = this.newLedger();
-    this.reference = this.newReplica(this.ledger);
+    const older = releases.slice(0, -1).map((_, release) => this.newLedger(release));
+    this.references = [...older, this.ledger].map((ledger) => this.newReplica(ledger));
+    this.mustKeepFeatures();
     this.twin = this.newReplica();
   }
 
@@ -66,12 +71,18 @@ export class WorkloadRun implements WorkloadCommands, SharedByLedgers {
       : { snapshotEntries: never, snapshotBytes: never, snapshotPercent: 0 };
   }
 
-  newLedger(): WorkloadLedger {
-    return new WorkloadLedger(this);
+  newLedger(release = this.releases.length - 1): WorkloadLedger {
+    const workload = this.releases[release];
+    if (workload === undefined) throw new RangeError(`there is no release ${release + 1}`);
+    return new WorkloadLedger(this, workload, release);
+  }
+
+  addsFeature(release: number): boolean {
+    return lacking(this.featuresOf(release), this.featuresOf(release - 1)).length > 0;
   }
 
   start(cluster: Cluster): void {
-    this.inspector = this.workload.inspect?.(cluster, this.ledger.machine, this.random);
+    this.inspector = this.ledger.workload.inspect?.(cluster, this.ledger.machine, this.random);
   }
 
   async finish(): Promise<void> {
@@ -80,7 +91,9 @@ export class WorkloadRun implements WorkloadCommands, SharedByLedgers {
 
   payload(id: number, given?: Uint8Array): Uint8Array {
     this.sentAt.set(id, this.journal.now);
-    return given ?? this.workload.command(this.random, this.ledger.machine);
+    if (given !== undefined) return given;
+    const { workload, machine } = this.sender();
+    return workload.command(this.random, machine);
   }
 
   otherEncoding(data: Uint8Array): Uint8Array | null {
@@ -90,11 +103,14 @@ export class WorkloadRun implements WorkloadCommands, SharedByLedgers {
   committed(entries: readonly Entry[]): void {
     for (const entry of entries) {
       const { index } = entry;
-      this.check(rules.nodesKeepRunning, index, () => {
-        this.reference.apply(entry);
-        this.twin.apply(entry);
-      });
-      this.check(rules.invariant, index, () => this.workload.invariant?.(this.ledger.machine));
+      if (entry.type === 'configuration') this.configuration = decodeConfiguration(entry.data);
+      // The twin goes first, so that non-determinism is not mistaken for a change between releases.
+      this.check(rules.nodesKeepRunning, index, () => void this.twin.apply(entry));
+      for (const reference of this.supported().toReversed()) {
+        const { workload, machine, release } = reference.ledger;
+        this.check(rules.nodesKeepRunning, index, () => void reference.apply(entry), release);
+        this.check(rules.invariant, index, () => workload.invariant?.(machine), release);
+      }
       this.report(index);
       if (this.hasSnapshots) {
         this.check(rules.snapshotRestores, index, () => this.followBySnapshots(entry));
@@ -107,7 +123,37 @@ export class WorkloadRun implements WorkloadCommands, SharedByLedgers {
   }
 
   private get hasSnapshots(): boolean {
-    return this.ledger.machine.snapshot !== undefined;
+    return this.references.every(({ ledger }) => ledger.machine.snapshot !== undefined);
+  }
+
+  private featuresOf(release: number): Pick<Configuration, 'features'> {
+    return { features: this.references[release]?.ledger.hooks.features ?? [] };
+  }
+
+  /** @throws TypeError */
+  private mustKeepFeatures(): void {
+    for (const release of this.releases.keys()) {
+      const removed = lacking(this.featuresOf(release - 1), this.featuresOf(release));
+      if (removed.length === 0) continue;
+      throw new TypeError(
+        `Release ${release + 1} lacks the feature ${removed.join(', ')} of release ${release}, so it could not run in that cluster. Never remove a feature, and list the oldest release first.`,
+      );
+    }
+  }
+
+  /** The references that have all enabled features. */
+  private supported(): SimReplica[] {
+    return this.references.filter(
+      ({ extensions }) => lacking(this.configuration, extensions).length === 0,
+    );
+  }
+
+  /** Like an application that calls `features.require`, a release waits for its new features. */
+  private sender(): WorkloadLedger {
+    const supported = this.supported().map(({ ledger }) => ledger);
+    const [oldest = this.ledger] = supported;
+    const senders = supported.filter(({ hooks }) => lacking(hooks, oldest.hooks).length === 0);
+    return senders.length > 1 ? this.random.pick(senders) : oldest;
   }
 
   private newReplica(ledger = this.newLedger()): SimReplica {
@@ -127,7 +173,6 @@ export class WorkloadRun implements WorkloadCommands, SharedByLedgers {
   private followBySnapshots(entry: Entry): void {
     const { reading } = this;
     this.restored?.apply(entry);
-    if (entry.type === 'configuration') this.configuration = decodeConfiguration(entry.data);
     if (entry.index % restoreEvery === 0) {
       const { ledger } = this.twin;
       const chunks = this.twin.snapshots(ledger).snapshot();
@@ -157,11 +202,17 @@ export class WorkloadRun implements WorkloadCommands, SharedByLedgers {
     }
   }
 
-  private check(rule: Rule, index: LogIndex, act: () => unknown): void {
+  private check(
+    rule: Rule,
+    index: LogIndex,
+    act: () => unknown,
+    release = this.ledger.release,
+  ): void {
+    const place = `entry ${index}${this.releases.length > 1 ? ` in release ${release + 1}` : ''}`;
     try {
-      if (act() === false) this.journal.violate(rule, `it is false after entry ${index}`);
+      if (act() === false) this.journal.violate(rule, `it is false after ${place}`);
     } catch (error) {
-      this.journal.violate(rule, `at entry ${index}: ${String(error)}`);
+      this.journal.violate(rule, `at ${place}: ${String(error)}`);
     }
   }
 }

@@ -45,7 +45,7 @@ export interface World extends NodeSettings {
   readonly network: Network;
   readonly oracles: Oracles;
   readonly product: SystemUnderTest;
-  readonly workload?: { newLedger(): Ledger } | undefined;
+  readonly workload?: { newLedger(release: number): Ledger } | undefined;
   /** Instead of a workload, for typed state. */
   readonly programs?: Programs | undefined;
   readonly spectator: { processStarted(process: Process): void } | null;

@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect } from '@playwright/test';
@@ -30,11 +30,11 @@ function newProject(): string {
 }
 
 /**
- * The shell blocks of the tutorial's part on NestJS. Its nine ports become those from `port` on.
+ * The shell blocks of the tutorial's part on NestJS. Its twelve ports become those from `port` on.
  */
 function tutorialBlocks(port: number): string[] {
   const free = (_: string, kind: string, n: string) =>
-    String(port + 3 * '389'.indexOf(kind) + Number(n) - 1);
+    String(port + 4 * '389'.indexOf(kind) + Number(n) - 1);
   const blocks = samplesOf('docs/library/tutorial.md', 'shell');
   return blocks
     .slice(blocks.findIndex((block) => block.includes('key-value-nest')))
@@ -44,22 +44,27 @@ function tutorialBlocks(port: number): string[] {
 const variablesIn = (line: string) =>
   Object.fromEntries([...line.matchAll(/(\w+)=(\S+)/g)].map(([, name, value]) => [name!, value]));
 
-test('the dashboard shows the labels and the elections of the tutorial’s Nest replicas, and saves no label', async ({
+test('the dashboard shows the labels, the elections and a divergence of the tutorial’s Nest replicas, and saves no label', async ({
   page,
 }, testInfo) => {
-  const port = await freePorts(10);
-  const [build = '', shared = '', starts = '', connect = '', calls = ''] = tutorialBlocks(port);
+  // The service is built three times.
+  test.setTimeout(600_000);
+  const port = await freePorts(13);
+  const [build = '', shared = '', starts = '', connect = '', calls = '', ...later] =
+    tutorialBlocks(port);
+  const [compare = '', fourth = ''] = later;
   const project = newProject();
   expect(shell(build.replace(/^npm install.*/m, ''), project)).toContain('passed');
-  const replicas = starts.match(/.+/g)!.map((line) => {
-    const script = line.split(' ').at(-1)!;
-    return start([script], variablesIn(`${shared} ${line}`), join(project, 'key-value-nest'));
-  });
+  const service = join(project, 'key-value-nest');
+  const startReplica = (line: string) =>
+    start([line.split(' ').at(-1)!], variablesIn(`${shared} ${line}`), service);
+  const startLines = starts.match(/.+/g)!;
+  const replicas = startLines.map(startReplica);
   await Promise.all(replicas.map((replica) => replica.printed('listening at')));
 
-  const url = `http://127.0.0.1:${port + 9}`;
+  const url = `http://127.0.0.1:${port + 12}`;
   const quorate = join(project, 'node_modules/quorate/built/cli/bin/quorate.js');
-  const server = start([quorate, ...connect.trim().split(' ').slice(2), `--port=${port + 9}`], {});
+  const server = start([quorate, ...connect.trim().split(' ').slice(2), `--port=${port + 12}`], {});
   await server.until('it serves the page', async () => (await fetch(url)).ok);
   const missing: string[] = [];
   page.on('response', (response) => response.status() === 404 && missing.push(response.url()));
@@ -106,5 +111,48 @@ test('the dashboard shows the labels and the elections of the tutorial’s Nest 
   const saved = gunzipSync(readFileSync(file)).toString();
   expect(saved).toContain('"kind":"mark"');
   expect(saved).not.toMatch(/greeting|hello/);
+
+  const run = (line: string) =>
+    spawnSync(process.execPath, [quorate, ...line.trim().split(' ').slice(2)], {
+      env: userEnvironment,
+      encoding: 'utf8',
+    });
+  const restartWith = async (source: string) => {
+    writeFileSync(sourceFile, source);
+    shell('npm run build', service);
+    const at = ids.indexOf(killed);
+    await replicas[at]!.end('SIGKILL');
+    replicas[at] = startReplica(startLines[at]!);
+    await replicas[at].printed('listening at');
+  };
+  const sourceFile = join(service, 'src/store.ts');
+  const source = readFileSync(sourceFile, 'utf8');
+  const tutorial = readFileSync(join(root, 'docs/library/tutorial.md'), 'utf8');
+  const [, right = '', wrong = ''] = /change `(.+?)` to `(.+?)`/.exec(tutorial) ?? [];
+  await restartWith(source.replace(right, wrong));
+  const differs = `another on ${killed}.`;
+  expect(run(compare)).toMatchObject({ status: 1, stdout: expect.stringContaining(differs) });
+  await dashboard.goTo('nodes');
+  await cluster.button('Compare replicas').click();
+  const result = page.getByRole('dialog').getByRole('status');
+  await expect(result).toContainText(differs);
+  await expect(result).toContainText('Check that apply uses no clock');
+  await page.keyboard.press('Escape');
+
+  await restartWith(source);
+  const [startLine = '', add = ''] = fourth.match(/.+/g)!;
+  const added = startReplica(startLine);
+  await added.printed(/127\S+/.exec(add)![0]);
+  expect(run(add)).toMatchObject({ status: 0 });
+  await added.printed('listening at');
+  await expect(dashboard.main.locator('tr[data-node="n4"]')).toHaveAttribute(
+    'data-membership',
+    'voter',
+  );
+  await expect(async () => {
+    await page.keyboard.press('Escape');
+    await cluster.button('Compare replicas').click();
+    await expect(result).toContainText('is equal on n1, n2, n3, n4.', { timeout: 10_000 });
+  }).toPass();
   expect(missing).toEqual([]);
 });

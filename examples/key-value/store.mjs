@@ -15,7 +15,10 @@ export class Store {
     return this.#values.get(key) ?? null;
   }
 
-  /** @param {import('quorate/raft').Command} command */
+  /**
+   * Use no clock, random number or I/O here, and never change what an existing command does.
+   * @param {import('quorate/raft').Command} command
+   */
   apply({ data }) {
     const change = /** @type {Change} */ (decode(data));
     const previous = this.get(change.key);

@@ -26,6 +26,7 @@ export class Store {
     return this.#values.get(key) ?? null;
   }
 
+  /** Use no clock, random number or I/O here, and never change what an existing command does. */
   apply({ data }: Command): Result {
     const change = decode<Change>(data);
     const previous = this.get(change.key);

@@ -71,7 +71,8 @@ export function own(command: Uint8Array): Uint8Array {
  */
 export function mustBeOwn(command: Uint8Array): void {
   if (ownCommands.has(command)) return;
-  const message = 'typed state takes no bytes. Nothing was changed. Call one of its actions.';
+  const message =
+    'typed state takes no bytes. Nothing was changed. Call one of its actions, or give the node your own stateMachine.';
   throw new RaftError('command-failed', message, final);
 }
 

@@ -1,15 +1,19 @@
 import type { RaftEvent, RaftNode } from '@quorate/raft';
+import { MemoryTransport } from '@quorate/raft/internals';
 import { describe, describeMembers } from '@quorate/services';
 import type { Log } from './log.js';
 
 /** Writes the events of a node to its log, until it closes. */
 export async function logEvents(node: RaftNode<unknown>, log: Log): Promise<void> {
   // No event reports the state with which the node starts.
-  const { configuration, role, term } = node.status;
+  const { configuration, role, term, address } = node.status;
   log.info(
     `initial configuration, index ${configuration.index}: ${describeMembers(configuration)}`,
   );
   log.info(`entering ${role} state, term ${term}`);
+  // An operator needs this address to add the node to a cluster.
+  const hasPeerPort = !(node.internals.options.transport instanceof MemoryTransport);
+  if (configuration.members.length === 0 && hasPeerPort) log.info(`peer address: ${address}`);
 
   const attempts = new ElectionAttempts((count) => {
     log.warn(

@@ -83,8 +83,7 @@ describe.each(kinds)('a busy key of the client of %s', (_, open) => {
 });
 
 describe.each(kinds)('one client of %s that does everything at once', (_, open) => {
-  it.each([
-    ['without faults', 1],
-    ['with lost and delayed messages', 2],
-  ])('applies each write once and in order, %s', (_faults, seed) => mixAllCalls(open, seed));
+  it.each([1, 2, 3, 4, 5, 6])('applies each write once and in order, in seed %i', (seed) =>
+    mixAllCalls(open, seed),
+  );
 });

@@ -40,7 +40,10 @@ const keys: Workload = async (db, random) => {
   for (let burst = 0; burst < 4; burst++) {
     const [next, paused] = [() => random.next(), () => pause(random)];
     const compared = await compareRandomCalls(db.withPrefix(`${burst}/`), 30, next, paused);
-    expect(compared).toEqual({ difference: null, errors: [] });
+    expect(compared, compared.difference ?? compared.errors.join()).toEqual({
+      difference: null,
+      errors: [],
+    });
   }
 };
 

@@ -26,7 +26,7 @@ import { RUN_ID } from '../injection-tokens.js';
 import { MetricsService } from '../metrics/metrics.service.js';
 import { ProcessMeter } from '../metrics/process-meter.js';
 import { machineClock } from './machine-clock.js';
-import { isFlooded, isIdle, MAX_SOCKETS, type NodeSocket } from './node-socket.js';
+import { isFlooded, isIdle, isScoped, MAX_SOCKETS, type NodeSocket } from './node-socket.js';
 import { PacedLoop } from './paced-loop.js';
 import { rejectMessage } from './reject-message.js';
 import { SendMemory } from './send-memory.js';
@@ -119,7 +119,10 @@ export class NodeGateway
     if (!resume.success || socket.disconnected) return;
     this.#stopFeed(socket);
     this.#viewers.get(socket)?.leave();
-    this.#viewers.set(socket, new Viewer(socket, eventsOf(this.raft, this.run), resume.data));
+    this.#viewers.set(
+      socket,
+      new Viewer(socket, eventsOf(this.raft, this.run, socket), resume.data),
+    );
     this.#loop ??= this.#startUpdates();
     if (resume.data.pastMetrics === true) {
       socket.emit('past-metrics', { at: performance.now(), samples: this.#history?.samples ?? [] });
@@ -187,12 +190,12 @@ export class NodeGateway
   }
 }
 
-function eventsOf({ node }: RaftService, run: string) {
+function eventsOf({ node }: RaftService, run: string, socket: NodeSocket) {
   return {
     run,
     get lastSeq() {
       return node.lastEventSeq;
     },
-    after: (seq: number, limit: number) => eventBatch(node, run, seq, limit),
+    after: (seq: number, limit: number) => eventBatch(node, run, seq, limit, isScoped(socket)),
   };
 }

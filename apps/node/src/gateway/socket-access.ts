@@ -10,7 +10,7 @@ type Check = (token: Token, message: unknown) => void;
 
 /** For a scoped token, an event without a check is rejected. */
 export const socketChecks: Readonly<Record<keyof ClientToNode, Check>> = {
-  // Always allowed, because the status, the events and the metrics contain no keys.
+  // Always allowed, because the status, the metrics and this token's events contain no stored data.
   resume: () => undefined,
   trace: (_token, on) => on === false || refuse(),
   keys: (token, prefix) =>
@@ -35,6 +35,7 @@ export function installSocketAccess(server: Server, tokens: Tokens): void {
     const token = tokenOf(socket, tokens);
     if (token !== null && readsAllOf(token, known.get(socket) ?? token)) {
       known.set(socket, token);
+      Object.assign(socket.data, { isScoped: token.scope !== null });
       return token;
     }
     socket.disconnect(true);

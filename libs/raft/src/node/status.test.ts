@@ -115,5 +115,5 @@ it('a node that its state machine has stopped is not ready, and names the error'
   await node.bootstrap();
   expect(node.unreadiness).toBeNull();
   await Promise.allSettled([node.propose(word('a')), node.closed]);
-  expect(node.unreadiness).toContain('unknown command');
+  expect(node.unreadiness).toBe('n1 has stopped because of an error, which its log shows.');
 });

@@ -51,6 +51,11 @@ export function cutOffUnreadiness(id: string, leader: string): string {
   return `${id} cannot connect to the leader ${leader}, so it can forward neither reads nor writes.`;
 }
 
+/** Omits the error, because a state machine's error can quote stored data. */
+export function failureUnreadiness(id: string): string {
+  return `${id} has stopped because of an error, which its log shows.`;
+}
+
 /** See `RaftNode.unreadiness`. */
 export function unreadinessOf(status: RaftStatus, facts: ReadinessFacts): string | null {
   const { id, configuration, awaited, storageFault, installing } = status;

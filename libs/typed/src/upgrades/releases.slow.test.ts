@@ -160,7 +160,7 @@ test.each<[string, (state: Account) => unknown]>([
   const message = expect.stringMatching(`migration 1 failed.*${reason}`) as string;
   await expect(state.payCents(1)).rejects.toMatchObject({ code: 'migration-failed', message });
   await expect(state.read(() => 0)).rejects.toMatchObject({ code: 'migration-failed' });
-  expect(node.unreadiness).toEqual(message);
+  expect(node.unreadiness).toMatch(/^migration 1 failed[^:]+ shows its error\.$/);
   await eventually(() => expect(warned).toHaveBeenCalledWith(message, 'QuorateWarning'));
   expect(await statesOf([await start(new First())])).toEqual([{ euros: 5 }]);
   expect(await statesOf([await start(new (migrating({ 1: compatible(toCents) }))())])).toEqual([

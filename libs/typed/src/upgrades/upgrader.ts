@@ -50,9 +50,15 @@ export class Upgrader {
   /** A program that a migration has stopped stays ready, so that a rolling release can replace it. */
   get unreadiness(): string | null {
     const { machine, proposer } = this;
-    const reason = this.fault()?.message ?? unfinishedSwitch(machine.callLog, proposer.node);
+    const fault = this.fault();
+    const next = () => machine.migrationName(machine.history.migration.done + 1);
+    // The cause is an error of the application, which can quote stored data.
+    if (fault !== null && 'cause' in fault) {
+      return `${next()} failed, and has changed nothing. The log of ${proposer.id} shows its error.`;
+    }
+    const reason = fault?.message ?? unfinishedSwitch(machine.callLog, proposer.node);
     if (reason !== undefined || !machine.needsUpgrade) return reason ?? null;
-    const waits = `${proposer.id} waits for ${machine.migrationName(machine.history.migration.done + 1)}.`;
+    const waits = `${proposer.id} waits for ${next()}.`;
     return machine.callLog.hasEnded
       ? waits
       : `${waits} Start all members, without RAFT_HOLD_FEATURES, so that the feature ${changesFeature} is enabled.`;

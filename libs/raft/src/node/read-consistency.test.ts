@@ -1,6 +1,6 @@
 import { eventually } from '@quorate/test-kit';
 import { expect, it, vi } from 'vitest';
-import { leads, listOf, TestCluster } from './test/cluster.js';
+import { leads, listOf, TestCluster, word } from './test/cluster.js';
 import { FakeClock } from './test/fake-clock.js';
 
 /** Two voters on a fake clock, whose connection has just been cut. */
@@ -61,3 +61,26 @@ it.each([
     expect(query).toHaveBeenCalledTimes(cost === 'no round trip' ? 1 : 0);
   },
 );
+
+it('after a restart, a local read waits for the replay of the committed entries, but not for a leader', async () => {
+  await using cluster = new TestCluster();
+  const [n1, n2] = await cluster.form(2);
+  await Promise.all(Array.from({ length: 500 }, () => n1.node.propose(word('old'))));
+  await n2!.node.close();
+  // This write stores the commit index, and stays uncommitted itself.
+  const { last } = n1.node.marks;
+  n1.node.propose(word('uncommitted'), { timeoutMs: 50_000 }).catch(() => undefined);
+  await eventually(() => expect(n1.node.marks.durable).toBeGreaterThan(last));
+  await n1.node.close();
+
+  let applied = 0;
+  // The replay takes several turns of the event loop.
+  const apply = () => (
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 0.2),
+    ++applied
+  );
+  const { node } = await cluster.open('n1', { log: n1.log, stateMachine: { apply } });
+  expect(applied).toBeLessThan(500);
+  expect(await node.read(() => applied, { consistency: 'local', timeoutMs: 50_000 })).toBe(500);
+  expect(node.status.leader).toBeNull();
+});

@@ -46,6 +46,15 @@ it.each<[string, (() => unknown) | undefined]>([
   },
 );
 
+it('describeCommand gets at most a MiB for one page, and the other commands get the default label', async () => {
+  const { log, propose } = await open({ describeCommand: () => 'import' });
+  const from = await propose('\0'.repeat(600_000));
+  await propose('\0'.repeat(600_000));
+  await propose('small');
+  const labels = log.page({ from }).entries.map(({ text }) => text);
+  expect(labels).toEqual(['import', expect.stringMatching(/ KiB$/), 'import']);
+});
+
 it('a long label is cut after 240 characters', async () => {
   const { entryOf } = await open({ describeCommand: () => 'x'.repeat(100_000) });
   expect((await entryOf('a'))?.text).toBe(`${'x'.repeat(240)}…`);

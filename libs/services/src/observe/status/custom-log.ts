@@ -12,6 +12,15 @@ import { preview } from './preview.js';
 const maxLabelLength = 240;
 /** Entries that get a label in one sample. The others are only counted. */
 const sampledEntries = 3;
+/**
+ * The most bytes that `describeCommand` gets for one page or sample. It usually parses them, and the
+ * node sends no heartbeat meanwhile. A command that does not fit gets the default label.
+ */
+const describedBytes = 1024 * 1024;
+
+interface Allowance {
+  bytes: number;
+}
 
 /** Describes the log of a node that runs a custom state machine, with that machine's labels. */
 export class CustomLog {
@@ -21,7 +30,10 @@ export class CustomLog {
   ) {}
 
   page(range: LogRange): LogPage {
-    return pageOf(this.node, range, (entries) => entries.map((entry) => this.#describe(entry)));
+    const left = { bytes: describedBytes };
+    return pageOf(this.node, range, (entries) =>
+      entries.map((entry) => this.#describe(entry, left)),
+    );
   }
 
   /** The labels of the entries from `first` to `last`; undefined if those are no commands. */
@@ -31,23 +43,28 @@ export class CustomLog {
     const entries = this.node.log.entries(first, Math.min(count, sampledEntries));
     // After a compaction, the log begins later than `first`.
     const sampled = entries.filter(({ index }) => index <= last);
-    const labels = sampled.flatMap(({ command }) => (command ? [this.#labelOf(command)] : []));
+    const left = { bytes: describedBytes };
+    const labels = sampled.flatMap(({ command }) =>
+      command ? [this.#labelOf(command, left)] : [],
+    );
     return labels.length === 0 ? undefined : nameSample(labels, count - sampled.length);
   }
 
-  #describe(entry: LoggedEntry): LogEntry {
+  #describe(entry: LoggedEntry, left: Allowance): LogEntry {
     if (entry.command === null) return plainEntry(entry);
-    const text = this.#labelOf(entry.command);
+    const text = this.#labelOf(entry.command, left);
     return { ...plainEntry(entry), text, subject: { kind: 'custom', names: [text], more: false } };
   }
 
-  #labelOf(command: Uint8Array): string {
-    const label = this.#ownLabelOf(command) ?? textOf(command) ?? sizeText(command.length);
+  #labelOf(command: Uint8Array, left: Allowance): string {
+    const label = this.#ownLabelOf(command, left) ?? textOf(command) ?? sizeText(command.length);
     const isLong = label.length > maxLabelLength;
     return (isLong ? `${label.slice(0, maxLabelLength)}…` : label).toWellFormed();
   }
 
-  #ownLabelOf(command: Uint8Array): string | null {
+  #ownLabelOf(command: Uint8Array, left: Allowance): string | null {
+    if (command.length > left.bytes) return null;
+    left.bytes -= command.length;
     try {
       // The method gets a copy, because the log shares its bytes with the disk and the peers.
       const label: unknown = this.extensions.describeCommand?.(Buffer.from(command));

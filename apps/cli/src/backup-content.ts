@@ -1,5 +1,5 @@
 import { isWithoutStore, nodeKinds } from '@quorate/contract';
-import { type SnapshotKey, SnapshotKeys, SnapshotReader } from '@quorate/kv';
+import { limitsFeature, type SnapshotKey, SnapshotKeys, SnapshotReader } from '@quorate/kv';
 import { type Deadlines, readBackup, type Restoration } from '@quorate/raft';
 import { checkStates } from '@quorate/typed/internals';
 
@@ -46,7 +46,15 @@ async function decode(
   deadlines?: Deadlines,
 ) {
   const states: (string | null)[] = [];
-  const content = checkStates(store, (state) => states.push(state));
+  let storeChunks = 0;
+  const counted: Restoration = {
+    write: (chunk) => {
+      store.write(chunk);
+      storeChunks++;
+    },
+    finish: () => store.finish(),
+  };
+  const content = checkStates(counted, (state) => states.push(state));
   const errors: unknown[] = [];
   const attempt = (step: () => void) => {
     try {
@@ -62,11 +70,14 @@ async function decode(
   const info = await readBackup(source, patient, name, deadlines);
   // Just after a move to the store, a member may still have its former kind.
   const kinds = info.configuration.members.map(({ attributes }) => attributes);
-  const isCustom =
-    kinds.some(isWithoutStore) && !kinds.some(({ quorateKind }) => quorateKind === nodeKinds.store);
+  const namesStore = kinds.some(({ quorateKind }) => quorateKind === nodeKinds.store);
+  const isCustom = kinds.some(isWithoutStore) && !namesStore;
   if (errors.length === 0) {
     return { ...info, states, hasStore: !(isCustom && states.includes(null)) };
   }
-  if (!isCustom) throw errors[0];
+  // A node without a server announces no kind, and a restored snapshot has no members. So the chunks
+  // are the application's, unless a member, a feature or a header shows the store.
+  const hasStoreFeature = info.configuration.features?.includes(limitsFeature) === true;
+  if (namesStore || (!isCustom && (hasStoreFeature || storeChunks > 0))) throw errors[0];
   return { ...info, states: [], hasStore: false };
 }

@@ -155,13 +155,13 @@ async function chunksOf(backup: AsyncIterable<Uint8Array>): Promise<Uint8Array[]
   return chunks;
 }
 
-/** Verifies a backup with these chunks, whose only member has announced this kind. */
-async function verifyAs(quorateKind: string, chunks: readonly Uint8Array[]) {
+/** Verifies a backup with these chunks, whose only member has announced this kind or none. */
+async function verifyAs(quorateKind: string | null, chunks: readonly Uint8Array[]) {
   const stateMachine = Object.assign(new Seats(), { snapshot: () => chunks });
   await using node = await RaftNode.open({
     ...inMemory(),
     stateMachine,
-    attributes: { quorateKind },
+    attributes: quorateKind === null ? {} : { quorateKind },
   });
   await node.propose(Buffer.from('12A'));
   const backup = await buffer(node.exportSnapshot());
@@ -170,6 +170,17 @@ async function verifyAs(quorateKind: string, chunks: readonly Uint8Array[]) {
 
 it('`verify` rejects a backup of the store that it cannot decode', async () => {
   expect(await verifyAs(nodeKinds.store, [Buffer.from('12A')])).toMatchObject({ code: 1 });
+});
+
+it('`verify` accepts the backup of a node without a server, which announces no kind', async () => {
+  expect(await verifyAs(null, [Buffer.from('12A')])).toMatchObject({ code: 0 });
+});
+
+it("`verify` rejects a store's incomplete backup, also if no member announces its kind", async () => {
+  const [header] = await chunksOf(
+    createReadStream(new URL('exports/released.snapshot', import.meta.url)),
+  );
+  expect(await verifyAs(null, [header!])).toMatchObject({ code: 1 });
 });
 
 it('`verify` counts the keys of a store, although a member still has its former kind', async () => {

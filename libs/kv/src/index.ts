@@ -10,6 +10,7 @@ export {
   encodeCommand,
   type EndingCommand,
   featureOf,
+  limitsFeature,
   type KvCommand,
   ownersFeature,
 } from './store/kv-command.js';

@@ -72,7 +72,8 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
 }
 
 const offlineHelp = `
-This modifies a stopped node's volume. Select it with --config, or RAFT_NODE_ID and RAFT_VOLUME_DIR, as for \`quorate node\`.`;
+This modifies a stopped node's volume. Select it with --config, or RAFT_NODE_ID and RAFT_VOLUME_DIR, as for \`quorate node\`.
+For an application's node, run the command in the application's directory, with its variables.`;
 
 const restoreHelp = `
 The file is a backup, or a .snapshot file from a volume's snapshots directory; - is standard input.

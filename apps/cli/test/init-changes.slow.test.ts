@@ -13,7 +13,7 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs';
-import { parseTokenLines } from '@quorate/http';
+import { parseTokenLines } from '@quorate/settings';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { checkKeepsMember } from '../src/init/init-command.js';
 import { changedPlan, newPlan } from '../src/init/plan.js';

@@ -11,9 +11,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { variablesIn } from '@quorate/settings';
 import { temporaryFolder } from '@quorate/test-kit';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
-import { variablesIn } from '../../node/src/config/config-file.js';
 import { certificateOf, init, interrupt, pathOf, textOf, useMembers } from './init-folder.js';
 
 const cwd = temporaryFolder(afterAll);

@@ -1,12 +1,8 @@
 import { NestFactory } from '@nestjs/core';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import {
-  hasStore,
-  type ServedNode,
-  type ServerConfig,
-  type ServerContext,
-} from '@quorate/embed/internals';
+import { hasStore, type ServedNode, type ServerContext } from '@quorate/embed/internals';
 import { OriginGuard } from '@quorate/http';
+import type { ServerConfig } from '@quorate/settings';
 import { Audit } from './access/audit.js';
 import type { Tokens } from './access/tokens.js';
 import { AppModule } from './app.module.js';
@@ -45,7 +41,7 @@ export async function createApp(
   app.useWebSocketAdapter(
     new GuardedIoAdapter(app, origins, access, tokens, http, hasStore(open) && open.allowsChannels),
   );
-  app.get(ApiDocument).describe(app);
+  app.get(ApiDocument).describe(app, open);
   return app;
 }
 

@@ -1,14 +1,14 @@
+import { describeVolumeFailure, Log, toLines } from '@quorate/embed/internals';
+import { RaftError } from '@quorate/raft';
 import {
   type Config,
   ConfigError,
-  describeStartFailure,
-  describeStop,
-  Log,
-  toLines,
-} from '@quorate/embed/internals';
-import { RaftError } from '@quorate/raft';
+  type OfflineConfig,
+  readNodeConfig,
+  readOfflineConfig,
+  splitConfigOption,
+} from '@quorate/settings';
 import { LineOutput } from '@quorate/system';
-import { readNodeConfig, splitConfigOption } from './config/config-file.js';
 import { help } from './config/help.js';
 import { offlineCommand, type OfflineCommand } from './offline/command.js';
 import { keepingOwner } from './offline/volume-owner.js';
@@ -28,13 +28,13 @@ export async function main(commandLine: readonly string[]): Promise<void> {
   } else if (splitConfigOption(args).file !== null) {
     refuse('--config is given more than once. A node reads one file: put all settings into it.');
   } else if (command !== null) {
-    await perform(command, readConfigOrExit(file));
+    await perform(command, readOrExit(readOfflineConfig, file));
   } else if (args.length > 0) {
     refuse(
       `Unknown arguments: '${args.join(' ')}'. Environment variables configure a node. --help lists them.${firstRunAdvice(file)}`,
     );
   } else {
-    await run(readConfigOrExit(file));
+    await run(readOrExit(readNodeConfig, file));
   }
 }
 
@@ -48,7 +48,7 @@ async function run(config: Config): Promise<void> {
     toLines({ ...config.log, node: config.id, write: (line) => output.write(line) }),
   );
   process.on('uncaughtException', (error) => {
-    if (error instanceof RaftError) log.error(describeStop(error));
+    if (error instanceof RaftError) log.error(error.message);
     else log.failure('stopping because of an uncaught error', error);
     process.exit(1);
   });
@@ -58,14 +58,14 @@ async function run(config: Config): Promise<void> {
   process.send?.('ready', undefined, undefined, () => undefined);
 }
 
-async function perform(offline: OfflineCommand, config: Config): Promise<void> {
+async function perform(offline: OfflineCommand, config: OfflineConfig): Promise<void> {
   for (const warning of config.warnings) process.stderr.write(`${warning}\n`);
   const write = (line: string) => void process.stderr.write(line);
   const log = new Log(toLines({ ...config.log, node: config.id, write }));
   try {
     print(await keepingOwner(config.volumeDir, log, () => offline(config, log)));
   } catch (error) {
-    refuse(describeStartFailure(error, config));
+    refuse(describeVolumeFailure(error, config));
   }
 }
 
@@ -77,9 +77,12 @@ function print(text: string): void {
   });
 }
 
-function readConfigOrExit(file: string | null): Config {
+function readOrExit<Settings>(
+  read: (...args: Parameters<typeof readNodeConfig>) => Settings,
+  file: string | null,
+): Settings {
   try {
-    return readNodeConfig(file, process.env, process.stdout.isTTY);
+    return read(file, process.env, process.stdout.isTTY);
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     return refuse(error.message + firstRunAdvice(file));

@@ -4,8 +4,9 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { Module, type Provider } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
+import type { OpenAPIObject } from '@nestjs/swagger';
 import { connect } from '@quorate/client';
-import type { LogPage, NodeStatus } from '@quorate/contract';
+import type { EventBatch, LogPage, NodeStatus } from '@quorate/contract';
 import { embed, type ServeOptions } from '@quorate/embed';
 import {
   type ServerOptions,
@@ -20,6 +21,8 @@ import { eventually, freePorts, listenOnFreePort, temporaryFolder, until } from 
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { expiringCertificate } from '@quorate/test-kit/expiring-certificate';
 import { releasedEntries } from '@quorate/test-kit/released-entries';
+import { warnings } from '@quorate/test-kit/warnings';
+import { io } from 'socket.io-client';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { serve, serveNode } from '../src/server.js';
 
@@ -160,8 +163,12 @@ describe('the server of a custom state machine', () => {
     const backup = await fetch(`${url}/backup`);
     expect(backup.headers.get('last-modified')).not.toBeNull();
     expect(await backup.text()).toContain('12');
-    const { paths } = await success<{ paths: object }>(fetch(`${url}/openapi.json`));
-    expect(['/status', '/kv'].filter((path) => path in paths)).toEqual(['/status']);
+    const document = await success<OpenAPIObject>(fetch(`${url}/openapi.json`));
+    const routes = ['/status', '/backup', '/kv', '/faults', '/process/kill'];
+    expect(routes.filter((path) => path in document.paths)).toEqual(['/status', '/backup']);
+    expect(document.tags).toEqual([]);
+    expect(document.info.description).not.toMatch(/store|key/);
+    expect(document.components?.schemas).not.toHaveProperty('KeyList');
 
     for (const path of ['/kv/a', '/set?key=a&value=b', '/locks/a', '/watch', '/states']) {
       expect((await failure(fetch(url + path), 404)).message).toContain('no key-value store');
@@ -287,6 +294,36 @@ describe('in a Nest application, the server', () => {
     await expect(fetch(`${place.url}/health/live`)).rejects.toThrow('fetch failed');
   });
 
+  it('is live, but not ready, while the snapshot loads', async () => {
+    const [place] = (await places(1)) as [Place];
+    const first = await openBare(place);
+    await eventually(() => first.propose(Buffer.from('12'), { key: '12' }));
+    await first.snapshot();
+    await first.close();
+    const loaded = Promise.withResolvers<undefined>();
+    const restore = () => ({ write: () => loaded.promise, finish: () => undefined });
+    const starting = startNest(place, { stateMachine: Object.assign(new Seats(), { restore }) });
+    await eventually(() => success(fetch(`${place.url}/health/live`)));
+    await failure(fetch(`${place.url}/health/ready`), 503, 'not-ready');
+    loaded.resolve(undefined);
+    await starting;
+    await untilReady(place);
+  });
+
+  it('closes when its replica leaves the cluster', async () => {
+    const all = (await places(2)) as [Place, Place];
+    const [stays, leaves] = await Promise.all(
+      all.map((place) => startNest(place, { stateMachine: new Seats() })),
+    );
+    await Promise.all(all.map(untilReady));
+    await leaves!.app.get(RaftService).leave(leaves!.close);
+    expect(stays!.node.status.configuration.members.map(({ id }) => id)).toEqual(['n0']);
+    await expect(fetch(`${all[1].url}/health/live`)).rejects.toThrow('fetch failed');
+    await expect(stays!.app.get(RaftService).leave(stays!.close)).rejects.toMatchObject({
+      code: 'last-voter',
+    });
+  });
+
   it('takes no options in serve, which would be ignored', () => {
     const options = { variables: { QUORATE_TOKENS_FILE: 'tokens' } };
     expect(() => serve(options as never)).toThrow('{ server: serve(), variables }');
@@ -348,6 +385,74 @@ describe('in a Nest application, the server', () => {
     await eventually(() => moved.db.set('a', 'b'));
     expect(await stock.read(({ count }) => count)).toBe(2);
   });
+});
+
+describe("the text of an application's error, which can quote stored data,", () => {
+  const secret = 'ann@example.com';
+  const [scoped, unscoped] = ['k3Jd8sLq0Zx7Vb2Nm5Tw', 'p9Xc4vBn7Mq2Lw5Er8Ty'];
+
+  function withTokens({ ofServer }: Place) {
+    const QUORATE_TOKENS_FILE = join(temporaryFolder(onTestFinished), 'tokens');
+    writeFileSync(QUORATE_TOKENS_FILE, `reader:team/ ${scoped} team\nreader ${unscoped} admin\n`);
+    return { ...ofServer, QUORATE_TOKENS_FILE };
+  }
+
+  it('is in the events of an unscoped token only', async () => {
+    const [place] = (await places(1)) as [Place];
+    const snapshot = () => expect.fail(secret);
+    const node = await openBare(place, { stateMachine: Object.assign(new Seats(), { snapshot }) });
+    await serveNode(node, { variables: withTokens(place), logger });
+    await untilReady(place);
+    warnings();
+    await expect(node.snapshot()).rejects.toThrow(secret);
+    const streamOf = async (token: string) => {
+      const socket = io(place.url, { auth: { token }, forceNew: true });
+      onTestFinished(() => void socket.close());
+      let text = '';
+      socket.on('events', (batch: EventBatch) => (text += JSON.stringify(batch)));
+      socket.emit('resume', { run: null, seq: 0 });
+      await until('the event', () => text.includes('snapshot-failed'));
+      return text;
+    };
+    expect(await streamOf(scoped)).not.toContain(secret);
+    expect(await streamOf(unscoped)).toContain(secret);
+  });
+
+  it.each(['with', 'without'])(
+    'is not in the readiness after a failed migration, %s the store',
+    async (kind) => {
+      const [place] = (await places(1)) as [Place];
+      const variables = withTokens(place);
+      const start = async (State: typeof Stock) => {
+        if (kind === 'without') {
+          const { app, close } = await startNest(place, { state: State, variables });
+          return { stock: app.get(State), close };
+        }
+        const stock = new State();
+        const options = { variables: { ...place.ofNode, ...variables }, server: serve() };
+        const store = await startStore(place, { ...options, states: { stock } });
+        return { stock, close: () => store.close() };
+      };
+      const first = await start(Stock);
+      await untilReady(place);
+      await first.stock.add();
+      await first.close();
+
+      warnings();
+      const migrations = { 1: { stopsOlderPrograms: false, migrate: () => expect.fail(secret) } };
+      await start(Replicated({ count: 0 }, { add: (state) => ++state.count }, { migrations }));
+      const reason = /^migration 1 .*failed/;
+      const { message } = await eventually(async () => {
+        const error = await failure(fetch(`${place.url}/health/ready`), 503, 'not-ready');
+        expect(error.message).toMatch(reason);
+        return error;
+      });
+      const headers = { authorization: `Bearer ${scoped}` };
+      const status = await success<NodeStatus>(fetch(`${place.url}/status`, { headers }));
+      expect(status.unreadiness).toMatch(reason);
+      expect(message + JSON.stringify(status)).not.toContain(secret);
+    },
+  );
 });
 
 describe('nodes with and without the store', () => {

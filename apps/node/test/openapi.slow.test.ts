@@ -1,7 +1,8 @@
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { OpenAPIObject } from '@nestjs/swagger';
-import { Log, readConfig, type StartingNode, startNode } from '@quorate/embed/internals';
+import { Log, type StartingNode, startNode } from '@quorate/embed/internals';
 import { routes } from '@quorate/services/routes';
+import { readConfig } from '@quorate/settings';
 import { Program, samplesOf } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';

@@ -1,5 +1,6 @@
 import {
   cpSync,
+  globSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -8,13 +9,14 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { Server } from 'node:net';
+import { basename } from 'node:path';
 import { embed } from '@quorate/embed';
-import { Log, startNode } from '@quorate/embed/internals';
+import { Log, startNode, toLogger } from '@quorate/embed/internals';
+import { fromEnvironment, readNodeConfig } from '@quorate/settings';
+import { RaftNode } from '@quorate/raft';
 import { replicate, Replicated } from '@quorate/typed';
-import { fromEnvironment } from '@quorate/settings';
 import { freePorts, temporaryFolder } from '@quorate/test-kit';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { readNodeConfig } from '../src/config/config-file.js';
 import { serve } from '../src/server.js';
 import { CompanyCa } from './company-ca.js';
 
@@ -31,7 +33,7 @@ const ways = {
     // Unlike an application, this node does not run alone by default.
     const single = { RAFT_BOOTSTRAP: 'on', RAFT_SERVER_PORT: String(port) };
     const config = readNodeConfig(file, { ...single, ...variables }, false);
-    const { close } = await startNode(config, new Log(vi.fn()), { states: { counter } });
+    const { close } = await startNode(config, new Log(toLogger(logger)), { states: { counter } });
     return counter.next().finally(close);
   },
   async embed(variables: Variables) {
@@ -46,6 +48,11 @@ const ways = {
   },
 };
 
+const warnings = () =>
+  [...logger.warn.mock.calls, ...vi.mocked(process).emitWarning.mock.calls].map(([text]) =>
+    String(text),
+  );
+
 /** The variables of the only member of a cluster, with the default volume. */
 let member: Variables;
 let port: number;
@@ -56,6 +63,7 @@ beforeEach(async () => {
   onTestFinished(() => process.chdir(before));
   vi.spyOn(process, 'emitWarning').mockReturnValue();
   onTestFinished(() => void vi.restoreAllMocks());
+  logger.warn.mockClear();
   port = await freePorts(1);
   member = { RAFT_NODE_ID: 'n1', RAFT_INITIAL_MEMBERS: `n1=127.0.0.1:${port}` };
 });
@@ -79,16 +87,20 @@ const slips: [Variables, RegExp][] = [
   [{ RAFT_VOLUME_DIR: '{{ dir }}' }, /plain path, but {{ would/],
   [{ RAFT_VOLUME_DIR: 'undefined/data' }, /plain path, but undefined would/],
   [{ RAFT_VOLUME_DIR: '“data”' }, /plain path, but “ would/],
-  [{ RAFT_DIR: 'data' }, /"RAFT_DIR" is not a setting.* to RAFT_VOLUME_DIR/],
   [{ RAFT_VOLUME_DIR: 'data/$POD' }, /plain path, but \$POD would/],
   [{ RAFT_VOLUME_DIR: '%APPDATA%/n1' }, /plain path, but %APPDATA% would/],
   [{ RAFT_VOLUME_DIR: 'data # on the SSD' }, /plain path, but # would.*create the directory/],
   [{ RAFT_VOLUME_DIR: 'data\t# see a/b' }, /plain path, but # would/],
   [{ RAFT_VOLUME_DIR: ' # later' }, /plain path, but # would/],
   [{ RAFT_VOLUME_DIR: '"data' }, /plain path, but " would/],
-  [{ RAFT_VOLUMEDIR: 'data' }, /"RAFT_VOLUMEDIR" is not a setting.* to RAFT_VOLUME_DIR.*no data/],
-  [{ QUORATE_DATA_DIR: 'data' }, /Rename it to RAFT_VOLUME_DIR/],
-  [{ raft_volume_dir: 'data' }, /Rename it to RAFT_VOLUME_DIR/],
+  ...['RAFT_DIR', 'RAFT_VOLUMEDIR', 'RAFT_STORAGE_DIR', 'QUORATE_DATA', 'raft_volume_dir'].map(
+    (name): [Variables, RegExp] => [
+      { [name]: 'data' },
+      new RegExp(`as the volume: ${name}\\. .*Set RAFT_VOLUME_DIR`),
+    ],
+  ),
+  [{ RAFT_ELECTION_MS: '50-100' }, /must start above 100/],
+  [{ RAFT_SKIP_COMMANDS: '12' }, /RAFT_SKIP_COMMANDS.* must be index\/term/],
   [{ RAFT_TLS_CERT: 'n1.pem' }, /Rename it to RAFT_TLS_CERT_FILE/],
   [{ RAFT_ALLOWED_PEERS: 'n1' }, /Rename it to RAFT_TLS_ALLOWED_PEERS/],
   [{ RAFT_NODE_ID: '' }, /RAFT_NODE_ID.* must be 1 to 63/],
@@ -136,11 +148,31 @@ describe.each(Object.entries(ways))('%s', (_, count) => {
     expect(await count({ RAFT_VOLUME_DIR: 'team #1/n1' })).toBe(1);
   });
 
-  it('says where the data is if RAFT_VOLUME_DIR is misspelt', async () => {
+  it('only warns of an unknown name if RAFT_VOLUME_DIR is set, or the default directory exists', async () => {
+    expect(await count({ RAFT_VOLUME_DIR: 'data', QUORATE_NEWER: 'on' })).toBe(1);
     await count({});
-    await expect(count({ RAFT_VOLUMEDIR: 'data' })).rejects.toThrow(
-      /has stored its data in the default directory, .*\.quorate.*n1\./,
+    expect(await count({ RAFT_VOLUMEDIR: 'data' })).toBe(2);
+    expect(warnings().join('\n')).toMatch(
+      /QUORATE_NEWER is not a setting[^]*RAFT_VOLUMEDIR is not[^]*the volume is .*\.quorate.*n1\./,
     );
+  });
+
+  it('reads a name that has a byte order mark', async () => {
+    const RAFT_INITIAL_MEMBERS = `n2=127.0.0.1:${port}`;
+    await count({ '\uFEFFRAFT_NODE_ID': 'n2', RAFT_INITIAL_MEMBERS });
+    expect(globSync('.quorate*/*').map((dir) => basename(dir))).toEqual(['n2']);
+  });
+
+  it('does not hide the volume of a release that ignored an id with a byte order mark', async () => {
+    await count({});
+    const marked = { '\uFEFFRAFT_NODE_ID': 'n2', RAFT_BOOTSTRAP: 'on' };
+    await expect(count(marked)).rejects.toThrow('To keep that volume, set RAFT_NODE_ID=n1');
+    expect(await count({ ...marked, RAFT_NODE_ID: 'n1', RAFT_SERVER_PORT: String(port) })).toBe(2);
+  });
+
+  it('bootstraps without a list of members, with RAFT_BOOTSTRAP=on', async () => {
+    const first = { RAFT_NODE_ID: 'a', RAFT_SERVER_PORT: String(port), RAFT_BOOTSTRAP: 'on' };
+    for (const n of [1, 2]) expect(await count(first)).toBe(n);
   });
 
   it('starts beside the variables of clients and of Kubernetes Services', async () => {
@@ -179,7 +211,8 @@ describe.each(['embed', 'fromEnvironment'] as const)('in an application, %s', (w
 
   it("leaves names without Quorate's prefixes, and a client's token file, to the application", async () => {
     const own = { VOLUME_DIR: 'x', DRAFT_VOLUME_DIR: 'x', TLS_CERT_FILE: 'x' };
-    expect(await count({ ...own, QUORATE_TOKEN_FILE: 'x', QUORATE_TOKENS_FILE: '' })).toBe(1);
+    expect(await count({ ...own, QUORATE_TOKENS_FILE: '' })).toBe(1);
+    expect(await count({ QUORATE_TOKEN_FILE: 'x' })).toBe(2);
   });
 
   it('runs alone with the empty cluster variables of a template', async () => {
@@ -228,6 +261,30 @@ describe.each(['embed', 'fromEnvironment'] as const)('in an application, %s', (w
       await expect(count({ NODE_ENV })).rejects.toThrow('NODE_ENV is production');
     },
   );
+
+  it.each(['staging', 'prod'])(
+    'creates no cluster alone with NODE_ENV=%s, but opens an existing volume',
+    async (NODE_ENV) => {
+      await expect(count({ NODE_ENV })).rejects.toThrow(`${NODE_ENV}, which counts as production`);
+      await count({ NODE_ENV: 'development' });
+      expect(await count({ NODE_ENV })).toBe(2);
+    },
+  );
+
+  it('starts a restored single replica in production', async () => {
+    const counter = new Counter();
+    const old = { RAFT_VOLUME_DIR: 'old' };
+    await using host =
+      way === 'embed'
+        ? await embed({ variables: old, logger, states: { counter } })
+        : await replicate(counter, fromEnvironment(old));
+    await counter.next();
+    const node = 'node' in host ? host.node : host;
+    await node.snapshot();
+    const { log, snapshots } = fromEnvironment({ RAFT_VOLUME_DIR: 'new' });
+    await RaftNode.restore({ id: 'n1', log, snapshots, source: node.exportSnapshot() });
+    expect(await count({ ...production, RAFT_VOLUME_DIR: 'new' })).toBe(2);
+  });
 
   it('opens no peer port with RAFT_BOOTSTRAP=on alone', async () => {
     const listen = vi.spyOn(Server.prototype, 'listen');

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { curlProgram, moveIntoNewFolder, posixWord, shellWord, withVariables } from './shell.js';
+import { curlProgram, posixWord, shellWord, withVariables } from './shell.js';
 
 function pretend(system: NodeJS.Platform): void {
   const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue(system);
@@ -27,9 +27,6 @@ test('on Windows, commands are for PowerShell, and scripts for sh keep their quo
   expect(withVariables({ A: 'n1', B: 'C:\\a b' }, 'run')).toBe(
     "$env:A='n1'; $env:B='C:\\a b'; run",
   );
-  expect(moveIntoNewFolder(['a', 'b c'], 'd')).toBe(
-    "New-Item -Type Directory d -ErrorAction Stop; Move-Item -LiteralPath a,'b c' d",
-  );
   expect(posixWord("it's")).toBe(String.raw`'it'\''s'`);
 });
 
@@ -37,5 +34,4 @@ test.each(['linux', 'darwin'] as const)('on %s, commands are for a POSIX shell',
   pretend(system);
   expect(curlProgram()).toBe('curl');
   expect(withVariables({ A: 'n1', B: '/a b' }, 'run')).toBe("A=n1 B='/a b' run");
-  expect(moveIntoNewFolder(['a', 'b c'], 'd')).toBe("mkdir d && mv a 'b c' d");
 });

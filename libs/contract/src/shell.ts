@@ -46,11 +46,3 @@ export function withVariables(
   );
   return [...assignments, command].join(' ');
 }
-
-/** A command line that creates `folder`, and moves the paths only if that has succeeded. */
-export function moveIntoNewFolder(paths: readonly string[], folder: string): string {
-  const [sources, target] = [paths.map(shellWord), shellWord(folder)];
-  return isWindows()
-    ? `New-Item -Type Directory ${target} -ErrorAction Stop; Move-Item -LiteralPath ${sources.join(',')} ${target}`
-    : `mkdir ${target} && mv ${[...sources, target].join(' ')}`;
-}

@@ -1,4 +1,4 @@
-import { ConfigError } from './config/variables.js';
+import { ConfigError } from '@quorate/settings';
 
 /**
  * An embedded node or a server has not started, and has left nothing open. The message says what to

@@ -3,12 +3,4 @@ export { isFromAddressBar, OriginGuard, originIn, withoutFinalDot } from './orig
 export type { GuardedRequest, OriginPolicy } from './origin-guard.js';
 export { OpenConnections } from './open-connections.js';
 export { toHttpError } from './to-http-error.js';
-export {
-  digestOf,
-  digestOfAll,
-  parseTokenLines,
-  parseTokens,
-  tokensLeftIn,
-} from './tokens/parse-tokens.js';
-export type { Token, TokenLine } from './tokens/parse-tokens.js';
 export { WebRequest } from './web-request.js';

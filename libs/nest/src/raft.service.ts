@@ -8,7 +8,6 @@ import {
 import type { Logger, ReadyOptions } from '@quorate/embed';
 import { bootstrapIfBlank, untilReady } from '@quorate/embed/internals';
 import { type BootstrapOptions, RaftError, type RaftNode } from '@quorate/raft';
-import { EmbeddedHost } from './hosts/embedded-host.js';
 import { Host, nestLogger } from './hosts/host.js';
 import { MachineHost } from './hosts/machine-host.js';
 import { type MachineOptions, RAFT_OPTIONS } from './options.js';
@@ -80,16 +79,16 @@ export class RaftService<Result = unknown> implements OnModuleInit, BeforeApplic
 
   /**
    * Leaves the cluster permanently, like `leave` of an embedded node. The application's usual shutdown drains it.
-   * It needs `store: true`. Your shutdown hooks run, including a delay for a load balancer.
+   * Your shutdown hooks run, including a delay for a load balancer.
    * @param close closes the application: `() => app.close()`
    * @throws RaftError `last-voter`, or `peer-unreachable` if the others would have no majority. The application then keeps running.
    */
   async leave(close: () => unknown): Promise<void> {
-    if (this.#source instanceof EmbeddedHost && typeof close === 'function') {
+    if (this.#source instanceof Host && this.#source.leave && typeof close === 'function') {
       return this.#source.leave(close);
     }
     const message =
-      'leave needs RaftModule.forRoot({ store: true }), and a function that closes the application: leave(() => app.close()). Nothing was changed.';
+      'leave needs a node that RaftModule has opened, and a function that closes the application: leave(() => app.close()). Nothing was changed.';
     throw new RaftError('invalid-argument', message, { outcome: 'not-applied', retryable: false });
   }
 

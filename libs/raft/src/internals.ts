@@ -71,7 +71,6 @@ export { LogImage } from './storage/log-image.js';
 export { reconcile } from './storage/reconcile.js';
 export { recoverOn } from './storage/recovery/recover-on.js';
 export { FileSnapshots } from './storage/snapshots/file-snapshots.js';
-export { snapshotFileName, snapshotsAmong } from './storage/snapshots/names.js';
 export type { SnapshotPlace } from './storage/snapshots/snapshot-directory.js';
 export { isCode, storageFault } from './storage/storage-fault.js';
 export { identityPath } from './storage/volume/identity.js';

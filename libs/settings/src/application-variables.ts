@@ -1,25 +1,24 @@
 // A node inside an application shares the environment with that application.
-import { join } from 'node:path';
 import { plainOptions } from '@quorate/raft/internals';
 import { plainValue } from '@quorate/system';
-import { settingNames } from './names.js';
-import { nearMisses, nearMissFault } from './unknown-variables.js';
-import { isPathVariable } from './variables.js';
+import { isPathVariable } from './values.js';
+import { isSetting, parsers } from './variables.js';
 
-type Texts = Readonly<Record<string, string>>;
+export type Texts = Readonly<Record<string, string>>;
 
-const settings = Object.fromEntries(settingNames.map((name) => [name, true]));
+/** The option `variables`, whose values override those of the process. */
+export type GivenVariables = Readonly<Record<string, string | number | undefined>> | undefined;
 
 /**
  * A copy with the inherited variables too, as of `Object.create(process.env)`. A variable that is
  * `undefined` stays, so that it can hide one of the process.
  */
 export function plainVariables<Variables extends object>(given: Variables | undefined): Variables {
-  return { ...given, ...plainOptions(given, settings) };
+  return { ...given, ...plainOptions(given, parsers) };
 }
 
 /** With any of these, a node has a peer port. */
-export function isClusterVariable(name: string): boolean {
+function isClusterVariable(name: string): boolean {
   return /^RAFT_(NODE_ID|INITIAL_MEMBERS|(ADVERTISE_)?HOST|SERVER_PORT|TLS_\w+)$/.test(name);
 }
 
@@ -27,16 +26,14 @@ export function isClusterVariable(name: string): boolean {
  * Templates of env files have empty values, so an empty setting counts as not set. The exceptions
  * choose the volume or restrict access, and stay, so that their parsers reject them.
  */
-export function withoutBlanks(given: Readonly<Record<string, string | undefined>>): Texts {
+export function withoutBlanks(given: Texts): Texts {
   const isBlank = (name: string, value: string) =>
-    settingNames.some((setting) => setting === name) &&
+    isSetting(name) &&
     plainValue(value) === '' &&
     !isPathVariable(name) &&
     name !== 'RAFT_TLS_ALLOWED_PEERS';
   const variables = Object.fromEntries(
-    Object.entries(given).flatMap(([name, value]) =>
-      value === undefined || isBlank(name, value) ? [] : [[name, value]],
-    ),
+    Object.entries(given).filter(([name, value]) => !isBlank(name, value)),
   );
   // A member without its id would take the id and the default directory of n1.
   const { RAFT_NODE_ID } = given;
@@ -50,17 +47,10 @@ export function isAlone(variables: Texts): boolean {
   return !Object.keys(variables).some(isClusterVariable);
 }
 
-/** Not in `.quorate`, where the command `quorate` keeps the volumes of its nodes. */
-export function applicationVolumeDir({ RAFT_NODE_ID = 'n1' }: Texts): string {
-  return join('.quorate-state', plainValue(RAFT_NODE_ID));
-}
-
-/**
- * An error for each misspelt setting that the node would read. Names without Quorate's prefixes
- * belong to the application.
- */
-export function misspellings(variables: Texts, isRead: (setting: string) => boolean): string[] {
-  return nearMisses(variables, [])
-    .filter(({ name, setting }) => /^\s*(RAFT|QUORATE)_/i.test(name) && isRead(setting))
-    .map((miss) => nearMissFault(miss, applicationVolumeDir(variables)));
+/** The variables of `base`, overridden by the option `variables`. */
+export function withOverrides(base: NodeJS.ProcessEnv, given: GivenVariables): NodeJS.ProcessEnv {
+  const all = Object.entries({ ...base, ...plainVariables(given) });
+  return Object.fromEntries(
+    all.map(([name, value]) => [name, value === undefined ? value : String(value ?? '')]),
+  );
 }

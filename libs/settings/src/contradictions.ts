@@ -1,18 +1,12 @@
 import { isLoopback } from '@quorate/contract';
 import { allowedPeersFault, formatAddress, isUnspecified } from '@quorate/raft/internals';
 import { httpEndpoint } from './endpoints.js';
-import type { Environment, ServerEnvironment } from './environment.js';
 import { listedAddress, peerEndpoint, peerTlsPaths } from './peer-endpoint.js';
-import type { Variables } from './variables.js';
+import type { Values } from './variables.js';
 
-/** Errors that concern more than one variable of a whole node. */
-export function contradictions(values: Environment): string[] {
+/** Errors that concern more than one variable of a Raft node. */
+export function nodeContradictions(values: Values): string[] {
   const faults: string[] = [];
-  if (values.HTTP_SERVER_PORT === peerEndpoint(values).port) {
-    faults.push(
-      `HTTP_SERVER_PORT and RAFT_SERVER_PORT are both ${values.HTTP_SERVER_PORT}: they must differ`,
-    );
-  }
   if (values.RAFT_ELECTION_MS[0] <= values.RAFT_HEARTBEAT_MS) {
     faults.push(
       `RAFT_ELECTION_MS starts at ${values.RAFT_ELECTION_MS[0]}: it must start above ${values.RAFT_HEARTBEAT_MS} (RAFT_HEARTBEAT_MS)`,
@@ -24,31 +18,21 @@ export function contradictions(values: Environment): string[] {
       `RAFT_AUTOPILOT_DEAD_AFTER_MS=${values.RAFT_AUTOPILOT_DEAD_AFTER_MS}: it must be at least the longest election timeout, ${longestElectionMs} (RAFT_ELECTION_MS)`,
     );
   }
-  return [
-    ...faults,
-    ...serverContradictions(values, listedAddress(values)?.host),
-    ...peerContradictions(values),
-  ];
+  return [...faults, ...peerContradictions(values)];
 }
 
 /**
  * Errors that concern more than one of the server's variables.
  * @param listedHost see `httpEndpoint`
  */
-export function serverContradictions(
-  values: ServerEnvironment,
-  listedHost: string | undefined,
-): string[] {
+export function serverContradictions(values: Values, listedHost: string | undefined): string[] {
   return [
     ...faultsOfHost('HTTP', httpEndpoint(values, listedHost).advertise),
     ...faultsOfFiles('HTTPS', ['QUORATE_TLS_CERT_FILE', 'QUORATE_TLS_KEY_FILE'], values),
   ];
 }
 
-type MemberVariables = Variables & { readonly RAFT_NODE_ID: string };
-
-/** Errors that concern more than one of the variables that every member of a cluster reads. */
-export function peerContradictions(values: MemberVariables): string[] {
+function peerContradictions(values: Values): string[] {
   const tlsNames = ['RAFT_TLS_CERT_FILE', 'RAFT_TLS_KEY_FILE', 'RAFT_TLS_CA_FILE'] as const;
   const faults = [
     ...faultsOfHost('RAFT', peerEndpoint(values).advertise),
@@ -84,8 +68,8 @@ function faultsOfFiles<Name extends string>(
 }
 
 /** Contradictions between the list of initial members and the other variables. */
-function faultsOfList(values: MemberVariables): string[] {
-  const { RAFT_INITIAL_MEMBERS: members = [], RAFT_NODE_ID: id, RAFT_HOST: host } = values;
+function faultsOfList(values: Values): string[] {
+  const { RAFT_INITIAL_MEMBERS: members, RAFT_NODE_ID: id, RAFT_HOST: host } = values;
   const listed = listedAddress(values);
   if (listed === null) {
     const similar = members.find((member) => member.id.toLowerCase() === id.toLowerCase());

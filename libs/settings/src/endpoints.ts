@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { isUnspecified, parseAddress } from '@quorate/raft/internals';
-import type { ServerEnvironment } from './environment.js';
 import { isFor } from './tls-files.js';
+import type { Values } from './variables.js';
 
 /** The address on which a server listens, and the host that others use to reach it. */
 export interface Endpoint {
@@ -21,7 +21,7 @@ export interface PeerEndpoint extends Endpoint {
  * The HTTP endpoint of this node.
  * @param listedHost the node's host in the list of members, which it may advertise
  */
-export function httpEndpoint(values: ServerEnvironment, listedHost: string | undefined): Endpoint {
+export function httpEndpoint(values: Values, listedHost: string | undefined): Endpoint {
   const { HTTP_HOST: host, HTTP_SERVER_PORT: port, HTTP_ADVERTISE_HOST: advertised } = values;
   const listed = listedHost ?? host;
   const needsListed =
@@ -29,10 +29,7 @@ export function httpEndpoint(values: ServerEnvironment, listedHost: string | und
   return { host, port, advertise: advertised ?? (needsListed ? listed : host) };
 }
 
-function hasCertificateFor(
-  { QUORATE_TLS_CERT_FILE: file }: ServerEnvironment,
-  host: string,
-): boolean {
+function hasCertificateFor({ QUORATE_TLS_CERT_FILE: file }: Values, host: string): boolean {
   try {
     // A pipe can be read only once.
     if (file === undefined || !statSync(file).isFile()) return false;

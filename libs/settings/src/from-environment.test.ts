@@ -86,6 +86,32 @@ test('quotes, spaces and line ends in variables do not matter', () => {
   });
 });
 
+test('the result has the options of the variables that are set, and no others', () => {
+  const placement = Object.keys(fromEnvironment(member));
+  expect(placement.toSorted().join()).toBe(
+    'foundingWaitMs,id,initialMembers,log,snapshots,transport',
+  );
+  const options = fromEnvironment({
+    ...member,
+    RAFT_ELECTION_MS: '1s-2s',
+    RAFT_PRIORITY: '0',
+    RAFT_LEASE_READS: 'on',
+    RAFT_SNAPSHOT_ENTRIES: '5',
+    RAFT_SKIP_COMMANDS: '12/3',
+    RAFT_AUTOPILOT: 'dry-run',
+  });
+  expect(
+    Object.fromEntries(Object.entries(options).filter(([name]) => !placement.includes(name))),
+  ).toEqual({
+    timing: { electionMs: [1000, 2000] },
+    elections: { priority: 0 },
+    leaseReads: true,
+    limits: { snapshotEntries: 5, snapshotPercent: 0 },
+    skipCommands: [{ index: 12, term: 3 }],
+    autopilot: { removeDeadAfterMs: 3_600_000, dryRun: true },
+  });
+});
+
 test('RAFT_HOLD_FEATURES sets holdFeatures, also on a single node', () => {
   expect(fromEnvironment({ RAFT_HOLD_FEATURES: 'ON' }).holdFeatures).toBe(true);
   expect(fromEnvironment({ ...member, RAFT_HOLD_FEATURES: 'off' }).holdFeatures).toBe(false);
@@ -95,13 +121,16 @@ test.each([
   ['RAFT_HOLD_FEATURES', { RAFT_HOLD_FEATURES: 'maybe' }],
   ['RAFT_BOOTSTRAP', { RAFT_BOOTSTRAP: 'maybe' }],
   ['QUORATE_INSECURE', { QUORATE_INSECURE: 'maybe' }],
-  ['RAFT_INITIAL_MEMBERS', { RAFT_INITIAL_MEMBERS: '' }],
+  ['RAFT_ELECTION_MS', { RAFT_ELECTION_MS: '500' }],
+  ['RAFT_NODE_ID', { RAFT_NODE_ID: undefined }],
   ['RAFT_INITIAL_MEMBERS', { RAFT_INITIAL_MEMBERS: 'a=localhost:1,b' }],
   ['RAFT_NODE_ID', { RAFT_NODE_ID: '' }],
   ['RAFT_SERVER_PORT', { RAFT_SERVER_PORT: 'x' }],
   ['RAFT_TLS_ALLOWED_PEERS', { RAFT_TLS_ALLOWED_PEERS: 'a' }],
 ])('the error names %s for %o', (name, variables) => {
-  expect(() => fromEnvironment({ ...member, ...variables })).toThrow(`${name} must be`);
+  expect(() => fromEnvironment({ ...member, ...variables })).toThrow(
+    new RegExp(`^${name}(='.*':)? must be`),
+  );
 });
 
 test.each([

@@ -1,16 +1,5 @@
-import { join } from 'node:path';
+import type { Placement, TcpTls, Transport } from '@quorate/raft';
 import {
-  fileLog,
-  fileSnapshots,
-  inMemory,
-  type Placement,
-  type RaftNodeOptions,
-  type TcpTls,
-  tcpTransport,
-  type Transport,
-} from '@quorate/raft';
-import {
-  checkId,
   checkOptions,
   messageOf,
   must,
@@ -19,74 +8,50 @@ import {
   refusal,
   warn,
 } from '@quorate/raft/internals';
-import {
-  applicationVolumeDir,
-  isAlone,
-  isClusterVariable,
-  misspellings,
-  plainVariables,
-  withoutBlanks,
-} from './application-variables.js';
-import { peerContradictions } from './contradictions.js';
-import { loneClusterFault, purposeOf, recordingPurpose } from './lone-volume.js';
-import { openPeerPortFault } from './open-peer-port.js';
-import { peerEndpoint, peerTlsPaths } from './peer-endpoint.js';
+import { applicationConfigOf } from './application-config.js';
+import { plainVariables } from './application-variables.js';
+import { ConfigError } from './config-error.js';
+import type { NodeConfig } from './node-config.js';
+import { openPeerPortFault } from './open-ports.js';
+import { lonePlacement, peerTransport, storesOf } from './placement.js';
+import { readVariables, rejectFaults } from './read-variables.js';
 import { peerFiles, readPeerPems } from './tls-files.js';
-import { cleanValue, variableParsers, type Variables } from './variables.js';
-import { volumeDirOf } from './volume-dir.js';
+import type { Tuning } from './tuning.js';
+import { isOfNode, settingNames } from './variables.js';
 
-const names = Object.keys(variableParsers) as (keyof Variables)[];
-const isOwn = (name: string) => /^(RAFT|QUORATE)_/i.test(name);
-
-/** The files from which a transport has its certificates, and the way to give it renewed ones. */
-interface TlsSource {
-  readonly tls: NonNullable<ReturnType<typeof peerTlsPaths>>;
-  readonly allowedPeers: readonly string[] | undefined;
-  readonly renew: (tls: TcpTls) => void;
+/** The settings from which `fromEnvironment` has created a transport. */
+interface Source {
+  readonly config: NodeConfig;
+  /** Gives the transport renewed certificates. */
+  readonly renew?: (tls: TcpTls) => void;
 }
 
-const tlsSources = new WeakMap<Transport, TlsSource>();
+const sources = new WeakMap<Transport, Source>();
 
-/** undefined unless `fromEnvironment` has created the transport with TLS. */
-export function tlsSourceOf(transport: Transport): TlsSource | undefined {
-  return tlsSources.get(transport);
+/** undefined unless `fromEnvironment` has created the transport. */
+export function sourceOf(transport: Transport): Source | undefined {
+  return sources.get(transport);
 }
 
 /** @inline */
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * The options of a node from `RAFT_NODE_ID`, `RAFT_INITIAL_MEMBERS`, `RAFT_VOLUME_DIR`, `RAFT_HOLD_FEATURES` and the
- * variables for its address and TLS. Without variables, it is a single node that opens no port. With `NODE_ENV=production`, such
- * a node needs `RAFT_BOOTSTRAP=on` once, for a new volume and for one from development.
+ * The options of a node from all `RAFT_` variables, with the rules of `embed`. The result has an option such as `timing`
+ * only if one of its variables is set.
+ *
+ * Without cluster variables, it is a single node that opens no port. Unless `NODE_ENV` is unset, `development` or `test`,
+ * such a node needs `RAFT_BOOTSTRAP=on` once, for a new volume. With an id or a peer address, but without
+ * `RAFT_INITIAL_MEMBERS`, the node waits until a cluster adds it, or bootstraps one with `RAFT_BOOTSTRAP=on`.
  * A peer port on a network address needs TLS, or `QUORATE_INSECURE=on`.
  * @throws RaftError `invalid-argument`, which names the variable
  */
-export function fromEnvironment(
-  environment: Environment = process.env,
-): Placement & Pick<RaftNodeOptions<unknown>, 'holdFeatures'> {
+export function fromEnvironment(environment: Environment = process.env): Placement & Tuning {
   rejectOptions(environment);
-  // A file's byte order mark may have become part of its first name.
-  const given = Object.entries(plainVariables(environment)).map(
-    ([name, text]) => [name.trim(), text] as const,
-  );
-  const texts = withoutBlanks(Object.fromEntries(given.filter(([name]) => isOwn(name))));
-  reject(...misspellings(texts, (setting) => setting in variableParsers));
-  const variables = variablesOf(texts);
-  const member = isAlone(texts) ? inMemory() : memberOf(variables, Object.keys(texts));
-  const { RAFT_VOLUME_DIR = applicationVolumeDir(texts), RAFT_HOLD_FEATURES: holdFeatures } =
-    variables;
-  const { path: dir, warning } = volumeDirOf(RAFT_VOLUME_DIR);
-  if (warning !== null) warn(warning);
-  const listed = variables.RAFT_INITIAL_MEMBERS?.length ?? 0;
-  const purpose = purposeOf({ ...texts, NODE_ENV: environment.NODE_ENV ?? '' }, listed);
-  reject(loneClusterFault(dir, purpose));
-  return {
-    ...member,
-    ...(holdFeatures !== undefined && { holdFeatures }),
-    log: recordingPurpose(fileLog({ dir }), dir, purpose),
-    snapshots: fileSnapshots({ dir: join(dir, 'snapshots') }),
-  };
+  const config = readMemberConfig(plainVariables(environment));
+  const placement = config.placement === 'alone' ? loneOf(config) : memberOf(config);
+  for (const warning of config.warnings) warn(warning);
+  return { ...placement, ...config.tuning };
 }
 
 /** `fromEnvironment({ dir })` would store the data in another directory. The process may have variables of any name. */
@@ -95,67 +60,42 @@ function rejectOptions(environment: Environment): void {
     (name) => !(name in process.env),
   );
   const given = Object.fromEntries(options.map((name) => [name, environment[name]]));
-  checkOptions('fromEnvironment', given, Object.fromEntries(names.map((name) => [name, true])));
+  const known = settingNames.filter(isOfNode).map((name) => [name, true] as const);
+  checkOptions('fromEnvironment', given, Object.fromEntries(known));
 }
 
-function reject(...results: (string | null)[]): void {
-  const faults = results.filter((fault) => fault !== null);
-  if (faults.length === 0) return;
-  throw refusal('invalid-argument', faults.map((fault) => fault.replace(/\.?$/, '.')).join('\n'));
-}
-
-function variablesOf(texts: Readonly<Record<string, string>>): Variables {
-  const variables: Record<string, unknown> = {};
-  for (const [given, text] of Object.entries(texts)) {
-    const name = names.find((known) => known === given);
-    if (name === undefined) {
-      if (given.startsWith('RAFT_')) {
-        warn(
-          `${given} is ignored. The library reads ${names.join(', ')}. Pass other settings as options of the node, such as timing and skipCommands.`,
-        );
-      }
-      continue;
-    }
-    try {
-      variables[name] = variableParsers[name](cleanValue(name, text));
-    } catch (error) {
-      reject(`${name} ${messageOf(error)}`);
-    }
-  }
-  return variables;
-}
-
-function memberOf(variables: Variables, given: string[]): Omit<Placement, 'log' | 'snapshots'> {
-  const { RAFT_NODE_ID: id = '', RAFT_INITIAL_MEMBERS: members = [] } = variables;
-  const others = given.filter(isClusterVariable).join(', ');
-  must(
-    members.length > 0,
-    'RAFT_INITIAL_MEMBERS',
-    `like n1=host1:9000,n2=host2:9000,n3=host3:9000: it is needed with ${others}`,
-  );
-  checkId('RAFT_NODE_ID', id);
-  reject(...peerContradictions({ ...variables, RAFT_NODE_ID: id }));
-  const { host, port, address } = peerEndpoint(variables);
-  const listen = { host, port };
-  const tls = tlsOf(variables);
-  const { RAFT_TLS_ALLOWED_PEERS: allowedPeers, QUORATE_INSECURE: isInsecure = false } = variables;
-  reject(openPeerPortFault(listen, { hasTls: tls !== null, isInsecure }));
-  const transport = tcpTransport({ listen, advertise: address, ...(tls && { tls }), allowedPeers });
-  const paths = peerTlsPaths(variables);
-  if (paths !== null) {
-    tlsSources.set(transport, {
-      tls: paths,
-      allowedPeers,
-      renew: (pems) => transport.setTls(pems),
-    });
-  }
-  return { id, transport, initialMembers: members, foundingWaitMs: quietMs };
-}
-
-function tlsOf(variables: Variables): TcpTls | null {
-  const paths = peerTlsPaths(variables);
+function readMemberConfig(environment: Environment): NodeConfig {
   try {
-    return paths && readPeerPems(peerFiles(paths), variables.RAFT_TLS_ALLOWED_PEERS);
+    const variables = readVariables(environment, { isRead: isOfNode, isApplication: true });
+    const { texts, values, unknown } = variables;
+    const hasId = 'RAFT_NODE_ID' in texts || values.RAFT_INITIAL_MEMBERS.length === 0;
+    must(hasId, 'RAFT_NODE_ID', 'set beside RAFT_INITIAL_MEMBERS');
+    const config = applicationConfigOf(variables, environment.NODE_ENV);
+    rejectFaults(openPeerPortFault(config), unknown);
+    return config;
+  } catch (error) {
+    throw error instanceof ConfigError ? refusal('invalid-argument', error.message) : error;
+  }
+}
+
+function loneOf(config: NodeConfig): Placement {
+  const placement = lonePlacement(config);
+  sources.set(placement.transport, { config });
+  return placement;
+}
+
+function memberOf(config: NodeConfig): Placement {
+  const { id, raft, bootstrap } = config;
+  const transport = peerTransport(config, tlsOf(config));
+  sources.set(transport, { config, renew: (pems) => transport.setTls(pems) });
+  // The only initial member bootstraps a cluster, unless it has one or is contacted by one.
+  const initialMembers = bootstrap ? [{ id, address: raft.address }] : config.initialMembers;
+  return { id, transport, initialMembers, foundingWaitMs: quietMs, ...storesOf(config) };
+}
+
+function tlsOf({ tls, allowedPeers }: NodeConfig): TcpTls | null {
+  try {
+    return tls && readPeerPems(peerFiles(tls), allowedPeers);
   } catch (error) {
     throw refusal('invalid-argument', `${messageOf(error)}.`);
   }

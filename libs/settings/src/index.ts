@@ -1,19 +1,33 @@
-// The rules by which `quorate node`, `embed` and `fromEnvironment` read their variables.
+// The rules by which `quorate node`, `embed`, `fromEnvironment` and `serve` read their settings.
 
+export { type Config, readConfig } from './config.js';
+export { ConfigError } from './config-error.js';
 export {
-  applicationVolumeDir,
-  misspellings,
-  plainVariables,
-  withoutBlanks,
-} from './application-variables.js';
-export { contradictions, serverContradictions } from './contradictions.js';
-export { type Endpoint, httpEndpoint, type PeerEndpoint, portWarnings } from './endpoints.js';
-export { Environment, type LogFormat, type LogLevel, ServerEnvironment } from './environment.js';
-export { fromEnvironment, tlsSourceOf } from './from-environment.js';
-export { loneClusterFault, type Purpose, purposeOf, recordingPurpose } from './lone-volume.js';
+  type OfflineConfig,
+  readNodeConfig,
+  readOfflineConfig,
+  splitConfigOption,
+  variablesIn,
+} from './config-file.js';
+export { describedVariables } from './descriptions.js';
+export { readEmbeddedConfig } from './embedded-config.js';
+export type { Endpoint } from './endpoints.js';
+export { fromEnvironment, sourceOf } from './from-environment.js';
 export { isHost, parseMemberList } from './member-list.js';
-export { openPeerPortFault } from './open-peer-port.js';
-export { listedAddress, peerEndpoint, peerTlsPaths } from './peer-endpoint.js';
+export {
+  describeMemory,
+  historyBytes,
+  logLimits,
+  type Memory,
+  memoryOfProcess,
+  type MemoryPlan,
+  planMemory,
+} from './memory.js';
+export type { NodeConfig } from './node-config.js';
+export { checkPorts } from './open-ports.js';
+export { lonePlacement, peerTransport, storesOf } from './placement.js';
+export { readServedConfig, readServedVariables } from './served-config.js';
+export { ownUrl, type ServerConfig } from './server-config.js';
 export {
   type Each,
   fileError,
@@ -26,10 +40,12 @@ export {
   readPems,
 } from './tls-files.js';
 export {
-  nearMisses,
-  nearMissFault,
-  shortenedNames,
-  unknownVariables,
-} from './unknown-variables.js';
-export { cleanValue, isPathVariable } from './variables.js';
-export { volumeDirOf } from './volume-dir.js';
+  digestOf,
+  digestOfAll,
+  parseTokenLines,
+  parseTokens,
+  type Token,
+  type TokenLine,
+  tokensLeftIn,
+} from './tokens/parse-tokens.js';
+export type { LogFormat, LogLevel } from './variables.js';

@@ -1,78 +1,70 @@
-import { resolve } from 'node:path';
 import { closest, distance } from 'fastest-levenshtein';
-import { settingNames } from './names.js';
-import { holdsVolume } from './volume-dir.js';
+import type { Texts } from './application-variables.js';
+import { settingNames } from './variables.js';
 
 const settings: readonly string[] = settingNames;
 const prefix = /^(RAFT|QUORATE)_/;
 
+export const hasPrefix = (name: string): boolean => /^\W*(RAFT|QUORATE)_/i.test(name);
+
 /** A node may inherit these from Quorate's other programs, its scripts and its image. */
 const ofOtherPrograms =
-  /^QUORATE_(URL|TOKEN|SUPERVISED|IMAGE|FENCE|FENCING_TOKEN|RUN|NPM_CA_CERTS)$/;
+  /^QUORATE_(URL|TOKEN|COMMAND|SUPERVISED|IMAGE|FENCE|FENCING_TOKEN|RUN|NPM_CA_CERTS)$/;
 
 /**
- * A warning for each variable that looks like a setting, but is none. It omits the value, which may be a secret.
+ * A warning for each name that looks like a setting, but is none. It omits the value, which may be a secret.
  * @param meant further names that were surely or probably meant as settings
  */
-export function unknownVariables(env: NodeJS.ProcessEnv, meant: readonly string[]): string[] {
-  return Object.entries(env).flatMap(([name, value]) => {
+export function unknownVariables(env: Texts, meant: readonly string[]): Map<string, string> {
+  const warnings = Object.entries(env).flatMap(([name, value]): [string, string][] => {
     const word = wordIn(name, meant);
-    if (word === undefined || value === undefined) return [];
+    if (word === undefined) return [];
     if (settings.includes(name) || ofOtherPrograms.test(name) || isFromKubernetes(name, value)) {
       return [];
     }
     const fault =
       word.length === name.length
         ? `${name} is not a setting`
-        : `${word} has other characters around its name, such as a space or a byte order mark,`;
+        : `${word} has other characters around its name,`;
     const nearest = nearestSetting(word);
-    return [`${fault} and has no effect.${nearest === null ? '' : ` Did you mean ${nearest}?`}`];
+    return [
+      [name, `${fault} and has no effect.${nearest === null ? '' : ` Did you mean ${nearest}?`}`],
+    ];
   });
+  return new Map(warnings);
 }
 
-/** Without one of these, a node is open to more clients or peers than intended, or uses another volume. */
-const vital = settings.filter((name) => /_(FILE|DIR|PEERS)$/.test(name));
-const pathSuffix = /_?(FILES?|PATH|DIR(ECTORY)?|FOLDER)$/;
+/** Without one of these, a node is open to more clients or peers than intended. */
+const vital = settings.filter((name) => /_(FILE|PEERS)$/.test(name));
+export const pathSuffix = /_?(FILES?|PATH|DIR(ECTORY)?|FOLDER)$/;
 
 /**
- * Each name that was almost surely meant as one of the vital settings, which is not set. Other unknown names must not stop a node,
- * because a downgrade leaves the settings of a newer release.
+ * An error for each name that was almost surely meant as one of the vital settings, which is not set. Other unknown names must not
+ * stop an existing node, because a downgrade leaves the settings of a newer release.
  * @param meant as for `unknownVariables`
  */
-export function nearMisses(env: NodeJS.ProcessEnv, meant: readonly string[]) {
-  return Object.entries(env).flatMap(([name, value]) => {
-    if (value === undefined || settings.includes(name) || ofOtherPrograms.test(name)) return [];
+export function nearMisses(
+  env: Texts,
+  meant: readonly string[],
+  isRead: (setting: string) => boolean,
+): string[] {
+  return Object.keys(env).flatMap((name) => {
+    if (settings.includes(name) || ofOtherPrograms.test(name)) return [];
     const word = wordIn(name, meant);
     const near = vital.filter(
       (setting) =>
         distance(name.toUpperCase(), setting) <= 2 || (word !== undefined && isNear(word, setting)),
     );
     const setting = near.length === 0 ? null : closest(word ?? name, near);
-    return setting === null || env[setting] !== undefined ? [] : [{ name, setting }];
+    if (setting === null || setting in env || !isRead(setting)) return [];
+    return `${JSON.stringify(name)} is not a setting, and ${setting} is not set. Rename it to ${setting}, or remove it.`;
   });
-}
-
-/** @param volumeDir the directory that the node would use */
-export function nearMissFault(
-  { name, setting }: { readonly name: string; readonly setting: string },
-  volumeDir: string,
-): string {
-  const error = `${JSON.stringify(name)} is not a setting, and ${setting} is not set. Rename it to ${setting}, or remove it.`;
-  if (setting !== 'RAFT_VOLUME_DIR') return error;
-  const dir = resolve(volumeDir);
-  return holdsVolume(dir)
-    ? `${error} This node has stored its data in the default directory, ${dir}. Set RAFT_VOLUME_DIR to that directory, or move the data first. If the other directory holds a volume too, do not merge them.`
-    : `${error} The default directory, ${dir}, holds no data.`;
 }
 
 /** Allows for another prefix, another word for a path, a typo before that word, and a missing word. */
 function isNear(name: string, setting: string): boolean {
-  // QUORATE_DIR, in contrast, may name the program's directory.
-  if (/^RAFT_(DIR(ECTORY)?|FOLDER|PATH)$/.test(name)) return setting === 'RAFT_VOLUME_DIR';
   const stemOf = (text: string) => text.replace(prefix, '').replace(pathSuffix, '');
-  const isPath = pathSuffix.test(name);
-  const stem = isPath ? stemOf(name).replace(/^DATA$/, 'VOLUME') : stemOf(name);
-  if (distance(stem, stemOf(setting)) <= (isPath ? 2 : 0)) return true;
+  if (distance(stemOf(name), stemOf(setting)) <= (pathSuffix.test(name) ? 2 : 0)) return true;
   const words = name.replace(prefix, '').split('_');
   return words.length > 1 && words.every((word) => setting.split('_').includes(word));
 }

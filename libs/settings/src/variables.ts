@@ -1,93 +1,110 @@
-import { existsSync } from 'node:fs';
-import type { InitialMember } from '@quorate/raft';
-import { idPattern, parseAllowedPeers } from '@quorate/raft/internals';
-import { meantPath, plainValue, unquoted } from '@quorate/system';
-import { isHost, parseMemberList } from './member-list.js';
-import { strayTextIn, volumeDirOf } from './volume-dir.js';
+import { parseAllowedPeers } from '@quorate/raft/internals';
+import {
+  parseAutopilotMode,
+  parseBytes,
+  parseChoice,
+  parseCount,
+  parseDirectory,
+  parseFile,
+  parseHost,
+  parseList,
+  parseLogPositions,
+  parseMembers,
+  parseMillisecondRange,
+  parseMilliseconds,
+  parseNodeId,
+  parseOrigins,
+  parsePort,
+  parsePriority,
+  parseSwitch,
+} from './values.js';
 
-/**
- * The variables that `fromEnvironment`, `embed` and `quorate node` all read. A parser takes the result of `cleanValue`, and throws an
- * Error whose message begins with "must".
- */
-export const variableParsers = {
+/** All variables of a node, each with the parser of its value. */
+export const parsers = {
   RAFT_NODE_ID: parseNodeId,
+  HTTP_SERVER_PORT: parsePort,
+  RAFT_SERVER_PORT: parsePort,
+  RAFT_VOLUME_DIR: parseDirectory,
   RAFT_INITIAL_MEMBERS: parseMembers,
   RAFT_BOOTSTRAP: parseSwitch,
-  RAFT_VOLUME_DIR: parseDirectory,
+  HTTP_HOST: parseHost,
   RAFT_HOST: parseHost,
-  RAFT_SERVER_PORT: parsePort,
+  HTTP_ADVERTISE_HOST: parseHost,
   RAFT_ADVERTISE_HOST: parseHost,
+  RAFT_HEARTBEAT_MS: parseMilliseconds,
+  RAFT_ELECTION_MS: parseMillisecondRange,
+  RAFT_PRIORITY: parsePriority,
+  RAFT_LEASE_READS: parseSwitch,
+  RAFT_SNAPSHOT_ENTRIES: parseCount,
+  RAFT_TRAILING_ENTRIES: parseCount,
+  RAFT_SKIP_COMMANDS: parseLogPositions,
   RAFT_HOLD_FEATURES: parseSwitch,
+  RAFT_AUTOPILOT: parseAutopilotMode,
+  RAFT_AUTOPILOT_DEAD_AFTER_MS: parseMilliseconds,
+  RAFT_AUTOPILOT_MIN_VOTERS: parseCount,
   RAFT_TLS_CERT_FILE: parseFile,
   RAFT_TLS_KEY_FILE: parseFile,
   RAFT_TLS_CA_FILE: parseFile,
   RAFT_TLS_ALLOWED_PEERS: parseAllowedPeers,
+  QUORATE_QUOTA: parseBytes,
+  QUORATE_CHAOS: parseSwitch,
+  QUORATE_TLS_CERT_FILE: parseFile,
+  QUORATE_TLS_KEY_FILE: parseFile,
+  QUORATE_TOKENS_FILE: parseFile,
   QUORATE_INSECURE: parseSwitch,
+  QUORATE_ALLOWED_ORIGINS: parseOrigins,
+  QUORATE_ALLOWED_HOSTS: parseList,
+  QUORATE_CHANNELS: parseSwitch,
+  LOG_LEVEL: (text: string) => parseChoice(text, ['debug', 'info', 'warn', 'error']),
+  LOG_FORMAT: (text: string) => parseChoice(text, ['pretty', 'json']),
 };
 
-type Parsers = typeof variableParsers;
-export type Variables = {
-  readonly [Name in keyof Parsers]?: ReturnType<Parsers[Name]> | undefined;
+export type SettingName = keyof typeof parsers;
+
+export const settingNames = Object.keys(parsers) as SettingName[];
+
+export const isSetting = (name: string): name is SettingName => Object.hasOwn(parsers, name);
+
+/** The values of variables that are not set. Those of the Raft node are also the library's defaults. */
+export const defaults = {
+  RAFT_NODE_ID: 'n1',
+  HTTP_SERVER_PORT: '8000',
+  RAFT_INITIAL_MEMBERS: '',
+  RAFT_BOOTSTRAP: 'off',
+  HTTP_HOST: '127.0.0.1',
+  RAFT_HEARTBEAT_MS: '100',
+  RAFT_ELECTION_MS: '500-1000',
+  RAFT_PRIORITY: '10',
+  RAFT_LEASE_READS: 'off',
+  RAFT_TRAILING_ENTRIES: '10000',
+  RAFT_SKIP_COMMANDS: '',
+  RAFT_HOLD_FEATURES: 'off',
+  RAFT_AUTOPILOT: 'off',
+  RAFT_AUTOPILOT_DEAD_AFTER_MS: '3600000',
+  QUORATE_CHAOS: 'off',
+  QUORATE_INSECURE: 'off',
+  QUORATE_ALLOWED_ORIGINS: '',
+  QUORATE_ALLOWED_HOSTS: '',
+  QUORATE_CHANNELS: 'on',
+  LOG_LEVEL: 'info',
+} satisfies Partial<Record<SettingName, string>>;
+
+/** The parsed values, with their defaults. */
+export type Values = {
+  readonly [Name in SettingName]:
+    | ReturnType<(typeof parsers)[Name]>
+    | (Name extends keyof typeof defaults ? never : undefined);
 };
 
-export const isPathVariable = (name: string): boolean => /_(FILE|DIR)$/.test(name);
+export type LogLevel = Values['LOG_LEVEL'];
+export type LogFormat = NonNullable<Values['LOG_FORMAT']>;
 
-/** Leaves a path as it is, because a file can have quotes or `#` in its name. */
-export function cleanValue(name: string, text: string): string {
-  return isPathVariable(name) ? text : plainValue(text);
+/** The variables of the Raft node, which work with every state machine. */
+export function isOfNode(name: string): boolean {
+  return name.startsWith('RAFT_') || name === 'QUORATE_INSECURE';
 }
 
-export function parseSwitch(text: string): boolean {
-  check(/^(on|off|true|false)$/i.test(text), 'on, off, true or false');
-  return /^(on|true)$/i.test(text);
-}
-
-export function parsePort(text: string): number {
-  const port = Number(text);
-  check(/^\d{1,5}$/.test(text) && port >= 1 && port <= 65_535, 'a port, 1 to 65535');
-  return port;
-}
-
-export function parseHost(text: string): string {
-  const host = text.replace(/\.$/, '');
-  check(isHost(host), 'a host name or an IP address');
-  return host;
-}
-
-export function parseFile(text: string): string {
-  const path = meantPath(existsSync(meantPath(text)) ? text : plainValue(text));
-  check(path !== '', 'the path of a file, but is empty. Set it, or remove the variable');
-  return path;
-}
-
-/** Returns the text unchanged, because an existing volume may have its quotes or spaces in its name. */
-function parseDirectory(text: string): string {
-  check(
-    unquoted(text) !== '',
-    'the path of a directory, but is empty. Set it, or remove the variable to use the default directory',
-  );
-  const stray = strayTextIn(volumeDirOf(text).path);
-  check(
-    stray === null,
-    `a plain path, but ${stray ?? ''} would become part of a directory's name. Write the path without variables, quotes and comments. If that name is intended, create the directory first`,
-  );
-  return text;
-}
-
-function parseNodeId(text: string): string {
-  check(idPattern.test(text), '1 to 63 characters of A-Z a-z 0-9 . _ -');
-  return text;
-}
-
-function parseMembers(text: string): InitialMember[] {
-  const { members, faults } = parseMemberList(text);
-  check(
-    faults.length === 0,
-    `like n1=host1:9000,n2=host2:9000,n3=host3:9000: ${faults.join('; ')}`,
-  );
-  return members;
-}
-
-function check(holds: boolean, rule: string): void {
-  if (!holds) throw new Error(`must be ${rule}`);
+/** The variables of the HTTP server, which needs no store. */
+export function isOfServer(name: string): boolean {
+  return /^(HTTP_|QUORATE_(TLS_|TOKENS_|ALLOWED_|CHAOS|INSECURE))/.test(name);
 }

@@ -90,10 +90,6 @@ function literalsIn(path: string) {
   return [...path.matchAll(anyLiteral)];
 }
 
-export function holdsVolume(dir: string): boolean {
-  return existsSync(join(dir, 'identity.json'));
-}
-
 /** A directory that cannot be read counts too: opening the volume then reports the cause. */
 function hasFiles(dir: string): boolean {
   try {

@@ -1,14 +1,13 @@
 import type { EmbedOptions } from '@quorate/embed';
 import {
-  type Config,
   describeStartFailure,
   Log,
-  readConfig,
   type RunningNode,
   startNode,
   toLines,
 } from '@quorate/embed/internals';
 import { serve } from '@quorate/node/server';
+import { type Config, readConfig } from '@quorate/settings';
 import { ClusterNode } from './cluster-node.js';
 
 /**

@@ -1,5 +1,5 @@
 import { lstatSync, statSync } from 'node:fs';
-import type { TokenLine } from '@quorate/http';
+import type { TokenLine } from '@quorate/settings';
 import type { Draft } from './draft.js';
 import { firstNames, tokenLinesIn } from './tokens-file.js';
 

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { readdirSync } from 'node:fs';
-import { parseTokenLines, type TokenLine } from '@quorate/http';
+import { parseTokenLines, type TokenLine } from '@quorate/settings';
 import { messageOf } from '../errors.js';
 import type { Draft } from './draft.js';
 import { refuse } from './plan.js';

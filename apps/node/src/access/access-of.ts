@@ -1,5 +1,5 @@
 import type { Access } from '@quorate/contract';
-import type { Token } from '@quorate/http';
+import type { Token } from '@quorate/settings';
 
 /** @param token undefined on a node without tokens */
 export function accessOf(token: Token | undefined): Access {

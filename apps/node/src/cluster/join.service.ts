@@ -4,8 +4,8 @@ import { badRequest, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
 import { RaftError } from '@quorate/raft';
 import { formatAddress, parseAddress } from '@quorate/raft/internals';
-import { isHost } from '@quorate/settings';
 import { MembershipService, raftHttpError, type RequestContext } from '@quorate/services';
+import { isHost } from '@quorate/settings';
 
 @Injectable()
 export class JoinService {

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { describedVariables } from '@quorate/settings';
 import { expect, it } from 'vitest';
-import { help, variables } from './help.js';
+import { help } from './help.js';
 
 it('the help lists the variables with their defaults', () => {
   expect(help()).toMatch(/HTTP_SERVER_PORT .*8000/);
@@ -11,10 +12,10 @@ it('the help lists the variables with their defaults', () => {
   expect(help()).toMatch(/QUORATE_ALLOWED_HOSTS /);
 });
 
-// After a change of the schema, build libs/embed. Then `vitest -u` writes the table anew, and keeps the rest of the page.
-it('the table in docs/reference/variables.md has the variables of the schema', async () => {
+// After a change of the variables, build libs/settings. Then `vitest -u` writes the table anew, and keeps the rest of the page.
+it('the table in docs/reference/variables.md has all variables', async () => {
   const file = fileURLToPath(new URL('../../../../docs/reference/variables.md', import.meta.url));
-  const rows = variables().map(({ name, description, byDefault }) => {
+  const rows = describedVariables().map(({ name, description, byDefault }) => {
     const setting = byDefault === null ? name : `${name}=${byDefault}`;
     return `| \`${setting}\` | ${description.replaceAll(/[A-Z]+_\w+|[^ ]+[=:][^ ]*\w/g, '`$&`')} |\n`;
   });

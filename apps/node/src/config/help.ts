@@ -1,19 +1,11 @@
 import { curlProgram } from '@quorate/contract';
-import { Environment } from '@quorate/settings';
-
-/** All environment variables of a node. `byDefault` is null if the description names the default, or there is none. */
-export function variables() {
-  return Object.entries(Environment.shape).map(([name, schema]) => ({
-    name,
-    description: schema.description ?? '',
-    byDefault: textOf(schema.safeParse(undefined).data),
-  }));
-}
+import { describedVariables } from '@quorate/settings';
 
 /** The text of `--help`. */
 export function help(): string {
-  const width = Math.max(...Object.keys(Environment.shape).map((name) => name.length));
-  const lines = variables().map(({ name, description, byDefault }) => {
+  const variables = describedVariables();
+  const width = Math.max(...variables.map(({ name }) => name.length));
+  const lines = variables.map(({ name, description, byDefault }) => {
     const ending = byDefault === null ? '' : ` Default: ${byDefault}.`;
     return `  ${name.padEnd(width)}  ${description}${ending}`;
   });
@@ -38,10 +30,4 @@ export function help(): string {
     'With --json they print one line of JSON.',
     '',
   ].join('\n');
-}
-
-function textOf(value: unknown): string | null {
-  if (typeof value === 'boolean') return value ? 'on' : 'off';
-  const text = Array.isArray(value) ? value.join('-') : value;
-  return (typeof text === 'string' && text !== '') || typeof text === 'number' ? `${text}` : null;
 }

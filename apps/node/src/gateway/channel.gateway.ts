@@ -11,7 +11,7 @@ import {
   type NodeReport,
 } from '@quorate/contract';
 import { Log, pause } from '@quorate/embed/internals';
-import { HttpError, parseQuery, type Token } from '@quorate/http';
+import { HttpError, parseQuery } from '@quorate/http';
 import {
   hasWritten,
   NodeBudget,
@@ -24,6 +24,7 @@ import {
   valueBytesOf,
   withoutReads,
 } from '@quorate/services';
+import type { Token } from '@quorate/settings';
 import type { FastifyInstance } from 'fastify';
 import type { WebSocket, WebSocketServer as Server } from 'ws';
 import { Audit, auditedRequest } from '../access/audit.js';

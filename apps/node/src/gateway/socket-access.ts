@@ -1,6 +1,7 @@
 import type { ClientToNode } from '@quorate/contract';
-import { errorBody, HttpError, type Token } from '@quorate/http';
+import { errorBody, HttpError } from '@quorate/http';
 import { checkRead, mayRead, notForScoped } from '@quorate/services';
+import type { Token } from '@quorate/settings';
 import type { Server, Socket } from 'socket.io';
 import { accessOf } from '../access/access-of.js';
 import type { Tokens } from '../access/tokens.js';

@@ -1,8 +1,9 @@
 import { type CanActivate, type ExecutionContext, Inject, Injectable } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
 import type { ServedNode } from '@quorate/embed/internals';
-import { errorBody, HttpError, isFromAddressBar, OriginGuard, type Token } from '@quorate/http';
+import { errorBody, HttpError, isFromAddressBar, OriginGuard } from '@quorate/http';
 import { checkPermission, type RoutePermission } from '@quorate/services';
+import type { Token } from '@quorate/settings';
 import type { FastifyRequest } from 'fastify';
 import { Audit, type AuditedRequest } from '../access/audit.js';
 import { Tokens } from '../access/tokens.js';

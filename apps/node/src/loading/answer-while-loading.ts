@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Healthy } from '@quorate/contract';
-import type { Endpoint } from '@quorate/settings';
 import { errorBody, HttpError, OpenConnections } from '@quorate/http';
+import type { Endpoint } from '@quorate/settings';
 import type { FastifyInstance } from 'fastify';
 import { sendError } from '../http/error-filter.js';
 import { answerEventSource } from '../http/event-stream.js';
@@ -9,6 +9,7 @@ import { listen } from '../http/listen.js';
 
 /** After a shorter start, the first answer on the port comes from a node that serves. */
 const DELAY_MS = 1000;
+const RETRY_MS = 250;
 /** Closing frees the port at once. A slow client must not delay the start for longer than this. */
 const LAST_ANSWERS_MS = 50;
 
@@ -40,8 +41,18 @@ export async function answerWhileLoading(
     if (!answerEventSource(reply, notReady)) sendError(reply, notReady);
   });
   server.setNotFoundHandler((_request, reply) => sendError(reply, notReady));
-  // If the port is not free, the application reports that when it listens.
-  await Promise.allSettled([listen(server, endpoint), loading]);
+  const loaded = Promise.allSettled([loading]).then(() => true);
+  // A previous process frees the port after the volume. If the port stays in use, the application
+  // reports that when it listens.
+  while (
+    await listen(server, endpoint).then(
+      () => false,
+      () => true,
+    )
+  ) {
+    if (await Promise.race([loaded, sleep(RETRY_MS, false)])) break;
+  }
+  await loaded;
   connections.endAfter(LAST_ANSWERS_MS);
   await Promise.race([server.close(), sleep(LAST_ANSWERS_MS)]);
   await loading;

@@ -1,6 +1,6 @@
 import { EventEmitter, once } from 'node:events';
 import { connect, createServer } from 'node:net';
-import { readConfig } from '@quorate/embed/internals';
+import { readConfig } from '@quorate/settings';
 import { eventually, freePorts } from '@quorate/test-kit';
 import { failure, success } from '@quorate/test-kit/clusters/http-assertions';
 import { EventSource } from 'eventsource';

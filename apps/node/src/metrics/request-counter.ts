@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
-import type { Token } from '@quorate/http';
+import type { Token } from '@quorate/settings';
 import type { FastifyInstance, onSendHookHandler } from 'fastify';
 import { Tokens } from '../access/tokens.js';
 import { labelled } from './exposition.js';

@@ -1,7 +1,8 @@
 import { hostname } from 'node:os';
 import { parseArgs } from 'node:util';
 import { shellSafeJson } from '@quorate/contract';
-import type { Config, Log } from '@quorate/embed/internals';
+import type { Log } from '@quorate/embed/internals';
+import type { NodeConfig } from '@quorate/settings';
 import { meantPath } from '@quorate/system';
 import { forget } from './forget.js';
 import { recover } from './recover.js';
@@ -13,7 +14,7 @@ import { restore } from './restore.js';
  * one line of JSON. A change writes its audit line to standard error. No port is opened, so a
  * network address needs neither tokens nor TLS.
  */
-export type OfflineCommand = (config: Config, log: Log) => Promise<string>;
+export type OfflineCommand = (config: NodeConfig, log: Log) => Promise<string>;
 
 const text = { type: 'string' } as const;
 const common = { address: text, json: { type: 'boolean', default: false } } as const;

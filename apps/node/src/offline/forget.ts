@@ -1,9 +1,12 @@
-import type { Config } from '@quorate/embed/internals';
 import { forgetCluster } from '@quorate/raft';
+import type { NodeConfig } from '@quorate/settings';
 import type { Report } from './report.js';
 
 /** Lets this node serve again after the cluster that has claimed it is gone or has stopped. */
-export async function forget({ id, volumeDir: dir }: Config, clusterId: string): Promise<Report> {
+export async function forget(
+  { id, volumeDir: dir }: NodeConfig,
+  clusterId: string,
+): Promise<Report> {
   const claimedBy = await forgetCluster({ id, dir, clusterId });
   const next =
     claimedBy.length === 0

@@ -1,5 +1,5 @@
-import { type Config, storesOf } from '@quorate/embed/internals';
 import { planRecovery, type RecoveryPlan, recoverVolume } from '@quorate/raft';
+import { type NodeConfig, storesOf } from '@quorate/settings';
 import type { Report } from './report.js';
 
 /** An offline command cannot know whether the other members still have a quorum. */
@@ -11,7 +11,7 @@ const quorumCheck = 'First run `quorate health --url URL` for each other member 
  * @param address peer address of the node in the new cluster. Default: the recorded address
  */
 export async function recover(
-  config: Config,
+  config: NodeConfig,
   reason: string | null,
   address?: string,
 ): Promise<Report> {

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Config, storesOf } from '@quorate/embed/internals';
 import { RaftError, RaftNode } from '@quorate/raft';
+import { type NodeConfig, storesOf } from '@quorate/settings';
 import { refuseFolder } from '@quorate/system';
 import type { Report } from './report.js';
 
@@ -10,7 +10,7 @@ import type { Report } from './report.js';
  * @param file `-` is standard input
  * @param address peer address of the node in the new cluster. Default: the address recorded in the snapshot
  */
-export async function restore(config: Config, file: string, address?: string): Promise<Report> {
+export async function restore(config: NodeConfig, file: string, address?: string): Promise<Report> {
   const name = file === '-' ? 'standard input' : file;
   const volume = `The volume is ${resolve(config.volumeDir)}.`;
   const restored = await RaftNode.restore({
@@ -33,8 +33,8 @@ export async function restore(config: Config, file: string, address?: string): P
   return { facts: { id: config.id, ...restored }, text: text + otherVolumes(config) };
 }
 
-/** An embedded node and the local cluster have other default volumes, and would start without the restored data. */
-function otherVolumes({ id, volumeDir }: Config): string {
+/** An application that has never run here, and the local cluster, would start without the restored data. */
+function otherVolumes({ id, volumeDir }: NodeConfig): string {
   if (volumeDir !== join('.quorate', id)) return '';
   return [
     '\nOnly `quorate node` reads this volume by default.',
@@ -44,7 +44,7 @@ function otherVolumes({ id, volumeDir }: Config): string {
 }
 
 /** The list decides who founds the cluster. A node in it that no longer exists would keep all others waiting. */
-function listedSteps({ initialMembers }: Config, formerMembers: readonly string[]): string {
+function listedSteps({ initialMembers }: NodeConfig, formerMembers: readonly string[]): string {
   const listed = initialMembers.map(({ id }) => id);
   const differs = listed.toSorted().join() !== formerMembers.toSorted().join();
   return [

@@ -1,8 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { type ProcessControl, processControlObstacle } from '@quorate/contract';
-import { Certificates, type ServerConfig } from '@quorate/embed/internals';
+import { Certificates } from '@quorate/embed/internals';
 import { errorBody, HttpError } from '@quorate/http';
 import { RaftService } from '@quorate/nest';
+import type { ServerConfig } from '@quorate/settings';
 import { readTokens } from '../access/tokens.js';
 import { CONFIG, OWN_PROCESS } from '../injection-tokens.js';
 

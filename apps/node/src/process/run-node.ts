@@ -1,10 +1,10 @@
 import {
-  type Config,
   describeStartFailure,
   type Log,
   type StartingNode,
   startNode,
 } from '@quorate/embed/internals';
+import type { Config } from '@quorate/settings';
 import { startServer } from '../start-server.js';
 import { limitStop, stopOnRequest, stopOrExit } from './stop-on-request.js';
 
@@ -17,11 +17,11 @@ export async function runNode(config: Config, log: Log): Promise<void> {
   async function run(): Promise<void> {
     let stopping: Promise<void> | undefined;
     const restart = async () => {
-      await starting;
+      const { node } = await starting;
       if (stopping !== undefined) return;
       log.info('restart requested: stopping');
       // A handover that fails takes an election timeout.
-      const limit = limitStop(log, config.timing.electionMs[1]);
+      const limit = limitStop(log, node.status.timing.electionMs[1]);
       await stop();
       clearTimeout(limit);
       // Waiting here would keep the old store alive while the new one loads.

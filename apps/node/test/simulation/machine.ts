@@ -1,4 +1,4 @@
-import { type Config, readConfig, settingsOf, startServices } from '@quorate/embed/internals';
+import { settingsOf, startServices } from '@quorate/embed/internals';
 import { type KvResult, KvStateMachine } from '@quorate/kv';
 import { RaftNode, type Transport } from '@quorate/raft';
 import { FileLog, FileSnapshots, type SimulatedNodeOptions } from '@quorate/raft/internals';
@@ -12,6 +12,7 @@ import {
   volumePlace,
 } from '@quorate/raft-sim/parts';
 import { History } from '@quorate/services';
+import { type Config, readConfig } from '@quorate/settings';
 import type { Connections } from './connections.js';
 import type { Findings } from './findings.js';
 import { Server } from './server.js';
@@ -111,7 +112,7 @@ export class Machine extends SimMachine<Server> {
     const node = await RaftNode.open(options);
     history.startAt(node.status.snapshotIndex);
     const status = () => ({ unreadiness: node.unreadiness });
-    const services = startServices(node, store, history, this.#config, { status });
+    const services = startServices(node, store, history, this.#config.memory, { status });
     return new Server(host, services, (kind, what) => {
       world.requests[kind]++;
       world.journal.log(id, () => `receives by ${kind}: ${what()}`);

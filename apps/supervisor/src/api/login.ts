@@ -1,7 +1,8 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { loginHeader, loginProtocol, pageTokenHeader } from '@quorate/contract';
-import { digestOf, errorBody, HttpError } from '@quorate/http';
+import { errorBody, HttpError } from '@quorate/http';
+import { digestOf } from '@quorate/settings';
 import type { ClientToken } from '@quorate/system';
 import type { FastifyInstance } from 'fastify';
 import { loginPage } from './login-page.js';

@@ -3,8 +3,12 @@ import { MemoryTransport } from '@quorate/raft/internals';
 import { describe, describeMembers } from '@quorate/services';
 import type { Log } from './log.js';
 
-/** Writes the events of a node to its log, until it closes. */
-export async function logEvents(node: RaftNode<unknown>, log: Log): Promise<void> {
+/** Writes the events of a node to its log, until it closes or the signal aborts. */
+export async function logEvents(
+  node: RaftNode<unknown>,
+  log: Log,
+  signal?: AbortSignal,
+): Promise<void> {
   // No event reports the state with which the node starts.
   const { configuration, role, term, address } = node.status;
   log.info(
@@ -20,7 +24,7 @@ export async function logEvents(node: RaftNode<unknown>, log: Log): Promise<void
       `${count} election attempts in the cluster without a new leader: from now on, one attempt per minute is logged`,
     );
   });
-  for await (const event of node.events({ since: 1 })) {
+  for await (const event of node.events({ since: 1, ...(signal && { signal }) })) {
     if (event.type === 'dropped') {
       log.warn(`${event.count} events are missing in the log, because there were too many`);
     } else if (attempts.isLogged(event)) {

@@ -1,9 +1,9 @@
 import { createServer } from 'node:net';
 import { once } from 'node:events';
 import { RaftError, StorageError } from '@quorate/raft';
+import { readConfig } from '@quorate/settings';
 import { listenOnFreePort } from '@quorate/test-kit';
 import { expect, it } from 'vitest';
-import { readConfig } from '../config/config.js';
 import { describeStartFailure } from './failures.js';
 
 /** The error of the system when a server cannot listen there. */

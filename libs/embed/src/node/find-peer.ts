@@ -12,10 +12,15 @@ const failureAfterMs = 2500;
  * @throws RaftError `peer-unreachable`, `invalid-argument`
  */
 export async function findPeer(
-  { status: { id }, membership }: Pick<RaftNode<never>, 'status' | 'membership'>,
+  { status: { id }, membership, internals }: RaftNode<unknown>,
   address: string,
   log: Log,
 ): Promise<LocalIdentity> {
+  if (internals.options.transport.checkAlone !== undefined) {
+    const message =
+      'This node runs alone, and has no port for peers. Restart it with RAFT_INITIAL_MEMBERS, which lists it and the new members. Nothing was changed.';
+    throw new RaftError('peer-unreachable', message, { outcome: 'not-applied', retryable: false });
+  }
   const failureTime = sleep(failureAfterMs, undefined, { ref: false });
   try {
     return await membership.probe(address);

@@ -1,5 +1,5 @@
+import { planMemory } from '@quorate/settings';
 import { expect, test } from 'vitest';
-import { planMemory } from '../config/memory.js';
 import { HeapQuota } from './heap-quota.js';
 
 const MIB = 2 ** 20;

@@ -1,7 +1,7 @@
 import { constants, performance, PerformanceObserver } from 'node:perf_hooks';
 import * as vm from 'node:vm';
 import { heapUse } from '@quorate/raft/internals';
-import type { MemoryPlan } from '../config/memory.js';
+import type { MemoryPlan } from '@quorate/settings';
 
 const MIB = 1024 * 1024;
 /** A heap that is full for less than this time is a peak, and lowers nothing. */

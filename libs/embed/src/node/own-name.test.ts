@@ -1,9 +1,9 @@
 import dns from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
+import { readConfig } from '@quorate/settings';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { readConfig } from '../config/config.js';
-import type { NodeEnvironment } from './open-node.js';
+import type { Log } from '../log/log.js';
 import { checkOwnName } from './own-name.js';
 
 const names: Record<string, string[]> = {
@@ -20,7 +20,7 @@ async function warningsOf(variables: Record<string, string>): Promise<string[]> 
   const warnings: string[] = [];
   const config = readConfig({ QUORATE_INSECURE: 'on', ...variables }, false);
   const log = { warn: (text: string) => void warnings.push(text) };
-  checkOwnName({ config, log, ended: new AbortController().signal } as NodeEnvironment, true);
+  checkOwnName(config, config.http, { log: log as Log, ended: new AbortController().signal });
   await setImmediate();
   return warnings;
 }

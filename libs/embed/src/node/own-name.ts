@@ -2,14 +2,18 @@ import dns from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isUnspecified } from '@quorate/raft/internals';
-import type { Endpoint } from '@quorate/settings';
-import type { NodeEnvironment } from './open-node.js';
+import type { Endpoint, NodeConfig } from '@quorate/settings';
+import type { ServerContext } from '../server/served-node.js';
 
 /** In Kubernetes, a pod's name resolves only some time after its start. */
 const retryMs = 10_000;
 
 /** Warns if this node advertises a host with no address that it listens on. Others would only see ECONNREFUSED. */
-export function checkOwnName({ config, log, ended }: NodeEnvironment, hasServer: boolean): void {
+export function checkOwnName(
+  node: NodeConfig | undefined,
+  http: Endpoint | undefined,
+  { log, ended }: Pick<ServerContext, 'log' | 'ended'>,
+): void {
   const check = async (variable: string, endpoint: Endpoint) => {
     while (!ended.aborted) {
       const warning = await listenWarning(variable, endpoint).catch(() => undefined);
@@ -18,9 +22,9 @@ export function checkOwnName({ config, log, ended }: NodeEnvironment, hasServer:
       await sleep(retryMs, undefined, { ref: false });
     }
   };
-  if (config.placement === 'cluster') void check('RAFT_HOST', config.raft);
+  if (node?.placement === 'cluster') void check('RAFT_HOST', node.raft);
   // Behind a reverse proxy, a node listens on one address and advertises the proxy.
-  if (hasServer && isUnspecified(config.http.host)) void check('HTTP_HOST', config.http);
+  if (http && isUnspecified(http.host)) void check('HTTP_HOST', http);
 }
 
 /** Rejects if a name does not resolve. */

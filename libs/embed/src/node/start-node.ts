@@ -1,10 +1,7 @@
 import { sizeText } from '@quorate/contract';
 import { type BootstrapOptions, RaftError, type RaftNode, StorageError } from '@quorate/raft';
+import { checkPorts, type Config, describeMemory, ownUrl } from '@quorate/settings';
 import { releaseOnFailure } from '@quorate/typed/internals';
-import type { Config } from '../config/config.js';
-import { describeMemory } from '../config/memory.js';
-import { checkPorts } from '../config/open-ports.js';
-import { ownUrl } from '../config/server-config.js';
 import type { Log } from '../log/log.js';
 import type { EmbedOptions, Logger, RunningServer, Server } from '../options.js';
 import { pause } from '../real-timers.js';
@@ -65,7 +62,7 @@ async function startOnce(config: Config, log: Log, options: StartOptions): Promi
     });
     const opened = await open();
     logStart(config, log, server !== undefined);
-    checkOwnName(environment, server !== undefined);
+    checkOwnName(config, server && config.http, environment);
     if (config.bootstrap) await bootstrap(opened.node, log);
     return { ...opened, close };
   } catch (error) {

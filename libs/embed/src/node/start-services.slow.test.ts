@@ -1,8 +1,8 @@
+import { defaultTiming } from '@quorate/raft/internals';
 import { setImmediate as turn } from 'node:timers/promises';
 import { ownContext, watchTickMs } from '@quorate/services';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openCluster, openNode } from '../client/test/own-nodes.js';
-import { readConfig } from '../config/config.js';
 import * as realTimers from '../real-timers.js';
 
 /** Runs the services on fake timers until the test ends. Returns a clock that does the same for their nodes. */
@@ -39,7 +39,7 @@ async function pass(ms: number): Promise<void> {
 it.each(['leader', 'follower'] as const)(
   'with the default timing, a %s that is cut off ends its watches within 4 seconds, but not before an election could end',
   async (role) => {
-    const { timing } = readConfig({}, false);
+    const timing = defaultTiming;
     await using cluster = await openCluster({ timing, clock: useFakeTime() });
     await pass(5000);
     const members = await cluster.roles();

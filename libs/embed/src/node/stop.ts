@@ -1,19 +1,17 @@
 import type { Client } from '@quorate/client';
-import { RaftError } from '@quorate/raft';
+import { RaftError, type RaftNode } from '@quorate/raft';
 import type { Log } from '../log/log.js';
 import { now, waitAtMost } from '../real-timers.js';
-import { JointStop } from './joint-stop.js';
+import type { JointStop } from './joint-stop.js';
 import { giveUpVote, removeSelf } from './leave.js';
-import type { RunningNode } from './start-node.js';
 
 /** Without a majority, the client cannot revoke its leases. They expire then. */
 const releaseMs = 2000;
 /** Docker kills a process 10 seconds after SIGTERM, and the node still has to close. */
 export const defaultCloseMs = 8000;
 
-/** The stop of an embedded node, for a restart or for good. `Embedded` describes the methods. */
+/** The stop of a node in an application, for a restart or permanently. `Embedded` describes the methods. */
 export class Stop {
-  readonly joint: JointStop;
   readonly #begun = new AbortController();
   readonly begun: AbortSignal = this.#begun.signal;
   /** Resolves with whether `leave` has given up the vote. `close` then removes the member, also if a signal has caused that call. */
@@ -23,15 +21,13 @@ export class Stop {
   #removalError: RaftError | null = null;
 
   constructor(
-    private readonly running: RunningNode,
-    private readonly db: Client,
+    private readonly running: { readonly node: RaftNode<unknown>; close(): Promise<void> },
     private readonly log: Log,
-  ) {
-    this.joint = new JointStop(running, running.machine.store);
-  }
+    private readonly store?: { readonly db: Client; readonly joint: JointStop },
+  ) {}
 
   announce(): void {
-    if (!this.begun.aborted) this.joint.finishing();
+    if (!this.begun.aborted) this.store?.joint.finishing();
     this.#begun.abort();
   }
 
@@ -54,7 +50,10 @@ export class Stop {
   }
 
   async #leave(drain: () => unknown): Promise<void> {
-    const demoted = giveUpVote(this.running.node, (id) => this.joint.isStopping(id));
+    const demoted = giveUpVote(
+      this.running.node,
+      (id) => this.store?.joint.isStopping(id) === true,
+    );
     this.#isForGood = demoted.then(
       () => true,
       () => false,
@@ -75,9 +74,9 @@ export class Stop {
 
   async #close(timeoutMs: number): Promise<void> {
     const end = now() + timeoutMs;
-    await waitAtMost(Math.min(releaseMs, timeoutMs), this.db.close());
+    if (this.store) await waitAtMost(Math.min(releaseMs, timeoutMs), this.store.db.close());
     if (await this.#isForGood) this.#removalError = await removeSelf(this.running.node);
-    else await this.joint.stay(end - now());
+    else await this.store?.joint.stay(end - now());
     // After a signal, the process may end before `leave` rejects.
     if (this.#removalError !== null) this.log.error(this.#removalError.message);
     await this.running.close();

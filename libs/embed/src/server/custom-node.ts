@@ -9,28 +9,25 @@ import {
   nodeStatus,
   TraceService,
 } from '@quorate/services';
-import { memoryOfProcess, planMemory } from '../config/memory.js';
-import { ClusterWatch, lookIntervalMs } from '../node/cluster-watch.js';
+import { memoryOfProcess, planMemory } from '@quorate/settings';
+import { ClusterWatch, type WatchContext } from '../node/cluster-watch.js';
 import { findPeer } from '../node/find-peer.js';
-import { clearInterval, setInterval } from '../real-timers.js';
-import type { ServedNode, ServerContext } from './served-node.js';
+import type { ServedNode } from './served-node.js';
 
-/**
- * Builds the services of a node that runs its application's state machine. They stop with `ended`.
- */
+/** Starts the watch and the services of a node that runs its application's state machine. */
 export function customNode(
   node: RaftNode<unknown>,
-  context: ServerContext,
+  context: WatchContext,
   faults: Faults | null,
   unreadiness: () => string | null,
 ): ServedNode {
-  const { config, log, ended } = context;
+  const { log } = context;
   const run = randomUUID();
   const watch = new ClusterWatch(node, context);
   const entries = new CustomLog(node, node.internals.options.stateMachine.raftExtensions);
   const services = createClusterServices(node, {
     trace: new TraceService(node, run, { labels: (first, last) => entries.labels(first, last) }),
-    faults: new FaultsService(config.id, faults),
+    faults: new FaultsService(node.status.id, faults),
     findPeer: (address) => findPeer(node, address, log),
     warn: (text) => log.warn(text),
     status: () => {
@@ -44,11 +41,7 @@ export function customNode(
       };
     },
   });
-  const timer = setInterval(() => {
-    watch.look(services.status());
-    watch.warnings.tick();
-  }, lookIntervalMs).unref();
-  ended.addEventListener('abort', () => clearInterval(timer));
+  watch.start(services.status);
   return {
     ...services,
     run,

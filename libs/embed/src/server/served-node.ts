@@ -1,6 +1,6 @@
 import type { LogPage, LogQuery } from '@quorate/contract';
 import type { ClusterServices, NodeBudget } from '@quorate/services';
-import type { ServerConfig } from '../config/server-config.js';
+import type { ServerConfig } from '@quorate/settings';
 import type { LastingWarnings } from '../log/lasting-warnings.js';
 import type { Log } from '../log/log.js';
 import type { Certificates } from '../tls/certificate.js';

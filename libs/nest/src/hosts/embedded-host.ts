@@ -57,7 +57,7 @@ export class EmbeddedHost extends Host {
     await this.#embedded?.close({ timeoutMs });
   }
 
-  leave(close: () => unknown): Promise<void> {
+  override leave(close: () => unknown): Promise<void> {
     return this.#running.leave(close);
   }
 

@@ -77,6 +77,9 @@ export abstract class Host {
   /** @param timeoutMs how long to wait for the client, and for other replicas */
   abstract close(timeoutMs: number): Promise<void>;
 
+  /** See `RaftService.leave`. A host without a node lacks this method. */
+  leave?(close: () => unknown): Promise<void>;
+
   /** The instance for `RaftModule.forFeature`. */
   stateOf(state: StateClass): InstanceType<StateClass> {
     throw new Error(

@@ -60,7 +60,6 @@ export interface Settings extends Tuning {
   readonly holdFeatures: boolean;
   readonly initialMembers: readonly InitialMember[];
   readonly foundingWaitMs: number;
-  readonly formerData: string | undefined;
   /** null when it is off. */
   readonly autopilot: AutopilotRules | null;
   /** null on a node without snapshots, which never compacts its log. */
@@ -119,7 +118,6 @@ export function checkedSettings(options: RaftNodeOptions<unknown>): Settings {
     holdFeatures,
     initialMembers,
     foundingWaitMs,
-    formerData: options.formerData,
     autopilot,
     machine,
   };

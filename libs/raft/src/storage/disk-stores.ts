@@ -1,15 +1,16 @@
 import { randomUUID } from 'node:crypto';
 import { resolve } from 'node:path';
 import { checkOptions, type OptionNames } from '../check-options.js';
-import { refusal } from '../errors.js';
+import { refusal, StorageError } from '../errors.js';
 import { realTime } from '../platform.js';
 import { FileLog } from './file-log.js';
 import { diskFiles } from './files/disk-files.js';
 import { poll, recheckWhileMissing } from './files/poll.js';
 import type { VolumeFiles } from './files/volume-files.js';
-import type { LogStore } from './log-store.js';
+import type { LogStore, StoredState } from './log-store.js';
 import type { SnapshotStore } from './snapshot-store.js';
 import { FileSnapshots } from './snapshots/file-snapshots.js';
+import { formerDataIn, isCorruption, repairSteps } from './volume/corrupt-volume.js';
 import { lockVolume } from './volume/lock.js';
 import { LogWatch } from './volume/log-watch.js';
 import { logPath, type VolumeParts } from './volume/volume.js';
@@ -25,12 +26,30 @@ export interface FileLogOptions {
   readonly dir: string;
 }
 
+/** Only a real disk has an operator, who moves corrupt files aside. */
+class DiskLog extends FileLog {
+  override async open(nodeId: string): Promise<StoredState> {
+    // Opening the volume creates a missing directory, and reports an unreadable one.
+    const formerData = await formerDataIn(diskFiles, this.dir).catch(() => undefined);
+    return { ...(await super.open(nodeId)), ...(formerData !== undefined && { formerData }) };
+  }
+
+  async withRepairSteps(error: unknown, id: string, snapshots?: SnapshotStore): Promise<unknown> {
+    const isOnDisk = snapshots instanceof FileSnapshots;
+    if (!isCorruption(error) || (snapshots !== undefined && !isOnDisk)) return error;
+    const volume = { id, dir: this.dir, snapshotsDir: isOnDisk ? snapshots.dir : null };
+    // If the volume cannot be read, the error's general advice has to do.
+    const steps = await repairSteps(diskFiles, volume).catch(() => null);
+    return steps === null ? error : new StorageError('corrupt', `${error.message} ${steps}`, error);
+  }
+}
+
 /** A log store on disk: the write-ahead log. */
 export function fileLog(options: FileLogOptions): LogStore {
   checkOptions('fileLog', options, { dir: true } satisfies OptionNames<FileLogOptions>);
   const dir = directoryOf('fileLog', options);
   const watch = new LogWatch(logPath(dir));
-  return new FileLog({
+  return new DiskLog({
     ...logParts(dir, watch.files),
     lock: () => lockVolume(diskFiles, dir),
     watchForLoss: (lost) => watch.start(lost),

@@ -1,3 +1,4 @@
+import type { SnapshotStore } from './snapshot-store.js';
 import type { Entries, HardState, LogIndex } from '../core/entry.js';
 import type { LogWrite } from '../core/effects.js';
 import type { Rollback } from '../core/options.js';
@@ -62,6 +63,12 @@ export interface StoredState {
   readonly cut?: TornWrite;
   /** The argument of the last `writeNotes`. Absent if there was none. */
   readonly notes?: VolumeNotes;
+  /**
+   * The path of data that was moved aside in this volume. No empty cluster is then bootstrapped with
+   * this node, because it would hide the loss. The node still joins a cluster, and starts from a backup.
+   * @internal
+   */
+  readonly formerData?: string | undefined;
 }
 
 /** A write that was incomplete when the process ended. It was never acknowledged. */
@@ -93,6 +100,12 @@ export interface LogStore {
    * @throws StorageError `corrupt` if the data is damaged. The message names the file and offset.
    */
   open(nodeId: string): Promise<StoredState>;
+
+  /**
+   * The error of a failed start, with the steps that repair this volume if the store knows any.
+   * @internal
+   */
+  withRepairSteps?(error: unknown, nodeId: string, snapshots?: SnapshotStore): Promise<unknown>;
 
   /**
    * Stores the id of the cluster that the node bootstraps or joins. The id is durable when the call

@@ -96,6 +96,16 @@ export interface Transport {
   readonly counters?: Readonly<TransportCounters> | undefined;
 
   /**
+   * Only a transport that reaches no peer has this. The node calls it before it loads its state.
+   * `hold` is the reason why an empty volume bootstraps no cluster, or null.
+   * @throws if the volume needs peers
+   * @internal
+   */
+  readonly checkAlone?:
+    | ((volume: { readonly members: readonly PeerAddress[]; readonly hold: string | null }) => void)
+    | undefined;
+
+  /**
    * Starts to listen. Resolves with the address at which peers reach this node, `host:port`.
    * @throws RaftError `invalid-argument` with the address, if it cannot listen there
    */

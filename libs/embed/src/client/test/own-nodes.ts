@@ -2,8 +2,8 @@ import { KvStateMachine } from '@quorate/kv';
 import { inMemory, memoryNetwork, RaftNode, type RaftNodeOptions } from '@quorate/raft';
 import { realClock } from '@quorate/raft/internals';
 import { History } from '@quorate/services';
+import { historyBytes, memoryOfProcess, planMemory } from '@quorate/settings';
 import { vi } from 'vitest';
-import { historyBytes, memoryOfProcess, planMemory } from '../../config/memory.js';
 import { type RunningServices, startServices } from '../../node/start-services.js';
 
 /** The services of a node in memory, by default the only member of its cluster. */
@@ -15,7 +15,7 @@ export async function openNode(
   const history = new History(store, historyBytes(memory));
   const placement = { ...inMemory(), clock: realClock };
   const node = await RaftNode.open({ ...placement, ...options, stateMachine: store });
-  return startServices(node, store, history, { timing: node.status.timing, memory });
+  return startServices(node, store, history, memory);
 }
 
 /** Three voters in this process. */

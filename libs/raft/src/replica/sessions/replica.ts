@@ -188,11 +188,18 @@ export function applyWith<Result>(
   };
 }
 
-/** Why the node stops at this entry. Where the error may be meant to reject a command, the text says how to do that. */
+/** Why the node stops at this entry. For a command, the text says how to skip it, and how `apply` can reject it. */
 export function failureAt(entry: Entry, cause: unknown): string {
   const text = `the state machine at entry ${entry.index} of term ${entry.term} threw: ${messageOf(cause)}`;
-  if (entry.type === 'configuration' || isTimeEntry(entry) || isFromThisMachine(cause)) return text;
-  return `${text} (To reject a command without stopping, apply must throw a RefusedCommandError.)`;
+  if (entry.type === 'configuration' || isTimeEntry(entry)) return text;
+  const hint = isFromThisMachine(cause)
+    ? ''
+    : ' (To reject a command without stopping, apply must throw a RefusedCommandError.)';
+  return (
+    `${text.replace(/\.$/, '')}.${hint} Every node that cannot apply this command stops, and stops again at each start. ` +
+    'Start a version that can apply it, or skip the command on all nodes, with the option ' +
+    `skipCommands or RAFT_SKIP_COMMANDS=${entry.index}/${entry.term}`
+  );
 }
 
 /**

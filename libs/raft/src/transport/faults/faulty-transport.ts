@@ -52,6 +52,11 @@ export class FaultyTransport implements Transport {
     return this.transport.counters;
   }
 
+  /** @internal */
+  get checkAlone(): Transport['checkAlone'] {
+    return this.transport.checkAlone;
+  }
+
   /** Number of messages that were lost because of injected faults. */
   get lost(): number {
     return this.lostMessages;

@@ -44,10 +44,7 @@ test('the heap limit leaves out the space for new objects if a flag sets the res
 });
 
 test('the default quotas and budgets are those in the manual', () => {
-  const page = readFileSync(
-    new URL('../../../../docs/reference/memory.md', import.meta.url),
-    'utf8',
-  );
+  const page = readFileSync(new URL('../../../docs/reference/memory.md', import.meta.url), 'utf8');
   const rows = [...page.matchAll(/^\| (\d+ .iB) +\| (\d+ .iB) +\| (\d+ .iB) /gm)];
   expect(rows.length).toBeGreaterThan(3);
   for (const row of rows) {

@@ -2,7 +2,12 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@quorate/test-kit';
 import { expect, it, onTestFinished } from 'vitest';
-import { readNodeConfig, splitConfigOption, variablesIn } from './config-file.js';
+import {
+  readNodeConfig,
+  readOfflineConfig,
+  splitConfigOption,
+  variablesIn,
+} from './config-file.js';
 
 function fileWith(content: string | Buffer): string {
   const dir = temporaryFolder(onTestFinished);
@@ -98,14 +103,14 @@ it.each([
   ['TOKENS_FILE', 'QUORATE_TOKENS_FILE'],
   ['quorate_tokens_file', 'QUORATE_TOKENS_FILE'],
   ['QUORATE_TLS_CERT', 'QUORATE_TLS_CERT_FILE'],
-  ['RAFT_VOLUMES_DIR', 'RAFT_VOLUME_DIR'],
-  ['QUORATE_DATA_DIR', 'RAFT_VOLUME_DIR'],
   ['RAFT_ALLOWED_PEERS', 'RAFT_TLS_ALLOWED_PEERS'],
 ])('%s is rejected as a near miss of %s, except by a supervised node', (name, setting) => {
   const error = `"${name}" is not a setting, and ${setting} is not set. Rename it`;
   expect(() => readNodeConfig(null, { [name]: 'a' }, false)).toThrow(error);
   expect(() => readNodeConfig(fileWith(`${name}=a`), {}, false)).toThrow(error);
-  expect(readNodeConfig(null, { [name]: 'a', QUORATE_SUPERVISED: 'on' }, false).id).toBe('n1');
+  expect(
+    readNodeConfig(null, { [name]: 'a', QUORATE_SUPERVISED: 'on', RAFT_VOLUME_DIR: 'a' }, false).id,
+  ).toBe('n1');
 });
 
 it.each([
@@ -115,18 +120,46 @@ it.each([
   { QUORATE_DIR: 'a', QUORATE_LOG_FILE: 'a' },
   { SSL_CERT_FILE: 'a', TOKEN_FILE: 'a', DATA_DIR: 'a' },
   { QUORATE_TOKEN_FILE: 'a', QUORATE_TOKENS_FILE: 'b' },
-])('%j does not stop a node', (env) => {
-  expect(readNodeConfig(null, env, false).id).toBe('n1');
+])('%j does not stop a node with RAFT_VOLUME_DIR', (env) => {
+  expect(readNodeConfig(null, { ...env, RAFT_VOLUME_DIR: 'a' }, false).id).toBe('n1');
 });
 
-it('the error for a misspelt RAFT_VOLUME_DIR says where the data is', () => {
+function enterEmptyDirectory(): void {
   const [dir, before] = [temporaryFolder(onTestFinished), process.cwd()];
   onTestFinished(() => process.chdir(before));
   process.chdir(dir);
-  const read = () => readNodeConfig(null, { RAFT_VOLUMES_DIR: 'data' }, false);
-  expect(read).toThrow('holds no data');
-  createVolume('.quorate/n1');
-  expect(read).toThrow(`its data in the default directory, ${join(process.cwd(), '.quorate/n1')}.`);
+}
+
+it('a path without a prefix stops a node that would create its default directory', () => {
+  enterEmptyDirectory();
+  expect(() => readNodeConfig(null, { VOLUME_DIR: 'a' }, false)).toThrow('volume: VOLUME_DIR.');
+  expect(() => readNodeConfig(fileWith('DATA_DIR=a'), {}, false)).toThrow('volume: DATA_DIR.');
+});
+
+it.each([
+  [[], [], '.quorate/n1'],
+  [['.quorate/n1'], ['.quorate-state/n1'], '.quorate/n1'],
+  [['.quorate-state/n1'], ['.quorate/n1'], '.quorate-state/n1'],
+  [['.quorate/n2'], ['.quorate-state/n1'], '.quorate-state/n1'],
+  [[], ['.quorate-state'], '.quorate-state/n1'],
+])(
+  'with the volumes %j and the empty directories %j, an offline command uses %s',
+  (volumes, empty, dir) => {
+    enterEmptyDirectory();
+    for (const volume of volumes) createVolume(volume);
+    for (const each of empty) mkdirSync(each, { recursive: true });
+    // An application has empty variables from a template, and may use a server's names for itself.
+    const env = { RAFT_NODE_ID: '', RAFT_HOST: '', HTTP_HOST: '0.0.0.0' };
+    expect(readOfflineConfig(null, env, false).volumeDir).toBe(dir);
+  },
+);
+
+it('an offline command asks for RAFT_VOLUME_DIR if both default directories hold a volume', () => {
+  enterEmptyDirectory();
+  for (const dir of ['.quorate/n1', '.quorate-state/n1']) createVolume(dir);
+  expect(() => readOfflineConfig(null, {}, false)).toThrow('Choose one with RAFT_VOLUME_DIR');
+  expect(readOfflineConfig(null, { RAFT_VOLUME_DIR: 'a' }, false).volumeDir).toBe('a');
+  expect(readOfflineConfig(fileWith('RAFT_NODE_ID=n1'), {}, false).volumeDir).toBe('.quorate/n1');
 });
 
 it.each(['"c#/data"', 'data # see c#/docs', 'data #comment', '"data"#comment', 'node’s/data'])(

@@ -1,4 +1,5 @@
-import type { InitialMember, RaftStatus } from '@quorate/raft';
+// Advice on settings that are correct only for a while, or that do not match the cluster.
+import type { FailedEntry, InitialMember, RaftStatus } from '@quorate/raft';
 
 const copyAndRestart = 'copy each node.env, and restart the nodes one at a time';
 
@@ -30,4 +31,18 @@ export function memberAdvice(
         `RAFT_INITIAL_MEMBERS lacks the member ${id}. Put it into the variable. With quorate init, use --add if its folder lacks ${id}, ${copyAndRestart}. Only if it should leave, run: quorate members remove ${id}`,
     ),
   ];
+}
+
+/** No member can see what another has applied, so the setting itself gets the warning. */
+export function skipAdvice(id: string, skipped: readonly FailedEntry[] = []): string[] {
+  if (skipped.length === 0) return [];
+  const entries = skipped.map(({ index, term }) => `${index}/${term}`).join();
+  return [
+    `${id} has RAFT_SKIP_COMMANDS=${entries}, or the option skipCommands. If all members skip these commands, remove the setting after each has taken a snapshot. ` +
+      `If another member has applied them, the data of ${id} differs from the cluster's: restart ${id} without the setting, and with an empty volume.`,
+  ];
+}
+
+export function holdWarning(feature: string): string {
+  return `RAFT_HOLD_FEATURES holds back ${feature}: calls that need this feature fail, and options that need it have no effect. Remove the setting from all members when you no longer need to downgrade.`;
 }

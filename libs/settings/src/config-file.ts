@@ -1,10 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { type Config, ConfigError, readConfig } from '@quorate/embed/internals';
-import { isPathVariable, nearMisses, nearMissFault, shortenedNames } from '@quorate/settings';
 import { decodeText, meantPath, readTextFile } from '@quorate/system';
+import { type Config, type LogConfig, logConfigOf, readConfig } from './config.js';
+import { ConfigError } from './config-error.js';
 import { readValue } from './config-value.js';
+import { folderInUse, volumeFolders } from './default-volume.js';
+import { type NodeConfig, nodeConfigOf } from './node-config.js';
+import { readVariables } from './read-variables.js';
+import { shortenedNames } from './unknown-variables.js';
+import { isPathVariable } from './values.js';
+import { isOfNode } from './variables.js';
 
 /** Takes `--config FILE` out of the arguments. */
 export function splitConfigOption(args: readonly string[]) {
@@ -33,16 +39,41 @@ export function readNodeConfig(
   env: NodeJS.ProcessEnv,
   terminal: boolean,
 ): Config {
+  return withFile(file, env, (variables, meant) => readConfig(variables, terminal, meant));
+}
+
+/** The settings of a command that changes the volume of a stopped node. */
+export type OfflineConfig = NodeConfig & { readonly log: LogConfig };
+
+/**
+ * The volume may be an application's, unless a file configures the node. So the command accepts
+ * an application's variables, and finds its default directory.
+ * @throws ConfigError
+ */
+export function readOfflineConfig(
+  file: string | null,
+  env: NodeJS.ProcessEnv,
+  terminal: boolean,
+): OfflineConfig {
+  return withFile(file, env, (given, meant) => {
+    const isRead = (name: string) => isOfNode(name) || name.startsWith('LOG_');
+    const variables = readVariables(given, { isRead, isApplication: file === null, meant });
+    const { RAFT_NODE_ID: id, RAFT_VOLUME_DIR: dir } = variables.values;
+    const folder = file === null && dir === undefined ? folderInUse(id) : volumeFolders.node;
+    return { ...nodeConfigOf(variables, folder), log: logConfigOf(variables.values, terminal) };
+  });
+}
+
+function withFile<Settings extends NodeConfig>(
+  file: string | null,
+  env: NodeJS.ProcessEnv,
+  read: (variables: NodeJS.ProcessEnv, meant: readonly string[]) => Settings,
+): Settings {
   const warnings: string[] = [];
   const ofFile = file === null ? {} : variablesIn(file, warnings);
   const variables = { ...ofFile, ...env };
-  const meant = [...Object.keys(ofFile), ...shortenedNames(variables)];
   try {
-    const config = readConfig(variables, terminal, meant);
-    // The nodes of a local cluster inherit the variables of a developer's shell.
-    const misses = config.isSupervised ? [] : nearMisses(variables, meant);
-    const faults = misses.map((miss) => nearMissFault(miss, config.volumeDir));
-    if (faults.length > 0) throw new ConfigError(faults);
+    const config = read(variables, [...Object.keys(ofFile), ...shortenedNames(variables)]);
     return { ...config, warnings: [...warnings, ...config.warnings] };
   } catch (error) {
     // A warning may name the cause.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { memberAdvice } from './listed-members.js';
+import { memberAdvice } from './setting-advice.js';
 
 it('a node with an empty volume gets advice only if the list lacks its id', () => {
   const adviceFor = (id: string) =>

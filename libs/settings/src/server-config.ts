@@ -1,6 +1,10 @@
 import { withoutFinalDot } from '@quorate/http';
 import { formatAddress } from '@quorate/raft/internals';
-import { type Endpoint, httpEndpoint, isHost, type ServerEnvironment } from '@quorate/settings';
+import { serverContradictions } from './contradictions.js';
+import { type Endpoint, httpEndpoint } from './endpoints.js';
+import { isHost } from './member-list.js';
+import { rejectFaults, type Variables } from './read-variables.js';
+import type { Values } from './variables.js';
 
 /** The settings of a node's HTTP server. They are the same with and without the store. */
 export interface ServerConfig {
@@ -20,12 +24,16 @@ export interface ServerConfig {
   readonly warnings: readonly string[];
 }
 
-/** @param listedHost the node's host in the list of members */
+/**
+ * @param listedHost the node's host in the list of members
+ * @throws ConfigError
+ */
 export function serverConfigOf(
   id: string,
-  values: ServerEnvironment,
+  { values, unknown }: Variables,
   listedHost: string | undefined,
 ): ServerConfig {
+  rejectFaults(serverContradictions(values, listedHost), unknown);
   const allowed = allowedHostsIn(values.QUORATE_ALLOWED_HOSTS);
   return {
     id,
@@ -50,7 +58,7 @@ export function ownUrl({ http, https }: ServerConfig): string {
 function httpsOf({
   QUORATE_TLS_CERT_FILE: cert,
   QUORATE_TLS_KEY_FILE: key,
-}: ServerEnvironment): ServerConfig['https'] {
+}: Values): ServerConfig['https'] {
   return cert === undefined || key === undefined ? null : { cert, key };
 }
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { readApplicationConfig } from './application-config.js';
 import { readConfig } from './config.js';
+import { readEmbeddedConfig } from './embedded-config.js';
 
 const tls = { RAFT_TLS_CERT_FILE: 'a', RAFT_TLS_KEY_FILE: 'b', RAFT_TLS_CA_FILE: 'c' };
 
 describe.each([
   ['a server', (variables: NodeJS.ProcessEnv) => readConfig(variables, false)],
-  ['an embedded node', (variables: NodeJS.ProcessEnv) => readApplicationConfig({ variables })],
+  ['an embedded node', (variables: NodeJS.ProcessEnv) => readEmbeddedConfig({ variables })],
 ])('RAFT_TLS_ALLOWED_PEERS of %s', (_, read) => {
   it.each([
     ['"n1, *.db.example" # wiki\r', ['n1', '*.db.example']],

@@ -1,8 +1,8 @@
 import { type LimitSize, limitSizeAdvice, maxKeyBytes, parseLimitSize } from '@quorate/contract';
 import { limitAttributes } from '@quorate/kv';
 import { plainOptions } from '@quorate/raft/internals';
-import type { EmbedOptions } from '../options.js';
-import { ConfigError } from './variables.js';
+import { ConfigError } from '@quorate/settings';
+import type { EmbedOptions } from './options.js';
 
 /** All attributes of a member have 4096 bytes. The others need the rest. */
 const maxPublishedBytes = 3000;

@@ -1,7 +1,7 @@
 import { inMemory, RaftNode } from '@quorate/raft';
 import { until } from '@quorate/test-kit';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { attachServer } from './attach-server.js';
+import { attachServer } from './host-machine.js';
 
 /** Opens a node, and gives it a server that listens only when the test says so. */
 async function startSlowly(volume: Pick<ReturnType<typeof inMemory>, 'log'>, port: number) {

@@ -1,4 +1,4 @@
-import { isPathVariable } from '@quorate/settings';
+import { isPathVariable } from './values.js';
 
 /** An unquoted `#` that does not look like a comment: in `c#/data`, `node #1` or `team #a/tokens`. */
 const cutPath = /^[^#]*(?:(?<!\s)#|#\d|#\S+\/)/;

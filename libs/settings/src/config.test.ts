@@ -1,8 +1,10 @@
 import { homedir } from 'node:os';
-import { fromEnvironment } from '@quorate/settings';
+import { defaultElections, defaultLimits, defaultTiming } from '@quorate/raft/internals';
 import { describe, expect, it } from 'vitest';
 import { readConfig } from './config.js';
-import { ConfigError } from './variables.js';
+import { ConfigError } from './config-error.js';
+import { fromEnvironment } from './from-environment.js';
+import { defaults } from './variables.js';
 
 const read = (env: NodeJS.ProcessEnv) => readConfig(env, false);
 
@@ -24,9 +26,21 @@ describe('readConfig', () => {
       raft: { host: '127.0.0.1', port: 9000, advertise: '127.0.0.1' },
       volumeDir: '.quorate/n1',
       bootstrap: false,
-      timing: { heartbeatMs: 100, electionMs: [500, 1000] },
+      tuning: {},
       allowedOrigins: [],
       log: { level: 'info', format: 'json' },
+    });
+  });
+
+  it("documents the library's defaults", () => {
+    const { heartbeatMs, electionMs } = defaultTiming;
+    expect(read(defaults).tuning).toEqual({
+      timing: { heartbeatMs, electionMs },
+      elections: { priority: defaultElections.priority },
+      limits: { trailingEntries: defaultLimits.trailingEntries },
+      leaseReads: false,
+      holdFeatures: false,
+      skipCommands: [],
     });
   });
 
@@ -149,14 +163,15 @@ describe('readConfig', () => {
   });
 
   it('autopilot, TLS, lease reads and fault injection are off by default', () => {
-    expect(read({})).toMatchObject({ autopilot: null, tls: null, leaseReads: false, chaos: false });
+    expect(read({})).toMatchObject({ tls: null, chaos: false });
+    expect(read({}).tuning).toEqual({});
   });
 
   it('reads the settings of the autopilot', () => {
     const env = { RAFT_AUTOPILOT: 'dry-run', RAFT_AUTOPILOT_DEAD_AFTER_MS: '60000' };
-    expect(read(env).autopilot).toEqual({ removeDeadAfterMs: 60_000, dryRun: true });
+    expect(read(env).tuning.autopilot).toEqual({ removeDeadAfterMs: 60_000, dryRun: true });
     const on = { ...env, RAFT_AUTOPILOT: 'on', RAFT_AUTOPILOT_MIN_VOTERS: '5' };
-    expect(read(on).autopilot).toMatchObject({ dryRun: false, minVoters: 5 });
+    expect(read(on).tuning.autopilot).toMatchObject({ dryRun: false, minVoters: 5 });
   });
 
   it('refuses an autopilot timeout that is shorter than an election timeout', () => {
@@ -164,7 +179,7 @@ describe('readConfig', () => {
     expect(faultOf({ ...env, RAFT_AUTOPILOT: 'on' })).toContain(
       'at least the longest election timeout',
     );
-    expect(read(env).autopilot).toBeNull();
+    expect(read(env).tuning.autopilot).toBeUndefined();
   });
 
   it('requires all three TLS files or none', () => {
@@ -221,7 +236,7 @@ describe('fromEnvironment and readConfig', () => {
         holdFeatures: true,
         initialMembers: [{ id: 'n1', address: 'localhost:9000' }],
       };
-      expect(read(env)).toMatchObject(expected);
+      expect({ ...read(env), ...read(env).tuning }).toMatchObject(expected);
       expect(fromEnvironment(env)).toMatchObject(expected);
     },
   );
@@ -289,18 +304,18 @@ describe('an unknown variable', () => {
     ['QUORATE_TOKEN_FILE', 'QUORATE_TOKENS_FILE'],
     ['RAFT_TOKENS_FILE', 'QUORATE_TOKENS_FILE'],
     ['quorate_tokens_file', 'QUORATE_TOKENS_FILE'],
-    ['\uFEFFQUORATE_TOKENS_FILE', 'QUORATE_TOKENS_FILE'],
+    ['\u200BQUORATE_TOKENS_FILE', 'QUORATE_TOKENS_FILE'],
     ['RAFT_PORT', 'RAFT_SERVER_PORT'],
     ['RAFT_VOLUEM_DIR', 'RAFT_VOLUME_DIR'],
   ])('%j gets a warning that suggests %s and omits the value', (name, meant) => {
-    const { warnings } = read({ [name]: 'sesame' });
+    const { warnings } = read({ [name]: 'sesame', RAFT_VOLUME_DIR: 'a', QUORATE_TOKENS_FILE: 'b' });
     expect(warnings).toEqual([expect.stringContaining(`Did you mean ${meant}?`)]);
     expect(warnings[0]).not.toContain('sesame');
   });
 
   it('is named beside the error that it causes', () => {
-    expect(faultOf({ QUORATE_TLS_CERT_FILE: 'a', QUORATE_TLS_KEY: 'b' })).toContain(
-      'QUORATE_TLS_KEY is not a setting',
+    expect(faultOf({ QUORATE_TLS_CERT_FILE: 'a', QUORATE_TLS_SECRET: 'b' })).toContain(
+      'QUORATE_TLS_SECRET is not a setting',
     );
   });
 
@@ -312,6 +327,7 @@ describe('an unknown variable', () => {
       RAFT_PEERS_PORT_9000_TCP_ADDR: '10.0.0.2',
       QUORATE_URL: 'n1.example',
       QUORATE_SUPERVISED: 'on',
+      QUORATE_COMMAND: 'quorate',
     };
     expect(read(env).warnings).toEqual([]);
   });

@@ -43,6 +43,15 @@ it('the package exports each entry, and no other module', () => {
   expect(exported.toSorted()).toEqual([...names, 'quorate/package.json'].toSorted());
 });
 
+it('`quorate/raft` loads no zod, although `quorate/embed` does', () => {
+  const loadsZod = (entry: string) =>
+    run(process.execPath, [
+      '--print',
+      `require('quorate/${entry}'), '__zod_globalRegistry' in globalThis`,
+    ]).trim();
+  expect(['raft', 'embed'].map(loadsZod)).toEqual(['false', 'true']);
+});
+
 it('the package has the manuals, the files for deployments and the examples, without their tests', () => {
   expect(files).toEqual(
     expect.arrayContaining([

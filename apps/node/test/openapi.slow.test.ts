@@ -22,7 +22,7 @@ let document: OpenAPIObject;
 let operations: Operation[];
 
 beforeAll(async () => {
-  cluster = await Cluster.start(NodeProcess, 1);
+  cluster = await Cluster.start(NodeProcess, 1, { QUORATE_CHAOS: 'on' });
   node = cluster.nodes[0]!;
   document = await success(node.fetch('/openapi.json'));
   operations = operationsIn(document);

@@ -1,7 +1,7 @@
 import type { OpenAPIObject, SchemaObject } from '@nestjs/swagger';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
-import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
+import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { beforeAll, expect, it } from 'vitest';
 import { type Operation, operationsIn } from './operations.js';
 
@@ -25,7 +25,8 @@ function fieldsIn(part: unknown, path: string): { path: string; description?: st
 }
 
 beforeAll(async () => {
-  await using cluster = await Cluster.prepare(HostedNode, 1);
+  // Only such a node offers every route.
+  await using cluster = await Cluster.prepare(NodeProcess, 1, { QUORATE_CHAOS: 'on' });
   const node = cluster.nodes[0]!;
   await node.start();
   document = await success<OpenAPIObject>(node.fetch('/openapi.json'));

@@ -7,7 +7,7 @@ import { isSetting, parsers } from './variables.js';
 export type Texts = Readonly<Record<string, string>>;
 
 /** The option `variables`, whose values override those of the process. */
-export type GivenVariables = Readonly<Record<string, string | number | undefined>> | undefined;
+export type GivenVariables = Readonly<Record<string, string | number | undefined>>;
 
 /**
  * A copy with the inherited variables too, as of `Object.create(process.env)`. A variable that is
@@ -48,8 +48,14 @@ export function isAlone(variables: Texts): boolean {
 }
 
 /** The variables of `base`, overridden by the option `variables`. */
-export function withOverrides(base: NodeJS.ProcessEnv, given: GivenVariables): NodeJS.ProcessEnv {
-  const all = Object.entries({ ...base, ...plainVariables(given) });
+export function withOverrides(
+  base: NodeJS.ProcessEnv,
+  given: GivenVariables | undefined,
+): NodeJS.ProcessEnv {
+  const all = Object.entries<string | number | null | undefined>({
+    ...base,
+    ...plainVariables(given),
+  });
   return Object.fromEntries(
     all.map(([name, value]) => [name, value === undefined ? value : String(value ?? '')]),
   );

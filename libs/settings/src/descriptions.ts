@@ -77,6 +77,6 @@ export function describedVariables() {
   return Object.entries(descriptions).map(([name, description]) => ({
     name,
     description,
-    byDefault: texts[name] || null,
+    byDefault: texts[name] === '' ? null : (texts[name] ?? null),
   }));
 }

@@ -7,7 +7,7 @@ import { isOfNode, isOfServer } from './variables.js';
 
 /** The options of `embed` that decide which variables it reads. */
 interface EmbedChoices {
-  readonly variables?: GivenVariables;
+  readonly variables?: GivenVariables | undefined;
   readonly inMemory?: boolean | undefined;
   readonly server?: unknown;
 }

@@ -33,7 +33,7 @@ export function peerTransport({ raft, allowedPeers }: NodeConfig, tls: TcpTls | 
   });
 }
 
-/** The options of a node that is a cluster by itself, has a volume, and opens no peer port. */
+/** The options of a node that is a cluster by itself, and opens no peer port. */
 export function lonePlacement(config: NodeConfig) {
   const single = inMemory();
   const checkAlone: Transport['checkAlone'] = ({ members, hold }) => {
@@ -48,5 +48,5 @@ export function lonePlacement(config: NodeConfig) {
     );
   };
   const transport: Transport = Object.assign(single.transport, { checkAlone });
-  return { ...single, ...storesOf(config), transport };
+  return { ...single, ...(config.placement !== 'memory' && storesOf(config)), transport };
 }

@@ -10,9 +10,9 @@ import { isOfServer, settingNames } from './variables.js';
  * which begin with `RAFT_`, are left to `fromEnvironment`.
  * @throws ConfigError
  */
-export function readServedVariables(given: GivenVariables) {
+export function readServedVariables(given: GivenVariables | undefined) {
   const names: string[] = settingNames.filter(isOfServer);
-  const foreign = Object.entries(plainVariables(given) ?? {})
+  const foreign = Object.entries(plainVariables(given))
     .filter(([name, value]) => value !== undefined && !names.includes(name))
     .map(([name]) => name);
   if (foreign.length > 0) {
@@ -33,7 +33,7 @@ export function readServedVariables(given: GivenVariables) {
 export function readServedConfig(
   id: string,
   listedHost: string | undefined,
-  given: GivenVariables,
+  given: GivenVariables | undefined,
 ): ServerConfig {
   const variables = readServedVariables(given);
   const config = serverConfigOf(id, variables, listedHost);

@@ -2,6 +2,7 @@ import { inMemory, RaftNode } from '@quorate/raft';
 import { until } from '@quorate/test-kit';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { attachServer } from './host-machine.js';
+import type { StartingNode } from './served-node.js';
 
 /** Opens a node, and gives it a server that listens only when the test says so. */
 async function startSlowly(volume: Pick<ReturnType<typeof inMemory>, 'log'>, port: number) {
@@ -9,7 +10,7 @@ async function startSlowly(volume: Pick<ReturnType<typeof inMemory>, 'log'>, por
   const node = await RaftNode.open({ ...inMemory(), log: volume.log, stateMachine });
   onTestFinished(() => node.close());
   const listening = Promise.withResolvers<{ close: () => Promise<void> }>();
-  const server = { start: () => listening.promise };
+  const server = { start: ({ open }: StartingNode) => open().then(() => listening.promise) };
   const attached = attachServer(node, server, { variables: { HTTP_SERVER_PORT: port } });
   const recorded = () => node.status.configuration.members[0]?.attributes ?? {};
   const listen = async () => {

@@ -112,10 +112,10 @@ test('leave answers the open request, also if the application is closed twice, a
   await last.app.get(Client).set('still', 'open');
 });
 
-test('leave is refused without an embedded store, and closes nothing', async () => {
+test('leave is rejected for the last voter without the store, and closes nothing', async () => {
   const { app } = await start({ imports: [RaftModule.forTest({ state: Counter })] });
   const close = vi.fn();
-  await expect(app.get(RaftService).leave(close)).rejects.toThrow('store: true');
+  await expect(app.get(RaftService).leave(close)).rejects.toMatchObject({ code: 'last-voter' });
   expect(close).not.toHaveBeenCalled();
 });
 

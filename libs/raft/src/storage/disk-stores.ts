@@ -34,7 +34,7 @@ class DiskLog extends FileLog {
     return { ...(await super.open(nodeId)), ...(formerData !== undefined && { formerData }) };
   }
 
-  async withRepairSteps(error: unknown, id: string, snapshots?: SnapshotStore): Promise<unknown> {
+  async withRepairSteps(error: unknown, id: string, snapshots?: object): Promise<unknown> {
     const isOnDisk = snapshots instanceof FileSnapshots;
     if (!isCorruption(error) || (snapshots !== undefined && !isOnDisk)) return error;
     const volume = { id, dir: this.dir, snapshotsDir: isOnDisk ? snapshots.dir : null };

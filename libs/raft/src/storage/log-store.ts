@@ -1,4 +1,3 @@
-import type { SnapshotStore } from './snapshot-store.js';
 import type { Entries, HardState, LogIndex } from '../core/entry.js';
 import type { LogWrite } from '../core/effects.js';
 import type { Rollback } from '../core/options.js';
@@ -103,9 +102,10 @@ export interface LogStore {
 
   /**
    * The error of a failed start, with the steps that repair this volume if the store knows any.
+   * @param snapshots the node's snapshot store
    * @internal
    */
-  withRepairSteps?(error: unknown, nodeId: string, snapshots?: SnapshotStore): Promise<unknown>;
+  withRepairSteps?(error: unknown, nodeId: string, snapshots?: object): Promise<unknown>;
 
   /**
    * Stores the id of the cluster that the node bootstraps or joins. The id is durable when the call

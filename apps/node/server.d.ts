@@ -22,8 +22,8 @@ export declare function serve(): Server;
  * while the server listens, `quorateUrl`. If the transport is from `fromEnvironment`, the server
  * also reloads its changed certificate files, and warns before they expire.
  *
- * The node has loaded its snapshot before this server exists, so give a large state a startup probe.
- * With `RaftModule`, `/health/live` also responds during that time.
+ * The node has loaded its snapshot before this server exists, so give a large state a startup
+ * probe. With `RaftModule`, `/health/live` also responds during that time.
  *
  * The dashboard cannot kill or restart such a node. Fault injection needs `RaftModule`.
  * @throws StartError, which says what to change. The node keeps running.

@@ -75,8 +75,8 @@ async function decode(
   if (errors.length === 0) {
     return { ...info, states, hasStore: !(isCustom && states.includes(null)) };
   }
-  // A node without a server announces no kind, and a restored snapshot has no members. So the chunks
-  // are the application's, unless a member, a feature or a header shows the store.
+  // A node without a server announces no kind, and a restored snapshot has no members. So the
+  // chunks are the application's, unless a member, a feature or a header shows the store.
   const hasStoreFeature = info.configuration.features?.includes(limitsFeature) === true;
   if (namesStore || (!isCustom && (hasStoreFeature || storeChunks > 0))) throw errors[0];
   return { ...info, states: [], hasStore: false };

@@ -1,4 +1,4 @@
-import type { Placement, TcpTls, Transport } from '@quorate/raft';
+import type { Placement, RaftNodeOptions, TcpTls, Transport } from '@quorate/raft';
 import {
   checkOptions,
   messageOf,
@@ -16,7 +16,6 @@ import { openPeerPortFault } from './open-ports.js';
 import { lonePlacement, peerTransport, storesOf } from './placement.js';
 import { readVariables, rejectFaults } from './read-variables.js';
 import { peerFiles, readPeerPems } from './tls-files.js';
-import type { Tuning } from './tuning.js';
 import { isOfNode, settingNames } from './variables.js';
 
 /** The settings from which `fromEnvironment` has created a transport. */
@@ -37,16 +36,23 @@ export function sourceOf(transport: Transport): Source | undefined {
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * The options of a node from all `RAFT_` variables, with the rules of `embed`. The result has an option such as `timing`
- * only if one of its variables is set.
+ * The options of a node from all `RAFT_` variables, with the rules of `embed`. The result has an
+ * option such as `timing` only if one of its variables is set.
  *
- * Without cluster variables, it is a single node that opens no port. Unless `NODE_ENV` is unset, `development` or `test`,
- * such a node needs `RAFT_BOOTSTRAP=on` once, for a new volume. With an id or a peer address, but without
- * `RAFT_INITIAL_MEMBERS`, the node waits until a cluster adds it, or bootstraps one with `RAFT_BOOTSTRAP=on`.
- * A peer port on a network address needs TLS, or `QUORATE_INSECURE=on`.
+ * Without cluster variables, it is a single node that opens no port. Unless `NODE_ENV` is unset,
+ * `development` or `test`, such a node needs `RAFT_BOOTSTRAP=on` once, for a new volume. With an id
+ * or a peer address, but without `RAFT_INITIAL_MEMBERS`, the node waits until a cluster adds it, or
+ * bootstraps one with `RAFT_BOOTSTRAP=on`. A peer port on a network address needs TLS, or
+ * `QUORATE_INSECURE=on`.
  * @throws RaftError `invalid-argument`, which names the variable
  */
-export function fromEnvironment(environment: Environment = process.env): Placement & Tuning {
+export function fromEnvironment(
+  environment: Environment = process.env,
+): Placement &
+  Pick<
+    RaftNodeOptions<unknown>,
+    'timing' | 'elections' | 'limits' | 'leaseReads' | 'holdFeatures' | 'skipCommands' | 'autopilot'
+  > {
   rejectOptions(environment);
   const config = readMemberConfig(plainVariables(environment));
   const placement = config.placement === 'alone' ? loneOf(config) : memberOf(config);

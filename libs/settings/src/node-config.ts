@@ -6,7 +6,7 @@ import { type PeerEndpoint, portWarnings } from './endpoints.js';
 import type { Purpose } from './lone-volume.js';
 import { peerEndpoint, peerTlsPaths } from './peer-endpoint.js';
 import { rejectFaults, type Variables } from './read-variables.js';
-import { type Tuning, tuningOf } from './tuning.js';
+import { type NodeTuning, tuningOf } from './tuning.js';
 import { volumeDirOf } from './volume-dir.js';
 
 /** The settings of a Raft node. They are the same with and without the store. */
@@ -22,7 +22,7 @@ export interface NodeConfig {
   readonly bootstrap: boolean;
   /** The members that create the cluster together. Empty if there is no such list. */
   readonly initialMembers: readonly InitialMember[];
-  readonly tuning: Tuning;
+  readonly tuning: NodeTuning;
   /** null when the connections between nodes are not encrypted. */
   readonly tls: TlsFiles | null;
   /** Absent if every certificate of the peers' CA is accepted, which needs a dedicated CA. */

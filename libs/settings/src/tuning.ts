@@ -2,14 +2,16 @@ import type { RaftNodeOptions } from '@quorate/raft';
 import type { Variables } from './read-variables.js';
 import type { SettingName, Values } from './variables.js';
 
-/** @inline */
-export type Tuning = Pick<
+/** The library's options that variables can set. */
+export type NodeTuning = Pick<
   RaftNodeOptions<unknown>,
   'timing' | 'elections' | 'limits' | 'leaseReads' | 'holdFeatures' | 'skipCommands' | 'autopilot'
 >;
 
-/** Has only the options whose variables are set, so that it replaces no other option of a program. */
-export function tuningOf({ texts, values }: Variables): Tuning {
+/**
+ * Has only the options whose variables are set, so that it replaces no other option of a program.
+ */
+export function tuningOf({ texts, values }: Variables): NodeTuning {
   const given = <Name extends SettingName>(name: Name): Values[Name] | undefined =>
     name in texts ? values[name] : undefined;
   const tuning = defined({
@@ -31,7 +33,7 @@ export function tuningOf({ texts, values }: Variables): Tuning {
   return tuning ?? {};
 }
 
-function autopilotOf(values: Values): Tuning['autopilot'] {
+function autopilotOf(values: Values): NodeTuning['autopilot'] {
   if (values.RAFT_AUTOPILOT === 'off') return undefined;
   return {
     removeDeadAfterMs: values.RAFT_AUTOPILOT_DEAD_AFTER_MS,

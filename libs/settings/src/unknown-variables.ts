@@ -12,7 +12,8 @@ const ofOtherPrograms =
   /^QUORATE_(URL|TOKEN|COMMAND|SUPERVISED|IMAGE|FENCE|FENCING_TOKEN|RUN|NPM_CA_CERTS)$/;
 
 /**
- * A warning for each name that looks like a setting, but is none. It omits the value, which may be a secret.
+ * A warning for each name that looks like a setting, but is none. It omits the value, which may be
+ * a secret.
  * @param meant further names that were surely or probably meant as settings
  */
 export function unknownVariables(env: Texts, meant: readonly string[]): Map<string, string> {
@@ -39,8 +40,9 @@ const vital = settings.filter((name) => /_(FILE|PEERS)$/.test(name));
 export const pathSuffix = /_?(FILES?|PATH|DIR(ECTORY)?|FOLDER)$/;
 
 /**
- * An error for each name that was almost surely meant as one of the vital settings, which is not set. Other unknown names must not
- * stop an existing node, because a downgrade leaves the settings of a newer release.
+ * An error for each name that was almost surely meant as one of the vital settings, which is not
+ * set. Other unknown names must not stop an existing node, because a downgrade leaves the settings
+ * of a newer release.
  * @param meant as for `unknownVariables`
  */
 export function nearMisses(

@@ -65,7 +65,9 @@ export const settingNames = Object.keys(parsers) as SettingName[];
 
 export const isSetting = (name: string): name is SettingName => Object.hasOwn(parsers, name);
 
-/** The values of variables that are not set. Those of the Raft node are also the library's defaults. */
+/**
+ * The values of variables that are not set. Those of the Raft node are also the library's defaults.
+ */
 export const defaults = {
   RAFT_NODE_ID: 'n1',
   HTTP_SERVER_PORT: '8000',

@@ -60,7 +60,9 @@ const app = await embed({ server: serve(), logger: console });
 process.once('SIGTERM', () => app.close().then(() => process.exit()));
 `;
 
-/** Builds both applications on the built package, and returns their project. It needs no registry. */
+/**
+ * Builds both applications on the built package, and returns their project. It needs no registry.
+ */
 export function buildApplications(dir: string): string {
   const project = join(dir, 'project');
   cpSync(join(root, 'examples/key-value-nest'), project, { recursive: true });

@@ -12,7 +12,8 @@ it('the help lists the variables with their defaults', () => {
   expect(help()).toMatch(/QUORATE_ALLOWED_HOSTS /);
 });
 
-// After a change of the variables, build libs/settings. Then `vitest -u` writes the table anew, and keeps the rest of the page.
+// After a change of the variables, build libs/settings. Then `vitest -u` writes the table anew, and
+// keeps the rest of the page.
 it('the table in docs/reference/variables.md has all variables', async () => {
   const file = fileURLToPath(new URL('../../../../docs/reference/variables.md', import.meta.url));
   const rows = describedVariables().map(({ name, description, byDefault }) => {

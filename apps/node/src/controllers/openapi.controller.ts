@@ -7,8 +7,9 @@ import { ApiDocument } from '../openapi/api-document.js';
 import page from '../openapi/docs.html?raw';
 
 /**
- * Serves the OpenAPI document and Swagger UI. They need no token, because they contain no data, and a browser cannot
- * send a token when it opens a page. `SwaggerModule.setup` would add routes that bypass the guards.
+ * Serves the OpenAPI document and Swagger UI. They need no token, because they contain no data, and
+ * a browser cannot send a token when it opens a page. `SwaggerModule.setup` would add routes that
+ * bypass the guards.
  */
 @ApiTags('docs')
 @Controller()

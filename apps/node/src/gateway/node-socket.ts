@@ -3,7 +3,9 @@ import type { Socket } from 'socket.io';
 
 export type NodeSocket = Socket<ClientToNode, NodeToClient>;
 
-/** Whether the socket's token has a scope. `installSocketAccess` records that before any message. */
+/**
+ * Whether the socket's token has a scope. `installSocketAccess` records that before any message.
+ */
 export function isScoped({ data }: Pick<Socket, 'data'>): boolean {
   return (data as { readonly isScoped?: boolean }).isScoped === true;
 }

@@ -33,7 +33,10 @@ export async function restore(config: NodeConfig, file: string, address?: string
   return { facts: { id: config.id, ...restored }, text: text + otherVolumes(config) };
 }
 
-/** An application that has never run here, and the local cluster, would start without the restored data. */
+/**
+ * An application that has never run here, and the local cluster, would start without the restored
+ * data.
+ */
 function otherVolumes({ id, volumeDir }: NodeConfig): string {
   if (volumeDir !== join('.quorate', id)) return '';
   return [

@@ -10,7 +10,10 @@ const releaseMs = 2000;
 /** Docker kills a process 10 seconds after SIGTERM, and the node still has to close. */
 export const defaultCloseMs = 8000;
 
-/** The stop of a node in an application, for a restart or permanently. `Embedded` describes the methods. */
+/**
+ * The stop of a node in an application, for a restart or permanently. `Embedded` describes the
+ * methods.
+ */
 export class Stop {
   readonly #begun = new AbortController();
   readonly begun: AbortSignal = this.#begun.signal;

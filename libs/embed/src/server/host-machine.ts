@@ -40,7 +40,6 @@ export async function attachServer(
   server: Server,
   options: ServeOptions,
 ): Promise<RunningServer> {
-  checkServeOptions(options);
   if (!(node instanceof RaftNode)) {
     throw new StartError('serveNode takes an open node: the result of await RaftNode.open(…).');
   }
@@ -65,8 +64,8 @@ export async function attachServer(
 }
 
 /**
- * Opens and watches a node as `startNode` does, but without the store. The server responds to probes
- * while the node opens. It closes with the node, but never closes the node.
+ * Opens and watches a node as `startNode` does, but without the store. The server responds to
+ * probes while the node opens. It closes with the node, but never closes the node.
  * @throws the errors of `open`; StartError
  */
 export async function hostMachine(
@@ -74,6 +73,7 @@ export async function hostMachine(
   server: Server | undefined,
   options: ServeOptions,
 ): Promise<RunningServer> {
+  checkServeOptions(options);
   const { id, transport } = machine;
   const faulty = transport instanceof FaultyTransport ? transport : null;
   const source = sourceOf(faulty?.transport ?? transport);
@@ -129,7 +129,9 @@ export async function hostMachine(
   return { close: () => close().finally(() => detach.abort()) };
 }
 
-/** The server's default host is that of the peer address, so a node without a known one opens first. */
+/**
+ * The server's default host is that of the peer address, so a node without a known one opens first.
+ */
 async function serverConfigOf(
   machine: Machine,
   ofVariables: string | undefined,
@@ -147,7 +149,10 @@ async function serverConfigOf(
   return config;
 }
 
-/** Call this as soon as the node is open, so that a restart does not remove and add the same attributes. */
+/**
+ * Call this as soon as the node is open, so that a restart does not remove and add the same
+ * attributes.
+ */
 function announceServer(
   { status, internals }: RaftNode<unknown>,
   url: string,

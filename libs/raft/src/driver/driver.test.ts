@@ -181,7 +181,9 @@ describe('Driver', () => {
     });
     propose();
     const cause =
-      'the state machine at entry 1 of term 1 threw: division by zero (To reject a command without stopping, apply must throw a RefusedCommandError.)';
+      'the state machine at entry 1 of term 1 threw: division by zero. (To reject a command without stopping, apply must throw a RefusedCommandError.) ' +
+      'Every node that cannot apply this command stops, and stops again at each start. ' +
+      'Start a version that can apply it, or skip the command on all nodes, with the option skipCommands or RAFT_SKIP_COMMANDS=1/1';
     expect(told).toEqual([
       expect.stringContaining('n1 is stopped: the request may have been applied'),
       `failed: n1 has stopped, because ${cause}`,

@@ -63,8 +63,9 @@ export interface StoredState {
   /** The argument of the last `writeNotes`. Absent if there was none. */
   readonly notes?: VolumeNotes;
   /**
-   * The path of data that was moved aside in this volume. No empty cluster is then bootstrapped with
-   * this node, because it would hide the loss. The node still joins a cluster, and starts from a backup.
+   * The path of data that was moved aside in this volume. No empty cluster is then bootstrapped
+   * with this node, because it would hide the loss. The node still joins a cluster, and starts from
+   * a backup.
    * @internal
    */
   readonly formerData?: string | undefined;

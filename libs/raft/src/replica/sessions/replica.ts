@@ -188,7 +188,10 @@ export function applyWith<Result>(
   };
 }
 
-/** Why the node stops at this entry. For a command, the text says how to skip it, and how `apply` can reject it. */
+/**
+ * Why the node stops at this entry. For a command, the text says how to skip it, and how `apply`
+ * can reject it.
+ */
 export function failureAt(entry: Entry, cause: unknown): string {
   const text = `the state machine at entry ${entry.index} of term ${entry.term} threw: ${messageOf(cause)}`;
   if (entry.type === 'configuration' || isTimeEntry(entry)) return text;

@@ -13,8 +13,8 @@ const maxLabelLength = 240;
 /** Entries that get a label in one sample. The others are only counted. */
 const sampledEntries = 3;
 /**
- * The most bytes that `describeCommand` gets for one page or sample. It usually parses them, and the
- * node sends no heartbeat meanwhile. A command that does not fit gets the default label.
+ * The most bytes that `describeCommand` gets for one page or sample. It usually parses them, and
+ * the node sends no heartbeat meanwhile. A command that does not fit gets the default label.
  */
 const describedBytes = 1024 * 1024;
 

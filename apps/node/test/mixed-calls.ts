@@ -2,7 +2,7 @@ import { setImmediate, setTimeout } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { createBackend } from '@quorate/bullmq';
 import type { Client } from '@quorate/client';
-import { withoutOrder } from '@quorate/client/internals';
+import { nodesOf, withoutOrder } from '@quorate/client/internals';
 import { queue } from '@quorate/queue';
 import { Random } from '@quorate/raft-sim/parts';
 import { sessionStore } from '@quorate/stores';
@@ -11,6 +11,7 @@ import { topic } from '@quorate/topic';
 import { Queue, Worker } from 'bullmq';
 import session, { type SessionData } from 'express-session';
 import { expect } from 'vitest';
+import type { Nodes } from '../../../libs/client/dist/routing/nodes.js';
 import { lost, type OpenClient } from './client-kinds.js';
 import { compareRandomCalls } from './random-calls.js';
 
@@ -156,6 +157,12 @@ export async function mixAllCalls(open: OpenClient, seed: number): Promise<void>
     if (seed % 2 === 0) await disturb(route);
     return response;
   });
+  // A client that no node has ever reported to takes a lost request for a wrong URL.
+  const { given } = nodesOf(client) as Nodes;
+  await until('a node has reported', async () => {
+    await client.status();
+    return given.some(({ report }) => report !== null);
+  });
   const endings = await Promise.allSettled(
     Object.entries(workloads).map(([name, run]) =>
       run(client.withPrefix(`mixed-${seed}/${name}/`), random.fork()),
@@ -165,5 +172,5 @@ export async function mixAllCalls(open: OpenClient, seed: number): Promise<void>
   const failures = endings.flatMap((one, at) =>
     'reason' in one ? `${names[at]}: ${String(one.reason)}` : [],
   );
-  expect(failures).toEqual([]);
+  expect(failures, failures.join()).toEqual([]);
 }

@@ -39,13 +39,15 @@ export class TakeoverTrial {
       () => this.recoveredByMistake(),
       () => this.bothHaveServed(),
       () => this.copyElsewhere(),
+      () => this.recoveredTwice(),
+      () => this.successorHasMoved(),
     ])();
   }
 
   /** All machines lose power, and the others boot after the recovered node has taken over. */
-  private async majorityReturns(): Promise<void> {
+  private async majorityReturns(address?: string): Promise<void> {
     const { cluster, random } = this.context;
-    const successor = await this.takeOver();
+    const successor = await this.takeOver(address);
     for (const node of this.others) {
       cluster.world.timeline.after(random.between(bootMs), () => node.start());
     }
@@ -85,17 +87,36 @@ export class TakeoverTrial {
     });
   }
 
-  private async takeOver(): Promise<SimNode> {
+  /** The operator recovers a second survivor too, and neither node has a list. */
+  private async recoveredTwice(): Promise<void> {
+    const first = await this.takeOver();
+    const other = this.context.random.pick(this.others);
+    const second = await this.recover(other.address, other);
+    await this.expect('the second recovered node stops, and the first leads', () => {
+      return hasStopped(second) && leads(first);
+    });
+  }
+
+  /** Only the list of the returning nodes has the new address. */
+  private successorHasMoved(): Promise<void> {
+    const { survivor, others } = this;
+    const moved = { id: survivor.id, address: `${survivor.id}-successor:9000` };
+    const list = [moved, ...others.map(({ id, address }) => ({ id, address }))];
+    for (const node of others) node.initialMembers = list;
+    return this.majorityReturns(moved.address);
+  }
+
+  private async takeOver(address = this.survivor.address): Promise<SimNode> {
     for (const node of this.context.cluster.nodes) node.crash('power-loss');
-    const successor = await this.recover(this.survivor.address);
+    const successor = await this.recover(address);
     await this.expect('the recovered node leads', () => leads(successor), 0);
     return successor;
   }
 
   /** Starts a recovered node, and sometimes restarts it during its wait. */
-  private async recover(address: string): Promise<SimNode> {
+  private async recover(address: string, node = this.survivor): Promise<SimNode> {
     const { cluster, random } = this.context;
-    const recovered = await this.survivor.recoveredCopy(address);
+    const recovered = await node.recoveredCopy(address);
     recovered.start();
     if (random.chance(0.5)) {
       await cluster.wait(random.between(waitingMs));

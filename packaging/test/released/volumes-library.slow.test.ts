@@ -205,6 +205,19 @@ it('a log of 0.1c opens with its notes of a rollback and of another cluster', as
   });
 });
 
+it('a recovered volume of 0.19 opens with its former members', async () => {
+  const stateMachine = {
+    apply: () => 0,
+    snapshot: () => [],
+    restore: () => ({ write() {}, finish() {} }),
+  };
+  const place = placeIn(await volumesOf('0.19-recovered'), 'n1');
+  const node = await RaftNode.open({ ...place, stateMachine });
+  onTestFinished(() => node.close());
+  const former = ['n1', 'n2', 'n3'].map((id) => ({ id, address: addressOf(id) }));
+  expect(node.status.configuration.formerMembers).toEqual(former);
+});
+
 it('a log of 0.18 opens with its notes of the clusters before and after a recovery', async () => {
   const { log } = storesIn(join(await volumesOf('0.18-notes'), 'n1'));
   onTestFinished(() => log.close());

@@ -79,6 +79,15 @@ export const bootstrapFaults: readonly Planted[] = [
     weather: { hasInitialMembers: false },
   },
   {
+    name: 'ignores-its-former-members',
+    what: 'a recovered node serves although another survivor was recovered before it',
+    product: withNode(({ claims }) => {
+      claims.isMissing = () => false;
+    }),
+    breaks: ['oneServes'],
+    weather: { hasInitialMembers: false, hasAutopilot: false },
+  },
+  {
     name: 'takes-over-without-waiting',
     what: 'a recovered node serves before its old cluster has had time to contact it',
     product: withNode(({ takeover }) => {

@@ -34,6 +34,11 @@ export interface Configuration {
   readonly replacedAt?: LogIndex;
   /** The cluster in which the data began. Snapshots record it, and a restore or recovery passes it on. */
   readonly firstClusterId?: string;
+  /**
+   * The members of the cluster that a restore or recovery has replaced. Present until the new
+   * cluster adds or removes a member.
+   */
+  readonly formerMembers?: readonly Pick<Member, 'id' | 'address'>[];
   /** Present if the cluster began with the data of a backup. */
   readonly restored?: {
     /** The id of the snapshot in the backup. */
@@ -111,6 +116,15 @@ export function firstClusterOf(
 ): string | null {
   if (firstClusterId !== undefined && firstClusterId !== clusterId) return firstClusterId;
   return recovery?.from ?? (restored === undefined ? clusterId : null);
+}
+
+/** What a restore or recovery records as `formerMembers`. A repeated one keeps those of the first. */
+export function formerMembersOf({
+  members,
+  formerMembers,
+}: Pick<Configuration, 'members' | 'formerMembers'>): NonNullable<Configuration['formerMembers']> {
+  const former = members.length > 1 ? members : (formerMembers ?? members);
+  return former.map(({ id, address }) => ({ id, address }));
 }
 
 /** Adds features to a configuration. Returns the same object if it has all of them. */

@@ -42,7 +42,9 @@ export function changed(
   }
   const outgoing =
     differingVoters(configuration.members, members) > 1 ? configuration.members : null;
-  return { ...upgraded, members, outgoing };
+  const next = { ...upgraded, members, outgoing };
+  if (members.length !== configuration.members.length) delete next.formerMembers;
+  return next;
 }
 
 function withChange(

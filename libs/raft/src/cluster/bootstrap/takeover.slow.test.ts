@@ -299,19 +299,88 @@ it('a forgotten successor that still serves stops the node again', async () => {
   await expectReplaced(await restartWithout(returned, newId), newId);
 });
 
-it('a recovered copy at another address serves, and stops no node that has heard of that address', async () => {
+it('a recovered copy at another address serves, and contacts no former member', async () => {
   await stop(old[0]);
   cpSync(join(folder, 'n1'), join(folder, 'copy'), { recursive: true });
   await recover('n1', 'copy');
   const transport = cluster.network.transport('staging:1');
-  const copy = await start('n1', { volume: 'copy', transport });
+  const probe = vi.spyOn(transport, 'probe');
+  const copy = await start('n1', { volume: 'copy', transport, foundingWaitMs: 1000 });
   await expectServes(copy, 'staged');
-  await stop(old[1], old[2]);
-  // A node also dials a silent member at its listed address.
-  const initialMembers = [{ id: 'n1', address: 'staging:1' }, ...listOf('n2', 'n3')];
-  const member = await start('n2', { initialMembers });
-  await untilEvent(copy, 'stranger-refused');
-  await stop(copy);
-  await start('n3');
-  await expectServes(member, 'next');
+  await expectServes(old[1], 'next');
+  expect(probe).not.toHaveBeenCalled();
+});
+
+it('a successor stops an old node at the address that the list of that node gives it', async () => {
+  await stop(...old);
+  const newId = await recover('n1');
+  const successor = await start('n1', { transport: cluster.network.transport('moved:1') });
+  await expectServes(successor, 'after');
+  const initialMembers = [{ id: 'n1', address: 'moved:1' }, ...listOf('n2', 'n3')];
+  await expectReplaced(await start('n2', { initialMembers }), newId);
+  await expectServes(successor, 'after', 'next');
+});
+
+/** Stops the old cluster, and gives n1 and n2 each a volume `new-ID` with a cluster of its own. */
+async function replaceTwice(how: string): Promise<void> {
+  const backup = await backUp();
+  await stop(...old);
+  for (const id of ['n1', 'n2']) {
+    if (how === 'restored') await restore(id, `new-${id}`, backup);
+    else {
+      cpSync(join(folder, id), join(folder, `new-${id}`), { recursive: true });
+      await recover(id, `new-${id}`);
+      if (how === 'recovered twice') await recover(id, `new-${id}`);
+    }
+  }
+}
+
+it.each(['recovered', 'recovered twice', 'restored'])(
+  'a second node that is %s without a list yields to the first one, and never serves',
+  async (how) => {
+    await replaceTwice(how);
+    const first = await start('n1', { volume: 'new-n1' });
+    await expectServes(first, 'after');
+    const second = await start('n2', { volume: 'new-n2', foundingWaitMs: 3000 });
+    const options = { timeout: 50_000 };
+    await expect
+      .poll(() => second.node.unreadiness, options)
+      .toContain(first.node.status.clusterId);
+    expect(eventsOf(second, 'role-changed')).toEqual([]);
+    await expectServes(first, 'after', 'next');
+  },
+);
+
+it.each(['recovered', 'restored'])(
+  'of two %s nodes that have both taken over, at most one keeps serving when they meet',
+  async (how) => {
+    await replaceTwice(how);
+    const first = await start('n1', { volume: 'new-n1' });
+    cluster.isolate(first);
+    const both = [first, await start('n2', { volume: 'new-n2' })];
+    for (const each of both) await untilReady(each);
+    cluster.network.heal();
+    const hasOneStopped = () => both.some(({ node }) => node.status.removed);
+    await expect.poll(hasOneStopped, { timeout: 50_000 }).toBe(true);
+  },
+);
+
+it('an unrelated cluster at the address of a former member does not stop a recovered node', async () => {
+  await stop(...old);
+  await recover('n1');
+  const unrelated = await start('n2', { volume: 'empty' });
+  await unrelated.node.bootstrap();
+  const transport = cluster.network.transport('n1:1');
+  const probe = vi.spyOn(transport, 'probe');
+  const successor = await start('n1', { transport });
+  await expect.poll(() => probe.mock.calls.length, { timeout: 50_000 }).toBeGreaterThan(2);
+  await expectServes(successor, 'after');
+});
+
+it('a successor forgets its former members when it adds a member', async () => {
+  const { successor } = await takenOver();
+  const former = () => successor.node.status.configuration.formerMembers;
+  expect(former()).toEqual(listOf('n1', 'n2', 'n3'));
+  await cluster.join(await start('n4'), successor);
+  expect(former()).toBeUndefined();
 });

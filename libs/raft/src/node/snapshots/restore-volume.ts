@@ -1,5 +1,5 @@
 import { checkOptions, type OptionNames } from '../../check-options.js';
-import { noConfiguration, withFeatures } from '../../core/configuration.js';
+import { formerMembersOf, noConfiguration, withFeatures } from '../../core/configuration.js';
 import type { LogIndex, NodeId } from '../../core/entry.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
 import { RaftError } from '../../errors.js';
@@ -76,6 +76,7 @@ export async function restoreVolume(options: RestoreOptions): Promise<RestoredVo
         ...noConfiguration,
         ...(firstClusterId !== undefined && { firstClusterId }),
         restored: { backup: backup.id, address },
+        formerMembers: formerMembersOf(backup.configuration),
       },
       backup.configuration.features,
     );

@@ -13,6 +13,8 @@ export interface RecoveryPlan {
   readonly firstClusterId?: string;
   /** The members of the last configuration in this node's log. To return, they must be emptied and joined again. */
   readonly members: readonly Member[];
+  /** The members before an earlier restore or recovery. Missing if a member was added since. */
+  readonly formerMembers?: Configuration['formerMembers'];
   /** The features that are enabled in that configuration. Missing if there are none. */
   readonly features?: readonly string[];
   /** The role of this node in that configuration. null if it was not a member. */
@@ -46,6 +48,7 @@ export function planOf(
     clusterId: identity.clusterId,
     ...(firstClusterId !== identity.clusterId && { firstClusterId }),
     members,
+    ...(configuration.formerMembers && { formerMembers: configuration.formerMembers }),
     ...(configuration.features && { features: configuration.features }),
     role: members.find(({ id }) => id === identity.nodeId)?.role ?? null,
     term: hardState.term,

@@ -1,4 +1,9 @@
-import { encodeConfiguration, withFeatures, type Member } from '../../core/configuration.js';
+import {
+  encodeConfiguration,
+  formerMembersOf,
+  withFeatures,
+  type Member,
+} from '../../core/configuration.js';
 import type { LogWrite } from '../../core/effects.js';
 import type { NodeId } from '../../core/entry.js';
 import { StorageError } from '../../errors.js';
@@ -162,16 +167,15 @@ async function appendRecord(
 }
 
 /** The configuration entry of a recovery. Later configurations keep its note about the recovery. */
-function encodeRecovered(
-  member: Member,
-  { at, reason, clusterId, firstClusterId, last, features }: RecoveryRecord,
-): Uint8Array {
+function encodeRecovered(member: Member, record: RecoveryRecord): Uint8Array {
+  const { at, reason, clusterId, firstClusterId, last, features } = record;
   const continuesAfter = indexAfterGap(last.index, Date.parse(at));
   const recovery = { at, reason, from: clusterId, continuesAfter };
   const configuration = {
     members: [member],
     outgoing: null,
     recovery,
+    formerMembers: formerMembersOf(record),
     replacedAt: last.index + 1,
     ...(firstClusterId !== undefined && { firstClusterId }),
   };

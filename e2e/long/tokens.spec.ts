@@ -166,5 +166,5 @@ test('with two of three nodes down elsewhere, the verdict says what the third kn
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(
     'No quorum seen: n1 has no leader and cannot reach n2 and n3.',
   );
-  await expect(page.getByRole('link', { name: 'How to repair' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'How to repair' })).toBeVisible();
 });

@@ -25,7 +25,9 @@ test('films a write, a kill, the replay of the election and a restart for the RE
     await type('Key', 'city');
     await type('Value', 'Lima');
     await clickVisibly(first.button('Write'));
-    await expect(first.logs.getByTitle(/and applied/).filter({ hasText: 'Lima' })).toHaveCount(3);
+    await expect(
+      first.logs.locator('[data-cell="applied"]').filter({ hasText: 'Lima' }),
+    ).toHaveCount(3);
     await leaveTimeToRead();
 
     await clickVisibly(first.button(`Kill ${leader}`));

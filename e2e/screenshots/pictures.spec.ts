@@ -18,7 +18,9 @@ test('takes the screenshots of the documentation on a cluster with several failu
     const leader = await dashboard.leader();
     await cluster.set(leader, 'greeting', 'hello');
     await cluster.set(leader, 'colour', 'red');
-    await expect(first.logs.getByTitle(/and applied/).filter({ hasText: 'red' })).toHaveCount(5);
+    await expect(
+      first.logs.locator('[data-cell="applied"]').filter({ hasText: 'red' }),
+    ).toHaveCount(5);
     await cluster.act(leader, 'kill');
     const next = await dashboard.leaderAfter(leader);
     await cluster.set(next, 'colour', 'blue');
@@ -27,7 +29,9 @@ test('takes the screenshots of the documentation on a cluster with several failu
     await page.getByRole('textbox', { name: 'Key', exact: true }).fill('city');
     await page.getByRole('textbox', { name: 'Value' }).fill('Lima');
     await first.button('Write').click();
-    await expect(first.logs.getByTitle(/and applied/).filter({ hasText: 'Lima' })).toHaveCount(5);
+    await expect(
+      first.logs.locator('[data-cell="applied"]').filter({ hasText: 'Lima' }),
+    ).toHaveCount(5);
     await first.settled();
     await picture(page, 'dashboard');
   });
@@ -36,7 +40,9 @@ test('takes the screenshots of the documentation on a cluster with several failu
     const leader = await dashboard.leader();
     await first.split();
     await cluster.set(await dashboard.leaderAfter(leader), 'colour', 'green');
-    await expect(first.logs.getByTitle(/and applied/).filter({ hasText: 'green' })).toHaveCount(3);
+    await expect(
+      first.logs.locator('[data-cell="applied"]').filter({ hasText: 'green' }),
+    ).toHaveCount(3);
     await expect(first.node(leader)).toHaveAccessibleName(/Pre-candidate/);
     await first.settled();
     await picture(page, 'partition');

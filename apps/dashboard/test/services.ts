@@ -12,6 +12,7 @@ export function servicesSeeing(view: ClusterView): Services & { see(next: Cluste
   const shown = new SvelteMap([['view', view]]);
   Object.defineProperty(services.cluster, 'view', { get: () => shown.get('view') });
   Object.defineProperty(services.cluster, 'present', { get: () => shown.get('view') });
+  Object.defineProperty(services.cluster, 'hasStore', { value: true, configurable: true });
   return { ...services, see: (next) => void flushSync(() => shown.set('view', next)) };
 }
 
@@ -34,6 +35,7 @@ export function servicesAt(history: History, t: number): Services {
   const services = servicesSeeing(history.viewAt(t));
   const { from = 0, to = 0 } = history.span ?? {};
   Object.defineProperty(services.cluster, 'history', { get: () => history });
+  Object.defineProperty(services.cluster, 'hasStore', { get: () => history.hasStore });
   Object.defineProperty(services.cluster, 'bounds', {
     get: () => ({ from, to: Math.max(t, to), live: true }),
   });

@@ -8,7 +8,7 @@ export async function replayElection(page: Page, winner: string): Promise<void> 
   const first = new ClusterPage(page);
   await expect(first.node(winner)).toHaveAccessibleName(/Leader/);
   const [term] = /term \d+/.exec((await first.caption(winner).textContent()) ?? '')!;
-  const applied = first.logs.locator(`[data-entry^="${winner}:"][title*="and applied"]`);
+  const applied = first.logs.locator(`[data-entry^="${winner}:"][data-cell="applied"]`);
   await expect(applied.last()).toContainText(term);
   await first.button('Replay the election').last().click();
 }

@@ -14,7 +14,7 @@ export function impactText(impact: Impact): string {
 }
 
 /** The effect of losing a node's volume. */
-export function wipeText(node: string, { outcome, holders }: AfterWipe): string {
+export function wipeText(node: string, { outcome, holders, awaited }: AfterWipe): string {
   const deleted = `All data of ${node} is deleted.`;
   const keep = `${list(holders)} ${verb(holders, 'keeps its', 'keep their')} data`;
   // The playground has neither a recovery nor backups.
@@ -29,6 +29,8 @@ export function wipeText(node: string, { outcome, holders }: AfterWipe): string 
       return `${deleted} At its next start it copies the data from the cluster.`;
     case 'refill-later':
       return `${deleted} ${keep}, so ${node} can copy it once they run and have a leader.`;
+    case 'needs-joined':
+      return `${deleted} The voters that this dashboard runs then have no majority with data, so the quorum returns only with ${list(awaited)}, which must be started by hand. Recover is not available for this cluster.`;
     case 'quorum-lost':
       return `${deleted} Only ${keep}, which is no majority of the voters: the quorum is lost permanently.${isSimulated ? '' : ' Only a recovery can restore it, and may lose writes.'}`;
     case 'data-lost':

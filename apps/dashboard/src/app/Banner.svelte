@@ -8,7 +8,8 @@
   /** Warns when the page below is old or incomplete. */
   const access = useAccess();
   const cluster = useCluster();
-  const view = $derived(cluster.view);
+  /** A banner describes the present, also while the page shows the past. */
+  const view = $derived(cluster.present);
   /** A node with an open connection and unreadable messages has another protocol version. */
   const skewed = $derived(
     view.nodes.filter(({ link, problem }) => link === 'open' && problem !== null),
@@ -41,7 +42,7 @@
   {const warned = $derived(
     view.nodes.flatMap(({ status }) => (status && warningsOf(status).length > 0 ? status : [])),
   )}
-  {#if warned[0] && cluster.recording === null}
+  {#if warned[0]}
     <div class="warn">
       <p>
         <b>Check the {subject} of {list(warned.map(({ id }) => id))}.</b>

@@ -4,6 +4,7 @@ import { status } from '../../test/fixtures.js';
 import { renderWith, servicesSeeing } from '../../test/services.js';
 import { now, observed, observedHistory } from '../../test/observed.js';
 import Banner from './Banner.svelte';
+import { createServices } from './services.js';
 
 test('without a connection, the page shows the age of its data and a button to retry', () => {
   const history = observedHistory();
@@ -30,6 +31,16 @@ test('the banner names a supervisor with another version, with both versions', (
   renderWith(services, Banner, {});
   expect(screen.getByText(/^The dashboard server has version 9.9.9, this page 0.1.0/)).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Reload the page' })).toBeTruthy();
+});
+
+test('the banner describes the present connection, also while the page shows the past', () => {
+  const history = observedHistory();
+  history.take({ t: now, kind: 'supervisor', link: 'closed' });
+  const services = createServices(window, null);
+  Object.defineProperty(services.cluster, 'view', { value: history.viewAt(now + 12_000) });
+  Object.defineProperty(services.cluster, 'present', { value: observed() });
+  renderWith(services, Banner, {});
+  expect(document.body.textContent.trim()).toBe('');
 });
 
 test('a healthy page shows no banner', () => {

@@ -16,6 +16,7 @@
     join: () => import('../features/members/JoinDialog.svelte'),
     legend: () => import('./Legend.svelte'),
     palette: () => import('./Palette.svelte'),
+    repair: () => import('../features/members/RepairDialog.svelte'),
     settings: () => import('./Settings.svelte'),
   };
 

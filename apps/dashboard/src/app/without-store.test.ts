@@ -7,6 +7,7 @@ import { renderWith, servicesAt } from '../../test/services.js';
 import Cluster from '../features/cluster/Cluster.svelte';
 import EntryInspection from '../features/cluster/logs/EntryInspection.svelte';
 import SaveRecording from '../features/playback/components/SaveRecording.svelte';
+import { History } from '../history/history.js';
 import Legend from './Legend.svelte';
 import Navigation from './Navigation.svelte';
 
@@ -50,6 +51,18 @@ test('a cluster without the store has no Data page, also before its first report
   const record = recorded();
   renderWith(servicesAt(record.history, record.t(-5_000)), Navigation, {});
   expect(pageNames()).toEqual(['Cluster', 'Nodes', 'Metrics']);
+});
+
+test('a cluster that runs elsewhere has no Data page and no key form before a node has reported', () => {
+  const history = new History();
+  const list = { processes: [], elsewhere: [{ id: 'n1', url: 'http://n1.example' }] };
+  history.take({ t: 0, kind: 'processes', list });
+  const services = servicesAt(history, 0);
+  renderWith(services, Navigation, {});
+  expect(pageNames()).toEqual(['Cluster', 'Nodes', 'Metrics']);
+  services.playhead.live();
+  renderWith(services, Cluster, {});
+  expect(screen.queryByRole('textbox')).toBeNull();
 });
 
 test('the Data page appears as soon as one node has the store', () => {

@@ -10,6 +10,13 @@ export interface Received {
   readonly events: EventLog;
   readonly supervisor: Series<{ readonly t: number; readonly link: Link }>;
   readonly processes: Series<{ readonly t: number; readonly list: ProcessList }>;
+  /** The first reports of recovered nodes. `after` is the time of the node's previous report. */
+  readonly recoveries: Series<{
+    readonly t: number;
+    readonly node: string;
+    readonly run: string;
+    readonly after: number;
+  }>;
   readonly clocks: Clocks;
   /** The history of each node by its id, unsorted. */
   readonly nodes: ReadonlyMap<string, NodeHistory>;

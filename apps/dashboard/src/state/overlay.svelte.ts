@@ -1,4 +1,4 @@
-export type OverlayName = 'help' | 'join' | 'legend' | 'palette' | 'settings';
+export type OverlayName = 'help' | 'join' | 'legend' | 'palette' | 'repair' | 'settings';
 
 /** Which dialog of the frame is open: at most one. */
 export class Overlay {

@@ -2,8 +2,8 @@ export const pages = ['cluster', 'nodes', 'data', 'metrics'] as const;
 export type Page = (typeof pages)[number];
 
 /** The pages that apply to a cluster. */
-export function pagesOf({ hasStore }: { readonly hasStore: boolean }): readonly Page[] {
-  return pages.filter((page) => hasStore || page !== 'data');
+export function pagesOf({ hasStore }: { readonly hasStore: boolean | undefined }): readonly Page[] {
+  return pages.filter((page) => hasStore === true || page !== 'data');
 }
 
 export interface Route {

@@ -26,13 +26,15 @@ export class TimeInAddress {
     readonly range: TimeRange,
   ) {}
 
-  /** Moves the playhead to the time in the address, if there is one. */
+  /** Moves the playhead to the time in the address. A time before the page's history leads to live. */
   read(): void {
     const { t, from, to } = this.router.params;
     if (t === undefined || t === this.#written) return;
     const [at, first, last] = [t, from, to].map(momentOf);
     this.#written = t;
     untrack(() => {
+      const bounds = this.playhead.bounds();
+      if (bounds.live && typeof at === 'number' && at < bounds.from) return this.playhead.live();
       if (typeof at === 'number') this.playhead.seek(at);
       if (typeof first === 'number' && typeof last === 'number' && first < last) {
         this.range.fix({ from: first, to: last });

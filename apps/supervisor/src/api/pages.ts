@@ -44,8 +44,6 @@ async function servePage(app: FastifyInstance, prefix: string, root: string): Pr
       // File names under assets/ contain a hash of the content, so these files never change.
       const isImmutable = path.startsWith(join(root, 'assets'));
       void reply.header('cache-control', isImmutable ? 'max-age=31536000, immutable' : 'no-cache');
-      // The dashboard links to a page of the manual. Some browsers would download `text/markdown`.
-      if (path.endsWith('.md')) void reply.type('text/plain; charset=utf-8');
     },
   });
 }

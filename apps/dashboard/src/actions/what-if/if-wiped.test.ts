@@ -53,6 +53,18 @@ test.each<[string, Record<string, Seen>, RegExp]>([
   expect(forecastFor('n3', { n3: down('n3'), ...seen })).toMatch(forecast);
 });
 
+test('the forecast counts a voter that was started by hand, and is down', () => {
+  const members = ['n1', 'n2', 'n3', 'n4'].map((id) => member(id));
+  const of = (id: string) => ({ words: status(id, { members, leader: null }) });
+  const seen = {
+    n1: of('n1'),
+    n2: of('n2'),
+    n3: { ...down('n3'), ...of('n3') },
+    n4: { process: null, words: null },
+  };
+  expect(forecastFor('n3', seen)).toMatch(/returns only with n4.*Recover is not available/);
+});
+
 test('wiping a removed node promises no copy', () => {
   expect(forecastFor('n4', { n4: removed })).toMatch(/not a member.*loses nothing\.$/);
 });

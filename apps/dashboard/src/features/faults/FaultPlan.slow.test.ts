@@ -158,7 +158,7 @@ test('if a node refuses a fault, the error is shown and the preview stays', asyn
   expect(services.router.params.side).toBe('n1');
 });
 
-test('while faults are off, none is offered, and a link to one says why', async () => {
+test('while faults are off, none is available, and Partition and a link to one say why', async () => {
   const off = { faults: null };
   const { actions } = await show('side=n1', {
     n1: { words: leading('n1', off) },
@@ -167,8 +167,9 @@ test('while faults are off, none is offered, and a link to one says why', async 
   });
   expect(plan().getByText(/Fault injection is disabled/)).toBeTruthy();
   await fireEvent.click(button('Cancel'));
-  expect(screen.queryByText('Partition')).toBeNull();
-  expect(actions.all.filter(({ group }) => group === 'fault')).toEqual([]);
+  expect(button('Partition').title).toContain('QUORATE_CHAOS=on');
+  const faults = actions.all.filter(({ group }) => group === 'fault');
+  expect(faults.filter(({ unavailable }) => unavailable === null)).toEqual([]);
 });
 
 test('a partition is one line, also after the separated node has gone down', async () => {

@@ -1,11 +1,19 @@
 <script lang="ts">
   import { tabStorage } from '../../api/storage.js';
-  import { useCluster } from '../../state/context.js';
+  import { stalledRejoins } from '../../history/cluster/verdict.js';
+  import { useActions, useCluster } from '../../state/context.js';
+  import ActionButton from '../../ui/ActionButton.svelte';
   import { recoveryNews } from './logic/recovery-news.js';
 
   /** The progress and the result of a recovery, above every page. */
+  const actions = useActions();
   const cluster = useCluster();
   const news = $derived(cluster.recording ? null : recoveryNews(cluster.history, cluster.present));
+  const remedies = $derived(
+    stalledRejoins(cluster.present).flatMap(
+      (id) => actions.find(`start:${id}`) ?? actions.find(`resume:${id}`) ?? [],
+    ),
+  );
   const closedKey = 'quorate.closed-recovery';
   let closed = $state(tabStorage()?.getItem(closedKey));
 
@@ -19,6 +27,9 @@
   {const key = $derived(news.key)}
   <section aria-label="Recovery">
     <p role="status">{news.text}</p>
+    {#each remedies as action (action.id)}
+      <ActionButton action={{ ...action, label: action.name }} />
+    {/each}
     {#if key !== undefined}
       <button type="button" class="button" onclick={() => close(key)}>Close</button>
     {/if}

@@ -1,7 +1,7 @@
 import { screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
 import { blank, killed, process, status } from '../../../test/fixtures.js';
-import { observed, observedHistory, type Seen } from '../../../test/observed.js';
+import { now, observed, observedHistory, type Seen } from '../../../test/observed.js';
 import { renderWith, servicesSeeing } from '../../../test/services.js';
 import Verdict from '../cluster/components/Verdict.svelte';
 import { nextStep } from '../suggestions/logic/next-step.js';
@@ -47,16 +47,22 @@ test.each<[string, Record<string, Seen>, string]>([
     'A majority',
   ],
   ['a member was joined by hand', { ...lost, n2: elsewhere(emptied('n2')) }, 'does not run n2'],
-])('the page links to the manual instead if %s', (_, seen, reason) => {
+])('the page explains the repair instead if %s', (_, seen, reason) => {
   const { action, labels } = offered(seen);
   expect(action?.unavailable).toContain(reason);
   expect(labels).toContain('How to repair');
   expect(labels).not.toContain('Recover');
 });
 
-test('the page says why it cannot recover a cluster with a member that was started by hand', () => {
-  offered({ ...lost, n2: elsewhere(emptied('n2')) });
-  expect(screen.getByText(/Recover is not available.*does not run n2/)).toBeTruthy();
+test('during an ordinary start, the page says that the nodes are starting, and offers no repair', () => {
+  const starts = (id: string) => ({ process: process(id, { state: 'starting' }), ageMs: 11_000 });
+  const history = observedHistory({ n1: starts('n1'), n2: starts('n2'), n3: starts('n3') });
+  for (const node of ['n1', 'n2', 'n3']) {
+    history.take({ t: now - 1, kind: 'link', node, link: 'closed', problem: null });
+  }
+  renderWith(servicesSeeing(history.viewAt(now)), Verdict, {});
+  expect(screen.getByRole('heading').textContent).toBe('The nodes are starting…');
+  expect(screen.queryByText('How to repair')).toBeNull();
 });
 
 test('only the voter with data is offered for a start, and nothing suggests that an empty one catches up', () => {

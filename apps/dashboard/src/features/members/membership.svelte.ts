@@ -79,8 +79,13 @@ export class Membership {
     return this.#pending.has('recover');
   }
 
+  /** The banner follows a recovery that has begun. A notice would stay after it has finished. */
   recover(): Promise<void> {
-    return this.#perform('recover', recoverCluster);
+    return this.#perform('recover', () =>
+      recoverCluster().catch((error: unknown) => {
+        if (problemOf(error, 'change').outcome === 'not-applied') throw error;
+      }),
+    );
   }
 
   /** Adds the node that answers at a peer address. The caller shows a failure. */

@@ -87,3 +87,13 @@ test.each(['not-applied', 'unknown'])(
     expect(failures).toHaveLength(1);
   },
 );
+
+test.each([
+  ['not-applied', 1],
+  ['unknown', 0],
+])('a recovery that fails with the outcome %s leaves %i notices', async (outcome, notices) => {
+  const body = { code: 'conflict', message: 'No.', outcome, retryable: false, leader: null };
+  const { membership, failures } = answering(() => Response.json(body, { status: 409 }));
+  await membership.recover();
+  expect(failures).toHaveLength(notices);
+});

@@ -4,6 +4,7 @@ import type { ClusterView } from '../../history/cluster/cluster-view.js';
 import { clusterInVolume, isLostPermanently } from '../../history/cluster/volumes.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import { list, verb } from '../../text/phrases.js';
+import { foreignMembers } from './logic/repair.js';
 import type { Membership } from './membership.svelte.js';
 
 interface Dependencies {
@@ -12,10 +13,6 @@ interface Dependencies {
 }
 
 export const recoverId = 'recover';
-
-/** Why Recover is unavailable in an ordinary outage, for which the verdict has the advice. */
-export const notNeeded =
-  'A majority still has its data. Start or resume these nodes, and heal their links.';
 
 /** Recover is listed while the quorum is lost, with the reason if it is not the right repair. */
 export function recoveryActions({ cluster, membership }: Dependencies): Action[] {
@@ -62,12 +59,11 @@ function holdersOf({ nodes, configuration }: ClusterView): string[] {
 
 /** The supervisor checks the same conditions, on the volumes themselves. */
 function whyNoRecovery(view: ClusterView): string | null {
-  const { members, leaving } = view.configuration;
-  const foreign = [...members, ...leaving].find(
-    ({ id }) => !view.nodes.some((node) => node.id === id && node.process !== null),
-  );
-  if (foreign) return `This dashboard does not run ${foreign.id}, so it cannot compare the logs.`;
+  const [foreign] = foreignMembers(view);
+  if (foreign) return `This dashboard does not run ${foreign}, so it cannot compare the logs.`;
   if (view.supervisor !== 'open') return 'The supervisor is not responding.';
-  if (!isLostPermanently(view)) return notNeeded;
+  if (!isLostPermanently(view)) {
+    return 'A majority still has its data. Start or resume these nodes, and heal their links.';
+  }
   return holdersOf(view).length === 0 ? 'No member has data to recover from.' : null;
 }

@@ -5,7 +5,7 @@ import { isSameLink, type LinkDirection } from './link-directions.js';
 /**
  * The state of the link from one node to another.
  * - `cut`, `flapping`, `lossy`, `delayed`: by an injected fault; the worst one if there are several
- * - `down`: one of the two is not running
+ * - `down`: one of the two is not running, or nobody hears either
  * - `disconnected`: the sender has no connection, and no injected fault explains it
  */
 export type LinkState = 'up' | 'delayed' | 'lossy' | 'flapping' | 'cut' | 'disconnected' | 'down';
@@ -62,6 +62,8 @@ function withoutFaults(
   isConnected: boolean,
 ): LinkState {
   if (!runs(sender) || !runs(receiver)) return 'down';
+  const isHeard = (node?: NodeView) => node?.liveness === 'live' || node?.isHeardByPeers;
+  if (!isHeard(sender) && !isHeard(receiver)) return 'down';
   return isConnected ? 'up' : 'disconnected';
 }
 

@@ -51,7 +51,9 @@ export function timelineOf(history: Received): Timeline {
 
 function stampOf(history: Received): string {
   const logs = history.events.nodes.map((node) => history.events.of(node).entries);
-  const heard = [...logs, history.processes].map(({ length, dropped }) => length + dropped);
+  const heard = [...logs, history.processes, history.recoveries].map(
+    ({ length, dropped }) => length + dropped,
+  );
   const nodes = [...history.nodes.values()].filter(({ frames }) => frames.length > 0).length;
   return [...heard, nodes].join();
 }

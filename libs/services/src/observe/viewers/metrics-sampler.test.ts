@@ -58,6 +58,13 @@ function metrics(accepted: number, latency = quiet, heartbeats = 0): NodeMetrics
   };
 }
 
+it('a command that the state machine rejects is not a failed write', () => {
+  let now = metrics(0);
+  const sampler = new MetricsSampler('run', () => now, meter, 0);
+  now = { ...now, proposals: { ...now.proposals, failed: { 'command-failed': 5, deadline: 2 } } };
+  expect(sampler.next(1000)?.writes.failed).toBe(2);
+});
+
 it('once per second, a sample has the rates of the last period and the current queues', () => {
   let now = metrics(100, histogram(90, 10, 0, 0), 10);
   const sampler = new MetricsSampler('run', () => now, meter, 0);

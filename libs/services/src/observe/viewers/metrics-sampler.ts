@@ -69,7 +69,7 @@ function changes(before: NodeMetrics, after: NodeMetrics, seconds: number): Chan
   return {
     writes: {
       rate: rate(after.proposals.accepted, before.proposals.accepted),
-      failed: rate(total(after.proposals.failed), total(before.proposals.failed)),
+      failed: rate(failedWrites(after), failedWrites(before)),
       latency: quantiles(difference(after.proposals.latency, before.proposals.latency)),
     },
     reads: {
@@ -95,6 +95,11 @@ function changes(before: NodeMetrics, after: NodeMetrics, seconds: number): Chan
     sent: rates(after.messages.sent, before.messages.sent),
     received: rates(after.messages.received, before.messages.received),
   };
+}
+
+/** A command that the state machine has rejected is no failure of the node. */
+function failedWrites({ proposals: { failed } }: NodeMetrics): number {
+  return total(failed) - (failed['command-failed'] ?? 0);
 }
 
 function total(tally: Tally<string>): number {

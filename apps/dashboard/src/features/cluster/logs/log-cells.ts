@@ -33,7 +33,8 @@ export function cellOf(log: NodeLog, leader: NodeLog | null, end: number, index:
 }
 
 export const cellTexts: Record<LogCell, string> = {
-  applied: 'committed and applied',
+  // The state machine may have rejected the command, so the text does not call it applied.
+  applied: 'committed',
   committed: 'committed, not applied yet',
   // Another node may know more, and a node forgets its commit index when it restarts.
   uncommitted: 'not known to be committed',

@@ -164,6 +164,13 @@ test('closed connections have a line, unless a process event explains them', () 
   expect(textsOf(story.history).filter((text) => text.includes('n3'))).toEqual(['n3 was killed']);
 });
 
+test('when two of three nodes die, the line says that the third has lost them', () => {
+  const story = new Story();
+  for (const peer of ['n2', 'n3']) story.happens(9_000, 'n1', 'peer-connected', { peer });
+  for (const peer of ['n2', 'n3']) story.happens(5_000, 'n1', 'peer-disconnected', { peer });
+  expect(textsOf(story.history)).toContain('n1 lost its connections to n2 and n3');
+});
+
 test.each([
   ['n2-n1 n3-n1', 'n2 and n3 restored their connections to n1'],
   ['n1-n3 n1-n4 n2-n3 n2-n4', 'Connections restored: n1, n2 | n3, n4'],

@@ -7,7 +7,7 @@ import { eventsOfType } from '../../../history/timeline/reported-event.js';
 import type { Timeline } from '../../../history/timeline/timeline.js';
 import { effectInWords, linksInWords } from '../../../text/faults-in-words.js';
 import { groupList, list } from '../../../text/phrases.js';
-import { burstsOf, type FeedLine, lineOf } from './line.js';
+import { burstsOf, type FeedLine, lineOf, nodesOf } from './line.js';
 
 interface LinkChange {
   readonly key: string;
@@ -37,7 +37,7 @@ export function networkLines(
     const [{ what, verb, isFailure, owner }] = burst;
     const links = burst.flatMap((change) => change.links);
     const text =
-      (verb && aroundOneNode(links, verb)) ??
+      (verb && aroundOneNode(links, verb, nodesOf(burst))) ??
       `${what}: ${inWords(links)}${owner ? ` (by ${owner})` : ''}`;
     return lineOf(burst, 'network', text, isFailure ? endsOf(links) : []);
   });
@@ -96,12 +96,19 @@ function connectionChanges(
 const endsOf = (links: readonly LinkDirection[]): string[] =>
   [...new Set(links.flatMap(({ from, to }) => [from, to]))].sort(byId);
 
-/** null unless exactly one node is an end of all the links. */
-function aroundOneNode(links: readonly LinkDirection[], verb: string): string | null {
+/** null unless exactly one node is an end of all the links. A node that has died reports nothing. */
+function aroundOneNode(
+  links: readonly LinkDirection[],
+  verb: string,
+  reporters: readonly string[],
+): string | null {
   const nodes = endsOf(links);
   const shared = nodes.filter((id) => links.every(({ from, to }) => from === id || to === id));
   const others = nodes.filter((id) => id !== shared[0]);
-  return shared.length === 1 ? `${list(others)} ${verb} their connections to ${shared[0]}` : null;
+  if (shared.length !== 1) return null;
+  return reporters.every((id) => id === shared[0])
+    ? `${shared[0]} ${verb} its connections to ${list(others)}`
+    : `${list(others)} ${verb} their connections to ${shared[0]}`;
 }
 
 /** `n1, n2 | n3, n4` if exactly these links run between groups of nodes; otherwise each link. */

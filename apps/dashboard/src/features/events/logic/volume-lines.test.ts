@@ -1,6 +1,6 @@
 import type { NodeProcess, Recovery } from '@quorate/contract';
 import { expect, test } from 'vitest';
-import { killed, process, three } from '../../../../test/fixtures.js';
+import { killed, member, process, status, three } from '../../../../test/fixtures.js';
 import { now, observedHistory } from '../../../../test/observed.js';
 import { Recorded } from '../../../../test/recorded.js';
 import { logsOf } from '../../../history/logs/node-log.js';
@@ -46,6 +46,24 @@ test("a recovery reports no removals, and none of a waiting node's advice until 
   recorded.event('n3', 40, 'founding-waits', { why: 'other', text: 'still waiting' });
   expect(feedOf(recorded.history, Infinity).map(({ text }) => text)).toEqual([
     'n3: still waiting',
+    'The cluster was recovered from n1',
+  ]);
+});
+
+test('a manual recovery is reported as one, without a demotion or a removal', () => {
+  const recorded = new Recorded();
+  const configure = (ms: number, index: number, members: typeof three) => {
+    const configuration = { index, members, outgoing: null };
+    recorded.event('n1', ms, 'configuration-changed', { configuration, committed: true });
+  };
+  const configuration = { index: 1, members: three, outgoing: null };
+  recorded.event('n2', 0, 'configuration-changed', { configuration, committed: true });
+  recorded.frame('n1', 5, status('n1', { incarnation: 'v' }));
+  recorded.frame('n1', 10, status('n1', { incarnation: 'v', clusterId: 'new' }));
+  configure(20, 1001, [member('n1'), member('n2', 'learner')]);
+  configure(30, 1002, [member('n1'), member('n2')]);
+  expect(feedOf(recorded.history, Infinity).map(({ text }) => text)).toEqual([
+    'n2 joined as a voter',
     'The cluster was recovered from n1',
   ]);
 });

@@ -3,7 +3,7 @@ import type { History } from '../../../history/history.js';
 import { recoveriesOf } from '../../../history/timeline/recoveries.js';
 import { type FeedLine, lineOf } from './line.js';
 
-/** Wipes and recoveries. Only the supervisor knows of them, because the nodes are down. */
+/** Wipes and recoveries. No node has an event for them, because the nodes are down. */
 export function volumeLines(history: History, until: number): FeedLine[] {
   const lineAt = (t: number, text: string) => lineOf([{ key: `${text}/${t}`, t }], 'volume', text);
   const lists = history.processes.between(-Infinity, until);

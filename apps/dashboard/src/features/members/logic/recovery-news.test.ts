@@ -35,7 +35,7 @@ test('a recovery that needs help stays beside a later fault', () => {
 const alone = {
   n1: { words: leading('n1', { members: [member('n1')], peers: [] }) },
   n2: { words: blank('n2') },
-  n3: { process: process('n3', killed), words: null },
+  n3: { process: process('n3', { ...killed, startedAt: null }), words: null },
 };
 const rejoining = { ...done, rejoining: ['n2', 'n3'] };
 
@@ -43,6 +43,14 @@ test('while nodes rejoin, the verdict says so, and gives no other advice', () =>
   const { headline, reasons } = observed(alone, { recovery: rejoining }).verdict;
   expect(headlineText(headline)).toBe('Recovering: n2 and n3 are rejoining.');
   expect(reasons.map(reasonText).join(' ')).not.toMatch(/empty|start|join|three voters/i);
+});
+
+test('a node that is killed before it has rejoined is named only until it runs again', () => {
+  const seen = { ...alone, n3: { process: process('n3', killed), words: null } };
+  const { headline } = observed(seen, { recovery: rejoining }).verdict;
+  expect(headlineText(headline)).toBe('Recovering: n2 is rejoining.');
+  expect(newsAfter(rejoining, killed)?.text).toContain('n2 is not running, and rejoins when');
+  expect(newsAfter(rejoining, killed, {})).toBeNull();
 });
 
 test.each([

@@ -1,8 +1,9 @@
 import type { ClusterView } from '../../../history/cluster/cluster-view.js';
-import type { Health } from '../../../history/cluster/verdict.js';
+import { type Health, stalledRejoins } from '../../../history/cluster/verdict.js';
 import type { History } from '../../../history/history.js';
 import { timelineOf } from '../../../history/timeline/timeline.js';
 import { clock } from '../../../text/notation.js';
+import { list, verb } from '../../../text/phrases.js';
 
 export interface RecoveryNews {
   readonly text: string;
@@ -30,10 +31,15 @@ export function recoveryNews(history: History, present: ClusterView): RecoveryNe
     outages.includes(verdict.health) ||
     faults.some(({ from }) => from > at) ||
     processEvents.some(({ t, what }) => t > at && what !== 'started');
-  if (hasLaterFault && problem === undefined) return null;
-  const next = problem ?? `The other nodes' old volumes, if they had any, are in ${keptIn}.`;
+  const stalled = stalledRejoins(present);
+  const advice =
+    stalled.length > 0
+      ? `${list(stalled)} ${verb(stalled, 'is not running, and rejoins when it runs', 'are not running, and rejoin when they run')} again.`
+      : problem;
+  if (hasLaterFault && advice === undefined) return null;
+  const next = advice ?? `The other nodes' old volumes, if they had any, are in ${keptIn}.`;
   return {
     text: `The cluster was recovered from ${survivor} at ${clock(at).slice(0, 8)}. ${next}`,
-    key: `${keptIn} ${problem ?? ''}`,
+    key: `${keptIn} ${advice ?? ''}`,
   };
 }

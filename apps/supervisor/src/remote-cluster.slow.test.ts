@@ -61,6 +61,24 @@ it('follows the members after its first node was removed, and then a new cluster
   );
 });
 
+it('keeps the members when its first node is emptied, and prefers an address with a cluster', async () => {
+  const members: object[] = [];
+  let known = members;
+  const first = await answering(() => ({ id: 'n1', members: known }));
+  const second = await answering(() => ({ id: 'n2', members }));
+  const add = (id: string, url: string) => members.push({ id, url, address: 'a:1', role: 'voter' });
+  add('n2', second.url);
+  const cluster = clusterAt(first.url);
+  await cluster.start();
+  known = [];
+  add('n3', 'http://127.0.0.1:1');
+  await eventually(() => expect(cluster.targetOf('n3').url.port).toBe('1'));
+
+  const later = await RemoteCluster.atAnyOf([new URL(first.url), new URL(second.url)], null);
+  later.stop();
+  expect(later.report().elsewhere?.map(({ id }) => id)).toEqual(['n2', 'n3']);
+});
+
 it('starts with the next address if the first does not answer, and fails if none does', async () => {
   const stopped = await answering(() => ({}));
   const running = await answering(() => ({ id: 'n2', members: [] }));

@@ -18,7 +18,7 @@ const loopback = /^(localhost|127(\.\d{1,3}){3}|\[::1\])$/;
 
 /**
  * The nodes of a cluster that runs elsewhere. Asks the node at one address for the members, and the others if it does
- * not answer or was removed.
+ * not answer, has no cluster, or was removed.
  */
 export class RemoteCluster {
   #nodes: readonly NodeAddress[] = [];
@@ -36,23 +36,36 @@ export class RemoteCluster {
     private readonly token: ClientToken,
   ) {}
 
-  /** Starts with the first of these addresses that answers. @throws SupervisorError of the first address if none does */
+  /**
+   * Starts with the first of these addresses whose node has a cluster, or else with the first that responds.
+   * @throws SupervisorError of the first address if none does
+   */
   static async atAnyOf(addresses: readonly URL[], token: ClientToken): Promise<RemoteCluster> {
     let failure: unknown;
+    let chosen: RemoteCluster | undefined;
     for (const address of addresses) {
       const cluster = new RemoteCluster(address, token);
       try {
-        await cluster.start();
-        return cluster;
+        const hasMembers = await cluster.start();
+        if (chosen && !hasMembers) cluster.stop();
+        else {
+          chosen?.stop();
+          chosen = cluster;
+        }
+        if (hasMembers) break;
       } catch (error) {
         failure ??= error;
       }
     }
+    if (chosen) return chosen;
     throw failure;
   }
 
-  /** @throws SupervisorError if the node at the first address does not answer as a node of Quorate */
-  async start(): Promise<void> {
+  /**
+   * @returns whether the node at the first address knows any members
+   * @throws SupervisorError if that node does not answer as a node of Quorate
+   */
+  async start(): Promise<boolean> {
     const first = baseOf(this.first);
     const { id, clusterId, members } = await statusAt(first, this.token);
     const published = members.find((member) => member.id === id)?.url ?? null;
@@ -61,6 +74,7 @@ export class RemoteCluster {
     this.#nodeAtFirstAddress = there?.id === id && there.clusterId === clusterId ? null : id;
     this.#nodes = this.#addresses(members);
     this.#schedule();
+    return members.length > 0;
   }
 
   /** The ids of the nodes that respond without a token. If this server needs none itself, that also counts for those that are down. */
@@ -115,7 +129,8 @@ export class RemoteCluster {
       const nodes = this.#addresses(status.members);
       // A removed node learns of no later changes, but its last members do.
       for (const node of nodes) urls.add(node.url);
-      if (nodes.length === 0 || status.removed) continue;
+      // A node without a cluster says nothing about the members.
+      if (status.members.length === 0 || nodes.length === 0 || status.removed) continue;
       const hasChanged = JSON.stringify(nodes) !== JSON.stringify(this.#nodes);
       this.#nodes = nodes;
       if (hasChanged) for (const listener of this.#listeners) listener('state');

@@ -1,13 +1,14 @@
+import { eventually } from '@quorate/test-kit';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { fakeFleet, startAll } from '../test/fixtures.js';
+import { configuration, fakeFleet, startAll } from '../test/fixtures.js';
 import type { NodeProcess } from './fleet/node-process.js';
 import { form } from './formation.js';
 
-const { signal } = new AbortController();
-
 async function fleetOf(nodes: number) {
   const said: string[] = [];
-  const init = { say: (line: string) => said.push(line), signal };
+  const stop = new AbortController();
+  onTestFinished(() => stop.abort());
+  const init = { say: (line: string) => said.push(line), signal: stop.signal };
   return { ...(await fakeFleet(nodes)), said, init };
 }
 
@@ -36,7 +37,62 @@ it('joins nodes that are not members of the cluster yet', async () => {
   await startAll(fleet);
   await bootstrap(fleet.nodes[0]!);
   await form({ fleet, ...init });
-  expect(said).toEqual(['New cluster: n1.', 'n2 has joined.']);
+  await eventually(() => expect(said).toEqual(['New cluster: n1.', 'n2 has joined.']));
+});
+
+it('a node that is down stops neither the start nor other joins, and joins when it runs', async () => {
+  const { fleet, data, said, init } = await fleetOf(3);
+  await startAll(fleet);
+  await bootstrap(fleet.nodes[0]!);
+  // A fake node bootstraps a cluster of its own if it is asked twice.
+  for (const { client } of fleet.nodes.slice(1)) vi.spyOn(client, 'status').mockResolvedValue(null);
+  await fleet.perform('n2', 'kill');
+  const { members } = await form({ fleet, ...init });
+  expect(members.map(({ id }) => id)).toEqual(['n1', 'n3']);
+  await fleet.perform('n2', 'start');
+  await eventually(() => expect(said).toContain('n2 has joined.'));
+  await eventually(() => expect(data.load().some(({ toJoin }) => toJoin)).toBe(false));
+});
+
+it('a join that keeps failing delays no other, and is a problem only while it fails', async () => {
+  const { fleet, said, init } = await fleetOf(3);
+  await startAll(fleet);
+  const { client } = fleet.nodes[0]!;
+  await bootstrap(fleet.nodes[0]!);
+  for (const node of fleet.nodes.slice(1)) vi.spyOn(node.client, 'status').mockResolvedValue(null);
+  const join = client.join.bind(client);
+  const failing = vi
+    .spyOn(client, 'join')
+    .mockImplementation((id, ...rest) =>
+      id === 'n2' ? Promise.reject(new Error('cut off')) : join(id, ...rest),
+    );
+  fleet.setRecovery({ step: 'done', survivor: 'n1', keptIn: '/old' });
+  await form({ fleet, ...init });
+  expect(said).toContain('n3 has joined.');
+  const problem = expect.stringMatching(/n2 cannot join.*cut off/) as string;
+  await eventually(() => expect(fleet.recovery).toMatchObject({ rejoining: ['n2'], problem }));
+  failing.mockRestore();
+  await eventually(() =>
+    expect(fleet.recovery).toEqual({ step: 'done', survivor: 'n1', keptIn: '/old' }),
+  );
+}, 120_000);
+
+it("a user's join or removal replaces the plan for that node", async () => {
+  const { fleet, data } = await fleetOf(4);
+  const planned = () => data.load().flatMap((one) => (one.toJoin || one.toBeLearner ? one.id : []));
+  fleet.setPlan(['n2', 'n3', 'n4'], ['n1', 'n2']);
+  const withMembers = (index: number, ids: string[]) => {
+    const status = configuration(index, ids);
+    for (const [at, { raftPort }] of fleet.list().entries()) {
+      const member = status.members.find(({ id }) => id === `n${at + 1}`);
+      if (member) member.address = `127.0.0.1:${raftPort}`;
+    }
+    return status;
+  };
+  fleet.setConfiguration(withMembers(2, ['n1', 'n2']));
+  expect(planned()).toEqual(['n1', 'n3', 'n4']);
+  fleet.setConfiguration(withMembers(3, ['n2']));
+  expect(planned()).toEqual(['n3', 'n4']);
 });
 
 it('does not join a node that was added as a blank one', async () => {

@@ -56,7 +56,10 @@ function status() {
 
 function members() {
   const isAlone = readFileSync(state, 'utf8') === 'alone';
-  return [...(isAlone ? [member(id, 'a')] : initialMembers), ...joined];
+  return [
+    ...(isAlone ? initialMembers.filter((each) => each.id === id) : initialMembers),
+    ...joined,
+  ];
 }
 
 const server = createServer(async (request, response) => {

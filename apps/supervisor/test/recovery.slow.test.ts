@@ -136,7 +136,8 @@ it.each<[string, Interruption]>([
   const { fleet, data, pids, recoverer } = await ownRecoverer();
   interrupt(data, fleet);
   await recoverer.recover().catch(() => undefined);
-  await eventually(() => expect(JSON.stringify(fleet.recovery)).toContain('interrupted'));
+  expect(fleet.nodes.every(({ state }) => state === 'exited')).toBe(true);
+  expect(JSON.stringify(fleet.recovery)).toMatch(/interrupted|"rejoining":\["n1","n2","n3"\]/);
   pids.release();
   start();
   await expectRecovered();
@@ -198,5 +199,7 @@ it('keeps learners as learners, also the one whose log it recovers from', async 
   expect(await (await recover()).json()).toMatchObject({ survivor: 'n3', rejoining: ['n1', 'n2'] });
   await eventually(async () => expect((await list()).recovery).not.toHaveProperty('rejoining'));
   await expectRolesAt('n1');
-  expect(new DataDirectory(dataDir).load().filter((place) => place.toBeLearner)).toEqual([]);
+  await eventually(() =>
+    expect(new DataDirectory(dataDir).load().filter((place) => place.toBeLearner)).toEqual([]),
+  );
 });

@@ -47,7 +47,7 @@ export const Recovery = z.union([
     step: z.enum(['rebuilding', 'done']),
     survivor: z.string(),
     keptIn: z.string(),
-    /** The members that join the survivor. Missing once they have joined, or have failed to. */
+    /** The members that have yet to join the survivor, each as soon as it runs. Missing if none. */
     rejoining: z.array(z.string()).optional(),
     /** Why this step has failed, and what to do. */
     problem: z.string().optional(),

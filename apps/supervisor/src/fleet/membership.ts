@@ -52,6 +52,17 @@ export function membershipOf(
 }
 
 /**
+ * Whether the supervisor has nothing left to do for a node. It does not matter who has made the
+ * change, so a user's join or removal replaces the supervisor's plan.
+ */
+export function endsPlan(place: Place, { members, configurationCommitted }: Status): boolean {
+  if (place.membership?.removed) return true;
+  const member = members.find(({ id }) => id === place.id);
+  if (!member || !configurationCommitted) return false;
+  return place.toJoin ? !isIdTaken(place, members) : member.role === 'learner';
+}
+
+/**
  * Why a node must not be deleted; null if it is known to be no member.
  * @param reported the last configuration that a running node has reported
  */

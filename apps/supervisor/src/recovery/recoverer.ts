@@ -3,7 +3,6 @@ import type { DataDirectory, RecoveryPlan } from '../data/data-directory.js';
 import { messageOf, SupervisorError } from '../errors.js';
 import type { Fleet } from '../fleet/fleet.js';
 import type { NodeProcess } from '../fleet/node-process.js';
-import { form } from '../formation.js';
 import { checkQuorumIsLost, LogReport, planRecovery, refusal } from './plan.js';
 
 export interface RecovererInit {
@@ -21,13 +20,11 @@ const reason = 'a majority of the local voters has lost its volumes';
 /**
  * Recovers a local cluster from a permanent loss of quorum. It may be interrupted at any point. Before the plan is stored,
  * no volume has changed. While it is stored, no node starts, so each of its steps can be repeated. After that,
- * `cluster.json` lists the nodes that still have to join, and the formation continues at the next start.
+ * `cluster.json` lists the nodes that still have to join, and `completeMembership` joins them.
  */
 export class Recoverer {
   readonly #init: RecovererInit;
   #isRunning = false;
-  /** Ends the joins of the previous recovery, which wait for a leader without a timeout. */
-  #joins = new AbortController();
 
   constructor(init: RecovererInit) {
     this.#init = init;
@@ -46,9 +43,12 @@ export class Recoverer {
     if (this.#isRunning) throw new SupervisorError('conflict', 'A recovery is already running.');
     this.#isRunning = true;
     try {
-      const plan = this.#init.data.loadPlan() ?? (await this.#decide());
+      const { fleet, data } = this.#init;
+      const plan = data.loadPlan() ?? (await this.#decide());
       const done = await this.#rebuild(plan);
-      void this.#startAndJoin(plan);
+      const members = fleet.nodes.filter(({ id, place }) => id === plan.survivor || place.toJoin);
+      // The fleet reports a node that ends.
+      void Promise.allSettled(members.map(async (node) => node.start()));
       return done;
     } finally {
       this.#isRunning = false;
@@ -66,7 +66,6 @@ export class Recoverer {
     }
     const earlier = fleet.recovery;
     const wereUp = fleet.nodes.filter(({ state }) => state !== 'exited' && state !== 'stopping');
-    this.#joins.abort();
     fleet.setRecovery({ step: 'comparing' });
     try {
       await Promise.all(fleet.nodes.map((node) => node.stop()));
@@ -80,8 +79,7 @@ export class Recoverer {
       data.savePlan(plan);
       return plan;
     } catch (error) {
-      // The joins of an earlier recovery were aborted.
-      fleet.setRecovery(earlier?.step === 'done' ? { ...earlier, rejoining: undefined } : earlier);
+      fleet.setRecovery(earlier);
       // The fleet reports a node that ends.
       await Promise.allSettled(wereUp.map((node) => node.start()));
       throw error instanceof SupervisorError ? error : refusal(`${messageOf(error)}.`);
@@ -106,27 +104,27 @@ export class Recoverer {
 
   async #rebuild(plan: RecoveryPlan): Promise<Recovery> {
     const { fleet, data, say, signal } = this.#init;
-    const facts = this.#factsOf(plan);
-    const { survivor, keptIn } = facts;
+    const { survivor } = plan;
+    const keptIn = data.oldVolumesOf(plan);
+    const facts = { survivor, keptIn };
     fleet.setRecovery({ step: 'rebuilding', ...facts });
     const rejoining = fleet.nodes
-      .filter(({ id, place }) => id !== survivor && (place.toJoin || plan.rejoin.includes(id)))
+      .filter(({ id, removed }) => id !== survivor && !removed)
+      .filter(({ id, place }) => place.toJoin || plan.rejoin.includes(id))
       .map(({ id }) => id);
     try {
       const node = this.#survivorOf(plan);
       const others = fleet.nodes.filter((other) => other !== node);
       for (const { id } of others) data.moveAside(id, plan);
       await node.runOffline(['recover', '--reason', reason], signal);
-      fleet.setToJoin(new Set(rejoining));
-      fleet.setToBeLearners(plan.learners);
-      // The fleet only warns if it cannot save, but the plan must not go before this list is stored.
-      data.save(fleet.nodes.map(({ place }) => place));
+      fleet.setPlan(rejoining, plan.learners);
       data.removePlan();
     } catch (error) {
-      const problem =
-        `The recovery from ${survivor} is unfinished: ${messageOf(error)}\n` +
-        `No volume was deleted. Remove the cause, and recover again or restart the supervisor. To abandon the recovery, ` +
-        `stop the supervisor, delete ${data.planFile}, and move any volumes in ${keptIn} back.`;
+      const problem = signal.aborted
+        ? `The supervisor has stopped during the recovery from ${survivor}. Its next start finishes the recovery.`
+        : `The recovery from ${survivor} is unfinished: ${messageOf(error)}\n` +
+          `No volume was deleted. Remove the cause, and recover again or restart the supervisor. To abandon the recovery, ` +
+          `stop the supervisor, delete ${data.planFile}, and move any volumes in ${keptIn} back.`;
       fleet.setRecovery({ step: 'rebuilding', ...facts, problem });
       throw new SupervisorError('conflict', problem, { outcome: 'unknown' });
     }
@@ -136,31 +134,9 @@ export class Recoverer {
     return done;
   }
 
-  async #startAndJoin(plan: RecoveryPlan): Promise<void> {
-    const { fleet, say } = this.#init;
-    this.#joins = new AbortController();
-    const signal = AbortSignal.any([this.#init.signal, this.#joins.signal]);
-    try {
-      await this.#survivorOf(plan).start();
-      // A node that does not start fails its own join.
-      const others = fleet.nodes.filter(({ place }) => place.toJoin);
-      await Promise.allSettled(others.map((node) => node.start()));
-      await form({ fleet, say, signal });
-    } catch (error) {
-      if (signal.aborted) return;
-      const problem = `${messageOf(error)}\nStart and join the remaining nodes, or restart the supervisor.`;
-      say(problem);
-      fleet.setRecovery({ step: 'done', ...this.#factsOf(plan), problem });
-    }
-  }
-
   #survivorOf({ survivor }: RecoveryPlan): NodeProcess {
     const node = this.#init.fleet.nodes.find(({ id }) => id === survivor);
     if (node) return node;
     throw new SupervisorError('not-found', `There is no node '${survivor}' here.`);
-  }
-
-  #factsOf(plan: RecoveryPlan) {
-    return { survivor: plan.survivor, keptIn: this.#init.data.oldVolumesOf(plan) };
   }
 }

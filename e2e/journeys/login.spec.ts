@@ -72,6 +72,23 @@ test("each login link gives its server's role, and its secret leaves the address
   await expect(role).toHaveAccessibleName('Role: reader');
 });
 
+test('Log out ends the login in all tabs, and a reload does not bring it back', async ({
+  page,
+}) => {
+  await page.goto(links.connected);
+  await expect(roleIn(page)).toHaveAccessibleName('Role: reader');
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await roleIn(other).click();
+  await other.getByRole('button', { name: 'Log out' }).click();
+  for (const tab of [other, page]) {
+    await expect(tab.getByRole('dialog', { name: 'Enter your token' })).toBeVisible();
+  }
+  await other.close();
+  await page.reload();
+  await expect(page.getByRole('dialog', { name: 'Enter your token' })).toBeVisible();
+});
+
 for (const server of ['local', 'connected'] as const) {
   test(`without the link, the ${server} dashboard asks for a token`, async ({ page }) => {
     const { origin } = new URL(links[server]);

@@ -27,10 +27,9 @@ test('a window opened with all nodes down deletes no member, and recovers the ke
 
   await cluster.act('n2', 'kill');
   await dashboard.goTo('cluster');
-  const manual = await page.getByRole('link', { name: 'How to repair' }).getAttribute('href');
-  const response = await page.request.get(manual ?? '');
-  expect(response.headers()['content-type']).toContain('text/plain');
-  expect(await response.text()).toContain('## Permanent loss of quorum');
+  await page.getByRole('button', { name: 'How to repair' }).click();
+  await expect(dialog).toContainText('Start n2 with its data.');
+  await dialog.getByRole('button', { name: 'Close' }).click();
   await expect(recover).toBeHidden();
 
   await wipe('n2', 'the quorum is lost permanently');

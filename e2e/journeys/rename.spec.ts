@@ -28,6 +28,35 @@ test('a duplicated and renamed key keeps 1 MiB of binary data, and its TTL at th
   }
 });
 
+test('a rename and a duplicate are undone like other writes, and never overwrite a key', async ({
+  cluster,
+  dashboard,
+  page,
+}) => {
+  const dialog = new CopyDialog(dashboard);
+  const values = () => Promise.all(['a', 'b', 'c'].map((key) => cluster.get('n1', key)));
+  const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  await cluster.set('n1', 'a', 'first');
+  await dialog.open('Rename', 'a');
+  await dialog.confirm('b');
+  await dialog.expectKey('b');
+  await dialog.open('Duplicate', 'b');
+  await dialog.confirm('c');
+  await click('Undo the change of c');
+  await expect.poll(values).toEqual([null, 'first', null]);
+
+  await cluster.set('n1', 'a', 'theirs');
+  await click('Undo the change of b');
+  await expect(page.getByTestId('write').first()).toContainText('“a” exists again');
+  await cluster.request('n1', 'DELETE', '/kv/a');
+  await cluster.set('n1', 'b', 'second');
+  await click('Undo the change of b');
+  await click('Rename it back');
+  await expect.poll(values).toEqual(['second', null, null]);
+  await click('Redo the change of a');
+  await expect.poll(values).toEqual([null, 'second', null]);
+});
+
 test('a renamed key keeps a full lease, and never outlives it', async ({ cluster, dashboard }) => {
   const dialog = new CopyDialog(dashboard);
   const granted = await cluster.request('n1', 'POST', '/leases?ttlMs=600000');

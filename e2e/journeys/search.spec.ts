@@ -34,7 +34,7 @@ test("the page's own writes update the results, without another download", async
   await main.getByLabel('Delete c', { exact: true }).click();
   await main.getByRole('button', { name: 'Confirm delete c' }).click();
   await expect(rows).toHaveText(['b needle']);
-  await main.getByRole('button', { name: 'Undo' }).click();
+  await main.getByRole('button', { name: 'Undo' }).first().click();
   await expect(rows).toHaveText(['b needle', 'c needle']);
 
   await main.getByRole('button', { name: 'Import…' }).click();

@@ -11,6 +11,11 @@ export function loginSecret(): string | null {
   return browserStorage()?.getItem(loginKey()) ?? null;
 }
 
+/** Ends the login in all tabs. The link itself stays valid until its server stops. */
+export function forgetLogin(): void {
+  browserStorage()?.removeItem(loginKey());
+}
+
 export function leadsToSupervisor(url: string): boolean {
   return ['api/', 'nodes/', 'socket.io/'].some((folder) =>
     url.startsWith(new URL(folder, location.href).href),

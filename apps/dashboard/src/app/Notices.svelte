@@ -10,6 +10,7 @@
 
   const sentences: Sentences<Notice> = {
     failed: ({ problem }) => failureText(problem),
+    interrupted: ({ text }) => text,
     replaced: () => 'This is a new cluster. The history of the old one was cleared.',
     returned: ({ node, events, missing }) =>
       missing > 0

@@ -34,6 +34,9 @@
       {#if access.hasOwnToken}
         <button type="button" class="button" onclick={access.forget}>Forget token</button>
       {/if}
+      {#if access.hasLogin}
+        <button type="button" class="button" onclick={access.logOut}>Log out</button>
+      {/if}
     </div>
   </Menu>
 {/if}

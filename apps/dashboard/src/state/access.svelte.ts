@@ -1,4 +1,5 @@
 import { type Access as Granted, AccessRole, type TokenScope } from '@quorate/contract';
+import { forgetLogin, loginSecret } from '../api/login.js';
 import { nodeToken } from '../api/node-token.js';
 
 /** What the nodes allow this page to do, and the dialog for another token. */
@@ -6,6 +7,7 @@ export class Access {
   #granted = $state.raw<Granted | null>(null);
   #neededRole = $state<AccessRole | null>(null);
   #hasOwnToken = $state(nodeToken.value !== null);
+  #hasLogin = $state(loginSecret() !== null);
   #isRefused = $state(false);
   #isAsking = $state(false);
   /** What the page was granted before a new login, until a node has accepted that login. */
@@ -57,6 +59,11 @@ export class Access {
     return this.#hasOwnToken;
   }
 
+  /** Whether this browser has opened a login link. */
+  get hasLogin(): boolean {
+    return this.#hasLogin;
+  }
+
   /** Whether a node wants a token, or does not know this one. */
   get isRefused(): boolean {
     return this.#isRefused;
@@ -84,6 +91,13 @@ export class Access {
 
   readonly forget = (): void => this.use('');
 
+  /** Forgets the login, this tab's own token, and all that the page has read with them. */
+  readonly logOut = (): void => {
+    forgetLogin();
+    nodeToken.keep('');
+    this.startOver();
+  };
+
   use(token: string): void {
     const isOther = token !== (nodeToken.value ?? '');
     nodeToken.keep(token);
@@ -100,6 +114,7 @@ export class Access {
    * token as before, so the page keeps its unsaved edits unless the nodes grant something else.
    */
   loggedIn(): void {
+    this.#hasLogin = true;
     this.#beforeLogin ??= this.#granted;
     const keepsOwnToken = !this.#isAsking && !this.#isRefused;
     this.use(keepsOwnToken ? (nodeToken.value ?? '') : '');

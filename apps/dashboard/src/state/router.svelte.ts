@@ -6,6 +6,8 @@ export class Router {
   /** The address that `#route` was read from. */
   #known: string;
 
+  #mayLeave: (() => boolean) | null = null;
+
   /** @param window whose address it is */
   constructor(private readonly window: Pick<Window, 'location' | 'history'>) {
     this.#known = window.location.hash;
@@ -47,8 +49,19 @@ export class Router {
     this.#known = this.window.location.hash;
   }
 
+  /** Asks `mayLeave` before the page follows another address, until the returned function is called. */
+  guard(mayLeave: () => boolean): () => void {
+    this.#mayLeave = mayLeave;
+    return () => (this.#mayLeave = null);
+  }
+
   /** Call this when the address has changed. */
   readonly moved = (): void => {
+    if (this.window.location.hash !== this.#known && this.#mayLeave?.() === false) {
+      // A page cannot cancel Back, so it goes to its old address again.
+      this.window.history.pushState(null, '', this.#known);
+      return;
+    }
     this.#known = this.window.location.hash;
     this.#route = routeOf(this.#known);
   };

@@ -93,6 +93,7 @@ export class Recoverer {
       try {
         logs.push(LogReport.parse(await node.runOffline(['recover'], this.#init.signal)));
       } catch (error) {
+        if (this.#init.signal.aborted) throw refusal('The supervisor is stopping.');
         throw refusal(
           `The log of ${node.id} may be the newest, but cannot be read: ${messageOf(error)}\n` +
             `To recover without it, move ${this.#init.data.volumeOf(node.id)} elsewhere.`,

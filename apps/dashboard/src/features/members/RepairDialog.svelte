@@ -68,7 +68,10 @@
         {/if}
       {:else if offered && (isLost || toStart.length > 0)}
         <p>
-          {#if !isLost}Recover only if too many volumes are permanently lost.{/if}
+          {#if !isLost}
+            Recover only if their data is permanently lost, and never if they run behind a
+            partition.
+          {/if}
           This dashboard does not run {list(foreignMembers(present))}, so the recovery is manual.
         </p>
         <button type="button" class="button" onclick={() => (steps = offered)}>

@@ -22,9 +22,12 @@ type Request = `${Operation}:${string}` | 'start' | 'recover';
 export class Membership {
   readonly #pending = new SvelteSet<Request>();
 
+  #withdrawRefusal: (() => void) | undefined;
+
+  /** @param onFailure shows a problem, and returns a function that withdraws it */
   constructor(
     private readonly cluster: Pick<Cluster, 'present' | 'addressOf' | 'isLive'>,
-    private readonly onFailure: (problem: Problem) => void,
+    private readonly onFailure: (problem: Problem) => () => void,
   ) {}
 
   /** Whether such a change of this node is waiting for its answer. */
@@ -79,11 +82,13 @@ export class Membership {
     return this.#pending.has('recover');
   }
 
-  /** The banner follows a recovery that has begun. A notice would stay after it has finished. */
+  /** The banner follows a recovery that has begun. A refusal is shown until the next attempt. */
   recover(): Promise<void> {
+    this.#withdrawRefusal?.();
     return this.#perform('recover', () =>
       recoverCluster().catch((error: unknown) => {
-        if (problemOf(error, 'change').outcome === 'not-applied') throw error;
+        const problem = problemOf(error, 'change');
+        if (problem.outcome === 'not-applied') this.#withdrawRefusal = this.onFailure(problem);
       }),
     );
   }

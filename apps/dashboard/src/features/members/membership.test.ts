@@ -20,7 +20,10 @@ function answering(answer: (url: string) => Response, present = observed()) {
   onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
   const membership = new Membership(
     { present, isLive: (id) => live.has(id), addressOf: (id) => ({ id, url: `http://${id}` }) },
-    (problem) => failures.push(problem),
+    (problem) => {
+      failures.push(problem);
+      return () => void failures.splice(failures.indexOf(problem), 1);
+    },
   );
   return { membership, asked, failures, live };
 }
@@ -91,9 +94,10 @@ test.each(['not-applied', 'unknown'])(
 test.each([
   ['not-applied', 1],
   ['unknown', 0],
-])('a recovery that fails with the outcome %s leaves %i notices', async (outcome, notices) => {
+])('two recoveries that fail with the outcome %s leave %i notices', async (outcome, notices) => {
   const body = { code: 'conflict', message: 'No.', outcome, retryable: false, leader: null };
   const { membership, failures } = answering(() => Response.json(body, { status: 409 }));
+  await membership.recover();
   await membership.recover();
   expect(failures).toHaveLength(notices);
 });

@@ -7,7 +7,6 @@
   import { verbatim } from '../../../ui/verbatim.js';
   import { textOf } from '../logic/value-text.js';
   import type { KeyCopy } from '../state/key-copy.svelte.js';
-  import { useKeySearch } from '../state/key-search.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { startOf } from '../state/previews.js';
   import { useWhyNoSource, useWhyNot } from '../state/why-not.js';
@@ -21,7 +20,6 @@
   const { copy, go, onclose }: Props = $props();
 
   const store = useLiveStore();
-  const search = useKeySearch();
   const whyNot = useWhyNot();
   const whyNoSource = useWhyNoSource();
   const closed = new AbortController();
@@ -33,12 +31,9 @@
   async function onsubmit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (!isPossible || !store.source) return;
+    const isDone = await copy.run(store.source.address, closed.signal);
+    if (!isDone) store.refresh();
     // The dialog may be closed before the response arrives.
-    const sent = copy;
-    const isDone = await sent.run(store.source.address, closed.signal);
-    if (isDone) search.update(sent.to, sent.shown.value);
-    if (isDone && sent.verb === 'Rename') search.update(sent.from, null);
-    store.refresh();
     if (!isDone || closed.signal.aborted) return;
     go({ key: to });
     onclose();

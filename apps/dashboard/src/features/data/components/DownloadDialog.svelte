@@ -1,6 +1,6 @@
 <script lang="ts">
   import { sizeText } from '@quorate/contract';
-  import { useRouter } from '../../../state/context.js';
+  import { useCluster, useRouter } from '../../../state/context.js';
   import { count } from '../../../text/phrases.js';
   import { verbatim } from '../../../ui/verbatim.js';
   import { Job } from '../state/job.svelte.js';
@@ -18,6 +18,7 @@
   const { kind, prefix: suggested, onclose }: Props = $props();
   let prefix = $derived(suggested);
 
+  const cluster = useCluster();
   const router = useRouter();
   const store = useLiveStore();
   const job = new Job();
@@ -28,7 +29,7 @@
     run: (source: Source) =>
       job.run(
         kind === 'export'
-          ? exportKeys(source, prefix, (bytes) => (exportedBytes = bytes))
+          ? exportKeys(source, cluster, prefix, (bytes) => (exportedBytes = bytes))
           : saveBackup(source),
         'read',
       ),

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, type Snippet } from 'svelte';
   import type { Problem } from '../../../api/failure.js';
+  import { useNotices, useRouter } from '../../../state/context.js';
   import Dialog from '../../../ui/Dialog.svelte';
   import type { Job } from '../state/job.svelte.js';
   import type { Source } from '../state/kv-api.js';
@@ -28,8 +29,43 @@
 
   const states = { running: 'Working…', done: 'Done.', stopped: 'Stopped.', failed: 'Failed.' };
   const store = useLiveStore();
-  const leave = $derived(job.isRunning ? job.stop : onclose);
-  onDestroy(() => job.stop());
+  const leave = $derived(job.isRunning ? job.stop : close);
+  const notices = useNotices();
+  const router = useRouter();
+  /** Settles when the job's last request has ended. */
+  let running: Promise<void> | undefined;
+  /** Whether leaving the page has stopped the job, so that the user may not see how it ended. */
+  let isAbandoned = false;
+
+  $effect(() => (job.isRunning ? router.guard(askToLeave) : undefined));
+
+  onDestroy(() => {
+    if (!job.isRunning && !isAbandoned) return;
+    job.stop();
+    const name = title;
+    void running?.then(() => notices.add({ kind: 'interrupted', text: report(name) }));
+  });
+
+  const report = (name: string) =>
+    `${name}: ${job.state === 'done' ? states.done : states.stopped} ${describe(job.progress)}`;
+
+  function close(): void {
+    isAbandoned = false;
+    onclose();
+  }
+
+  function askToLeave(): boolean {
+    isAbandoned = confirm(`${title}: ${describe(job.progress)} Stop here, and leave the page?`);
+    if (isAbandoned) job.stop();
+    return isAbandoned;
+  }
+
+  function onpagehide(): void {
+    if (!job.isRunning) return;
+    job.stop();
+    const more = start.loses ? ' Its last request may have changed more.' : '';
+    notices.keepForNextLoad(report(title) + more);
+  }
 
   /** The request that failed may have done more than the job has counted. */
   const isInDoubt = $derived(job.problem?.asked === 'change' && job.problem.outcome === 'unknown');
@@ -45,9 +81,11 @@
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
-    if (start.isPossible && store.source) void start.run(store.source).then(store.refresh);
+    if (start.isPossible && store.source) running = start.run(store.source).then(store.refresh);
   }
 </script>
+
+<svelte:window onbeforeunload={(event) => job.isRunning && event.preventDefault()} {onpagehide} />
 
 <!-- Esc stops a running job. The dialog then opens again, to say how far the job came. -->
 {#key job.isRunning}

@@ -115,7 +115,7 @@
             class="button"
             disabled={reason !== null}
             title={reason}
-            onclick={() => found && startCopy(new KeyCopy(verb, key, found))}
+            onclick={() => found && startCopy(new KeyCopy(verb, key, found, writes))}
           >
             {verb}…
           </button>

@@ -28,7 +28,8 @@
   const key = $derived(router.params.key ?? null);
   /** The open editor. A key with an unsaved draft opens with it. */
   let edit = $derived.by(() => {
-    const shown = key;
+    // A click on a folder closes the editor too.
+    const [shown] = [key, prefix];
     return untrack(() => drafts.of(shown));
   });
 

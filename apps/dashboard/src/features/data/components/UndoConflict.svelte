@@ -2,7 +2,7 @@
   import type { Address } from '../../../api/node-stream.js';
   import { duration } from '../../../text/notation.js';
   import { visible } from '../../../text/visible.js';
-  import type { Lifetime } from '../logic/kv-request.js';
+  import { type Lifetime, renamedKeyOf } from '../logic/kv-request.js';
   import { useDrafts } from '../state/drafts.js';
   import type { Expected, Undo } from '../state/undo.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
@@ -20,11 +20,12 @@
 
   const { writes } = useDrafts();
   const whyNot = useWhyNot();
-  const name = $derived(visible(undo.operation.key));
+  const renamed = $derived(renamedKeyOf(undo.operation));
+  const name = $derived(visible(renamed ?? undo.operation.key));
   /** null if the key did not exist before the write. */
   const old = $derived(undo.operation.verb === 'set' ? undo.operation : null);
-  const hasChoice = $derived(theirs !== null || old !== null);
-  const mayForce = $derived(theirs !== null && undo.isRepeated);
+  const hasChoice = $derived(theirs !== null || (old !== null && renamed === undefined));
+  const mayForce = $derived(theirs !== null && undo.isRepeated && renamed === undefined);
   const disabled = $derived(address === null || whyNot() !== null || !undone.isUndoable);
   const showsExpiry = $derived(
     [theirs, old].some((one) => (one?.lease ?? one?.ttlMs) !== undefined),
@@ -49,7 +50,9 @@
       <b>The key has expired or was deleted. Nothing was written.</b>
     {/if}
     {#if theirs && showsExpiry}The current value {expiryText(theirs)}.{/if}
-    {#if old === null}
+    {#if renamed !== undefined}
+      {#if theirs}It can get its old name back, with the current value.{/if}
+    {:else if old === null}
       The key did not exist before your change.
     {:else if showsExpiry}
       The old value {old.keepTtl && theirs ? 'would keep that expiry' : expiryText(old)}.
@@ -69,7 +72,11 @@
         {disabled}
         onclick={() => replace(theirs)}
       >
-        {old ? 'Restore the old value' : 'Delete the key'}
+        {renamed === undefined
+          ? old
+            ? 'Restore the old value'
+            : 'Delete the key'
+          : 'Rename it back'}
       </button>
     {/if}
     {#if mayForce}

@@ -5,7 +5,7 @@
   import { causeText, failureText } from '../../../text/failure.js';
   import { integer } from '../../../text/notation.js';
   import { visible } from '../../../text/visible.js';
-  import { requestOf } from '../logic/kv-request.js';
+  import { renamedKeyOf, requestOf } from '../logic/kv-request.js';
   import { useDrafts } from '../state/drafts.js';
   import { Undo } from '../state/undo.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
@@ -20,9 +20,13 @@
   const whyNot = useWhyNot();
   const { operation, problem, index, isInDoubt } = $derived(write);
   const name = $derived(visible(operation.key));
-  const title = $derived(
-    `${write.isUndo ? 'Undo: ' : ''}${operation.verb === 'set' ? 'Write' : 'Delete'} ${name}`,
+  const renamed = $derived(renamedKeyOf(operation));
+  const verb = $derived(
+    renamed === undefined
+      ? { set: 'Write', remove: 'Delete' }[operation.verb]
+      : `Rename ${visible(renamed)} to`,
   );
+  const title = $derived(`${write.isUndo ? 'Undo: ' : ''}${verb} ${name}`);
   const isExpired = ({ deadline }: Write) => deadline <= cluster.present.at;
   const undo = $derived(write instanceof Undo ? write : null);
   const isTooLate = $derived(undo?.undone ? isExpired(undo.undone) : false);
@@ -31,6 +35,8 @@
   function explain(failure: Problem): string {
     // The error of a retry says nothing about the first attempt.
     if (isInDoubt) return `${causeText(failure)} This may have taken effect.`;
+    if (undo && failure.code === 'lease-not-found')
+      return 'The old value’s lease has ended, so this cannot be undone.';
     if (!isConflict(failure)) return failureText(failure);
     if (undo) return 'The key is not as this page left it. Nothing was written.';
     return write.before === null
@@ -77,7 +83,9 @@
     {:else if address && write.isUndoable && !isExpired(write)}
       {@render button(write.isUndo ? 'Redo' : 'Undo', () => void writes.undo(write, address))}
     {/if}
-    <CopyCurl request={requestOf(write.address.url, operation)} label="curl" />
+    {#if renamed === undefined}
+      <CopyCurl request={requestOf(write.address.url, operation)} label="curl" />
+    {/if}
   </div>
 {/snippet}
 

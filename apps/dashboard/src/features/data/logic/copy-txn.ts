@@ -1,11 +1,14 @@
 import type { TxnOperation, TxnRequest } from '@quorate/contract';
-import { type Found, lifetimeToWrite } from './kv-request.js';
+import { bytesOf } from './key-state.js';
+import { type Shown, lifetimeToWrite } from './kv-request.js';
 
 export type CopyVerb = 'Rename' | 'Duplicate';
 
 /** A transaction that applies only while `from` is as it was found, and `to` does not exist. */
-export function copyTxn(verb: CopyVerb, from: string, to: string, found: Found): TxnRequest {
-  const value = btoa(Array.from(found.value, (byte) => String.fromCharCode(byte)).join(''));
+export function copyTxn(verb: CopyVerb, from: string, to: string, found: Shown): TxnRequest {
+  const value = btoa(
+    Array.from(bytesOf(found.value), (byte) => String.fromCharCode(byte)).join(''),
+  );
   const lifetime = lifetimeToWrite(found);
   const set: TxnOperation = { type: 'set', key: to, value, encoding: 'base64', ...lifetime };
   return {

@@ -16,8 +16,7 @@ export interface Expiry {
 /** What a key holds, regardless of the entry that wrote it; null if it does not exist. */
 export type KeyState = {
   readonly value: string | Uint8Array;
-  /** Missing after a write that kept whatever TTL or lease the key had. */
-  readonly expiry?: Expiry;
+  readonly expiry: Expiry;
 } | null;
 
 /** A TTL counts from an unknown time between the request and its response. */
@@ -31,9 +30,8 @@ export function expiryOf({ ttlMs, lease }: Lifetime, sentAt: number, answeredAt:
 export function isAsExpected(expected: KeyState, found: KeyState, at: number): boolean {
   if (expected === null) return found === null;
   const { value, expiry } = expected;
-  if (found === null) return expiry !== undefined && expiry.earliest <= at + toleranceMs;
-  const hasExpiry = !expiry || !found.expiry || isSameExpiry(expiry, found.expiry);
-  return hasExpiry && isSameValue(value, found.value);
+  if (found === null) return expiry.earliest <= at + toleranceMs;
+  return isSameExpiry(expiry, found.expiry) && isSameValue(value, found.value);
 }
 
 function isSameExpiry(one: Expiry, other: Expiry): boolean {
@@ -49,5 +47,5 @@ function isSameValue(one: string | Uint8Array, other: string | Uint8Array): bool
   return first.length === second.length && first.every((byte, at) => byte === second[at]);
 }
 
-const bytesOf = (value: string | Uint8Array) =>
+export const bytesOf = (value: string | Uint8Array): Uint8Array =>
   typeof value === 'string' ? new TextEncoder().encode(value) : value;

@@ -139,7 +139,9 @@ export class TreeRows {
   #itemRow(item: TreeItem, position: Omit<Position, 'id'>): Row {
     const id = idOf(item);
     // A key can be equal to the prefix of its group.
-    const label = visible(nameOf(item).slice(position.under.length) || nameOf(item));
+    // A token's prefix may end in the middle of a name.
+    const folder = position.under.slice(0, position.under.lastIndexOf('/') + 1);
+    const label = visible(nameOf(item).slice(folder.length) || nameOf(item));
     return {
       ...item,
       ...position,

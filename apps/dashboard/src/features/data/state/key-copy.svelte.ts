@@ -1,6 +1,7 @@
 import type { TxnRequest } from '@quorate/contract';
 import { type Problem, problemOf } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-stream.js';
+import { pageTime } from '../../../state/page-clock.js';
 import { placeName } from '../../../text/cluster.js';
 import { failureText } from '../../../text/failure.js';
 import { visible } from '../../../text/visible.js';
@@ -8,6 +9,7 @@ import { copyTxn, type CopyVerb } from '../logic/copy-txn.js';
 import type { Found } from '../logic/kv-request.js';
 import { mayBeApplied, newIdempotencyKey } from '../logic/retry.js';
 import { readKey, transact } from './kv-api.js';
+import type { Writes } from './writes.svelte.js';
 
 /** Renames or duplicates a key in one transaction, which never overwrites a key. */
 export class KeyCopy {
@@ -17,12 +19,13 @@ export class KeyCopy {
   /** Why the latest attempt failed. */
   failure = $state<string | null>(null);
   /** The transaction that was sent, until its outcome is known. */
-  #pending = $state.raw<{ to: string; txn: TxnRequest; id: string } | null>(null);
+  #pending = $state.raw<{ to: string; txn: TxnRequest; id: string; sentAt: number } | null>(null);
 
   constructor(
     readonly verb: CopyVerb,
     readonly from: string,
     shown: Found,
+    private readonly writes: Writes,
   ) {
     this.to = $state(from);
     this.shown = $state.raw(shown);
@@ -40,11 +43,17 @@ export class KeyCopy {
     try {
       if (this.#pending?.to !== to) {
         if (!(await this.#isAsShown(address)) || cancelled.aborted) return false;
-        this.#pending = { to, id: newIdempotencyKey(), txn: copyTxn(verb, from, to, this.shown) };
+        const txn = copyTxn(verb, from, to, this.shown);
+        this.#pending = { to, id: newIdempotencyKey(), txn, sentAt: pageTime() };
       }
-      const { succeeded } = await transact(address, this.#pending.txn, this.#pending.id);
+      const { txn, id, sentAt } = this.#pending;
+      const { succeeded, index } = await transact(address, txn, id);
       this.#pending = null;
-      if (!succeeded && (await this.#isAsShown(address))) {
+      if (succeeded) {
+        const { value, ttlMs, lease } = this.shown;
+        const created = { key: to, value, ttlMs, lease, ...(verb === 'Rename' && { from }) };
+        this.writes.addCreated(address, { verb: 'set', ...created }, index, sentAt);
+      } else if (await this.#isAsShown(address)) {
         this.failure = `“${visible(to)}” exists already. Nothing was changed. Choose another name.`;
       }
       return succeeded;

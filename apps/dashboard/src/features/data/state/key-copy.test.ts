@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { FakeStore } from '../../../../test/fake-store.js';
 import { KeyCopy } from './key-copy.svelte.js';
 import { readKey } from './kv-api.js';
+import { Writes } from './writes.svelte.js';
 
 const address = { id: 'n1', url: 'http://localhost:8000' };
 const { signal } = new AbortController();
@@ -19,7 +20,8 @@ async function failingRename(...codes: string[]) {
     return Promise.resolve(Response.json(body, { status: 503 }));
   });
   store.set('a', '1');
-  const copy = new KeyCopy('Rename', 'a', (await readKey({ address, consistency: 'local' }, 'a'))!);
+  const found = await readKey({ address, consistency: 'local' }, 'a');
+  const copy = new KeyCopy('Rename', 'a', found!, new Writes());
   copy.to = 'b';
   return { copy, sent };
 }

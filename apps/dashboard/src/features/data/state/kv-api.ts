@@ -1,4 +1,4 @@
-import type { Schema } from '@quorate/client';
+import { QuorateError, type Schema } from '@quorate/client';
 import {
   type Consistency,
   KeyTree,
@@ -10,6 +10,7 @@ import {
 import { backend } from '../../../api/backend.js';
 import type { Address } from '../../../api/node-stream.js';
 import { request, withClient } from '../../../api/request.js';
+import { copyTxn } from '../logic/copy-txn.js';
 import {
   type Found,
   type PrefixOperation,
@@ -29,12 +30,21 @@ export interface Source {
   readonly consistency: Consistency;
 }
 
-export function writeKey(
+/** @param replaced for a rename, the value of the key that it removes */
+export async function writeKey(
   address: Address,
   operation: WriteOperation,
   replaced: Replaced,
   idempotencyKey: string,
 ): Promise<Written> {
+  if (operation.verb === 'set' && operation.from !== undefined) {
+    // No key has the index 0, so a rename without a known value fails its condition.
+    const index = replaced === 'any' ? 0 : (replaced?.index ?? 0);
+    const txn = copyTxn('Rename', operation.from, operation.key, { ...operation, index });
+    const answer = await transact(address, txn, idempotencyKey);
+    if (answer.succeeded) return answer;
+    throw new QuorateError('condition-failed', 'One of the two keys has changed.');
+  }
   const headers = { ...conditionOf(replaced), 'idempotency-key': idempotencyKey };
   return send(address, operation, Written, headers);
 }

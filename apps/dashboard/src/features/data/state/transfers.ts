@@ -19,8 +19,8 @@ const clientOf = ({ address: { url } }: Source, others: readonly string[] = []) 
   connect([url, ...others], { ...clientOptions(url), discover: false });
 const fileName = (type: string) => `quorate-${new Date().toISOString().slice(0, 19)}.${type}`;
 
-/** A client that moves to another member if its node fails, so that a long series of writes survives a failover. */
-function writerOf(source: Source, cluster: Cluster) {
+/** A client that moves to another member if its node fails, so that a long job survives a failover. */
+function clusterClientOf(source: Source, cluster: Cluster) {
   const { nodes } = cluster.present;
   const own = nodes.find(({ id }) => id === source.address.id);
   const others = nodes
@@ -37,7 +37,7 @@ export async function* importKeys(
   cluster: Cluster,
   input: CheckedImport,
 ): AsyncGenerator<number> {
-  const client = writerOf(source, cluster);
+  const client = clusterClientOf(source, cluster);
   try {
     for await (const { imported, errors } of writeImport(client, input)) {
       yield imported;
@@ -54,14 +54,22 @@ export async function* importKeys(
 /** Yields the number of keys. @param saved gets the file's size in bytes */
 export async function* exportKeys(
   source: Source,
+  cluster: Cluster,
   prefix: string,
   saved: (bytes: number) => void,
 ): AsyncGenerator<number> {
   const { consistency } = source;
   const parts: Blob[] = [];
   const lines: string[] = [];
-  for await (const line of exportLines(clientOf(source), prefix, { consistency })) {
-    if (lines.push(line) === linesInBlob) yield parts.push(new Blob(lines.splice(0))) * linesInBlob;
+  // A local export is the copy of one node.
+  const client = consistency === 'local' ? clientOf(source) : clusterClientOf(source, cluster);
+  try {
+    for await (const line of exportLines(client, prefix, { consistency })) {
+      if (lines.push(line) === linesInBlob)
+        yield parts.push(new Blob(lines.splice(0))) * linesInBlob;
+    }
+  } finally {
+    await client.close();
   }
   yield parts.length * linesInBlob + lines.length;
   const file = new Blob([...parts, ...lines]);
@@ -77,7 +85,7 @@ export async function* changeFailedJobs(
   change: 'retry' | 'remove',
   counted: (failed: number) => void,
 ): AsyncGenerator<number> {
-  const client = writerOf(source, cluster);
+  const client = clusterClientOf(source, cluster);
   try {
     const managed = new ManagedQueue(client, queue);
     counted(await managed.countFailed());

@@ -2,8 +2,9 @@ import { QuorateError } from '@quorate/client';
 import { problemOf } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-stream.js';
 import { pageTime } from '../../../state/page-clock.js';
+import { visible } from '../../../text/visible.js';
 import { isAsExpected, type KeyState } from '../logic/key-state.js';
-import type { WriteOperation } from '../logic/kv-request.js';
+import { renamedKeyOf, type WriteOperation } from '../logic/kv-request.js';
 import { isConflict, keepsLifetime, type Present, Write } from './write.svelte.js';
 
 /** What an undo may replace: the key in this state, or `any` value of a key that exists. */
@@ -46,19 +47,32 @@ export class Undo extends Write {
   protected override async prepare(): Promise<void> {
     const { operation, before, expected, isInDoubt } = this;
     if (before === 'any' || expected === 'any') return;
+    const isRename = renamedKeyOf(operation) !== undefined;
     const present = await this.readPresent();
     // An earlier attempt may have been applied, and only the same request can find that out.
-    if (isInDoubt && present?.index !== before?.index) return;
-    const hasNothingToRemove = present === null && operation.verb === 'remove';
-    if (hasNothingToRemove || !isAsExpected(expected, present, pageTime())) {
+    if (isInDoubt && (isRename || present?.index !== before?.index)) return;
+    // Such an undo has no meaning for a key that has expired, even on time.
+    const needsKey = operation.verb === 'remove' || isRename || keepsLifetime(operation);
+    const isGone = needsKey && present === null && expected !== null;
+    if (isGone || !isAsExpected(expected, present, pageTime())) {
       this.conflict = { theirs: present };
       throw new QuorateError('condition-failed', 'The key is not as this page left it.');
     }
     this.before = present;
-    if (!keepsLifetime(operation)) this.replacedExpiry = present?.expiry ?? null;
+    if (isRename && present) await this.#prepareRename(present);
+    else if (!keepsLifetime(operation)) this.replacedExpiry = present?.expiry ?? null;
     // A key that is gone has no TTL or lease to keep. It gets the one that the user last saw.
     else if (present === null && operation.verb === 'set') {
       this.operation = { ...operation, keepTtl: false };
     }
+  }
+
+  /** The key moves back with its present value and expiry, and overwrites nothing. */
+  async #prepareRename({ value, ttlMs, lease }: NonNullable<Present>): Promise<void> {
+    const { key } = this.operation;
+    if (await this.readPresent(key)) {
+      throw new QuorateError('invalid-argument', `“${visible(key)}” exists again.`);
+    }
+    this.operation = { verb: 'set', key, from: renamedKeyOf(this.operation), value, ttlMs, lease };
   }
 }

@@ -1,12 +1,19 @@
+import type { Consistency } from '@quorate/contract';
 import { type Problem, problemOf } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-stream.js';
 import { pageTime } from '../../../state/page-clock.js';
 import { type Expiry, expiryOf, type KeyState } from '../logic/key-state.js';
-import type { Found, Replaced, Shown, WriteOperation } from '../logic/kv-request.js';
+import {
+  type Found,
+  renamedKeyOf,
+  type Replaced,
+  type Shown,
+  type WriteOperation,
+} from '../logic/kv-request.js';
 import { mayBeApplied, newIdempotencyKey } from '../logic/retry.js';
 import { readKey, writeKey } from './kv-api.js';
 
-/** A key as a linearizable read has found it; null if it does not exist. */
+/** A key as a read has found it; null if it does not exist. */
 export type Present = (Found & { readonly expiry: Expiry }) | null;
 
 /**
@@ -58,6 +65,9 @@ export class Write {
   inverse(): WriteOperation | null {
     const { before, operation, deadline } = this;
     const { key } = operation;
+    if (operation.verb === 'set' && operation.from !== undefined) {
+      return { ...operation, key: operation.from, from: key };
+    }
     const leftMs = Math.ceil(deadline - pageTime());
     if (before === 'any' || leftMs <= 0) return null;
     if (before === null) return { verb: 'remove', key };
@@ -76,13 +86,33 @@ export class Write {
       const { operation, before } = this;
       this.#firstSentAt ??= pageTime();
       const { index } = await writeKey(address, operation, before, this.#idempotencyKey);
-      this.left = stateAfter(operation, this.#firstSentAt);
-      [this.index, this.isInDoubt, this.isUndoable] = [index, false, before !== 'any'];
+      const kept = keepsLifetime(operation) ? await this.#expiryAfter(index) : undefined;
+      this.settle(index, this.#firstSentAt, kept);
     } catch (error) {
       const problem = problemOf(error, 'change');
       this.problem = isSent ? problem : Object.assign(problem, { outcome: 'not-applied' });
       this.isInDoubt = mayBeApplied(this.problem, this.isInDoubt);
     }
+  }
+
+  /**
+   * Records that a node has acknowledged the write.
+   * @param sentAt the page time of the first attempt
+   * @param expiry by default, that of the operation
+   */
+  settle(index: number, sentAt: number, expiry?: Expiry): void {
+    const { operation, before } = this;
+    this.left =
+      operation.verb === 'set'
+        ? { value: operation.value, expiry: expiry ?? expiryOf(operation, sentAt, pageTime()) }
+        : null;
+    [this.index, this.isInDoubt, this.isUndoable] = [index, false, before !== 'any'];
+  }
+
+  /** The expiry that the write has kept, from the node that has applied it; undefined if unknown. */
+  async #expiryAfter(index: number): Promise<Expiry | undefined> {
+    const present = await this.readPresent(this.operation.key, 'local').catch(() => null);
+    return present?.index === index ? present.expiry : undefined;
   }
 
   /**
@@ -97,18 +127,15 @@ export class Write {
     if (present?.index === before.index) this.replacedExpiry = present.expiry;
   }
 
-  protected async readPresent(): Promise<Present> {
-    const { address, operation } = this;
+  /** @param key by default, the key whose value the write replaces or moves */
+  protected async readPresent(
+    key = renamedKeyOf(this.operation) ?? this.operation.key,
+    consistency: Consistency = 'linearizable',
+  ): Promise<Present> {
     const sentAt = pageTime();
-    const found = await readKey({ address, consistency: 'linearizable' }, operation.key);
+    const found = await readKey({ address: this.address, consistency }, key);
     return found && { ...found, expiry: expiryOf(found, sentAt, pageTime()) };
   }
-}
-
-function stateAfter(operation: WriteOperation, sentAt: number): KeyState {
-  if (operation.verb === 'remove') return null;
-  const { value, keepTtl } = operation;
-  return keepTtl ? { value } : { value, expiry: expiryOf(operation, sentAt, pageTime()) };
 }
 
 export const keepsLifetime = (operation: WriteOperation): boolean =>

@@ -1,10 +1,15 @@
 import type { Problem } from '../../../api/failure.js';
 import type { Address } from '../../../api/node-stream.js';
-import type { Replaced, Shown, WriteOperation } from '../logic/kv-request.js';
+import {
+  renamedKeyOf,
+  type Replaced,
+  type Shown,
+  type WriteOperation,
+} from '../logic/kv-request.js';
 import { type Expected, Undo } from './undo.svelte.js';
 import { Write } from './write.svelte.js';
 
-/** Writes that are kept, with the data to undo them. */
+/** Acknowledged writes that are kept, with the data to undo them. */
 const kept = 8;
 /** Values that a later write may replace without a question. */
 const remembered = 50;
@@ -59,6 +64,13 @@ export class Writes {
     return this.#send(write, address);
   }
 
+  /** Lists a write that has created a key in a transaction of its own, so that it can be undone. */
+  addCreated(address: Address, operation: WriteOperation, index: number, sentAt: number): void {
+    const write = this.#add(new Write(address, operation, null));
+    write.settle(index, sentAt);
+    this.#ended(write);
+  }
+
   /** Finds out what happened to a write that is in doubt, and applies it if no attempt has. */
   async retry(write: Write, address: Address): Promise<void> {
     write.problem = null;
@@ -93,29 +105,45 @@ export class Writes {
     this.#all = this.#all.filter((one) => !(one instanceof Undo && one.undone === write));
   }
 
-  /** An undo evicts no older write, because it replaces the one that it undoes. */
   #add(write: Write): Write {
-    this.#all = [write, ...(write instanceof Undo ? this.#all : this.#all.slice(0, kept - 1))];
+    this.#all = [write, ...this.#all];
     return write;
   }
 
   async #send(write: Write, address: Address): Promise<Problem | null> {
     const undone = write instanceof Undo ? write.undone : null;
     await write.send(address);
-    const { operation, problem, result } = write;
-    if (undone) this.#settleUndo(write, undone);
-    if (problem !== null) return problem;
+    if (write instanceof Undo && undone) this.#settleUndo(write, undone);
+    this.#ended(write);
+    return write.problem;
+  }
+
+  #ended(write: Write): void {
+    this.#evict();
+    const { address, operation, problem, result } = write;
+    if (problem !== null) return;
+    const renamed = renamedKeyOf(operation);
+    if (renamed !== undefined) this.show(renamed, null);
     this.show(operation.key, result);
     const queue = this.#queues.get(queueId(address, operation.key));
     if (queue) queue.base = result;
     // A retry may report a write that later ones have replaced.
     this.onDone?.(this.#doneTo(operation.key)[0] ?? write);
-    return null;
   }
 
-  #settleUndo({ problem, isInDoubt }: Write, undone: Write): void {
+  /** Only an acknowledged write evicts another, which may hold the only copy of a value. */
+  #evict(): void {
+    const done = this.#all.filter(({ index }) => index !== null).slice(0, kept);
+    this.#all = this.#all.filter((write, at) =>
+      write.index === null ? write.problem === null || at < kept : done.includes(write),
+    );
+  }
+
+  #settleUndo({ operation, problem, isInDoubt, conflict }: Undo, undone: Write): void {
+    const hasNothingToRemove = conflict?.theirs === null && operation.verb === 'remove';
     if (problem === null) this.#all = this.#all.filter((one) => one !== undone);
-    else undone.isUndoable = !isInDoubt && problem.code !== 'lease-not-found';
+    else
+      undone.isUndoable = !isInDoubt && !hasNothingToRemove && problem.code !== 'lease-not-found';
   }
 
   #doneTo(key: string): Write[] {

@@ -92,6 +92,15 @@ test('the latest writes are kept', async () => {
   );
 });
 
+test('rejected writes evict no write that can be undone', async () => {
+  await writes.perform(address, { verb: 'set', key: 'k', value: 'v' }, null);
+  const write = latest();
+  for (let i = 0; i < 12; i++) {
+    await writes.perform(address, { verb: 'set', key: 'k', value: String(i) }, null);
+  }
+  expect([writes.all.length, writes.all.at(-1)]).toEqual([9, write]);
+});
+
 /** Writes a value over what the page last wrote, or with null, deletes that. */
 async function change(value: string | null, keepTtl = false) {
   const operation =
@@ -152,6 +161,24 @@ test.each([
   store.touch('k', touch);
   await writes.undo(latest(), address);
   expect([store.get('k'), latest().problem?.code]).toEqual(['mine', 'condition-failed']);
+});
+
+test.each([
+  ['', '?ttlMs=600000'],
+  ['?ttlMs=19000', ''],
+])('after an edit that kept the expiry %j, a change to %j stops the undo', async (kept, touch) => {
+  shownKey(kept);
+  const write = await change('mine', true);
+  store.touch('k', touch);
+  await writes.undo(write, address);
+  expect([store.get('k'), latest().problem?.code]).toEqual(['mine', 'condition-failed']);
+});
+
+test('an edit that kept an expiry which the user had not seen is undone without a question', async () => {
+  shownKey();
+  store.touch('k', '?ttlMs=600000');
+  await writes.undo(await change('mine', true), address);
+  expect([store.get('k'), store.lifetimeOf('k')]).toEqual(['first', { ttlMs: '600000' }]);
 });
 
 test('an undo revives no key whose deadline has passed', async () => {
@@ -280,6 +307,7 @@ test('undoing the creation of a key that has expired writes nothing', async () =
   store.remove('k');
   await writes.undo(write, address);
   expect([store.asked, found()]).toEqual([['PUT k', 'GET k'], null]);
+  expect(write.isUndoable).toBe(false);
 });
 
 test('failed undos evict no write, and leave it undoable', async () => {

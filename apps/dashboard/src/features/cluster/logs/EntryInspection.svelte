@@ -61,7 +61,11 @@
     {@render fact('State', cellTexts[cell])}
   </dl>
   {#if url === undefined}
-    <p class="eyebrow">Go back to live to read its content.</p>
+    <p class="eyebrow">
+      {cluster.recording
+        ? 'A recording has no content of entries.'
+        : 'Go back to live to read its content.'}
+    </p>
   {:else if cell !== 'compacted'}
     <!-- An entry is read again when it is applied, because it then has an effect. -->
     {#key `${term} ${cell}`}

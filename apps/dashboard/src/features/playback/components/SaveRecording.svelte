@@ -21,9 +21,11 @@
 
 <Dialog title="Save a recording" {onclose}>
   <form onsubmit={save}>
-    <label>
-      <input type="checkbox" bind:checked={redacted} />Leave out the output of the processes
-    </label>
+    {#if !cluster.runsElsewhere}
+      <label>
+        <input type="checkbox" bind:checked={redacted} />Leave out the output of the processes
+      </label>
+    {/if}
     <p class="eyebrow">
       A recording holds states, events, messages and metrics. It never holds
       {cluster.hasStore ? 'keys or values' : 'commands or their labels'}.

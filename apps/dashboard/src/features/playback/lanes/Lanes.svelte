@@ -102,7 +102,7 @@
   </header>
   <div class="grid">
     <ol class="names">
-      {#each nodes as node (node)}<li class="mono">{node}</li>{/each}
+      {#each nodes as node (node)}<li class="mono" title={node}>{node}</li>{/each}
     </ol>
     <div
       class="lanes"
@@ -158,7 +158,7 @@
 
   .grid {
     display: grid;
-    grid-template-columns: max-content minmax(0, 1fr);
+    grid-template-columns: fit-content(30%) minmax(0, 1fr);
     gap: 0 var(--space-3);
   }
 
@@ -167,6 +167,12 @@
     display: grid;
     gap: 2px;
     line-height: var(--lane);
+  }
+
+  .names li {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
 
   .lanes {

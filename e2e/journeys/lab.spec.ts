@@ -380,7 +380,31 @@ test('a link shows its code and its run, and leaves the visitor’s own code alo
   await button(page, 'Show my own code').click();
   await expect(editor(page)).toHaveText('// mine');
   await page.goBack();
+  await expect(editor(page)).toHaveText('// changed');
+  await page.goto(link);
   await expect(editor(page)).toContainText('theirs');
+});
+
+test('edits to the code of a link survive a reload, another exercise and another link', async ({
+  page,
+}) => {
+  await page.goto(linkTo({ codes: { persist: '// first' } }));
+  await check(page, 'const persist = ({ log }) => ({ log }) // edited');
+  await page.reload();
+  await expect(editor(page)).toContainText('// edited');
+  const copy = page.url();
+  await exercise(page, 'hasWon').click();
+  await expect(editor(page)).toContainText('hasWon');
+  await page.goBack();
+  await expect(editor(page)).toContainText('// edited');
+
+  await page.goto(linkTo({ codes: { persist: '// second' } }));
+  await expect(editor(page)).toHaveText('// second');
+  await editor(page).fill('// also edited');
+  await page.goto(copy);
+  await expect(editor(page)).toContainText('// edited');
+  await page.goto(`${server.url}?lab=persist&copy=unknown`);
+  await expect(page.getByRole('alert')).toContainText('another browser');
 });
 
 test('a link of 0.7 to the last exercise replays its run, and gets the solution of matchIndex', async ({

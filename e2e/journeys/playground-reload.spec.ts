@@ -89,6 +89,7 @@ test('a link shows the Events of its run, and keeps what the visitor adds beside
   await expect(events).toHaveText(lines ?? '');
   await button(page, 'Run').click();
   await start(page).click();
+  await expect(start(page)).toBeHidden();
   await expect(page).not.toHaveURL(/replay=/);
   await page.reload();
   await expect(events).toContainText(/n1 (was re)?started/);
@@ -99,16 +100,64 @@ test('a link shows the Events of its run, and keeps what the visitor adds beside
   await expect(events).toHaveText(lines ?? '');
 });
 
-test('a replayed run has the whole past of a restarted node, and a reload keeps a rewind', async ({
-  page,
-}) => {
+/** A link to a run of 20 seconds, in which n2 restarts. */
+function linkTo(seed: number): string {
   const file = new URL('../../libs/raft-sim/replay-version.json', import.meta.url);
   const { version } = JSON.parse(readFileSync(file, 'utf8')) as { version: string };
   const path = '/api/nodes/n2/restart';
   const request = { node: null, method: 'POST', path, headers: {}, body: null };
   const actions = [{ at: 2_000, type: 'request', request }];
-  const run = JSON.stringify({ version, seed: 1, fault: null, actions, until: 20_000 });
-  const link = `${server.url}?replay=${gzipSync(run).toString('base64url')}`;
+  const run = JSON.stringify({ version, seed, fault: null, actions, until: 20_000 });
+  return `${server.url}?replay=${gzipSync(run).toString('base64url')}`;
+}
+
+test('the first change in a link makes a copy, which no other link or new cluster replaces', async ({
+  page,
+}) => {
+  await page.goto(`${linkTo(1)}#/cluster?t=${Date.UTC(2026, 0, 1, 12) + 10_000}`);
+  await button(page, 'Continue from 10.000 s').click();
+  await expect(clock(page)).toHaveText('10.000 s');
+  await page.reload();
+  await expect(clock(page)).toHaveText('10.000 s');
+
+  await page.goto(linkTo(2));
+  await expect(clock(page)).toHaveText('20.000 s');
+  await button(page, 'Run').click();
+  await expect(clock(page)).not.toHaveText('20.000 s');
+  await stopTime(page);
+  const time = await clock(page).innerText();
+  await page.reload();
+  await expect(clock(page)).toHaveText(time);
+
+  await button(page, 'Link and new cluster').click();
+  await button(page, 'New cluster').click();
+  await expect(button(page, 'Stop time')).toBeEnabled();
+  await page.goBack();
+  await expect(clock(page)).toHaveText(time);
+  await page.goBack();
+  await expect(clock(page)).toHaveText('10.000 s');
+});
+
+test('without a clipboard, a copied link stays in the address only until the run goes on', async ({
+  page,
+}) => {
+  await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'));
+  await page.goto(server.url);
+  await button(page, 'Link and new cluster').click();
+  await button(page, 'Copy link').click();
+  await expect(page).toHaveURL(/replay=/);
+  await button(page, 'Run').click();
+  await expect(page).not.toHaveURL(/replay=/);
+  await button(page, 'Kill n1').click();
+  await expect(start(page)).toBeVisible();
+  await page.reload();
+  await expect(page.getByRole('region', { name: 'Events' })).toContainText('n1 was killed');
+});
+
+test('a replayed run has the whole past of a restarted node, and a reload keeps a rewind', async ({
+  page,
+}) => {
+  const link = linkTo(1);
   await page.goto(link);
   await expect(clock(page)).toHaveText('20.000 s');
   // The wall clock of each run starts at the same time.

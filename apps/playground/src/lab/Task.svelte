@@ -49,6 +49,9 @@
   {#if link}
     <p class="notice">
       This code is from a link. It runs only when you click Check, and does not replace your own.
+      {#if bench.copy !== null && bench.isSaved}
+        This browser keeps your edits under the present address.
+      {/if}
       <button type="button" class="button" onclick={() => lab.open(playground, exercise)}>
         Show my own code
       </button>

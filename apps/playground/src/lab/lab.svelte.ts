@@ -6,18 +6,25 @@ import { exercises, rulesOf } from './exercises/catalogue.js';
 import { grantVote } from './exercises/elections.js';
 import type { Exercise } from './exercises/exercise.js';
 import { matchIndex } from './exercises/logs.js';
+import { hasCopy, loadCode } from './storage.js';
 import { Workbench } from './workbench.svelte.js';
 
 const linkProblems = {
   damaged: 'This link is incomplete or corrupt.',
   'too-long': 'This link exceeds the lab’s size limit.',
   newer: 'This link is from a later version of the lab.',
+  'no-copy':
+    'This address names code that another browser has stored. To share code, use Copy link.',
 };
 
 /** A link's content is in the hash, which no server gets or limits. */
 export function addressOf({ id }: Exercise, packed: string | null = null): string {
   return `?lab=${id}${packed === null ? '' : `#/cluster?work=${packed}`}`;
 }
+
+/** A link is only a starting point. The first edit makes a stored copy, which the address then names. */
+const addressOfCopy = (exercise: Exercise, copy: string | null) =>
+  addressOf(exercise) + (copy === null ? '' : `&copy=${encodeURIComponent(copy)}`);
 
 /** Keeps the address and the open exercise in step. */
 class Lab {
@@ -27,13 +34,16 @@ class Lab {
   #address: string | null = null;
 
   async followAddress(playground: Playground): Promise<void> {
-    const id = new URLSearchParams(location.search).get('lab') ?? '';
+    const query = new URLSearchParams(location.search);
+    const id = query.get('lab') ?? '';
     const packed = new URLSearchParams(location.hash.split('?')[1]).get('work');
     const exercise = exercises.find((one) => one.id === id) ?? grantVote;
-    const address = addressOf(exercise, packed);
+    const copy = packed === null ? query.get('copy') : null;
+    const address = packed === null ? addressOfCopy(exercise, copy) : addressOf(exercise, packed);
     if (address === this.#address) return;
     this.#address = address;
-    const link = packed === null ? null : complete(await unpackWork(packed), exercise);
+    const link =
+      packed === null ? copyOf(exercise, copy) : complete(await unpackWork(packed), exercise);
     if (address !== this.#address) return;
 
     this.problem = null;
@@ -41,11 +51,20 @@ class Lab {
     else if (id !== '' && id !== exercise.id) this.problem = `There is no exercise “${id}”.`;
     const showRun = (run: Run | undefined) => {
       // The board writes its time into the address, and the playground drops a hash that has a time.
-      replaceAddress(address);
+      replaceAddress(this.#address ?? address);
       playground.open({ seed: 0, fault: null, job: null, actions: [], until: 0, lab: run });
     };
+    const edited = (edit: string | null) => {
+      const named = addressOfCopy(exercise, edit);
+      // Without a clipboard, Copy link has left its link in the address.
+      if (named !== this.#address || location.hash.includes('work=')) replaceAddress(named);
+      this.#address = named;
+    };
     this.bench?.close();
-    this.bench = new Workbench(exercise, typeof link === 'string' ? null : link, showRun);
+    this.bench =
+      typeof link === 'string'
+        ? new Workbench(exercise, null, null, showRun, edited)
+        : new Workbench(exercise, link, copy, showRun, edited);
     showRun(this.bench.run);
   }
 
@@ -56,6 +75,13 @@ class Lab {
     replaceAddress(addressOf(exercise));
     await this.followAddress(playground);
   }
+}
+
+function copyOf(exercise: Exercise, copy: string | null): Work | 'no-copy' | null {
+  if (copy === null) return null;
+  const rules = rulesOf(exercise);
+  if (!rules.every((rule) => hasCopy(rule, copy))) return 'no-copy';
+  return { codes: Object.fromEntries(rules.map((rule) => [rule.id, loadCode(rule, copy)])) };
 }
 
 /** A link to the last exercise may lack matchIndex. The solution keeps such a link's verdict about its own code. */

@@ -27,10 +27,18 @@ function save(name: string, text: string): boolean {
   }
 }
 
-export const loadCode = ({ id, start }: Rule): string => load(`code.${id}`) ?? start;
+/** @param copy the id of an edited link; null for the student's own code */
+const codeName = ({ id }: Rule, copy: string | null) =>
+  copy === null ? `code.${id}` : `copy.${copy}.${id}`;
+
+export const hasCopy = (rule: Rule, copy: string): boolean => load(codeName(rule, copy)) !== null;
+
+export const loadCode = (rule: Rule, copy: string | null): string =>
+  load(codeName(rule, copy)) ?? rule.start;
 
 /** @returns whether the browser keeps the code */
-export const saveCode = ({ id }: Rule, code: string): boolean => save(`code.${id}`, code);
+export const saveCode = (rule: Rule, copy: string | null, code: string): boolean =>
+  save(codeName(rule, copy), code);
 
 /** The verdict of the latest check. The first format of this entry says only that the exercise is finished. */
 export const loadVerdict = ({ id }: Exercise): string | null =>

@@ -23,6 +23,7 @@ export class Workbench {
   /** The third step is our answer. */
   shownHints = $state(0);
   isSaved = $state(true);
+  copy = $state<string | null>(null);
   /** Which editors are shown, where there are several. */
   unfolded = $state<Partial<Record<Decision, boolean>>>({});
   /** Where the focus belongs after a check. */
@@ -33,14 +34,20 @@ export class Workbench {
   #checking = new AbortController();
   #seed = 1;
 
-  /** @param link its code is never saved, and runs only in `check` */
+  /**
+   * @param link its code runs only in `check`, and never replaces the visitor's own
+   * @param copy the id under which the link's edited code is stored; null until the first edit
+   */
   constructor(
     readonly exercise: Exercise,
     readonly link: Work | null,
+    copy: string | null,
     private readonly showRun: (run: Run) => void,
+    private readonly edited: (copy: string | null) => void,
   ) {
+    this.copy = copy;
     this.editors = rulesOf(exercise).map((rule) => {
-      const view = createEditor(rule, link?.codes[rule.id] ?? loadCode(rule), {
+      const view = createEditor(rule, link?.codes[rule.id] ?? loadCode(rule, null), {
         change: (code) => this.#change(rule, code),
         check: () => void this.check(),
       });
@@ -115,8 +122,8 @@ export class Workbench {
 
   /** Shows what another tab has saved. Otherwise the next keystroke here would overwrite it. */
   followStorage(): void {
-    for (const { rule, view } of this.link ? [] : this.editors) {
-      const code = loadCode(rule);
+    for (const { rule, view } of this.link && this.copy === null ? [] : this.editors) {
+      const code = loadCode(rule, this.copy);
       if (code === this.#codes[rule.id]) continue;
       this.#codes = { ...this.#codes, [rule.id]: code };
       replaceCode(view, code);
@@ -132,6 +139,11 @@ export class Workbench {
     // Saving another tab's code again could overwrite its next keystroke.
     if (code === this.#codes[rule.id]) return;
     this.#codes = { ...this.#codes, [rule.id]: code };
-    if (!this.link) this.isSaved = saveCode(rule, code);
+    const isNewCopy = this.link !== null && this.copy === null;
+    if (isNewCopy) this.copy = Math.random().toString(36).slice(2, 10);
+    this.isSaved = (isNewCopy ? rulesOf(this.exercise) : [rule])
+      .map((one) => saveCode(one, this.copy, this.#codes[one.id] ?? one.start))
+      .every(Boolean);
+    this.edited(this.copy);
   }
 }

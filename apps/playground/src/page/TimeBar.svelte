@@ -49,6 +49,8 @@
     if (link.length > longestLink) playground.problem = { type: 'long-link' };
     const { copyLink } = await import('./copy-link.js');
     copied = await copyLink(link);
+    // A link in the address bar must stay true. The next change takes it out again.
+    if (location.search === new URL(link).search) playground.setSpeed(0);
     setTimeout(() => (copied = null), 4_000);
   }
 

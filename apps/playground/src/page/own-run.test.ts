@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { request, visit } from '../../test/sample-runs.js';
 import type { Action } from '../protocol.js';
-import { loadOwnRun, saveOwnRun } from './own-run.js';
+import { freeSlot, loadOwnRun, saveOwnRun } from './own-run.js';
 
 const runKey = 'quorate.playground.run';
 
@@ -38,11 +38,20 @@ test('a saved run returns with its actions, its time and its speed', async () =>
 test("a continued link is kept beside the visitor's own run, each with its speed", async () => {
   stubStorage();
   saveOwnRun('own', visit(kill), paused);
-  saveOwnRun('continued', visit(write), running);
-  expect([await loadOwnRun('own'), await loadOwnRun('continued')]).toEqual([
+  saveOwnRun(1, visit(write), running);
+  expect([await loadOwnRun('own'), await loadOwnRun(1)]).toEqual([
     { link: { type: 'exact', moment: visit(kill) }, pace: paused },
     { link: { type: 'exact', moment: visit(write) }, pace: running },
   ]);
+});
+
+test('each changed link gets its own slot, after the one that 0.18 has stored', async () => {
+  const stored = '{"version":"13","seed":7,"fault":null,"actions":[],"until":3000}';
+  stubStorage().set('quorate.playground.continued.run', stored);
+  saveOwnRun(freeSlot(), visit(kill), paused);
+  expect(await loadOwnRun(1)).toMatchObject({ link: { moment: { seed: 7 } } });
+  expect(await loadOwnRun(2)).toMatchObject({ link: { moment: visit(kill) } });
+  expect(freeSlot()).toBe(3);
 });
 
 test.each([

@@ -8,8 +8,8 @@ import { loadFromTab, saveInTab } from './tab-storage.js';
 /** A run returns at most this long after its last action, ms: a replay of a night without input would take too long. */
 const maxIdleMs = 120_000;
 
-/** A tab keeps the visitor's own run, and beside it the latest link in which they have acted. */
-export type Slot = 'own' | 'continued';
+/** A tab keeps the visitor's own run, and beside it a numbered copy of each link that they change. */
+export type Slot = 'own' | number;
 
 export interface Pace {
   /** The speed while time runs; 1 is real time. */
@@ -23,9 +23,18 @@ export interface OwnRun {
   readonly pace: Omit<Pace, 'speed'> & { readonly speed: number | undefined };
 }
 
-const nameIn = (slot: Slot, name: string) => (slot === 'own' ? name : `${slot}.${name}`);
+/** The first copy has no number in its names, because 0.18 has stored only that one. */
+const nameIn = (slot: Slot, name: string) =>
+  slot === 'own' ? name : `continued${slot === 1 ? '' : slot}.${name}`;
 
-export const hasOwnRun = (): boolean => loadFromTab('run') !== null;
+export const hasRun = (slot: Slot): boolean => loadFromTab(nameIn(slot, 'run')) !== null;
+
+/** The slot for a new copy. */
+export function freeSlot(): number {
+  let slot = 1;
+  while (hasRun(slot)) slot++;
+  return slot;
+}
 
 /** Synchronous, because a page that is being left cannot wait. */
 export function saveOwnRun(slot: Slot, moment: Moment, { speed, isPaused }: Pace): void {

@@ -15,7 +15,7 @@ import type { Attempt, Board, Move } from '../puzzles/board.js';
 import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
 import { followHistory, hashWithoutTime, keepAddress, replaceAddress } from './address.js';
 import { tellWorker, worker } from './cluster-worker.js';
-import { hasOwnRun, loadOwnRun, type Pace, saveOwnRun, type Slot } from './own-run.js';
+import { freeSlot, hasRun, loadOwnRun, type Pace, saveOwnRun, type Slot } from './own-run.js';
 import { SimulationView } from './simulation-view.svelte.js';
 import { WorkerBackend } from './worker-backend.js';
 
@@ -125,6 +125,8 @@ export class Playground implements Embedding {
 
   /** Opens a lesson at the stop of a step. With any other id, the run of a lesson gives way to the visitor's own. */
   async openLesson(id: string | null, step?: number): Promise<void> {
+    // The lesson takes the link's place in the address.
+    this.#keepChange();
     if (id !== this.#lesson) keepAddress();
     await this.#showLesson(id, step);
   }
@@ -171,7 +173,7 @@ export class Playground implements Embedding {
   /** Opens what the address names: a run, a lesson, a puzzle, an exercise, or else the visitor's own cluster. */
   async openAddress(): Promise<void> {
     const query = new URLSearchParams(location.search);
-    const slot = query.has('continued') ? 'continued' : 'own';
+    const slot = Number(query.get('continued')) || 'own';
     const { missing, params } = routeOf(location.hash);
     // A link opens its run or lesson even if it names a page that the dashboard lacks.
     if (missing !== undefined) replaceAddress(`${location.search}#/cluster`);
@@ -189,9 +191,14 @@ export class Playground implements Embedding {
     else await this.#resume(slot);
   }
 
-  /** Starts a new cluster. Nothing else replaces the visitor's own run. */
+  /** Starts a new cluster. It replaces the visitor's own run only if that is on the screen. */
   start(): void {
-    this.#openKept('own', newCluster(), { speed: initialSpeed, isPaused: false });
+    if (typeof this.#slot === 'number') keepAddress();
+    this.#startIn(this.#slot === 'own' || !hasRun('own') ? 'own' : freeSlot());
+  }
+
+  #startIn(slot: Slot): void {
+    this.#openKept(slot, newCluster(), { speed: initialSpeed, isPaused: false });
   }
 
   /** Returns to a run that the tab keeps, or starts one if it has none. */
@@ -200,7 +207,7 @@ export class Playground implements Embedding {
     const kept = await loadOwnRun(slot);
     if (this.#run !== run) return;
     if (kept === null || !('moment' in kept.link)) {
-      if (slot === 'own') this.start();
+      if (slot === 'own') this.#startIn(slot);
       else await this.#resume('own');
       return;
     }
@@ -212,14 +219,23 @@ export class Playground implements Embedding {
   #openKept(slot: Slot, moment: Moment, pace: Pace): void {
     this.open(moment);
     this.speed = pace.speed;
-    this.setSpeed(pace.isPaused ? 0 : pace.speed);
-    this.#keepIn(slot);
+    tellWorker({ type: 'speed', speed: pace.isPaused ? 0 : pace.speed });
+    this.#slot = slot;
+    this.#writeAddress(0);
     saveOwnRun(slot, moment, pace);
   }
 
-  #keepIn(slot: Slot): void {
-    this.#slot = slot;
+  /**
+   * A link is only a starting point. The visitor's first change makes a stored copy, which the
+   * address then names. Lessons, puzzles, the simulator's runs and the lab's board are not stored.
+   */
+  #keepChange(): void {
+    const { script, puzzle, job, until } = this.#opened;
+    if ((script ?? puzzle ?? job ?? this.labPage) || this.#run === 0) return;
+    this.#slot ??= freeSlot();
     this.#writeAddress(0);
+    // The next page may read the tab's storage before this one hears that it is left.
+    saveOwnRun(this.#slot, this.#momentAt(this.replaying ? until : this.elapsedMs), this);
   }
 
   /** A run that is still being replayed was saved when it was opened. */
@@ -240,12 +256,7 @@ export class Playground implements Embedding {
 
   #record(action: RecordedAction): void {
     this.#actions.push(action);
-    const { script, puzzle, job } = this.#opened;
-    if (script ?? puzzle ?? job ?? this.labPage) return;
-    // A link in the address no longer replays this run.
-    if (this.#slot === null) this.#keepIn(hasOwnRun() ? 'continued' : 'own');
-    // The next page may read the tab's storage before this one hears that it is left.
-    this.#keep();
+    this.#keepChange();
   }
 
   /** Replays a run up to a moment, and pauses there. */
@@ -281,10 +292,12 @@ export class Playground implements Embedding {
 
   /** 0 pauses. */
   setSpeed(speed: number): void {
+    if (speed > 0) this.#keepChange();
     tellWorker({ type: 'speed', speed });
   }
 
   step(): void {
+    this.#keepChange();
     tellWorker({ type: 'step' });
   }
 
@@ -295,6 +308,7 @@ export class Playground implements Embedding {
 
   /** Goes back to an earlier time. What follows it now may be different. */
   continueFrom(until: number): void {
+    this.#keepChange();
     const moment = this.#momentAt(until);
     if (this.#slot) this.#openKept(this.#slot, moment, { speed: this.speed, isPaused: true });
     else this.open(moment);
@@ -322,10 +336,11 @@ export class Playground implements Embedding {
     const query = new URLSearchParams();
     if (this.lesson !== null) query.set('lesson', this.lesson);
     if (step > 0) query.set('step', String(step + 1));
-    if (this.#slot === 'continued') query.set('continued', '1');
+    if (typeof this.#slot === 'number') query.set('continued', String(this.#slot));
     const address = new URL(location.href);
     address.search = query.toString();
-    replaceAddress(address);
+    // Browsers limit how often the address may change.
+    if (address.href !== location.href) replaceAddress(address);
   }
 
   async #openLink(query: URLSearchParams): Promise<void> {
@@ -336,7 +351,7 @@ export class Playground implements Embedding {
     if (link.type === 'exact') this.open(link.moment);
     else {
       this.open(newCluster());
-      this.setSpeed(initialSpeed);
+      tellWorker({ type: 'speed', speed: initialSpeed });
       this.problem = link;
     }
   }

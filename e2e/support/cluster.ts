@@ -37,11 +37,12 @@ export class Cluster {
     private readonly args: readonly string[],
     readonly port: number,
     private readonly dataDir: string,
+    private readonly env: NodeJS.ProcessEnv,
   ) {
     this.#process = this.#spawn(args);
   }
 
-  static async start(): Promise<Cluster> {
+  static async start(env: NodeJS.ProcessEnv = {}): Promise<Cluster> {
     const dataDir = await mkdtemp(join(tmpdir(), 'quorate-e2e-'));
     const port = await freePorts(1);
     const nodePorts = await freePorts(2 * maxNodes);
@@ -52,7 +53,7 @@ export class Cluster {
       '--data-dir': dataDir,
     };
     const args = Object.entries(options).flatMap(([name, value]) => [name, String(value)]);
-    const cluster = new Cluster(args, port, dataDir);
+    const cluster = new Cluster(args, port, dataDir, env);
     try {
       await cluster.until('a leader', () => cluster.leader());
     } catch (error) {
@@ -69,6 +70,13 @@ export class Cluster {
   /** Stops the supervisor and all nodes, but keeps their data. */
   async end(): Promise<void> {
     await this.#process.stop();
+  }
+
+  /** Stops the supervisor if it runs, and starts it again with the same data. */
+  async restart(): Promise<void> {
+    await this.end();
+    this.#process = this.#spawn(this.args);
+    await this.until('the list of processes', () => this.processes().catch(() => null));
   }
 
   /** Replaces the cluster by a new one on the same ports, as `npm start -- --fresh` does. */
@@ -211,7 +219,12 @@ export class Cluster {
 
   #spawn(args: readonly string[]): Program {
     return Program.node([supervisor, ...args], {
-      env: { RAFT_ELECTION_MS: electionMs, QUORATE_ALLOWED_HOSTS: hostName, ...process.env },
+      env: {
+        RAFT_ELECTION_MS: electionMs,
+        QUORATE_ALLOWED_HOSTS: hostName,
+        ...process.env,
+        ...this.env,
+      },
     });
   }
 }

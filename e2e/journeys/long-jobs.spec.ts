@@ -17,17 +17,17 @@ async function startImport(page: Page): Promise<void> {
 
 /** Lets the first of these requests pass, and holds the later ones until `release` is called. */
 async function holdAfterFirst(page: Page, matches: (url: URL) => boolean) {
-  const [held, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const [held, released] = [Promise.withResolvers<null>(), Promise.withResolvers<null>()];
   let count = 0;
   await page.route(matches, async (route) => {
     if (++count > 1) {
-      held.resolve();
+      held.resolve(null);
       await released.promise;
     }
     // The page may have been left meanwhile.
     await route.continue().catch(() => undefined);
   });
-  return { held: held.promise, release: released.resolve };
+  return { held: held.promise, release: () => released.resolve(null) };
 }
 
 for (const way of ['back', 'reload'] as const) {

@@ -209,7 +209,7 @@ it('a recovered volume of 0.19 opens with its former members', async () => {
   const stateMachine = {
     apply: () => 0,
     snapshot: () => [],
-    restore: () => ({ write() {}, finish() {} }),
+    restore: () => ({ write: () => undefined, finish: () => undefined }),
   };
   const place = placeIn(await volumesOf('0.19-recovered'), 'n1');
   const node = await RaftNode.open({ ...place, stateMachine });

@@ -14,7 +14,7 @@ export interface RecoveryPlan {
   /** The members of the last configuration in this node's log. To return, they must be emptied and joined again. */
   readonly members: readonly Member[];
   /** The members before an earlier restore or recovery. Missing if a member was added since. */
-  readonly formerMembers?: Configuration['formerMembers'];
+  readonly formerMembers?: readonly Pick<Member, 'id' | 'address'>[];
   /** The features that are enabled in that configuration. Missing if there are none. */
   readonly features?: readonly string[];
   /** The role of this node in that configuration. null if it was not a member. */

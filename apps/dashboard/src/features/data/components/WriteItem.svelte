@@ -35,8 +35,9 @@
   function explain(failure: Problem): string {
     // The error of a retry says nothing about the first attempt.
     if (isInDoubt) return `${causeText(failure)} This may have taken effect.`;
-    if (undo && failure.code === 'lease-not-found')
+    if (undo && failure.code === 'lease-not-found') {
       return 'The old value’s lease has ended, so this cannot be undone.';
+    }
     if (!isConflict(failure)) return failureText(failure);
     if (undo) return 'The key is not as this page left it. Nothing was written.';
     return write.before === null

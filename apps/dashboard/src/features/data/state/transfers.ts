@@ -65,8 +65,9 @@ export async function* exportKeys(
   const client = consistency === 'local' ? clientOf(source) : clusterClientOf(source, cluster);
   try {
     for await (const line of exportLines(client, prefix, { consistency })) {
-      if (lines.push(line) === linesInBlob)
+      if (lines.push(line) === linesInBlob) {
         yield parts.push(new Blob(lines.splice(0))) * linesInBlob;
+      }
     }
   } finally {
     await client.close();

@@ -142,8 +142,9 @@ export class Writes {
   #settleUndo({ operation, problem, isInDoubt, conflict }: Undo, undone: Write): void {
     const hasNothingToRemove = conflict?.theirs === null && operation.verb === 'remove';
     if (problem === null) this.#all = this.#all.filter((one) => one !== undone);
-    else
+    else {
       undone.isUndoable = !isInDoubt && !hasNothingToRemove && problem.code !== 'lease-not-found';
+    }
   }
 
   #doneTo(key: string): Write[] {

@@ -89,7 +89,8 @@ test('a link shows the Events of its run, and keeps what the visitor adds beside
   await expect(events).toHaveText(lines ?? '');
   await button(page, 'Run').click();
   await start(page).click();
-  await expect(start(page)).toBeHidden();
+  const stored = () => page.evaluate(() => Object.values(sessionStorage).join());
+  await expect.poll(stored).toContain('/n1/start');
   await expect(page).not.toHaveURL(/replay=/);
   await page.reload();
   await expect(events).toContainText(/n1 (was re)?started/);

@@ -156,3 +156,57 @@ test('the dashboard shows the labels, the elections and a divergence of the tuto
   }).toPass();
   expect(missing).toEqual([]);
 });
+
+test('the commands of How to repair recover the tutorial’s Nest replicas from a lost quorum', async ({
+  page,
+}) => {
+  test.slow();
+  const port = await freePorts(13);
+  const [build = '', shared = '', starts = '', connect = '', calls = ''] = tutorialBlocks(port);
+  const project = newProject();
+  const service = join(project, 'key-value-nest');
+  const quorate = join(project, 'node_modules/quorate/built/cli/bin/quorate.js');
+  shell(build.replaceAll(/^npm (install|test).*/gm, ''), project);
+  // In place of `npm install`, which would link the command.
+  mkdirSync(join(service, 'node_modules/.bin'), { recursive: true });
+  symlinkSync(quorate, join(service, 'node_modules/.bin/quorate'));
+  const startReplica = (id: string) => {
+    const line = starts.match(/.+/g)![ids.indexOf(id)]!;
+    return start([line.split(' ').at(-1)!], variablesIn(`${shared} ${line}`), service);
+  };
+  const replicas = ids.map(startReplica);
+  await Promise.all(replicas.map((replica) => replica.printed('listening at')));
+  const url = `http://127.0.0.1:${port + 12}`;
+  const server = start([quorate, ...connect.trim().split(' ').slice(2), `--port=${port + 12}`], {});
+  await server.until('it serves the page', async () => (await fetch(url)).ok);
+
+  const dashboard = new Dashboard(page, url);
+  const dialog = page.getByRole('dialog');
+  const events = page.getByRole('list', { name: 'Events' });
+  const [write, read] = calls.replaceAll('curl', 'curl --silent --fail --retry 5').split('\n');
+  await dashboard.open();
+  await dashboard.expectHealthy();
+  expect(shell(`${write}\n${read}`, service)).toContain('{"value":"hello"}');
+
+  await Promise.all(replicas.slice(0, 2).map((replica) => replica.end('SIGKILL')));
+  await page.getByRole('button', { name: 'How to repair' }).click();
+  await expect(dialog).toContainText('Start n1 and n2 with their data.');
+  shell('rm -r .quorate-state/n1 .quorate-state/n2', service);
+  for (const id of ['n1', 'n2']) startReplica(id);
+  await expect(dialog).toContainText('the quorum is lost permanently');
+  await dialog.getByRole('button', { name: 'Show the recovery’s commands' }).click();
+  await expect(dialog).toContainText('Stop n3.');
+  await replicas[2]!.stop();
+  const [recover = '', add = ''] = await dialog.locator('pre').allInnerTexts();
+  shell(`${shared}\n${recover}`, service);
+  await startReplica('n3').printed('listening at');
+  await dashboard.expectLeader('n3');
+  shell(add, service);
+
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await dashboard.expectHealthy();
+  await expect(page.getByTestId('verdict')).toContainText('3 of 3 voters');
+  await expect(events).toContainText(/n2 joined as a voter.*recovered from n3/s);
+  await expect(events).not.toContainText(/(?<!If )n\d was removed|became a learner/);
+  expect(shell(read!, service)).toContain('{"value":"hello"}');
+});

@@ -76,10 +76,10 @@ const topBar: Buttons = {
   Help: opensDialog('Help', 'Open or close the timeline'),
 };
 
-const clusterPage: Buttons = {
+/** The key form appears only once the page knows that the cluster has a store. */
+const beforeStore: Buttons = {
   ...topBar,
   Legend: opensDialog('Legend', 'a heartbeat'),
-  Options: opensMenu('Options', 'Send to'),
   'Previous event': stopsTime,
   'Pause playback': stopsTime,
   'Next event': stopsTime,
@@ -97,6 +97,8 @@ const clusterPage: Buttons = {
     await expect(buttonIn(bar, 'Save a recording')).toBeHidden();
   },
 };
+
+const clusterPage: Buttons = { Options: opensMenu('Options', 'Send to'), ...beforeStore };
 
 /** @param menu the text of the node's menu */
 const oneNode = (menu: RegExp): Buttons => ({
@@ -137,7 +139,7 @@ test('each button works on a page that has never reached a cluster', async ({ pa
   await server.stop();
 
   await pressEach(page.locator('body'), {
-    ...clusterPage,
+    ...beforeStore,
     async 'Open a recording'(button) {
       await chooseFile(button, import.meta.filename);
       await expect(page.getByRole('alert')).toContainText('This file is not a recording.');
@@ -173,6 +175,7 @@ test('each button works while no node runs', async ({ page }) => {
   await pressEach(page.locator('body'), {
     ...clusterPage,
     ...oneNode(/Wipe/),
+    'How to repair': opensDialog('How to repair', 'Start n1 with its data.'),
     async 'Hide suggestions'(button) {
       await button.click();
       await expect(page.getByRole('complementary', { name: 'Suggestion' })).toBeHidden();
@@ -210,7 +213,7 @@ test('each button works before the login, and before the cluster is bootstrapped
 
   await buttonIn(dialog, 'Close').click();
   await pressEach(body, {
-    ...clusterPage,
+    ...beforeStore,
     ...oneNode(/n1 does not report to this page/),
     async 'Enter a token'(button) {
       await button.click();

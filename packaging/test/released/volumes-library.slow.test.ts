@@ -1,13 +1,16 @@
 import { join } from 'node:path';
 import { embed, type EmbedOptions } from '@quorate/embed';
+import type * as Raft from '@quorate/raft';
 import { memoryNetwork, RaftNode, RefusedCommandError, type StateMachine } from '@quorate/raft';
 import { replicate, Replicated } from '@quorate/typed';
 import { eventually, temporaryFolder } from '@quorate/test-kit';
+import { releasedEntries } from '@quorate/test-kit/released-entries';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { places } from './volumes/application.mjs';
 import { unpack } from './volumes/archives.mjs';
 import { restore, storesIn } from './volumes/restore.js';
 
+const previous = await releasedEntries<typeof Raft>(['quorate/raft']);
 const timeoutMs = 100_000;
 const initial = { counts: {} as Record<string, number>, values: new Map<string, unknown>() };
 type State = typeof initial;
@@ -205,17 +208,35 @@ it('a log of 0.1c opens with its notes of a rollback and of another cluster', as
   });
 });
 
-it('a recovered volume of 0.19 opens with its former members', async () => {
+describe('a recovered volume of 0.19', () => {
   const stateMachine = {
     apply: () => 0,
     snapshot: () => [],
     restore: () => ({ write: () => undefined, finish: () => undefined }),
   };
-  const place = placeIn(await volumesOf('0.19-recovered'), 'n1');
-  const node = await RaftNode.open({ ...place, stateMachine });
-  onTestFinished(() => node.close());
-  const former = ['n1', 'n2', 'n3'].map((id) => ({ id, address: addressOf(id) }));
-  expect(node.status.configuration.formerMembers).toEqual(former);
+
+  it('opens with its former members', async () => {
+    const place = placeIn(await volumesOf('0.19-recovered'), 'n1');
+    const node = await RaftNode.open({ ...place, stateMachine });
+    onTestFinished(() => node.close());
+    const former = ['n1', 'n2', 'n3'].map((id) => ({ id, address: addressOf(id) }));
+    expect(node.status.configuration.formerMembers).toEqual(former);
+  });
+
+  it('takes writes after a rollback to the previous release', async () => {
+    const dir = join(await volumesOf('0.19-recovered'), 'n1');
+    const node = await previous.RaftNode.open({
+      id: 'n1',
+      stateMachine,
+      log: previous.fileLog({ dir }),
+      snapshots: previous.fileSnapshots({ dir: join(dir, 'snapshots') }),
+      transport: previous.memoryNetwork().transport(addressOf('n1')),
+    });
+    onTestFinished(() => node.close());
+    await expect(node.propose(Uint8Array.of(1), { timeoutMs })).resolves.toMatchObject({
+      result: 0,
+    });
+  });
 });
 
 it('a log of 0.18 opens with its notes of the clusters before and after a recovery', async () => {

@@ -6,8 +6,8 @@ import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { runToEnd } from '@quorate/test-kit/clusters/node-process';
 import { expect, it } from 'vitest';
 
-/** Commits a command that the node's program cannot decode. The node must be stopped. */
-async function commitUnreadable({ id, raftPort, volumeDir }: HostedNode): Promise<void> {
+/** Commits commands that the node's program cannot decode. The node must be stopped. */
+async function commitUnreadable({ id, raftPort, volumeDir }: HostedNode, count = 1): Promise<void> {
   const node = await RaftNode.open({
     id,
     stateMachine: {
@@ -17,7 +17,7 @@ async function commitUnreadable({ id, raftPort, volumeDir }: HostedNode): Promis
     log: fileLog({ dir: volumeDir }),
     transport: tcpTransport({ listen: { host: '127.0.0.1', port: raftPort } }),
   });
-  await node.propose(Buffer.from('unreadable'));
+  for (let at = 0; at < count; at++) await node.propose(Buffer.from('unreadable'));
   await node.close();
 }
 
@@ -39,4 +39,19 @@ it('the last log line of a node that cannot apply a command names a setting that
   await node.start({ RAFT_SKIP_COMMANDS });
   await cluster.settled();
   expect(await (await node.fetch('/kv/a')).text()).toContain('x');
+});
+
+it('with two such commands, the second advice skips both', async () => {
+  await using cluster = await Cluster.start(HostedNode, 1);
+  const node = cluster.nodes[0]!;
+  await node.stop();
+  await commitUnreadable(node, 2);
+  let RAFT_SKIP_COMMANDS: string | undefined = '';
+  for (let start = 0; start < 2; start++) {
+    const { output } = await runToEnd([], { ...node.environment(), RAFT_SKIP_COMMANDS });
+    RAFT_SKIP_COMMANDS = /skipCommands or RAFT_SKIP_COMMANDS=([\d/,]+)/.exec(output)?.[1];
+  }
+  expect(RAFT_SKIP_COMMANDS).toMatch(/^\d+\/\d+,\d+\/\d+$/);
+  await node.start({ RAFT_SKIP_COMMANDS });
+  await cluster.settled();
 });

@@ -307,6 +307,7 @@ describe('an unknown variable', () => {
     ['\u200BQUORATE_TOKENS_FILE', 'QUORATE_TOKENS_FILE'],
     ['RAFT_PORT', 'RAFT_SERVER_PORT'],
     ['RAFT_VOLUEM_DIR', 'RAFT_VOLUME_DIR'],
+    ['RAFT_DATA_DIR', 'RAFT_VOLUME_DIR'],
   ])('%j gets a warning that suggests %s and omits the value', (name, meant) => {
     const { warnings } = read({ [name]: 'sesame', RAFT_VOLUME_DIR: 'a', QUORATE_TOKENS_FILE: 'b' });
     expect(warnings).toEqual([expect.stringContaining(`Did you mean ${meant}?`)]);

@@ -1,5 +1,6 @@
 import { closest, distance } from 'fastest-levenshtein';
 import type { Texts } from './application-variables.js';
+import { isPathVariable } from './values.js';
 import { settingNames } from './variables.js';
 
 const settings: readonly string[] = settingNames;
@@ -103,6 +104,7 @@ function nearestSetting(name: string): string | null {
   const words = name.replace(prefix, '').split('_');
   const similar = settings.filter((setting) => words.every((word) => setting.includes(word)));
   if (similar.length > 0) return closest(name, similar);
-  const nearest = closest(name, settings);
+  const isPath = pathSuffix.test(name);
+  const nearest = closest(name, isPath ? settings.filter(isPathVariable) : settings);
   return prefix.test(name) || distance(name, nearest) < name.length / 2 ? nearest : null;
 }

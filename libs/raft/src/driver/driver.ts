@@ -383,7 +383,8 @@ export class Driver<Result = unknown> implements NodeContext {
       applied = this.replica.apply(entry);
     } catch (cause) {
       const { index, term } = entry;
-      this.stopWith(this.failures.fatal(failureAt(entry, cause), cause, { index, term }));
+      const reason = failureAt(entry, cause, this.replica.skipCommands);
+      this.stopWith(this.failures.fatal(reason, cause, { index, term }));
       return;
     }
     this.meters.applied(entry);

@@ -1,7 +1,7 @@
 import type { Entry, NodeId, Term } from '../../core/entry.js';
 import { RaftLog } from '../../core/log.js';
 import type { SnapshotInfo } from '../../core/snapshot.js';
-import { RaftError } from '../../errors.js';
+import { type FailedEntry, RaftError } from '../../errors.js';
 import { type AsyncRestoration, restorationStep } from '../../replica/async-methods.js';
 import { failureAt, Replica } from '../../replica/sessions/replica.js';
 import type { LogStore, StoredState } from '../../storage/log-store.js';
@@ -83,7 +83,7 @@ export async function skipIndexes<Result>(
     try {
       replica.apply(entry);
     } catch (cause) {
-      throw applyFailure(options.id, entry, cause);
+      throw applyFailure(options.id, entry, cause, replica.skipCommands);
     }
   }
   // Opened without the state of the log, the store allows a snapshot that is ahead of the log.
@@ -95,8 +95,13 @@ export async function skipIndexes<Result>(
   return openVolume(options.id, options.log, snapshots);
 }
 
-function applyFailure(id: NodeId, failed: Entry, cause: unknown): RaftError {
-  const message = `${id} cannot start, because ${failureAt(failed, cause)}`;
+function applyFailure(
+  id: NodeId,
+  failed: Entry,
+  cause: unknown,
+  skipped: readonly FailedEntry[],
+): RaftError {
+  const message = `${id} cannot start, because ${failureAt(failed, cause, skipped)}`;
   const entry = { index: failed.index, term: failed.term };
   return new RaftError('stopped', message, { outcome: 'unknown', retryable: false, cause, entry });
 }

@@ -2,7 +2,7 @@ import { isError, messageOf } from '../../any-error.js';
 import { mustSupport } from '../features.js';
 import { decodeConfiguration, type Configuration } from '../../core/configuration.js';
 import type { Entry } from '../../core/entry.js';
-import { CannotApplyError, RefusedCommandError } from '../../errors.js';
+import { CannotApplyError, type FailedEntry, RefusedCommandError } from '../../errors.js';
 import { type AsyncRestoration, isThenable, synchronous } from '../async-methods.js';
 import { checkedChunks, checkedRestoration } from '../checked-snapshots.js';
 import type { FailureOptions } from '../failure-options.js';
@@ -36,6 +36,7 @@ export class Replica<Result> {
   readonly sessions: SessionTable<Result | CommandFailure>;
   readonly deadlines: Deadlines;
   readonly extensions: RaftExtensions<Result>;
+  readonly skipCommands: readonly FailedEntry[];
   /** From the call of an async `finish` until `restored`. The state then matches no log index, so reads must wait. */
   isBeingReplaced = false;
   private readonly perform: (command: Command) => Result | CommandFailure;
@@ -44,6 +45,7 @@ export class Replica<Result> {
   constructor(options: ReplicaOptions<Result>) {
     const { stateMachine, results, rules } = options;
     this.perform = applyWith(stateMachine, options);
+    this.skipCommands = options.skipCommands ?? [];
     this.results = results ?? jsonResults();
     const extensions = stateMachine.raftExtensions ?? {};
     this.extensions = extensions;
@@ -191,17 +193,19 @@ export function applyWith<Result>(
 /**
  * Why the node stops at this entry. For a command, the text says how to skip it, and how `apply`
  * can reject it.
+ * @param skipped stay in the advised setting, or the next start would stop at one of them again
  */
-export function failureAt(entry: Entry, cause: unknown): string {
+export function failureAt(entry: Entry, cause: unknown, skipped: readonly FailedEntry[]): string {
   const text = `the state machine at entry ${entry.index} of term ${entry.term} threw: ${messageOf(cause)}`;
   if (entry.type === 'configuration' || isTimeEntry(entry)) return text;
   const hint = isFromThisMachine(cause)
     ? ''
     : ' (To reject a command without stopping, apply must throw a RefusedCommandError.)';
+  const positions = [...skipped, entry].map(({ index, term }) => `${index}/${term}`).join();
   return (
     `${text.replace(/\.$/, '')}.${hint} Every node that cannot apply this command stops, and stops again at each start. ` +
     'Start a version that can apply it, or skip the command on all nodes, with the option ' +
-    `skipCommands or RAFT_SKIP_COMMANDS=${entry.index}/${entry.term}`
+    `skipCommands or RAFT_SKIP_COMMANDS=${positions}`
   );
 }
 
